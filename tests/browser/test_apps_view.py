@@ -92,7 +92,9 @@ def test_the_problem_list_leads_from_the_nodes_view_to_the_problem_by_keyboard(
 def test_the_same_pods_fly_between_the_views_and_the_choice_survives_a_reload(visit: Visit) -> None:
     visitor = visit(animated=True, panels="").open_lab()
     page = visitor.page
-    pods = page.locator("#scene [data-kind=Pod]").evaluate_all("all => all.map(pod => pod.dataset.key)")
+    pods = page.locator("#scene [data-kind=Pod]").evaluate_all(
+        "all => all.map(pod => pod.dataset.key)"
+    )
     flown = page.evaluate_handle(WATCH_FLIGHTS)
 
     apps = show_apps(visitor)
@@ -100,7 +102,7 @@ def test_the_same_pods_fly_between_the_views_and_the_choice_survives_a_reload(vi
     assert sorted(flown.evaluate("keys => [...keys]")) == sorted(pods)
     expect(visitor.node("worker-1")).to_be_hidden()
     page.reload()
-    expect(apps.locator("[data-kind=Pod]")).to_have_count(len(pods))
+    expect(apps.locator(".tile")).to_have_count(len(pods))
 
 
 def test_scaling_shows_more_pods_and_looking_back_shows_the_old_ones(visit: Visit) -> None:
@@ -126,7 +128,10 @@ def many_apps() -> str:
     items = [
         manifest("v1", "ConfigMap", "x" * 120),
         *(deployment(name, 14 if name == names[0] else 0, **used) for name in names),
-        *(manifest("v1", "Service", n, spec={"selector": {"app": n}, "ports": ports}) for n in names[:12]),
+        *(
+            manifest("v1", "Service", n, spec={"selector": {"app": n}, "ports": ports})
+            for n in names[:12]
+        ),
     ]
     return json.dumps({"apiVersion": "v1", "kind": "List", "items": list(map(json.loads, items))})
 

@@ -26,7 +26,7 @@ export function story(store, actions) {
   return h("section", { class: `card story ${store.isStoryWhole ? "all" : ""}`, id: "story", "aria-label": t("Story") },
     h("h2", null, t("Story"), h("span", { class: "tag" }, t("newest first"))),
     lines.length === 0 && h("p", { class: "quiet" }, store.mayEver
-      ? t("Nothing has happened yet. Select a machine in the diagram and power it off.")
+      ? t("Nothing has happened yet. Turn off a node with its power button, or scale a Deployment with + and −.")
       : t("Nothing has happened yet. Your instructor’s actions and their effects will appear here.")),
     h("ol", null, lines.map((each) => (each.rows ? many(store, actions, each) : line(store, actions, each.id, each.row)))),
     lines.length > PHONE_MAX && !store.isStoryWhole && h("button", {
