@@ -185,7 +185,7 @@ def _state(run: PodRun | None, each: ContainerRun) -> str:
         return "failed" if code else "done"
     if each.stage in ("waiting", "pulling", "starting", "running", "stopping"):
         return each.stage
-    return "blocked"
+    return "blocked" if each.failing else "waiting"
 
 
 def _exit(each: ContainerRun, ended: ContainerExit) -> Json:

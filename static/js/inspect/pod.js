@@ -28,15 +28,13 @@ export function pod(store, actions, key, now) {
   const explanation = blocked ? notScheduled(blocked) : explainPod(inside, row);
   const box = inside && podBox(inside, { now, actions, buttons: (container) => containerButtons(store, actions, inside, container) });
   return [
-    header(store, key, row, inside),
+    // The buttons stay with the header, above anything that changes height, so they never move under the pointer.
+    [header(store, key, row, inside), podButtons(store, actions, key, inside), outcome(store, `pod ${key}`)],
     inside && startupSteps(inside),
     inside?.containers.length > CONTAINERS_ABOVE_MAX ? [explanation, box] : [box, explanation],
-    // The buttons wait for the box, which would otherwise push them away from under the pointer.
-    (store.detail || store.isPast || store.detailRefused) && [
-      podButtons(store, actions, key, inside),
-      row && placement(store, key, row),
-      facts(store, actions, row, inside, now),
-    ],
+    inside?.containers.some(isRunning) && h("div", { class: "pod-buttons", key: "trace" },
+      h("button", { type: "button", class: "pill", onclick: () => actions.trace({ from: key }) }, t("Send a request from this pod"))),
+    (store.detail || store.isPast || store.detailRefused) && [row && placement(store, key, row), facts(store, actions, row, inside, now)],
   ];
 }
 
@@ -50,13 +48,12 @@ function refreshOnChange(store, actions, row) {
 }
 
 function header(store, key, row, inside) {
-  const serving = inside?.containers.filter(({ role }) => role === "app" || role === "sidecar") ?? [];
-  const count = serving.length > 1 && t("{ready}/{all} containers ready", { ready: serving.filter(({ ready }) => ready).length, all: serving.length });
-  const words = [t("Pod"), row && phaseWord(phaseOf(row)), (row ?? inside)?.status, count];
+  const name = splitKey(key)[1];
+  const words = [t("Pod"), row && phaseWord(phaseOf(row)), (row ?? inside)?.status];
   return h("header", null,
     row && h("svg", { width: 40, height: 40, viewBox: "-1 -1 49 49", class: "pod-tile", "aria-hidden": true },
       tile(null, key, row, { x: 0, y: 0 }, 47, { lane: laneFinder(store)(row) })),
-    h("div", null, h("b", { class: "mono" }, splitKey(key)[1]), h("small", null, [...new Set(words.filter(Boolean))].join(" · "))));
+    h("div", null, h("b", { class: "mono pod-name", title: name }, name), h("small", null, [...new Set(words.filter(Boolean))].join(" · "))));
 }
 
 const runButton = (actions, label, line) =>
@@ -82,19 +79,14 @@ function containerButtons(store, actions, inside, container) {
 
 function podButtons(store, actions, key, inside) {
   const [ns, name] = splitKey(key);
-  const place = `pod ${key}`;
+  const fault = { place: `pod ${key}`, danger: true, bare: true };
   const hasProcess = inside ? inside.containers.some(isRunning) : store.table("pod")[key]?.reality === "running";
-  return [
-    inside && h("div", { class: "pod-buttons", key: "pod buttons" },
-      runButton(actions, t("Events"), `kubectl events --for pod/${name}${namespaceFlag(ns)}`),
-      hasProcess && h("button", { type: "button", class: "pill", onclick: () => actions.trace({ from: key }) }, t("Send a request from this pod"))),
-    h("div", { class: "acts", key: "pod faults" },
-      act(store, actions, { place, danger: true, term: "kill-container", label: t("Kill a container"), disabled: !hasProcess,
-        command: `kill-container ${name}`, body: { do: "kill-container", pod: key, container: "" } }),
-      act(store, actions, { place, danger: true, term: "delete-pod", label: t("Delete pod"),
-        command: `kubectl delete pod ${name}${namespaceFlag(ns)}`, body: { do: "delete-pod", pod: key } })),
-    outcome(store, place),
-  ];
+  return h("div", { class: "pod-buttons", key: "pod buttons" },
+    act(store, actions, { ...fault, term: "kill-container", label: t("Kill a container"), disabled: !hasProcess,
+      command: `kill-container ${name}`, body: { do: "kill-container", pod: key, container: "" } }),
+    act(store, actions, { ...fault, term: "delete-pod", label: t("Delete pod"),
+      command: `kubectl delete pod ${name}${namespaceFlag(ns)}`, body: { do: "delete-pod", pod: key } }),
+    !store.isPast && runButton(actions, t("Events"), `kubectl events --for pod/${name}${namespaceFlag(ns)}`));
 }
 
 function facts(store, actions, row, inside, now) {

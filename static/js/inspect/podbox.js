@@ -1,7 +1,7 @@
 // The inside of a pod, drawn as a box. It needs only the `inside` field of the `object` query's answer.
 
 import { h } from "preact";
-import { clock, many, span, t } from "../words.js";
+import { between, clock, many, span, t } from "../words.js";
 import { link, splitKey } from "./parts.js";
 import { cpuBar, memoryChart, probeResults } from "./podcharts.js";
 
@@ -30,12 +30,21 @@ export function startupSteps({ progress: { steps, step, cause, is_stuck: isStuck
  *   aren't links. `buttons` returns the buttons at the bottom of a container.
  */
 export function podBox(inside, options = {}) {
-  const view = { ...options, inside, now: Math.max(inside.at, options.now ?? 0) };
+  const view = { ...options, inside, expanded: expandedContainers(inside), now: Math.max(inside.at, options.now ?? 0) };
   const address = inside.host_network ? t("the node’s own address") : t("shared by all its containers");
   return h("div", { class: `pod-box ${inside.progress.is_stuck ? "stuck" : ""}`, key: `box ${inside.key}` },
     h("p", { class: "pod-address" }, inside.ip ? [h("b", { class: "mono" }, inside.ip), " ", address] : t("No IP address")),
     inside.containers.map((container) => containerCard(view, container)),
     inside.volumes.length > 0 && h("ul", { class: "pod-volumes", "aria-label": t("Volumes") }, inside.volumes.map((each) => volume(view, each))));
+}
+
+/** Return the containers whose cards start expanded: those in trouble, or else all but the init containers. */
+function expandedContainers({ containers, progress }) {
+  const troubled = containers.filter(({ name, state, restarts }) =>
+    (restarts > 0 && state !== "done") || (progress.is_stuck && progress.container === name));
+  const main = containers.filter(({ role }) => role !== "init");
+  if (main.length === 1) return [...troubled, ...main];
+  return troubled.length || main.length > OPEN_CONTAINERS_MAX ? troubled : main;
 }
 
 const exitLabel = ({ reason, code }) => t("{reason}, exit {code}", { reason, code });
@@ -61,16 +70,13 @@ const SYMBOLS = { ok: "✓", done: "✓", warn: "◔", bad: "◆", idle: "○" }
 
 function containerCard(view, container) {
   const [tone, words] = stateOf(container);
-  const { containers, progress } = view.inside;
   const role = {
     init: h("small", { "data-term": "init-container" }, t("Init")),
     sidecar: h("small", { "data-term": "sidecar" }, t("Sidecar")),
     ephemeral: h("small", null, t("Debug")),
   }[container.role];
-  const isOneOfFew = containers.filter((each) => each.role !== "init").length <= OPEN_CONTAINERS_MAX;
-  const needsAttention = container.state !== "done" && (container.restarts > 0 || (progress.is_stuck && progress.container === container.name));
   const buttons = view.buttons?.(container).filter(Boolean) ?? [];
-  return h("details", { class: `pod-container ${tone}`, key: container.name, "data-container": container.name, open: needsAttention || (isOneOfFew && container.role !== "init") },
+  return h("details", { class: `pod-container ${tone}`, key: container.name, "data-container": container.name, open: view.expanded.includes(container) },
     h("summary", null, role, h("b", null, container.name),
       h("span", { class: "status" }, h("i", { "aria-hidden": true }, SYMBOLS[tone]), " ", words)),
     h("dl", null,
@@ -79,7 +85,7 @@ function containerCard(view, container) {
       memoryChart(container, view.now),
       cpuBar(container.cpu),
       probes(container),
-      restarts(container, view.now),
+      restartRow(container, view.now),
       container.env.length > 0 && row(t("Env"), container.env.map((group) => variables(view, group))),
       container.mounts.length > 0 && row(t("Mounts"), container.mounts.map(mount))),
     buttons.length > 0 && h("div", { class: "pod-buttons" }, buttons));
@@ -96,8 +102,8 @@ function probes({ probes: all, role }) {
   ], `${probe.kind.toLowerCase()}-probe`));
 }
 
-function restarts({ restarts: count, exits, retry_at: retryAt, state }, now) {
-  const next = retryAt !== null && h("b", { class: "num" }, t("Next try in {span}", { span: span(retryAt - now) }));
+function restartRow({ restarts: count, exits, retry_at: retryAt, state }, now) {
+  const next = retryAt !== null && h("b", { class: "num" }, t("Next try in {span}", { span: span(between(now, retryAt)) }));
   if (!count && state !== "restarting") return next && row(t("Retry"), next);
   const list = exits.toReversed().map((exit) => h("li", null, h("time", { class: "num" }, clock(exit.finished)), " ", exitLabel(exit)));
   const summary = [h("span", { class: "num" }, count), " · ", next || (exits.length > 0 && exitLabel(exits.at(-1)))];
@@ -117,11 +123,11 @@ const flag = (tone, words) => [" ", h("span", { class: `flag ${tone}` }, words)]
 const stale = (words = t("old value")) => [" ", h("span", { class: "flag warn", "data-term": "old-value" }, words)];
 
 function variables(view, { source: from, variables: shown, count }) {
-  const origin = from && [" ← ", source(view, from)];
+  const origin = from && [" ", h("span", { class: "origin" }, "← ", source(view, from))];
   const one = ({ name, value, is_stale: isStale, missing_key: key }) => [
     h("span", { class: "mono" }, from ? name : `${name}=${value}`), isStale && stale(), key && flag("bad", t("no key {key}", { key }))];
   if (!count) return from && h("div", null, t("All keys"), origin);
-  if (count <= INLINE_VARIABLES_MAX) return shown.map((each) => h("div", { class: from ? "" : "literal" }, one(each), origin));
+  if (count <= INLINE_VARIABLES_MAX) return shown.map((each) => h("div", from ? null : { class: "literal", title: each.value }, one(each), origin));
   const [{ is_stale: isStale, missing_key: key }] = shown;
   return h("details", null,
     h("summary", null, many("{n} variable", "{n} variables", count), from && ` ← ${from.kind} ${splitKey(from.key)[1]}`,
@@ -131,7 +137,7 @@ function variables(view, { source: from, variables: shown, count }) {
 }
 
 const mount = ({ path, volume: name, is_stale: isStale, is_sub_path: isSubPath }) => h("div", null,
-  h("span", { class: "mono" }, path), " ← ", name, isStale && stale(isSubPath ? t("old files until a restart") : t("old files")));
+  h("span", { class: "mono" }, path), " ", h("span", { class: "origin" }, "← ", name), isStale && stale(isSubPath ? t("old files until a restart") : t("old files")));
 
 function volume(view, { name, type, sources, path, claim, is_in_memory: isInMemory }) {
   const plain = {

@@ -13,8 +13,8 @@ const percent = (share) => `${(100 * share).toFixed(2)}%`;
 /** Draw the legend for the lines that mark a request and a limit. */
 function bounds({ request, limit }, format) {
   return h("span", { class: "bounds" },
-    request ? h("span", { class: "request" }, t("request {amount}", { amount: format(request) })) : h("span", null, t("no request")),
-    limit ? h("span", { class: "limit" }, t("limit {amount}", { amount: format(limit) })) : h("span", null, t("no limit")));
+    request ? h("span", { class: "at-request" }, t("request {amount}", { amount: format(request) })) : h("span", null, t("no request")),
+    limit ? h("span", { class: "at-limit" }, t("limit {amount}", { amount: format(limit) })) : h("span", null, t("no limit")));
 }
 
 function heading(name, amounts, format) {
@@ -47,8 +47,8 @@ export function memoryChart({ memory, exits }, now) {
       h("div", { role: "img", "aria-label": t("Memory usage, {period}. The peak was {amount}.", { period, amount: quantity(peak) }) },
         h("svg", { viewBox: "0 0 1 1", preserveAspectRatio: "none" },
           h("path", { class: "area", d: `${line}V1H${x(samples[0][0])}Z` }),
-          request > 0 && h("path", { class: "request", d: `M0 ${y(request)}H1` }),
-          limit > 0 && h("path", { class: "limit", d: `M0 ${y(limit)}H1` }),
+          request > 0 && h("path", { class: "at-request", d: `M0 ${y(request)}H1` }),
+          limit > 0 && h("path", { class: "at-limit", d: `M0 ${y(limit)}H1` }),
           h("path", { class: "used", d: line })),
         exits.filter(({ code, finished }) => code && finished >= Math.max(end - length, samples[0][0])).map(({ finished }) =>
           h("i", { style: { left: percent(x(finished)), top: percent(y(amountBefore(finished))) } }, "✕"))),
@@ -64,7 +64,7 @@ export function cpuBar(cpu) {
   return [
     heading("CPU", cpu, (amount) => `${amount}m`),
     used !== null && (request > 0 || limit > 0) && h("dd", { class: "cpu", "aria-hidden": true },
-      h("i", { class: "used", style: { width: percent(used / top) } }), mark("request", request), mark("limit", limit)),
+      h("i", { class: "used", style: { width: percent(used / top) } }), mark("at-request", request), mark("at-limit", limit)),
   ];
 }
 

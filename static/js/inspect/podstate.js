@@ -59,7 +59,7 @@ function whenReady({ containers, node, is_static: isStatic }) {
     .find(({ kind, results }) => kind === "Liveness" && results?.at(-1)?.[1] === "failed");
   if (failing) return t("The liveness probe of {name} is failing. The kubelet restarts the container when failures in a row reach {n}.", { name: failing.name, n: failing.failure_threshold });
   const restarted = running.find(({ exits }) => exits.length);
-  if (restarted) return `${t("The pod is ready again.")} ${whyExited(restarted)}`;
+  if (restarted) return `${whyExited(restarted)} ${t("It has restarted, and the pod is ready again.")}`;
   if (isStatic) return t("This is a static pod: the kubelet on {node} runs it from a file. Deleting it only removes its copy in the API, which the kubelet recreates.", { node });
   return running.some(({ probes }) => probes.some(({ kind }) => kind === "Readiness"))
     ? t("The pod is ready, so Services can send it requests. It stays ready as long as its readiness probe passes.")
@@ -81,7 +81,9 @@ function fromContainer(cause, container) {
     case "awaits-startup": return [t("The container {name} hasn’t passed its startup probe yet. Its other probes wait until it does.", { name }), failure("Startup")];
     case "awaits-readiness": return [t("The container {name} is running, but the pod isn’t ready until its readiness probe passes.", { name })];
     case "unready": return [t("The readiness probe of {name} is failing, so Services don’t send requests to this pod. A readiness probe never restarts a container.", { name }), failure("Readiness")];
-    case "restarting": return [`${whyExited(container)} ${t("The kubelet restarts it, doubling the delay each time, up to five minutes.")}`];
+    case "restarting": return [`${whyExited(container)} ${container.exits.at(-1).code || container.exits.at(-1).probe
+      ? t("The kubelet restarts it, doubling the delay each time, up to five minutes.")
+      : t("With restartPolicy: Always, the kubelet restarts even a container that succeeded.")}`];
     default: return [`${whyExited(container)} ${t("The pod’s restart policy doesn’t restart it.")}`];
   }
 }

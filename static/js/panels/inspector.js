@@ -8,7 +8,6 @@ import { manifest } from "../inspect/manifest.js";
 import { node } from "../inspect/node.js";
 import { overview } from "../inspect/overview.js";
 import { events, namespaceFlag, seeWithKubectl, splitKey } from "../inspect/parts.js";
-import { pod } from "../inspect/pod.js";
 import { queue } from "../inspect/queue.js";
 import { why } from "../inspect/why.js";
 import { workload } from "../inspect/workload.js";
@@ -34,7 +33,7 @@ const PANELS = {
   NetworkPolicy: deferred(() => import("../inspect/policy.js"), "networkPolicy"),
   NewApp: deferred(() => import("../inspect/new-app.js"), "newApp"),
   Node: node,
-  Pod: pod,
+  Pod: deferred(() => import("../inspect/pod.js"), "pod"),
   Queue: queue,
   ReplicaSet: workload,
   ReplicationController: workload,
