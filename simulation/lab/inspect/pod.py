@@ -167,6 +167,9 @@ def _from_status(name: str, status: ContainerStatus | None) -> ContainerRun:
         each.stage, each.creations = "exited", 1
         times = (ended.started_at or 0, ended.finished_at or 0)
         each.ended = ContainerExit(ended.exit_code, ended.reason, *times, "")
+    elif status.state.running is not None:
+        # Its machine is gone, and so is its process.
+        each.creations, each.ended_at = 1, 0
     return each
 
 

@@ -82,10 +82,10 @@ def _setup_cause(world: World, pod: Pod, run: PodRun | None, containers: list[Js
             return _cause(step, "gated", message=gates)
         is_unfit = any(each.reason == "Unschedulable" for each in pod.status.conditions)
         return _cause(step, "unschedulable" if is_unfit else "unscheduled")
-    if node not in world.machines:
-        return _cause(step, "no-machine")
-    if not world.machines[node].is_on:
-        return _cause("started" if step == "ready" else step, "machine-off")
+    machine = world.machines.get(node)
+    if machine is None or not machine.is_on:
+        cause = "no-machine" if machine is None else "machine-off"
+        return _cause("started" if step == "ready" else step, cause)
     if not world.kubelets.works(world, node):
         is_ready = all(each["ready"] for each in containers if each["role"] != "init")
         return _cause("" if is_ready else step, "kubelet-down")
@@ -122,7 +122,7 @@ def _container_cause(containers: list[Json]) -> Json | None:
     for each in containers:
         if not (cause := _why_not_ready(each)):
             continue
-        if each["role"] != "app" and not is_initialized:
+        if each["role"] == "init" or (each["role"] == "sidecar" and not is_initialized):
             step = "init"
         elif cause in IMAGE_CAUSES:
             step = "image"

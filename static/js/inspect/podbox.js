@@ -95,10 +95,10 @@ const row = (name, value, term) => [h("dt", { "data-term": term }, name), h("dd"
 
 function probes({ probes: all, role }) {
   const labels = { Startup: t("Startup"), Readiness: t("Readiness"), Liveness: t("Liveness") };
-  if (!all.length) return role === "app" && row(t("Probes"), h("span", { class: "quiet" }, t("none")), "readiness-probe");
+  if (!all.length) return role === "app" && row(t("Probes"), h("span", { class: "faint" }, t("none")), "readiness-probe");
   return all.map((probe) => row(labels[probe.kind], [
     probeResults(probe),
-    h("div", { class: "quiet" }, h("span", { class: "mono" }, probe.action), " ", t("every {span}", { span: span(probe.period_s * 1000) })),
+    h("div", { class: "faint" }, h("span", { class: "mono" }, probe.action), " ", t("every {span}", { span: span(probe.period_s * 1000) })),
   ], `${probe.kind.toLowerCase()}-probe`));
 }
 
@@ -115,7 +115,7 @@ function source({ actions }, { kind, key, exists, optional }) {
   return [
     kind === "PersistentVolumeClaim" ? "PVC" : kind, " ",
     actions && exists ? link(actions, kind, key) : h("span", { class: "mono" }, name),
-    !exists && (optional ? flag("quiet", t("optional, doesn’t exist")) : flag("bad", t("doesn’t exist"))),
+    !exists && (optional ? flag("faint", t("optional, doesn’t exist")) : flag("bad", t("doesn’t exist"))),
   ];
 }
 
@@ -133,7 +133,7 @@ function variables(view, { source: from, variables: shown, count }) {
     h("summary", null, many("{n} variable", "{n} variables", count), from && ` ← ${from.kind} ${splitKey(from.key)[1]}`,
       isStale && stale(), (key || (from && !from.exists && !from.optional)) && flag("bad", t("missing"))),
     h("ul", null, from && h("li", null, source(view, from)), shown.map((each) => h("li", null, one(each))),
-      count > shown.length && h("li", { class: "quiet" }, t("and {n} more", { n: count - shown.length }))));
+      count > shown.length && h("li", { class: "faint" }, t("and {n} more", { n: count - shown.length }))));
 }
 
 const mount = ({ path, volume: name, is_stale: isStale, is_sub_path: isSubPath }) => h("div", null,

@@ -71,7 +71,7 @@ export function cpuBar(cpu) {
 /** Draw a probe's latest results, oldest first. */
 export function probeResults({ results }) {
   if (!results) return null;
-  if (!results.length) return h("div", { class: "quiet" }, t("no results yet"));
+  if (!results.length) return h("div", { class: "faint" }, t("no results yet"));
   const looks = { passed: ["", t("Passed")], failed: ["✕", t("Failed")], errored: ["?", t("Couldn’t run")] };
   const label = t("{passed} of the last {all} probes passed. Latest result: {latest}.", {
     passed: results.filter(([, outcome]) => outcome === "passed").length, all: results.length, latest: looks[results.at(-1)[1]][1],

@@ -195,6 +195,15 @@ def test_a_container_on_a_machine_that_is_off_is_not_running() -> None:
     assert list(found["memory"]["samples"]) == [(found["started"], used), (off, 0)]
 
 
+def test_init_containers_run_again_after_a_power_loss() -> None:
+    lab = lab_with(90, NGINX, initContainers=[shell("sleep 60", "setup")])
+
+    do(lab, 1, do="power-off", node="worker-1")
+    do(lab, 50, do="power-on", node="worker-1")
+
+    assert progress(lab) == ("init", "init-running", False)
+
+
 def test_variables_are_marked_as_old_and_never_reveal_a_secret() -> None:
     container = NGINX | {"envFrom": [{"configMapRef": {"name": "settings"}}], "env": [PASSWORD]}
     lab = lab_with(20, container, others=(SETTINGS, SECRET))
