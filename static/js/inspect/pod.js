@@ -24,6 +24,7 @@ export function pod(store, actions, key, now) {
   const inside = store.isPast ? null : store.detail?.inside;
   // A large lab's frames leave out healthy pods, so only the query can tell that one is gone.
   if (!row && (!isMany(store) || store.isPast || store.detailRefused)) return null;
+  const placed = row ?? (inside && { node: inside.node, deleting: null });
   const blocked = row && phaseOf(row) === "pend" && whyNotScheduled(store);
   const explanation = blocked ? notScheduled(blocked) : explainPod(inside, row);
   const box = inside && podBox(inside, { now, actions, buttons: (container) => containerButtons(store, actions, inside, container) });
@@ -34,7 +35,7 @@ export function pod(store, actions, key, now) {
     inside?.containers.length > CONTAINERS_ABOVE_MAX ? [explanation, box] : [box, explanation],
     inside?.containers.some(isRunning) && h("div", { class: "pod-buttons", key: "trace" },
       h("button", { type: "button", class: "pill", onclick: () => actions.trace({ from: key }) }, t("Send a request from this pod"))),
-    (store.detail || store.isPast || store.detailRefused) && [row && placement(store, key, row), facts(store, actions, row, inside, now)],
+    (store.detail || store.isPast || store.detailRefused) && [placed && placement(store, key, placed), facts(store, actions, row, inside, now)],
   ];
 }
 
