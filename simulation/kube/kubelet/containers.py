@@ -119,7 +119,7 @@ def on_container_started(
     """Handle the start of a container's process."""
     stop_event_series(cluster, run, each.name)
     each.given, each.written, each.wait, each.is_server = {}, {}, None, False
-    if references.has_references(run.pod, spec_of(run, each.name)):
+    if references.has_config_env(spec_of(run, each.name)):
         view = cluster.watches.view(cluster, kubelet.node)
         each.given = environment.resolve_config_env(view, run.pod, spec_of(run, each.name))
     each.given |= environment.resolve_file_env(spec_of(run, each.name), run.written)

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from simulation.kernel.units import Instant
 from simulation.kube.kubelet.environment import extract_config_data, resolve_config_env
 from simulation.kube.kubelet.pod_state import ContainerRun, PodRun, spec_of
-from simulation.kube.kubelet.volumes.references import has_references
+from simulation.kube.kubelet.volumes.references import has_config_env
 from simulation.kube.kubelet.volumes.refresh import stale_data_at
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
@@ -62,7 +62,7 @@ class StalenessChecker:
         self, run: PodRun, container: ContainerRun, references: list[Reference]
     ) -> Iterator[Reference]:
         spec, namespace = spec_of(run, container.name), run.pod.metadata.namespace
-        if not has_references(run.pod, spec):
+        if not has_config_env(spec):
             return
         key = (namespace, id(spec))
         if key not in self._variables:

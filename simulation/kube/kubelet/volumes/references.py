@@ -72,6 +72,11 @@ def has_references(pod: Pod, container: Container | None = None) -> bool:
     return next(needed, None) is not None
 
 
+def has_config_env(container: Container) -> bool:
+    """Return whether a container may get variables from ConfigMaps or Secrets, even optional ones."""
+    return "envFrom" in container.rest or any("valueFrom" in each.rest for each in container.env)
+
+
 def _of_volumes(pod: Pod) -> Iterator[Needed]:
     for volume in pod.spec.rest.get("volumes") or ():
         claim = (volume.get("persistentVolumeClaim") or {}).get("claimName")
