@@ -4,6 +4,7 @@ It is plain data, so a checkpoint can be taken in the middle of a drain. The ter
 and each verb's module defines what the verb does.
 """
 
+import re
 from typing import Any
 
 import msgspec
@@ -38,6 +39,12 @@ WAITING = "waiting"
 DONE = "done"
 
 INTERRUPTED = 130
+
+SECRET = re.compile(r"\bsecrets?\b", re.IGNORECASE)
+SECRET_VALUES = re.compile(
+    r"(--from-literal|--docker-password|--patch|\s-p|\b(?:stringData|data)\b(?=\W?:)).*", re.DOTALL
+)
+"""The rest of a command, from the first flag or field that can hold a value."""
 
 
 class OutputLine(Record):
@@ -191,11 +198,16 @@ class Session(State):
         self.failed = True
         self.trouble = self.trouble or truncate_command(" ".join(text.split()))
 
+    @property
+    def summary(self) -> str:
+        """The command as every viewer of the lab sees it: short, and without a Secret's values."""
+        text = truncate_command(self.typed)
+        return SECRET_VALUES.sub(r"\1 …", text) if SECRET.search(self.typed) else text
+
     def asks(self, world: World) -> int:
         """Return the ledger's number of what was asked for: the story has it when the first write is sent."""
         if not self.cause:
-            command = truncate_command(self.typed)
-            self.cause = world.story("asked", f"Session/{self.id}", command=command)
+            self.cause = world.story("asked", f"Session/{self.id}", command=self.summary)
         return self.cause
 
     def complain_at_end(self, place: int, text: str) -> None:

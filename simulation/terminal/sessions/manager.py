@@ -25,7 +25,7 @@ from simulation.kubectl.cmd import attach, port_forward, proxy
 from simulation.kubectl.cmd.attach import ATTACHED
 from simulation.kubectl.cmd.session_verbs import MUTATING_VERBS
 from simulation.kubectl.errors import internal_error_text, over_limit_text, summarize_exception
-from simulation.kubectl.session import DONE, INTERRUPTED, Session, SessionsState, truncate_command
+from simulation.kubectl.session import DONE, INTERRUPTED, Session, SessionsState
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
 from simulation.terminal.hosts.container import ContainerHost
@@ -236,7 +236,7 @@ class SessionManager:
         session.stage, session.exit_code, session.ended = DONE, exit_code, world.now
         if session.failed and session.argv and _verb(session) in MUTATING_VERBS:
             causes = (session.cause,)
-            params = {"command": truncate_command(session.typed), "text": session.trouble}
+            params = {"command": session.summary, "text": session.trouble}
             world.story("asked-in-vain", f"Session/{session.id}", causes, **params)
         session.acts, session.aims, session.files, session.invocation = [], [], {}, None
         session.script = None

@@ -13,7 +13,6 @@ from simulation.kubectl.session import (
     WRITING,
     OutputLine,
     Session,
-    truncate_command,
 )
 from simulation.shell.streams import STDERR
 
@@ -61,9 +60,9 @@ def waiting_for(session: Session) -> Reason | None:
     if session.stage == WRITING:
         return Reason("waiting-for-answer", {"since": session.started})
     if session.stage == WAITING and session.goal in (port_forward.GOAL, proxy.GOAL):
-        return Reason("forwarding", {"command": truncate_command(session.typed)})
+        return Reason("forwarding", {"command": session.summary})
     if session.stage == WAITING and session.goal in WATCHES:
-        return Reason("watching", {"command": truncate_command(session.typed)})
+        return Reason("watching", {"command": session.summary})
     if session.stage == WAITING:
-        return Reason("waiting-for-goal", {"command": truncate_command(session.typed)})
+        return Reason("waiting-for-goal", {"command": session.summary})
     return None

@@ -375,6 +375,40 @@ def test_secret_values_never_appear_in_frames():
         assert value not in text and base64.b64encode(value.encode()).decode() not in text
 
 
+@pytest.mark.parametrize(
+    "line",
+    [
+        "kubectl create secret generic new --from-literal=password=swordfish",
+        "kubectl create secret docker-registry new --docker-username=a --docker-password swordfish",
+        """kubectl -n blog patch secret/db -p '{"stringData": {"password": "swordfish"}}'""",
+        """echo '{apiVersion: v1, kind: Secret, stringData: {a: swordfish}, metadata: {name: x}}' | kubectl apply -f -""",
+    ],
+)
+def test_the_story_leaves_out_secret_values_that_were_typed(line):
+    lab = blog_lab()
+
+    run(lab, line)
+
+    story = FrameFolder(lab).snapshot()["story"]
+    assert "swordfish" not in json.dumps(story)
+    asked = [row["reason"] for row in story.values() if row["reason"]["key"] == "asked"]
+    assert len(asked) == 2, "the blog's manifest, and this line"
+
+
+def test_a_container_gets_variables_from_an_optional_config_map():
+    lab = blog_lab()
+    container = (
+        "{name: app, image: nginx, envFrom: [{configMapRef: {name: extra, optional: true}}]}"
+    )
+    pod = f"{{apiVersion: v1, kind: Pod, metadata: {{name: solo}}, spec: {{containers: [{container}]}}}}"
+    run(lab, "kubectl create configmap extra --from-literal=COLOR=teal")
+
+    run(lab, "kubectl apply -f m.yaml", pod)
+    lab.advance(lab.now + 30_000)
+
+    assert "COLOR=teal" in typed(lab, "kubectl exec solo -- env").text
+
+
 def test_a_lab_without_subscribers_computes_nothing(shop, monkeypatch):
     monkeypatch.setattr(tables.AppTables, "read", lambda *_: pytest.fail("read"))
     shop.folder.subscribe([])
