@@ -352,11 +352,14 @@ class Sitting:
         kind, key, _ = self._object()
         self._answer({"ask": "object", "kind": kind, "key": key})
         self._answer({"ask": "yaml", "kind": kind, "key": key})
+        self._answer({"ask": "why", "kind": kind, "key": key})
         ledger = self.lab.world.ledger
         self._answer({"ask": "why", "id": ledger.next_id - 1})
         pods = sorted(self.lab.world.store.state.objects.get("Pod", ()))
         if pods:
-            self._answer({"ask": "explain-scheduling", "pod": self.random.choice(pods)})
+            pod = self.random.choice(pods)
+            self._answer({"ask": "explain-scheduling", "pod": pod})
+            self._answer({"ask": "placement", "pod": pod})
 
     def _thaw(self) -> None:
         """Go on with the lab as a checkpoint holds it."""

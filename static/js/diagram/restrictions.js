@@ -11,7 +11,7 @@ const SHOWN_ELSEWHERE = /^(node-role\.kubernetes\.io\/control-plane|node\.kubern
 /** The inspector has room for more. */
 const LINES_MAX = 2;
 
-/** Draw a label on the bottom edge of each node that has a restriction. */
+/** Draw a label at the bottom of each node that has a restriction. */
 export function restrictions(places, state, now) {
   const rejected = rejectionsByNode(state);
   return h("g", { key: "restrictions", class: "restrictions" }, Object.entries({ ...places.members, ...places.workers }).map(([name, box]) => {
@@ -19,11 +19,12 @@ export function restrictions(places, state, now) {
     if (!node) return null;
     const isWorker = name in places.workers;
     const reasons = rejected[name]?.slice(0, isWorker ? LINES_MAX : 1).map((each) => `✕ ${each}`);
-    const lines = (reasons ?? ownRestrictions(node, isWorker)).map((line) => fit(line, box.w - 22, 11));
+    const lines = (reasons ?? ownRestrictions(node, isWorker)).map((line) => fit(isWorker || !places.tall ? line : line.replace(/[^✕ ]+: /, ""), box.w - 22, 11));
     if (!lines.length) return null;
     // A worker's own note comes first on the edge.
     const note = isWorker ? wrapped(noteOf(node, state.table("machine")[name], now), box.w - 30, 11) : [];
-    const bottom = box.y + box.h + 8 - (note.length ? pillSize(note).h : 0);
+    // A control plane node's edge is taken by its leases.
+    const bottom = box.y + box.h + (isWorker ? 8 : -11) - (note.length ? pillSize(note).h : 0);
     const ink = colour(reasons ? "bad" : "warn-text");
     return pill(name, box.x + box.w / 2, bottom - pillSize(lines).h / 2, lines, { stroke: ink, fill: ink, class: reasons ? "rejected" : "tainted", term: reasons ? "scheduler" : "taint" });
   }));

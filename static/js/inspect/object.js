@@ -89,8 +89,8 @@ export function object(store, actions, key, now) {
   return [
     header,
     sentence && h("p", { class: "explain" }, explained(sentence)),
-    usedBy(store, actions, kind, ns, name),
     content && draw({ store, actions, now, ns, facts, object: content, spec: content.spec ?? {}, status: content.status ?? {} }),
+    usedBy(store, actions, kind, ns, name),
   ];
 }
 
@@ -100,7 +100,7 @@ function missing(store, actions, kind, ns, name) {
   // JSON strings are valid YAML, and keep a name such as "123" a string.
   const manifest = `apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${JSON.stringify(name)}\n  namespace: ${JSON.stringify(ns)}\n${STARTERS[kind]}`;
   return [
-    h("p", { class: "explain" }, withCode(t("There’s no {kind} named `{name}` in the `{ns}` namespace. Create it, or fix the name where it’s used.", { kind, name, ns }))),
+    h("p", { class: "object-missing" }, withCode(t("There’s no {kind} named `{name}` in the `{ns}` namespace. Create it, or fix the name where it’s used.", { kind, name, ns }))),
     h("div", { class: "acts" }, h("button", {
       type: "button", class: "act", disabled: !store.mayCommand, title: whyNot(store), onclick: () => actions.write(`${kind.toLowerCase()}.yaml`, manifest),
     }, t("Create it"), h("code", { "aria-hidden": true }, t("Opens a starter manifest in the editor")))),

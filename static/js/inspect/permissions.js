@@ -2,10 +2,12 @@
 
 import { h } from "preact";
 import { because, many, t } from "../words.js";
-import { breakable, link, seeWithKubectl } from "./parts.js";
+import { link, seeWithKubectl } from "./parts.js";
 
 /** A role with more rows than this starts collapsed. */
-const OPEN_ROWS_MAX = 6;
+const OPEN_ROWS_MAX = 3;
+/** The other resources of a row start collapsed. The built-in view role has more than 40. */
+const OPEN_RESOURCES_MAX = 8;
 
 /** Quote a word for the shell. User names can contain any character. */
 const quote = (word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
@@ -66,13 +68,18 @@ export const andMore = (n) => n > 0 && h("p", { class: "quiet" }, many("{n} more
 
 /** Draw a role's rules as a table of resources and verbs. */
 export function rules({ rules: rows, is_cut: isCut }) {
-  const list = (words, all) => breakable(words.map((word) => (word === "*" || word === "*.*" ? `${word} (${all})` : word)).join(", "));
+  const list = (words) => words.map((word) => (word === "*" || word === "*.*" ? `${word} (${t("all")})` : word)).join(", ");
+  const resourceList = (resources) => {
+    const sorted = resources.toSorted((a, b) => a.includes("/") - b.includes("/") || a.length - b.length);
+    const rest = sorted.splice(OPEN_RESOURCES_MAX);
+    return [list(sorted), rest.length > 0 && h("details", null, h("summary", null, t("+{n} more", { n: rest.length })), list(rest))];
+  };
   return rows.length > 0 && [
     h("table", { class: "grants" },
       h("thead", null, h("tr", null, h("th", { scope: "col" }, t("Resources")), h("th", { scope: "col" }, t("Verbs")))),
       h("tbody", null, rows.map(({ resources, names, verbs }) => h("tr", null,
-        h("td", null, list(resources, t("all")), names.length > 0 && h("small", null, t("only {names}", { names: names.join(", ") }))),
-        h("td", null, list(verbs, t("all"))))))),
+        h("td", null, resourceList(resources), names.length > 0 && h("small", null, t("only {names}", { names: names.join(", ") }))),
+        h("td", null, list(verbs)))))),
     isCut && h("p", { class: "quiet" }, t("This role is too long to show in full.")),
   ];
 }

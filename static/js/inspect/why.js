@@ -2,9 +2,8 @@
 
 import { h } from "preact";
 import { because, clock, t, toldAt } from "../words.js";
-import { withCode } from "../apps/problems.js";
 import { causeList, whoDidIt } from "../panels/story.js";
-import { explained } from "../panels/terms.js";
+import { command, explained } from "../panels/terms.js";
 
 /** The open question for each selection. Selecting something else closes it. */
 const questions = new WeakMap();
@@ -40,7 +39,7 @@ function content(store, { answer, refusal }) {
   const { chain, is_cut: isCut } = answer;
   const sentences = summary(answer, store.settings.opened).filter(Boolean).map((text) => (text.endsWith(".") ? text : `${text}.`));
   return [
-    h("p", null, withCode(sentences.join(" ")).map((part) => explained(part))),
+    h("p", null, sentences.join(" ").split("`").map((part, i) => (i % 2 ? command(part) : explained(part)))),
     chain.length > 1 && h("details", { class: "pairs" }, h("summary", null, t("Full chain ({n} steps)", { n: chain.length })), causeList(chain, isCut, true)),
   ];
 }

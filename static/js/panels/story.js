@@ -107,7 +107,7 @@ export function causeList(entries, isCut = false, withEffect = false) {
   return h("ol", { class: "chain" }, entries.map((entry, i) => (i > 0 || withEffect) && h("li", { key: `why ${entry.id}` },
     toldAt(entry) !== null && [h("time", { class: "num" }, clock(toldAt(entry))), " "],
     i > 0 && [h("em", null, entry === root ? t("root cause:") : t("because")), " "],
-    explained(because(entry.reason, i > 0)), entry === root && whoDidIt(entry) && [" ", h("b", { class: "who" }, whoDidIt(entry))])));
+    explained(because(entry.reason, i > 0)), entry === root && whoDidIt(entry) && [because(entry.reason).endsWith(".") ? " " : ". ", h("b", { class: "who" }, whoDidIt(entry))])));
 }
 
 /** Say who did what all began with; a lab knows links, and no names. */

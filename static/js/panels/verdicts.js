@@ -73,9 +73,15 @@ export const shortTaint = (taint) => taint.replace(/^[^=:]*\//, "").replace(/:\w
 function shortage({ resource, needed, has, most }) {
   const isBytes = /^(memory|ephemeral-storage|hugepages-.*)$/.test(resource);
   const amount = (value) => (resource === "cpu" ? String(value / 1000) : isBytes ? quantity(value) : number(value));
-  const p = { what: { cpu: "CPU", memory: t("memory") }[resource] ?? resource, needed: amount(needed), free: amount(has ?? most) };
+  const p = { what: resource === "memory" ? t("memory") : resource, needed: amount(needed), free: amount(has ?? most) };
+  if (resource === "cpu") {
+    return [
+      has === undefined ? t("The pod requests {needed} CPU, but these nodes have at most {free} free.", p) : t("The pod requests {needed} CPU, but the node has {free} free.", p),
+      t("{needed} CPU needed, {free} free", p),
+    ];
+  }
   return [
     has === undefined ? t("The pod requests {needed} {what}, but these nodes have at most {free} free.", p) : t("The pod requests {needed} {what}, but the node has {free} free.", p),
-    t("Needs {needed} {what}, {free} free", p),
+    t("{needed} {what} needed, {free} free", p),
   ];
 }

@@ -1,0 +1,87 @@
+"""The inspector explains objects: their causes, a pod's placement, a node's restrictions and RBAC."""
+
+from playwright.sync_api import expect
+
+from tests.browser.visitor import Visit
+
+PICKY_POD = """
+apiVersion: v1
+kind: Pod
+metadata: {name: picky}
+spec:
+  nodeSelector: {disk: ssd}
+  containers: [{name: app, image: nginx, resources: {requests: {cpu: 10m}}}]
+"""
+ROBOT_POD = """
+apiVersion: v1
+kind: Pod
+metadata: {name: robot}
+spec:
+  serviceAccountName: ci
+  containers: [{name: app, image: nginx, envFrom: [{configMapRef: {name: settings}}]}]
+"""
+
+
+def test_a_pending_pod_shows_each_nodes_reason_and_then_why_it_got_its_node(visit: Visit) -> None:
+    learner = visit(panels="").open_lab()
+    page = learner.page
+    inspector, diagram = page.locator("#inspector"), page.locator("#scene .restrictions")
+    learner.kubectl("taint node worker-1 gpu=true:NoSchedule")
+    learner.kubectl("apply -f app.yaml", PICKY_POD)
+    expect(diagram).to_have_text("Taint: gpu:NoSchedule")
+
+    learner.select("Pod", "default/picky")
+
+    expect(inspector.locator(".rejections li", has_text="worker-1")).to_contain_text(
+        "gpu=true:NoSchedule, which the pod doesn’t tolerate"
+    )
+    expect(diagram.locator(".rejected", has_text="Needs label disk=ssd")).to_have_count(4)
+
+    learner.kubectl("label node worker-2 disk=ssd")
+    learner.advance(10)
+    inspector.get_by_role("button", name="Why on worker-2?").click()
+    inspector.get_by_role("button", name="Why? Trace").click()
+
+    expect(inspector).to_contain_text("worker-2 was the only node that could take this pod.")
+    expect(inspector).to_contain_text("You created it with kubectl apply -f app.yaml at 00:00:01.")
+    expect(diagram.locator(".rejected")).to_have_count(0)
+    assert learner.axe_violations() == []
+
+    learner.node("worker-1").press("Enter")
+    inspector.get_by_role("button", name="Cordon", exact=True).click()
+    learner.advance(1)
+
+    expect(inspector).to_contain_text("Cordoned: it accepts no new pods")
+    expect(inspector).to_contain_text("gpu=true:NoScheduleNew pods must tolerate it")
+
+
+def test_a_service_account_leads_to_its_binding_and_a_missing_object_can_be_created(
+    visit: Visit,
+) -> None:
+    learner = visit(panels="").open_lab()
+    page = learner.page
+    inspector = page.locator("#inspector")
+    learner.kubectl("create serviceaccount ci")
+    learner.kubectl("create role reader --verb=get --resource=secrets")
+    learner.kubectl(
+        """create rolebinding team --role=reader --serviceaccount=default:ci --user="o'neil x" """
+    )
+    learner.kubectl("apply -f app.yaml", ROBOT_POD)
+    page.locator("#views").get_by_text("Apps").click()
+
+    page.locator('[data-kind=ServiceAccount][data-key="default/ci"]').click()
+
+    expect(inspector.locator(".permissions > .grant td")).to_have_text(["secrets", "get"])
+    inspector.get_by_role("button", name="team").click()
+    inspector.get_by_label("Check a user’s permissions").fill("o'neil x")
+    page.keyboard.press("Enter")
+    inspector.get_by_role("button", name="--as='o").click()
+    learner.wait_for_output(r"secrets +\[\] +\[\] +\[get\]")
+
+    page.locator('[data-kind=ConfigMap][data-key="default/settings"]').click()
+    inspector.get_by_role("button", name="Create it").click()
+    expect(page.locator("#editor .cm-content")).to_contain_text('name: "settings"')
+    page.locator("#editor .apply").click()
+
+    learner.advance_until(inspector.locator(".entries", has_text="value"))
+    expect(inspector.locator(".object-facts", has_text="Used by")).to_contain_text("Pod robot")
