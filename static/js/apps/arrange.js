@@ -25,6 +25,9 @@ export function belongsTo(problem, key, row) {
     || row.fronts.some((front) => front.sources.some((source) => isSame(source.object, kind, object)));
 }
 
+/** A rule that leads to no workload goes by the name of its Service. */
+const isNamed = (row, names) => names.includes(row.name) || (!row.is_workload && row.fronts.some((front) => names.includes(front.service.name)));
+
 /** Return whether any name in a row contains a text. */
 function mentions(row, text) {
   const names = [row.ns, row.name, row.kind, ...row.uses.map((each) => each.name),
@@ -41,7 +44,7 @@ export function arrange(tables, { only = [], search = "" } = {}) {
   const text = search.trim().toLowerCase();
   const bands = new Map(Object.entries(tables.namespace ?? {}).map(([name, namespace]) => [name, { ...namespace, rows: [] }]));
   for (const [key, row] of Object.entries(tables.app ?? {}).sort(byAge)) {
-    if ((only.length && !only.includes(row.name)) || (text && !mentions(row, text))) continue;
+    if ((only.length && !isNamed(row, only)) || (text && !mentions(row, text))) continue;
     // Cluster-scoped objects have no namespace row.
     if (!bands.has(row.ns)) bands.set(row.ns, { name: row.ns, created: Number.MAX_SAFE_INTEGER, quotas: [], rows: [] });
     bands.get(row.ns).rows.push({ key, row, problems: problems.filter((problem) => belongsTo(problem, key, row)) });

@@ -71,19 +71,25 @@ function handle(page, found, look) {
   const isMenu = !look;
   if (page.isPhone && !isMenu) return !apps && tappable(page, at, found);
   const style = apps ? positionedInApps(apps, at, found.kind, isMenu) : positioned(places, at, found.kind, isMenu);
-  return h("div", { class: `handle ${isMenu ? "menu" : ""} ${found.kind}`, key: `${found.kind} ${found.key}`, style, ref: (element) => keepInside(element) },
+  const opensBelow = isMenu && (apps || ["Pod", "Service"].includes(found.kind));
+  const thingPx = opensBelow ? at.h * (places?.scale ?? 1) : 0;
+  return h("div", { class: `handle ${isMenu ? "menu" : ""} ${found.kind}`, key: `${found.kind} ${found.key}`, style, ref: (element) => keepInside(element, thingPx) },
     found.acts.map((act) => button(page, act, look)), look !== "less" && refusal(page.lab.store));
 }
 
-/** Move a control that would stick out of the picture, or under the terminal, back inside. */
-function keepInside(element) {
+/**
+ * Move a control that would stick out of the picture, or under the terminal, back inside.
+ * @param {number} thingPx the height of the thing that it opens below, or 0. Without room there, it opens above.
+ */
+function keepInside(element, thingPx) {
   if (!element) return;
   element.style.translate = "";
   const [box, place] = [element, element.offsetParent].map((each) => each?.getBoundingClientRect());
   if (!place) return;
   const bottom = place.bottom - document.getElementById("dock").offsetHeight;
   const shift = (from, to, min, max) => Math.max(min + GAP_PX - from, Math.min(0, max - GAP_PX - to));
-  element.style.translate = `${shift(box.left, box.right, place.left, place.right)}px ${shift(box.top, box.bottom, place.top, bottom)}px`;
+  const flip = thingPx && box.bottom > bottom ? -(box.height + thingPx + 2 * GAP_PX) : 0;
+  element.style.translate = `${shift(box.left, box.right, place.left, place.right)}px ${flip + shift(box.top + flip, box.bottom + flip, place.top, bottom)}px`;
 }
 
 /** Return the box of a thing in the Apps view, in pixels, or null if it isn't drawn or is scrolled out of sight. */
