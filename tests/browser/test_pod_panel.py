@@ -32,7 +32,7 @@ def test_a_killed_container_shows_its_restart_and_offers_the_previous_logs(visit
     learner.wait_for_output(f"kubectl logs {name} --previous")
 
 
-def test_a_viewer_can_read_logs_but_gets_no_shell(visit: Visit) -> None:
+def test_only_the_owner_gets_a_shell_and_the_logs_button_leaves_it(visit: Visit) -> None:
     owner = visit().open_lab()
     viewer = visit().open_lab(owner.share_link("viewer"))
     select_web_pod(owner)
@@ -42,3 +42,9 @@ def test_a_viewer_can_read_logs_but_gets_no_shell(visit: Visit) -> None:
     expect(viewer.page.get_by_role("button", name="Shell")).to_have_count(0)
     viewer.page.get_by_role("button", name="Logs", exact=True).click()
     viewer.wait_for_output("8080")
+
+    owner.page.get_by_role("button", name="Shell").click()
+    owner.advance_until(lambda: owner.prompt().endswith("#"))
+    owner.page.get_by_role("button", name="Logs", exact=True).click()
+    owner.advance_until_output("8080")
+    assert "not found" not in owner.terminal_text()

@@ -75,7 +75,7 @@ export class Dock {
   /** Open the terminal and run a line in it. */
   async enter(line) {
     this.show("terminal");
-    (await this.openTerminal())?.enter(line);
+    (await this.openTerminal())?.enterOutside(line);
     if (matchMedia("(hover: hover)").matches) this.focus();
   }
 

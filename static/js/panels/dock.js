@@ -120,7 +120,7 @@ export class Dock {
   async run(line) {
     this.show("terminal");
     const terminal = await this.terminal;
-    terminal?.enter(line);
+    terminal?.enterOutside(line);
     if (matchMedia("(hover: hover)").matches) terminal?.screen.focus();
   }
 

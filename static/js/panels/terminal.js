@@ -108,6 +108,12 @@ export class Terminal {
     this.keep([text]);
   }
 
+  /** Run a button's line on the learner's own machine, leaving any shell in a container or on a node. */
+  enterOutside(text) {
+    if (!this.running) for (let shell = this.inside; shell; shell = shell.outer) this.waitingLines.push("exit");
+    this.enter(text);
+  }
+
   keep(lines) {
     if (lines.length) storage.setItem(HISTORY, JSON.stringify(this.line.history));
     this.waitingLines.push(...lines);
