@@ -3,7 +3,6 @@
 import { h } from "preact";
 import { between, clock, number, span, t } from "../words.js";
 import { scaler } from "../inspect/scaler.js";
-import { outcome } from "../panels/act.js";
 import { isSame, objectKey } from "./arrange.js";
 import { kindLabel, pickable, symptom, wrappable } from "./cards.js";
 import { podCount, pods } from "./pods.js";
@@ -22,7 +21,6 @@ export function workload(view, { row, problems }) {
       row.scalable && view.actions?.command && scaler(view.store, view.actions, row, { hasCount: false }),
       progress(row),
       h("div", { class: "facts" }, facts(view, row, problems))),
-    row.scalable && outcome(view.store, `scale ${key}`),
     h("div", { class: "groups" }, row.groups.map((each) => group(view, row, each)), notes(view, problems)));
 }
 
