@@ -26,7 +26,9 @@ export function restrictions(places, state, now) {
     // A control plane node's edge is taken by its leases.
     const bottom = box.y + box.h + (isWorker ? 8 : -11) - (note.length ? pillSize(note).h : 0);
     const ink = colour(reasons ? "bad" : "warn-text");
-    return pill(name, box.x + box.w / 2, bottom - pillSize(lines).h / 2, lines, { stroke: ink, fill: ink, class: reasons ? "rejected" : "tainted", term: reasons ? "scheduler" : "taint" });
+    const size = pillSize(lines);
+    const middle = isWorker || places.tall ? box.x + box.w / 2 : box.x + box.w + 6 - size.w / 2;
+    return pill(name, middle, bottom - size.h / 2, lines, { stroke: ink, fill: ink, class: reasons ? "rejected" : "tainted", term: reasons ? "scheduler" : "taint" });
   }));
 }
 

@@ -5,7 +5,7 @@ import { because, many, t } from "../words.js";
 import { link, seeWithKubectl } from "./parts.js";
 
 /** A role with more rows than this starts collapsed. */
-const OPEN_ROWS_MAX = 3;
+const OPEN_ROWS_MAX = 6;
 /** The other resources of a row start collapsed. The built-in view role has more than 40. */
 const OPEN_RESOURCES_MAX = 8;
 
@@ -70,7 +70,7 @@ export const andMore = (n) => n > 0 && h("p", { class: "quiet" }, many("{n} more
 export function rules({ rules: rows, is_cut: isCut }) {
   const list = (words) => words.map((word) => (word === "*" || word === "*.*" ? `${word} (${t("all")})` : word)).join(", ");
   const resourceList = (resources) => {
-    const sorted = resources.toSorted((a, b) => a.includes("/") - b.includes("/") || a.length - b.length);
+    const sorted = resources.filter((each) => each !== "*" || !resources.includes("*.*")).sort((a, b) => a.includes("/") - b.includes("/") || a.length - b.length);
     const rest = sorted.splice(OPEN_RESOURCES_MAX);
     return [list(sorted), rest.length > 0 && h("details", null, h("summary", null, t("+{n} more", { n: rest.length })), list(rest))];
   };
