@@ -1,6 +1,7 @@
 // RBAC in the inspector: what a ServiceAccount, user or group may do, and which binding allows it.
 
 import { h } from "preact";
+import { quote } from "../state/commands.js";
 import { because, many, t } from "../words.js";
 import { link, seeWithKubectl } from "./parts.js";
 
@@ -8,9 +9,6 @@ import { link, seeWithKubectl } from "./parts.js";
 const OPEN_ROWS_MAX = 6;
 /** The other resources of a row start collapsed. The built-in view role has more than 40. */
 const OPEN_RESOURCES_MAX = 8;
-
-/** Quote a word for the shell. User names can contain any character. */
-const quote = (word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
 
 /** Draw the panel for a user or a group. */
 export function subject(store, actions, name) {

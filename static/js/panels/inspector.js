@@ -7,10 +7,11 @@ import { deferred } from "../inspect/deferred.js";
 import { manifest } from "../inspect/manifest.js";
 import { node } from "../inspect/node.js";
 import { overview } from "../inspect/overview.js";
-import { events, namespaceFlag, seeWithKubectl, splitKey } from "../inspect/parts.js";
+import { events, seeWithKubectl } from "../inspect/parts.js";
 import { queue } from "../inspect/queue.js";
 import { why } from "../inspect/why.js";
 import { workload } from "../inspect/workload.js";
+import { describeCommand } from "../state/commands.js";
 import { isApiObject } from "../state/detail.js";
 import { cable } from "./cable.js";
 import { entry } from "./entry.js";
@@ -59,7 +60,6 @@ export function inspector(store, actions, now, group) {
 /** Add the sections that every Kubernetes object has. */
 function withCommonSections(store, actions, now, [header, ...body]) {
   const { kind, key } = store.selection;
-  const [ns, name] = splitKey(key);
   const diagnoses = h("div", { class: "diagnoses", key: "diagnoses" }, selectionProblems(store, actions, now));
   // The object doesn't exist, such as a ConfigMap that a pod refers to.
   if (store.detailRefused) return [header, [[diagnoses], body]];
@@ -69,7 +69,7 @@ function withCommonSections(store, actions, now, [header, ...body]) {
     // A node's buttons come first, so that they stay in place while it fails and recovers.
     kind === "Node" ? [body, reasons] : [reasons, body],
     manifest(store, actions),
-    seeWithKubectl(actions, `kubectl describe ${kind.toLowerCase()} ${name}${namespaceFlag(ns)}`),
+    seeWithKubectl(actions, describeCommand(kind, key)),
     events(store),
   ];
 }
