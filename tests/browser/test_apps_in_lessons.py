@@ -23,12 +23,8 @@ def test_a_lesson_step_shows_a_deployment_with_a_working_control(
     page = learner.page
     learner.press_continue("say")
     expect(page.locator("#scene .pod").first).to_be_visible()
-    assert (
-        page.evaluate(
-            "performance.getEntriesByType('resource').map(each => each.name).join()"
-        ).count("apps/view")
-        == 0
-    )
+    loaded = page.evaluate("performance.getEntriesByType('resource').map(each => each.name).join()")
+    assert "apps/switcher" in loaded and "apps/view" not in loaded
     learner.answer("recall", "b")
     learner.press_continue()
     learner.answer("predict", "c")
@@ -55,17 +51,17 @@ def test_an_incident_is_explained_only_after_a_hint(visit: Visit) -> None:
 
     expect(broken).to_be_visible()
     expect(apps.locator(".explanation, .wire.broken, .box.bad")).to_have_count(0)
-    assert "app=" not in apps.inner_html()
+    assert "selects" not in apps.inner_html()
     broken.click()
     assert learner.visitor.axe_violations() == []
     page.get_by_role("button", name="kubectl describe").click()
     expect(page.locator("#terminal")).to_contain_text("Selector:")
 
     page.get_by_role("button", name="Hint", exact=True).click()
-    expect(apps.locator(".explanation")).to_contain_text("app=")
+    expect(apps.locator(".explanation")).to_contain_text("The Service selects")
     learner.wait_for_server()
     page.reload()
-    expect(apps.locator(".explanation")).to_contain_text("app=")
+    expect(apps.locator(".explanation")).to_contain_text("The Service selects")
 
 
 def test_a_cue_switches_every_screen_to_the_apps_view(visit: Visit, site: Site) -> None:

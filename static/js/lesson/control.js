@@ -66,7 +66,7 @@ function customers(page) {
 /** Draw the acts of a thing where it stands. */
 function handle(page, found, look) {
   const { places, apps } = page;
-  const at = found && (apps ? boxInApps(page, found) : boxOf(places, found.kind, found.key));
+  const at = found && locate(page, found);
   if (!at) return null;
   const isMenu = !look;
   if (page.isPhone && !isMenu) return !apps && tappable(page, at, found);
@@ -110,11 +110,13 @@ function positionedInApps(apps, { x, y, w, h: tall, cardRight }, kind, isMenu) {
   return `left:${x + w / 2}px;top:${y + tall + GAP_PX}px;transform:translateX(-50%)`;
 }
 
-/** Return whether the step's control has no place in the picture, so that it has to appear below the text. */
+/** Return whether a control or a menu has no place in the picture, so that it has to appear below the text. */
 export function isControlBelowText(page) {
-  const found = page.apps && !page.free && lit(page);
-  return Boolean(found) && !boxInApps(page, found);
+  const found = page.free ? selected(page) : page.apps && lit(page);
+  return Boolean(found) && !locate(page, found);
 }
+
+const locate = (page, found) => (page.apps ? boxInApps(page, found) : page.places && boxOf(page.places, found.kind, found.key));
 
 /** On a phone the button is under the thumb; the thing itself can be tapped as well. */
 function tappable({ lab, places: { scale, left, top } }, { x, y, w, h: tall }, { acts }) {
@@ -134,7 +136,7 @@ function selected({ lab: { store } }) {
 /** Draw the lit control once more under the thumb, where the picture is small. */
 export function underThumb(page) {
   const { free } = page;
-  const found = free ? page.isPhone && selected(page) : lit(page);
+  const found = free ? (page.isPhone || isControlBelowText(page)) && selected(page) : lit(page);
   return found && [
     free && h("b", { class: "chosen", key: "chosen" }, found.key.split("/").at(-1) || t("Control plane")),
     found.acts.map((act) => button(page, act, free ? "less" : "main", !free && found.acts.length === 1)), refusal(page.lab.store)];
