@@ -11,6 +11,11 @@ from tests.clusterlab.running import Site
 SMALLEST_TEXT_PX = """apps => Math.min(...[...apps.querySelectorAll("*")]
   .filter((each) => [...each.childNodes].some((node) => node.data?.trim()))
   .map((each) => parseFloat(getComputedStyle(each).fontSize) * (each.getScreenCTM?.().a ?? 1)))"""
+RECORD_FLIGHTS = """() => {
+  const { animate } = Element.prototype;
+  globalThis.flights = [];
+  Element.prototype.animate = function (...options) { flights.push(this); return animate.apply(this, options); };
+}"""
 
 
 @pytest.mark.parametrize(
@@ -26,10 +31,14 @@ def test_a_lesson_step_shows_a_deployment_with_a_working_control(
     loaded = page.evaluate("performance.getEntriesByType('resource').map(each => each.name).join()")
     assert "apps/switcher" in loaded and "apps/view" not in loaded
     learner.answer("recall", "b")
+    page.evaluate(RECORD_FLIGHTS)
+    page.emulate_media(reduced_motion="no-preference")
     learner.press_continue()
-    learner.answer("predict", "c")
 
     expect(page.get_by_role("group", name="Deployment cart")).to_be_visible()
+    assert page.evaluate("flights.length") == 4
+    page.emulate_media(reduced_motion="reduce")
+    learner.answer("predict", "c")
     expect(page.locator(".apps .app")).to_have_count(1)
     expect(page.locator(".apps .tile.lit")).to_have_count(1)
     doomed = page.locator(".apps .tile.lit").get_attribute("data-key")

@@ -62,8 +62,8 @@ export class Switcher {
     for (const [key, { tile, box }] of this.podBoxes()) {
       const from = departures.get(key)?.box;
       if (!from) continue;
-      // In the Nodes view, a tile moves in the units of the SVG element, which is scaled.
-      const scale = tile.parentNode.getScreenCTM?.().a ?? 1;
+      // In the Nodes view, a tile moves in the units of the SVG element, which is scaled. So is a class's projector.
+      const scale = tile.parentNode.getScreenCTM?.().a ?? box.width / tile.offsetWidth;
       const start = `${(from.left - box.left) / scale}px ${(from.top - box.top) / scale}px`;
       tile.animate({ translate: [start, "0px 0px"] }, { duration: FLIGHT_MS, easing: "cubic-bezier(.5, 0, .2, 1)" });
     }

@@ -15,7 +15,9 @@ export function podIn({ slots, view, lights, laneOf }, key, pod, place, hasLit) 
     address: shows.includes("addresses"), version: shows.includes("versions"), label: shows.includes("labels"),
     holds: shows.includes("containers"),
   };
-  return h("g", { key: `pod ${key}`, class: `arriving ${hasLit && !isLit ? "aside" : ""}` },
+  // The view switcher finds pods by these attributes, which a tile only has when it can be selected.
+  const identity = !view.actions && { "data-kind": "Pod", "data-key": key };
+  return h("g", { key: `pod ${key}`, class: `arriving ${hasLit && !isLit ? "aside" : ""}`, ...identity },
     tile(view.actions, key, pod, at, place.tile, {
       lane: laneOf(pod), ...says, isCalm: true,
       // Whatever the cluster believes of it: it runs, and users are answered.

@@ -77,7 +77,7 @@ function hasUses(store, rows) {
 }
 
 /** Return whether a step's `light` names an object of the Apps view. */
-export function isLit(store, light, kind, key) {
+function isLit(store, light, kind, key) {
   const names = [`${kind.toLowerCase()}/${key.split("/").at(-1)}`];
   if (kind === "Ingress") names.push("ingress", "users");
   const pod = kind === "Pod" && store.table("pod")[key];
