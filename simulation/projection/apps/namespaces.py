@@ -50,5 +50,5 @@ def _is_full(used: str, hard: str) -> bool:
     try:
         return parse_quantity(used) >= parse_quantity(hard)
     except ValueError:
-        # The API server stores a quota's status without validating it.
+        # A lab from an earlier release may hold a status that was never validated.
         return False

@@ -221,7 +221,9 @@ PersistentVolumeClaimSpec: accessModes=*s selector=LabelSelector
   resources=VolumeResourceRequirements volumeName=s storageClassName=s volumeMode=s
   dataSource=TypedLocalObjectReference dataSourceRef=TypedObjectReference
   volumeAttributesClassName=s
-PersistentVolumeClaimStatus: *
+PersistentVolumeClaimStatus: phase=s accessModes=*s capacity={q}
+  conditions=*PersistentVolumeClaimCondition allocatedResources={q} allocatedResourceStatuses={s}
+  currentVolumeAttributesClassName=s modifyVolumeStatus=ModifyVolumeStatus
 PersistentVolumeClaimTemplate: metadata=ObjectMeta spec=PersistentVolumeClaimSpec
 PersistentVolumeClaimVolumeSource: claimName=s readOnly=b
 PersistentVolumeSpec: capacity={q} accessModes=*s claimRef=ObjectReference
@@ -231,7 +233,7 @@ PersistentVolumeSpec: capacity={q} accessModes=*s claimRef=ObjectReference
   glusterfs=a rbd=a iscsi=a cinder=a cephfs=a fc=a flocker=a flexVolume=a azureFile=a
   vsphereVolume=a quobyte=a azureDisk=a photonPersistentDisk=a portworxVolume=a scaleIO=a
   storageos=a
-PersistentVolumeStatus: *
+PersistentVolumeStatus: phase=s message=s reason=s lastPhaseTransitionTime=t
 Pod: apiVersion=s kind=s metadata=ObjectMeta spec=PodSpec status=PodStatus
 PodAffinity: requiredDuringSchedulingIgnoredDuringExecution=*PodAffinityTerm
   preferredDuringSchedulingIgnoredDuringExecution=*WeightedPodAffinityTerm
@@ -290,7 +292,7 @@ ResourceMetricSource: name=s target=MetricTarget
 ResourceQuota: apiVersion=s kind=s metadata=ObjectMeta spec=ResourceQuotaSpec
   status=ResourceQuotaStatus
 ResourceQuotaSpec: hard={q} scopes=*s scopeSelector=ScopeSelector
-ResourceQuotaStatus: *
+ResourceQuotaStatus: hard={q} used={q}
 ResourceRequirements: limits={q} requests={q} claims=*ContainerClaim
 Role: apiVersion=s kind=s metadata=ObjectMeta rules=*PolicyRule
 RoleBinding: apiVersion=s kind=s metadata=ObjectMeta subjects=*Subject roleRef=RoleRef

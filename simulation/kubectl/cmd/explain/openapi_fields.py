@@ -280,9 +280,7 @@ ParamRef: name namespace parameterNotFoundAction selector=LabelSelector
 ParentReference: group name! namespace resource!
 PersistentVolumeClaimCondition: lastProbeTime lastTransitionTime message reason status! type!
 PersistentVolumeClaimSpec: volumeMode(Block,Filesystem)
-PersistentVolumeClaimStatus: accessModes=*s allocatedResourceStatuses={s} allocatedResources={q}
-  capacity={q} conditions=*PersistentVolumeClaimCondition currentVolumeAttributesClassName
-  modifyVolumeStatus=ModifyVolumeStatus phase(Bound,Lost,Pending)
+PersistentVolumeClaimStatus: phase(Bound,Lost,Pending)
 PersistentVolumeClaimTemplate: spec!
 PersistentVolumeClaimVolumeSource: claimName!
 PersistentVolumeSpec: awsElasticBlockStore=AWSElasticBlockStoreVolumeSource
@@ -296,8 +294,7 @@ PersistentVolumeSpec: awsElasticBlockStore=AWSElasticBlockStoreVolumeSource
   quobyte=QuobyteVolumeSource rbd=RBDPersistentVolumeSource scaleIO=ScaleIOPersistentVolumeSource
   storageos=StorageOSPersistentVolumeSource volumeMode(Block,Filesystem)
   vsphereVolume=VsphereVirtualDiskVolumeSource
-PersistentVolumeStatus: lastPhaseTransitionTime message
-  phase(Available,Bound,Failed,Pending,Released) reason
+PersistentVolumeStatus: phase(Available,Bound,Failed,Pending,Released)
 PhotonPersistentDiskVolumeSource: fsType pdID!
 PodAffinityTerm: topologyKey!
 PodCertificateProjection: keyType! signerName!
@@ -368,7 +365,6 @@ ResourceMetricSource: name! target!
 ResourceMetricStatus: current!=MetricValueStatus name!
 ResourcePolicyRule: apiGroups!=*s clusterScope=b namespaces=*s resources!=*s verbs!=*s
 ResourcePool: generation!=i name! resourceSliceCount!=i
-ResourceQuotaStatus: hard={q} used={q}
 ResourceRequirements: claims=*ResourceClaim
 ResourceSlice: apiVersion kind metadata=ObjectMeta spec!=ResourceSliceSpec
 ResourceSliceSpec: allNodes=b devices=*Device driver! nodeName nodeSelector=NodeSelector
