@@ -1,5 +1,6 @@
 """Frames for a lab's viewers: a delta since the previous frame, or a full snapshot."""
 
+import logging
 from typing import Any
 
 from clusterlab import clock
@@ -7,8 +8,11 @@ from clusterlab.runtime import limits
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import Instant
 from simulation.lab.lab import Lab
+from simulation.projection.deltas import Delta
 from simulation.projection.frame import FrameFolder
 from simulation.projection.topics import TOPICS
+
+log = logging.getLogger(__name__)
 
 IDLE_FRAME_PERIOD_S = 1.0
 """How often viewers get a time update from a lab in which nothing is happening."""
@@ -27,6 +31,7 @@ class FrameStream:
         self.pace_row: Shown = {}
         self.watch_row: Shown | None = None
         self._subscribed_until: dict[str, float] = {}
+        self._retry_topics_at = 0.0
 
     def subscribe(self, topics: object) -> None:
         """Include some topics' tables in the frames for a while. Raise Refused for an unknown topic."""
@@ -44,8 +49,7 @@ class FrameStream:
     def news(self, now: Instant, pace: Shown, watch: Shown | None) -> list[dict[str, Any]]:
         """Return the frames of a turn: a delta if anything changed."""
         now_s = clock.monotonic()
-        self.folder.subscribe([each for each, end in self._subscribed_until.items() if now_s < end])
-        delta, messages = self.folder.delta()
+        delta, messages = self._read_delta(now_s)
         changed = pace != self.pace_row or watch != self.watch_row
         quiet = not (delta or messages or changed)
         # Pages run a playing lab's clock themselves, but only a frame moves a paused lab's clock.
@@ -68,6 +72,19 @@ class FrameStream:
         if watch != self.watch_row:
             frame["watch"] = self.watch_row = watch
         return [frame]
+
+    def _read_delta(self, now_s: float) -> tuple[Delta, list[list[Any]]]:
+        """Read the lab. A bug in an optional table costs only those tables, so a viewer can't stop a lab."""
+        topics = [each for each, end in self._subscribed_until.items() if now_s < end]
+        if topics and now_s >= self._retry_topics_at:
+            self.folder.subscribe(topics)
+            try:
+                return self.folder.delta()
+            except Exception:
+                log.exception("Could not build a frame with the optional tables")
+                self._retry_topics_at = now_s + limits.SUBSCRIPTION_S
+        self.folder.subscribe(())
+        return self.folder.delta()
 
     def everything(self, now: Instant, pace: Shown, watch: Shown | None) -> dict[str, Any]:
         """Return a snapshot, for viewers that have nothing to build on."""

@@ -8,6 +8,7 @@ from collections.abc import Iterable
 from functools import cached_property
 from typing import cast
 
+from simulation.kernel.budget import charge, charge_each
 from simulation.kube.objects.kinds import AnyObject, kind_of
 from simulation.kube.objects.meta import Labels
 from simulation.kube.objects.pod import Pod, PodTemplateSpec
@@ -149,6 +150,7 @@ class LabelIndex:
             self._by_namespace.setdefault(workload.namespace, []).append(workload)
             self._by_name.setdefault((workload.namespace, workload.name), []).append(workload)
             for labels in workload.label_sets:
+                charge(10 + len(labels))
                 for label in labels.items():
                     entry = self._by_label.setdefault((workload.namespace, *label), {})
                     entry[workload.key] = workload
@@ -160,6 +162,7 @@ class LabelIndex:
         fewest = min(
             (self._by_label.get((namespace, *each), {}) for each in selector.items()), key=len
         )
+        charge(2 * len(fewest))
         return [
             each
             for each in fewest.values()
@@ -172,7 +175,7 @@ class LabelIndex:
         All labels but one have to match. If several workloads are equally close, none is returned.
         """
         found: dict[str, Workload] = {}
-        for workload in self._candidates(namespace, name, selector):
+        for workload in charge_each(self._candidates(namespace, name, selector), 5):
             labels = workload.template.metadata.labels
             missing = [key for key, value in selector.items() if labels.get(key) != value]
             if len(missing) == 1 and workload.name == name:
@@ -204,6 +207,7 @@ class LabelIndex:
     def _by_variant(self) -> dict[tuple[str, str], list[Workload]]:
         found: dict[tuple[str, str], list[Workload]] = {}
         for (namespace, key, value), workloads in self._by_label.items():
+            charge(len(value))
             for variant in _variants(value) if key != HASH_LABEL else ():
                 found.setdefault((namespace, variant), []).extend(workloads.values())
         return found

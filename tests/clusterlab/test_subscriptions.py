@@ -6,6 +6,8 @@ from clusterlab.labs import protocol
 from clusterlab.runtime import limits, lookback
 from clusterlab.runtime.host import Host
 from clusterlab.runtime.lifecycle import open_lab
+from simulation.projection import topics
+from simulation.projection.apps.tables import AppTables
 from simulation.projection.deltas import apply
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -46,6 +48,30 @@ def test_a_subscription_brings_rows_until_it_expires(clock):
 
     clock.advance(2)
     assert not viewer.tables()
+
+
+def test_a_bug_in_an_optional_table_costs_only_that_table(clock, monkeypatch, caplog):
+    viewer = Viewer()
+    viewer.subscribe(["apps"])
+    with monkeypatch.context() as patch:
+        patch.setattr(AppTables, "read", lambda *_: 1 / 0)
+        assert not viewer.tables() and not viewer.tables() and viewer.state["pod"]
+    assert [each.exc_info[0] for each in caplog.records if each.exc_info] == [ZeroDivisionError]
+
+    clock.advance(limits.SUBSCRIPTION_S)
+    viewer.subscribe(["apps"])
+    assert viewer.tables() == {"app", "namespace"}
+
+
+def test_toggling_a_subscription_builds_its_tables_once(monkeypatch):
+    viewer, built = Viewer(), []
+    monkeypatch.setattr(topics, "AppTables", lambda: built.append(1) or AppTables())
+
+    for tables in (["apps"], [], ["problems"], ["apps"]):
+        viewer.subscribe(tables)
+        viewer.tables()
+
+    assert len(built) == 1
 
 
 def test_a_subscription_survives_a_replay_of_the_lab():

@@ -3,15 +3,19 @@
 import gc
 from collections import Counter
 from collections.abc import Iterator
+from contextlib import suppress
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 
+from simulation.kernel.reasons import Refused
 from simulation.kernel.units import SECOND
 from simulation.lab import commands, queries
 from simulation.lab.conditions.observer import Observer, Stop, Watch
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
+from simulation.projection.topics import TOPICS
 from tests.laws.test_lab_laws import newborn
 
 MANIFEST = """
@@ -50,6 +54,23 @@ LINES = [
     "kubectl logs deployment/web --tail=3",
     "power-off",
 ]
+QUERIES = [
+    *(
+        {"ask": ask, "kind": kind, "key": key}
+        for ask in ("object", "why", "download")
+        for kind, key in (
+            ("Deployment", "default/probe"),
+            ("Service", "default/web"),
+            ("Pod", "kube-system/etcd-cp-1"),
+            ("ServiceAccount", "default/default"),
+            ("Pod", "default/missing"),
+        )
+    ),
+    *({"ask": "request", "url": url} for url in ("shop.local/cart", "web", "ftp://a", "a:b")),
+    {"ask": "placement", "pod": "kube-system/etcd-cp-1"},
+    {"ask": "senders"},
+    {"ask": "new-app"},
+]
 STOPS = {
     "off": Stop('!machine("worker-3").on'),
     "never": Stop('pods("web").exists(pod, pod.status == "Failed") && seconds() < 0'),
@@ -72,6 +93,7 @@ def live_a_full_life() -> None:
     """Let much happen to a lab, look at it, and drop it."""
     lab = Lab.thaw(*newborn(3))
     folder = FrameFolder(lab)
+    folder.subscribe(TOPICS)
     folder.snapshot()
     watch = Watch(stops=STOPS, near={"off": "!writes()"}, reads={"pods": 'pods("web")'})
     observer = Observer(lab.world, watch)
@@ -83,6 +105,11 @@ def live_a_full_life() -> None:
         folder.delta()
         for line in LINES:
             queries.answer(lab, {"ask": "line", "line": line})
+        for query in QUERIES:
+            with suppress(Refused):
+                queries.answer(lab, query)
+    with patch("simulation.lab.inspect.download.FILES_BYTES_MAX", 0), suppress(Refused):
+        queries.answer(lab, {"ask": "download"})
     lab.digest()
     lab.freeze()
 

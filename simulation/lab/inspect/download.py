@@ -67,7 +67,7 @@ NAME_FIELDS = {
 def download_manifests(lab: Lab, question: Json) -> Json:
     """Answer the `download` query, which is about the whole lab unless it has a kind and a key."""
     world = lab.world
-    too_large = Refused("download-too-large", limit_bytes=FILES_BYTES_MAX)
+    text: str | None
     try:
         with use_budget():
             if "kind" in question:
@@ -80,9 +80,9 @@ def download_manifests(lab: Lab, question: Json) -> Json:
                 name, objects = "clusterlab", _user_objects(world)
             text = "---\n".join(_document(world, each) for each in sorted(objects, key=_order))
     except (BudgetExceeded, RecursionError):
-        raise too_large from None
-    if len(text.encode()) > FILES_BYTES_MAX:
-        raise too_large
+        text = None
+    if text is None or len(text.encode()) > FILES_BYTES_MAX:
+        raise Refused("download-too-large", limit_bytes=FILES_BYTES_MAX)
     return {"name": f"{name}.yaml", "yaml": text}
 
 

@@ -6,12 +6,11 @@ from simulation.kube.controllers.framework.history import (
     RevisionOwner,
     list_revisions,
     revision_number,
-    revision_template,
 )
 from simulation.kube.objects.kinds import AnyObject
-from simulation.kube.objects.pod import PodTemplateSpec
 from simulation.kube.objects.workload import CronJob, Deployment, Job
-from simulation.kube.store.indexes import REPLICA_SETS_BY_OWNER, owner_uid
+from simulation.kube.rules.unstructured import get_map, get_maps, get_string
+from simulation.kube.store.indexes import JOBS_BY_OWNER, REPLICA_SETS_BY_OWNER
 from simulation.kube.store.view import View
 from simulation.kube.world import World
 from simulation.kubectl.cmd.util.writes import CHANGE_CAUSE
@@ -23,27 +22,35 @@ def workload_history(world: World, obj: AnyObject) -> list[Json]:
     if isinstance(obj, Deployment):
         sets = [each for _, each in world.store.by(REPLICA_SETS_BY_OWNER, obj.metadata.uid)]
         return [
-            _revision(each, revision_of(each), each.spec.template)
+            _revision(
+                each, revision_of(each), [e.image for e in each.spec.template.spec.containers]
+            )
             for each in sorted(sets, key=revision_of, reverse=True)[:WORKLOAD_HISTORY_MAX]
         ]
     if isinstance(obj, RevisionOwner):
         return [
-            _revision(each, revision_number(each), revision_template(each, world.calendar))
+            _revision(each, revision_number(each), _revision_images(each.rest))
             for each in list_revisions(obj, View(world.store))[::-1][:WORKLOAD_HISTORY_MAX]
         ]
     if isinstance(obj, CronJob):
-        jobs = [each for each in world.store.list(Job) if owner_uid(each) == obj.metadata.uid]
+        jobs = [each for _, each in world.store.by(JOBS_BY_OWNER, obj.metadata.uid)]
         jobs.sort(key=lambda each: each.metadata.creation_timestamp or 0, reverse=True)
         return [_job(each) for each in jobs[:WORKLOAD_HISTORY_MAX]]
     return []
 
 
-def _revision(holder: AnyObject, number: int, template: PodTemplateSpec) -> Json:
+def _revision(holder: AnyObject, number: int, images: list[str]) -> Json:
     return {
         "revision": number,
-        "images": [each.image for each in template.spec.containers],
+        "images": images,
         "cause": holder.metadata.annotations.get(CHANGE_CAUSE, ""),
     }
+
+
+def _revision_images(revision: Json) -> list[str]:
+    # Anyone can write a ControllerRevision, and the API server doesn't validate its data.
+    template = get_map(get_map(get_map(revision, "data"), "spec"), "template")
+    return [get_string(each, "image") for each in get_maps(get_map(template, "spec"), "containers")]
 
 
 def _job(job: Job) -> Json:

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Hashable, Iterable
 from typing import NamedTuple, TypeVar
 
+from simulation.kernel.budget import allow_slice
 from simulation.kernel.units import Instant
 from simulation.kube.api.printing.pods import pod_status
 from simulation.kube.objects.pod import Pod, PodSpec
@@ -95,6 +96,7 @@ class PodIndex:
             keys.update(self._consumers.get(source, ()))
         checker, changed = StalenessChecker(world), []
         for key in keys:
+            allow_slice(30)
             pod, old = world.store.get(Pod, key), self.summaries.get(key)
             references = self._track_configs(key, pod)
             staleness = checker.check(pod, references) if pod and references else Staleness()

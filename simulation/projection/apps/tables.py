@@ -6,6 +6,7 @@ A row is rebuilt only if its plan changed (wiring.py), or something that it was 
 from collections import Counter
 from typing import NamedTuple, TypeVar
 
+from simulation.kernel.budget import allow_slice
 from simulation.kernel.units import Instant
 from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.kinds import AnyObject
@@ -129,6 +130,7 @@ class AppTables:
             return
         builder = RowBuilder(world, self._plans[key], self._pods, self._endpoints)
         row = builder.build()
+        allow_slice(20 * builder.parts)
         # Deltas skip a row that is still the same object.
         self._built[key] = BuiltRow(
             old.row if old and old.row == row else row, builder.parts, builder.inputs

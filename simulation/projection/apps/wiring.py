@@ -5,6 +5,7 @@ Wiring changes only when objects come, go or are edited, so most frames reuse it
 
 from dataclasses import dataclass, field
 
+from simulation.kernel.budget import allow_slice
 from simulation.kernel.units import Instant
 from simulation.kube.controllers import root_ca_publisher
 from simulation.kube.controllers.statefulset.claims import template_name
@@ -88,6 +89,7 @@ class Wiring:
         workloads = list_workloads(store)
         self._index = LabelIndex(workloads)
         for workload in workloads:
+            allow_slice(50)
             self._add_workload(workload)
         self._add_services(world)
         self._add_policies()
@@ -163,8 +165,10 @@ class Wiring:
                 if each[1].startswith(f"{service.metadata.namespace}/")
                 for secret in certificates.get(each, ())
             ]
+            front = {"service": fields, "sources": own}
+            allow_slice(20 + len(plans))
             for plan in plans:
-                plan.fronts.append({"service": fields, "sources": own})
+                plan.fronts.append(front)
                 plan.references += secrets
         dangling: dict[tuple[str, str], dict[str, list[Row]]] = {}
         for key, own in sources.items():
@@ -206,9 +210,11 @@ class Wiring:
     def _select(self, obj: AnyObject, selector: LabelSelector | None) -> list[Workload]:
         if selector is None:
             return []
+        candidates = self._index.select(obj.metadata.namespace, selector.match_labels)
+        allow_slice(len(candidates) * (1 + len(selector.match_expressions)))
         return [
             each
-            for each in self._index.select(obj.metadata.namespace, selector.match_labels)
+            for each in candidates
             if not selector.match_expressions
             or any(matches_selector(selector, labels) for labels in each.label_sets)
         ]
@@ -319,6 +325,7 @@ def _ingress_controller_objects(store: Store) -> set[tuple[str, str]]:
         return store.get(ConfigMap, key)
 
     for ingress in store.list(Ingress):
+        allow_slice(200)
         parse_options(ingress, AnnotationResolver(get_secret, get_config_map, {}))
         for each in ingress.spec.tls:
             found.add(("Secret", f"{ingress.metadata.namespace}/{each.secret_name}"))

@@ -8,6 +8,7 @@ from itertools import islice
 
 from msgspec.structs import replace
 
+from simulation.kernel.budget import allow_slice
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Json, Record
 from simulation.kube.api.printing.common import selector_to_string
@@ -172,6 +173,7 @@ def _caller_problem(scan: Scan, pod: Pod, shown: str, reason: Reason) -> Problem
 def _check_policies(
     scan: Scan, policies: list[Policy], connection: Connection
 ) -> Iterator[Problem]:
+    allow_slice(5 * len(policies))
     start, end = connection.start, end_of(scan.world, connection.receiver)
     ends = explain_connection(policies, start, end, connection.port)
     blocked = [(direction, isolating) for direction, isolating, allowing in ends if not allowing]

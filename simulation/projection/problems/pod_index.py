@@ -5,6 +5,7 @@ A pod's groups depend on the Pod object alone, so only changed pods are filed ag
 
 from typing import NamedTuple
 
+from simulation.kernel.budget import allow_slice
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.objects.pod import ContainerStatus, Pod
 from simulation.kube.rules.pods import get_condition, is_active, is_ready, is_terminating
@@ -76,6 +77,7 @@ class PodIndex:
         """File the pods that have changed."""
         changed = [each.key for each in news.changes if each.kind == "Pod"]
         for key in dict.fromkeys([*self._filed, *store.keys(Pod)] if news.is_all else changed):
+            allow_slice(10)
             pod = store.get(Pod, key)
             filed = (_cohort_of(pod), _suspicions(pod)) if pod is not None else (None, {})
             before = self._filed.pop(key, (None, {}))

@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from difflib import SequenceMatcher
 from itertools import islice
 
+from simulation.kernel.budget import allow_slice
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
@@ -109,6 +110,7 @@ def join_similar(wanted: str, names: Iterable[str]) -> str:
     matcher = SequenceMatcher(b=wanted.lower())
 
     def distance(name: str) -> tuple[float, str]:
+        allow_slice(len(name))
         matcher.set_seq1(name.lower())
         return -matcher.quick_ratio(), name
 

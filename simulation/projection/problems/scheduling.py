@@ -6,6 +6,7 @@ nodes that came closest, because those are the ones that the user can do somethi
 
 from decimal import Decimal
 
+from simulation.kernel.budget import allow_slice
 from simulation.kernel.reasons import Reason
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
@@ -71,6 +72,7 @@ class NodeCapacity:
         for node in nodes:
             name = node.metadata.name
             if name not in self._nodes:
+                allow_slice(100)
                 info = self._nodes[name] = NodeInfo(name)
                 update_node_info(node, info)
                 for _, pod in store.by(PODS_BY_NODE, name):

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterator
 
+from simulation.kernel.budget import allow_slice
 from simulation.kernel.reasons import Reason
 from simulation.kube.controllers.endpointslice.controller import find_target_port
 from simulation.kube.controllers.statefulset.controller import NAME_LABEL
@@ -47,6 +48,7 @@ def find_service_problems(
     """Yield the problems of Services. explained: the apps whose own problem accounts for unready pods."""
     busy = list_busy_services(scan.world)
     for service in scan.store.list(Service):
+        allow_slice(30)
         if not service.spec.selector or service.spec.external_name or is_system_service(service):
             continue
         key, pods = key_of(service), scan.pods_behind(service)

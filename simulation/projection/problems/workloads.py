@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 
+from simulation.kernel.budget import allow_slice
 from simulation.kernel.reasons import Reason
 from simulation.kube.controllers.framework.job_status import finished_condition
 from simulation.kube.controllers.podautoscaler import ScaleUnavailableError, get_scale_target
@@ -37,6 +38,7 @@ NO_SAMPLES_YET = ("no metrics returned", "pods might be unready", "no pods retur
 def find_template_problems(scan: Scan, workloads: list[Workload]) -> Iterator[Problem]:
     """Yield what the next pod of each workload would be missing."""
     for workload in workloads:
+        allow_slice(20)
         obj = workload.obj
         is_done = isinstance(obj, Job) and finished_condition(obj) is not None
         if not is_done and not isinstance(obj, Pod):

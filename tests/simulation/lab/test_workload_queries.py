@@ -57,3 +57,18 @@ def test_every_suggested_image_starts_and_listens_on_its_port():
     )
 
     assert [each.metadata.name for each in lab.world.store.list(Pod) if not is_ready(each)] == []
+
+
+def test_a_revision_with_malformed_data_is_listed_without_images():
+    lab = apply(opened(1), BLOG)
+    [revision] = [e for e in lab.world.store.keys("ControllerRevision") if e.startswith("blog/db-")]
+    patch = '{"data":{"spec":{"template":{"spec":{"containers":true}}}}}'
+    run(
+        lab,
+        f"kubectl -n blog patch controllerrevision {revision[5:]} --type=merge -p {patch}",
+        seconds=1,
+    )
+
+    answer = queries.answer(lab, {"ask": "object", "kind": "StatefulSet", "key": "blog/db"})
+
+    assert answer["history"][-1]["images"] == []

@@ -5,6 +5,7 @@ import json
 
 import pytest
 
+from simulation.kernel import budget
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.lab import commands
 from simulation.projection import topics
@@ -299,13 +300,14 @@ def test_a_namespace_shows_its_quotas(blog):
         ("quota objects", {"used": {"pods": "x"}}),
     ],
 )
-def test_a_malformed_status_breaks_no_frame(blog, target, status):
-    blog.folder.subscribe(topics.TOPICS)
+def test_a_malformed_status_is_rejected(blog, target, status):
+    patch = json.dumps({"status": status})
 
-    blog.patch(f"-n blog {target} --subresource=status", {"status": status}, wait=0)
+    result = typed(
+        blog.lab, f"kubectl patch -n blog {target} --subresource=status --type=merge -p '{patch}'"
+    )
 
-    assert blog.rows["blog/StatefulSet/db"]["groups"][0]["pods"][0]["claims"][0]["size"] == "1Gi"
-    assert not blog.tables["namespace"]["blog"]["quotas"][0]["full"]
+    assert result.status == 1 and "The request is invalid" in result.stderr, result.text
 
 
 def test_variables_and_sub_paths_stay_stale_until_a_restart(blog):
@@ -416,6 +418,21 @@ def test_a_lab_without_subscribers_computes_nothing(shop, monkeypatch):
     shop.run("kubectl scale deployment web --replicas=2")
 
     assert not {"app", "namespace"} & {*shop.tables, *FrameFolder(shop.lab).snapshot()}
+
+
+@pytest.mark.parametrize("topic", topics.TOPICS)
+def test_a_host_can_serve_other_labs_while_a_table_reads_the_pods(shop, topic):
+    def count_slices():
+        folder, slices = FrameFolder(shop.lab), []
+        folder.subscribe([topic])
+        with budget.time_slices(lambda: slices.append(1)):
+            folder.snapshot()
+        return len(slices)
+
+    before = count_slices()
+    shop.run("kubectl scale deployment web --replicas=250", wait=MINUTE)
+
+    assert count_slices() > before
 
 
 def test_scaling_reads_only_the_new_pod_and_rebuilds_only_its_row(shop, monkeypatch):

@@ -46,6 +46,8 @@ def _sidecars(pod: Pod) -> dict[str, Container]:
 
 def _unfinished(pod: Pod) -> tuple[int, str]:
     """Return how many init containers are done, and the word of the one that is not, if any."""
+    if not pod.status.init_container_statuses:
+        return 0, ""
     total = len(pod.spec.init_containers)
     sidecars = _sidecars(pod)
     for number, status in enumerate(pod.status.init_container_statuses):
