@@ -1,7 +1,7 @@
 // The page of a lab: wires the connection, what is known, and what is drawn.
 
 import { h, render } from "preact";
-import { problemList } from "./apps/problems.js";
+import { problemList } from "./apps/problem-list.js";
 import { Switcher } from "./apps/switcher.js";
 import { appsTools } from "./apps/tools.js";
 import { Lab } from "./net/lab.js";
@@ -283,10 +283,11 @@ function redraw(now) {
   store.judged = null;
   keepFocus(() => {
     render(!isBare && switcher.buttons(actions.view), $("views"));
-    problemList($("problem-list"), store, actions, now);
+    if (!isBare) problemList($("problem-list"), store, actions, now);
     render(!isBare && strip()?.workloadStrip(store, actions), $("workloads"));
     render(switcher.shown === "apps" && appsTools(store, actions), $("apps-tools"));
-    document.body.classList.toggle("inspecting", Boolean(store.selection));
+    // A node's panel leaves room for the clocks of its outage.
+    document.body.classList.toggle("inspecting", Boolean(store.selection) && store.selection.kind !== "Node");
     render(isBare ? [story(store, actions), END] : happens(now), $("lesson"));
     render(toolbar(store, actions, now), $("controls"));
     const hasTime = phone.matches || store.isPast || store.beside.has("timeline");
@@ -351,7 +352,13 @@ if (!isStage) {
   dock.start();
   showBeside();
   phone.addEventListener("change", showBeside);
-  for (const button of document.querySelectorAll("[data-opens]")) button.onclick = () => store.beside.turn(button.dataset.opens);
+  for (const button of document.querySelectorAll("[data-opens]")) button.onclick = () => {
+    store.beside.turn(button.dataset.opens);
+    if (button.dataset.opens !== "experiments" || !store.beside.has("experiments") || phone.matches) return;
+    // The experiments are at the top of the story's column, which a selection leaves little room for.
+    store.select(null);
+    $("lesson").scrollTo(0, 0);
+  };
   moreBelow(document.querySelector(".side > .end"));
   $("system").onclick = actions.toggleSystem;
   setInterval(() => learnDetail(lab), DETAIL_MS);

@@ -77,7 +77,7 @@ def test_the_problem_list_leads_from_the_nodes_view_to_the_problem_by_keyboard(
     play(visitor, CASES["config map"].breaks)
 
     page.locator("#problem-list summary").press("Enter")
-    expect(page.locator("#problem-list li")).to_contain_text("ConfigMap settings")
+    expect(page.locator("#problem-list li")).to_contain_text("demo · ConfigMap settings")
     assert visitor.axe_violations() == []
     page.keyboard.press("Tab")
     page.keyboard.press("Enter")
@@ -87,6 +87,20 @@ def test_the_problem_list_leads_from_the_nodes_view_to_the_problem_by_keyboard(
     expect(page.locator("#inspector .diagnosis")).to_contain_text("doesn’t exist")
     card.press("ArrowLeft")
     expect(page.locator('[data-app="default/Deployment/demo"] .workload :focus')).to_be_visible()
+
+
+def test_the_header_shows_an_outage_before_the_cluster_notices_it(visit: Visit) -> None:
+    visitor = visit().open_lab()
+    count = visitor.page.locator("#problem-list summary")
+
+    visitor.power_off("worker-3")
+    expect(count).to_contain_text("/s failing")
+    visitor.advance_until_not_ready("worker-3")
+    expect(count).to_contain_text("problem")
+    visitor.power_off("cp-1")
+    visitor.power_off("cp-2")
+    visitor.advance(10)
+    expect(count).to_have_text("No quorum")
 
 
 def test_the_same_pods_fly_between_the_views_and_the_choice_survives_a_reload(visit: Visit) -> None:

@@ -41,6 +41,14 @@ test("a frame of another history does turn the clock back", () => {
   assert.equal(head.now(10), 20_000);
 });
 
+test("pausing sets a clock that ran ahead back to the lab's time", () => {
+  const head = new Playhead();
+  head.sync(1000, 0, running(8));
+  assert.equal(head.now(500), 5000);
+  head.sync(2000, 500, { paused: true, running_at: 0, waiting: null });
+  assert.equal(head.now(600), 2000);
+});
+
 test("a paused lab stands still", () => {
   const head = new Playhead();
   head.sync(1000, 0, { paused: true, running_at: 0, waiting: null });

@@ -1,7 +1,7 @@
 // Problems in words. The engine finds them, and the page only shows them.
 
-import { h, render } from "preact";
-import { because, between, many, span, t } from "../words.js";
+import { h } from "preact";
+import { because, between, span, t } from "../words.js";
 
 /** Draw a sentence in which backticks mark code. */
 export const withCode = (sentence) => sentence.split("`").map((part, i) => (i % 2 ? h("code", null, part) : part));
@@ -13,23 +13,7 @@ export function explanation(problem, now) {
     isRetried && h("span", { class: "num" }, " ", t("Next try in {span}.", { span: span(between(now, problem.retry_at)) })));
 }
 
-const nameOf = ({ kind, key }) => `${kind} ${key.replace(/^default\//, "")}`;
-
-/** Fill the header's menu with the list of problems. The menu is hidden when nothing is wrong. */
-export function problemList(menu, store, actions, now) {
-  const problems = Object.entries(store.table("problem")).sort(([a, one], [b, other]) => one.level.localeCompare(other.level) || a.localeCompare(b));
-  menu.hidden = !problems.length;
-  menu.open &&= !menu.hidden;
-  const show = (problem) => (event) => {
-    menu.open = false;
-    actions.showProblem(problem, event.detail === 0);
-  };
-  render([
-    h("summary", { class: `pill ${problems[0]?.[1].level}` }, many("{n} problem", "{n} problems", problems.length)),
-    h("ul", { class: "sheet-menu" }, problems.map(([id, problem]) => h("li", { key: id },
-      h("button", { type: "button", onclick: show(problem) }, h("b", null, nameOf(problem.object)), explanation(problem, now))))),
-  ], menu);
-}
+export const nameOf = ({ kind, key }) => `${kind} ${key.replace(/^default\//, "")}`;
 
 /** Return the problems of the selected object. A pod that isn't ready shares its workload's. */
 function problemsOf(store, { kind, key }) {

@@ -39,7 +39,7 @@ function ways(via) {
 
 function way({ how, at }) {
   return {
-    "env": t("As `{name}`", { name: at }),
+    "env": t("As the variable `{name}`", { name: at }),
     "env-from": t("As environment variables"),
     "mount": at ? t("Mounted at `{path}`", { path: at }) : t("As a volume"),
     "image-pull": t("To pull images"),

@@ -37,7 +37,7 @@ function progress(row) {
   const count = { ready: number(row.ready), wanted: number(row.wanted) };
   if (row.kind === "CronJob") return h("code", { "data-term": "cronjob" }, row.schedule);
   if (row.kind === "Job") return h("span", { class: "num" }, t("{ready}/{wanted} completed", count));
-  if (row.kind === "Pod") return h("span", { "data-term": "bare-pod" }, t("No controller will replace it"));
+  if (row.kind === "Pod") return h("span", { "data-term": "bare-pod" }, t("If it dies, nothing replaces it"));
   return h("span", { class: `num ${row.ready < row.wanted ? "state warn" : ""}`, "data-term": "replicas" }, t("{ready}/{wanted} pods ready", count));
 }
 

@@ -5,9 +5,10 @@
 
 import { h } from "preact";
 import { isLed } from "../state/ingresses.js";
-import { many, number, t } from "../words.js";
+import { because, many, number, t } from "../words.js";
 import { lengthOf, rounded, stub, wayTo } from "./layout.js";
 import { chosen, circle, colour, fit, path, rect, text, widthOf, wrapped } from "./pen.js";
+import { glyph } from "./pods.js";
 
 const COMET_SPEED = 165;
 const COMETS_PER_LINE_MAX = 4;
@@ -156,7 +157,10 @@ function internetBox(actions, { x, y, r }, rates) {
 export const controllersOf = (state) => Object.values(state.table("pod")).filter((pod) => pod.ns === "ingress-nginx" && pod.ready).length;
 
 function ingressBox(actions, box, state) {
-  const first = Object.entries(state.table("ingress"))[0];
+  const all = Object.entries(state.table("ingress"));
+  // The box has room for one host, so it names the one that customers call.
+  const called = new Set(Object.values(state.table("route")).map((route) => route.host));
+  const first = all.find(([, ingress]) => called.has(ingress.rules[0]?.host)) ?? all[0];
   const controllers = controllersOf(state);
   const [cx, top] = [box.x + box.w / 2, box.y];
   const host = first?.[1].rules[0]?.host || "*";
@@ -181,6 +185,7 @@ function serviceBox(actions, key, box, state, rate) {
   const count = service.endpoints.length;
   const selected = state.selection?.kind === "Service" && state.selection.key === key;
   const followed = state.follow === key;
+  const problem = Object.values(state.table("problem")).find((each) => each.service === key && each.level === "bad");
   const small = box.h < 36;
   const flat = box.h < 44;
   const style = { size: 11, fill: count ? colour("muted") : colour("bad"), weight: count ? 500 : 650 };
@@ -189,17 +194,18 @@ function serviceBox(actions, key, box, state, rate) {
   const lines = wrapped(said, box.w - 26, style.size, style).slice(0, small ? 0 : flat ? 1 : 2);
   const top = small ? 17 : flat ? 16 : lines.length > 1 ? 15 : 19;
   const listed = count ? many("{n} ready pod", "{n} ready pods", count) : t("no ready pods");
-  const label = `${t("Service")} ${service.name}, ${listed}`;
+  const label = `${t("Service")} ${service.name}, ${listed}${problem ? `, ${because(problem.symptom)}` : ""}`;
   return h("g", { key: `service ${key}`, "data-term": "service", ...chosen(actions, "Service", key, label) },
     path(`M${box.x + 14} ${box.y + box.h}V${box.line}M${box.x + box.w - 14} ${box.y + box.h}V${box.line}`, {
       stroke: colour("muted"), "stroke-dasharray": "1.5 2.5" }),
     rect(box, {
       rx: 11, fill: colour("surface"), "stroke-dasharray": "4 3",
-      stroke: selected ? colour("text") : count === 0 ? colour("bad") : followed ? colour(`l-${service.lane % 6}`) : colour("line2"),
+      stroke: selected ? colour("text") : count === 0 || problem ? colour("bad") : followed ? colour(`l-${service.lane % 6}`) : colour("line2"),
       "stroke-width": followed || selected ? 1.8 : 1.1,
     }),
     rect({ x: box.x + 9, y: box.y + 8, w: 5, h: box.h - 16 }, { rx: 2.5, fill: colour(`l-${service.lane % 6}`) }),
     text(box.x + 22, box.y + top, fit(`svc/${service.name}`, box.w - 28, 12, { mono: true }), { size: 12, weight: 600, mono: true }),
+    problem && glyph(box.x + box.w - 3, box.y + 3, "bad", 1.15),
     lines.map((line, i) => text(box.x + 22, box.y + top + (flat ? 14 : lines.length > 1 ? 13 : 16) + 12.5 * i, line, style)));
 }
 

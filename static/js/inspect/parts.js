@@ -36,7 +36,7 @@ export function tiles(store, actions, pods) {
 
 /** Draw the latest events of the selected object. */
 export function events(store) {
-  const list = store.detail?.events ?? [];
+  const list = (store.detail?.events ?? []).filter((event) => !store.isPast || event.last <= store.now());
   if (!list.length) return null;
   return h("div", { class: "events" }, h("h2", null, t("Events")), h("ul", null, list.slice(-5).reverse().map((e) =>
     h("li", { class: e.type === "Warning" && !e.over ? "bad" : "" },

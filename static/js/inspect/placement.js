@@ -33,7 +33,7 @@ function withoutDecision(answer) {
 const plugins = () => ({
   NodeResourcesFit: [t("Free resources"), t("it had more unrequested CPU and memory")],
   PodTopologySpread: [t("Spreading"), t("it spread the app’s pods more evenly")],
-  NodeResourcesBalancedAllocation: [t("CPU/memory balance"), t("its CPU and memory requests stayed better balanced")],
+  NodeResourcesBalancedAllocation: [t("Resource balance"), t("its CPU and memory requests stayed better balanced")],
   ImageLocality: [t("Cached image"), t("it already had the image")],
   NodeAffinity: [t("Node affinity"), t("it better matched the pod’s preferred node affinity")],
   InterPodAffinity: [t("Pod affinity"), t("it better matched the affinity preferences between pods")],

@@ -28,11 +28,14 @@ export function workloadActions(store, actions, w) {
     result(store, placeOf(w)));
 }
 
+/** Name the target, because a second rollback returns to the version that the first one replaced. */
+const rollBackLabel = (previous) => (previous ? t("Roll back to {image}", { image: previous.images[0].replace(/.*\//, "") }) : t("Roll back"));
+
 function rolloutButtons(w) {
   if (w.spec.paused) return [kubectl(w, t("Resume the rollout"), "rollout", "resume", resource(w))];
   return [
     kubectl(w, t("Restart"), "rollout", "restart", resource(w)),
-    { ...kubectl(w, t("Roll back"), "rollout", "undo", resource(w)), disabled: w.history.length < 2 },
+    { ...kubectl(w, rollBackLabel(w.history[1]), "rollout", "undo", resource(w)), disabled: w.history.length < 2 },
   ];
 }
 

@@ -34,7 +34,8 @@ export class Playhead {
     }
     // A lab that has more to do than its server can goes on as fast as it just did.
     this.speed = this.isBehind ? Math.min(this.promised, passed) : this.promised;
-    if (Math.abs(before - at) > FAR || at >= before) this.shown = at;
+    // A paused lab never catches up with a clock that ran ahead.
+    if (Math.abs(before - at) > FAR || at >= before || pace?.paused) this.shown = at;
   }
 
   /** The connection is gone: lab time as this page knows it stands still. */
