@@ -104,12 +104,13 @@ const actions = {
     if (!kind && store.selection?.kind === "Pod" && isMany(store) && switcher.shown === "nodes" && store.opened.name) [kind, key] = ["Node", store.opened.name];
     if (byKey) chosenFrom = document.activeElement;
     if (!kind && $("inspector")?.contains(document.activeElement)) goBack();
-    if (store.selection?.kind !== kind || (store.selection?.key !== key && kind !== "Request")) $("inspector")?.parentElement.scrollTo(0, 0);
+    const isOther = store.selection?.kind !== kind || (store.selection?.key !== key && kind !== "Request");
     store.select(kind, key);
     learnDetail(lab);
     // On a phone what can be done comes over the picture.
     if (phone.matches) store.beside.turn("machines", Boolean(kind));
     afterDrawing = () => {
+      if (isOther) $("inspector")?.parentElement.scrollTo(0, 0);
       if (phone.matches && kind) keepInSight(kind, key);
       if (byKey) $("inspector")?.querySelector(".close")?.focus({ preventScroll: phone.matches });
     };
@@ -171,7 +172,9 @@ const actions = {
 /** What was chosen goes to the top: the sheet that tells of it comes over all that is lower. */
 function keepInSight(kind, key) {
   const chosen = (switcher.shown === "apps" ? switcher.host : svg.parentElement).querySelector(`[data-kind="${kind}"][data-key="${CSS.escape(key)}"]`)?.getBoundingClientRect();
-  if (chosen && chosen.bottom > innerHeight * FREE_PART) scrollBy({ top: chosen.top - 12 });
+  if (!chosen || chosen.bottom <= innerHeight * FREE_PART) return;
+  // In the Apps view, an object's workload is above it.
+  scrollBy({ top: switcher.shown === "apps" ? chosen.bottom - innerHeight * FREE_PART : chosen.top - 12 });
 }
 
 /** Whoever chose something by key goes on where they chose it. */
@@ -339,11 +342,14 @@ function frame({ width, height }) {
   svg.parentElement.style.setProperty("--aspect", `${width} / ${height}`);
 }
 
+/** On a phone, the selection shares its sheet with the Machines panel. */
+const hasSelectionSheet = () => phone.matches && Boolean(store.selection) && store.beside.has("machines");
+
 /** Show what is wanted beside the picture, and nothing else. */
 function showBeside() {
   const { names } = store.beside;
   document.body.dataset.beside = names.join(" ");
-  for (const button of document.querySelectorAll("[data-opens]")) button.setAttribute("aria-pressed", String(names.includes(button.dataset.opens)));
+  for (const button of document.querySelectorAll("[data-opens]")) button.setAttribute("aria-pressed", String(names.includes(button.dataset.opens) && !hasSelectionSheet()));
   if (!names.includes("timeline") && !phone.matches && store.isPast) actions.look(null);
   dock.draw();
 }
@@ -353,6 +359,7 @@ if (!isStage) {
   showBeside();
   phone.addEventListener("change", showBeside);
   for (const button of document.querySelectorAll("[data-opens]")) button.onclick = () => {
+    if (hasSelectionSheet()) actions.select(null);
     store.beside.turn(button.dataset.opens);
     if (button.dataset.opens !== "experiments" || !store.beside.has("experiments") || phone.matches) return;
     // The experiments are at the top of the story's column, which a selection leaves little room for.

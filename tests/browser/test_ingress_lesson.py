@@ -53,6 +53,8 @@ def test_the_whole_ingress_lesson_can_be_played(visit: Visit) -> None:
     learner.wait_for_phase("do")
     page.locator("#dock .apply").click()
     expect(column.locator(".near")).to_contain_text("Check its path")
+    page.locator("#dock .close").click()
+    page.locator("#column .offer").first.click()
     page.locator("#editor .cm-content").click()
     page.keyboard.press("Control+a")
     page.keyboard.insert_text((LESSON / "own-right.yaml").read_text())

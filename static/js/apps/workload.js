@@ -34,11 +34,13 @@ function notes(view, problems) {
 }
 
 function progress(row) {
-  const count = { ready: number(row.ready), wanted: number(row.wanted) };
+  // A workload's status lags behind its pods, which shows when the lab is paused in between.
+  const ready = row.kind === "Job" ? row.ready : Math.max(row.ready, row.groups.reduce((total, each) => total + (each.counts.r ?? 0), 0));
+  const count = { ready: number(ready), wanted: number(row.wanted) };
   if (row.kind === "CronJob") return h("code", { "data-term": "cronjob" }, row.schedule);
   if (row.kind === "Job") return h("span", { class: "num" }, t("{ready}/{wanted} completed", count));
   if (row.kind === "Pod") return h("span", { "data-term": "bare-pod" }, t("If it dies, nothing replaces it"));
-  return h("span", { class: `num ${row.ready < row.wanted ? "state warn" : ""}`, "data-term": "replicas" }, t("{ready}/{wanted} pods ready", count));
+  return h("span", { class: `num ${ready < row.wanted ? "state warn" : ""}`, "data-term": "replicas" }, t("{ready}/{wanted} pods ready", count));
 }
 
 function status(name) {

@@ -1,6 +1,7 @@
 // What can be done to the things of the picture, as commands of the lab. Pure: a thing in, its acts out.
 
 import { SPARE } from "../diagram/calmlayout.js";
+import { describeCommand } from "../state/commands.js";
 import { many, number, t } from "../words.js";
 
 const RPS_STEP = 50;
@@ -70,11 +71,8 @@ function changesTo(store, kind, key) {
   return scale(store, key.replace("/", `/${kind}/`));
 }
 
-/** A pod can refer to a missing object by any name, so the name may need quotes. */
 function describe(kind, key) {
-  const [, ns, name] = key.match(/^(?:([^/]*)\/)?(.*)$/s);
-  const word = /^[\w.-]+$/.test(name) ? name : `'${name.replaceAll("'", "'\\''")}'`;
-  const line = `kubectl describe ${kind.toLowerCase()} ${word}${ns && ns !== "default" ? ` -n ${ns}` : ""}`;
+  const line = describeCommand(kind, key);
   return { body: null, line, label: "kubectl describe", long: line };
 }
 

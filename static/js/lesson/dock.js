@@ -157,6 +157,13 @@ export class Dock {
   }
 }
 
+/** Draw the way back to a task's editor or terminal, after the learner has closed it. */
+export function reopenButton({ run, dock }) {
+  const wanted = !dock.shown && wantedBy(run)?.name;
+  return wanted && h("button", { type: "button", class: "offer", onclick: () => dock.show(wanted) },
+    wanted === "editor" ? t("Open the file again") : t("Open the terminal again"));
+}
+
 /** The line that stands at the prompt, as the one button of the page; one that is to be changed is read there. */
 export function runButton(page) {
   const { line } = page.dock;

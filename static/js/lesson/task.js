@@ -4,7 +4,7 @@ import { h } from "preact";
 import { t } from "../words.js";
 import { onward, paragraphs } from "./parts.js";
 import { isControlBelowText, underThumb } from "./control.js";
-import { runButton } from "./dock.js";
+import { reopenButton, runButton } from "./dock.js";
 import { pressed, written } from "./texts.js";
 
 /** Without progress for so long the first hint is offered. */
@@ -19,6 +19,7 @@ export function task(page) {
     page.free && h("p", { class: "more" }, t("Select anything in the diagram to see what you can do with it.")),
     h("div", { class: "nearly", role: "status" }, run.told.retry ? retry(page) : near(page)),
     h("div", { class: `thumb ${isControlBelowText(page) ? "needed" : ""}` }, underThumb(page) || runButton(page)),
+    reopenButton(page),
     hints(page),
   ];
 }

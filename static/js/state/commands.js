@@ -5,6 +5,6 @@ export const quote = (word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.
 
 /** Return the command that describes an object. */
 export function describeCommand(kind, key) {
-  const [name, ns] = key.split("/").reverse();
+  const [, ns, name] = key.match(/^(?:([^/]*)\/)?(.*)$/s);
   return `kubectl describe ${kind.toLowerCase()} ${quote(name)}${ns && ns !== "default" ? ` -n ${ns}` : ""}`;
 }
