@@ -22,7 +22,7 @@ from simulation.kernel.units import MINUTE, SECOND, Duration
 from simulation.lab.conditions.observer import Observer, Watch
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
-from simulation.projection.workloads import list_workloads
+from simulation.lab.workloads import list_workloads
 from simulation.scenarios.player import CREATED_AT, Player
 from simulation.scenarios.script import ScriptError, parse_script
 

@@ -11,6 +11,8 @@ from simulation.kernel.units import MINUTE
 from simulation.lab import commands, migrations
 from simulation.lab.genesis import ENGINE, STATE
 from simulation.lab.lab import Lab, LabState
+from simulation.projection.frame import FrameFolder
+from simulation.projection.topics import TOPICS
 from tests.stored import SAMPLES, Sample, StoredLab
 from tests.stored.names import all_names, lost
 
@@ -110,3 +112,18 @@ def test_every_name_under_which_something_was_stored_is_known(sample: Sample) ->
     world = Lab.thaw(sample.genesis(lab), sample.content(lab.checkpoints[0])).world
 
     assert lost(sample.names, all_names(world)) == []
+
+
+@pytest.mark.parametrize(("sample", "lab"), LABS)
+def test_a_stored_lab_has_the_optional_tables_and_no_outdated_configuration(
+    sample: Sample, lab: StoredLab
+) -> None:
+    folder = FrameFolder(Lab.thaw(sample.genesis(lab), sample.content(lab.checkpoints[-1])))
+    folder.subscribe(TOPICS)
+
+    tables = folder.snapshot()
+
+    assert ("app" in tables) != bool(folder.lab.world.servers())
+    assert not [
+        use for row in tables.get("app", {}).values() for use in row["uses"] if use["stale"]
+    ]

@@ -178,8 +178,7 @@ def get_program_result(cluster: KubeletCluster, pod: Pod, name: str) -> ProgramR
 
 
 def _run_of(cluster: KubeletCluster, pod: Pod, name: str) -> ContainerRun | None:
-    kubelet = cluster.kubelets.state.kubelets.get(pod.spec.node_name)
-    run = kubelet.pods.get(pod.metadata.uid) if kubelet is not None else None
+    run = cluster.kubelets.run_of(pod)
     return run.container(name) if run is not None else None
 
 

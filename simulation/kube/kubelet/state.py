@@ -7,7 +7,7 @@ from msgspec import UNSET, UnsetType
 
 from simulation.kernel.records import State
 from simulation.kube.cluster import CoreCluster
-from simulation.kube.kubelet.pod_state import KubeletState, actual_state_label
+from simulation.kube.kubelet.pod_state import KubeletState, PodRun, actual_state_label
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod, PodStatus
 
@@ -54,8 +54,12 @@ class Kubelets:
         """Tell whether a kubelet can do anything to containers: its runtime has to run too."""
         return self.is_alive(cluster, node) and RUNTIME not in cluster.machines[node].stopped
 
+    def run_of(self, pod: Pod) -> PodRun | None:
+        """Return what a pod's kubelet knows about it."""
+        kubelet = self.state.kubelets.get(pod.spec.node_name)
+        return kubelet.pods.get(pod.metadata.uid) if kubelet is not None else None
+
     def reality_of(self, pod: Pod) -> str:
         """Return the picture's word for what really happens to a pod."""
-        kubelet = self.state.kubelets.get(pod.spec.node_name)
-        run = kubelet.pods.get(pod.metadata.uid) if kubelet is not None else None
+        run = self.run_of(pod)
         return actual_state_label(run) if run is not None else "none"

@@ -19,3 +19,10 @@ def pod_hostname(pod: Pod) -> str:
         return pod.spec.node_name
     full = pod_fqdn(pod) if pod.spec.rest.get("setHostnameAsFQDN") else ""
     return full or str(pod.spec.rest.get("hostname") or pod.metadata.name)
+
+
+def service_key_of(name: str) -> str:
+    """Return the key of the Service that a fully qualified name belongs to, or an empty string."""
+    labels = name.removesuffix(f".svc.{CLUSTER_DOMAIN}").split(".")
+    is_service = name.endswith(f".svc.{CLUSTER_DOMAIN}") and len(labels) in (2, 3)
+    return f"{labels[-1]}/{labels[-2]}" if is_service else ""

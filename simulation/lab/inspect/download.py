@@ -8,7 +8,6 @@ from simulation.kernel.budget import BudgetExceeded, charge_each, use_budget
 from simulation.kernel.reasons import Refused
 from simulation.kernel.records import Json
 from simulation.kube.api.reads import lookup_by_key
-from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.controllers.statefulset.claims import claim_name
 from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
 from simulation.kube.objects.kinds import KINDS, AnyObject, key_of, kind_of
@@ -18,12 +17,15 @@ from simulation.kube.objects.service import Ingress, Service
 from simulation.kube.objects.workload import StatefulSet
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.rules.pods import matches_selector
-from simulation.kube.rules.unstructured import get_map, get_maps, get_string
+from simulation.kube.rules.references import list_references
+from simulation.kube.rules.unstructured import get_maps, get_string
 from simulation.kube.world import World
-from simulation.lab.inspect.portable import pod_template, to_portable
+from simulation.lab.inspect.network.routes import describe_ingress
+from simulation.lab.inspect.portable import to_portable
 from simulation.lab.lab import Lab
 from simulation.lab.limits import FILES_BYTES_MAX
 from simulation.lab.setup.bootstrap import storage_classes, system_objects
+from simulation.lab.workloads import WorkloadObject, template_of
 
 K = TypeVar("K", bound=AnyObject)
 
@@ -42,22 +44,9 @@ BUILT_IN = {
     ("IngressClass", "nginx"),
     ("Service", "default/kubernetes"),
 }
-REFERENCE_FIELDS = {
-    "configMap": "ConfigMap",
-    "configMapKeyRef": "ConfigMap",
-    "configMapRef": "ConfigMap",
-    "imagePullSecrets": "Secret",
-    "persistentVolumeClaim": "PersistentVolumeClaim",
-    "secret": "Secret",
-    "secretKeyRef": "Secret",
-    "secretRef": "Secret",
-    "tls": "Secret",
-}
-"""Fields that hold a reference, or a list of them, to an object in the same namespace."""
 NAME_FIELDS = {
     "priorityClassName": "PriorityClass",
     "runtimeClassName": "RuntimeClass",
-    "serviceAccountName": "ServiceAccount",
     "storageClassName": "StorageClass",
     "volumeName": "PersistentVolume",
 }
@@ -150,22 +139,24 @@ def _with_dependencies(world: World, obj: AnyObject) -> list[AnyObject]:
 
 def _attached(world: World, obj: AnyObject) -> Iterator[AnyObject]:
     """Yield a workload's Services, the Ingresses in front of them, its autoscaler and its disruption budgets."""
-    template = pod_template(to_json(obj, world.calendar))
-    if not template:
+    if not isinstance(obj, WorkloadObject):
         return
-    labels = get_map(get_map(template, "metadata"), "labels")
+    labels = template_of(obj).metadata.labels
 
     def neighbors(kind: type[K]) -> Iterator[K]:
         every = charge_each(world.store.list(kind), 3)
         return (each for each in every if each.metadata.namespace == obj.metadata.namespace)
 
     services = {
-        each.metadata.name: each
+        key_of(each): each
         for each in neighbors(Service)
         if matches_selector(as_selector(each.spec.selector or None), labels)
     }
     yield from services.values()
-    yield from (each for each in neighbors(Ingress) if services.keys() & _backends(each))
+    for ingress in neighbors(Ingress):
+        rules = describe_ingress(world, ingress)["rules"]
+        if any(each["key"] in services for rule in rules for each in rule["backends"]):
+            yield ingress
     for autoscaler in neighbors(HorizontalPodAutoscaler):
         target = autoscaler.spec.scale_target_ref
         if (target.kind, target.name) == (kind_of(obj), obj.metadata.name):
@@ -175,12 +166,6 @@ def _attached(world: World, obj: AnyObject) -> Iterator[AnyObject]:
             yield budget
 
 
-def _backends(ingress: Ingress) -> set[str]:
-    paths = [path for rule in ingress.spec.rules if rule.http for path in rule.http.paths]
-    backends = [ingress.spec.default_backend, *(path.backend for path in paths)]
-    return {each.service.name for each in backends if each and each.service}
-
-
 def _references(world: World, obj: AnyObject) -> Iterator[tuple[str, str]]:
     """Yield the kind and key of each object that a manifest names."""
     namespace = obj.metadata.namespace
@@ -188,7 +173,13 @@ def _references(world: World, obj: AnyObject) -> Iterator[tuple[str, str]]:
     if kind_of(obj) in KINDS.defined:
         return
     content, _ = to_portable(world, obj)
-    for kind, name in _named_in({**content, "metadata": {}, "data": {}, "stringData": {}}):
+    names = [*_named_in({**content, "metadata": {}, "data": {}, "stringData": {}})]
+    names += [("Secret", get_string(e, "name")) for e in get_maps(content, "imagePullSecrets")]
+    if isinstance(obj, Ingress):
+        names += [("Secret", each.secret_name) for each in obj.spec.tls]
+    if isinstance(obj, WorkloadObject):
+        names += [(each.kind, each.name) for each in list_references(template_of(obj).spec)]
+    for kind, name in names:
         yield kind, f"{namespace}/{name}" if KINDS[kind].namespaced else name
 
 
@@ -200,9 +191,5 @@ def _named_in(value: Any) -> Iterator[tuple[str, str]]:
         for field, inner in value.items():
             if field in NAME_FIELDS:
                 yield NAME_FIELDS[field], get_string(value, field)
-            elif field in REFERENCE_FIELDS:
-                for each in get_maps(value, field) or [get_map(value, field)]:
-                    for name in ("name", "secretName", "claimName"):
-                        yield REFERENCE_FIELDS[field], get_string(each, name)
             else:
                 yield from _named_in(inner)

@@ -28,6 +28,7 @@ from simulation.kube.world import World
 from simulation.lab.inspect.pod_config import describe_env, describe_mounts, describe_volumes
 from simulation.lab.inspect.pod_progress import describe_progress
 from simulation.lab.limits import PROBE_RESULTS_MAX, VALUE_CHARACTERS_MAX
+from simulation.lab.stale_config import StalenessChecker
 
 RETRY_TIMERS = ("kubelet/restart", "kubelet/pull-again", "kubelet/configure-again")
 
@@ -42,8 +43,7 @@ def inspect_pod(world: World, pod: Pod) -> Json | None:
 
 
 def _describe(world: World, pod: Pod) -> Json:
-    kubelet = world.kubelets.state.kubelets.get(pod.spec.node_name)
-    run = kubelet.pods.get(pod.metadata.uid) if kubelet is not None else None
+    run = world.kubelets.run_of(pod)
     usage = present_of(world, pod)
     uses = usage.containers if usage is not None else {}
     retries = _retry_times(world, run) if run is not None else {}
@@ -124,6 +124,7 @@ def _container(
     resources = actual_resources(run, spec.name) if run is not None else spec.resources
     exits = history.exits_of(each)
     is_running = use is not None
+    live, checker = run if is_running else None, StalenessChecker(world)
     return {
         "name": spec.name,
         "image": each.image or spec.image,
@@ -153,8 +154,10 @@ def _container(
             _probe(spec, kind, probe) | _probe_results(world, run, each, kind, probe)
             for kind, probe in probes_of(spec).items()
         ],
-        "env": describe_env(world, pod, spec, each.given if is_running else {}),
-        "mounts": describe_mounts(world, pod, spec, run if is_running else None, each.started),
+        "env": describe_env(
+            world, pod, spec, checker.changed_variables(live, each) if live else set()
+        ),
+        "mounts": describe_mounts(checker, pod, spec, live),
     }
 
 

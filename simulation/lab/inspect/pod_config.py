@@ -4,46 +4,41 @@ Only values that are written in the pod's spec are returned. Values from ConfigM
 with their source, and never leave this module.
 """
 
-from collections.abc import Iterator, Mapping
-
 from simulation.kernel.budget import charge, charge_each
 from simulation.kernel.records import Json
-from simulation.kernel.units import Instant
 from simulation.kube.kubelet.environment import extract_config_data
 from simulation.kube.kubelet.pod_state import PodRun
-from simulation.kube.kubelet.volumes.refresh import stale_data_at
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.pod import Container, EnvVar, Pod
+from simulation.kube.rules.references import Reference, env_references, volume_references
+from simulation.kube.rules.unstructured import get_string
 from simulation.kube.rules.volumes import is_bound, requested_storage
 from simulation.kube.world import World
 from simulation.lab.limits import VALUE_CHARACTERS_MAX, VARIABLES_SHOWN_MAX
+from simulation.lab.stale_config import StalenessChecker
 
 CLAIM = "PersistentVolumeClaim"
-ENV_FROM = {"configMapRef": "ConfigMap", "secretRef": "Secret"}
-VALUE_FROM = {"configMapKeyRef": "ConfigMap", "secretKeyRef": "Secret"}
 
 
-def _source(world: World, pod: Pod, kind: str, name: object, is_optional: object = False) -> Json:
-    key = f"{pod.metadata.namespace}/{name}"
-    exists = world.store.get(kind, key) is not None
-    return {"kind": kind, "key": key, "exists": exists, "optional": bool(is_optional)}
+def _source(world: World, pod: Pod, reference: Reference) -> Json:
+    key = f"{pod.metadata.namespace}/{reference.name}"
+    exists = world.store.get(reference.kind, key) is not None
+    return {"kind": reference.kind, "key": key, "exists": exists, "optional": reference.optional}
 
 
-def describe_env(
-    world: World, pod: Pod, container: Container, given: Mapping[str, str]
-) -> list[Json]:
+def describe_env(world: World, pod: Pod, container: Container, changed: set[str]) -> list[Json]:
     """Return a container's variables, grouped by source. Those from the spec itself have no source.
 
-    given: the values that the running container got when it started. Empty if they aren't known.
+    changed: the variables whose values have changed since the container started.
     """
     groups: dict[tuple[str, str], Json] = {}
     data: dict[tuple[str, str], dict[str, str]] = {}
     # A later definition of a name replaces an earlier one, and `env` comes after `envFrom`.
     variables: dict[str, tuple[tuple[str, str], Json]] = {}
 
-    def read(kind: str, ref: Json) -> tuple[str, str]:
-        source = _source(world, pod, kind, ref.get("name"), ref.get("optional"))
-        where = (kind, source["key"])
+    def read(reference: Reference) -> tuple[str, str]:
+        source = _source(world, pod, reference)
+        where = (reference.kind, source["key"])
         if where not in groups:
             groups[where] = {"source": source, "variables": []}
             data[where] = extract_config_data(world.store.get(*where))
@@ -51,31 +46,23 @@ def describe_env(
         return where
 
     def define(where: tuple[str, str], name: str, key: str, is_required: bool = False) -> None:
-        value = data[where].get(key)
-        is_stale = bool(given) and given.get(name) != value
-        is_missing = is_required and value is None and groups[where]["source"]["exists"]
-        variables[name] = where, _variable(name, "", is_stale, key if is_missing else "")
+        is_missing = is_required and key not in data[where] and groups[where]["source"]["exists"]
+        variables[name] = where, _variable(name, "", name in changed, key if is_missing else "")
 
-    imports = [
-        (read(kind, each[field]), str(each.get("prefix") or ""))
-        for each in charge_each(container.rest.get("envFrom") or ())
-        for field, kind in ENV_FROM.items()
-        if each.get(field)
-    ]
+    references = list(charge_each(env_references(container)))
+    imports = [(read(each), each.prefix) for each in references if each.how == "env-from"]
     for where, prefix in imports:
         for key in charge_each(data[where], 5):
             define(where, prefix + key, key)
+    by_variable = {each.at: each for each in references if each.how == "env"}
     for variable in charge_each(container.env):
-        chosen = variable.rest.get("valueFrom") or {}
-        field = next((field for field in VALUE_FROM if chosen.get(field)), "")
-        if field:
-            ref = chosen[field]
-            where = read(VALUE_FROM[field], ref)
-            define(where, variable.name, str(ref.get("key")), not ref.get("optional"))
+        reference = by_variable.get(variable.name) if variable.rest.get("valueFrom") else None
+        if reference is not None:
+            define(read(reference), variable.name, reference.keys[0], not reference.optional)
         else:
             groups.setdefault(("", ""), {"source": None, "variables": []})
             variables[variable.name] = ("", ""), _variable(variable.name, _written_value(variable))
-    for name in sorted(given.keys() - variables.keys()):
+    for name in sorted(changed - variables.keys()):
         # The key was removed from its source. With several candidates, we can't tell from which.
         charge(len(imports))
         candidates = [where for where, prefix in imports if name.startswith(prefix)]
@@ -105,27 +92,16 @@ def _shorten(group: Json) -> Json:
     return group | {"variables": ranked[:VARIABLES_SHOWN_MAX], "count": len(ranked)}
 
 
-def _volume_sources(pod: Pod, volume: Json) -> Iterator[tuple[str, str, bool]]:
-    """Yield the kind and name of each object behind a volume, and whether it's optional."""
-    if claim := volume.get("persistentVolumeClaim"):
-        yield CLAIM, str(claim.get("claimName")), False
-    if volume.get("ephemeral"):
-        yield CLAIM, f"{pod.metadata.name}-{volume['name']}", False
-    for source in (volume, *((volume.get("projected") or {}).get("sources") or ())):
-        for field, kind in (("configMap", "ConfigMap"), ("secret", "Secret")):
-            if ref := source.get(field):
-                yield kind, str(ref.get("secretName") or ref.get("name")), bool(ref.get("optional"))
-
-
 def describe_volumes(world: World, pod: Pod) -> list[Json]:
     """Return a pod's volumes, each with the objects behind it."""
     found = []
     for volume in charge_each(pod.spec.rest.get("volumes") or ()):
         type_ = next((field for field in volume if field != "name"), "emptyDir")
         settings = volume.get(type_) if isinstance(volume.get(type_), dict) else {}
-        sources = [
-            _source(world, pod, *each) for each in charge_each(list(_volume_sources(pod, volume)))
-        ]
+        references = list(charge_each(volume_references(volume)))
+        if volume.get("ephemeral"):
+            references.append(Reference(CLAIM, f"{pod.metadata.name}-{volume['name']}", "mount"))
+        sources = [_source(world, pod, each) for each in references]
         claim = next(
             (world.store.get(CLAIM, e["key"]) for e in sources if e["kind"] == CLAIM), None
         )
@@ -145,22 +121,25 @@ def describe_volumes(world: World, pod: Pod) -> list[Json]:
 
 
 def describe_mounts(
-    world: World, pod: Pod, container: Container, run: PodRun | None, started: Instant
+    checker: StalenessChecker, pod: Pod, container: Container, run: PodRun | None
 ) -> list[Json]:
     """Return a container's mounts.
 
     run: the pod on its machine, if the container is running. Only then can its files be out of date.
     """
     volumes = {each["name"]: each for each in charge_each(pod.spec.rest.get("volumes") or ())}
+    state = run.container(container.name) if run is not None else None
     found = []
     for mount in charge_each(container.rest.get("volumeMounts") or ()):
-        # The kubelet never refreshes a subPath mount.
-        at = started if mount.get("subPath") else world.now
-        is_stale = False
-        for kind, name, _ in _volume_sources(pod, volumes.get(mount.get("name"), {})):
-            held = stale_data_at(run, kind, name, at) if run is not None else None
-            source = world.store.get(kind, f"{pod.metadata.namespace}/{name}")
-            is_stale |= held is not None and held != extract_config_data(source)
+        sub_path = get_string(mount, "subPath").strip("/")
+        is_stale = (
+            run is not None
+            and state is not None
+            and any(
+                checker.is_stale_mount(run, state, each._replace(sub_path=sub_path))
+                for each in charge_each(volume_references(volumes.get(mount.get("name"), {})))
+            )
+        )
         found.append(
             {
                 "path": str(mount.get("mountPath")),

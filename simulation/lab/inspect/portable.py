@@ -75,7 +75,7 @@ def to_portable(world: World, obj: AnyObject) -> tuple[Json, list[str]]:
     if kind == "Pod":
         content = strip_token_volume(content)
     notes = _CLEANERS[kind](world, content) if kind in _CLEANERS else []
-    if template := pod_template(content):
+    if template := _pod_template(content):
         notes += _clean_pod_spec(get_map(template, "spec"))
         _clean_metadata(template, ("labels", "annotations"))
     if kind in KINDS.defined:
@@ -87,7 +87,7 @@ def to_portable(world: World, obj: AnyObject) -> tuple[Json, list[str]]:
     return content, notes
 
 
-def pod_template(content: Json) -> Json:
+def _pod_template(content: Json) -> Json:
     """Return a workload's pod template, a pod itself, or an empty map for any other kind."""
     if content["kind"] in KINDS.defined:
         return {}

@@ -12,11 +12,11 @@ from simulation.kernel.units import Instant
 from simulation.kube.api.printing.pods import pod_status
 from simulation.kube.objects.pod import Pod, PodSpec
 from simulation.kube.rules.pods import is_active, is_finished, is_ready
+from simulation.kube.rules.references import Reference, list_references
 from simulation.kube.store.indexes import owner_key
 from simulation.kube.world import World
-from simulation.projection.apps.stale import CONFIG_KINDS, Staleness, StalenessChecker
+from simulation.lab.stale_config import CONFIG_KINDS, Staleness, StalenessChecker
 from simulation.projection.dirty_set import DirtySet
-from simulation.projection.references import Reference, list_references
 from simulation.projection.tiles import UNWELL, letter_of
 
 Key = TypeVar("Key")

@@ -14,16 +14,16 @@ from simulation.kube.objects.policy import PodDisruptionBudget
 from simulation.kube.objects.workload import CronJob, Deployment, Job, ReplicaSet, StatefulSet
 from simulation.kube.rules import volumes
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
+from simulation.kube.rules.references import Reference
 from simulation.kube.rules.unstructured import get_map
 from simulation.kube.world import World
+from simulation.lab.workloads import CONTROLLER_KINDS, WorkloadObject, template_of
 from simulation.projection.apps import status
 from simulation.projection.apps.pods import PodGroup, PodIndex, PodSummary
 from simulation.projection.apps.wiring import RowPlan
 from simulation.projection.deltas import Row
 from simulation.projection.limits import APP_ROW_PARTS_MAX, GROUP_PODS_MAX, GROUP_UNHEALTHY_PODS_MAX
-from simulation.projection.references import Reference
 from simulation.projection.tiles import LETTERS, UNWELL
-from simulation.projection.workloads import CONTROLLER_KINDS, WorkloadObject, template_of
 
 Part = TypeVar("Part")
 Input = tuple[str, str]

@@ -4,38 +4,22 @@ Rules are listed as they're written, so that one that no controller serves is vi
 controller's routing decides which rule gets the users' requests.
 """
 
-import re
+from collections import Counter
 from collections.abc import Iterator
-from typing import NamedTuple
 
 from simulation.kube.network.ingress.annotations.options import parse_canary
 from simulation.kube.network.ingress.gateways import NOBODY, build_gateway_rules
 from simulation.kube.network.ingress.ingresses import build_ingress_rules, list_served_ingresses
 from simulation.kube.network.ingress.routing import RouteRule, match_rule
-from simulation.kube.objects.kinds import AnyObject, key_of
+from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Ingress, Service
-from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
-from simulation.kube.rules.unstructured import get_int, get_map, get_maps, get_string, get_strings
 from simulation.kube.store.view import View
 from simulation.kube.world import World
+from simulation.lab.inspect.network.routes import DEFAULT_BACKEND, list_rules
+from simulation.lab.workloads import row_key
 from simulation.machines.machine import WORKER
 from simulation.projection.deltas import Row
-from simulation.projection.workloads import row_key
-
-REGEX_SYNTAX = re.compile(r"\.?[*+?]|[(\[{|$\\]")
-
-
-class Rule(NamedTuple):
-    """One path of an Ingress or HTTPRoute, and one Service that it leads to."""
-
-    kind: str
-    key: str
-    host: str
-    path: str
-    service: str
-    scheme: str = "http"
-    weight: int | None = None
 
 
 def live_inputs(world: World) -> tuple[object, ...]:
@@ -70,66 +54,27 @@ def _rule_sources(world: World) -> Iterator[tuple[str, Row]]:
     view = View(world.store)
     served = [*build_ingress_rules(view, list_served_ingresses(view)), *build_gateway_rules(view)]
     weights, routes = _canary_weights(served), _assign_routes(world, served)
-    listeners: dict[str, dict[str, str]] = {}
-    for each in served:
-        if each.scheme and each.backend != NOBODY:
-            listeners.setdefault(each.ingress, {}).setdefault(each.host, each.scheme)
-    rules = [rule for each in view.list(Ingress) for rule in _ingress_rules(each)]
-    for route in view.list("HTTPRoute"):
-        rules += _http_route_rules(route, listeners.get(key_of(route), {}))
-    for identity, rule in {each[:5]: each for each in rules}.items():
-        host = rule.host.replace("*", "www") or LOAD_BALANCER_ADDRESS
-        url = f"{rule.scheme}://{host}{REGEX_SYNTAX.split(rule.path)[0] or '/'}"
-        label = f"{rule.host or '*'}{rule.path or '/*'}"
-        source = _source(rule.kind, rule.kind, rule.key, label, url)
-        source["weight"] = weights.get(identity, rule.weight)
-        source["routes"] = routes.get(identity, [])
-        yield rule.service, source
-
-
-def _ingress_rules(ingress: Ingress) -> Iterator[Rule]:
-    """Yield an Ingress's rules. The default backend has an empty path."""
-    spec, key, namespace = ingress.spec, key_of(ingress), ingress.metadata.namespace
-    paths = [
-        (rule.host, each.path or "/", each.backend)
-        for rule in spec.rules
-        for each in (rule.http.paths if rule.http else ())
-    ]
-    if spec.default_backend is not None:
-        paths += [(host, "", spec.default_backend) for host in [e.host for e in spec.rules] or [""]]
-    secure = {host for each in spec.tls for host in each.hosts}
-    # A canary gets nothing until the controller pairs it with a regular rule.
-    weight = None if parse_canary(ingress, "") is None else 0
-    for host, path, backend in paths:
-        if backend.service is not None:
-            service, scheme = (
-                f"{namespace}/{backend.service.name}",
-                "https" if host in secure else "http",
-            )
-            yield Rule("Ingress", key, host, path, service, scheme, weight)
-
-
-def _http_route_rules(route: AnyObject, listeners: dict[str, str]) -> Iterator[Rule]:
-    """Yield an HTTPRoute's rules. `listeners` has the scheme of each host that a Gateway serves it on."""
-    spec, namespace = get_map(route.rest, "spec"), route.metadata.namespace
-    hosts = listeners or dict.fromkeys(get_strings(spec, "hostnames") or [""], "http")
-    for rule in get_maps(spec, "rules"):
-        weights: dict[str, int] = {}
-        for each in get_maps(rule, "backendRefs"):
-            if get_string(each, "name") and get_string(each, "kind", "Service") == "Service":
-                service = f"{get_string(each, 'namespace', namespace)}/{get_string(each, 'name')}"
-                weights[service] = weights.get(service, 0) + max(get_int(each, "weight", 1), 0)
-        total = max(sum(weights.values()), 1)
-        for match in get_maps(rule, "matches") or [{}]:
-            path = get_string(get_map(match, "path"), "value", "/")
-            for service, weight in weights.items():
-                percent = round(100 * weight / total) if len(weights) > 1 else None
-                for host, scheme in hosts.items():
-                    yield Rule("HTTPRoute", key_of(route), host, path, service, scheme, percent)
+    canaries = {key for key, each in view.items(Ingress) if parse_canary(each, "") is not None}
+    found: dict[tuple[str, ...], Row] = {}
+    for kind, key, rule in list_rules(world):
+        path = "" if rule["path_type"] == DEFAULT_BACKEND else rule["path"]
+        label = f"{rule['host'] or '*'}{path or '/*'}"
+        # A canary gets nothing until the controller pairs it with a regular rule.
+        unpaired = 0 if kind == "Ingress" and key in canaries else None
+        percents: Counter[str] = Counter()
+        for each in rule["backends"]:
+            percents[each["key"]] += each["percent"] or 0
+        for service, percent in percents.items():
+            identity = (kind, key, rule["host"], path, service)
+            found[identity] = _source(kind, kind, key, label, rule["url"]) | {
+                "weight": weights.get(identity, percent if len(percents) > 1 else unpaired),
+                "routes": routes.get(identity, []),
+            }
+    return ((identity[-1], source) for identity, source in found.items())
 
 
 def _identity(rule: RouteRule, key: str, backend: str) -> tuple[str, ...]:
-    """Return the first five fields of the Rule that one of the controller's rules came from."""
+    """Return the kind, key, host, path and Service of the declared rule behind one of the controller's."""
     kind = "HTTPRoute" if rule.scheme else "Ingress"
     return kind, key, rule.host, "" if rule.default else rule.path, backend.partition(":")[0]
 

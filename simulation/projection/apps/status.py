@@ -11,9 +11,9 @@ from simulation.kube.objects.workload import CronJob, DaemonSet, Deployment, Job
 from simulation.kube.rules.cron import next_schedule_time, parse_schedule
 from simulation.kube.rules.pods import get_condition
 from simulation.kube.world import World
+from simulation.lab.workloads import WorkloadObject
 from simulation.projection.apps.pods import PodGroup
 from simulation.projection.deltas import Row
-from simulation.projection.workloads import WorkloadObject
 
 
 def replica_counts(obj: WorkloadObject, groups: list[PodGroup]) -> tuple[int, int]:

@@ -14,6 +14,7 @@ from simulation.kube.objects.policy import ResourceQuota
 from simulation.kube.objects.service import EndpointSlice
 from simulation.kube.store.indexes import service_of_slice
 from simulation.kube.world import World
+from simulation.lab.workloads import CONTROLLER_KINDS
 from simulation.projection.apps.namespaces import namespace_row
 from simulation.projection.apps.pods import PodIndex
 from simulation.projection.apps.rows import ENDPOINTS_OF, PODS_OF, Input, RowBuilder
@@ -21,7 +22,6 @@ from simulation.projection.apps.wiring import RowPlan, Wiring
 from simulation.projection.deltas import Row, Rows, Tables, update_rows
 from simulation.projection.dirty_set import DirtySet
 from simulation.projection.limits import APP_PARTS_MAX, APP_ROWS_MAX
-from simulation.projection.workloads import CONTROLLER_KINDS
 
 Value = TypeVar("Value")
 

@@ -23,16 +23,14 @@ from simulation.kube.objects.service import Ingress, Service
 from simulation.kube.objects.workload import ReplicaSet, StatefulSet
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.rules.pods import matches_selector
+from simulation.kube.rules.references import Reference, list_references
 from simulation.kube.rules.unstructured import get_map, get_maps, get_string
 from simulation.kube.rules.volumes import claim_names
 from simulation.kube.store.indexes import owner_key
 from simulation.kube.store.store import Change, Store
 from simulation.kube.world import World
 from simulation.lab.setup.initial_world import OPENS_AT
-from simulation.projection.apps.sources import find_sources, live_inputs
-from simulation.projection.deltas import Row
-from simulation.projection.references import Reference, list_references
-from simulation.projection.workloads import (
+from simulation.lab.workloads import (
     CONTROLLER_KINDS,
     LabelIndex,
     Workload,
@@ -40,6 +38,8 @@ from simulation.projection.workloads import (
     object_row_key,
     row_key,
 )
+from simulation.projection.apps.sources import find_sources, live_inputs
+from simulation.projection.deltas import Row
 
 USED_KINDS = ("ConfigMap", "Secret", "PersistentVolumeClaim", "ServiceAccount")
 WIRED_KINDS = (

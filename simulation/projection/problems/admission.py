@@ -16,12 +16,12 @@ from simulation.kube.objects.replication_controller import ReplicationController
 from simulation.kube.objects.workload import DaemonSet, Job, ReplicaSet, StatefulSet
 from simulation.kube.store.writes import Refused
 from simulation.kube.world import World
+from simulation.lab.command_lines import describe_command
 from simulation.projection.limits import PROBLEMS_MAX
 from simulation.projection.problems.problem import (
     WARN,
     Problem,
     app_ref,
-    describe_command,
     join_names,
     ref_of,
     sentence,

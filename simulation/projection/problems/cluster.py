@@ -14,12 +14,12 @@ from simulation.kube.objects.service import Service
 from simulation.kube.objects.workload import Deployment
 from simulation.kube.rules.pods import is_ready
 from simulation.kube.store.store import Store
+from simulation.lab.command_lines import kubectl
 from simulation.projection.dirty_set import DirtySet
 from simulation.projection.limits import PROBLEM_NAMES_MAX
 from simulation.projection.problems.problem import (
     Problem,
     join_names,
-    kubectl,
     ref_of,
     sentence,
     status_symptom,

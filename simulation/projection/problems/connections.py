@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from simulation.kernel.budget import allow_slice
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Json, Record
-from simulation.kube.api.printing.common import selector_to_string
+from simulation.kube.api.printing.common import format_label_map, selector_to_string
 from simulation.kube.controllers.endpointslice.controller import find_target_port
 from simulation.kube.network.dns.pod_config import NAMESERVER, get_pod_dns
 from simulation.kube.network.dns.resolver import DNS_PORT, DNS_SERVICE, UDP
@@ -34,18 +34,18 @@ from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service, ServicePort
-from simulation.kube.rules.hostnames import CLUSTER_DOMAIN
+from simulation.kube.rules.hostnames import service_key_of
 from simulation.kube.rules.names import HASH_LABEL
 from simulation.kube.rules.pods import is_active, is_ready
 from simulation.kube.store.indexes import EXPOSED, SERVICES_BY_EXPOSURE, owner_uid
+from simulation.lab.command_lines import kubectl
+from simulation.lab.inspect.network.policies import format_port
 from simulation.machines.links import INTERNET
 from simulation.projection.limits import PROBLEM_CANDIDATES_MAX
 from simulation.projection.problems.problem import (
     Problem,
     app_ref,
-    format_labels,
     join_names,
-    kubectl,
     sentence,
     symptom,
 )
@@ -142,11 +142,10 @@ def _check_client(
 
 def _find_service(scan: Scan, client: Client, pod: Pod) -> Service | None:
     """Return the Service that a client means, even if it can't look up the name."""
-    keys = [client.service]
-    for name in get_pod_dns(pod).candidates(client.asks.host.lower()):
-        labels = name.removesuffix(f".svc.{CLUSTER_DOMAIN}").split(".")
-        if name.endswith(f".svc.{CLUSTER_DOMAIN}") and len(labels) in (2, 3):
-            keys.append(f"{labels[-1]}/{labels[-2]}")
+    keys = [
+        client.service,
+        *map(service_key_of, get_pod_dns(pod).candidates(client.asks.host.lower())),
+    ]
     return next(filter(None, (scan.store.get(Service, key) for key in keys)), None)
 
 
@@ -209,7 +208,7 @@ def _explain_policies(
         # A rule that opens a port to everyone, as for DNS, says nothing about this destination.
         is_meant = direction == INGRESS or rule.get(side)
         if is_meant and allows({side: rule.get(side)}, start):
-            allowed = join_names(map(_format_port, rule.get("ports") or ()))
+            allowed = join_names(map(format_port, rule.get("ports") or ()))
             return sentence(
                 "policy-port", policy=names, ports=allowed, port=f"{port.port}/{port.protocol}"
             )
@@ -224,14 +223,7 @@ def _explain_policies(
     key = f"policy-{connection.source}" if peers else f"policy-{connection.source}-all"
     caller = scan.app_of(connection.sender).rpartition("/")[2] if connection.sender else ""
     labels = {name: value for name, value in start.labels.items() if name != HASH_LABEL}
-    return sentence(
-        key, policy=names, peers=peers, caller=caller, labels=format_labels(labels) or "<none>"
-    )
-
-
-def _format_port(port: Json) -> str:
-    numbers = "-".join(str(port[each]) for each in ("port", "endPort") if port.get(each))
-    return f"{numbers or '*'}/{port.get('protocol') or TCP}"
+    return sentence(key, policy=names, peers=peers, caller=caller, labels=format_label_map(labels))
 
 
 def _format_peer(peer: Json) -> str:

@@ -15,13 +15,13 @@ from simulation.kube.kubelet.status.pod_status import START_ERROR
 from simulation.kube.objects.pod import Container, ContainerStateTerminated, ContainerStatus, Pod
 from simulation.kube.rules.container_process import infer_process, required_variables
 from simulation.kube.rules.pod_resources import pod_level_resources
+from simulation.lab.command_lines import kubectl
 from simulation.projection.problems.probes import explain_probe_kill, explain_readiness
 from simulation.projection.problems.problem import (
     BAD,
     WARN,
     Problem,
     app_ref,
-    kubectl,
     ref_of,
     sentence,
     status_symptom,
@@ -199,7 +199,7 @@ def _is_init_step(pod: Pod, container: Container) -> bool:
 
 
 def _state_of(scan: Scan, pod: Pod, container: Container) -> ContainerRun | None:
-    run = scan.run_of(pod)
+    run = scan.world.kubelets.run_of(pod)
     return run.container(container.name) if run is not None else None
 
 

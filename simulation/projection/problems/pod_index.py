@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from simulation.kernel.budget import allow_slice
 from simulation.kernel.units import SECOND, Instant
+from simulation.kube.kubelet.pod_state import is_sidecar
 from simulation.kube.objects.pod import ContainerStatus, Pod
 from simulation.kube.rules.pods import get_condition, is_active, is_ready, is_terminating
 from simulation.kube.store.events import FOREVER
@@ -158,7 +159,7 @@ def _suspicions(pod: Pod) -> dict[Suspect, Instant]:
             Suspect(*group, "unscheduled", detail=scheduled.reason if scheduled else ""): FOREVER
         }
     found = {Suspect(*group, "starting"): FOREVER} if status.phase == "Pending" else {}
-    steps = [each.name for each in pod.spec.init_containers if each.restart_policy != "Always"]
+    steps = [each.name for each in pod.spec.init_containers if not is_sidecar(each)]
     for each in status.init_container_statuses + status.container_statuses:
         if each.ready and (not each.restart_count or each.name in steps):
             continue

@@ -74,7 +74,7 @@ def _problem(scan: Scan, pod: Pod, status: str, reason: Reason, level: str = BAD
 
 
 def _check_host_paths(scan: Scan, pod: Pod) -> Problem | None:
-    run, node = scan.run_of(pod), pod.spec.node_name
+    run, node = scan.world.kubelets.run_of(pod), pod.spec.node_name
     if run is None or run.held_since < 0:
         return None
     error = check_host_paths(scan.world.machines[node], scan.world.kubelets.get(node), pod)

@@ -21,7 +21,7 @@ HTTP_STATUS = re.compile(r"statuscode: (\d+)")
 
 def explain_readiness(scan: Scan, pod: Pod, container: Container) -> Reason | None:
     """Return why a readiness probe keeps failing, or None if the container is only starting."""
-    run, probe = scan.run_of(pod), container.readiness_probe
+    run, probe = scan.world.kubelets.run_of(pod), container.readiness_probe
     state = run.container(container.name) if run is not None else None
     if run is None or state is None or probe is None:
         return None
@@ -44,7 +44,7 @@ def explain_probe_kill(
     scan: Scan, pod: Pod, container: Container, last: ContainerStateTerminated
 ) -> Reason | None:
     """Return why a probe ended a container's last run, or None if something else did."""
-    run = scan.run_of(pod)
+    run = scan.world.kubelets.run_of(pod)
     state = run.container(container.name) if run is not None else None
     if run is None or state is None or last.exit_code not in (0, SIGKILL_EXIT_CODE):
         return None

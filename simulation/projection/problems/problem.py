@@ -1,6 +1,5 @@
 """Problem record, and helpers for its sentences and commands."""
 
-import shlex
 from collections.abc import Iterable
 from difflib import SequenceMatcher
 from itertools import islice
@@ -10,6 +9,7 @@ from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
+from simulation.lab.command_lines import describe_command
 from simulation.projection.deltas import Row
 from simulation.projection.limits import (
     PROBLEM_CANDIDATES_MAX,
@@ -116,20 +116,3 @@ def join_similar(wanted: str, names: Iterable[str]) -> str:
 
     ranked = sorted(islice(names, PROBLEM_CANDIDATES_MAX), key=distance)
     return join_names(ranked)
-
-
-def format_labels(labels: dict[str, str]) -> str:
-    """Return labels as kubectl prints them."""
-    return ",".join(f"{key}={value}" for key, value in sorted(labels.items()))
-
-
-def kubectl(namespace: str, *words: str) -> str:
-    """Return a kubectl command line for a namespace."""
-    flag = ("-n", namespace) if namespace not in ("", "default") else ()
-    return shlex.join(("kubectl", *words, *flag))
-
-
-def describe_command(ref: Ref) -> str:
-    """Return the command that describes an object."""
-    namespace, _, name = ref[1].rpartition("/")
-    return kubectl(namespace, "describe", ref[0].lower(), name)

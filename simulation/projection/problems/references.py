@@ -11,6 +11,7 @@ from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules import volumes
 from simulation.kube.store.view import View
+from simulation.lab.command_lines import kubectl
 from simulation.projection.limits import PROBLEM_CANDIDATES_MAX, PROBLEM_SAMPLES_MAX
 from simulation.projection.problems.problem import (
     BAD,
@@ -19,7 +20,6 @@ from simulation.projection.problems.problem import (
     app_ref,
     join_names,
     join_similar,
-    kubectl,
     ref_of,
     sentence,
     status_symptom,

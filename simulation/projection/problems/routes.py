@@ -16,6 +16,7 @@ from simulation.kube.objects.service import Ingress, IngressClass, Service, Serv
 from simulation.kube.rules import gateways, ingress_class
 from simulation.kube.rules.unstructured import get_map, get_maps, get_string, get_strings
 from simulation.kube.store.view import View
+from simulation.lab.command_lines import kubectl
 from simulation.projection.limits import PROBLEM_CANDIDATES_MAX
 from simulation.projection.problems.problem import (
     WARN,
@@ -23,7 +24,6 @@ from simulation.projection.problems.problem import (
     Ref,
     join_names,
     join_similar,
-    kubectl,
     ref_of,
     sentence,
     symptom,

@@ -1,7 +1,6 @@
 """Scan: what the checks share during one search for problems."""
 
 from simulation.kernel.units import Instant
-from simulation.kube.kubelet.pod_state import PodRun
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
@@ -10,8 +9,8 @@ from simulation.kube.rules.pods import get_condition
 from simulation.kube.store.events import FOREVER
 from simulation.kube.store.view import View
 from simulation.kube.world import World
+from simulation.lab.workloads import row_key
 from simulation.projection.problems.pod_index import PodIndex
-from simulation.projection.workloads import row_key
 
 
 class Scan:
@@ -48,11 +47,6 @@ class Scan:
     def app_of(self, obj: AnyObject) -> str:
         """Return the top-level workload of a pod or a workload, as "namespace/Kind/name"."""
         return row_key(self.store, obj)
-
-    def run_of(self, pod: Pod) -> PodRun | None:
-        """Return what a pod's kubelet knows about it."""
-        kubelet = self.world.kubelets.state.kubelets.get(pod.spec.node_name)
-        return kubelet.pods.get(pod.metadata.uid) if kubelet is not None else None
 
     def is_node_ready(self, name: str) -> bool:
         """Return whether the cluster believes that a node is Ready."""

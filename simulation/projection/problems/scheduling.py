@@ -8,6 +8,7 @@ from decimal import Decimal
 
 from simulation.kernel.budget import allow_slice
 from simulation.kernel.reasons import Reason
+from simulation.kube.api.printing.common import format_label_map
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules import taints, volumes
@@ -26,6 +27,7 @@ from simulation.kube.scheduler.plugins.node_affinity import matches_node_affinit
 from simulation.kube.scheduler.plugins.taint_toleration import HARD_EFFECTS
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.store.store import Store
+from simulation.lab.command_lines import kubectl
 from simulation.projection.dirty_set import DirtySet
 from simulation.projection.limits import PROBLEM_NODE_CHECKS_MAX
 from simulation.projection.problems.problem import (
@@ -33,9 +35,7 @@ from simulation.projection.problems.problem import (
     WARN,
     Problem,
     app_ref,
-    format_labels,
     join_names,
-    kubectl,
     ref_of,
     sentence,
     status_symptom,
@@ -144,12 +144,12 @@ def _explain_selector(nodes: list[NodeInfo], pod: PodInfo) -> Reason:
     for key, value in sorted(pod.node_selector.items()):
         values = sorted({each.labels[key] for each in nodes if key in each.labels})
         if values and value not in values:
-            wanted = format_labels({key: value})
+            wanted = format_label_map({key: value})
             return sentence("schedule-label-value", labels=wanted, values=join_names(values))
     selector = pod.node_selector.items()
     if any(selector <= each.labels.items() for each in nodes):
         return sentence("schedule-node-affinity")
-    return sentence("schedule-label", labels=format_labels(pod.node_selector))
+    return sentence("schedule-label", labels=format_label_map(pod.node_selector))
 
 
 def _find_blocker(pod: PodInfo, node: NodeInfo) -> Reason | None:

@@ -4,8 +4,10 @@ from collections.abc import Collection, Iterator
 
 from simulation.kernel.budget import allow_slice
 from simulation.kernel.reasons import Reason
+from simulation.kube.api.printing.common import format_label_map
 from simulation.kube.controllers.endpointslice.controller import find_target_port
 from simulation.kube.controllers.statefulset.controller import NAME_LABEL
+from simulation.kube.kubelet.pod_state import is_sidecar
 from simulation.kube.network.service_colors import is_system_service
 from simulation.kube.network.services import TCP
 from simulation.kube.objects.kinds import key_of
@@ -14,6 +16,7 @@ from simulation.kube.objects.service import NODE_PORT_SERVICE_TYPES, Service, Se
 from simulation.kube.rules.container_process import infer_process
 from simulation.kube.rules.pods import is_ready
 from simulation.kube.world import World
+from simulation.lab.workloads import LabelIndex
 from simulation.machines.machine import process_key
 from simulation.projection.limits import CRASH_SHOWN_MAX
 from simulation.projection.problems.problem import (
@@ -22,7 +25,6 @@ from simulation.projection.problems.problem import (
     Problem,
     Ref,
     app_ref,
-    format_labels,
     join_names,
     ref_of,
     sentence,
@@ -30,7 +32,6 @@ from simulation.projection.problems.problem import (
 )
 from simulation.projection.problems.routes import Routing
 from simulation.projection.problems.scan import Scan
-from simulation.projection.workloads import LabelIndex
 
 
 def list_busy_services(world: World) -> set[str]:
@@ -89,11 +90,11 @@ def _check_selector(
             return
     closest = workloads.closest_match(namespace, service.metadata.name, selector)
     if closest is None:
-        reason = sentence("selector-none", selector=format_labels(selector), namespace=namespace)
+        reason = sentence("selector-none", selector=format_label_map(selector), namespace=namespace)
         yield _problem(service, reason, BAD if is_exposed else WARN, "", ref_of(service))
     else:
-        labels = format_labels(closest.template.metadata.labels) or "<none>"
-        reason = sentence("selector", selector=format_labels(selector), labels=labels)
+        labels = format_label_map(closest.template.metadata.labels)
+        reason = sentence("selector", selector=format_label_map(selector), labels=labels)
         yield _problem(service, reason, BAD, closest.key, ref_of(service))
 
 
@@ -102,7 +103,9 @@ def _check_unready(scan: Scan, service: Service, pods: list[Pod]) -> Iterator[Pr
     if node and not scan.is_node_ready(node):
         yield _problem(service, sentence("endpoints-node", node=node), BAD, app)
     elif not service.spec.publish_not_ready_addresses:
-        reason = sentence("endpoints-unready", selector=format_labels(service.spec.selector or {}))
+        reason = sentence(
+            "endpoints-unready", selector=format_label_map(service.spec.selector or {})
+        )
         yield _problem(service, reason, WARN, app, app_ref(app))
 
 
@@ -139,7 +142,7 @@ def _explain_port(port: ServicePort, pod: Pod, listening: list[int] | None) -> R
 def _listening_ports(scan: Scan, pod: Pod) -> list[int] | None:
     """Return the ports that a pod's processes listen on, or None if that isn't known for all of them."""
     machine, ports = scan.world.machines.get(pod.spec.node_name), list[int]()
-    sidecars = [each for each in pod.spec.init_containers if each.restart_policy == "Always"]
+    sidecars = [each for each in pod.spec.init_containers if is_sidecar(each)]
     for container in (*pod.spec.containers, *sidecars):
         key = process_key(pod.metadata.uid, container.name)
         process = machine.processes.get(key) if machine is not None else None

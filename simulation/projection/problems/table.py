@@ -15,6 +15,12 @@ from simulation.kube.objects.service import Service
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.store.store import Change, Store
 from simulation.kube.world import World
+from simulation.lab.workloads import (
+    CONTROLLER_KINDS,
+    LabelIndex,
+    controller_of,
+    list_workloads,
+)
 from simulation.projection.deltas import Rows
 from simulation.projection.dirty_set import DirtySet
 from simulation.projection.limits import PROBLEMS_MAX
@@ -30,12 +36,6 @@ from simulation.projection.problems.routes import Routing, check_routing
 from simulation.projection.problems.scan import Scan
 from simulation.projection.problems.scheduling import NodeCapacity
 from simulation.projection.problems.services import find_service_problems, list_busy_services
-from simulation.projection.workloads import (
-    CONTROLLER_KINDS,
-    LabelIndex,
-    controller_of,
-    list_workloads,
-)
 
 
 class ProblemTable:

@@ -14,13 +14,14 @@ from simulation.kube.objects.workload import Deployment, Job
 from simulation.kube.rules.autoscaling.decision import ACTIVE
 from simulation.kube.rules.pods import get_condition
 from simulation.kube.store.indexes import PODS_BY_OWNER
+from simulation.lab.command_lines import kubectl
+from simulation.lab.workloads import Workload
 from simulation.projection.problems.pods import explain_failed_pod
 from simulation.projection.problems.problem import (
     BAD,
     WARN,
     Problem,
     app_ref,
-    kubectl,
     ref_of,
     sentence,
     status_symptom,
@@ -28,7 +29,6 @@ from simulation.projection.problems.problem import (
 )
 from simulation.projection.problems.references import check_references
 from simulation.projection.problems.scan import Scan
-from simulation.projection.workloads import Workload
 
 NO_REQUEST = re.compile(r"missing request for (?P<resource>\S+) in container (?P<container>\S+)")
 NO_SAMPLES_YET = ("no metrics returned", "pods might be unready", "no pods returned")

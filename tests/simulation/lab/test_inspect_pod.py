@@ -238,6 +238,16 @@ def test_mounted_files_catch_up_unless_they_use_a_sub_path() -> None:
     assert [each["is_stale"] for each in app(lab)["mounts"]] == [False, True]
 
 
+def test_a_sub_path_stays_current_when_another_key_changes() -> None:
+    mounts = [{"name": "v", "mountPath": "/a"}, {"name": "v", "mountPath": "/b", "subPath": "A"}]
+    volumes = [{"name": "v", "configMap": {"name": "settings"}}]
+    lab = lab_with(20, NGINX | {"volumeMounts": mounts}, others=(SETTINGS,), volumes=volumes)
+
+    apply(lab, 1, SETTINGS | {"data": SETTINGS["data"] | {"OTHER": "9"}})
+
+    assert [each["is_stale"] for each in app(lab)["mounts"]] == [True, False]
+
+
 def test_a_long_list_of_variables_is_counted_but_cut_short() -> None:
     env = [{"name": f"V{number}", "value": "x"} for number in range(200)]
 

@@ -8,11 +8,11 @@ import pytest
 from simulation.kernel import budget
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.lab import commands
+from simulation.lab.workloads import LabelIndex, list_workloads
 from simulation.projection import topics
 from simulation.projection.apps import pods, rows, tables
 from simulation.projection.deltas import apply
 from simulation.projection.frame import FrameFolder
-from simulation.projection.workloads import LabelIndex, list_workloads
 from tests.fuzz import custom_kinds
 from tests.simulation.kubectl.terminals import a_lab, typed
 from tests.simulation.projection.blog import blog_lab, run

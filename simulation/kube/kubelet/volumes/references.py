@@ -5,11 +5,10 @@ pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables) and the volume plugins.
 """
 
 from collections.abc import Iterator
-from typing import Any
 
-from simulation.kernel.records import Record
 from simulation.kube.objects.config import ConfigMap, PersistentVolumeClaim, Secret
 from simulation.kube.objects.pod import Container, Pod
+from simulation.kube.rules.references import Reference, env_references, volume_references
 from simulation.kube.rules.volumes import is_bound
 from simulation.kube.store.view import View
 
@@ -23,28 +22,17 @@ NO_KEY = {
 }
 
 
-class Needed(Record):
-    """An object that has to be there, and perhaps a key in it."""
-
-    kind: str
-    name: str
-    key: str = ""
-    volume: str = ""
-    keys: tuple[str, ...] = ()
-    """Those that a volume makes files of."""
-
-
 def check_volume_references(view: View, pod: Pod) -> str:
     """Return the error for a volume that can't be set up, or an empty string if all can."""
-    for needed in _of_volumes(pod):
+    for volume, needed in _of_volumes(pod):
         trouble = _trouble(view, pod, needed)
         if trouble and needed.kind == "PersistentVolumeClaim":
             return (
-                f"Unable to attach or mount volumes: unmounted volumes=[{needed.volume}], unattached "
-                f"volumes=[], failed to process volumes=[{needed.volume}]: {trouble}"
+                f"Unable to attach or mount volumes: unmounted volumes=[{volume}], unattached "
+                f"volumes=[], failed to process volumes=[{volume}]: {trouble}"
             )
         if trouble:
-            return f'MountVolume.SetUp failed for volume "{needed.volume}" : {trouble}'
+            return f'MountVolume.SetUp failed for volume "{volume}" : {trouble}'
     return ""
 
 
@@ -60,9 +48,9 @@ def find_missing_config(view: View, pod: Pod) -> Iterator[tuple[str, str, str]]:
     The key is empty if the reference is to the whole object.
     """
     variables = (each for one in pod.spec.every_container for each in _of_environment(one))
-    for needed in (*_of_volumes(pod), *variables):
-        for key in needed.keys or (needed.key,) if needed.kind in NO_KEY else ():
-            if _trouble(view, pod, Needed(needed.kind, needed.name, key)):
+    for needed in (*(each for _, each in _of_volumes(pod)), *variables):
+        for key in needed.keys or ("",) if needed.kind in NO_KEY else ():
+            if _trouble(view, pod, needed._replace(keys=(key,))):
                 yield needed.kind, needed.name, key
 
 
@@ -77,51 +65,28 @@ def has_config_env(container: Container) -> bool:
     return "envFrom" in container.rest or any("valueFrom" in each.rest for each in container.env)
 
 
-def _of_volumes(pod: Pod) -> Iterator[Needed]:
+def _of_volumes(pod: Pod) -> Iterator[tuple[str, Reference]]:
+    """Yield each volume's name with each object that it requires."""
     for volume in pod.spec.rest.get("volumes") or ():
-        claim = (volume.get("persistentVolumeClaim") or {}).get("claimName")
-        if claim:
-            yield Needed("PersistentVolumeClaim", str(claim), volume=volume["name"])
-        projected = (volume.get("projected") or {}).get("sources") or ()
-        for source in (volume, *projected):
-            yield from _source(source, "ConfigMap", "configMap", "name", volume["name"])
-            field = "secretName" if source is volume else "name"
-            yield from _source(source, "Secret", "secret", field, volume["name"])
+        for each in volume_references(volume):
+            if each.name and not each.optional:
+                yield volume["name"], each
 
 
 def is_mounted(pod: Pod, kind: str, name: str) -> bool:
     """Tell whether a pod has files that are made of a ConfigMap or a Secret."""
-    for volume in pod.spec.rest.get("volumes") or ():
-        for source in (volume, *((volume.get("projected") or {}).get("sources") or ())):
-            field = "secretName" if kind == "Secret" and source is volume else "name"
-            asked = source.get("secret" if kind == "Secret" else "configMap") or {}
-            if asked.get(field) == name:
-                return True
-    return False
+    return any(
+        (each.kind, each.name) == (kind, name)
+        for volume in pod.spec.rest.get("volumes") or ()
+        for each in volume_references(volume)
+    )
 
 
-def _source(
-    source: dict[str, Any], kind: str, field: str, name: str, volume: str
-) -> Iterator[Needed]:
-    asked = source.get(field)
-    if asked and asked.get(name) and not asked.get("optional"):
-        keys = tuple(str(each.get("key")) for each in asked.get("items") or ())
-        yield Needed(kind, asked[name], volume=volume, keys=keys)
+def _of_environment(container: Container) -> Iterator[Reference]:
+    return (e for e in env_references(container) if not e.optional and (e.name or e.how == "env"))
 
 
-def _of_environment(container: Container) -> Iterator[Needed]:
-    for source in container.rest.get("envFrom") or ():
-        yield from _source(source, "ConfigMap", "configMapRef", "name", "")
-        yield from _source(source, "Secret", "secretRef", "name", "")
-    for variable in container.env:
-        chosen = variable.rest.get("valueFrom") or {}
-        for kind, field in (("ConfigMap", "configMapKeyRef"), ("Secret", "secretKeyRef")):
-            asked = chosen.get(field)
-            if asked and not asked.get("optional"):
-                yield Needed(kind, asked.get("name") or "", asked.get("key") or "")
-
-
-def _trouble(view: View, pod: Pod, needed: Needed) -> str:
+def _trouble(view: View, pod: Pod, needed: Reference) -> str:
     where = f"{pod.metadata.namespace}/{needed.name}"
     found = view.get(needed.kind, where)
     if isinstance(found, PersistentVolumeClaim):
@@ -129,7 +94,7 @@ def _trouble(view: View, pod: Pod, needed: Needed) -> str:
     if not isinstance(found, ConfigMap | Secret):
         return f'{needed.kind.lower()} "{needed.name}" not found'
     binary = found.binary_data if isinstance(found, ConfigMap) else {}
-    if needed.key and needed.key not in found.data and needed.key not in binary:
-        return f"couldn't find key {needed.key} in {needed.kind} {where}"
-    lacking = [key for key in needed.keys if key not in found.data and key not in binary]
+    lacking = [key for key in needed.keys if key and key not in found.data and key not in binary]
+    if lacking and needed.how == "env":
+        return f"couldn't find key {lacking[0]} in {needed.kind} {where}"
     return f"{NO_KEY[needed.kind]}: {lacking[0]}" if lacking else ""

@@ -39,7 +39,7 @@ from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
-from simulation.kube.rules.hostnames import CLUSTER_DOMAIN
+from simulation.kube.rules.hostnames import service_key_of
 from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
 from simulation.kube.rules.names import HASH_LABEL
 from simulation.kube.store.view import View
@@ -224,10 +224,7 @@ class _Path:
         self.fail("dns", "unknown", host=host, names=names)
 
     def _service_named(self, name: str) -> Service | None:
-        """Return the Service that a fully qualified name belongs to."""
-        labels = name.removesuffix(f".svc.{CLUSTER_DOMAIN}").split(".")
-        is_service = name.endswith(f".svc.{CLUSTER_DOMAIN}") and len(labels) in (2, 3)
-        return self.world.store.get(Service, f"{labels[-1]}/{labels[-2]}") if is_service else None
+        return self.world.store.get(Service, service_key_of(name))
 
     def _balance(self, choice: ControllerChoice) -> None:
         self.controller, host = choice, self.request.host

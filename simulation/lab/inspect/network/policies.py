@@ -41,7 +41,7 @@ def list_allowed(policy: Policy, direction: str) -> list[Json]:
     charge_value(policy.spec)
     rules, peers = ("ingress", "from") if direction == INGRESS else ("egress", "to")
     return [
-        {**_peer(policy, peer), "ports": [_port(each) for each in get_maps(rule, "ports")]}
+        {**_peer(policy, peer), "ports": [format_port(each) for each in get_maps(rule, "ports")]}
         for rule in policy.spec.get(rules) or ()
         for peer in get_maps(rule, peers) or [{}]
     ]
@@ -63,6 +63,7 @@ def _peer(policy: Policy, peer: Json) -> Json:
     return {"type": "namespaces", "pods": pods, "namespaces": namespaces}
 
 
-def _port(given: Json) -> str:
+def format_port(given: Json) -> str:
+    """Return a rule's port or range of ports, such as 80/TCP."""
     numbers = "-".join(str(given[name]) for name in ("port", "endPort") if given.get(name))
     return f"{numbers or '*'}/{given.get('protocol') or TCP}"

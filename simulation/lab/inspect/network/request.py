@@ -18,6 +18,7 @@ from simulation.kube.network.trace import trace_from_outside, trace_from_pod
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
 from simulation.kube.world import World
+from simulation.lab.command_lines import describe_command, kubectl
 from simulation.lab.inspect.network.path import explain_trace
 from simulation.lab.inspect.network.senders import can_send
 from simulation.lab.inspect.network.services import suggest_url
@@ -83,7 +84,10 @@ def _send(world: World, sender: Pod | None, request: Request) -> Json:
     trace = trace_from_pod(world, sender, request) if sender else trace_from_outside(world, request)
     hops = explain_trace(world, sender, request, trace)
     culprit = next((each["culprit"] for each in hops if each["state"] == "failed"), None)
-    commands = [_curl(sender, request), *([_describe(**culprit)] if culprit else [])]
+    commands = [
+        _curl(sender, request),
+        *([describe_command((culprit["kind"], culprit["key"]))] if culprit else []),
+    ]
     return {"hops": hops, "result": _result(trace), "commands": commands}
 
 
@@ -102,16 +106,8 @@ def _curl(sender: Pod | None, request: Request) -> str:
     port = "" if request.port == PORTS[request.scheme] else f":{request.port}"
     url = f"{request.scheme}://{request.host}{port}{request.path}{request.query}"
     words = ["curl", "-vk" if request.scheme == HTTPS else "-v", url]
-    if sender is not None:
-        meta = sender.metadata
-        words = ["kubectl", "exec", meta.name, *_namespace_flag(meta.namespace), "--", *words]
-    return shlex.join(words)
-
-
-def _describe(kind: str, key: str) -> str:
-    namespace, _, name = key.rpartition("/")
-    return shlex.join(["kubectl", "describe", kind.lower(), name, *_namespace_flag(namespace)])
-
-
-def _namespace_flag(namespace: str) -> list[str]:
-    return [] if namespace in ("", "default") else ["-n", namespace]
+    if sender is None:
+        return shlex.join(words)
+    return (
+        f"{kubectl(sender.metadata.namespace, 'exec', sender.metadata.name)} -- {shlex.join(words)}"
+    )

@@ -17,11 +17,19 @@ from simulation.kube.rules.unstructured import get_int, get_map, get_maps, get_s
 from simulation.kube.store.view import View
 from simulation.kube.world import World
 
+DEFAULT_BACKEND = "defaultBackend"
 REGEX_TAIL = re.compile(r"[(\[*+?$\\|{].*|\.[*+].*")
 
 
 def describe_ingress(world: World, ingress: Ingress) -> Json:
     """Return an Ingress's rules, ending with its default backend."""
+    rules = _ingress_rules(world, ingress)
+    paths = sum(each["path_type"] != DEFAULT_BACKEND for each in rules)
+    return {"rules": rules[: paths + 1]}
+
+
+def _ingress_rules(world: World, ingress: Ingress) -> list[Json]:
+    """Return an Ingress's paths, and then its default backend once for each host."""
     spec, namespace = ingress.spec, ingress.metadata.namespace
 
     def rule(host: str, path: str, path_type: str, backend: IngressBackend) -> Json:
@@ -34,9 +42,9 @@ def describe_ingress(world: World, ingress: Ingress) -> Json:
         for path in charge_each(each.http.paths if each.http else (), 10)
     ]
     if spec.default_backend is not None:
-        host = spec.rules[0].host if spec.rules else ""
-        rules.append(rule(host, "/", "defaultBackend", spec.default_backend))
-    return {"rules": rules}
+        hosts = dict.fromkeys([each.host for each in spec.rules] or [""])
+        rules += [rule(host, "/", DEFAULT_BACKEND, spec.default_backend) for host in hosts]
+    return rules
 
 
 def describe_http_route(world: World, route: Unsimulated) -> Json:
@@ -92,7 +100,7 @@ def describe_gateway(world: World, gateway: Unsimulated) -> Json:
 def list_rules(world: World) -> Iterator[tuple[str, str, Json]]:
     """Yield (kind, key, rule) for every rule that is declared, whether or not a controller uses it."""
     for ingress in world.store.list(Ingress):
-        for rule in describe_ingress(world, ingress)["rules"]:
+        for rule in _ingress_rules(world, ingress):
             yield "Ingress", key_of(ingress), rule
     for route in _http_routes(world):
         for rule in describe_http_route(world, route)["rules"]:
@@ -123,6 +131,7 @@ def _weighted_backends(world: World, namespace: str, references: list[Json]) -> 
         _backend(world, f"{_reference(namespace, each)}:{get_int(each, 'port', 80)}")
         | {"percent": round(weight * 100 / total) if len(references) > 1 else None}
         for each, weight in zip(references, weights, strict=True)
+        if get_string(each, "name") and get_string(each, "kind", "Service") == "Service"
     ]
 
 

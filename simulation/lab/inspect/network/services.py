@@ -1,8 +1,6 @@
 """Services: their endpoints, why there are none, and a request that tries the Service."""
 
-from difflib import SequenceMatcher
-
-from simulation.kernel.budget import charge, charge_each
+from simulation.kernel.budget import charge_each
 from simulation.kernel.records import Json
 from simulation.kube.api.printing.common import format_label_map
 from simulation.kube.api.printing.pods import pod_status
@@ -19,9 +17,7 @@ from simulation.kube.world import World
 from simulation.lab.inspect.network.routes import list_rules
 from simulation.lab.inspect.network.senders import can_send
 from simulation.lab.limits import NETWORK_ITEMS_MAX
-
-SIMILAR = 0.7
-"""How alike two label values must be for one to pass for a typo of the other, such as crat and cart."""
+from simulation.lab.workloads import LabelIndex, list_workloads
 
 
 def describe_service(world: World, service: Service) -> Json:
@@ -66,7 +62,7 @@ def explain_no_endpoints(world: World, service: Service, port: ServicePort | Non
     selected = [each for each in pods if _selects(service, each)]
     facts = {"selector": format_label_map(selector)}
     if not selected:
-        labels = _closest_labels(selector, pods)
+        labels = _closest_labels(world, service, selector)
         return facts | {"reason": "other-labels" if labels else "no-pods", "labels": labels}
     ready = [each for each in selected if is_ready(each) and not is_terminating(each)]
     if not ready:
@@ -78,20 +74,14 @@ def explain_no_endpoints(world: World, service: Service, port: ServicePort | Non
     return {"reason": "not-listed"}
 
 
-def _closest_labels(selector: dict[str, str], pods: list[Pod]) -> str:
-    """Return the labels of the pod that comes closest to a selector, if any pod is close."""
-    candidates = dict.fromkeys(
-        tuple(pod.metadata.labels.get(name, "") for name in selector) for pod in pods
-    )
-    best, best_score = "", 0.0
-    for values in candidates:
-        pairs = list(zip(selector.values(), values, strict=True))
-        charge(sum(20 + len(a) * len(b) for a, b in pairs))
-        scores = [SequenceMatcher(None, a, b).ratio() for a, b in pairs]
-        if max(scores) >= SIMILAR and sum(scores) > best_score:
-            labels = {name: value for name, value in zip(selector, values, strict=True) if value}
-            best, best_score = format_label_map(labels), sum(scores)
-    return best
+def _closest_labels(world: World, service: Service, selector: dict[str, str]) -> str:
+    """Return the labels of the workload that a selector was meant for, if it selects none."""
+    meta = service.metadata
+    index = LabelIndex(e for e in list_workloads(world.store) if e.namespace == meta.namespace)
+    if index.select(meta.namespace, selector):
+        return ""
+    closest = index.closest_match(meta.namespace, meta.name, selector)
+    return format_label_map(closest.template.metadata.labels) if closest else ""
 
 
 def suggest_request(world: World, service: Service) -> Json:

@@ -126,7 +126,11 @@ def test_following_a_request_changes_nothing():
         ),
         (
             patch("service", "pay", "/spec/selector/app", "billing"),
-            "pay", REPORT, "dns service! pod?", {"reason": "no-pods"}, "refused", "service pay",
+            "pay", REPORT, "dns service! pod?", {"labels": "app=pay"}, "refused", "service pay",
+        ),
+        (
+            "kubectl create service clusterip billing --tcp=80",
+            "billing", REPORT, "dns service! pod?", {"reason": "no-pods"}, "refused", "service billing",
         ),
         (
             patch("service", "pay", "/spec/ports/0/targetPort", 9090),

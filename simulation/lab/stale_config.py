@@ -7,6 +7,7 @@ the kubelet's next sync. Values are only compared here, and never returned.
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from simulation.kernel.budget import charge
 from simulation.kernel.units import Instant
 from simulation.kube.kubelet.environment import extract_config_data, resolve_config_env
 from simulation.kube.kubelet.pod_state import ContainerRun, PodRun, spec_of
@@ -14,9 +15,9 @@ from simulation.kube.kubelet.volumes.references import has_config_env
 from simulation.kube.kubelet.volumes.refresh import stale_data_at
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.references import Reference, env_references
 from simulation.kube.store.view import View
 from simulation.kube.world import World
-from simulation.projection.references import Reference
 
 CONFIG_KINDS = ("ConfigMap", "Secret")
 
@@ -42,8 +43,7 @@ class StalenessChecker:
 
     def check(self, pod: Pod, references: list[Reference]) -> Staleness:
         """Return which of a pod's ConfigMaps and Secrets have changed since its containers read them."""
-        kubelet = self._world.kubelets.state.kubelets.get(pod.spec.node_name)
-        run = kubelet.pods.get(pod.metadata.uid) if kubelet is not None else None
+        run = self._world.kubelets.run_of(pod)
         if run is None:
             return Staleness()
         stale: list[Reference] = []
@@ -51,26 +51,34 @@ class StalenessChecker:
             if container.stage in ("running", "stopping"):
                 own = [each for each in references if each.container == container.name]
                 stale += self._stale_variables(run, container, own)
-                stale += [each for each in own if self._is_stale_mount(run, container, each)]
+                stale += [each for each in own if self.is_stale_mount(run, container, each)]
         syncs = (each.until for each in run.shown or () if (each.until or 0) > self._world.now)
         return Staleness(
             frozenset((each.kind, each.name) for each in stale),
             min(filter(None, syncs), default=None),
         )
 
+    def changed_variables(self, run: PodRun, container: ContainerRun) -> set[str]:
+        """Return the variables that differ from the current data. Any that `env` defines itself may too."""
+        spec, held = spec_of(run, container.name), container.given
+        # A container from an earlier release has no record of its variables, not even the required ones.
+        if not has_config_env(spec) or not (held or all(e.optional for e in env_references(spec))):
+            return set()
+        key = (run.pod.metadata.namespace, id(spec))
+        if key not in self._variables:
+            self._variables[key] = resolve_config_env(View(self._world.store), run.pod, spec)
+        current = self._variables[key]
+        charge(1 + len(current) // 5)
+        if current == held:
+            return set()
+        return {name for name in (*current, *held) if current.get(name) != held.get(name)}
+
     def _stale_variables(
         self, run: PodRun, container: ContainerRun, references: list[Reference]
     ) -> Iterator[Reference]:
         spec, namespace = spec_of(run, container.name), run.pod.metadata.namespace
-        if not has_config_env(spec):
-            return
-        key = (namespace, id(spec))
-        if key not in self._variables:
-            self._variables[key] = resolve_config_env(View(self._world.store), run.pod, spec)
-        current, held = self._variables[key], container.given
-        if current == held:
-            return
-        changed = {name for name in (*current, *held) if current.get(name) != held.get(name)}
+        changed = self.changed_variables(run, container)
+        charge(len(changed) * len(references))
         yield from (each for each in references if each.how == "env" and each.at in changed)
         # A variable in `env` overrides one from `envFrom`.
         for name in changed - {each.name for each in spec.env}:
@@ -96,8 +104,9 @@ class StalenessChecker:
         }
         return max(sources, key=versions.__getitem__)
 
-    def _is_stale_mount(self, run: PodRun, container: ContainerRun, reference: Reference) -> bool:
-        if reference.how != "mount":
+    def is_stale_mount(self, run: PodRun, container: ContainerRun, reference: Reference) -> bool:
+        """Return whether the files that a container has from one mounted object are out of date."""
+        if reference.how != "mount" or reference.kind not in CONFIG_KINDS:
             return False
         namespace = run.pod.metadata.namespace
         at = container.started if reference.sub_path else self._world.now
@@ -109,6 +118,7 @@ class StalenessChecker:
         current = self._data_of(self._current(reference, namespace))
         if held is current:
             return False
+        charge(len(held) + len(current))
         paths = reference.paths or {key: key for key in (*held, *current)}
         return any(
             held.get(key) != current.get(key)

@@ -31,7 +31,7 @@ class Reference(NamedTuple):
 def list_references(spec: PodSpec) -> list[Reference]:
     """Return a pod spec's references. The `default` ServiceAccount and the injected token volume are left out."""
     containers = spec.init_containers + spec.containers
-    found = [each for container in containers for each in _env_references(container)]
+    found = [each for container in containers for each in env_references(container)]
     mounts: dict[str, list[tuple[str, str, str]]] = {}
     for container in containers:
         for mount in get_maps(container.rest, "volumeMounts"):
@@ -70,7 +70,8 @@ def volume_references(volume: Json) -> Iterator[Reference]:
                 yield Reference(kind, name, "mount", "", optional, keys, paths=paths)
 
 
-def _env_references(container: Container) -> Iterator[Reference]:
+def env_references(container: Container) -> Iterator[Reference]:
+    """Yield the objects that a container's variables come from, `envFrom` first."""
     for source in get_maps(container.rest, "envFrom"):
         for kind, field in (("ConfigMap", "configMapRef"), ("Secret", "secretRef")):
             if given := get_map(source, field):
