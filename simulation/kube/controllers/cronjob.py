@@ -20,7 +20,7 @@ from simulation.kube.objects.kinds import KINDS
 from simulation.kube.objects.meta import ObjectMeta, OwnerReference
 from simulation.kube.objects.service import ObjectReference
 from simulation.kube.objects.workload import CronJob, CronJobStatus, Job
-from simulation.kube.rules.cron import most_recent_schedule_time, next_schedule_time
+from simulation.kube.rules.cron import most_recent_schedule_time, next_run_time, next_schedule_time
 from simulation.kube.store.indexes import owner_uid
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
@@ -73,7 +73,7 @@ class CronJobController:
             params: dict[str, str | int] = {"cronjob": cron.metadata.name, "job": job.metadata.name}
             made = (Write("create", job, Reason("cronjob-creates", params)),)
             status = replace(status, last_schedule_time=due)
-        following = next_schedule_time(cron.spec.schedule, now, calendar, zone)
+        following = next_run_time(cron, now, calendar)
         again_in = None if following is None else following + LATE - now
         return SyncResult((old, replaced, made, _status_write(cron, status)), again_in)
 

@@ -10,6 +10,7 @@ from functools import cache
 from simulation.kernel.calendar import Calendar, LocalTime
 from simulation.kernel.records import Record
 from simulation.kernel.units import HOUR, MINUTE, SECOND, Duration, Instant
+from simulation.kube.objects.workload import CronJob
 
 DESCRIPTORS = {
     "@yearly": "0 0 1 1 *",
@@ -145,3 +146,15 @@ def most_recent_schedule_time(
     while at is not None and at <= now:
         found, at = at, next_schedule_time(text, at, calendar, zone)
     return found, missed
+
+
+def next_run_time(cron_job: CronJob, now: Instant, calendar: Calendar) -> Instant | None:
+    """Return when a CronJob is next due (nextScheduleTimeDuration). Its time zone has to be valid."""
+    text, zone = cron_job.spec.schedule, cron_job.spec.time_zone or ""
+    every = parse_schedule(text).every
+    if not every:
+        return next_schedule_time(text, now, calendar, zone)
+    # An interval counts from the last run, not from now.
+    last = cron_job.status.last_schedule_time or cron_job.metadata.creation_timestamp or 0
+    first = next_schedule_time(text, last, calendar, zone) or 0
+    return first + max(0, (now - first) // every + 1) * every

@@ -8,7 +8,7 @@ from simulation.kube.controllers.job.conditions import backoff_limit
 from simulation.kube.controllers.statefulset.pod_order import partition_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import CronJob, DaemonSet, Deployment, Job, StatefulSet
-from simulation.kube.rules.cron import next_schedule_time, parse_schedule
+from simulation.kube.rules.cron import next_run_time
 from simulation.kube.rules.pods import get_condition
 from simulation.kube.world import World
 from simulation.lab.workloads import WorkloadObject
@@ -79,10 +79,4 @@ def next_run_at(world: World, cron_job: CronJob) -> Instant | None:
     spec, zone = cron_job.spec, cron_job.spec.time_zone or ""
     if spec.suspend or (zone and not is_time_zone(zone)):
         return None
-    after = world.now
-    if every := parse_schedule(spec.schedule).every:
-        # An interval counts from the last run, not from now.
-        last = cron_job.status.last_schedule_time or cron_job.metadata.creation_timestamp or 0
-        first = next_schedule_time(spec.schedule, last, world.calendar, zone) or 0
-        return first + max(0, (after - first) // every + 1) * every
-    return next_schedule_time(spec.schedule, after, world.calendar, zone)
+    return next_run_time(cron_job, world.now, world.calendar)

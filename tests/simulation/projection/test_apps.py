@@ -156,6 +156,19 @@ def test_a_cron_job_runs_when_its_row_says(shop, schedule):
     assert pick([shop.rows[key]], "status", "next_at") == [("suspended", None)]
 
 
+def test_a_changed_interval_counts_from_the_last_run(shop):
+    key = "default/CronJob/tick"
+    shop.run("kubectl create cronjob tick --image=busybox --schedule=@yearly -- echo", wait=MINUTE)
+    shop.patch("cronjob tick", {"spec": {"schedule": "@every 2m"}})
+    due = shop.rows[key]["next_at"]
+    assert due < shop.lab.now + MINUTE
+
+    shop.wait(due - shop.lab.now - SECOND)
+    assert shop.rows[key]["groups"] == []
+    shop.wait(2 * SECOND)
+    assert len(shop.rows[key]["groups"]) == 1
+
+
 def test_autoscalers_budgets_and_policies_join_their_workload_or_stand_alone(blog):
     blog.run("kubectl autoscale deployment cart --min=4 --max=9")
     blog.run("kubectl create pdb keep --selector=app=cart --min-available=3")
