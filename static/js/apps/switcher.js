@@ -48,6 +48,9 @@ export class Switcher {
     this.shown = view;
     this.place.classList.toggle("shows-apps", view === "apps");
     render(isReady ? drawApps(module.appsView) : null, this.host);
+    // Without a button to focus, a keyboard couldn't scroll the view.
+    if (isReady && !this.host.querySelector("button")) this.host.tabIndex = 0;
+    else this.host.removeAttribute("tabindex");
     if (!isReady) drawNodes();
     if (departures && !matchMedia("(prefers-reduced-motion: reduce)").matches) this.fly(departures);
   }
