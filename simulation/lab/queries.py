@@ -28,6 +28,7 @@ from simulation.lab.inspect.new_app import new_app_choices
 from simulation.lab.inspect.permissions import explain_permissions
 from simulation.lab.inspect.placement import explain_placement
 from simulation.lab.inspect.pod import inspect_pod
+from simulation.lab.inspect.replacement import replacement_manifest
 from simulation.lab.inspect.workload import workload_history
 from simulation.lab.lab import Lab
 from simulation.lab.limits import WHY_STEPS_MAX
@@ -225,6 +226,7 @@ _QUESTIONS: dict[str, Callable[[Lab, dict[str, Any]], Any]] = {
     "new-app": new_app_choices,
     "entry": _log_entry,
     "yaml": _yaml,
+    "replacement": replacement_manifest,
     "why": _why,
     "explain-scheduling": _explain,
     "placement": explain_placement,

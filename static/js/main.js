@@ -163,7 +163,7 @@ const actions = {
   },
   /** Follow a request from a pod, or from outside the cluster. The lab suggests a URL if there's none. */
   trace: ({ url = "", from = "", attempt = 0 } = {}, byKey = false) => actions.select("Request", JSON.stringify({ url, from, attempt }), byKey),
-  edit: (kind, key) => dock.edit(kind, key),
+  edit: (kind, key, target) => dock.edit(kind, key, target),
   run: (line) => dock.run(line),
   write: (name, text) => dock.write(name, text),
   ask: (question) => lab.ask(question),

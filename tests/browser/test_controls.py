@@ -93,7 +93,7 @@ def test_the_editor_marks_an_invalid_line_and_applies_a_valid_manifest(visit: Vi
     area.press("Control+Enter")
     problem = page.locator("#editor .problems")
     learner.advance_until(problem.filter(has_text="replicas"))
-    expect(problem).to_contain_text("6:3  replicas must be a number json: cannot unmarshal")
+    expect(problem).to_contain_text("replicas must be a number 6:3  json: cannot unmarshal")
     expect(page.locator("#editor .cm-line:has(.cm-lintRange-error)")).to_have_text(
         "  replicas: many"
     )

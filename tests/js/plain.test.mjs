@@ -23,3 +23,12 @@ test("what the API server does not say is not guessed", () => {
   assert.match(plainly("Warning: resource deployments/web is missing the kubectl.kubernetes.io/last-applied-configuration annotation which is required"), /^Your change was applied/);
   assert.equal(plainly("spec.replicas: Invalid value: -1: must be greater than or equal to 0"), "");
 });
+
+for (const [error, plain] of [
+  ["spec: Forbidden: spec is immutable after creation except resources.requests", /only be set when the object is created/],
+  ["spec: Forbidden: pod updates may not change fields other than", /only be set when the object is created/],
+  ["quantities must match the regular expression", /400Mi/],
+  ["error: At least one of apiVersion, kind and name was changed", /rename/],
+]) {
+  test(`"${error}" has a plain sentence`, () => assert.match(plainly(error), plain));
+}

@@ -16,6 +16,7 @@ from simulation.projection.limits import (
     PROBLEM_NAMES_MAX,
     PROBLEM_PARAMETER_CHARACTERS_MAX,
 )
+from simulation.projection.problems.fields import field_at_fault
 
 BAD, WARN = "bad", "warn"
 
@@ -53,7 +54,7 @@ class Problem(Record):
             "symptom": {"key": self.symptom.key, "params": self.symptom.params},
             "reason": {"key": self.reason.key, "params": self.reason.params},
             "retry_at": self.retry_at,
-            "fix": _ref_row(self.fix) if self.fix else None,
+            "fix": _ref_row(self.fix) | field_at_fault(self.reason) if self.fix else None,
             "command": self.command or describe_command(self.object),
         }
 

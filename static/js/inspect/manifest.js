@@ -1,15 +1,45 @@
-// Buttons that open the selected object's manifest in the editor, or download it.
+// Buttons that open the selected object's manifest in the editor, download it, or delete the object.
 
-import { h } from "preact";
+import { Component, h } from "preact";
 import { because, t } from "../words.js";
+import { act, outcome, whyNot } from "../panels/act.js";
 import { say } from "../panels/notice.js";
+import { quote } from "../state/commands.js";
 
 export function manifest(store, actions) {
   const { kind, key } = store.selection;
   const whenPast = store.isPast && { disabled: true, title: t("Go back to now to see the YAML.") };
+  // A pod's panel has its own delete button.
+  const isDeletable = store.mayEver && kind !== "Pod" && (key.includes("/") || kind === "Namespace");
   return h("div", { class: "manifest", key: "manifest" },
     h("button", { class: "tool", onclick: () => actions.edit(kind, key), ...whenPast }, store.mayEver ? t("Edit YAML") : t("View YAML")),
-    h("button", { class: "tool", onclick: () => download(actions, { kind, key }), ...whenPast }, t("Download as YAML")));
+    h("button", { class: "tool", onclick: () => download(actions, { kind, key }), ...whenPast }, t("Download as YAML")),
+    isDeletable && h(DeleteButton, { key: `${kind} ${key}`, store, actions, kind, objectKey: key }));
+}
+
+const DELETE_WARNINGS = {
+  Namespace: () => t("This deletes the namespace and everything in it."),
+  PersistentVolumeClaim: () => t("This deletes the claim, and usually its data too."),
+};
+
+/** The first click shows the command, and a click on the command runs it. */
+class DeleteButton extends Component {
+  render({ store, actions, kind, objectKey: key }, { isOpen }) {
+    const [name, ns] = key.split("/").reverse();
+    const place = `delete ${kind} ${key}`;
+    const command = `kubectl delete ${kind.toLowerCase()} ${quote(name)}${ns && ns !== "default" ? ` -n ${ns}` : ""}`;
+    const isHeld = store.pace?.paused && store.askedAt(place)?.state === "waiting";
+    return [
+      h("button", {
+        class: "tool", disabled: !store.mayCommand, title: whyNot(store) ?? command, "aria-expanded": String(Boolean(isOpen)),
+        onclick: () => this.setState({ isOpen: !isOpen }),
+      }, isOpen ? t("Cancel") : t("Delete")),
+      isOpen && h("div", { class: "confirm-delete" },
+        h("p", { role: "status" }, isHeld ? t("The lab is paused. Press Play to continue.") : DELETE_WARNINGS[kind]?.() ?? t("You can’t undo this.")),
+        act(store, actions, { place, danger: true, label: t("Delete {name}", { name }), command, body: { do: "delete", kind, key } }),
+        outcome(store, place)),
+    ];
+  }
 }
 
 /**

@@ -35,6 +35,12 @@ const EDIT_LABELS = {
   Service: () => t("Edit the Service"),
 };
 
+const RULE_SCOPES = {
+  labels: () => t("This `ingress` rule would allow the sender:"),
+  namespace: () => t("The sender has no labels of its own, so this `ingress` rule would allow every pod in its namespace:"),
+  anyone: () => t("The sender isn’t a pod, so this `ingress` rule would open the port to everyone:"),
+};
+
 export const request = (store, actions, key) => [
   h("header", null, h("h2", { class: "request-title" }, t("Follow a request"))),
   h(RequestPanel, { key: "request", store, actions, selection: store.selection, asked: JSON.parse(key) }),
@@ -95,11 +101,12 @@ class RequestPanel extends Component {
     if (store.detailRefused) return h("p", { class: "refusal", role: "alert" }, because(store.detailRefused));
     if (!answer) return h("p", { class: "quiet" }, t("Loading…"));
     if (answer.error) return h("p", { class: "refusal", role: "alert" }, sentence(ERRORS[answer.error.reason](), answer.error));
-    const { culprit } = answer.hops.find((hop) => hop.state === "failed") ?? {};
+    const { culprit, rule } = answer.hops.find((hop) => hop.state === "failed") ?? {};
     const { location } = answer.result;
     return h("div", { class: "request-outcome", "aria-busy": String(!store.detail) },
       hopList(actions, answer, this.translate),
       result(answer.result),
+      rule && suggestedRule(store, actions, culprit, rule),
       h("div", { class: "request-acts" },
         h("button", { class: "act", onclick: () => this.send() }, t("Send again")),
         /^https?:\/\//.test(location) && h("button", { class: "act", onclick: () => this.send({ url: location }) }, t("Follow the redirect")),
@@ -107,6 +114,14 @@ class RequestPanel extends Component {
           EDIT_LABELS[culprit.kind]())),
       seeWithKubectl(actions, ...answer.commands));
   }
+}
+
+function suggestedRule(store, actions, policy, { yaml, scope }) {
+  return h("div", { class: "suggested-rule" },
+    h("p", null, sentence(RULE_SCOPES[scope]())),
+    h("pre", null, yaml),
+    h("button", { class: "act", disabled: !store.mayCommand, title: whyNot(store), onclick: () => actions.edit(policy.kind, policy.key, { rule: yaml }) },
+      t("Add this rule in the editor")));
 }
 
 function result({ code, phrase, trouble, duration_ms: duration, location }) {

@@ -28,6 +28,9 @@ export class Dock {
       files: () => this.editor?.files() ?? {},
       edit: (kind, key) => this.edit(kind, key),
       write: (name, text) => this.write(name, text),
+      say,
+      isPaused: () => Boolean(store.pace?.paused),
+      play: () => lab.order({ pace: { paused: false } }).catch((problem) => say(because(problem.reason))),
       now: () => store.now(),
       table: (name) => store.live[name] ?? {},
     };
@@ -58,10 +61,14 @@ export class Dock {
       document.querySelector("[data-tab][tabindex='0']").focus();
     };
     $("taller").onclick = () => {
-      const on = $("main").classList.toggle("taller");
-      $("taller").setAttribute("aria-pressed", String(on));
+      this.expand(!$("main").classList.contains("taller"));
       $("terminal").querySelector("textarea")?.focus();
     };
+  }
+
+  expand(on) {
+    $("main").classList.toggle("taller", on);
+    $("taller").setAttribute("aria-pressed", String(on));
   }
 
   /** Open a tab, and the dock with it. */
@@ -104,13 +111,14 @@ export class Dock {
     }
   }
 
-  /** Open the editor with an object of the lab. */
-  async edit(kind, key) {
+  /** Open the editor with an object of the lab. `target` is what to point out: see Editor.show. */
+  async edit(kind, key, target) {
     try {
       const answer = await this.lab.ask({ ask: "yaml", kind, key });
       await this.openEditor();
-      this.editor.show(kind, key, answer);
+      if (kind !== "File") this.expand(true);
       this.show("editor");
+      this.editor.show(kind, key, answer, target);
     } catch (problem) {
       say(because(problem.reason));
     }

@@ -2,7 +2,9 @@
 // to the line and column.
 
 import { whenSeen } from "../seen.js";
-import { plainly } from "../state/plain.js";
+import { quote } from "../state/commands.js";
+import { isImmutable, plainly } from "../state/plain.js";
+import { FOLDED, addIngressRule, findField, fold, unfold } from "../state/yaml-lines.js";
 import { because, t } from "../words.js";
 import { here } from "./paths.js";
 import { LEAVE, openSheet } from "./sheet.js";
@@ -31,13 +33,12 @@ spec:
 `;
 const PLACE = /(?:line\s+(\d+))(?:[,:]?\s*(?:column|col)\s+(\d+))?/i;
 const POLL_MS = 250;
-const POLLS_MAX = 240;
 const PROBLEMS_MAX = 12;
 
 export class Editor {
   /**
    * @param {HTMLElement} place
-   * @param {{ask: Function, order: Function, mayCommand: boolean}} lab
+   * @param {{ask: Function, order: Function, mayCommand: boolean, isPaused?: Function, play?: Function, say?: Function}} lab
    */
   constructor(place, lab) {
     this.lab = lab;
@@ -54,16 +55,27 @@ export class Editor {
     this.saved = null;
     /** The command that takes an object back, as kubectl edit does. */
     this.argv = null;
+    /** The kind of that object, and the folded value of its last-applied annotation. */
+    this.kind = this.folded = "";
+    /** The command whose status is on screen, and the latest command for each file name. */
+    this.run = null;
+    this.runs = new Map();
+    this.play = make("button", { class: "act resume", type: "button", hidden: "" }, t("Play"));
+    this.play.onclick = () => {
+      lab.play();
+      this.apply.focus();
+    };
     this.word = make("span", {}, t("Apply"));
     this.apply = make("button", { class: "act apply", type: "button" });
     this.apply.append(this.word, make("code", {}, "Ctrl+Enter"));
     this.title = make("b", { class: "mono" }, this.name);
     this.said = make("output", { class: "said" });
-    place.append(make("div", { class: "head" }, this.title, this.said, leave, this.apply), this.sheet, this.list);
+    place.append(make("div", { class: "head" }, this.title, this.said, this.play, leave, this.apply), this.sheet, this.list);
     this.apply.disabled = !lab.mayCommand;
     this.apply.onclick = () => this.send();
     // The page's own Escape closes the inspector: here it only lets the next Tab out.
     this.sheet.addEventListener("keydown", (event) => event.key === "Escape" && event.stopPropagation());
+    this.sheet.addEventListener("click", () => this.folded && this.view?.replaceAtCursor(FOLDED, this.folded));
     // Loaded after the picture is there: a learner who never opens the editor does not pay for it.
     whenSeen(place, () => this.load());
   }
@@ -81,7 +93,7 @@ export class Editor {
   }
 
   read() {
-    return this.view?.read() ?? this.text;
+    return unfold(this.view?.read() ?? this.text, this.folded);
   }
 
   /** What a line of the terminal may name; a file that lies in the lab as it stands here is taken from there. */
@@ -89,17 +101,34 @@ export class Editor {
     return this.argv || this.read() === this.saved ? {} : { [this.name]: this.read() };
   }
 
-  /** Show what the lab gave for `edit`: an object is taken back, a manifest saved and applied, any other file saved. */
-  async show(kind, key, { yaml, text, applies, argv }) {
-    if (kind !== "File") await this.open(`${key.split("/").pop()}.yaml`, yaml, false, argv);
-    else {
+  /**
+   * Show what the lab gave for `edit`: an object is taken back, a manifest saved and applied, any other file saved.
+   * @param {{field?: string, hint?: string, rule?: string, message?: string}} [target] a field to highlight, or an ingress rule to add
+   */
+  async show(kind, key, { yaml, text, applies, argv }, target = {}) {
+    if (kind === "File") {
       await this.open(key, text, !applies);
       this.saved = text;
+      return;
     }
+    const folded = fold(yaml);
+    const added = target.rule && addIngressRule(folded.text, target.rule);
+    const opening = this.open(`${key.split("/").pop()}.yaml`, added ? added.text : folded.text, false, argv);
+    Object.assign(this, { kind, folded: folded.value });
+    await opening;
+    const found = target.field && findField(folded.text, target.field, target.hint);
+    if (added) this.highlight(added.lines, Infinity, t("The highlighted rule is new. Apply to add it to the policy."));
+    else if (found) this.highlight([found.line], found.column, target.message);
+  }
+
+  highlight(lines, column, message) {
+    this.view?.mark(lines.map((line) => ({ line, column: 1, message, severity: "warning" })));
+    this.view?.jump(lines[0], column);
+    this.note(message);
   }
 
   async open(name, content, isFile = false, argv = null) {
-    Object.assign(this, { name, isFile, argv, saved: null });
+    Object.assign(this, { name, isFile, argv, saved: null, kind: "", folded: "" });
     this.word.textContent = isFile ? t("Save") : t("Apply");
     this.title.textContent = name;
     this.text = content;
@@ -110,6 +139,7 @@ export class Editor {
   }
 
   clear() {
+    this.run = null;
     this.list.replaceChildren();
     this.wrong = [];
     this.view?.mark([]);
@@ -118,21 +148,31 @@ export class Editor {
 
   /** Two lines have room for it; all of it is in its title. */
   note(sentence, tone = "") {
-    this.said.textContent = this.said.title = sentence;
+    // Screen readers announce every write, even of the same text.
+    if (this.said.textContent !== sentence) this.said.textContent = this.said.title = sentence;
     this.said.className = `said ${tone}`;
+    this.play.hidden = tone !== "paused";
   }
 
-  async send() {
+  /** Run a command for the text, and show its outcome unless another file or command has taken its place. */
+  async send(command = (run) => this.outcome(run, this.order())) {
     this.clear();
     this.note(t("Sending…"));
-    const text = this.read();
+    const run = { name: this.name, text: this.read() };
+    this.run = run;
+    this.runs.set(run.name, run);
     try {
-      const id = await this.lab.order(this.order());
-      const outcome = await this.outcome(id);
-      this.tell(outcome);
-      if (this.saved !== null && outcome.status === 0) this.saved = text;
-      if (this.isFile && outcome.status === 0) this.note(t("saved"), "good");
+      const outcome = await command(run);
+      if (this.run === run) {
+        this.tell(outcome, run.text);
+        if (this.saved !== null && outcome.status === 0) this.saved = run.text;
+        if (this.isFile && outcome.status === 0) this.note(t("saved"), "good");
+      } else if (outcome.status) {
+        const error = outcome.lines.find((each) => each.stream === "stderr")?.text ?? "";
+        this.lab.say?.(t("{name} was rejected: {error}", { name: run.name, error }));
+      }
     } catch (problem) {
+      if (this.run !== run) return;
       this.note(t("rejected"), "bad");
       this.problems(problem.reason ? because(problem.reason) : String(problem.message ?? problem), problem.reason?.params);
     }
@@ -144,30 +184,33 @@ export class Editor {
     if (this.argv) return { do: "kubectl", argv: this.argv, files: { [this.name]: text } };
     if (this.isFile && !here.folder) return { do: "kubectl", argv: ["cat", ">", this.name], files: { "-": text } };
     if (this.saved === null) return { do: "apply", files: { [this.name]: text } };
-    const name = `'${this.name.replaceAll("'", "'\\''")}'`;
+    const name = quote(this.name);
     const line = this.isFile ? `cat > ${name}` : `cat > ${name} && kubectl apply -f ${name}`;
     // Files here are named from home, wherever the terminal stands.
     return { do: "kubectl", argv: ["bash", "-c", here.folder ? `(cd && ${line})` : line], files: { "-": text } };
   }
 
-  /** Fetch what kubectl said about it. */
-  async outcome(session) {
-    const said = { lines: [], problems: [], status: 0 };
-    let from = 0;
-    for (let i = 0; i < POLLS_MAX; i += 1) {
+  /** Send a command and wait for its output. Give up if the same file is sent again. */
+  async outcome(run, command) {
+    const session = await this.lab.order(command);
+    const lines = [];
+    for (let from = 0; this.runs.get(run.name) === run;) {
       const body = await this.lab.ask({ ask: "session", session, from });
-      said.lines.push(...body.lines);
-      said.problems = body.problems ?? [];
-      said.status = body.exit_code ?? 0;
+      lines.push(...body.lines);
       from = body.next;
-      if (body.done) break;
-      if (body.waiting) this.note(because(body.waiting));
+      if (body.done) return { lines, problems: body.problems ?? [], status: body.exit_code ?? 0 };
+      if (this.run === run) this.noteWaiting(body.waiting);
       await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     }
-    return said;
+    throw new Error("superseded");
   }
 
-  tell({ lines, problems, status }) {
+  noteWaiting(reason) {
+    if (this.lab.isPaused?.()) this.note(t("The lab is paused. Press Play to continue."), "paused");
+    else this.note(reason ? because(reason) : t("Sending…"));
+  }
+
+  tell({ lines, problems, status }, sent) {
     const text = (stream) => lines.filter((each) => (each.stream === "stderr") === stream).map((each) => each.text);
     const bad = status !== 0;
     this.note(bad ? t("rejected") : text(false).slice(-3).join(" · ") || t("applied"), bad ? "bad" : "good");
@@ -175,6 +218,48 @@ export class Editor {
     for (const each of placed) this.problem(each.text, each.line, each.column || 1);
     if (bad && !placed.length) this.problems(text(true).join("\n"));
     else if (!bad) for (const line of text(true)) this.problem(line, 0, 1, "noted");
+    const errors = placed.length ? placed.map((each) => each.text) : text(true).slice(0, 1);
+    if (bad && this.argv?.[1] === "edit" && errors.length && errors.every(isImmutable)) this.offerReplacement(sent);
+  }
+
+  /** Offer the only way to change an immutable field. */
+  offerReplacement(rejected) {
+    const isOwned = this.kind === "Pod" && /^ {2}ownerReferences:/m.test(rejected);
+    if (isOwned) {
+      this.list.append(make("li", { class: "offer" }, t("A controller manages this pod. Edit the pod template of its workload instead.")));
+      return;
+    }
+    const button = make("button", { class: "act danger", type: "button" },
+      t("Delete and create again"), make("code", {}, `kubectl replace --force -f ${quote(this.name)}`));
+    // Text that has changed since the rejection may not need a replacement anymore.
+    button.onclick = () => {
+      this.apply.focus();
+      this.send(this.read() === rejected ? (run) => this.replace(run) : undefined);
+    };
+    const warning = this.kind === "PersistentVolumeClaim"
+      ? t("You can replace the claim, but any data in its volume is lost. If running pods use the claim, the deletion waits until you delete them.")
+      : t("You can replace the object. Any pods that belong to it are deleted too.");
+    this.list.append(make("li", { class: "offer" }, make("p", {}, warning), button));
+  }
+
+  /** Delete the object and create it again. `replace --force` deletes before it validates, so a dry run comes first. */
+  async replace(run) {
+    const { yaml } = await this.lab.ask({ ask: "replacement", text: run.text });
+    const kubectl = (...words) => this.outcome(run, { do: "kubectl", argv: ["kubectl", ...words, "-f", run.name], files: { [run.name]: yaml } });
+    const check = await kubectl("create", "--dry-run=server");
+    const isValid = check.status === 0 || check.lines.some((each) => each.text.includes("(AlreadyExists)"));
+    const outcome = isValid ? await kubectl("replace", "--force") : check;
+    if (this.run !== run) return outcome;
+    if (isValid) {
+      // The old object is gone, and so are the generated fields in its text. From here on, this is a manifest.
+      const { text, value } = fold(yaml);
+      const isUntouched = this.read() === run.text;
+      Object.assign(this, { argv: null, folded: value });
+      if (isUntouched) this.view.write(text);
+      return outcome;
+    }
+    // These errors have the line numbers of the manifest, not of the text on screen.
+    return { ...outcome, problems: [], lines: outcome.problems.length ? outcome.problems.map(({ text }) => ({ text, stream: "stderr" })) : outcome.lines };
   }
 
   /** Lines of kubectl's own that name a place lead there too. */
@@ -188,14 +273,14 @@ export class Editor {
   problem(content, line, column, tone = "") {
     const item = make("li", { class: tone });
     const plain = plainly(content);
-    const said = plain ? [make("b", {}, plain), ` ${content}`] : [content];
+    if (plain) item.append(make("b", {}, plain), " ");
     if (line) {
-      const jump = make("button", { class: "link", type: "button" }, `${line}:${column}  `, ...said);
+      const jump = make("button", { class: "link", type: "button" }, `${line}:${column}  ${content}`);
       jump.onclick = () => this.view?.jump(line, column);
       item.append(jump);
       this.wrong.push({ line, column, message: content });
       this.view?.mark(this.wrong);
-    } else item.append(...said);
+    } else item.append(content);
     this.list.append(item);
   }
 }

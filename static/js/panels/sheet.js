@@ -29,15 +29,28 @@ export async function openSheet(place, text, onApply) {
     return { from: Math.min(to, from + Math.max(0, each.column - 1)), to };
   };
   /** Bring a line into sight, below whole rows. */
-  const show = (each) => (view.scrollDOM.scrollTop = view.lineBlockAt(range(each).from).top - ROWS_ABOVE * view.defaultLineHeight);
+  const show = (each) => {
+    // Line heights are only known once the new text has been measured, in the next frame.
+    view.requestMeasure();
+    requestAnimationFrame(() => {
+      const rows = Math.max(ROWS_ABOVE, Math.floor(view.scrollDOM.clientHeight / view.defaultLineHeight / 4));
+      view.scrollDOM.scrollTo(0, view.lineBlockAt(range(each).from).top - rows * view.defaultLineHeight);
+    });
+  };
   return {
     read: () => view.state.doc.toString(),
     write: (content) => view.setState(EditorState.create({ doc: content, extensions })),
     /** Mark what is wrong, each at its line, and bring the first of them into sight. */
     mark(wrong) {
-      view.dispatch(setDiagnostics(view.state, wrong.map((each) => ({ ...range(each), severity: "error", message: each.message }))));
+      view.dispatch(setDiagnostics(view.state, wrong.map((each) => ({ ...range(each), severity: each.severity ?? "error", message: each.message }))));
       const first = wrong.reduce((best, each) => (each.line < (best?.line ?? Infinity) ? each : best), null);
       if (first) show(first);
+    },
+    /** Replace some text if it's on the cursor's line. */
+    replaceAtCursor(text, insert) {
+      const row = view.state.doc.lineAt(view.state.selection.main.head);
+      const at = row.text.indexOf(text);
+      if (at >= 0) view.dispatch({ changes: { from: row.from + at, to: row.from + at + text.length, insert } });
     },
     jump(number, column) {
       const { from, to } = range({ line: number, column });
@@ -58,6 +71,7 @@ function parts(mirror, onApply, hand) {
   return [
     mirror.lineNumbers(), mirror.history(), mirror.drawSelection(), mirror.highlightActiveLine(),
     mirror.indentOnInput(), mirror.bracketMatching(), mirror.lintGutter(), mirror.yaml(),
+    matchMedia("(max-width: 700px)").matches ? EditorView.lineWrapping : [],
     syntaxHighlighting(HighlightStyle.define(ink(tags))),
     // CodeMirror lets the Tab after an Escape leave the sheet: the keyboard is never trapped.
     keymap.of([apply, applyAnywhere, indents, ...mirror.defaultKeymap, ...mirror.historyKeymap]),

@@ -44,7 +44,7 @@ from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
 from simulation.kube.rules.names import HASH_LABEL
 from simulation.kube.store.view import View
 from simulation.kube.world import World
-from simulation.lab.inspect.network.policies import list_allowed
+from simulation.lab.inspect.network.policies import list_allowed, suggest_rule
 from simulation.lab.inspect.network.routes import is_meant_for, list_rules
 from simulation.lab.inspect.network.services import explain_no_endpoints, find_port
 from simulation.lab.limits import NETWORK_ITEMS_MAX
@@ -369,6 +369,7 @@ class _Path:
                 :NETWORK_ITEMS_MAX
             ]
             facts |= {"others": others[:NETWORK_ITEMS_MAX], "is_dns": "dns" in missed}
+            facts["rule"] = suggest_rule(source, target, port) if direction == INGRESS else None
             self.fail("policy", "blocked", ("NetworkPolicy", first), then=missed, **facts)
 
     def _describe_peer(self, peer: Peer) -> Json:

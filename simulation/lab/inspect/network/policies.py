@@ -1,11 +1,15 @@
 """NetworkPolicies as data that the page can put into sentences."""
 
+from simulation.formats.yaml_emitter import to_yaml
 from simulation.kernel.budget import charge_each, charge_value
 from simulation.kernel.records import Json
+from simulation.kube.api.defaults.objects import NAME_LABEL
 from simulation.kube.api.printing.common import selector_to_string
 from simulation.kube.network.policy_rules import (
     INGRESS,
     TCP,
+    DestinationPort,
+    Peer,
     Policy,
     selector_of,
     types_of,
@@ -15,6 +19,7 @@ from simulation.kube.rules.pods import is_finished, matches_selector
 from simulation.kube.rules.unstructured import get_map, get_maps, get_string, get_strings
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.world import World
+from simulation.lab.inspect.portable import POD_LABELS
 from simulation.lab.limits import NETWORK_ITEMS_MAX
 
 
@@ -45,6 +50,21 @@ def list_allowed(policy: Policy, direction: str) -> list[Json]:
         for rule in policy.spec.get(rules) or ()
         for peer in get_maps(rule, peers) or [{}]
     ]
+
+
+def suggest_rule(sender: Peer, receiver: Peer, port: DestinationPort) -> Json:
+    """Return an ingress rule that allows a sender, as YAML, and how much it allows."""
+    rule: Json = {"ports": [{"port": port.port, "protocol": port.protocol}]}
+    if not sender.name:
+        # Outside traffic arrives with the address of any node or client, so no selector fits.
+        return {"yaml": to_yaml([rule]), "scope": "anyone"}
+    # Generated labels would stop matching after the next rollout.
+    labels = {name: value for name, value in sender.labels.items() if name not in POD_LABELS}
+    peer: Json = {"podSelector": {"matchLabels": labels} if labels else {}}
+    if sender.namespace != receiver.namespace:
+        peer["namespaceSelector"] = {"matchLabels": {NAME_LABEL: sender.namespace}}
+    scope = "labels" if labels else "namespace"
+    return {"yaml": to_yaml([{"from": [peer], **rule}]), "scope": scope}
 
 
 def _peer(policy: Policy, peer: Json) -> Json:
