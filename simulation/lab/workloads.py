@@ -120,15 +120,6 @@ class Workload:
         return [self.template.metadata.labels, *map(dict, sorted(found))]
 
 
-def get_workload(store: Store, key: str) -> Workload | None:
-    """Return the top-level workload with a row key."""
-    namespace, kind, name = key.split("/", 2)
-    found = store.get(kind, f"{namespace}/{name}") if kind in CONTROLLER_KINDS else None
-    if found is None or not is_top_level(store, found):
-        return None
-    return Workload(store, cast(WorkloadObject, found))
-
-
 def list_workloads(store: Store) -> list[Workload]:
     """Return all top-level workloads. It reads only the pods that no workload owns."""
     objects = [each for kind in CONTROLLER_KINDS if kind != "Pod" for each in store.list(kind)]

@@ -10,6 +10,7 @@ from typing import NamedTuple, TypeVar
 from simulation.kernel.budget import allow_slice
 from simulation.kernel.units import Instant
 from simulation.kube.api.printing.pods import pod_status
+from simulation.kube.kubelet.volumes.references import has_config_env
 from simulation.kube.objects.pod import Pod, PodSpec
 from simulation.kube.rules.pods import is_active, is_finished, is_ready
 from simulation.kube.rules.references import Reference, list_references
@@ -130,7 +131,9 @@ class PodIndex:
                 self._consumers[source].remove(key)
                 if not self._consumers[source]:
                     del self._consumers[source]
-        if pod is None:
+        if pod is None or not (
+            "volumes" in pod.spec.rest or any(map(has_config_env, pod.spec.every_container))
+        ):
             return []
         references = [
             each

@@ -117,7 +117,12 @@ class AppTables:
         )
         before, self._plans = self._plans, dict(ranked[:APP_ROWS_MAX])
         self._unplanned = Counter(plan.namespace for _, plan in ranked[APP_ROWS_MAX:])
-        return {key for key in (*before, *self._plans) if before.get(key) != self._plans.get(key)}
+        changed = before.keys() - self._plans.keys()
+        for key, plan in self._plans.items():
+            allow_slice(5 + sum(len(each["sources"]) for each in plan.fronts))
+            if before.get(key) != plan:
+                changed.add(key)
+        return changed
 
     def _rebuild(self, world: World, key: str) -> None:
         old = self._built.pop(key, None)
