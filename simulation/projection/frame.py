@@ -31,7 +31,7 @@ from simulation.terminal.hosts.workstation import list_home
 
 Read = Callable[[World], Rows]
 
-WORKLOADS = ("DaemonSet", "Deployment", "ReplicaSet")
+WORKLOADS = ("DaemonSet", "Deployment", "ReplicaSet", "StatefulSet")
 ROUTING = ("Ingress", "IngressClass", "Secret")
 """Kinds that an Ingress depends on: its class, and the certificates that it shows."""
 

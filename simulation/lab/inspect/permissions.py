@@ -13,7 +13,7 @@ from simulation.kube.api.rbac.authorizer import (
     role_reference,
 )
 from simulation.kube.api.rbac.bootstrap_policy import BINDING, BINDINGS, ROLE
-from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
+from simulation.kube.objects.kinds import KINDS, AnyObject, key_of, kind_of
 from simulation.kube.rules.rbac import PolicyRule
 from simulation.kube.store.writes import Requester
 from simulation.kube.world import World
@@ -83,7 +83,19 @@ def summarize_rules(role: AnyObject | None, has_urls: bool = True) -> Json:
             for (verbs, names), resources in rows.items()
         ],
         "is_cut": is_cut,
+        "wrong_groups": _wrong_groups({each for resources in rows.values() for each in resources}),
     }
+
+
+def _wrong_groups(resources: set[str]) -> list[Json]:
+    """Return the resources that a role lists only in the core API group, although they're in another one."""
+    core = {each.plural for each in KINDS.values() if not each.group}
+    groups = {each.plural: each.group for each in KINDS.values() if each.plural not in core}
+    return [
+        {"resource": name, "group": groups[name]}
+        for name in sorted(resources & groups.keys())
+        if not resources & {f"{name}.{groups[name]}", f"{name}.*"}
+    ]
 
 
 def _strings(values: Iterable[object] | None) -> Iterator[str]:

@@ -12,7 +12,8 @@ const TERMS = {
 };
 
 /** Draw a kind's name. It stays in English, as it is in YAML, and has a tooltip. */
-export const kindLabel = (kind, label = kind) => h("span", { class: "kind", "data-term": TERMS[kind] }, label);
+export const kindLabel = (kind, label = kind) => h("span", { class: "kind", "data-term": TERMS[kind] },
+  label.split(/(?<=[a-z])(?=[A-Z])/).flatMap((word, i) => (i ? [h("wbr"), word] : [word])));
 
 /** Let a long name wrap after its separators. */
 export const wrappable = (name) => name.split(/(?<=[-.:])|(?=\/)/).flatMap((part, i) => (i ? [h("wbr"), part] : [part]));

@@ -41,8 +41,11 @@ function podTile(view, row, pod, size) {
 }
 
 function fullTile(view, row, pod) {
+  const containers = view.store.table("pod")[objectKey({ ns: row.ns, name: pod.name })]?.containers ?? [];
+  const count = { ready: containers.filter((each) => each.ready).length, all: containers.length };
   return h("div", { class: "member", key: pod.name },
-    h("div", { class: "placed" }, podTile(view, row, pod, TILE), h("small", { title: pod.node }, pod.node || t("no node"))),
+    h("div", { class: "placed" }, podTile(view, row, pod, TILE), h("small", { title: pod.node }, pod.node || t("no node")),
+      count.all > 1 && h("small", { class: "num", title: t("{ready} of {all} containers ready", count) }, `${count.ready}/${count.all}`)),
     pod.claims.map((claim) => disk(view, row, claim)));
 }
 

@@ -4,7 +4,7 @@
 
 import { h } from "preact";
 import { many, number, t } from "../words.js";
-import { arrange, isSpare, objectKey } from "./arrange.js";
+import { arrange, isSame, isSpare, objectKey } from "./arrange.js";
 import { kindLabel, pickable, worst, wrappable } from "./cards.js";
 import { explanation } from "./problems.js";
 import { fronts } from "./traffic.js";
@@ -76,7 +76,7 @@ function quotas(view, { name: ns, quotas: all }) {
   const shown = [...all].sort((a, b) => b.full - a.full).slice(0, QUOTAS_MAX);
   return h("div", { class: "facts" }, shown.map((quota) => {
     const key = objectKey({ ns, name: quota.name });
-    const isExceeded = problems.some(({ object }) => object.kind === "ResourceQuota" && object.key === key);
+    const isExceeded = problems.some(({ object, reason }) => isSame(object, "ResourceQuota", key) && reason.params.resource === quota.resource);
     return pickable(view, "ResourceQuota", key, { class: `chip ${isExceeded ? "bad" : quota.full ? "warn" : ""}`, key: `${key} ${quota.resource}` },
       h("span", { "data-term": "quota" }, t("Quota: {resource} {used} of {hard}", quota)));
   }));

@@ -65,7 +65,7 @@ export const roleLink = (actions, role) => (role.exists ? objectLink(actions, ro
 export const andMore = (n) => n > 0 && h("p", { class: "quiet" }, many("{n} more isn’t shown.", "{n} more aren’t shown.", n));
 
 /** Draw a role's rules as a table of resources and verbs. */
-export function rules({ rules: rows, is_cut: isCut }) {
+export function rules({ rules: rows, is_cut: isCut, wrong_groups: wrongGroups }) {
   const list = (words) => words.map((word) => (word === "*" || word === "*.*" ? `${word} (${t("all")})` : word)).join(", ");
   const resourceList = (resources) => {
     const sorted = resources.filter((each) => each !== "*" || !resources.includes("*.*")).sort((a, b) => a.includes("/") - b.includes("/") || a.length - b.length);
@@ -78,6 +78,7 @@ export function rules({ rules: rows, is_cut: isCut }) {
       h("tbody", null, rows.map(({ resources, names, verbs }) => h("tr", null,
         h("td", null, resourceList(resources), names.length > 0 && h("small", null, t("only {names}", { names: names.join(", ") }))),
         h("td", null, list(verbs)))))),
+    wrongGroups.map((each) => h("p", { class: "explain bad" }, t('This role doesn’t grant access to {resource}. It lists them under apiGroups: [""], but they’re in the {group} group.', each))),
     isCut && h("p", { class: "quiet" }, t("This role is too long to show in full.")),
   ];
 }

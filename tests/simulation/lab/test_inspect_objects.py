@@ -332,6 +332,18 @@ def test_a_huge_role_is_cut_short(lab):
     assert len(json.dumps(answer)) < 2_000
 
 
+def test_a_resource_under_the_wrong_api_group_is_pointed_out(lab):
+    rules = [
+        {"apiGroups": [""], "resources": ["pods", "events", "deployments"], "verbs": ["get"]},
+        {"apiGroups": ["", "batch"], "resources": ["jobs"], "verbs": ["get"]},
+    ]
+    apply(lab, "Role", "reader", "rbac.authorization.k8s.io/v1", rules=rules)
+
+    wrong = facts(lab, "Role", "default/reader")["wrong_groups"]
+
+    assert wrong == [{"resource": "deployments", "group": "apps"}]
+
+
 def test_nulls_in_a_role_are_left_out(lab):
     rule = {"apiGroups": [None], "resources": [None], "verbs": ["get"]}
     apply(lab, "Role", "odd", "rbac.authorization.k8s.io/v1", rules=[rule])

@@ -424,6 +424,16 @@ def test_a_container_gets_variables_from_an_optional_config_map():
     assert "COLOR=teal" in typed(lab, "kubectl exec solo -- env").text
 
 
+def test_the_workload_table_follows_a_stateful_set():
+    lab = blog_lab()
+    folder = FrameFolder(lab)
+    folder.snapshot()
+
+    run(lab, "kubectl -n blog scale statefulset db --replicas=3")
+
+    assert folder.snapshot()["workload"]["blog/StatefulSet/db"]["wanted"] == 3
+
+
 def test_a_lab_without_subscribers_computes_nothing(shop, monkeypatch):
     monkeypatch.setattr(tables.AppTables, "read", lambda *_: pytest.fail("read"))
     shop.folder.subscribe([])

@@ -42,6 +42,7 @@ from simulation.kube.objects.service import Service
 from simulation.kube.rules.hostnames import service_key_of
 from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
 from simulation.kube.rules.names import HASH_LABEL
+from simulation.kube.store.indexes import SLICES_BY_SERVICE
 from simulation.kube.store.view import View
 from simulation.kube.world import World
 from simulation.lab.inspect.network.policies import list_allowed, suggest_rule
@@ -256,15 +257,20 @@ class _Path:
         if rule.backend == NOBODY:
             self.fail("route", "no-backend", self.route, path=rule.path)
         canary = rule.canary
+        other = canary.backend.partition(":")[0] if canary and canary.weight else ""
+        slices = self.world.store.by(SLICES_BY_SERVICE, other)
+        reason = "default" if rule.default else "matched"
+        if other and all(e.conditions.ready is False for _, one in slices for e in one.endpoints):
+            reason = "canary-down" if self.route[0] == "Ingress" else "backend-down"
         self.add(
             "route",
-            "default" if rule.default else "matched",
+            reason,
             self.route,
             host=rule.host,
             path=rule.path,
             service=service,
             rewritten=decision.path if decision.path != self.request.path else "",
-            other=canary.backend.partition(":")[0] if canary and canary.weight else "",
+            other=other,
             percent=round(canary.weight * 100 / canary.total) if canary else 0,
         )
 

@@ -321,6 +321,18 @@ def test_a_redirect_ends_the_request_without_a_failure():
     assert answer["result"]["location"] == "https://shop.local/pay"
 
 
+def test_a_weighted_backend_without_endpoints_is_named():
+    lab = lab_after("kubectl delete service cart")
+    add_gateway(lab)
+    add_route(lab)
+
+    hop = next(
+        each for each in follow(lab, "http://new.local/")["hops"] if each["kind"] == "HTTPRoute"
+    )
+
+    assert (hop["reason"], hop["other"], hop["percent"]) == ("backend-down", "default/cart", 25)
+
+
 def test_a_route_works_once_its_gateway_exists():
     lab = a_lab()
     add_route(lab)
