@@ -102,7 +102,7 @@ def test_clicking_a_term_shows_its_tooltip_and_clicking_elsewhere_hides_it(
     expect(tip.locator("b")).to_have_text("Pod")
     word.click()
     assert_tip_settles(learner, is_visible=True)
-    page.locator(".top .crumb").click()
+    page.locator(".top .role").click()
 
     expect(tip).to_be_hidden()
 
