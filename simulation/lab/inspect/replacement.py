@@ -9,10 +9,13 @@ from simulation.formats.yaml_loader import LoadError
 from simulation.kernel.budget import BudgetExceeded, charge_value, use_budget
 from simulation.kernel.reasons import Refused
 from simulation.kernel.records import Json
+from simulation.kube.api.registry.manifests import decode_manifest
 from simulation.kube.api.serialization.loader import load_documents
 from simulation.kube.api.serialization.token_volumes import strip_token_volume
+from simulation.kube.objects.kinds import KINDS
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.unstructured import get_map, get_string
+from simulation.kube.store import writes
 from simulation.kube.world import World
 from simulation.lab.inspect.portable import BOUND_BY_CONTROLLER, JOB_LABELS
 from simulation.lab.lab import Lab
@@ -21,7 +24,10 @@ BINDING_ANNOTATIONS = ("pv.kubernetes.io/", "volume.kubernetes.io/", "volume.bet
 
 
 def replacement_manifest(lab: Lab, question: Json) -> Json:
-    """Answer the query. Like `kubectl edit`, it reads only the first object in the text."""
+    """Return the manifest of the text's first object, and the error that creating it would get.
+
+    `kubectl replace --force` deletes before it validates, so the editor has to know about errors first.
+    """
     try:
         with use_budget():
             documents = load_documents("edit", str(question["text"]))
@@ -29,7 +35,12 @@ def replacement_manifest(lab: Lab, question: Json) -> Json:
                 raise ValueError("the text has no object")
             content = documents[0].content
             charge_value(content, 3)
-            return {"yaml": to_yaml(_detach(lab.world, content))}
+            if content.get("kind") not in KINDS:
+                raise ValueError("the object's kind is unknown")
+            content = _detach(lab.world, content)
+            decoded = decode_manifest(lab.world, content["kind"], content, None)
+            error = decoded.message if isinstance(decoded, writes.Refused) else ""
+            return {"yaml": to_yaml(content), "error": error}
     except LoadError as unreadable:
         raise Refused("command-malformed", detail=unreadable.problem.text[:200]) from None
     except BudgetExceeded:

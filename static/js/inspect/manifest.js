@@ -22,6 +22,8 @@ const DELETE_WARNINGS = {
   PersistentVolumeClaim: () => t("This deletes the claim, and usually its data too."),
 };
 
+const reveal = (element) => element?.scrollIntoView({ block: "nearest" });
+
 /** The first click shows the command, and a click on the command runs it. */
 class DeleteButton extends Component {
   render({ store, actions, kind, objectKey: key }, { isOpen }) {
@@ -34,7 +36,7 @@ class DeleteButton extends Component {
         class: "tool", disabled: !store.mayCommand, title: whyNot(store) ?? command, "aria-expanded": String(Boolean(isOpen)),
         onclick: () => this.setState({ isOpen: !isOpen }),
       }, isOpen ? t("Cancel") : t("Delete")),
-      isOpen && h("div", { class: "confirm-delete" },
+      isOpen && h("div", { class: "confirm-delete", ref: reveal },
         h("p", { role: "status" }, isHeld ? t("The lab is paused. Press Play to continue.") : DELETE_WARNINGS[kind]?.() ?? t("You can’t undo this.")),
         act(store, actions, { place, danger: true, label: t("Delete {name}", { name }), command, body: { do: "delete", kind, key } }),
         outcome(store, place)),

@@ -119,7 +119,7 @@ class RequestPanel extends Component {
 function suggestedRule(store, actions, policy, { yaml, scope }) {
   return h("div", { class: "suggested-rule" },
     h("p", null, sentence(RULE_SCOPES[scope]())),
-    h("pre", null, yaml),
+    h("pre", { tabindex: 0 }, yaml),
     h("button", { class: "act", disabled: !store.mayCommand, title: whyNot(store), onclick: () => actions.edit(policy.kind, policy.key, { rule: yaml }) },
       t("Add this rule in the editor")));
 }

@@ -242,24 +242,17 @@ export class Editor {
     this.list.append(make("li", { class: "offer" }, make("p", {}, warning), button));
   }
 
-  /** Delete the object and create it again. `replace --force` deletes before it validates, so a dry run comes first. */
+  /** Delete the object and create it again, unless the new one is invalid. */
   async replace(run) {
-    const { yaml } = await this.lab.ask({ ask: "replacement", text: run.text });
-    const kubectl = (...words) => this.outcome(run, { do: "kubectl", argv: ["kubectl", ...words, "-f", run.name], files: { [run.name]: yaml } });
-    const check = await kubectl("create", "--dry-run=server");
-    const isValid = check.status === 0 || check.lines.some((each) => each.text.includes("(AlreadyExists)"));
-    const outcome = isValid ? await kubectl("replace", "--force") : check;
-    if (this.run !== run) return outcome;
-    if (isValid) {
-      // The old object is gone, and so are the generated fields in its text. From here on, this is a manifest.
+    const { yaml, error } = await this.lab.ask({ ask: "replacement", text: run.text });
+    if (error) return { lines: [{ text: error, stream: "stderr" }], problems: [], status: 1 };
+    if (this.run === run) {
+      // The old object is about to go, and its generated fields with it. From here on, the text is a manifest.
       const { text, value } = fold(yaml);
-      const isUntouched = this.read() === run.text;
       Object.assign(this, { argv: null, folded: value });
-      if (isUntouched) this.view.write(text);
-      return outcome;
+      this.view.write(text);
     }
-    // These errors have the line numbers of the manifest, not of the text on screen.
-    return { ...outcome, problems: [], lines: outcome.problems.length ? outcome.problems.map(({ text }) => ({ text, stream: "stderr" })) : outcome.lines };
+    return this.outcome(run, { do: "kubectl", argv: ["kubectl", "replace", "--force", "-f", run.name], files: { [run.name]: yaml } });
   }
 
   /** Lines of kubectl's own that name a place lead there too. */

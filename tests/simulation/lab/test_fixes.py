@@ -47,28 +47,24 @@ def test_a_replacement_is_not_tied_to_the_old_object(kind, create, old, new, sho
     answer = queries.answer(lab, {"ask": "replacement", "text": text.replace(old, new)})
 
     assert lab.digest() == digest
-    files = {"demo.yaml": answer["yaml"]}
-    assert (
-        "(AlreadyExists)" in typed(lab, "kubectl create --dry-run=server -f demo.yaml", files).text
-    )
-    replaced = typed(lab, "kubectl replace --force -f demo.yaml", files)
+    assert answer["error"] == ""
+    replaced = typed(lab, "kubectl replace --force -f demo.yaml", {"demo.yaml": answer["yaml"]})
     assert replaced.status == 0, replaced.text
     play(lab, [15])
     assert shown in typed(lab, f"kubectl get {kind.lower()} demo").text
 
 
-def test_a_dry_run_reports_an_invalid_replacement_before_it_reports_the_old_object():
+def test_an_invalid_replacement_is_reported_before_anything_is_deleted():
     lab = a_lab()
     text = queries.answer(lab, {"ask": "yaml", "kind": "Deployment", "key": "default/web"})["yaml"]
-    files = {"web.yaml": text.replace("matchLabels:\n      app: web", "matchLabels:\n      app: x")}
+    text = text.replace("matchLabels:\n      app: web", "matchLabels:\n      app: x")
 
-    checked = typed(lab, "kubectl create --dry-run=server -f web.yaml", files)
+    answer = queries.answer(lab, {"ask": "replacement", "text": text})
 
-    assert "does not match template" in checked.text
-    assert "AlreadyExists" not in checked.text
+    assert "does not match template" in answer["error"]
 
 
-@pytest.mark.parametrize("text", ["", "a: [", "- 1"])
+@pytest.mark.parametrize("text", ["", "a: [", "- 1", "kind: Nothing", "kind: [1]"])
 def test_text_that_is_not_an_object_is_refused(text):
     with pytest.raises(Refused):
         queries.answer(a_lab(), {"ask": "replacement", "text": text})
