@@ -33,6 +33,12 @@ RECOVERED_AT = "00:06:05"
 """The lab clock passes this time before the replacement pods are ready."""
 STEP_MS = 20_000
 """If a step doesn't move the clock in this time, nothing is left to happen."""
+BREAK_APPS = (
+    """kubectl patch service cart -p '{"spec": {"selector": {"app": "crat"}}}'""",
+    "echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: lock-pay},"
+    " spec: {podSelector: {matchLabels: {app: pay}},"
+    " ingress: [{from: [{podSelector: {matchLabels: {app: cart}}}]}]}}' | kubectl apply -f -",
+)
 SETTLE_MS = 1_500
 """Time for the page to finish drawing a change."""
 
@@ -83,6 +89,23 @@ def record_node_failure(page: Page) -> list[Image.Image]:
             return frames
         expect(speed).not_to_contain_text("×")
         frames.append(capture(page))
+
+
+def capture_apps(page: Page) -> Image.Image:
+    """Break two of the shop's apps from the terminal, and follow a request in the Apps view."""
+    page.goto("/")
+    page.locator("main form button.open").click()
+    page.locator("[data-shows=apps]").click()
+    page.locator("[data-tab=terminal]").click()
+    for count, line in enumerate(BREAK_APPS, 1):
+        page.locator("#terminal textarea").focus()
+        page.keyboard.insert_text(line)
+        page.keyboard.press("Enter")
+        expect(page.locator(".apps .explanation")).to_have_count(count)
+    page.locator("#fold").click()
+    page.locator(".apps .source", has_text="shop.local/pay").click()
+    expect(page.locator("#inspector")).to_contain_text("504")
+    return capture(page)
 
 
 def capture_lesson(page: Page) -> Image.Image:
@@ -149,6 +172,7 @@ def main() -> None:
                 with playwright.chromium.launch(executable_path=binary, args=FLAGS) as browser:
                     frames = record_node_failure(open_page(browser, url, language))
                     save(frames, f"node-failure.{language}")
+                    save([capture_apps(open_page(browser, url, language))], f"apps.{language}")
                     save([capture_lesson(open_page(browser, url, language))], f"lesson.{language}")
                     save([capture_class(browser, url, language)], f"class.{language}")
         finally:
