@@ -3,7 +3,6 @@
 import { h, render } from "preact";
 import { problemList } from "./apps/problem-list.js";
 import { Switcher } from "./apps/switcher.js";
-import { appsTools } from "./apps/tools.js";
 import { Lab } from "./net/lab.js";
 import { DETAIL_MS, learnDetail, learnVerdicts } from "./state/detail.js";
 import { neighbour } from "./state/past.js";
@@ -213,6 +212,7 @@ new ResizeObserver(([place]) => {
 
 /** The picture stands before what explains its parts has come. */
 const details = later(() => import("./panels/inspector.js"), () => (wanted = true));
+const appsBar = later(() => import("./apps/tools.js"), () => (wanted = true));
 const strip = later(() => import("./inspect/strip.js"), () => (wanted = true));
 const graphs = later(() => import("./panels/charts.js"), () => (wanted = true));
 const past = later(() => import("./panels/timeline.js"), () => (wanted = true));
@@ -288,7 +288,7 @@ function redraw(now) {
     render(!isBare && switcher.buttons(actions.view), $("views"));
     if (!isBare) problemList($("problem-list"), store, actions, now);
     render(!isBare && strip()?.workloadStrip(store, actions), $("workloads"));
-    render(switcher.shown === "apps" && appsTools(store, actions), $("apps-tools"));
+    render(switcher.shown === "apps" && appsBar()?.appsTools(store, actions), $("apps-tools"));
     // A node's panel leaves room for the clocks of its outage.
     document.body.classList.toggle("inspecting", Boolean(store.selection) && store.selection.kind !== "Node");
     render(isBare ? [story(store, actions), END] : happens(now), $("lesson"));
