@@ -23,6 +23,8 @@ def describe_view(sheet: Sheet, place: int, is_asking: bool) -> dict[str, Any]:
     view = msgspec.structs.replace(view, **changes)
     return {
         "view": view.view,
+        # A cue sheet that chooses a view replaces the step's figures.
+        "figures": [] if changes.keys() - {"explanations"} else list(view.figures),
         "rows": list(view.rows),
         "columns": list(view.columns),
         "explains": view.explanations == ALWAYS or (view.explanations == AUTO and is_settled),

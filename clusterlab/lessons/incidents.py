@@ -27,12 +27,12 @@ from clusterlab.lessons.structure import (
     Condition,
     Narration,
     Recall,
+    Rule,
     RunPhase,
     Span,
     Step,
     Structure,
     Task,
-    TextPhase,
 )
 from clusterlab.lessons.texts import MarkdownParser, Section, to_plain_text
 from clusterlab.lessons.yaml_reader import INVALID, YamlReader
@@ -200,7 +200,7 @@ def _structure(incident: Incident) -> Structure:
     steps = [
         Step(id=CALL, explanations=NEVER, recall=Recall(), run=call),
         Step(id=REPAIR, do=repair, after=Narration()),
-        Step(id=LEARNED, say=Narration(), after=Narration(), rule=TextPhase()),
+        Step(id=LEARNED, say=Narration(), after=Narration(), rule=Rule()),
     ]
     return Structure(number=0, minutes=MINUTES, steps=steps, shows=SHOWS, earned=incident.earned)
 

@@ -35,6 +35,12 @@ class Run(models.Model):
     """The question of an earlier lesson that this one begins with: {"lesson", "step"}."""
     hints = models.JSONField(default=dict)
     """"plug/do" to the last hint that was given."""
+    solved = models.JSONField(default=list, db_default=[])
+    """The steps that the learner has finished. Going back doesn't change this."""
+    commands = models.JSONField(default=list, db_default=[])
+    """The commands that the learner ran in the terminal."""
+    files = models.JSONField(default=dict, db_default={})
+    """The files that the learner saved in the editor, by name."""
     marks = models.JSONField(default=dict)
     """Instants of the lab by name."""
     pins = models.JSONField(default=dict)

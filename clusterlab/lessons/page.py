@@ -99,6 +99,8 @@ def _do(lesson: Lesson, step: Step, said: Section) -> dict[str, Any]:
         "control": task.control,
         "terminal": task.terminal,
         "draft": task.draft,
+        "commands": task.commands,
+        "line": task.line,
         "near": {name: _part(said, name).text for name in (*task.near, *task.slips)},
         "slips": task.slips,
         "hints": _part(said, "hints").items,

@@ -5,7 +5,7 @@ misses are tried on copies of the lab. The playthrough then continues with the m
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import lru_cache
 from typing import Any
 
@@ -62,11 +62,15 @@ class MarkedLab:
         self.marks = {name: mark for name, mark in observer.watch.marks.items() if name}
 
 
+Visit = Callable[[Lab, Step, str, str], None]
+"""Called with the lab, the step and the phase when a phase starts, and also with the stop's ID at each stop."""
+
+
 class Playthrough:
     """One lesson, played with one seed."""
 
-    def __init__(self, lesson: Lesson, seed: int) -> None:
-        self.lesson, self.seed = lesson, seed
+    def __init__(self, lesson: Lesson, seed: int, visit: Visit = lambda *_: None) -> None:
+        self.lesson, self.seed, self.visit = lesson, seed, visit
         self.problems: list[Problem] = []
         self.kept: dict[str, MarkedLab] = {}
         """Step to its beginning."""
@@ -89,10 +93,12 @@ class Playthrough:
                 first = self.lesson.structure.steps[0].id
                 stage = self.kept[first if step.start == FIRST else step.start].copy()
             self.kept[step.id] = stage.copy()
-            if step.do is not None:
-                self._task(stage, step, step.do)
-            if step.run is not None:
-                self._run(stage, step)
+            for phase in step.phases():
+                self.visit(stage.lab, step, phase, "")
+                if phase == "do" and step.do is not None:
+                    self._task(stage, step, step.do)
+                elif phase == "run":
+                    self._run(stage, step)
             if self.lesson.structure.view_of(step).rows:
                 self.workloads |= {each.name for each in list_workloads(stage.lab.world.store)}
         for step in self.lesson.structure.steps:
@@ -207,9 +213,13 @@ class Playthrough:
         self._lines(stage, observer, scene.lines, *self._path(step, "run", "acts"))
         begun = stage.lab.now
         ends = begun + max(run.limit, run.lasts) + SECOND
-        while END not in observer.watch.came and not stage.lab.advance(ends, watch=observer).done:
-            pass
-        came = observer.watch.came
+        came, ahead = observer.watch.came, [stop.id for stop in run.stops]
+        is_over = False
+        while not is_over:
+            is_over = END in came or stage.lab.advance(ends, watch=observer).done
+            for id in [id for id in ahead if id in came]:
+                ahead.remove(id)
+                self.visit(stage.lab, step, "run", id)
         for place, stop in enumerate(run.stops):
             if stop.id not in came:
                 text = f'The lab never reaches the stop "{stop.id}". Check its when condition.'

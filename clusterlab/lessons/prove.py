@@ -21,7 +21,8 @@ Say = Callable[[str], None]
 
 def prove(folder: Path, say: Say) -> list[Problem]:
     """Prove one lesson; say what is proved, and return what is wrong."""
-    from clusterlab.lessons import lint, playthrough, registry
+    from clusterlab.lessons import lint, playthrough, registry, visibility
+    from clusterlab.lessons.loader import COURSE
 
     try:
         lesson = registry.load_folder(folder)
@@ -34,13 +35,22 @@ def prove(folder: Path, say: Say) -> list[Problem]:
     if not problems:
         alike = "" if lesson.only_in else "both languages match, "
         say(f"  text         {alike}within the length limits")
+    pictures = visibility.PictureCheck(lesson)
     for seed in playthrough.SEEDS:
-        played = playthrough.Playthrough(lesson, seed)
+        played = playthrough.Playthrough(lesson, seed, pictures.visit)
         played.play()
         problems += played.problems
         if seed == playthrough.SEEDS[0]:
             for step, told in played.told.items():
                 say(f"  {step:<12} " + ", ".join(told))
+    # A school's lesson that passed on an earlier release has to keep passing.
+    if lesson.source == COURSE:
+        problems += pictures.problems
+    else:
+        for problem in pictures.problems:
+            say(f"  warning      {problem}")
+    if not pictures.problems:
+        say("  pictures     show everything that the text names or highlights")
     if not problems:
         say(f"  passed       with seeds {' and '.join(map(str, playthrough.SEEDS))}")
     return problems

@@ -89,9 +89,11 @@ class LabSetup(Record):
 
 
 class View(Record):
-    """The view that a step or a cue shows. All fields but the first apply to the Apps view."""
+    """What a step or a cue shows. `rows` and `columns` only apply to the Apps view."""
 
     view: str = NODES
+    figures: tuple[str, ...] = ()
+    """Rows of figures, which replace the view. The package `figures` describes them."""
     rows: tuple[str, ...] = ()
     """The names of the workloads to show. Empty shows all."""
     columns: tuple[str, ...] = COLUMNS
@@ -108,7 +110,9 @@ class Recall(Record):
     """A question about an earlier lesson. If the learner missed a question there, that one is asked instead."""
 
     right: str = ""
-    """Empty: nothing is asked of who missed nothing."""
+    """If this is empty, only missed questions are asked."""
+    about: str = ""
+    """The picture that goes with the question, as LESSON/STEP/PHASE."""
 
 
 class Prediction(Record):
@@ -137,6 +141,10 @@ class Task(Record):
     """The lab's speed during the task. At normal speed, a command's effect may be too quick to see."""
     draft: str = ""
     """For a task with a goal, a prefilled command for the learner to edit. A failed command is prefilled again."""
+    commands: list[str] = []
+    """Commands that the learner can tap instead of typing. Placeholders in braces work as they do in text."""
+    line: str = ""
+    """The editor opens at the first line that contains this text."""
     holds: Span = 0
     """The goal must stay true for so long."""
     retry: Condition = ""
@@ -195,6 +203,13 @@ class TextPhase(Record):
     """A phase that only has text."""
 
 
+class Rule(Record):
+    """The phase that states the lesson's main point."""
+
+    about: str = ""
+    """The picture that sums up the lesson, as STEP/PHASE. By default, it's this phase's picture."""
+
+
 class Step(Record):
     """One step: what the progress bar counts."""
 
@@ -208,7 +223,8 @@ class Step(Record):
     scales: str | None = None
     """A Deployment: what is asked of it, what its pods use and its autoscaler's sum are the picture."""
     view: str | None = None
-    """This key and the next three override the lesson's. View describes them."""
+    """This key and the next four override the lesson's. View describes them."""
+    figures: list[str] | None = None
     rows: list[str] | None = None
     columns: list[str] | None = None
     explanations: str | None = None
@@ -221,7 +237,7 @@ class Step(Record):
     after: Narration | None = None
     debrief: list[str] | None = None
     """The steps whose predictions are set beside what happened."""
-    rule: TextPhase | None = None
+    rule: Rule | None = None
     simplified: TextPhase | None = None
 
     def phases(self) -> list[str]:
@@ -246,7 +262,8 @@ class Structure(Record):
     shows: list[str] = []
     scales: str = ""
     view: str = NODES
-    """This key and the next three are the default for every step. View describes them."""
+    """This key and the next four are the default for every step. View describes them."""
+    figures: list[str] = []
     rows: list[str] = []
     columns: list[str] | None = None
     explanations: str = AUTO
@@ -262,14 +279,12 @@ class Structure(Record):
     def view_of(self, step: Step) -> View:
         """Return a step's view, with the lesson's defaults filled in."""
         columns = self.columns if step.columns is None else step.columns
+        # A step that chooses a view doesn't get the lesson's figures.
+        inherited = [] if step.view else self.figures
         return View(
             view=step.view or self.view,
+            figures=tuple(inherited if step.figures is None else step.figures),
             rows=tuple(self.rows if step.rows is None else step.rows),
             columns=COLUMNS if columns is None else tuple(columns),
             explanations=step.explanations or self.explanations,
         )
-
-    @property
-    def uses_apps_view(self) -> bool:
-        """Return whether any step shows the Apps view."""
-        return any(self.view_of(step).view == APPS for step in self.steps)

@@ -9,6 +9,7 @@ from django.conf import settings
 from clusterlab.labs.glossary import TERMS
 from clusterlab.lessons import limits
 from clusterlab.lessons.documentation import PAGES
+from clusterlab.lessons.figures.catalog import check_row
 from clusterlab.lessons.lab_setup import LOCAL_FILE_PREFIX
 from clusterlab.lessons.problems import Problem, suggest_name
 from clusterlab.lessons.scenes import RESERVED_STOPS
@@ -26,6 +27,7 @@ from clusterlab.lessons.structure import (
     Step,
     Structure,
     Task,
+    View,
 )
 from clusterlab.lessons.texts import Section, walk_texts
 from clusterlab.lessons.yaml_reader import Path as Place
@@ -56,7 +58,7 @@ def validate_structure(written: YamlReader, structure: Structure, files: dict[st
     _known(written, structure.earned, list(TERMS), "earned")
     _known(written, structure.links, PAGES, "links")
     _known(written, structure.shows, SHOWS, "shows")
-    _view(written, structure, structure.uses_apps_view)
+    _view(written, structure, [structure.view_of(step) for step in structure.steps])
     _scene(written, structure.lab, files, "lab")
     _ids(written, structure)
     for place, step in enumerate(structure.steps):
@@ -81,8 +83,12 @@ def _known(
             )
 
 
-def _view(written: YamlReader, owner: Structure | Step, is_apps: bool, *path: str | int) -> None:
-    """Check the keys with which a lesson or a step chooses its view."""
+def _view(
+    written: YamlReader, owner: Structure | Step, views: list[View], *path: str | int
+) -> None:
+    """Check the keys with which a lesson or a step chooses what its steps show."""
+    is_apps = any(each.view == APPS for each in views)
+    has_figures = any(each.figures for each in views)
     for key, known in (("view", VIEWS), ("explanations", EXPLANATIONS)):
         value = getattr(owner, key)
         if value is not None and value not in known:
@@ -91,9 +97,12 @@ def _view(written: YamlReader, owner: Structure | Step, is_apps: bool, *path: st
     _known(written, owner.columns or (), COLUMNS, *path, "columns")
     if owner.columns and "sources" in owner.columns and "services" not in owner.columns:
         written.wrong("Sources lead to Services. Add services to columns.", *path, "columns")
+    for place, row in enumerate(owner.figures or ()):
+        for text in check_row(row):
+            written.wrong(text, *path, "figures", place)
     if is_apps or owner.view not in (None, *VIEWS):
         return
-    for key in ("rows", "columns", "explanations"):
+    for key in ("rows", "columns", *(() if has_figures else ("explanations",))):
         if (*path, key) in written.lines:
             written.wrong(f'{key} only works in the Apps view. Add "view: {APPS}".', *path, key)
 
@@ -170,7 +179,7 @@ def _step(written: YamlReader, structure: Structure, place: int, files: dict[str
         if step.start != NEW:
             written.wrong('This step has its own lab, so it needs "start: new".', *path, "lab")
     _known(written, step.shows or (), SHOWS, *path, "shows")
-    _view(written, step, structure.view_of(step).view == APPS, *path)
+    _view(written, step, [structure.view_of(step)], *path)
     asked = [each.id for each in structure.steps if each.predict]
     _known(written, step.debrief or (), asked, *path, "debrief")
 

@@ -25,7 +25,6 @@ from clusterlab.labs.rate_limits import (
 )
 from clusterlab.labs.translations import UnicodeJSONEncoder
 from clusterlab.lessons import home, incidents, page, preview, progress, review, run_labs
-from clusterlab.lessons.loader import INCIDENT
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.progress import action_applied
 from clusterlab.lessons.registry import Lesson
@@ -111,7 +110,6 @@ def lesson(request: HttpRequest, name: str) -> HttpResponse:
             progress.resume_run(run, found)
             run.save()
     context |= {
-        "has_apps_view": found.source == INCIDENT or found.structure.uses_apps_view,
         "lesson_data": json_script(
             page.serialize_lesson(found, language), "lesson", encoder=UnicodeJSONEncoder
         ),

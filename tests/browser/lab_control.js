@@ -4,6 +4,7 @@
 
 globalThis.labControl = (() => {
   const RESEND_MS = 3_000;
+  const POLL_MS = 50;
   const STEP_MAX_MS = 60_000;
   // Saved before a test can replace them with a fake clock.
   const { setTimeout, clearTimeout, requestAnimationFrame } = globalThis;
@@ -13,6 +14,7 @@ globalThis.labControl = (() => {
   const replies = new Map();
   /** For each lesson phase that the lab has watched, the stops that it has reached. */
   const stops = new Map();
+  const stopsRead = new Map();
   let onMessage = () => {};
   let deadline = 0;
 
@@ -99,6 +101,25 @@ globalThis.labControl = (() => {
     async advance(ms) {
       if (!lab.isPaused) await pause();
       await runUntil(lab.at + ms);
+    },
+
+    /** Run until the lesson page shows a stop or the next phase. */
+    async runToNextStop(watch) {
+      const shown = () => globalThis.document.getElementById("column").dataset.at;
+      const from = shown();
+      const hasLeft = () => shown() !== from;
+      const poll = setInterval(() => onMessage(), POLL_MS);
+      try {
+        await waitFor(() => stops.has(watch) || hasLeft());
+        const reached = () => Object.keys(stops.get(watch) ?? {}).length;
+        const isReached = () => hasLeft() || !stops.has(watch) || reached() > (stopsRead.get(watch) ?? 0);
+        if (!isReached()) await pause();
+        for (let ms = 250; !isReached(); ms = Math.min(2 * ms, STEP_MAX_MS)) await runUntil(lab.at + ms, isReached);
+        stopsRead.set(watch, (stopsRead.get(watch) ?? 0) + 1);
+        await waitFor(hasLeft);
+      } finally {
+        clearInterval(poll);
+      }
     },
 
     async runToStop(watch, stop) {

@@ -36,7 +36,7 @@ export const followedSteps = (store) => (store.selection?.kind === "Request" && 
 export function pickable(view, kind, key, look, ...content) {
   const marked = look.isMarked ?? isMarked(view, kind, key);
   const classes = [look.class, marked && "marked", view.isLit?.(kind, key) && "lit"].filter(Boolean).join(" ");
-  const props = { key: look.key ?? `${kind} ${key}`, class: classes, "aria-label": look.label, title: look.label, "data-kind": kind, "data-key": key };
+  const props = { key: look.key ?? `${kind} ${key}`, class: classes, "aria-label": look.label, title: look.label, "data-kind": kind, "data-key": key, "data-name": view.namesOf?.(kind, key).join(" ") };
   if (!view.actions) return h("div", { ...props, role: look.label && "img" }, content);
   const onPick = look.onPick ?? ((byKey) => view.actions.select(kind, key, byKey));
   return h("button", { ...props, type: "button", class: `pick ${props.class}`, onclick: (event) => onPick(event.detail === 0) }, content);

@@ -42,16 +42,21 @@ export class Switcher {
     const module = this.wanted === "apps" && this.module();
     const isReady = module && store.tables.namespace;
     // The tables are missing for a moment after the lab moves to another host.
-    if (module && !isReady && this.shown === "apps") return;
-    const view = isReady ? "apps" : "nodes";
+    if (module && !isReady && this.shown !== "nodes") return;
+    this.show(isReady ? "apps" : "nodes", () => (isReady ? drawApps(module.appsView) : drawNodes()));
+  }
+
+  /** Show a view. `draw` returns its content, except for the Nodes view, which draws into its own SVG element. */
+  show(view, draw) {
+    const isHtml = view !== "nodes";
     const departures = view === this.shown ? null : this.podBoxes();
     this.shown = view;
-    this.place.classList.toggle("shows-apps", view === "apps");
-    render(isReady ? drawApps(module.appsView) : null, this.host);
+    this.place.classList.toggle("shows-apps", isHtml);
+    render(isHtml ? draw() : null, this.host);
     // Without a button to focus, a keyboard couldn't scroll the view.
-    if (isReady && !this.host.querySelector("button")) this.host.tabIndex = 0;
+    if (isHtml && !this.host.querySelector("button")) this.host.tabIndex = 0;
     else this.host.removeAttribute("tabindex");
-    if (!isReady) drawNodes();
+    if (!isHtml) draw();
     if (departures && !matchMedia("(prefers-reduced-motion: reduce)").matches) this.fly(departures);
   }
 

@@ -24,9 +24,10 @@ const QUOTAS_MAX = 3;
  * @param {string} [options.search] show only rows that mention this text
  * @param {boolean} [options.explains] false hides the explanations and leaves the facts that kubectl would show
  * @param {(kind: string, key: string) => boolean} [options.isLit] highlights objects
+ * @param {(kind: string, key: string) => string[]} [options.namesOf] the names by which a lesson refers to an object
  */
-export function appsView(store, now, { actions, columns = COLUMNS, only, search, explains = true, isLit }) {
-  const view = { store, now, actions, explains, isLit, shows: new Set(columns) };
+export function appsView(store, now, { actions, columns = COLUMNS, only, search, explains = true, isLit, namesOf }) {
+  const view = { store, now, actions, explains, isLit, namesOf, shows: new Set(columns) };
   const bands = arrange(store.tables, { only, search });
   const system = bands.filter((each) => each.system);
   const hidden = COLUMNS.filter((each) => !view.shows.has(each)).map((each) => `without-${each}`);

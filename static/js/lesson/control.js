@@ -2,6 +2,7 @@
 
 import { h } from "preact";
 import { slotAt } from "../diagram/layout.js";
+import { namesOf } from "../state/names.js";
 import { scalingOf } from "../state/scaling.js";
 import { shownAt, slider } from "../panels/slider.js";
 import { because, number, t } from "../words.js";
@@ -28,7 +29,7 @@ function lit({ lab: { store }, run }) {
 /** Return the name by which `light` refers to the thing that the step's control acts on, or null. */
 export function controlledThing(page) {
   const found = page.isDoing && lit(page);
-  return found && found.kind !== "Node" && found.kind !== "Users" ? `${found.kind.toLowerCase()}/${found.key.split("/").at(-1)}` : null;
+  return found ? namesOf(page.lab.store, found.kind, found.key)[0] : null;
 }
 
 /** Draw the controls over the picture. */

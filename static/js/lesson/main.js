@@ -206,6 +206,7 @@ function draw(real) {
   document.body.classList.toggle("still", Boolean(store.pace?.paused) || store.isPast || store.connection !== "open");
   render(head(page), $("head"));
   render(column(page), $("column"));
+  $("column").dataset.at = run.told.at;
   $("column").ariaBusy = String(Boolean(run.asking));
   render(foot(page), $("foot"));
   page.dock.draw();
@@ -233,9 +234,11 @@ function picture(store, now) {
   const light = store.isPast && !run.told.wrong ? [] : run.light;
   // The Apps view highlights exactly what a control acts on.
   const controlled = store.isPast ? null : controlledThing(page);
+  const lit = controlled ? [controlled] : light;
+  $("place").dataset.light = lit.join(" ");
   page.places = null;
   views.draw(page.lab, {
-    ...run.step, view: chosenView ?? run.step.view, explains: run.explains, light: controlled ? [controlled] : light, actions: page.free ? actions : null,
+    ...run.step, view: chosenView ?? run.step.view, explains: run.explains, light: lit, actions: page.free ? actions : null,
   }, () => (hasMany ? drawMany(store, now) : drawNodes(store, now, light)));
   page.apps = views.showsApps ? views.switcher.host : null;
   if (hasSwitch) render(views.switcher.buttons(chooseView), $("views"));
@@ -398,7 +401,7 @@ document.addEventListener("keydown", (event) => {
 });
 /** A click beside the things puts the menu away, also where the picture ends. */
 $("place").addEventListener("click", (event) => {
-  const picked = event.target.closest(".apps .pick");
+  const picked = event.target.closest(".apps-place .pick");
   if (picked) page.picked = picked;
   else if (!event.target.closest("#control, #dock, .tiles-picture")) page.lab.store.select(null);
 });

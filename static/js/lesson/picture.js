@@ -1,13 +1,17 @@
-// The picture of a lesson or a class: the Nodes view or the Apps view, as a step or a cue chooses.
+// The picture of a lesson or a class: figures, the Nodes view or the Apps view, as a step or a cue chooses.
 
 import { h } from "preact";
 import { Switcher } from "../apps/switcher.js";
+import { Figures } from "../figures/catalog.js";
+import { namesOf } from "../state/names.js";
 import { t } from "../words.js";
 
 /** The width in em that a workload and each column beside it need, so that a row fits on one line. */
 const WIDTHS_EM = { workload: 36, sources: 10, services: 11, uses: 12 };
 /** apps.css stacks a row's columns when there's less room than this. */
 const UNSTACKED_EM = 55;
+/** Figures are laid out for this width. */
+const FIGURES_EM = 50;
 /** At 13 px, the view's smallest text has 11 px. */
 const FONT_PX = { min: 13, max: 24 };
 
@@ -19,6 +23,7 @@ export class ViewPicker {
    */
   constructor(place, changed, fontPx = FONT_PX) {
     this.switcher = new Switcher(place, changed);
+    this.figures = new Figures(changed);
     this.fontPx = fontPx;
     this.fitted = { layout: "", px: 0 };
     this.hasDrawn = false;
@@ -26,18 +31,24 @@ export class ViewPicker {
     Object.assign(this.switcher.host, { tabIndex: 0, role: "group", ariaLabel: t("Apps") });
   }
 
+  /** Whether the picture is in the switcher's host element: the Apps view, or figures. */
   get showsApps() {
-    return this.switcher.shown === "apps";
+    return this.switcher.shown !== "nodes";
   }
 
   /**
    * Draw a lab in the chosen view, and subscribe to the tables that the view needs.
    * @param {import("../net/lab.js").Lab} lab
-   * @param {{view: string, rows: string[], columns: string[], explains: boolean, light: string[], actions?: any}} choice
+   * @param {{view: string, figures?: string[], rows: string[], columns: string[], explains: boolean, light: string[], actions?: any}} choice
    * @param {() => void} drawNodes
    */
-  draw(lab, { view: chosen, rows, columns, explains, light, actions = null }, drawNodes) {
+  draw(lab, { view: chosen, figures = [], rows, columns, explains, light, actions = null }, drawNodes) {
     const { store } = lab;
+    if (figures.length) {
+      lab.subscription.set(store.settings.kind === "servers" ? [] : ["problems", "apps"]);
+      this.drawFigures({ store, now: store.now(), lab, actions, explains, light }, figures);
+      return;
+    }
     // Servers without Kubernetes have no workloads.
     const view = chosen === "apps" && store.settings.kind !== "servers" ? "apps" : "nodes";
     this.switcher.wanted = view;
@@ -49,19 +60,30 @@ export class ViewPicker {
     }, (appsView) => {
       const shown = columns.filter((each) => each !== "uses" || hasUses(store, rows));
       // The ref runs before the pods take off, so they fly to their final places.
-      return h("div", { class: `apps-frame ${shown.length ? "" : "only-workloads"}`, ref: (frame) => frame && this.fit(frame, rows, shown) },
-        appsView(store, store.now(), { actions, only: rows, columns: shown, explains, isLit: (kind, key) => isLit(store, light, kind, key) }));
+      return h("div", { class: `apps-frame ${shown.length ? "" : "only-workloads"}`, ref: (frame) => frame && this.fit(frame, rows, appsWidth(shown)) },
+        appsView(store, store.now(), { actions, only: rows, columns: shown, explains, namesOf: (kind, key) => namesInApps(store, kind, key),
+          isLit: (kind, key) => namesInApps(store, kind, key).some((name) => light.includes(name)) }));
     });
+    this.switcher.place.ariaBusy = String(this.switcher.shown !== view);
+  }
+
+  /**
+   * Draw rows of figures. The previous picture stays until their code has arrived.
+   * @param {import("../figures/catalog.js").FigureView} view
+   */
+  drawFigures(view, figures) {
+    const isLoaded = this.figures.load(figures);
+    this.switcher.place.ariaBusy = String(!isLoaded);
+    if (!isLoaded) return;
+    this.switcher.show(figures.join("\n"), () =>
+      h("div", { ref: (frame) => frame && this.fit(frame, figures, FIGURES_EM) }, this.figures.draw(view, figures)));
   }
 
   /** Use the largest font size that fits. It doesn't grow back when pods go away, so the picture holds still. */
-  fit(frame, rows, columns) {
+  fit(frame, content, widthEm) {
     const { fitted, fontPx: { min, max }, switcher: { host } } = this;
-    const layout = [host.offsetWidth, host.offsetHeight, rows, columns].join(" ");
-    if (layout !== fitted.layout) {
-      const needed = Math.max(columns.length ? UNSTACKED_EM : 0, columns.reduce((total, each) => total + WIDTHS_EM[each], WIDTHS_EM.workload));
-      Object.assign(fitted, { layout, px: Math.max(min, Math.min(max, Math.floor(host.offsetWidth / needed))) });
-    }
+    const layout = [host.offsetWidth, host.offsetHeight, content, widthEm].join(" ");
+    if (layout !== fitted.layout) Object.assign(fitted, { layout, px: Math.max(min, Math.min(max, Math.floor(host.offsetWidth / widthEm))) });
     host.style.fontSize = `${fitted.px}px`;
     while (fitted.px > min && frame.offsetHeight > host.clientHeight) {
       fitted.px = Math.max(min, fitted.px - 1);
@@ -76,12 +98,13 @@ function hasUses(store, rows) {
   return Object.values(store.table("app")).some((row) => row.uses.length && isShown(row));
 }
 
-/** Return whether a step's `light` names an object of the Apps view. */
-function isLit(store, light, kind, key) {
-  const names = [`${kind.toLowerCase()}/${key.split("/").at(-1)}`];
-  if (kind === "Ingress") names.push("ingress", "users");
+/** Return how many em the Apps view needs for some columns. */
+function appsWidth(columns) {
+  return Math.max(columns.length ? UNSTACKED_EM : 0, columns.reduce((total, each) => total + WIDTHS_EM[each], WIDTHS_EM.workload));
+}
+
+/** The Apps view draws no nodes or customers, so their names refer to a node's pods and to the Ingress rules. */
+function namesInApps(store, kind, key) {
   const pod = kind === "Pod" && store.table("pod")[key];
-  if (pod) names.push(`pod/${pod.app}`, pod.node || "queue");
-  if (pod && pod.deleting === null && pod.created > store.clocks?.fault_at) names.push("new-pods");
-  return names.some((name) => light.includes(name));
+  return [...namesOf(store, kind, key), pod && (pod.node || "queue"), kind === "Ingress" && "users"].filter(Boolean);
 }

@@ -1,0 +1,8 @@
+"""Figures: pictures that each draw one subject, such as a Deployment or the control plane.
+
+A step lists rows of figures. In a row, `|` separates figures that sit side by side where there's room. Each
+figure is a name followed by its arguments, as in `deployment cart`.
+
+static/js/figures/ draws them. The module with the same name here declares the arguments and which objects the
+figure shows, so that lessons can be checked without a browser.
+"""

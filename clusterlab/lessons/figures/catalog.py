@@ -1,0 +1,59 @@
+"""The available figures, and the syntax of a row of figures."""
+
+from collections.abc import Iterable, Iterator
+from functools import cache
+from importlib import import_module
+
+from clusterlab.lessons.figures.figure import Figure
+from clusterlab.lessons.problems import suggest_name
+from simulation.projection.deltas import Tables
+
+NAMES = (
+    "browser",
+    "control-plane",
+    "deployment",
+    "heartbeats",
+    "ingress",
+    "layers",
+    "pod",
+    "report",
+    "scaling",
+    "servers",
+    "service",
+    "traffic",
+    "workers",
+)
+
+
+@cache
+def get_figure(name: str) -> Figure:
+    """Return the declaration of a figure."""
+    figure: Figure = import_module(f"{__package__}.{name.replace('-', '_')}").FIGURE
+    return figure
+
+
+def parse_row(row: str) -> list[tuple[str, list[str]]]:
+    """Return the name and the arguments of each figure in a row."""
+    words = (part.split() or [""] for part in row.split("|"))
+    return [(name, arguments) for name, *arguments in words]
+
+
+def check_row(row: str) -> Iterator[str]:
+    """Yield a message for each mistake in a row."""
+    for name, arguments in parse_row(row):
+        if name not in NAMES:
+            yield f'Unknown figure "{name}". {suggest_name(name, NAMES)}'
+            continue
+        figure = get_figure(name)
+        if len(arguments) < len(figure.required):
+            yield f'This figure needs more arguments. Write "{name} {" ".join(figure.required)}".'
+        for word in () if figure.takes_names else arguments[len(figure.required) :]:
+            if word not in figure.options:
+                hint = suggest_name(word, figure.options) if figure.options else "Remove it."
+                yield f'The {name} figure has no option "{word}". {hint}'
+
+
+def shown_by(rows: Iterable[str], tables: Tables) -> set[str]:
+    """Return the names that some rows of figures show in a frame."""
+    figures = (figure for row in rows for figure in parse_row(row))
+    return {each for name, words in figures for each in get_figure(name).shows(tables, words)}

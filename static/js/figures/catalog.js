@@ -1,0 +1,69 @@
+// Loads the figures that a step needs, with their styles and translations, and lays them out in rows.
+//
+// A figure is a module that exports `draw(view, ...arguments)`. clusterlab/lessons/figures/ declares its arguments.
+
+import { h } from "preact";
+import { later } from "../later.js";
+import { withWords } from "../words.js";
+
+const LOADERS = {
+  browser: () => withWords(import("./browser.js")),
+  "control-plane": () => withWords(import("./control-plane.js")),
+  deployment: () => withWords(import("./deployment.js")),
+  heartbeats: () => withWords(import("./heartbeats.js")),
+  ingress: () => withWords(import("./ingress.js")),
+  layers: () => withWords(import("./layers.js")),
+  pod: () => withWords(import("./pod.js")),
+  report: () => withWords(import("./report.js")),
+  scaling: () => withWords(import("./scaling.js")),
+  servers: () => withWords(import("./servers.js")),
+  service: () => withWords(import("./service.js")),
+  traffic: () => withWords(import("./traffic.js")),
+  workers: () => withWords(import("./workers.js")),
+};
+
+/**
+ * What every figure gets.
+ * @typedef {object} FigureView
+ * @property {any} store the lab's tables, at the moment that is shown
+ * @property {number} now
+ * @property {import("../net/lab.js").Lab | null} lab null in a picture that isn't live
+ * @property {any} actions null where nothing can be selected
+ * @property {boolean} explains whether problems may be explained without giving an answer away
+ * @property {string[]} light the names to highlight
+ */
+
+const styles = new Map();
+
+/** Resolve once a stylesheet has loaded, or failed to. */
+function loadStyles(name) {
+  const href = new URL(`../../css/figures/${name}.css`, import.meta.url);
+  if (!styles.has(name)) {
+    styles.set(name, new Promise((resolve) => {
+      document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href, onload: resolve, onerror: resolve }));
+    }));
+  }
+  return styles.get(name);
+}
+
+const parse = (rows) => rows.map((row) => row.split("|").map((figure) => figure.trim().split(/\s+/)));
+
+export class Figures {
+  /** @param {() => void} changed asks for a redraw */
+  constructor(changed) {
+    this.modules = Object.fromEntries(Object.entries(LOADERS).map(([name, load]) =>
+      [name, later(async () => (await Promise.all([load(), loadStyles("base"), loadStyles(name)]))[0], changed)]));
+  }
+
+  /** Start loading the figures of some rows, and return whether they have all arrived. */
+  load(rows) {
+    return parse(rows).flat().map(([name]) => this.modules[name]()).every(Boolean);
+  }
+
+  /** @param {FigureView} view */
+  draw(view, rows) {
+    return h("div", { class: "figures", key: "figures" }, parse(rows).map((row) =>
+      h("div", { class: "figure-row", key: row.map(([name]) => name).join(" ") }, row.map(([name, ...words]) =>
+        h("div", { class: `figure figure-${name}` }, this.modules[name]().draw(view, ...words))))));
+  }
+}

@@ -1,0 +1,95 @@
+"""Plays any lesson in a browser from start to finish, and finds what its picture fails to show."""
+
+import json
+from collections.abc import Iterator
+
+from tests.browser.learner import Learner
+
+HIDDEN_HIGHLIGHTS = """() => {
+  const place = document.getElementById("place");
+  const isVisible = (element) => {
+    const { left, top, width, height } = element.getBoundingClientRect();
+    // A control may cover a part of the element, and a tall element may only begin on the screen.
+    return width > 0 && [0.1, 0.5, 0.9].some((x) => [Math.min(12, height / 2), height / 2].some((y) =>
+      element.contains(document.elementFromPoint(left + x * width, top + y))));
+  };
+  return (place.dataset.light ?? "").split(" ").filter((name) =>
+    name && ![...place.querySelectorAll(`[data-name~="${name}"]`)].some(isVisible));
+}"""
+POST_ACTION = """async ([url, action]) => {
+  const headers = { "X-CSRFToken": document.querySelector("[name=csrfmiddlewaretoken]").value };
+  await fetch(url, { method: "POST", headers, body: JSON.stringify(action) });
+}"""
+
+
+class CoursePlayer(Learner):
+    """A learner who answers `a` to every question, and solves each task with its last hint."""
+
+    @property
+    def position(self) -> str:
+        """The position as step/phase or step/phase/stop. It's empty after the last step."""
+        return self.column.get_attribute("data-at") or ""
+
+    def positions(self) -> Iterator[str]:
+        """Play the lesson, and yield each position at which the page waits for the learner."""
+        steps = {
+            each["id"]: each
+            for each in json.loads(self.page.locator("#lesson").text_content())["steps"]
+        }
+        self.page.locator("#column[data-at]").wait_for()
+        while at := self.position:
+            step, phase, *stop = at.split("/")
+            details = steps[step][phase]
+            self.wait_for_picture()
+            if phase == "run" and not stop:
+                self._run(at, details)
+                continue
+            yield at
+            if phase in ("recall", "predict", "see"):
+                self._answer(at, phase)
+            elif phase == "do":
+                self._solve(at, details)
+            else:
+                self._continue()
+            self._wait_to_leave(at)
+
+    def wait_for_picture(self) -> None:
+        """Wait until the page shows the lab as it is now."""
+        self.wait_for_server()
+        self.wait_for_lab()
+        self.visitor.sync()
+        self.page.locator("#place[aria-busy=false]").wait_for(state="attached")
+        self.visitor.wait_for_redraw()
+
+    def hidden_highlights(self) -> list[str]:
+        """Return the highlighted names that are missing, covered or out of view."""
+        return list(self.page.evaluate(HIDDEN_HIGHLIGHTS))
+
+    def _continue(self) -> None:
+        self.column.locator(".main:not(.off):not(.two), .main.two button").first.click()
+        self.wait_for_server()
+
+    def _answer(self, at: str, phase: str) -> None:
+        for letter in "abcd":
+            self.column.locator(f"label:has([value={letter}])").click()
+            self._continue()
+            if phase == "recall":
+                self._continue()
+            if self.position != at:
+                return
+
+    def _solve(self, at: str, task: dict) -> None:
+        if task["terminal"]:
+            self.page.locator(".run.main:visible").first.click()
+        else:
+            hint = {"do": "hint", "at": at, "n": 3}
+            self.page.evaluate(POST_ACTION, [f"/lesson/{self.lesson}/act", hint])
+
+    def _run(self, at: str, run: dict) -> None:
+        if run["asks"] and self.continue_button.count():
+            self._continue()
+        self.visitor.control("runToNextStop", f"{self.lesson}/{at}")
+        self.visitor.wait_for_redraw()
+
+    def _wait_to_leave(self, at: str) -> None:
+        self.visitor.wait_until(lambda: self.position != at, lambda: f"stuck at {at}")
