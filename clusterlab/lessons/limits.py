@@ -35,3 +35,12 @@ column."""
 
 ID_LETTERS_MAX = 50
 """Length of a step or stop ID. It has to fit the database column."""
+
+COMMANDS_MAX = 100
+"""Commands remembered for each learner and lesson. The oldest ones are dropped."""
+
+COMMAND_LETTERS_MAX = 300
+"""Length of a remembered command. A longer one still runs, but isn't listed after the lesson."""
+
+SAVED_FILE_BYTES_MAX = 20_000
+"""Size of a file that a learner keeps from a lesson's editor. Most are about 1 KB."""

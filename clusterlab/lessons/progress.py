@@ -11,7 +11,7 @@ import msgspec
 from django.dispatch import Signal
 from django.utils import timezone
 
-from clusterlab.lessons import missed_questions, run_labs, scenes
+from clusterlab.lessons import learner_work, missed_questions, run_labs, scenes
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.registry import Lesson
 from clusterlab.lessons.scenes import ASKED, END, GOAL, RETRY
@@ -35,6 +35,8 @@ class Action(msgspec.Struct):
     sure: bool | None = None
     n: int = 0
     step: str = ""
+    file: str = ""
+    text: str = ""
 
 
 def current_position(run: Run) -> str:
@@ -50,11 +52,16 @@ def start_run(run: Run, lesson: Lesson) -> None:
 
 def apply_action(run: Run, lesson: Lesson, act: Action) -> None:
     """Apply an action to a run. Raise Refused if the action is unknown."""
-    if act.do not in _ACTS:
+    if act.do not in (*_ACTS, "back", "ran", "saved"):
         raise Refused("command-malformed", detail=act.do[:40])
     check_not_frozen(run)
     run.left_open = False
-    if act.do == "back":
+    # These three apply at any position. A command may complete its task before the page reports it.
+    if act.do == "ran":
+        learner_work.record_command(run, act.text)
+    elif act.do == "saved":
+        learner_work.record_file(run, lesson, act.file, act.text)
+    elif act.do == "back":
         _back(run, lesson, act)
     elif run.step and act.at == current_position(run):
         step = lesson.structure.step(run.step)
@@ -347,6 +354,7 @@ def _hint(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
     if run.phase == "run":
         run_labs.resume_lab(run, scenes.build_scene(lesson.structure, step, run.phase))
     elif step.do is not None and step.do.goal:
+        learner_work.forget_file(run, step)
         run_labs.run_lines(run, lesson, final_hint_commands(step.do))
 
 
@@ -372,5 +380,4 @@ _ACTS: dict[str, Callable[[Run, Lesson, Step, Action], None]] = {
     "hint": _hint,
     "skip": _skip,
     "looked": _looked,
-    "back": lambda run, lesson, step, act: _back(run, lesson, act),
 }

@@ -91,6 +91,10 @@ def _run_of(request: HttpRequest, lesson: Lesson) -> Run | None:
     return runs.filter(person=person, lesson=lesson.name).first()
 
 
+def _run_state(run: Run, lesson: Lesson) -> dict[str, Any]:
+    return page.serialize_run(run, lesson, get_language()) | {"files": run.files}
+
+
 @require_safe
 def lesson(request: HttpRequest, name: str) -> HttpResponse:
     """Show a lesson where the learner left off, or its cover page."""
@@ -113,9 +117,7 @@ def lesson(request: HttpRequest, name: str) -> HttpResponse:
         "lesson_data": json_script(
             page.serialize_lesson(found, language), "lesson", encoder=UnicodeJSONEncoder
         ),
-        "run_data": json_script(
-            page.serialize_run(run, found, language), "run", encoder=UnicodeJSONEncoder
-        ),
+        "run_data": json_script(_run_state(run, found), "run", encoder=UnicodeJSONEncoder),
     }
     return _unkept(render(request, "lesson.html", context))
 
@@ -197,7 +199,7 @@ def act(request: HttpRequest, name: str) -> HttpResponse:
         action_applied.send(Run, run=run, act=asked)
     except Refused as refused:
         return _refused(refused.reason, TOO_MANY if refused.reason.key == "too-frequent" else 409)
-    return JsonResponse(page.serialize_run(run, found, get_language()), encoder=UnicodeJSONEncoder)
+    return JsonResponse(_run_state(run, found), encoder=UnicodeJSONEncoder)
 
 
 def _take_effect(request: HttpRequest, run: Run, lesson: Lesson, asked: progress.Action) -> Run:

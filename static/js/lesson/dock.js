@@ -2,6 +2,7 @@
 
 import { h, render } from "preact";
 import { command } from "../panels/terms.js";
+import { storage } from "../storage.js";
 import { t } from "../words.js";
 import { filled } from "./sentences.js";
 
@@ -24,6 +25,9 @@ export class Dock {
     this.shown = "";
     this.terminal = this.editor = null;
     this.line = "";
+    /** The step's file while the editor holds it: {name, draftKey}. */
+    this.file = null;
+    addEventListener("pagehide", () => this.keepDraft());
   }
 
   /** Whether a line is at work: some take a while. */
@@ -38,7 +42,29 @@ export class Dock {
       const { phase, told } = this.page.run;
       this.put(filled(phase.terminal || phase.draft || "", told.values, told.step));
     }
-    if (wish?.name === "editor") (await this.openEditor())?.open(wish.file, this.page.run.phase.files?.[wish.file] ?? "");
+    if (wish?.name === "editor") await this.openFile(wish.file);
+  }
+
+  /** Open the step's file at the line in question. It's one of the lesson's manifests, or else a file in the lab. */
+  async openFile(name) {
+    const { lab, run: { phase, told } } = this.page;
+    const draftKey = `clusterlab.draft.${told.lab.id}.${told.step}`;
+    const manifest = phase.files[name];
+    const [editor, inLab] = await Promise.all([
+      this.openEditor(),
+      manifest === undefined && lab.ask({ ask: "yaml", kind: "File", key: name }).catch(() => null),
+    ]);
+    if (!editor || inLab === null) return;
+    editor.fill(name, storage.getItem(draftKey) ?? (inLab ? inLab.text : told.files[name] ?? manifest), Boolean(inLab), null);
+    if (inLab) editor.saved = inLab.text;
+    this.file = { name, draftKey };
+    await editor.showLine(phase.line);
+  }
+
+  /** Keep unsaved edits across a reload. */
+  keepDraft() {
+    const { file, sheet } = this;
+    if (file && sheet.name === file.name) storage.setItem(file.draftKey, sheet.read());
   }
 
   show(name) {
@@ -132,6 +158,8 @@ export class Dock {
     const { page } = this;
     return {
       mayCommand: true,
+      wraps: true,
+      saved: (file, text) => file === this.file?.name && page.act("saved", { file, text }),
       ask: (question) => page.lab.ask(question),
       order: (command) => page.lab.order(command),
       files: () => this.sheet?.files() ?? {},
@@ -150,7 +178,7 @@ export class Dock {
   draw() {
     if (!this.shown) return;
     render([
-      h("h2", null, this.shown === "terminal" ? t("Terminal") : "YAML"),
+      h("h2", null, this.shown === "terminal" ? t("Terminal") : t("Editor")),
       this.line && this.page.isDoing && runButton(this.page),
       h("button", { type: "button", class: "quiet close", "aria-label": t("Close"), onclick: () => this.show("") }, "×"),
     ], this.head);

@@ -123,6 +123,7 @@ const page = {
     this.dock.showLatest();
     this.failed = hasFailed ? line : "";
     if (this.isDoing && run.phase.draft) this.dock.changed(line, hasFailed);
+    if (!hasFailed) this.act("ran", { text: line });
     if (this.isDoing && run.phase.terminal) this.act("looked");
   },
   turn(what) {
@@ -321,7 +322,7 @@ function begin(real) {
   const moment = run.told.wrong ? run.told.marks?.[run.phase.replay] : undefined;
   page.look(moment === undefined ? null : moment + AFTER_MS);
   const wish = run.told.done ? null : wantedBy(run);
-  if (wish?.name !== page.dock.shown || run.phase.terminal) page.dock.follow(wish);
+  if (wish?.name !== page.dock.shown || run.phase.terminal || wish?.file) page.dock.follow(wish);
 }
 
 /** What had the focus is drawn no more: who works by key goes on at what came of it. */

@@ -2,6 +2,10 @@
 
 /** The phases of a step, in the order in which they happen. */
 const PHASES = ["say", "recall", "predict", "do", "run", "see", "after", "debrief", "rule", "simplified"];
+/** Actions that only record the learner's work, so they still apply after the lesson has moved on. */
+const RECORDS = ["ran", "saved"];
+/** Browsers reject keepalive requests of more than 64 KiB. */
+const KEEPALIVE_MAX = 16_000;
 const TRIES_MS = [400, 1_000, 2_000, 4_000];
 const AGAIN_MS = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000];
 
@@ -151,7 +155,7 @@ export class Run {
    */
   act(what, fields = {}) {
     const { at } = this.told;
-    const turn = this.turn.then(() => (this.told.at === at ? this.send(what, fields) : null));
+    const turn = this.turn.then(() => (this.told.at === at || RECORDS.includes(what) ? this.send(what, fields) : null));
     this.turn = turn.catch(() => null);
     this.asking += 1;
     this.refused = null;
@@ -171,7 +175,7 @@ export class Run {
     for (let tries = 0; ; tries += 1) {
       const answer = await this.fetch(this.told.url, {
         // Who closes the page with the answer has given it.
-        method: "POST", body, keepalive: true, headers: { "Content-Type": "application/json", "X-CSRFToken": this.token },
+        method: "POST", body, keepalive: body.length < KEEPALIVE_MAX, headers: { "Content-Type": "application/json", "X-CSRFToken": this.token },
       }).catch(() => null);
       if (answer?.ok) {
         const told = await answer.json();

@@ -38,7 +38,8 @@ const PROBLEMS_MAX = 12;
 export class Editor {
   /**
    * @param {HTMLElement} place
-   * @param {{ask: Function, order: Function, mayCommand: boolean, isPaused?: Function, play?: Function, say?: Function}} lab
+   * @param {{ask: Function, order: Function, mayCommand: boolean, isPaused?: Function, play?: Function, say?: Function,
+   *   saved?: (name: string, text: string) => void, wraps?: boolean}} lab
    */
   constructor(place, lab) {
     this.lab = lab;
@@ -82,14 +83,19 @@ export class Editor {
 
   /** Load the editor once; what was opened meanwhile is shown in it. */
   load() {
-    this.loading ??= openSheet(this.sheet, this.text, () => this.send()).then((sheet) => {
+    const wraps = this.lab.wraps || matchMedia("(max-width: 700px)").matches;
+    this.loading ??= openSheet(this.sheet, this.text, () => this.send(), wraps).then((sheet) => {
       this.view = sheet;
-      this.view.write(this.text);
+      this.view.write(this.text, this.isYaml);
     }).catch(() => {
       this.note(t("The editor didn’t load. Reload the page."), "bad");
       this.loading = null;
     });
     return this.loading;
+  }
+
+  get isYaml() {
+    return !this.isFile || /\.ya?ml$/.test(this.name);
   }
 
   read() {
@@ -139,12 +145,19 @@ export class Editor {
     this.view?.jump(1, 1);
   }
 
+  /** Put the cursor at the end of the first line that contains some text, without taking the focus. */
+  async showLine(part) {
+    await this.load();
+    const index = this.read().split("\n").findIndex((line) => line.includes(part));
+    this.view?.jump(Math.max(1, index + 1), Infinity, false);
+  }
+
   fill(name, content, isFile, argv) {
     Object.assign(this, { name, isFile, argv, saved: null, kind: "", folded: "" });
     this.word.textContent = isFile ? t("Save") : t("Apply");
     this.title.textContent = name;
     this.text = content;
-    this.view?.write(content);
+    this.view?.write(content, this.isYaml);
     this.clear();
   }
 
@@ -176,6 +189,7 @@ export class Editor {
       if (this.run === run) {
         this.tell(outcome, run.text);
         if (this.saved !== null && outcome.status === 0) this.saved = run.text;
+        if (!this.argv && outcome.status === 0) this.lab.saved?.(run.name, run.text);
         if (this.isFile && outcome.status === 0) this.note(t("saved"), "good");
       } else if (outcome.status) {
         const error = outcome.lines.find((each) => each.stream === "stderr")?.text ?? "";

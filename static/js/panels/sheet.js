@@ -13,14 +13,16 @@ const ROWS_ABOVE = 2;
  * @param {HTMLElement} place
  * @param {string} text
  * @param {() => void} onApply
+ * @param {boolean} wraps whether long lines wrap
  */
-export async function openSheet(place, text, onApply) {
+export async function openSheet(place, text, onApply, wraps) {
   const mirror = await import("codemirror");
   const { EditorState, EditorView, setDiagnostics } = mirror;
   /** Who only walks through the page with Tab is led on; who has begun to write indents. */
   const hand = { writes: false };
-  const extensions = parts(mirror, onApply, hand);
-  const view = new EditorView({ parent: place, state: EditorState.create({ doc: text, extensions }) });
+  const extensions = [parts(mirror, onApply, hand), wraps ? EditorView.lineWrapping : []];
+  const stateOf = (doc, isYaml) => EditorState.create({ doc, extensions: [extensions, isYaml ? mirror.yaml() : []] });
+  const view = new EditorView({ parent: place, state: stateOf(text, true) });
   view.contentDOM.addEventListener("blur", () => (hand.writes = false));
   for (const sign of ["pointerdown", "input"]) view.contentDOM.addEventListener(sign, () => (hand.writes = true));
   const line = (number) => view.state.doc.line(Math.max(1, Math.min(view.state.doc.lines, number)));
@@ -39,7 +41,7 @@ export async function openSheet(place, text, onApply) {
   };
   return {
     read: () => view.state.doc.toString(),
-    write: (content) => view.setState(EditorState.create({ doc: content, extensions })),
+    write: (content, isYaml = true) => view.setState(stateOf(content, isYaml)),
     /** Mark what is wrong, each at its line, and bring the first of them into sight. */
     mark(wrong) {
       view.dispatch(setDiagnostics(view.state, wrong.map((each) => ({ ...range(each), severity: each.severity ?? "error", message: each.message }))));
@@ -52,11 +54,11 @@ export async function openSheet(place, text, onApply) {
       const at = row.text.indexOf(text);
       if (at >= 0) view.dispatch({ changes: { from: row.from + at, to: row.from + at + text.length, insert } });
     },
-    jump(number, column) {
+    jump(number, column, takesFocus = true) {
       const { from, to } = range({ line: number, column });
       view.dispatch({ selection: { anchor: from, head: number === 1 ? from : to } });
       show({ line: number, column });
-      view.focus();
+      if (takesFocus) view.focus();
     },
   };
 }
@@ -70,8 +72,7 @@ function parts(mirror, onApply, hand) {
   const indents = { ...tab, run: (view) => hand.writes && run(view), shift: (view) => hand.writes && shift(view) };
   return [
     mirror.lineNumbers(), mirror.history(), mirror.drawSelection(), mirror.highlightActiveLine(),
-    mirror.indentOnInput(), mirror.bracketMatching(), mirror.lintGutter(), mirror.yaml(),
-    matchMedia("(max-width: 700px)").matches ? EditorView.lineWrapping : [],
+    mirror.indentOnInput(), mirror.bracketMatching(), mirror.lintGutter(),
     syntaxHighlighting(HighlightStyle.define(ink(tags))),
     // CodeMirror lets the Tab after an Escape leave the sheet: the keyboard is never trapped.
     keymap.of([apply, applyAnywhere, indents, ...mirror.defaultKeymap, ...mirror.historyKeymap]),
