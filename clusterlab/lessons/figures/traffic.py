@@ -1,4 +1,7 @@
-"""`traffic [SERVICE…]`: the customers, and how their requests to each Service are doing."""
+"""`traffic [plain] [SERVICE…]`: the customers, and how many of their requests to each Service are OK, slow or failing.
+
+`plain` leaves out the word Service, for lessons that haven't taught it.
+"""
 
 from collections.abc import Sequence
 
@@ -6,8 +9,9 @@ from clusterlab.lessons.figures.figure import Figure, service_names
 from simulation.projection.deltas import Tables
 
 
-def _shows(tables: Tables, names: Sequence[str]) -> list[str]:
+def _shows(tables: Tables, words: Sequence[str]) -> list[str]:
+    names = [word for word in words if word != "plain"]
     return ["users", *(f"service/{name}" for name in names or service_names(tables))]
 
 
-FIGURE = Figure(_shows, takes_names=True)
+FIGURE = Figure(_shows, options=("plain",), takes_names=True)

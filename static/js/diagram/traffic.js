@@ -14,11 +14,11 @@ const COMET_SPEED = 165;
 const COMETS_PER_LINE_MAX = 4;
 
 /** Return rates by service: what is asked, answered and failed, and how much goes to which pod. */
-export function ratesOf(state) {
+export function ratesOf(state, serviceOf = (route) => route.service) {
   const found = {};
   const sumOf = (service) => (found[service] ??= { rps: 0, ok: 0, slow: 0, failed: {}, errors: 0, pods: {} });
   for (const route of Object.values(state.table("route"))) {
-    const sum = sumOf(route.service);
+    const sum = sumOf(serviceOf(route));
     sum.rps += route.rps / 1000;
     sum.ok += route.ok / 1000;
     sum.slow += route.slow / 1000;
