@@ -8,7 +8,7 @@ from typing import Any
 
 import msgspec
 
-from clusterlab.lessons import missed_questions, progress, registry, run_labs
+from clusterlab.lessons import missed_questions, progress, registry, run_labs, verdicts
 from clusterlab.lessons.documentation import build_links
 from clusterlab.lessons.loader import INCIDENT
 from clusterlab.lessons.models import Run
@@ -18,7 +18,6 @@ from clusterlab.lessons.scenes import ASKED, LATE, RETRY
 from clusterlab.lessons.structure import Step
 from clusterlab.lessons.texts import Section, Text
 
-Body = list[Text]
 EDITOR = "editor"
 
 
@@ -92,7 +91,7 @@ def _do(lesson: Lesson, step: Step, said: Section) -> dict[str, Any]:
     assert task is not None
     control, _, file = task.control.partition(" ")
     files = {}
-    if control == EDITOR:
+    if control == EDITOR and file in lesson.files:
         files = {file: lesson.files[file]}
     return {
         "text": said.text,
@@ -179,7 +178,8 @@ def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
         and run.phase == "see",
         "retry": RETRY in run.read and run.phase == "do",
         "recall": _recall(run, lesson, language),
-        "debrief": _debrief(run, lesson, language) if run.phase == "debrief" else [],
+        "verdicts": verdicts.current_verdicts(run, lesson, language),
+        "debrief": verdicts.scorecard(run, lesson, language) if run.phase == "debrief" else [],
         "done": not run.step,
         # A class that has ended keeps nobody.
         "waits": run.waits and progress.has_to_wait(run, lesson),
@@ -188,51 +188,38 @@ def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
 
 
 def _recall(run: Run, lesson: Lesson, language: str) -> dict[str, Any] | None:
-    """Return the question about an earlier lesson, and what is said to the answer once there is one."""
-    if run.phase != "recall":
+    """Return the review question. Once it's answered, include the verdict and the explanation."""
+    here = lesson.structure.step(run.step)
+    if run.phase != "recall" or here is None or here.recall is None:
         return None
-    answer = run.answers.get(current_position(run))
+    choice = run.answers.get(current_position(run), {}).get("choice", "")
     found = missed_questions.get_question(run)
     if found is None:
-        said = lesson.words[language].steps[run.step].parts.get("recall") or Section(0)
-        after = _part(said, "after").text if answer else None
-        return {"text": said.text, "answers": _answers(said), "after": after}
-    earlier, step = found
-    words = earlier.words[language]
-    said = words.steps[step.id].parts["predict"]
-    other = Run.objects.filter(person=run.person, lesson=earlier.name).first()
-    return {
-        "text": said.text,
-        "answers": _answers(said),
-        "after": _said(earlier, step, answer["choice"], language) if answer else None,
-        "from": {"number": earlier.number, "title": words.title},
-        "step": step.id,
-        "values": other.values if other else {},
-    }
-
-
-def _said(lesson: Lesson, step: Step, choice: str, language: str) -> Body:
-    """Return what is said to an answer of a prediction."""
-    assert step.predict is not None
-    words = lesson.words[language].steps[step.id]
-    said = _part(words.parts["predict"], "said").answers
-    line = said.get(choice) or said.get(step.predict.right)
-    return [line] if line else _part(words, "after").text
-
-
-def _debrief(run: Run, lesson: Lesson, language: str) -> list[dict[str, Any]]:
-    """Return what was said beside what happened: what one was sure of and missed comes first."""
-    here = lesson.structure.step(run.step)
-    found = []
-    for step in progress.debrief_predictions(run, lesson, here) if here else ():
+        question = lesson.words[language].steps[run.step].parts.get("recall") or Section(0)
+        right, after, context = here.recall.right, _part(question, "after").text, {}
+    else:
+        earlier, step = found
         assert step.predict is not None
-        answer = run.answers[f"{step.id}/predict"]
-        came = run.outcomes.get(step.id, "")
-        if came == step.predict.right:
-            said = _said(lesson, step, answer["choice"], language)
-        else:
-            words = lesson.words[language].steps[step.predict.decided or step.id]
-            said = _part(words.parts["run"], progress.prediction_ending(run, step)).text
-        right = answer["choice"] == came
-        found.append({"step": step.id, **answer, "right": right, "came": came, "said": said})
-    return sorted(found, key=lambda each: (each["right"], not each["right"] and not each["sure"]))
+        words = earlier.words[language]
+        question, right = words.steps[step.id].parts["predict"], step.predict.right
+        other = Run.objects.filter(person=run.person, lesson=earlier.name).first() or Run()
+        line = verdicts.said_line(other, earlier, step, choice, language)
+        after = [line] if line else _part(words.steps[step.id], "after").text
+        context = {
+            "from": {"number": earlier.number, "title": words.title},
+            "step": step.id,
+            "values": other.values,
+        }
+    verdict = {
+        "phase": "recall",
+        "result": verdicts.judge(choice, right),
+        "mine": question.answers.get(choice),
+        "right": question.answers.get(right),
+    }
+    return {
+        "text": question.text,
+        "answers": _answers(question),
+        "verdict": verdict if choice else None,
+        "after": after if choice else None,
+        **context,
+    }

@@ -59,9 +59,7 @@ def _recall(structure: Structure, step: Step) -> SectionSpec:
 def _predict(structure: Structure, step: Step) -> SectionSpec:
     assert step.predict is not None
     letters = "".join(sorted(step.predict.outcomes))
-    is_told = any(step.id in (each.debrief or ()) for each in structure.steps)
-    parts = {"said": SectionSpec(answers=letters)} if is_told else {}
-    return SectionSpec(text=True, answers=letters, parts=parts)
+    return SectionSpec(text=True, answers=letters, may={"said": SectionSpec(answers=letters)})
 
 
 def _do(structure: Structure, step: Step) -> SectionSpec:

@@ -7,6 +7,7 @@ import { goOn, paragraphs, sentence } from "./parts.js";
 import { question } from "./question.js";
 import { task } from "./task.js";
 import { written } from "./texts.js";
+import { verdicts } from "./verdict.js";
 import { waiting } from "./waiting.js";
 
 /** Draw what the learner's place in the lesson says. It fades in anew with each place. */
@@ -15,7 +16,7 @@ export function column(page) {
   const draw = run.told.done ? ending : run.told.waits ? ahead : PHASES[run.told.phase];
   return [
     h("button", { type: "button", class: "grip", key: "grip", "aria-expanded": String(!page.isAside), "aria-label": page.isAside ? t("Show text") : t("Show diagram"), onclick: () => page.turn("isAside") }),
-    h("div", { class: `phase ${run.told.phase}`, key: page.moment }, draw(page)),
+    h("div", { class: `phase ${run.told.phase}`, key: page.moment }, verdicts(run.told), draw(page)),
   ];
 }
 

@@ -1,28 +1,27 @@
-// What was said beside what happened, and where the time went.
+// The debrief: a scorecard of the learner's predictions, and a bar that shows where the time went.
 
 import { h } from "preact";
 import { lasting, t } from "../words.js";
 import { goOn, sentence } from "./parts.js";
 import { stopwatch } from "./waiting.js";
 import { written } from "./texts.js";
+import { mark, questionOf, score } from "./verdict.js";
 
-/** Draw the debrief: a line for each prediction, in the server's order: who was sure and wrong reads that first. */
+/** Draw each prediction as its question and the right answer. The verdicts have already explained them. */
 export function debrief(page) {
   const { run } = page;
+  const { debrief: all, values } = run.told;
   return [
-    sentence(t("Your predictions and what happened")),
-    h("ol", { class: "verdicts" }, run.told.debrief.map((each) => verdict(page, each))),
+    sentence(score(all) || t("Your predictions and what happened")),
+    h("ol", { class: "verdicts" }, all.map(({ step, result, question, right }) =>
+      h("li", { key: step, class: result },
+        mark(result),
+        h("div", null,
+          h("p", null, written(questionOf(question), values, step)),
+          h("b", null, result === "untested" ? t("Not tested in your run") : written(right, values, step)))))),
+    all.map(({ step }) => timeBar(run, step)),
     goOn(page),
   ];
-}
-
-function verdict({ run }, { step, sure, said }) {
-  const mine = run.said(`${step}/predict`);
-  return h("li", { key: step },
-    h("p", { class: "yours" }, sure ? t("You were sure") : t("You predicted"),
-      h("b", null, mine?.text ? written(mine.text) : t("I don’t know"))),
-    h("p", { class: "it" }, said.map((text) => written(text, run.told.values, step))),
-    timeBar(run, step));
 }
 
 const INKS = ["bad", "warn", "ok", "accent", "raft"];

@@ -2,9 +2,10 @@
 
 import { h } from "preact";
 import { t } from "../words.js";
-import { onward, paragraphs } from "./parts.js";
+import { goOn, onward, paragraphs } from "./parts.js";
 import { UNKNOWN } from "./sentences.js";
 import { pressed, written } from "./texts.js";
+import { verdict, verdictCard } from "./verdict.js";
 
 /** Answers so short stand side by side where the column is wide and low. */
 const SHORT = 14;
@@ -15,7 +16,7 @@ export function question(page) {
   const { told } = run;
   const asked = told.phase === "recall" && told.recall ? told.recall : run.phase;
   const kicker = told.phase === "recall" && h("p", { class: "kicker" }, asked.from?.number ? t("From lesson {n}", { n: asked.from.number }) : t("From an earlier lesson"));
-  if (kicker && asked.after) return [kicker, paragraphs(page, asked.after, "first", asked), onward(page, t("Continue"), () => page.act("next"))];
+  if (asked.verdict) return [kicker, verdict(asked.verdict), paragraphs(page, asked.after, "first", asked), goOn(page)];
   const answers = [...asked.answers, [UNKNOWN, [["text", t("I don’t know")]]]];
   const isShort = asked.answers.every(([, text]) => text.reduce((sum, [, said]) => sum + said.length, 0) <= SHORT);
   return [
@@ -28,11 +29,13 @@ export function question(page) {
   ];
 }
 
-/** What was not seen yet is looked at once more: the question stays. */
+/** After a wrong observation, say where to look and ask again. */
 function again(page) {
-  const { phase, told } = page.run;
+  const { phase, told, place } = page.run;
+  const isUnsure = told.answers[place].choice === UNKNOWN;
+  const advice = phase.wrong?.length ? phase.wrong.map((text) => written(text, told.values, told.step)) : t("Take another look.");
   return [
-    phase.wrong?.length ? h("p", { class: "near", role: "status" }, phase.wrong.flatMap((text) => written(text, told.values, told.step))) : h("p", { class: "near", role: "status" }, t("Not quite. Take another look.")),
+    verdictCard(isUnsure ? "unsure" : "wrong", isUnsure ? t("No problem") : t("Not quite"), h("p", null, advice)),
     paragraphs(page, phase.text, "last"),
   ];
 }

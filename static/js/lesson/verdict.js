@@ -1,0 +1,51 @@
+// Tells learners whether their answers were right. clusterlab/lessons/verdicts.py decides what to show, and when.
+
+import { h } from "preact";
+import { t } from "../words.js";
+import { splitAt } from "./sentences.js";
+import { written } from "./texts.js";
+
+const SHAPES = {
+  correct: "M5.5 10.3l3 3 6-6.6",
+  wrong: "M6.7 6.7l6.6 6.6m0-6.6l-6.6 6.6",
+  unsure: "M7.6 8a2.4 2.4 0 1 1 3.6 2.1c-.8.4-1.2.9-1.2 1.6M10 14.4v.1",
+  untested: "M6 10h8",
+};
+
+function label(result) {
+  return { correct: t("Correct"), wrong: t("Not quite"), unsure: t("I don’t know"), untested: t("Not tested in your run") }[result];
+}
+
+/** Draw a result as a symbol. Next to a title that says the same, it's `isDecorative`. */
+export function mark(result, isDecorative = false) {
+  return h("svg", { class: `result-mark ${result}`, viewBox: "0 0 20 20", ...(isDecorative ? { "aria-hidden": true } : { role: "img", "aria-label": label(result) }) },
+    h("circle", { cx: 10, cy: 10, r: 10 }), h("path", { d: SHAPES[result] }));
+}
+
+export function verdictCard(result, title, ...content) {
+  return h("div", { class: `verdict-card ${result}`, role: "status" }, h("b", { class: "verdict-title" }, mark(result, true), title), content);
+}
+
+/** Draw the verdicts that are due at the learner's position. */
+export const verdicts = (told) => told.verdicts.map((each) => verdict(each, told.values));
+
+export function verdict({ step, phase, result, mine, right, said }, values = {}) {
+  const draw = (text) => written(text, values, step);
+  const title = { unsure: phase === "predict" ? t("Here’s what happened") : t("Here’s the answer"), untested: t("Your run went differently") }[result] ?? label(result);
+  const yours = mine && h("span", { class: "verdict-mine" }, phase === "predict" ? t("You predicted") : t("Your answer"), ": ", draw(mine));
+  if (result === "untested") return verdictCard(result, title, yours, h("p", null, t("That’s fine. This prediction doesn’t count.")));
+  const showsAnswer = result === "unsure" || (result === "wrong" && !said);
+  return verdictCard(result, title, yours,
+    showsAnswer && h("p", null, t("Correct answer"), ": ", h("strong", null, draw(right))),
+    said && h("p", null, draw(said)));
+}
+
+/** Return the question at the end of a paragraph, without the sentences that set it up. */
+export const questionOf = (text) => splitAt(text, "last")[1];
+
+/** Return a sentence that counts the correct predictions, or "" if none was tested. */
+export function score(all) {
+  const tested = all.filter(({ result }) => result !== "untested");
+  const n = tested.filter(({ result }) => result === "correct").length;
+  return tested.length ? t("Correct predictions: {n} of {of}", { n, of: tested.length }) : "";
+}
