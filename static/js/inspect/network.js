@@ -2,7 +2,8 @@
 
 import { h } from "preact";
 import { many, number, t } from "../words.js";
-import { courses, load } from "../panels/load.js";
+import { act, outcome } from "../panels/act.js";
+import { FIRST_RPS, courses, load } from "../panels/load.js";
 import { explained } from "../panels/terms.js";
 import { splitKey } from "../state/commands.js";
 import { breakable, kv, link } from "./parts.js";
@@ -135,6 +136,7 @@ export function ingress(store, actions, key) {
     !row.served && h("p", { class: "net-warning" }, t("No ingress controller in this lab handles this Ingress class, so customers get a 404.")),
     h("div", { class: "request-acts" }, openButton(actions, rules[0]?.url)),
     ruleList(actions, rules),
+    row.served && unvisited(store, actions, row.rules),
     row.class && kv([t("Ingress class"), h("code", null, row.class)]),
     row.canary !== null && h("p", { class: "explain" }, t("This is a canary. It receives {n}% of another Ingress’s requests.", { n: number(row.canary) })),
     Object.entries(row.tls).map(([host, secret]) => h("p", { class: "explain", key: `tls ${host}` }, secret
@@ -142,6 +144,17 @@ export function ingress(store, actions, key) {
       : t("https://{host} uses the ingress controller’s fake certificate, so browsers show a warning.", { host }))),
     traffic(store, actions),
   ];
+}
+
+/** Offer to send customers to each rule that has none yet. */
+function unvisited(store, actions, rules) {
+  const routes = rules.filter(({ host, path }) => /^[\w.-]+\/[\w./-]*$/.test(host + path)).map(({ host, path }) => host + path);
+  return h("div", { class: "acts" }, routes.filter((route) => !store.table("route")[route]).map((route) => [
+    act(store, actions, {
+      place: `load ${route}`, label: t("Send customers to {route}", { route }), command: `load ${FIRST_RPS}/s ${route}`, body: { do: "load", route, rps: FIRST_RPS },
+    }),
+    outcome(store, `load ${route}`),
+  ]));
 }
 
 function ruleList(actions, rules) {

@@ -4,6 +4,7 @@ import { h } from "preact";
 import { t } from "../words.js";
 import { whyNot } from "../panels/act.js";
 import { manifests, validate } from "../state/new-app.js";
+import { FIRST_RPS } from "../panels/load.js";
 import { result } from "./workload-actions.js";
 
 const PLACE = "new app";
@@ -103,6 +104,7 @@ async function submit(store, actions, cluster, element) {
   edits.name = app.name;
   await actions.command({ do: "apply", files: { [`${app.name}.yaml`]: manifests(app, cluster) } }, PLACE, t("Apply"));
   if (store.askedAt(PLACE)?.state !== "applied") return;
+  if (app.access === "ingress") actions.command({ do: "load", route: app.host + app.path, rps: FIRST_RPS }, `load ${app.host}${app.path}`, t("Customer traffic"));
   edits = {};
   store.forget(PLACE);
   if (store.selection?.kind !== "NewApp") return;

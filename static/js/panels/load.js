@@ -6,6 +6,8 @@ import { act, outcome } from "./act.js";
 import { shownAt, slider } from "./slider.js";
 
 const MOST = 1_000;
+/** The traffic that a new route starts with. One small pod can handle it. */
+export const FIRST_RPS = 20;
 
 /** Draw a route's request rate, and the slider that changes it. */
 export function load(store, actions, name, route) {
