@@ -262,7 +262,7 @@ def _control(written: YamlReader, task: Task, files: dict[str, str], path: Place
         else:
             text = f'Unknown control "{control}". {suggest_name(control, list(CONTROLS))}'
         written.wrong(text, *path, "control")
-    if control == "editor" and rest and rest[0] not in files:
+    if control == "editor" and rest and rest[0].endswith(".yaml") and rest[0] not in files:
         written.wrong(_missing_file(rest[0]), *path, "control")
 
 

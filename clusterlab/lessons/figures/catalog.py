@@ -10,6 +10,7 @@ from simulation.projection.deltas import Tables
 
 NAMES = (
     "browser",
+    "capacity",
     "control-plane",
     "deployment",
     "heartbeats",

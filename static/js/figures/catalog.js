@@ -8,6 +8,7 @@ import { withWords } from "../words.js";
 
 const LOADERS = {
   browser: () => withWords(import("./browser.js")),
+  capacity: () => withWords(import("./capacity.js")),
   "control-plane": () => withWords(import("./control-plane.js")),
   deployment: () => withWords(import("./deployment.js")),
   heartbeats: () => withWords(import("./heartbeats.js")),

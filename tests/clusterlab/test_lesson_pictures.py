@@ -1,0 +1,64 @@
+"""A lesson's picture has to show whatever the lesson points at or names."""
+
+import pytest
+
+from clusterlab.lessons import playthrough, registry
+from clusterlab.lessons.problems import InvalidLesson
+from clusterlab.lessons.prove import prove
+from clusterlab.lessons.visibility import PictureCheck
+
+
+def write_lesson(tmp_path, figures, light="", text="Look at the shop."):
+    folder = tmp_path / "shop"
+    folder.mkdir()
+    (folder / "lesson.yaml").write_text(
+        f"minutes: 1\nsteps:\n  - id: look\n    figures: [{figures}]\n    say: {{light: [{light}]}}\n"
+        "    rule: {}\n    simplified: {}\n"
+    )
+    (folder / "en.md").write_text(
+        f"# The shop\nshop\n\n## look\nLook.\n\n### say\n{text}\n\n### rule\nLook first.\n\n### simplified\n- It's small.\n"
+    )
+    return folder
+
+
+def picture_problems(folder):
+    lesson = registry.load_folder(folder)
+    check = PictureCheck(lesson)
+    playthrough.Playthrough(lesson, playthrough.SEEDS[0], check.visit).play()
+    return [str(each) for each in check.problems]
+
+
+def test_only_objects_that_no_figure_shows_are_reported(tmp_path):
+    text = "The `web` and `pay` pods run on worker-1, and cp-2 manages the cart."
+    folder = write_lesson(tmp_path, "workers web | traffic web", "pod/web, service/cart", text)
+
+    highlighted, node, app = picture_problems(folder)
+
+    assert highlighted.startswith("shop/lesson.yaml:5:") and '"service/cart"' in highlighted
+    assert node.startswith("shop/en.md:7:") and '"cp-2"' in node
+    assert '"pay"' in app
+
+
+def test_a_schools_lesson_only_gets_a_warning(tmp_path):
+    output = []
+
+    assert prove(write_lesson(tmp_path, "traffic", "worker-1"), output.append) == []
+    assert any("warning" in line and '"worker-1"' in line for line in output)
+
+
+@pytest.mark.parametrize(
+    ("figures", "message"),
+    [
+        ("wokers", 'Unknown figure "wokers". Did you mean "workers"?'),
+        ("traffic | browser", 'Write "browser URL"'),
+        ("browser http://shop.local/ huge", 'has no option "huge"'),
+        ("'traffic |'", 'Unknown figure ""'),
+    ],
+)
+def test_a_mistake_in_a_row_of_figures_is_reported_with_its_line(tmp_path, figures, message):
+    with pytest.raises(InvalidLesson) as raised:
+        registry.load_folder(write_lesson(tmp_path, figures))
+
+    (problem,) = raised.value.problems
+    assert problem.line == 4
+    assert message in problem.text
