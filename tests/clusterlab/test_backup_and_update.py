@@ -125,6 +125,7 @@ def seen(checkout: Checkout, lab: Viewer) -> tuple[list[str], bool]:
 
 
 @pytest.mark.slow
+@pytest.mark.soak
 def test_a_site_is_backed_up_while_it_runs_updated_and_taken_back(checkout: Checkout) -> None:
     checkout.run()
     lab = checkout.open_lab()

@@ -34,7 +34,7 @@ def house(shared_house: House) -> Iterator[House]:
     ("runaway", "step", "message", "bounds"),
     [
         pytest.param("loop", "_begin", COMMAND, {}, marks=pytest.mark.soak),
-        ("hold_the_gil", "end", COMMAND, {}),
+        pytest.param("hold_the_gil", "end", COMMAND, {}, marks=pytest.mark.soak),
         ("fill_memory", "end", QUERY, SMALL),
     ],
     ids=["a loop in a command", "native code while lab time passes", "memory in a query"],

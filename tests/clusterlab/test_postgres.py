@@ -94,6 +94,7 @@ def standing_still(folder: Path) -> Iterator[None]:
             os.kill(pid, signal.SIGCONT)
 
 
+@pytest.mark.soak
 def test_labs_go_on_while_postgres_stands_still_and_after_it_cut_all_connections(
     database_url: str, tmp_path: Path
 ) -> None:

@@ -93,6 +93,7 @@ def test_what_was_installed_plays_a_script(installed: tuple[Path, dict[str, str]
     assert "worker-3   NotReady" in said
 
 
+@pytest.mark.soak
 def test_what_was_installed_makes_a_lesson_and_proves_it(
     installed: tuple[Path, dict[str, str]],
 ) -> None:

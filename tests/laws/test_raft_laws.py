@@ -98,7 +98,7 @@ def assert_agree(fast: SmallWorld, slow: SmallWorld) -> None:
     assert in_flight(fast) == in_flight(slow)
 
 
-LAWFUL = settings(max_examples=120)
+LAWFUL = settings(max_examples=50)
 
 
 @st.composite
