@@ -1,5 +1,11 @@
-"""`browser URL`: a small browser that shows what a customer gets at an address."""
+"""`browser URL [compact] [later]`: a small browser that shows what a customer gets at an address.
+
+`compact` shows only the top of the page. `later` doesn't load the page while the step still has a question or
+a task, so that it can't give away the answer.
+"""
 
 from clusterlab.lessons.figures.figure import Figure
 
-FIGURE = Figure(lambda tables, arguments: ["browser"], required=("URL",))
+FIGURE = Figure(
+    lambda tables, arguments: ["browser"], required=("URL",), options=("compact", "later")
+)

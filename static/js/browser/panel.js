@@ -5,6 +5,7 @@ import { because, t } from "../words.js";
 import { PageFrame, isTyping } from "./frame.js";
 import { pageNotice, resultLine } from "./notices.js";
 import { Tab, isFailure } from "./tab.js";
+import { resolve } from "./urls.js";
 
 const REFRESH_MS = 2_000;
 const ICONS = {
@@ -131,16 +132,5 @@ export class AppBrowser extends Component {
       page.form !== null && h("p", null, t("This is the response to your form, so it doesn’t refresh by itself.")),
       page.content?.is_truncated && h("p", null, t("The page is too long, so only its beginning is shown.")),
       refusal && h("p", { class: "refusal", role: "alert" }, refusal.key === "past" ? t("You’re viewing the past. Go back to now to send a form.") : because(refusal)));
-  }
-}
-
-/** Return the URL that a link or form leads to. The lab explains what's wrong with one that doesn't parse. */
-function resolve(target, base, query) {
-  try {
-    const url = new URL(target, base);
-    if (query !== null) url.search = query;
-    return url.host ? url.href : `${url.protocol}//`;
-  } catch {
-    return target;
   }
 }

@@ -36,11 +36,21 @@ export class Tab {
     return this.store.isPast ? this.store.past.page : this.livePage;
   }
 
+  /** Whether a request is under way, including an automatic refresh. */
+  get isBusy() {
+    return this.#pending !== null;
+  }
+
   /** Open a URL, or else the lab's first address. */
   async start(url) {
     if (!url && !this.navigation.url) await this.#load(this.navigation);
     const first = url || this.addresses[0]?.url;
     if (url || (first && !this.navigation.url)) await this.open(first);
+  }
+
+  /** Show a URL that the user didn't ask for, so it leaves no trace in the lab. */
+  preview(url) {
+    return this.#navigate({ url, form: null, trusted: [] }, false);
   }
 
   open(url, form = null) {
@@ -79,13 +89,13 @@ export class Tab {
     this.#pending = this.store.past.navigation = null;
   }
 
-  async #navigate(changes) {
+  async #navigate(changes, isVisit = true) {
     const { store } = this;
     const navigation = { ...this.navigation, attempt: this.navigation.attempt + 1, ...changes };
     this.refusal = null;
     this.isLoading = true;
     this.changed();
-    await this.#load(navigation, true);
+    await this.#load(navigation, isVisit);
     if (store.isPast) await store.past.look(store.past.at).catch(({ reason }) => (this.refusal = reason));
     this.changed();
   }

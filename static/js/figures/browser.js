@@ -1,14 +1,134 @@
-// The `browser` figure: the Open app panel, at an address that the lesson chooses.
+// The `browser` figure: what a customer gets at an address. Other figures draw it above themselves.
 
-import { h } from "preact";
-import { AppBrowser } from "../browser/panel.js";
-import { named } from "./parts.js";
+import { Component, h } from "preact";
+import { PageFrame } from "../browser/frame.js";
+import { pageNotice, resultLine } from "../browser/notices.js";
+import { resolve } from "../browser/urls.js";
+import { Tab, isFailure } from "../browser/tab.js";
+import { because, t } from "../words.js";
+import { named, state } from "./parts.js";
 
-/** The panel navigates whenever it gets a new object, so each address keeps its own. */
-const openings = new Map();
+/** How long a page may be out of date while the lab runs. A whole class shares one lab, so its viewers ask less often. */
+const REFRESH_MS = { own: 700, shared: 2_000 };
+/** The font size that pages are written for. */
+const PAGE_FONT_PX = 16;
+const RELOAD_ICON = "M13 8a5 5 0 1 1-1.6-3.7M13 2v3h-3";
+const LOCK_ICON = "M4 7.5h8V13H4zM5.5 7.5V5a2.5 2.5 0 0 1 5 0v2.5";
 
-export function draw(view, url) {
-  if (!openings.has(url)) openings.set(url, { url });
-  return view.lab && named(view, ["browser"], { class: "window" },
-    h(AppBrowser, { key: view.lab.address, lab: view.lab, opening: openings.get(url) }));
+export const draw = (view, url, ...options) => browser(view, url, options);
+
+/**
+ * Draw the browser. `options` may include "compact" and "later".
+ * @param {(url: string, page: any) => any} [below] draws what follows it. `page` is null unless one has loaded.
+ */
+export function browser(view, url, options, below = () => null) {
+  const isCompact = options.includes("compact");
+  const isWaiting = options.includes("later") && !view.explains;
+  if (view.lab && !isWaiting) return h(LiveBrowser, { key: view.lab.address, view, url, isCompact, below });
+  const content = isWaiting ? notice("", t("Not opened yet")) : stillNotice(view.store, url);
+  return [windowOf(view, isCompact || !isWaiting, {}, h("div", { class: "window-bar" }, h("code", null, url)), h("div", { class: "window-page" }, content)),
+    below(isWaiting ? "" : url, null)];
+}
+
+const windowOf = (view, isCompact, props, ...content) =>
+  named(view, ["browser"], { tag: "section", key: "window", class: `window ${isCompact ? "compact" : ""}`, "aria-label": t("Browser"), ...props }, content);
+const notice = (tone, title) => h("div", { class: `browser-notice ${tone}` }, h("h3", null, title));
+const icon = (d) => h("svg", { viewBox: "0 0 16 16", "aria-hidden": true }, h("path", { d }));
+
+/** A still picture can't load a page, but its tables say how the customers' requests were doing. */
+function stillNotice(store, url) {
+  const route = store.table("route")[url.replace("http://", "")];
+  if (!route?.rps) return notice("", t("A customer’s browser"));
+  return route.ok + route.slow ? notice("ok", t("The page loads")) : notice("bad", t("This page isn’t working"));
+}
+
+class LiveBrowser extends Component {
+  tab = new Tab(this.props.view.lab, () => this.props.view.store.changed());
+  /** What the learner is typing into the address bar. */
+  draft = null;
+  /** The state of the lab when the page was last loaded. */
+  loaded = {};
+
+  componentDidMount() {
+    const { store } = this.props.view;
+    this.timer = setInterval(() => document.hidden || this.tab.refresh(), store.mayEver ? REFRESH_MS.own : REFRESH_MS.shared);
+    this.resizes = new ResizeObserver(([{ target }]) =>
+      target.style.setProperty("--scale", parseFloat(getComputedStyle(target).fontSize) / PAGE_FONT_PX));
+    this.resizes.observe(this.pageBox);
+    this.componentDidUpdate();
+  }
+
+  componentDidUpdate() {
+    const { tab, loaded, props: { url, view: { store } } } = this;
+    if (store.connection !== "open") return;
+    const now = { url, tables: store.live, isPaused: store.pace?.paused };
+    if (url !== loaded.url || (!tab.navigation.url && !tab.isBusy && now.tables !== loaded.tables)) {
+      this.loaded = now;
+      tab.preview(url);
+    } else if (!tab.isBusy && (now.isPaused !== loaded.isPaused || (now.isPaused && now.tables !== loaded.tables))) {
+      this.loaded = now;
+      tab.refresh();
+    }
+  }
+
+  componentWillUnmount() {
+    clearInterval(this.timer);
+    this.resizes.disconnect();
+    this.tab.close();
+  }
+
+  onOpenLink = (target, data = null, isPost = false) => {
+    if (target.startsWith("#") && data === null) return;
+    this.tab.open(resolve(target, this.tab.page.url, isPost ? null : data), isPost ? data : null);
+  };
+
+  onSubmit = (event) => {
+    event.preventDefault();
+    const url = this.draft?.trim();
+    this.draft = null;
+    if (url) this.tab.open(url);
+    else this.tab.reload();
+  };
+
+  render({ view, url, isCompact, below }) {
+    const { tab } = this;
+    const { page } = tab;
+    const address = tab.navigation.url || url;
+    const message = this.renderNotice(page, isCompact);
+    const content = message ? null : page.content;
+    const hasExplanation = !isCompact && page?.result && (view.explains || !isFailure(page));
+    return [
+      windowOf(view, isCompact, { "aria-busy": String(tab.isLoading) },
+        h("form", { class: "window-bar", onsubmit: this.onSubmit },
+          page?.result && address.startsWith("https:") && !page.certificate && page.result.code > 0 &&
+            h("span", { class: "window-lock", role: "img", "aria-label": t("Secure connection") }, icon(LOCK_ICON)),
+          h("input", {
+            value: this.draft ?? address, "aria-label": t("Address"), inputmode: "url", enterkeyhint: "go", autocapitalize: "off", autocomplete: "off", spellcheck: false,
+            oninput: ({ target }) => (this.draft = target.value),
+          }),
+          page?.result && status(page),
+          h("button", { "aria-label": t("Reload"), title: t("Reload") }, icon(RELOAD_ICON))),
+        h("div", { class: "window-page", ref: (box) => (this.pageBox = box), inert: isCompact && !message },
+          h(PageFrame, { key: "frame", html: content?.is_html ? content.text : null, visit: tab.visit, onOpen: this.onOpenLink }),
+          content?.is_html === false && h("pre", { tabindex: 0 }, content.text),
+          message),
+        !isCompact && h("p", { class: "window-foot" }, tab.refusal ? because(tab.refusal) : hasExplanation && resultLine(page, null))),
+      below(address, page?.result ? page : null),
+    ];
+  }
+
+  renderNotice(page, isCompact) {
+    if (!page) return notice("", t("Loading…"));
+    // Like a real browser, it doesn't suggest a way to reach a Service from outside.
+    const message = pageNotice(this.tab, { ...page, port_forward: null }, null);
+    // The top of an error page may not look like an error.
+    return message ?? (isCompact && isFailure(page) ? notice("bad", `${page.result.code} ${page.result.phrase}`) : null);
+  }
+}
+
+function status(page) {
+  const { code, phrase } = page.result;
+  if (page.certificate) return state("warn", t("Not secure"));
+  if (isFailure(page)) return state("bad", `✕ ${code || t("No response")}`);
+  return page.content && state("ok", `✓ ${code} ${phrase}`);
 }
