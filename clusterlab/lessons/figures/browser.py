@@ -1,6 +1,6 @@
 """`browser URL [compact] [later]`: a small browser that shows what a customer gets at an address.
 
-`compact` shows only the top of the page. `later` doesn't load the page while the step still has a question or
+`compact` shows only the title of the page. `later` loads nothing while the step still has a question or
 a task, so that it can't give away the answer.
 """
 

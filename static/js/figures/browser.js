@@ -3,13 +3,14 @@
 import { Component, h } from "preact";
 import { PageFrame } from "../browser/frame.js";
 import { pageNotice, resultLine } from "../browser/notices.js";
-import { resolve } from "../browser/urls.js";
 import { Tab, isFailure } from "../browser/tab.js";
+import { resolve } from "../browser/urls.js";
+import { sentence } from "../inspect/sentence.js";
 import { because, t } from "../words.js";
 import { named, state } from "./parts.js";
 
 /** How long a page may be out of date while the lab runs. A whole class shares one lab, so its viewers ask less often. */
-const REFRESH_MS = { own: 700, shared: 2_000 };
+const REFRESH_MS = { own: 1_000, shared: 2_000 };
 /** The font size that pages are written for. */
 const PAGE_FONT_PX = 16;
 const RELOAD_ICON = "M13 8a5 5 0 1 1-1.6-3.7M13 2v3h-3";
@@ -32,7 +33,7 @@ export function browser(view, url, options, below = () => null) {
 
 const windowOf = (view, isCompact, props, ...content) =>
   named(view, ["browser"], { tag: "section", key: "window", class: `window ${isCompact ? "compact" : ""}`, "aria-label": t("Browser"), ...props }, content);
-const notice = (tone, title) => h("div", { class: `browser-notice ${tone}` }, h("h3", null, title));
+const notice = (tone, title, text) => h("div", { class: `browser-notice ${tone}` }, h("h3", null, title), text && h("p", null, text));
 const icon = (d) => h("svg", { viewBox: "0 0 16 16", "aria-hidden": true }, h("path", { d }));
 
 /** A still picture can't load a page, but its tables say how the customers' requests were doing. */
@@ -108,8 +109,8 @@ class LiveBrowser extends Component {
           }),
           page?.result && status(page),
           h("button", { "aria-label": t("Reload"), title: t("Reload") }, icon(RELOAD_ICON))),
-        h("div", { class: "window-page", ref: (box) => (this.pageBox = box), inert: isCompact && !message },
-          h(PageFrame, { key: "frame", html: content?.is_html ? content.text : null, visit: tab.visit, onOpen: this.onOpenLink }),
+        h("div", { class: "window-page", ref: (box) => (this.pageBox = box) },
+          !isCompact && h(PageFrame, { key: "frame", html: content?.is_html ? content.text : null, visit: tab.visit, onOpen: this.onOpenLink }),
           content?.is_html === false && h("pre", { tabindex: 0 }, content.text),
           message),
         !isCompact && h("p", { class: "window-foot" }, tab.refusal ? because(tab.refusal) : hasExplanation && resultLine(page, null))),
@@ -121,9 +122,16 @@ class LiveBrowser extends Component {
     if (!page) return notice("", t("Loading…"));
     // Like a real browser, it doesn't suggest a way to reach a Service from outside.
     const message = pageNotice(this.tab, { ...page, port_forward: null }, null);
-    // The top of an error page may not look like an error.
-    return message ?? (isCompact && isFailure(page) ? notice("bad", `${page.result.code} ${page.result.phrase}`) : null);
+    return message ?? (isCompact ? summary(page) : null);
   }
+}
+
+/** Sum up a page that has content: its title or its error, and who responded. */
+function summary(page) {
+  const { content, responder, result } = page;
+  if (isFailure(page)) return notice("bad", `${result.code} ${result.phrase}`);
+  const title = content.is_html && new DOMParser().parseFromString(content.text, "text/html").title;
+  return notice("ok", title || t("The page loads"), responder && sentence(t("Served by `{name}`"), { name: responder.key.split("/")[1] }));
 }
 
 function status(page) {
