@@ -6,7 +6,9 @@ from collections.abc import Iterator
 from clusterlab.lessons.figures.catalog import shown_by
 from clusterlab.lessons.figures.figure import app_names, machine_names, service_names
 from clusterlab.lessons.loader import Lesson
-from clusterlab.lessons.problems import Problem
+from clusterlab.lessons.problems import Problem, suggest_name
+from clusterlab.lessons.progress import lesson_positions
+from clusterlab.lessons.registry import all_lessons
 from clusterlab.lessons.structure import APPS, Step, Structure, View
 from clusterlab.lessons.texts import Section
 from simulation.lab.lab import Lab
@@ -35,6 +37,8 @@ class PictureCheck:
 
     def visit(self, lab: Lab, step: Step, phase: str, stop: str) -> None:
         """Check one phase or stop."""
+        if about := getattr(getattr(step, phase), "about", ""):
+            self._check_reference(step, phase, about)
         if phase not in PHASES_ABOUT_THE_PICTURE:
             return
         lesson, tables = self.lesson, FrameFolder(lab).snapshot()
@@ -52,6 +56,21 @@ class PictureCheck:
             for name in sorted(hidden.intersection(_named(section, tables))):
                 text = f'{where} does not show "{name}", which the text names. Show it, or reword the text.'
                 self._report(f"{language}.md", section.line, text)
+
+    def _check_reference(self, step: Step, phase: str, about: str) -> None:
+        """Check that a rule or a review question refers to a picture that exists."""
+        lesson = self.lesson
+        known = lesson_positions(lesson)
+        if phase == "recall":
+            known = [
+                f"{name}/{at}"
+                for name, each in all_lessons().items()
+                for at in lesson_positions(each)
+            ]
+        if about not in known:
+            text = f'There is no picture at "{about}". {suggest_name(about, known)}'
+            line = lesson.lines[("steps", lesson.structure.steps.index(step), phase, "about")]
+            self._report(lesson.file, line, text)
 
     def _report(self, file: str, line: int, text: str) -> None:
         problem = Problem(f"{self.lesson.folder.name}/{file}", line, text)

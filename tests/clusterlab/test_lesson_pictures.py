@@ -8,12 +8,12 @@ from clusterlab.lessons.prove import prove
 from clusterlab.lessons.visibility import PictureCheck
 
 
-def write_lesson(tmp_path, figures, light="", text="Look at the shop."):
+def write_lesson(tmp_path, figures, light="", text="Look at the shop.", about="look/say"):
     folder = tmp_path / "shop"
     folder.mkdir()
     (folder / "lesson.yaml").write_text(
         f"minutes: 1\nsteps:\n  - id: look\n    figures: [{figures}]\n    say: {{light: [{light}]}}\n"
-        "    rule: {}\n    simplified: {}\n"
+        f"    rule: {{about: {about}}}\n    simplified: {{}}\n"
     )
     (folder / "en.md").write_text(
         f"# The shop\nshop\n\n## look\nLook.\n\n### say\n{text}\n\n### rule\nLook first.\n\n### simplified\n- It's small.\n"
@@ -37,6 +37,12 @@ def test_only_objects_that_no_figure_shows_are_reported(tmp_path):
     assert highlighted.startswith("shop/lesson.yaml:5:") and '"service/cart"' in highlighted
     assert node.startswith("shop/en.md:7:") and '"cp-2"' in node
     assert '"pay"' in app
+
+
+def test_a_rule_must_refer_to_a_picture_that_exists(tmp_path):
+    (problem,) = picture_problems(write_lesson(tmp_path, "traffic", about="look/sya"))
+
+    assert problem.endswith(':6: There is no picture at "look/sya". Did you mean "look/say"?')
 
 
 def test_a_schools_lesson_only_gets_a_warning(tmp_path):
