@@ -3,7 +3,7 @@ number: 5
 minutes: 9
 picture: nobody-decides
 lab: {scenario: default}
-shows: [users, services, control-plane]
+figures: [control-plane paths web pay, workers small web pay]
 earned: [pod, service, worker, control-plane, deployment, queue, phase-pend, taint]
 links:
   - concepts/overview/components
@@ -13,8 +13,9 @@ links:
 
 steps:
   - id: fuse
+    figures: [control-plane, workers small web pay]
     say: {light: [control-plane]}
-    recall: {right: b}
+    recall: {right: b, about: who-decides-who-works/fourth/after}
 
   - id: off
     predict:
@@ -32,10 +33,11 @@ steps:
       stops:
         - id: dark
           when: '!machines("control-plane").exists(m, m.on)'
+          light: [service/web, service/pay]
       values:
         served: 'answered("web") + answered("cart") + answered("pay")'
     see: {right: c}
-    after: {}
+    after: {light: [users, service/web, service/pay]}
 
   - id: wish
     predict:
@@ -47,10 +49,9 @@ steps:
       beliefs: {a: [15], b: [11]}
     do: {terminal: kubectl scale deployment web --replicas=8}
     run: {for: 5s, speed: 1}
-    after: {}
+    after: {light: [control-plane]}
 
   - id: broken
-    names: [worker-2, pay]
     predict:
       right: b
       outcomes:
@@ -63,18 +64,24 @@ steps:
       acts: [kill-container pay, power-off worker-2]
       for: 10m
       speed: 60
+      stops:
+        - id: crashed
+          when: '!machine("worker-2").on && failing("pay") > 0'
+          light: [worker-2, pod/pay]
     after: {light: [worker-2, pod/pay]}
 
   - id: told
     debrief: [off, wish, broken]
-    rule: {}
+    rule: {about: off/after}
 
   - id: back
-    shows: [users, services, nodes-of-control-plane]
     do:
       control: any
+      speed: 2
+      commands: [kubectl scale deployment web --replicas=8]
       goal: 'writes() && deployment("web").replicas == 8 && machine("worker-2").on'
       near:
+        starting: '!writes() && machines("control-plane").filter(m, m.on || m.booting).size() > 1'
         alone: 'members().filter(m, m.up).size() == 1'
         forgotten: 'writes() && deployment("web").replicas == 6'
         dark-worker: >-
@@ -85,25 +92,24 @@ steps:
         - power-on cp-2
         - power-on cp-3
         - power-on worker-2
-        - wait 30s
-        - kubectl scale deployment web --replicas=8
+        - sleep 30 && kubectl scale deployment web --replicas=8
       also:
         - [power-on cp-2, power-on cp-3, wait 30s, kubectl scale deployment web --replicas=8, power-on worker-2, wait 30s]
       half:
+        starting: [power-on cp-1, power-on cp-2]
         alone: [power-on cp-1, wait 30s]
         forgotten: [power-on cp-1, power-on cp-2, power-on worker-2, wait 30s]
         dark-worker: [power-on cp-1, power-on cp-2, wait 30s, kubectl scale deployment web --replicas=8]
     run:
-      until: >-
-        pods("web").filter(p, p.running && p.ready).size() == 8
-        && nodes().all(n, n.status == "Ready")
-      limit: 10m
-      speed: auto
+      # Two control plane nodes are enough for the goal, so don't wait for the third.
+      until: 'pods("web").filter(p, p.running && p.ready).size() == 8'
+      limit: 3m
+      speed: 8
     after: {}
 
   - id: spare
     start: first
-    shows: [nodes-of-control-plane, resources, queue]
+    figures: [control-plane taints, workers small web]
     predict:
       right: b
       outcomes:
@@ -117,13 +123,13 @@ steps:
     run:
       acts: [kubectl scale deployment web --replicas=13]
       for: 10s
-      speed: 1
+      speed: 2
     after: {light: [cp-1]}
 
   - id: one
     start: new
     lab: {control_plane: 1}
-    shows: [nodes-of-control-plane, queue]
+    figures: [control-plane small, workers small web]
     predict:
       right: a
       outcomes:

@@ -1,9 +1,9 @@
 # The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 6
-minutes: 9
+minutes: 11
 picture: three-not-four
 lab: {scenario: default, control_plane: 4}
-shows: [users, services, nodes-of-control-plane]
+figures: [control-plane votes]
 earned: [pod, service, worker, control-plane, deployment, quorum, role-leader, vote]
 links:
   - concepts/overview/components
@@ -11,10 +11,12 @@ links:
 
 steps:
   - id: gift
+    figures: [control-plane]
     say: {light: [cp-4]}
-    recall: {right: b}
+    recall: {right: b, about: nobody-left-to-decide/broken/after}
 
   - id: first-plug
+    explanations: never
     predict:
       right: b
       decided: second-plug
@@ -35,20 +37,25 @@ steps:
         - [shut-down cp-3, wait 60s]
       half:
         worker: [power-off worker-1]
-    run: {for: 4s, speed: 1}
+    run: {for: 4s, speed: 2}
 
   - id: seventh
+    figures: [control-plane votes web]
+    explanations: never
     say: {}
     run:
       acts: [kubectl scale deployment web --replicas=7]
       until: 'pods("web").filter(p, p.ready).size() == 7'
-      limit: 2m
-      speed: auto
+      limit: 1m
+      speed: 2
     after: {light: [new-pods]}
 
   - id: second-plug
+    figures: [control-plane votes web]
     do:
       control: power cp-2
+      # The change has to reach the leader before it steps down, a second or two after the goal.
+      speed: 0.25
       goal: 'machines("control-plane").filter(m, !m.on).size() == 2'
       near:
         back-on: '!machines("control-plane").exists(m, !m.on)'
@@ -59,17 +66,20 @@ steps:
         back-on: [power-on cp-3, wait 30s]
     run:
       acts: [kubectl scale deployment web --replicas=8]
-      for: 8s
-      speed: 1
+      for: 10s
+      speed: 2
     see:
       outcomes:
         a: 'pods("web").size() == 6'
         b: 'pods("web").size() == 7'
         c: 'pods("web").size() == 8'
-    after: {light: [cp-1, cp-4]}
+    after: {}
 
   - id: excavator
     start: first
+    figures: [control-plane buildings]
+    explanations: always
+    say: {light: [cp-1]}
     predict:
       right: c
       outcomes:
@@ -79,16 +89,19 @@ steps:
       beliefs: {a: [21], b: [21, 24]}
     run:
       acts: [cut cp-1 cp-3, cut cp-1 cp-4, cut cp-2 cp-3, cut cp-2 cp-4]
-      for: 8s
+      for: 6s
       speed: 1
     after: {}
 
   - id: told
+    figures: [control-plane buildings]
     debrief: [first-plug, excavator]
-    rule: {}
+    rule: {about: seven/after}
 
   - id: five
     start: first
+    figures: [control-plane votes sizes]
+    explanations: always
     do:
       control: any
       goal: 'machines("control-plane").size() >= 5'
@@ -107,34 +120,36 @@ steps:
         members().filter(m, m.voter && m.up).size() >= 5
         && machines("control-plane").all(m, m.stopped.size() == 0)
       limit: 5m
-      speed: auto
-      values: {leader: 'leader()'}
+      speed: 12
     after: {}
 
   - id: island
-    shows: [users, services, nodes-of-control-plane, leader]
+    start: new
+    lab: {control_plane: 5}
+    figures: [control-plane buildings election]
+    explanations: always
     predict:
       right: b
       outcomes:
-        a: 'writes() && leader() in ["cp-4", "cp-5"]'
-        b: 'writes() && leader() in ["cp-1", "cp-2", "cp-3"]'
+        a: 'writes() && members().filter(m, reaches(m.name, leader())).size() == 2'
+        b: 'writes() && members().filter(m, reaches(m.name, leader())).size() == 3'
         c: 'members().filter(m, m.leader).size() == 2'
         d: '!writes()'
       beliefs: {a: [24], c: [21], d: [18]}
     run:
       acts:
-        - cut cp-4 cp-1
-        - cut cp-4 cp-2
-        - cut cp-4 cp-3
-        - cut cp-5 cp-1
-        - cut cp-5 cp-2
-        - cut cp-5 cp-3
-      for: 8s
+        - cut cp-1 cp-3
+        - cut cp-1 cp-4
+        - cut cp-1 cp-5
+        - cut cp-2 cp-3
+        - cut cp-2 cp-4
+        - cut cp-2 cp-5
+      for: 6s
       speed: 1
     after: {}
 
   - id: survivors
-    shows: [users, services, nodes-of-control-plane, leader]
+    figures: [control-plane buildings]
     predict:
       right: b
       outcomes:
@@ -143,15 +158,27 @@ steps:
         c: 'writes() && members().size() < 5'
       beliefs: {a: [22], c: [22]}
     run:
-      acts: [power-off cp-1]
+      acts: [power-off cp-3]
       for: 1m
       speed: 12
+    after: {}
+
+  - id: seven
+    start: new
+    lab: {control_plane: 7}
+    figures: [control-plane votes sizes]
+    say: {}
+    run:
+      acts: [power-off cp-5, power-off cp-6, power-off cp-7, kubectl scale deployment web --replicas=7]
+      for: 3s
+      speed: 1
     after: {}
 
   - id: tie
     start: new
     lab: {control_plane: 3}
-    shows: [users, services, nodes-of-control-plane, leader]
+    figures: [control-plane election]
+    explanations: always
     predict:
       right: a
       outcomes:
@@ -159,6 +186,11 @@ steps:
         b: 'leader() == ""'
         c: 'false'
       beliefs: {b: [18], c: [19]}
-    run: {acts: [provoke-split-vote], for: 4s, speed: 0.5}
+    run:
+      acts: [provoke-split-vote]
+      for: 2500ms
+      speed: 0.25
+      stops:
+        - {id: split, when: 'leader() == ""', holds: 200ms}
     after: {}
     simplified: {}

@@ -30,6 +30,7 @@ from simulation.kube.world import World
 from simulation.lab.countdowns import is_monitoring_nodes, next_eviction_at, not_ready_at
 from simulation.machines.machine import BOOTING, Machine, resource_usage
 from simulation.projection.deltas import Row, Rows
+from simulation.projection.latest_change import latest_change
 
 
 def machine_row(world: World, machine: Machine, is_whole: bool = True) -> Row:
@@ -119,7 +120,8 @@ def member_rows(world: World) -> Rows:
 def leader_rows(world: World) -> Rows:
     """Return the leader of etcd and of the elected processes, and whether etcd can write."""
     leader = world.consensus.leader()
-    rows: Rows = {"etcd": {"holder": leader, "lost": not leader, "writes": world.has_quorum()}}
+    etcd = {"holder": leader, "lost": not leader, "writes": world.has_quorum()}
+    rows: Rows = {"etcd": {**etcd, "change": latest_change(world)}}
     for name, lease in sorted(world.leader_election.state.leases.items()):
         lost = not lease.renewing
         rows[name] = {"holder": lease.holder, "since": lease.since, "lost": lost}

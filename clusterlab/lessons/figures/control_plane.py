@@ -1,8 +1,33 @@
-"""`control-plane [small]`: the control plane's nodes, and whether it accepts changes."""
+"""`control-plane [OPTION…] [APP…]`: the control plane's nodes, and whether it accepts changes.
+
+- `small`: one slim card, for steps about something else.
+- `paths`: customers' requests and kubectl's changes, side by side. Put `workers` in the next row.
+- `taints`: each node's free CPU, its taints and the pods on it.
+- `votes`: the latest kubectl command, and which nodes voted for it.
+- `election`: the leader, and who voted for whom.
+- `buildings`: the nodes in two buildings, with the cable between them and a count for each.
+- `sizes`: a table of how many nodes a control plane can lose, up to its current size.
+
+Any other word names an app. The figure shows its Service's traffic and, without `paths`, its pods. The quorum
+is only marked when explanations are shown.
+"""
+
+from collections.abc import Iterator, Sequence
 
 from clusterlab.lessons.figures.figure import Figure, machine_names
+from simulation.projection.deltas import Tables
 
-FIGURE = Figure(
-    lambda tables, options: ["control-plane", *machine_names(tables, "control-plane")],
-    options=("small",),
-)
+OPTIONS = ("small", "paths", "taints", "votes", "election", "buildings", "sizes")
+
+
+def _shows(tables: Tables, words: Sequence[str]) -> Iterator[str]:
+    yield from ("control-plane", *machine_names(tables, "control-plane"))
+    if "paths" in words:
+        yield "users"
+    for app in (word for word in words if word not in OPTIONS):
+        yield f"service/{app}"
+        if "paths" not in words:
+            yield from (f"pod/{app}", "new-pods")
+
+
+FIGURE = Figure(_shows, options=OPTIONS, takes_names=True)

@@ -1,17 +1,115 @@
-// The `control-plane` figure: the control plane's nodes, and whether it accepts changes.
+// The `control-plane` figure: the control plane's nodes, their votes, and whether it accepts changes.
 
 import { h } from "preact";
 import { quorumOf } from "../state/quorum.js";
 import { t } from "../words.js";
-import { named, state, thing } from "./parts.js";
+import { appCard, paths } from "./control-plane-paths.js";
+import { ballotOf, buildingsOf, changeOf, connectedVoters, nodesOf } from "./control-plane-state.js";
+import { changeCard, sizes, tally } from "./control-plane-votes.js";
+import { named, podTile, podsOf, state, thing } from "./parts.js";
 
-export function draw(view) {
-  const { has } = quorumOf(view.store);
-  const machines = Object.entries(view.store.table("machine")).filter(([, machine]) => machine.role === "control-plane");
-  return named(view, ["control-plane"], { class: `card plane small ${has ? "" : "bad"}` },
-    thing(view, "Cluster", "", { class: "title", names: [] },
-      h("b", null, t("Control plane")), has ? state("ok", t("Accepting changes")) : state("bad", t("Can’t accept changes"))),
-    h("div", { class: "members" }, machines.map(([name, { power }]) =>
-      thing(view, "Node", name, { class: `card member ${power === "on" ? "" : "off"}` },
-        h("b", null, name), power !== "on" && h("small", null, power === "booting" ? t("Booting") : t("Off"))))));
+const OPTIONS = ["small", "paths", "taints", "votes", "election", "buildings", "sizes"];
+const ICONS = {
+  power: "M12 5v7M8 7.5a6 6 0 1 0 8 0",
+  server: "M6 6.5h12v4.5H6zM6 13h12v4.5H6zM8.5 8.75h.1M8.5 15.25h.1",
+  yes: "M6.5 12.5l4 4 7-8.5",
+  leader: "M6.5 17L5 8.5l4 3L12 6l3 5.5 4-3-1.5 8.5z",
+};
+
+export function draw(view, ...words) {
+  const options = Object.fromEntries(OPTIONS.map((option) => [option, words.includes(option)]));
+  const apps = words.filter((word) => !OPTIONS.includes(word));
+  if (options.paths) return paths(view, apps, smallPlane(view));
+  const plane = options.small ? smallPlane : options.buildings ? buildings : largePlane;
+  return [plane(view, options), options.sizes && sizes(view), apps.map((app) => appCard(view, app))];
+}
+
+/** Draw whether some nodes accept changes. A figure that shows the leader also shows that changes wait for one. */
+function status(store, names, showsLeader) {
+  if (!accepts(store, names)) return state("bad", t("Can’t accept changes"));
+  const hasLeader = connectedVoters(store, names).includes(store.table("office").etcd?.holder);
+  return showsLeader && !hasLeader ? state("warn", t("No leader yet")) : state("ok", t("Accepting changes"));
+}
+
+function accepts(store, names) {
+  const { has, quorum } = quorumOf(store);
+  return has && connectedVoters(store, names).length >= quorum;
+}
+
+const heading = (view, detail) => thing(view, "Cluster", "", { class: "title", names: [] }, h("b", null, t("Control plane")), detail);
+
+function planeCard(view, size, showsLeader, ...content) {
+  const names = nodesOf(view.store);
+  return named(view, ["control-plane"], { class: `card plane ${size} ${accepts(view.store, names) ? "" : "bad"}` },
+    heading(view, status(view.store, names, showsLeader)), content);
+}
+
+const powerWord = ({ power }) => ({ on: "", booting: t("Booting") })[power] ?? t("Off");
+
+function smallPlane(view) {
+  return planeCard(view, "small", false, h("div", { class: "cp-nodes" }, nodesOf(view.store).map((name) => {
+    const word = powerWord(view.store.table("machine")[name]);
+    return thing(view, "Node", name, { class: `card cp-node ${word ? "off" : ""}` }, h("b", null, name), word && h("small", null, word));
+  })));
+}
+
+function largePlane(view, options) {
+  const { store } = view;
+  const names = nodesOf(store);
+  const change = options.votes ? changeOf(store) : null;
+  const votersFor = (candidate) => names.filter((name) => ballotOf(store, name) === candidate);
+  return planeCard(view, "large", options.election,
+    options.votes && changeCard(change, t("Change")),
+    h("div", { class: "cp-nodes" }, names.map((name) => (options.taints ? host(view, name) : member(view, name, options, change)))),
+    options.election && names.map((name) => tally(view, t("Votes for {name}", { name }), votersFor(name))),
+    options.votes && (change?.voters.length
+      ? tally(view, t("Votes for this change"), change.voters.filter((name) => store.table("member")[name]?.votes))
+      : tally(view, t("Nodes that can vote"), connectedVoters(store, names))));
+}
+
+function buildings(view, options) {
+  const { store } = view;
+  const { sides, isCut } = buildingsOf(store);
+  const [first, second] = sides.map((names, side) =>
+    h("div", { class: `card plane building ${accepts(store, names) ? "" : "bad"}` },
+      h("div", { class: "title" }, h("b", null, t("Building {name}", { name: "AB"[side] })), status(store, names, true)),
+      h("div", { class: "cp-nodes" }, names.map((name) => member(view, name, options))),
+      tally(view, t("Nodes in reach"), connectedVoters(store, names))));
+  const cable = h("div", { class: `cable ${isCut ? "cut" : ""}` }, h("small", null, t("Cable")), h("i", null, isCut && "✕"), isCut && state("bad", t("cut")));
+  return named(view, ["control-plane"], { class: "campus" }, heading(view), first, second && [cable, second]);
+}
+
+/** Return a node's icon and the lines below its name. */
+function describe({ store, now }, name, options, change) {
+  const word = powerWord(store.table("machine")[name]);
+  const row = store.table("member")[name];
+  if (word) return ["power", word];
+  if (!row?.votes) return ["server", t("Joining")];
+  if (change?.voters.includes(name)) return ["yes", t("Voted yes")];
+  if (!options.election && !options.buildings) return ["server", t("On")];
+  const icon = row.role === "leader" ? "leader" : "server";
+  const role = row.role === "leader" ? t("Leader") : row.leader ? t("Follows {name}", { name: row.leader }) : t("No leader");
+  if (!options.election) return [icon, role];
+  const ballot = ballotOf(store, name);
+  const waitMs = row.timer && !row.leader && row.timer.from + row.timer.timeout - now;
+  return [icon, waitMs > 0 && !options.buildings ? t("Retries in {n} s", { n: (waitMs / 1000).toFixed(1) }) : role,
+    ballot === name ? t("Voted for itself") : ballot ? t("Voted for {name}", { name: ballot }) : "–"];
+}
+
+function member(view, name, options, change) {
+  const [icon, ...lines] = describe(view, name, options, change);
+  return thing(view, "Node", name, { class: `card cp-node is-${icon} ${icon === "power" ? "off" : ""}` },
+    h("svg", { viewBox: "0 0 24 24", "aria-hidden": true }, h("path", { d: ICONS[icon] })),
+    h("b", null, name), lines.map((line) => h("small", null, line)));
+}
+
+/** Draw a control plane node as a place where pods could run. */
+function host(view, name) {
+  const { taints = [], allocatable_cpu: cpu = 0, requested_cpu: requested = 0 } = view.store.table("node")[name] ?? {};
+  const pods = podsOf(view).filter((key) => view.store.table("pod")[key].node === name);
+  return named(view, [name], { key: name, class: "card" },
+    thing(view, "Node", name, { class: "title", names: [] },
+      h("b", null, name), h("small", null, t("{n} cores free", { n: ((cpu - requested) / 1000).toFixed(1) }))),
+    taints.length ? state("warn", `⊘ ${t("Taint")}`, "taint") : state("ok", t("No taint"), "taint"),
+    h("div", { class: "pods" }, pods.map((key) => podTile(view, key))));
 }

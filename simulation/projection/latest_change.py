@@ -1,0 +1,24 @@
+"""The latest change that kubectl sent, and which members of etcd have voted for it."""
+
+from simulation.kube.etcd.views import find_entry
+from simulation.kube.world import World
+from simulation.projection.deltas import Row
+
+
+def latest_change(world: World) -> Row | None:
+    """Return the members whose logs hold the change, and whether it's committed. None if there is no recent change."""
+    group = world.consensus.state
+    for number, batch in reversed(world.api.state.batches.items()):
+        for item in batch.items:
+            if item.client == "kubectl":
+                index, term = (
+                    (batch.index, batch.term) if batch.index else find_entry(group, number)
+                )
+                logs = ((name, each.member.log) for name, each in group.instances.items())
+                voters = [
+                    name
+                    for name, log in logs
+                    if index and (index < log.first_index or log.holds(index, term))
+                ]
+                return {"voters": voters, "committed": bool(batch.index)}
+    return None

@@ -1,0 +1,44 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { ballotOf, buildingsOf, changeOf, connectedVoters } from "../../static/js/figures/control-plane-state.js";
+
+function storeOf(roles, { since = 0, ...tables } = {}) {
+  const rows = (row) => Object.fromEntries(roles.map((role, index) => [`cp-${index + 1}`, row(role)]));
+  const all = { machine: rows(() => ({ role: "control-plane", since })), member: rows((role) => ({ role, votes: true, vote: "cp-1" })), ...tables };
+  return { settings: { opened: 0 }, table: (name) => all[name] ?? {} };
+}
+
+const event = (key, session, at) => ({ at, subject: `Session/${session}`, reason: { key, params: { command: "kubectl scale" } } });
+const office = { etcd: { change: { voters: ["cp-1"], committed: true } } };
+
+test("the buildings follow a partition, and each counts only the nodes that it reaches", () => {
+  const store = storeOf(["leader", "follower", "follower", "down"], { link: { "*|cp-2": { cut: true } } });
+
+  assert.deepEqual(buildingsOf(store), { isCut: true, sides: [["cp-1", "cp-3", "cp-4"], ["cp-2"]] });
+  assert.deepEqual(buildingsOf(store).sides.map((side) => connectedVoters(store, side)), [["cp-1", "cp-3"], ["cp-2"]]);
+});
+
+test("a single node has one building", () => {
+  assert.deepEqual(buildingsOf(storeOf(["leader"])), { isCut: false, sides: [["cp-1"]] });
+});
+
+test("a node that is down or has given up on the election has no ballot", () => {
+  const store = storeOf(["follower", "pre-candidate", "down"]);
+
+  assert.deepEqual(["cp-1", "cp-2", "cp-3"].map((name) => ballotOf(store, name)), ["cp-1", "", ""]);
+});
+
+test("a command that never reached the control plane doesn't get an earlier change's votes", () => {
+  const story = { 1: event("asked", 1, 5), 2: event("asked-in-vain", 2, 9) };
+  const { status, voters } = changeOf(storeOf(["down"], { office, story }));
+
+  assert.deepEqual([status, voters], ["failed", []]);
+});
+
+test("a change is shown until a node's power changes", () => {
+  const story = { 1: event("asked", 1, 5) };
+
+  assert.equal(changeOf(storeOf(["leader"], { office, story })).status, "accepted");
+  assert.equal(changeOf(storeOf(["down"], { office, story, since: 6 })), null);
+});
