@@ -116,7 +116,7 @@ def _in_apps_view(view: View, tables: Tables) -> set[str]:
 
 def _in_nodes_view(shows: list[str], tables: Tables) -> set[str]:
     if "server" in tables:
-        containers = (f"pod/{row['name']}" for row in tables["container"].values())
+        containers = (f"pod/{row['name']}" for row in tables.get("container", {}).values())
         return {*shows, *tables["server"], *containers}
     names = {*shows, "new-pods", *machine_names(tables, "worker")}
     names |= {f"pod/{name}" for name in app_names(tables)}

@@ -32,4 +32,4 @@ def app_names(tables: Tables) -> set[str]:
 
 def service_names(tables: Tables) -> set[str]:
     """Return the names of the Services outside the system namespaces."""
-    return {row["name"] for row in tables["service"].values() if not row["system"]}
+    return {row["name"] for row in tables.get("service", {}).values() if not row["system"]}
