@@ -1,9 +1,9 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 12
-minutes: 12
+minutes: 15
 picture: scales-itself
 lab: {scenario: default, adds: ./sale.yaml}
-scales: web
+figures: [scaling web]
 earned: [pod, service, worker, deployment, autoscaler]
 links:
   - concepts/workloads/autoscaling/horizontal-pod-autoscale
@@ -12,12 +12,13 @@ links:
 
 steps:
   - id: evening
-    say: {}
-    recall: {right: b}
+    say: {light: [service/web]}
+    recall: {right: b, about: who-decides-who-works/order/after}
 
   - id: wish
     do:
       control: editor autoscaler.yaml
+      line: averageUtilization
       goal: 'autoscaler("web").exists && autoscaler("web").max >= 8'
       near:
         other: 'autoscaler("cart").exists || autoscaler("pay").exists'
@@ -29,7 +30,7 @@ steps:
       half:
         other: [kubectl autoscale deployment cart --cpu=50% --min=4 --max=10]
         low: [kubectl autoscale deployment web --cpu=50% --min=4 --max=5]
-    after: {}
+    after: {light: [formula]}
 
   - id: rush
     predict:
@@ -85,10 +86,10 @@ steps:
 
   - id: told
     debrief: [rush, calm]
-    rule: {}
+    rule: {about: rush/after}
 
   - id: bare
-    scales: gift
+    figures: [scaling gift]
     say: {}
     predict:
       right: b
@@ -106,9 +107,10 @@ steps:
     after: {}
 
   - id: mend
-    scales: gift
+    figures: [scaling gift]
     do:
       control: editor gift.yaml
+      line: requests
       # If the request is more than twice a pod's usage, the autoscaler never adds a third pod.
       goal: 'pods("gift").exists(p, p.reserved > 0 && p.reserved <= 150)'
       near:
@@ -137,10 +139,61 @@ steps:
       values: {count: 'deployment("gift").replicas'}
     after: {}
 
+  - id: memory
+    start: new
+    lab: {scenario: default, adds: ./cart-memory.yaml}
+    figures: [scaling cart]
+    say: {light: [formula]}
+    predict:
+      right: b
+      outcomes:
+        a: 'deployment("cart").replicas == 2'
+        b: 'deployment("cart").replicas > 2 && autoscaler("cart").used > 50'
+        c: 'deployment("cart").replicas > 2 && autoscaler("cart").used <= 50'
+    run:
+      acts: [leak cart 192Mi]
+      for: 80s
+      speed: 8
+    after: {}
+
+  - id: metrics
+    start: first
+    say: {}
+    do:
+      terminal: >-
+        kubectl get --raw
+        /apis/custom.metrics.k8s.io/v1beta1/namespaces/default/services/web/http_requests_per_second
+    after: {}
+
+  - id: per-pod
+    do:
+      control: editor requests.yaml
+      line: averageValue
+      goal: 'autoscaler("web").goal == 40000'
+      near:
+        changed: 'autoscaler("web").exists && autoscaler("web").goal != 40000'
+      solution: [kubectl apply -f requests.yaml]
+      also:
+        - [kubectl apply -f autoscaler.yaml, kubectl apply -f requests.yaml]
+      half:
+        changed: [kubectl apply -f autoscaler.yaml]
+
+  - id: count
+    predict:
+      right: b
+      outcomes:
+        a: 'deployment("web").replicas < 7'
+        b: 'deployment("web").replicas == 7'
+        c: 'deployment("web").replicas > 7'
+    run:
+      acts: [load 280/s http://shop.local/]
+      for: 50s
+      speed: 6
+    after: {light: [formula]}
+
   - id: room
     start: first
-    scales: ""
-    shows: [users, services, resources, queue]
+    figures: [workers small]
     predict:
       right: b
       outcomes:
@@ -159,8 +212,15 @@ steps:
         placed: 'pods("web").filter(p, p.ready).size()'
     after: {light: [queue]}
 
-  - id: kept
+  - id: chat
     start: first
+    say: {}
+    run:
+      acts: [load 300/s http://shop.local/ --keep]
+      for: 2s
+      speed: 1
+
+  - id: kept
     predict:
       right: c
       outcomes:

@@ -2,7 +2,9 @@
 
 from typing import Any
 
+from simulation.kube.network.metrics.server import present_of
 from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
+from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.autoscaling import behavior
 from simulation.kube.rules.autoscaling.decision import Decision, MetricResult
 from simulation.kube.rules.autoscaling.explanation import is_utilization_metric, metric_name
@@ -44,8 +46,21 @@ def autoscaler_rows(world: World) -> dict[str, Row]:
             "next_at": autoscaler_preview.next_sync_at(world, each),
             **(_decided(decision) if decision is not None else UNDECIDED),
             "live": [_sum(one) for one in now.sums] if now is not None else [],
+            "memory": _memory_usage(world, meta.namespace, now) if now is not None else {},
         }
     return rows
+
+
+def _memory_usage(world: World, namespace: str, decision: Decision) -> dict[str, int]:
+    """Return the bytes that each ready pod uses, if the autoscaler measures memory."""
+    usage = {}
+    for each in decision.sums:
+        if each.recommendation is not None and metric_name(each.metric) == "memory":
+            for name in each.recommendation.groups.ready:
+                pod = world.store.get(Pod, f"{namespace}/{name}")
+                if pod is not None and (reading := present_of(world, pod)):
+                    usage[f"{namespace}/{name}"] = reading.whole.memory
+    return usage
 
 
 def _decided(decision: Decision) -> Row:

@@ -1,1 +1,73 @@
-export const draw = () => null;
+// The `scaling` figure: a Deployment's traffic, a bar for each pod's usage, and its autoscaler's formula.
+
+import { h } from "preact";
+import { phaseOf, phaseWord } from "../diagram/phases.js";
+import { shownAt, slider } from "../panels/slider.js";
+import { namesOf } from "../state/names.js";
+import { scalingOf } from "../state/scaling.js";
+import { number, t } from "../words.js";
+import { kindLabel, link, named } from "./parts.js";
+import { decimal, metricOf, statusOf } from "./scaling-facts.js";
+
+/** How many bars there's room for when no autoscaler sets a maximum, and at most. */
+const SLOTS = { usual: 10, max: 24 };
+const SLIDER = { place: "traffic", max: 600, step: 20 };
+
+export function draw(view, name) {
+  const scaling = scalingOf(view.store, name);
+  const { autoscaler, pods, rate } = scaling;
+  const metric = metricOf(scaling);
+  const slots = Math.min(SLOTS.max, Math.max(autoscaler?.max ?? SLOTS.usual, pods.length));
+  const lane = view.store.table("service")[`default/${name}`]?.lane ?? 5;
+  return h("div", { style: `--lane:var(--l-${lane})` },
+    rate && [customers(view, scaling), link(rate.rps ? "flowing" : "idle")],
+    named(view, [`service/${name}`, `deployment/${name}`], { class: `card ${rate ? "dashed" : ""}` },
+      h("div", { class: "title" },
+        kindLabel(rate ? "Service" : "Deployment"), h("b", null, name), h("small", null, metric.caption),
+        metric.target > 0 && h("small", { class: "legend" }, t("target"), " ", metric.format(metric.target))),
+      h("div", { class: "bars" },
+        Array.from({ length: slots }, (_, i) => (pods[i] ? bar(view, pods[i], metric) : h("div", { key: i, class: "slot" }))),
+        metric.target > 0 && h("i", { key: "target", class: "target", style: `bottom:${metric.heightOf(metric.target)}%` }))),
+    named(view, ["formula"], { class: "card sum" },
+      metric.sum && !metric.sum.trouble && formula(metric),
+      h("p", null, statusOf(scaling, metric.sum, view.now))));
+}
+
+/** The slider can be dragged while a task highlights the customers. */
+function customers(view, { route, rate }) {
+  const rps = rate.rps / 1000;
+  const shown = shownAt(SLIDER.place, rps);
+  const max = Math.max(SLIDER.max, rps);
+  const text = t("{n} requests per second", { n: number(shown) });
+  const send = (value) => view.lab.press({ do: "load", route, rps: value, ...(rate.keeps && { keeps: true }) }, SLIDER.place);
+  return named(view, ["users"], { tag: "label", class: "card demand" },
+    h("b", null, t("Customers")),
+    slider(SLIDER.place, rps, send, {
+      min: 0, max, step: SLIDER.step, style: `--part:${((shown / max) * 100).toFixed(1)}%`,
+      disabled: !view.lab || !view.light.includes("users"), "aria-label": t("Customers"), "aria-valuetext": text,
+    }),
+    h("b", { class: "num" }, t("{n}/s", { n: number(shown) })));
+}
+
+function bar(view, [key, pod], metric) {
+  const phase = phaseOf(pod);
+  const usage = metric.usageOf(key, pod);
+  const text = phase !== "ok" ? phaseWord(phase) : usage === null ? "?" : metric.format(usage);
+  const names = [...namesOf(view.store, "Pod", key), ...(pod.node ? [] : ["queue"])];
+  const isOver = metric.target > 0 && usage > metric.target;
+  return named(view, names, { key, class: `slot bar is-${phase} ${isOver ? "over" : ""}`, role: "img", "aria-label": `${pod.name}, ${text}` },
+    phase === "ok" && usage > 0 && h("i", { style: `height:${metric.heightOf(usage)}%` }),
+    h("b", { class: "num" }, text));
+}
+
+function formula({ sum, label, format, formatSum = format, fromSum }) {
+  const term = (name, value, caption) => h("span", { class: `operand ${name}` }, h("b", { class: "num" }, value), h("small", null, caption));
+  const sign = (text) => h("span", { class: "operator" }, text);
+  const isExact = decimal(sum.exact) === String(sum.replicas);
+  return h("div", { class: "formula" },
+    term("", sum.pods, t("pods")), sign("×"),
+    term("used", formatSum(fromSum(sum.used)), label), sign("÷"),
+    term("wanted", formatSum(fromSum(sum.target)), t("target")), sign("="),
+    term("", decimal(sum.exact), !isExact && (sum.kept ? t("close enough") : t("rounded up"))), sign("→"),
+    term("needed", sum.replicas, t("needed")));
+}

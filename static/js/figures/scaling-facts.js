@@ -1,0 +1,55 @@
+// What the `scaling` figure says, computed from a Deployment's pods and autoscaler.
+
+import { clock, many, number, quantity, t } from "../words.js";
+
+const REQUEST_METRICS = ["http_requests_per_second", "requests-per-second"];
+
+/** Format thousandths with up to two decimals. */
+export const decimal = (milli) => String(Math.round(milli / 10) / 100);
+
+/** Describe the metric that decides: its `sum` from the autoscaler, its `target`, and how to read and show a pod's usage. */
+export function metricOf({ autoscaler, rate }) {
+  const [sum] = [...autoscaler?.live ?? []].sort((a, b) => b.replicas - a.replicas);
+  const isPercent = !sum || sum.percent;
+  const fromSum = (value) => (isPercent ? value : value / 1000);
+  const target = sum ? fromSum(sum.target) : 0;
+  const top = isPercent ? Math.max(100, target) : 2 * target;
+  const relative = (used, requested) => (requested ? Math.floor((used * 100) / requested) : null);
+  const common = { sum, target, fromSum, heightOf: (value) => Math.min(100, (value * 100) / top), ...(isPercent && { format: (value) => `${value}%` }) };
+  if (!sum || sum.metric === "cpu") {
+    return { label: t("CPU usage"), caption: t("CPU usage of each pod"), format: (cores) => `${number(cores * 1000)}m`, ...common,
+      usageOf: (key, pod) => (isPercent ? relative(pod.cpu_now, pod.cpu) : pod.cpu_now / 1000) };
+  }
+  if (sum.metric === "memory") {
+    const bytesOf = (key) => autoscaler.memory?.[key] ?? null;
+    return { label: t("memory usage"), caption: t("Memory usage of each pod"), format: quantity, ...common,
+      usageOf: (key, pod) => (isPercent && bytesOf(key) ? relative(bytesOf(key), pod.memory) : bytesOf(key)) };
+  }
+  if (sum.type === "Pods" && REQUEST_METRICS.includes(sum.metric)) {
+    return { label: t("per pod"), caption: t("Requests to each pod"), format: (rps) => t("{n}/s", { n: number(rps) }), ...common,
+      usageOf: (key) => (rate?.pods.find(([pod]) => pod === key)?.[1] ?? 0) / 1000 };
+  }
+  // Other metrics don't belong to a pod, so the bars have nothing to compare with the target.
+  return { ...metricOf({ autoscaler: null, rate }), sum, fromSum, label: sum.metric, formatSum: number };
+}
+
+/** Say what the autoscaler will do next. */
+export function statusOf({ autoscaler, pods }, sum, now) {
+  if (!autoscaler) return many("The Deployment asks for {n} pod.", "The Deployment asks for {n} pods.", pods.length);
+  const next = autoscaler.next_at === null ? "" : t("Next check in {n} s.", { n: Math.max(0, Math.ceil((autoscaler.next_at - now) / 1000)) });
+  return `${verdict(autoscaler, sum, pods)} ${next}`.trim();
+}
+
+function verdict(autoscaler, sum, pods) {
+  if (!sum || sum.trouble) {
+    return sum?.metric === "cpu" && pods.some(([, pod]) => !pod.cpu) ? t("These pods have no CPU request to compare usage against.") : t("No metrics yet.");
+  }
+  // The hold dates from the last check, and usage may have risen since.
+  if (autoscaler.held_until && sum.replicas < pods.length) {
+    return t("It won’t scale down until {time}, in case the load returns.", { time: clock(autoscaler.held_until) });
+  }
+  if (sum.replicas > autoscaler.max) return t("The maximum is {n} pods.", { n: autoscaler.max });
+  if (sum.unready) return many("{n} new pod counts as idle until it’s ready.", "{n} new pods count as idle until they’re ready.", sum.unready);
+  if (sum.kept) return t("Usage is within 10% of the target, so nothing changes.");
+  return sum.replicas > 2 * pods.length ? t("Only a limited number of pods can be added in one step.") : t("The autoscaler recalculates every 15 s.");
+}
