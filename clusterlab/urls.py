@@ -3,7 +3,7 @@
 from django.urls import include, path
 
 from clusterlab.labs import views
-from clusterlab.lessons import preview
+from clusterlab.lessons import preview, project_download
 from clusterlab.lessons import views as lessons
 
 urlpatterns = [
@@ -20,6 +20,7 @@ urlpatterns = [
     path("course/forget", lessons.forget, name="course-forget"),
     path("lab/<str:lab_id>", lessons.lab, name="lab"),
     path("lab/<str:lab_id>/start-over", lessons.start_over, name="start-over"),
+    path("lab/<str:lab_id>/shop.zip", project_download.download, name="project-download"),
     path("glossary/<str:language>.json", views.glossary, name="glossary"),
     path("words/<str:language>.json", views.words, name="words"),
     path("terminal/<str:language>.json", views.terminal, name="terminal"),

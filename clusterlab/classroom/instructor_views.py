@@ -108,6 +108,7 @@ def _teach(request: HttpRequest, status: int = 200, **more: Any) -> HttpResponse
         "lessons": [
             {"name": name, "number": lesson.number, "title": lesson.words[language].title}
             for name, lesson in registry.course_lessons().items()
+            if lesson.number
         ],
         "school": [
             {"name": name, "title": lesson.words[language].title, "only": lesson.only_in}

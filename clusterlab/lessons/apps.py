@@ -8,3 +8,9 @@ class LessonsConfig(AppConfig):
 
     name = "clusterlab.lessons"
     label = "lessons"
+
+    def ready(self) -> None:
+        """Keep the lab of each finished project."""
+        from clusterlab.lessons import progress, project
+
+        progress.action_applied.connect(project.keep_finished_lab)

@@ -8,7 +8,7 @@ from typing import Any
 from django.utils import timezone
 
 from clusterlab.labs.models import OwnedLab, Person
-from clusterlab.lessons import incidents, limits, registry
+from clusterlab.lessons import incidents, limits, project, registry
 from clusterlab.lessons.loader import Lesson
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.texts import to_plain_text
@@ -26,7 +26,7 @@ def build_context(person: Person | None, language: str) -> dict[str, Any]:
     their total length. "school" holds the school's lessons. "here" is the lesson in progress, with a sentence
     about its state. "next" is the lesson to start if none is in progress. "of_class" is a lesson that was
     unfinished when its class ended: the course continues after it, but it can still be finished. "may_repair"
-    is whether incidents are offered. "labs" lists the free labs.
+    is whether incidents are offered. "project" is the card of the final project. "labs" lists the learner's own labs.
     """
     runs = {run.lesson: run for run in Run.objects.filter(person=person)} if person else {}
     shown = [
@@ -45,12 +45,14 @@ def build_context(person: Person | None, language: str) -> dict[str, Any]:
     if here is None and following is None:
         # Nothing else is left.
         here = of_class or _latest(left_open, language)
-    hours, minutes = divmod(sum(each["minutes"] for each in shown), 60)
+    lessons = [each for each in shown if each["number"]]
+    hours, minutes = divmod(sum(each["minutes"] for each in lessons), 60)
     return {
-        "lessons": shown,
-        "columns": column_count(len(shown)),
+        "lessons": lessons,
+        "project": next((each for each in shown if not each["number"]), None),
+        "columns": column_count(len(lessons)),
         "school": school,
-        "done": sum(each["state"] == DONE for each in shown),
+        "done": sum(each["state"] == DONE for each in lessons),
         "may_repair": any(
             each["state"] == DONE and INCIDENT_PREREQUISITE in each["earned"]
             for each in [*shown, *school]
@@ -123,14 +125,16 @@ def lesson_card(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any
 
 
 def _labs(person: Person) -> list[dict[str, Any]]:
-    """Return the free labs of a person, the newest first."""
-    owned = OwnedLab.objects.filter(person=person, lesson="").select_related("link__lab")
+    """Return a person's finished projects and then their free labs, the newest first."""
+    owned = OwnedLab.objects.filter(person=person).select_related("link")
     return [
         {
             "url": f"/lab/{each.link.lab_id}?k={each.link.secret}",
+            "download": project.download_url(each.link) if each.lesson else "",
             "opened": time_ago(each.opened_at, timezone.now()),
         }
-        for each in owned[: limits.LABS_SHOWN_MAX]
+        for lesson in (project.KEPT, "")
+        for each in owned.filter(lesson=lesson)[: limits.LABS_SHOWN_MAX]
     ]
 
 

@@ -24,6 +24,8 @@ LANGUAGES = tuple(code for code, _ in settings.LANGUAGES)
 COURSE_FOLDER_NAME = re.compile(r"([0-9]{2})-([a-z][a-z0-9-]*)")
 """07-a-node-dies: the number orders the folders, the rest is the lesson's address."""
 SCHOOL_FOLDER_NAME = re.compile(r"(?:([0-9]+)-)?([a-z][a-z0-9-]*)")
+PROJECT = "project"
+"""The final project's folder and name. It follows the course's lessons, and has no number."""
 INCIDENT_PREFIX = "incident-"
 """The prefix of every incident's name (incidents.py)."""
 COURSE, SCHOOL, INCIDENT = "course", "school", "incident"
@@ -61,7 +63,7 @@ class Lesson(msgspec.Struct, eq=False):
 
     @property
     def number(self) -> int:
-        """Its place in the course; 0 if it is none of the course's."""
+        """Its place in the course; 0 for the final project and for lessons outside the course."""
         return self.structure.number if self.source == COURSE else 0
 
     @property
@@ -133,6 +135,8 @@ def load_lesson(folder: Path, source: str, try_labs: bool = True) -> Lesson:
 
 def parse_folder_name(folder: Path, source: str) -> tuple[int, str]:
     """Return the lesson number and name in a folder's name, or raise InvalidLesson."""
+    if source == COURSE and folder.name == PROJECT:
+        return 0, PROJECT
     found = (COURSE_FOLDER_NAME if source == COURSE else SCHOOL_FOLDER_NAME).fullmatch(folder.name)
     text = ""
     if found is None and source == COURSE:

@@ -55,7 +55,7 @@ def all_lessons() -> dict[str, Lesson]:
 
 
 def course_lessons() -> dict[str, Lesson]:
-    """Return the built-in course's lessons by name."""
+    """Return the built-in course's lessons by name, followed by its final project."""
     return {name: each for name, each in all_lessons().items() if each.source == COURSE}
 
 

@@ -62,9 +62,15 @@ def with_workers(content: str, count: int) -> str:
 def with_overlay(content: str, more: str) -> str:
     """Return a scenario merged with the manifests, images, load and placement of another.
 
-    An object with the same kind and name replaces the scenario's.
+    An object with the same kind and name replaces the scenario's. With `empty: true`, the scenario's own apps
+    and traffic are removed first.
     """
     scenario, added = yaml.safe_load(content), yaml.safe_load(more)
+    if added.pop("empty", False):
+        kept = filter(_is_infrastructure, yaml.safe_load_all(scenario["manifests"]))
+        scenario |= {"manifests": yaml.safe_dump_all(kept, sort_keys=False), "load": {}}
+        placement = scenario.get("placement", {})
+        scenario["placement"] = {k: v for k, v in placement.items() if not k.startswith("default/")}
     for name, value in added.items():
         if name == "manifests":
             new = {_identity(each) for each in yaml.safe_load_all(value)}
@@ -77,6 +83,11 @@ def with_overlay(content: str, more: str) -> str:
         else:
             scenario[name] = value
     return str(yaml.safe_dump(scenario, sort_keys=False))
+
+
+def _is_infrastructure(manifest: dict[str, Any]) -> bool:
+    kind, namespace, name = _identity(manifest)
+    return namespace != "default" or kind in ("IngressClass", "Namespace") or name == "kubernetes"
 
 
 def _identity(manifest: dict[str, Any]) -> tuple[str, str, str]:

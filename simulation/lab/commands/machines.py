@@ -1,9 +1,13 @@
 """Machine commands: power, disk faults, and adding or removing nodes."""
 
+from collections import Counter
+
 from simulation.kube.faults import disks, elections, power, workers
 from simulation.kube.faults.declaration import BAD, GOOD, INFO, Declaration, Story
+from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.world import World
-from simulation.lab.commands.base import Fault
+from simulation.lab.commands.base import CommandRecord, Fault
+from simulation.lab.conditions.totals import app_names
 
 
 class PowerOff(Fault, frozen=True, tag="power-off"):
@@ -24,6 +28,15 @@ class PowerOff(Fault, frozen=True, tag="power-off"):
         },
         labs=("kubernetes", "docker"),
     )
+
+    def resolve(self, world: World) -> list[CommandRecord]:
+        """`pod/WORKLOAD` names the node with most of that workload's pods, which a script can't know in advance."""
+        kind, _, workload = self.node.partition("/")
+        pods = world.store.by(PODS_BY_NAMESPACE, "default") if kind == "pod" else ()
+        nodes = Counter(pod.spec.node_name for _, pod in pods if workload in app_names(pod))
+        return [
+            PowerOff(max(sorted(filter(None, nodes)), key=nodes.__getitem__, default=self.node))
+        ]
 
     def run(self, world: World, id: str, actor: str) -> None:
         power.power_off(world, self.node)

@@ -15,13 +15,17 @@ from simulation.kernel.records import Record
 from simulation.kube.api.cel.cost import SCALAR, Estimator, Size, TooCostly
 from simulation.kube.api.cel.parser import MACRO_NAMES, tokenize
 from simulation.kube.api.cel.programs import BUILTINS, CALLBACKS, Meter, Program, Runner
-from simulation.lab.conditions import facts, server_facts
+from simulation.lab.conditions import facts, registry_facts, server_facts
 from simulation.lab.conditions.fields import Facts
 from simulation.lab.conditions.totals import TotalsSnapshot
 from simulation.lab.limits import EXPRESSIONS_COMPILED_MAX
 from simulation.terminal.world import TerminalWorld
 
-FUNCTIONS: dict[str, Callable[..., Any]] = {**facts.FUNCTIONS, **server_facts.FUNCTIONS}
+FUNCTIONS: dict[str, Callable[..., Any]] = {
+    **facts.FUNCTIONS,
+    **server_facts.FUNCTIONS,
+    **registry_facts.FUNCTIONS,
+}
 FIELDS = facts.FIELDS | server_facts.FIELDS
 """What conditions can call, and what they can ask of what they get."""
 
@@ -32,7 +36,7 @@ READS = {
     TIME: {"seconds", "answered", "slow", "failed", "age"},
     REALITY: {
         "machine", "machines", "reaches", "running", "writes", "leader", "members", "office",
-        "curl", *server_facts.FUNCTIONS,
+        "curl", *server_facts.FUNCTIONS, *registry_facts.FUNCTIONS,
     },
 }  # fmt: skip
 """What a function or field is read from."""

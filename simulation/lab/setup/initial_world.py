@@ -61,6 +61,7 @@ def create_world(seed: int, content: str, calendar: Calendar) -> TerminalWorld:
         state.outside.images = validate_entries(scenario["images"], index)
     world = TerminalWorld(dice, calendar, state)
     world.traffic.state.solved_at = START
+    world.outside.files = {str(k): str(v) for k, v in scenario.get("files", {}).items()}
     if "servers" in scenario:
         servers.set_up_servers(world, scenario)
     else:

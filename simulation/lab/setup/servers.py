@@ -42,7 +42,6 @@ def set_up_servers(world: TerminalWorld, scenario: dict[str, Any]) -> None:
         plug_in(world, machine)
     world.outside.context = world.servers()[0]
     world.outside.balancer = {str(k): int(v) for k, v in scenario.get("balancer", {}).items()}
-    world.outside.files = {str(k): str(v) for k, v in scenario.get("files", {}).items()}
     for host, programs in scenario.get("vms", {}).items():
         for program in programs:
             virtual_machines.switch_on(

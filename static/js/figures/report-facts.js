@@ -1,0 +1,65 @@
+// What the `report` figure says, computed from the lab's tables.
+
+import { causeWord } from "../state/causes.js";
+import { scalingOf } from "../state/scaling.js";
+import { many, t } from "../words.js";
+
+const sum = (numbers) => numbers.reduce((a, b) => a + b, 0);
+
+/** Count the requests since the lab opened. `causes` holds pairs of a cause and a count, the largest first. */
+export function countRequests(store, now) {
+  const { at = now, ok = 0, slow = 0, failed = {} } = store.table("totals").users ?? {};
+  const routes = Object.values(store.table("route"));
+  // The counters stop at the last change in traffic. Rates are in thousandths per second, and time is in ms.
+  const since = (rateOf) => Math.floor((sum(routes.map(rateOf)) * Math.max(0, now - at)) / 1e6);
+  const causes = [...new Set([failed, ...routes.map((route) => route.failed)].flatMap(Object.keys))]
+    .map((cause) => [cause, (failed[cause] ?? 0) + since((route) => route.failed[cause] ?? 0)])
+    .filter(([, count]) => count > 0)
+    .sort(([, a], [, b]) => b - a);
+  const counts = { ok: ok + since((route) => route.ok), slow: slow + since((route) => route.slow), lost: sum(causes.map(([, count]) => count)) };
+  return { ...counts, total: counts.ok + counts.slow + counts.lost, causes };
+}
+
+/** Explain why requests were lost. */
+export function explainCause(cause) {
+  return {
+    "connect-timeout": t("Sent to a dead node before the cluster noticed"),
+    "gave-up": t("Timed out after trying several pods on a dead node"),
+    "no-endpoints": t("The Service had no ready pods left"),
+    overloaded: t("More traffic than the remaining pods could handle"),
+  }[cause] ?? causeWord(cause);
+}
+
+/** Describe a Deployment's replicas, their spread and its autoscaler, each with advice if it led to lost requests. */
+export function reviewSetup(store, name, { causes }) {
+  const { autoscaler, pods } = scalingOf(store, name);
+  const wanted = store.table("workload")[`default/Deployment/${name}`]?.wanted ?? 0;
+  const nodes = new Set(pods.map(([, pod]) => pod.node).filter(Boolean)).size;
+  const had = (...names) => causes.some(([cause]) => names.includes(cause));
+  const wasDown = had("connect-timeout", "no-endpoints");
+  const wasOverloaded = had("overloaded");
+  const replicas = autoscaler?.min ?? wanted;
+  return [
+    {
+      title: t("Replicas"),
+      value: many("{n} pod", "{n} pods", wanted),
+      advice: (wasDown && replicas < 2 && t("Run more than one, so that a pod survives."))
+        || (wasOverloaded && !autoscaler && t("Run enough for the peak, even without one worker.")),
+    },
+    {
+      title: t("Spread"),
+      value: many("on {n} worker", "on {n} workers", nodes),
+      advice: wasDown && (replicas < 2 ? t("The scheduler spreads extra pods for you.") : t("Spread the pods with topologySpreadConstraints.")),
+    },
+    {
+      title: t("Autoscaler"),
+      value: autoscaler ? t("{min} to {max} pods", autoscaler) : t("none"),
+      advice: wasOverloaded && autoscalerAdvice(autoscaler, wanted),
+    },
+  ];
+}
+
+function autoscalerAdvice(autoscaler, wanted) {
+  if (!autoscaler) return t("Add one, so that pods follow the traffic.");
+  return wanted >= autoscaler.max ? t("It reached its maximum. Raise that.") : t("It needs time to react. Raise its minimum or lower its target.");
+}
