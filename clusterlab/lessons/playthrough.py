@@ -89,7 +89,7 @@ class Playthrough:
         for place, step in enumerate(self.lesson.structure.steps):
             if place and step.start == NEW:
                 stage = self._opened(step)
-            elif step.start:
+            elif place and step.start:
                 first = self.lesson.structure.steps[0].id
                 stage = self.kept[first if step.start == FIRST else step.start].copy()
             self.kept[step.id] = stage.copy()

@@ -279,12 +279,19 @@ class Structure(Record):
     def view_of(self, step: Step) -> View:
         """Return a step's view, with the lesson's defaults filled in."""
         columns = self.columns if step.columns is None else step.columns
-        # A step that chooses a view doesn't get the lesson's figures.
-        inherited = [] if step.view else self.figures
         return View(
             view=step.view or self.view,
-            figures=tuple(inherited if step.figures is None else step.figures),
+            figures=self._figures_of(step),
             rows=tuple(self.rows if step.rows is None else step.rows),
             columns=COLUMNS if columns is None else tuple(columns),
             explanations=step.explanations or self.explanations,
         )
+
+    def _figures_of(self, step: Step) -> tuple[str, ...]:
+        if step.figures is not None:
+            return tuple(step.figures)
+        # A step that chooses a view doesn't get the lesson's figures.
+        if self.figures and not step.view:
+            return tuple(self.figures)
+        shows = self.shows if step.shows is None else step.shows
+        return ("layers",) if "layers" in shows else ()

@@ -106,7 +106,7 @@ globalThis.labControl = (() => {
     /** Run until the lesson page shows a stop or the next phase. */
     async runToNextStop(watch) {
       const shown = () => globalThis.document.getElementById("column").dataset.at;
-      const from = shown();
+      const from = watch.slice(watch.indexOf("/") + 1);
       const hasLeft = () => shown() !== from;
       const poll = setInterval(() => onMessage(), POLL_MS);
       try {
