@@ -221,7 +221,7 @@ class Step(Record):
     names: list[str] = []
     """Nodes whose pods show their names."""
     scales: str | None = None
-    """A Deployment: what is asked of it, what its pods use and its autoscaler's sum are the picture."""
+    """Short for `figures: [scaling DEPLOYMENT]`."""
     view: str | None = None
     """This key and the next four override the lesson's. View describes them."""
     figures: list[str] | None = None
@@ -293,5 +293,8 @@ class Structure(Record):
         # A step that chooses a view doesn't get the lesson's figures.
         if self.figures and not step.view:
             return tuple(self.figures)
+        scales = self.scales if step.scales is None else step.scales
+        if scales and (step.view or self.view) == NODES:
+            return (f"scaling {scales}",)
         shows = self.shows if step.shows is None else step.shows
         return ("layers",) if "layers" in shows else ()

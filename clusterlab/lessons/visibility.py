@@ -95,14 +95,6 @@ def shown_in(structure: Structure, step: Step, tables: Tables) -> set[str]:
         return shown_by(view.figures, tables)
     if view.view == APPS and "server" not in tables:
         return _in_apps_view(view, tables)
-    scales = structure.scales if step.scales is None else step.scales
-    if scales:
-        return {
-            "users",
-            "new-pods",
-            "queue",
-            *(f"{kind}/{scales}" for kind in ("pod", "service", "deployment")),
-        }
     return _in_nodes_view(structure.shows if step.shows is None else step.shows, tables)
 
 
