@@ -8,7 +8,17 @@ from typing import Any
 
 import msgspec
 
-from clusterlab.lessons import missed_questions, progress, registry, run_labs, verdicts
+from clusterlab.lessons import (
+    home,
+    missed_questions,
+    progress,
+    project,
+    registry,
+    review,
+    run_labs,
+    stills,
+    verdicts,
+)
 from clusterlab.lessons.documentation import build_links
 from clusterlab.lessons.loader import INCIDENT
 from clusterlab.lessons.models import Run
@@ -53,7 +63,7 @@ def serialize_lesson(lesson: Lesson, language: str) -> dict[str, Any]:
     }
 
 
-def _next(lesson: Lesson, language: str) -> dict[str, str] | None:
+def _next(lesson: Lesson, language: str) -> dict[str, Any] | None:
     """Return the lesson that follows, if there is one; after an incident comes another one."""
     if lesson.source == INCIDENT:
         return {"title": lesson.words[language].title, "href": "/incident"}
@@ -61,7 +71,8 @@ def _next(lesson: Lesson, language: str) -> dict[str, str] | None:
     names = [each.name for each in known]
     place = names.index(lesson.name) + 1 if lesson.name in names else len(names)
     for each in known[place:]:
-        return {"title": each.words[language].title, "href": f"/lesson/{each.name}"}
+        card = home.lesson_card(each, None, language)
+        return {"href": card["url"], **{key: card[key] for key in ("title", "sentence", "minutes")}}
     return None
 
 
@@ -181,6 +192,8 @@ def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
         "verdicts": verdicts.current_verdicts(run, lesson, language),
         "debrief": verdicts.scorecard(run, lesson, language) if run.phase == "debrief" else [],
         "done": not run.step,
+        "keep": project.ending_links(run),
+        "recap": None if run.step else review.build_recap(run, lesson, language),
         # A class that has ended keeps nobody.
         "waits": run.waits and progress.has_to_wait(run, lesson),
         "until": run.until,
@@ -196,7 +209,10 @@ def _recall(run: Run, lesson: Lesson, language: str) -> dict[str, Any] | None:
     found = missed_questions.get_question(run)
     if found is None:
         question = lesson.words[language].steps[run.step].parts.get("recall") or Section(0)
-        right, after, context = here.recall.right, _part(question, "after").text, {}
+        right, after = here.recall.right, _part(question, "after").text
+        name, _, position = here.recall.about.partition("/")
+        source = registry.all_lessons().get(name)
+        context = _origin(source, position, language) if source else {}
     else:
         earlier, step = found
         assert step.predict is not None
@@ -205,8 +221,12 @@ def _recall(run: Run, lesson: Lesson, language: str) -> dict[str, Any] | None:
         other = Run.objects.filter(person=run.person, lesson=earlier.name).first() or Run()
         line = verdicts.said_line(other, earlier, step, choice, language)
         after = [line] if line else _part(words.steps[step.id], "after").text
+        # Once the question is answered, its picture shows the outcome.
+        decider = verdicts.deciding_step(earlier, step)
+        position = f"{decider.id}/after" if choice and decider.after else f"{step.id}/predict"
         context = {
-            "from": {"number": earlier.number, "title": words.title},
+            **_origin(earlier, position, language),
+            "context": _part(words.steps[step.id], "say").text,
             "step": step.id,
             "values": other.values,
         }
@@ -222,4 +242,12 @@ def _recall(run: Run, lesson: Lesson, language: str) -> dict[str, Any] | None:
         "verdict": verdict if choice else None,
         "after": after if choice else None,
         **context,
+    }
+
+
+def _origin(lesson: Lesson, position: str, language: str) -> dict[str, Any]:
+    """Return the lesson that a review question is about, and the picture that goes with it."""
+    return {
+        "from": {"number": lesson.number, "title": lesson.words[language].title},
+        "picture": stills.describe_still(lesson, position),
     }

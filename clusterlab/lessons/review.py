@@ -1,10 +1,12 @@
-"""Review page data: the takeaway rules that a learner has read, and the glossary terms from those lessons."""
+"""Recaps of lessons, which a lesson's ending and the review page show."""
 
 from typing import Any
 
+from django.utils.html import json_script
+
 from clusterlab.labs.models import Person
-from clusterlab.labs.translations import translate_glossary
-from clusterlab.lessons import incidents, lint, progress
+from clusterlab.labs.translations import UnicodeJSONEncoder, translate_glossary
+from clusterlab.lessons import incidents, lint, progress, stills, verdicts
 from clusterlab.lessons.documentation import build_links
 from clusterlab.lessons.loader import INCIDENT
 from clusterlab.lessons.models import Run
@@ -15,18 +17,23 @@ from clusterlab.lessons.texts import Section
 def build_context(person: Person | None, language: str) -> dict[str, Any]:
     """Return the template context for the review page.
 
-    "rules" lists the course's lessons, the school's lessons, and then incidents, newest first. "terms" holds
+    "recaps" covers the course's lessons, the school's lessons, and then incidents, newest first. "terms" holds
     pairs of a title and an explanation. "missed" is whether any questions will be asked again.
     """
     runs = list(Run.objects.filter(person=person).order_by("-begun_at")) if person else []
     known = all_lessons()
-    read = {run.lesson for run in runs if run.lesson in known and _is_read(run, known[run.lesson])}
-    learned = [lesson for name, lesson in known.items() if name in read]
-    repaired = _repaired([run for run in runs if run.lesson not in known])
+    by_name = {run.lesson: run for run in runs}
+    learned = [
+        lesson
+        for name, lesson in known.items()
+        if name in by_name and _is_read(by_name[name], lesson)
+    ]
+    learned += _repaired([run for run in runs if run.lesson not in known])
     explained = translate_glossary()
-    earned = lint.learned_terms([*learned, *repaired], language)
+    earned = lint.learned_terms(learned, language)
+    recaps = [build_recap(by_name[lesson.name], lesson, language) for lesson in learned]
     return {
-        "rules": [_entry(lesson, language) for lesson in [*learned, *repaired]],
+        "recaps": recaps and json_script(recaps, "recaps", encoder=UnicodeJSONEncoder),
         "terms": sorted(explained[term][:2] for term in earned),
         "missed": any(run.missed for run in runs if run.lesson in known),
     }
@@ -51,18 +58,26 @@ def _repaired(runs: list[Run]) -> list[Lesson]:
     return list(found.values())
 
 
-def _entry(lesson: Lesson, language: str) -> dict[str, Any]:
-    """Return the rule of a lesson, what to look up besides, and where that is told."""
-    said = next(
-        step.parts["rule"] for step in lesson.words[language].steps.values() if "rule" in step.parts
-    )
+def build_recap(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
+    """Return a lesson's rule and its picture, with the learner's own predictions and commands."""
+    words, is_incident = lesson.words[language], lesson.source == INCIDENT
+    step = next((each for each in lesson.structure.steps if each.rule), None)
+    rule, picture = Section(0), None
+    if step is not None and step.rule is not None:
+        rule = words.steps[step.id].parts["rule"]
+        # Each incident has a seed of its own, so its stills couldn't be shared.
+        if not is_incident:
+            picture = stills.describe_still(lesson, step.rule.about or f"{step.id}/rule")
+    predictions = verdicts.scorecard(run, lesson, language)
     return {
         "number": lesson.number,
-        "title": incidents.cause_of(lesson, language)
-        if lesson.source == INCIDENT
-        else lesson.words[language].title,
+        "title": incidents.cause_of(lesson, language) if is_incident else words.title,
         "url": f"/lesson/{lesson.name}",
-        "text": said.text,
-        "names": said.parts.get("terms", Section(0)).items,
+        "rule": rule.text,
+        "terms": rule.parts.get("terms", Section(0)).items,
         "links": build_links(lesson.structure.links, language),
+        "picture": picture,
+        "predictions": [each for each in predictions if each["result"] != verdicts.UNTESTED],
+        "values": run.values,
+        "commands": run.commands,
     }

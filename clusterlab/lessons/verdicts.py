@@ -37,7 +37,7 @@ def current_verdicts(run: Run, lesson: Lesson, language: str) -> list[Verdict]:
             answer = question.answers.get(seen["choice"])
             found.append({"step": step.id, "phase": "see", "result": CORRECT, "mine": answer})
     for step in _answered(run, lesson):
-        decider = _deciding_step(lesson, step)
+        decider = deciding_step(lesson, step)
         is_due = step.id in run.outcomes and _next_screen(run, lesson, decider) == here
         if is_due and not _is_held_for_class(run, lesson, decider):
             found.append(prediction_verdict(run, lesson, step, language))
@@ -51,7 +51,7 @@ def scorecard(run: Run, lesson: Lesson, language: str) -> list[Verdict]:
     return [
         prediction_verdict(run, lesson, step, language)
         for step in _answered(run, lesson)
-        if steps.index(_deciding_step(lesson, step)) <= steps.index(here)
+        if steps.index(deciding_step(lesson, step)) <= steps.index(here)
     ]
 
 
@@ -88,7 +88,8 @@ def _answered(run: Run, lesson: Lesson) -> list[Step]:
     return [step for step in steps if step.predict and f"{step.id}/predict" in run.answers]
 
 
-def _deciding_step(lesson: Lesson, step: Step) -> Step:
+def deciding_step(lesson: Lesson, step: Step) -> Step:
+    """Return the step at whose end the lab decides a prediction."""
     assert step.predict is not None
     return lesson.structure.step(step.predict.decided) or step
 

@@ -1,7 +1,8 @@
 // The words beside the picture: one thing at a time, and one button.
 
 import { h } from "preact";
-import { t } from "../words.js";
+import { later } from "../later.js";
+import { t, withWords } from "../words.js";
 import { debrief } from "./debrief.js";
 import { goOn, paragraphs, sentence } from "./parts.js";
 import { question } from "./question.js";
@@ -10,13 +11,26 @@ import { written } from "./texts.js";
 import { verdicts } from "./verdict.js";
 import { waiting } from "./waiting.js";
 
+let loaders = null;
+
+/** Only review questions and the ending need still pictures, so their code loads on demand. */
+function modules({ changed }) {
+  return (loaders ??= {
+    still: later(() => withWords(import("./still.js")), changed),
+    ending: later(() => withWords(import("./ending.js")), changed),
+  });
+}
+
 /** Draw what the learner's place in the lesson says. It fades in anew with each place. */
 export function column(page) {
   const { run } = page;
   const draw = run.told.done ? ending : run.told.waits ? ahead : PHASES[run.told.phase];
+  // The ending's code should be there when the last step ends.
+  if (run.told.number === run.told.of) modules(page).ending();
   return [
     h("button", { type: "button", class: "grip", key: "grip", "aria-expanded": String(!page.isAside), "aria-label": page.isAside ? t("Show text") : t("Show diagram"), onclick: () => page.turn("isAside") }),
-    h("div", { class: `phase ${run.told.phase}`, key: page.moment }, verdicts(run.told), draw(page)),
+    h("div", { class: `phase ${run.told.phase}`, key: page.moment }, !run.told.done && verdicts(run.told), draw(page)),
+    reviewPicture(page),
   ];
 }
 
@@ -60,12 +74,12 @@ function simplified(page) {
   ];
 }
 
-/** The lesson is over: on to the next one. */
+function reviewPicture(page) {
+  const { picture, from } = page.run.told.recall ?? {};
+  const module = picture && modules(page).still();
+  return module && h(module.StageStill, { key: picture.url, picture, from });
+}
+
 function ending(page) {
-  const { next, source } = page.run.lesson;
-  if (source === "incident") return [sentence(t("You found the cause and fixed it.")), h("a", { class: "main", href: next.href }, t("Try another incident"))];
-  return [
-    sentence(t("Done")),
-    next ? h("a", { class: "main", href: next.href }, t("Next: {title}", { title: next.title })) : h("a", { class: "main", href: "/" }, t("Go to the course")),
-  ];
+  return modules(page).ending()?.ending(page.run);
 }

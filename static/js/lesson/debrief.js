@@ -14,11 +14,13 @@ export function debrief(page) {
   return [
     sentence(score(all) || t("Your predictions and what happened")),
     h("ol", { class: "verdicts" }, all.map(({ step, result, question, right }) =>
-      h("li", { key: step, class: result },
+      h("li", { key: step },
         mark(result),
         h("div", null,
           h("p", null, written(questionOf(question), values, step)),
-          h("b", null, result === "untested" ? t("Not tested in your run") : written(right, values, step)))))),
+          result === "untested"
+            ? h("p", null, t("Not tested in your run"))
+            : h("p", null, result !== "correct" && `${t("Correct answer")}: `, h("b", null, written(right, values, step))))))),
     all.map(({ step }) => timeBar(run, step)),
     goOn(page),
   ];

@@ -15,18 +15,25 @@ export function question(page) {
   const { run, chosen } = page;
   const { told } = run;
   const asked = told.phase === "recall" && told.recall ? told.recall : run.phase;
-  const kicker = told.phase === "recall" && h("p", { class: "kicker" }, asked.from?.number ? t("From lesson {n}", { n: asked.from.number }) : t("From an earlier lesson"));
+  const kicker = told.phase === "recall" && h("p", { class: `kicker ${asked.picture ? "pictured" : ""}` }, asked.from?.number ? t("From lesson {n}", { n: asked.from.number }) : t("From an earlier lesson"));
   if (asked.verdict) return [kicker, verdict(asked.verdict), paragraphs(page, asked.after, "first", asked), goOn(page)];
   const answers = [...asked.answers, [UNKNOWN, [["text", t("I don’t know")]]]];
   const isShort = asked.answers.every(([, text]) => text.reduce((sum, [, said]) => sum + said.length, 0) <= SHORT);
   return [
     kicker,
-    told.wrong ? again(page) : paragraphs(page, asked.text, "last"),
+    asked.context?.length > 0 && background(page, asked),
+    told.wrong ? again(page) : paragraphs(page, asked.text, "last", asked),
     told.wrong && told.phase === "see" && page.evidence(),
     h("div", { class: `answers ${isShort ? "short" : ""}`, role: "radiogroup", "aria-label": t("Answers") },
       answers.map(([letter, text]) => answer(page, letter, text, chosen === letter))),
     decide(page),
   ];
+}
+
+/** The text that introduced a missed prediction. On a phone it starts closed, to leave room for the picture. */
+function background(page, { context, values, step }) {
+  return h("details", { class: "background", open: !page.isPhone },
+    h("summary", null, t("Background")), context.map((text) => h("p", null, written(text, values, step))));
 }
 
 /** After a wrong observation, say where to look and ask again. */

@@ -5,6 +5,7 @@ import { t } from "../words.js";
 import { splitAt } from "./sentences.js";
 import { written } from "./texts.js";
 
+const SHORT_QUESTION_WORDS = 4;
 const SHAPES = {
   correct: "M5.5 10.3l3 3 6-6.6",
   wrong: "M6.7 6.7l6.6 6.6m0-6.6l-6.6 6.6",
@@ -40,8 +41,12 @@ export function verdict({ step, phase, result, mine, right, said }, values = {})
     said && h("p", null, draw(said)));
 }
 
-/** Return the question at the end of a paragraph, without the sentences that set it up. */
-export const questionOf = (text) => splitAt(text, "last")[1];
+/** Return the question at the end of a paragraph. A short one, such as "What happens?", keeps the sentence before it. */
+export function questionOf(text) {
+  const [setup, question] = splitAt(text, "last");
+  const words = question.map(([, piece]) => piece).join("").split(" ");
+  return setup.length && words.length <= SHORT_QUESTION_WORDS ? [...splitAt(setup, "last")[1], ["text", " "], ...question] : question;
+}
 
 /** Return a sentence that counts the correct predictions, or "" if none was tested. */
 export function score(all) {

@@ -1,0 +1,41 @@
+// The end of a lesson or an incident. It fills the page with the recap, and offers what comes next.
+
+import { h } from "preact";
+import { t } from "../words.js";
+import { sentence } from "./parts.js";
+import { scoreLine, sections, summary } from "./recap.js";
+import { mark, verdicts } from "./verdict.js";
+
+const LAST_HINT = 3;
+
+export function ending(run) {
+  const { recap } = run.told;
+  const [title, subtitle] = run.lesson.source === "incident" ? incidentTitles(run.told) : [lessonTitle(run.lesson), recap.title];
+  return h("div", { class: "ending" },
+    h("header", null, mark("correct", true), h("div", null, sentence(title), h("p", null, subtitle)), scoreLine(recap)),
+    verdicts(run.told),
+    recap.rule.length > 0 && summary(recap, h("h3", null, t("The rule"))),
+    h("div", { class: "ending-sections" }, sections(recap).map(([heading, content]) => h("section", null, h("h3", null, heading), content))),
+    h("footer", null, nextSteps(run)));
+}
+
+const lessonTitle = ({ number }) => (number ? t("Lesson {n} complete", { n: number }) : t("You did it!"));
+
+/** The last hint applies the fix, so it doesn't count as finding the cause. */
+function incidentTitles({ hints, recap }) {
+  return Object.values(hints).some((n) => n >= LAST_HINT)
+    ? [t("The shop is working again."), t("You had help with this one. See how far you get on your own next time.")]
+    : [t("You found the cause and fixed it."), recap.title];
+}
+
+function nextSteps({ lesson: { next, source }, told: { keep } }) {
+  const main = (href, label) => h("a", { class: "main", href }, label);
+  const other = (href, label, props) => h("a", { class: "ending-other", href, ...props }, label);
+  if (keep) return [other(keep.download, t("Download your files"), { download: "" }), main(keep.lab, t("Open your lab"))];
+  if (source === "incident") return main(next.href, t("Try another incident"));
+  if (!next) return [other("/learned", t("What you’ve learned")), main("/", t("Go to the course"))];
+  return [
+    h("p", null, h("small", null, t("Up next · {m} min", { m: next.minutes })), next.sentence),
+    main(next.href, t("Next: {title}", { title: next.title })),
+  ];
+}

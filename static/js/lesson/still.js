@@ -1,0 +1,102 @@
+// Still pictures: one frame of a lesson's lab, drawn as its step draws it. clusterlab/lessons/stills.py serves them.
+
+import { Component, h, render } from "preact";
+import { Store } from "../state/store.js";
+import { loadStylesheet, stylesheetUrl } from "../stylesheet.js";
+import { t } from "../words.js";
+import { ViewPicker } from "./picture.js";
+
+await loadStylesheet("still");
+
+const PENDING = 202;
+const RETRY_MS = 2_000;
+/** The Nodes view's height, relative to its width. On a phone, the view chooses its own height. */
+const NODES_RATIO = 0.6;
+const PHONE_PX = 700;
+
+/** Draws a picture that `describe_still` describes. It's as tall as its content, unless its parent sets a height. */
+export class Still extends Component {
+  shouldComponentUpdate() {
+    return false;
+  }
+
+  render() {
+    return h("div", { class: "still-picture", "aria-busy": true, ref: (element) => (this.element = element) }, h("svg", { class: "still-nodes", role: "group", "aria-label": t("Cluster diagram") }, h("g")));
+  }
+
+  componentDidMount() {
+    this.views = new ViewPicker(this.element, () => this.draw());
+    // Drawing changes the height, which an observer must not do within the same frame.
+    this.observer = new ResizeObserver(() => requestAnimationFrame(() => this.draw()));
+    this.observer.observe(this.element);
+    this.load();
+  }
+
+  componentWillUnmount() {
+    this.observer.disconnect();
+    clearTimeout(this.timer);
+  }
+
+  async load() {
+    const response = await fetch(this.props.picture.url).catch(() => null);
+    const { at, tables, drawing } = (await response?.json().catch(() => null)) ?? {};
+    if (!this.element) return;
+    if (tables) {
+      this.store = new Store("viewer");
+      this.store.frame({ t: "snapshot", at, pace: { paused: true } }, tables);
+      this.fallback?.remove();
+      this.draw();
+      return;
+    }
+    if (drawing) this.fallback ??= this.element.appendChild(drawingElement(drawing));
+    if (!response || response.status === PENDING) this.timer = setTimeout(() => this.load(), RETRY_MS);
+    else this.element.ariaBusy = "false";
+  }
+
+  draw() {
+    const { store, views, props: { picture } } = this;
+    if (!store || !this.element?.clientWidth) return;
+    const isBare = store.settings.kind === "servers" && !picture.figures.length;
+    const figures = isBare ? [picture.shows.includes("layers") ? "layers" : "servers"] : picture.figures;
+    if (figures.length) views.drawFigures({ store, now: store.now(), lab: null, actions: null, explains: picture.explains, light: picture.light }, figures);
+    else views.draw({ store, subscription: { set() {} } }, picture, () => this.drawNodes());
+  }
+
+  async drawNodes() {
+    const { store, element, props: { picture: { shows, names, light } } } = this;
+    const { drawCalm } = await import("../diagram/calm.js");
+    const svg = element.querySelector(".still-nodes");
+    const width = element.clientWidth;
+    const places = drawCalm(svg.firstChild, store, store.now(), { width, height: width < PHONE_PX ? Infinity : width * NODES_RATIO, shows, names, light, actions: null });
+    svg.setAttribute("viewBox", `0 0 ${places.width} ${places.height}`);
+  }
+}
+
+/** The class names in drawings.css would clash with the page's, so a drawing gets a shadow root. */
+function drawingElement(markup) {
+  const element = Object.assign(document.createElement("div"), { className: "still-drawing" });
+  element.attachShadow({ mode: "open" }).innerHTML = `<link rel="stylesheet" href="${stylesheetUrl("drawings")}">${markup}`;
+  return element;
+}
+
+/** While it's mounted, a review question's picture takes the place of the live cluster. */
+export class StageStill extends Component {
+  render() {
+    return null;
+  }
+
+  componentDidMount() {
+    const { picture, from } = this.props;
+    this.stage = Object.assign(document.createElement("section"), { className: "review-stage", ariaLabel: from.title });
+    document.getElementById("place").after(this.stage);
+    render([
+      h("p", { class: "review-origin" }, h("span", null, from.number ? t("Review of lesson {n}", { n: from.number }) : t("From an earlier lesson")), h("b", null, from.title)),
+      h(Still, { picture }),
+    ], this.stage);
+  }
+
+  componentWillUnmount() {
+    render(null, this.stage);
+    this.stage.remove();
+  }
+}
