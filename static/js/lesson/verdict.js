@@ -24,7 +24,7 @@ export function mark(result, isDecorative = false) {
 }
 
 export function verdictCard(result, title, ...content) {
-  return h("div", { class: `verdict-card ${result}`, role: "status" }, h("b", { class: "verdict-title" }, mark(result, true), title), content);
+  return h("div", { class: `verdict-card ${result}`, role: "alert" }, h("b", { class: "verdict-title" }, mark(result, true), title), content);
 }
 
 /** Draw the verdicts that are due at the learner's position. */
