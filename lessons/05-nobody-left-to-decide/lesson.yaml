@@ -66,7 +66,7 @@ steps:
       speed: 60
       stops:
         - id: crashed
-          when: '!machine("worker-2").on && failing("pay") > 0'
+          when: '!machine("worker-2").on && !pods("pay").exists(p, p.running)'
           light: [worker-2, pod/pay]
     after: {light: [worker-2, pod/pay]}
 
@@ -143,7 +143,8 @@ steps:
         - add-worker
         - add-worker
         - add-worker
-        - kubectl scale deployment web --replicas=20
+        # Let the workers start first, so that all eight get pods.
+        - sleep 35 && kubectl scale deployment web --replicas=20
       for: 1m
       speed: 8
     after: {light: [cp-1]}

@@ -3,7 +3,7 @@ number: 6
 minutes: 11
 picture: three-not-four
 lab: {scenario: default, control_plane: 4}
-figures: [control-plane votes]
+figures: [control-plane count]
 earned: [pod, service, worker, control-plane, deployment, quorum, role-leader, vote]
 links:
   - concepts/overview/components
@@ -79,7 +79,7 @@ steps:
     start: first
     figures: [control-plane buildings]
     explanations: always
-    say: {light: [cp-1]}
+    say: {}
     predict:
       right: c
       outcomes:
@@ -100,7 +100,7 @@ steps:
 
   - id: five
     start: first
-    figures: [control-plane votes sizes]
+    figures: [control-plane count sizes]
     explanations: always
     do:
       control: any
@@ -124,6 +124,7 @@ steps:
     after: {}
 
   - id: island
+    # In this lab, cp-2 starts as the leader, so the leader is on the smaller side.
     start: new
     lab: {control_plane: 5}
     figures: [control-plane buildings election]

@@ -3,6 +3,7 @@
 - `small`: one slim card, for steps about something else.
 - `paths`: customers' requests and kubectl's changes, side by side. Put `workers` in the next row.
 - `taints`: each node's free CPU, its taints and the pods on it.
+- `count`: how many nodes can vote, against the quorum.
 - `votes`: the latest kubectl command, and which nodes voted for it.
 - `election`: the leader, and who voted for whom.
 - `buildings`: the nodes in two buildings, with the cable between them and a count for each.
@@ -17,7 +18,7 @@ from collections.abc import Iterator, Sequence
 from clusterlab.lessons.figures.figure import Figure, machine_names
 from simulation.projection.deltas import Tables
 
-OPTIONS = ("small", "paths", "taints", "votes", "election", "buildings", "sizes")
+OPTIONS = ("small", "paths", "taints", "count", "votes", "election", "buildings", "sizes")
 
 
 def _shows(tables: Tables, words: Sequence[str]) -> Iterator[str]:

@@ -1,26 +1,12 @@
 // Cables that something was done to, and how they are drawn: cut, one way only, late, lossy, held.
 
 import { h } from "preact";
+import { EVERYTHING } from "../state/links.js";
 import { t } from "../words.js";
 import { memberWay } from "./layout.js";
 import { chosen, circle, colour, path, rect, text, widthOf } from "./pen.js";
 
-const EVERYTHING = "*";
-
-/** Return what was done to the cable between two machines, whatever it was; null if nothing. */
-export function linkOf(state, a, b) {
-  const links = state.table("link");
-  return links[`${a}|${b}`] ?? links[`${b}|${a}`] ?? null;
-}
-
-/** Return what was done to all that leads to a machine. */
-export const networkOf = (state, name) => linkOf(state, EVERYTHING, name);
-
-/** Tell whether nothing at all goes between two machines. */
-export function cutBetween(state, a, b) {
-  return [linkOf(state, a, b), networkOf(state, a), networkOf(state, b)]
-    .some((link) => link?.cut && !link.one_way);
-}
+export { cutBetween, linkOf, networkOf } from "../state/links.js";
 
 /** Return in words what is wrong with a cable. */
 export function linkWords(link) {

@@ -1,6 +1,6 @@
 // What the `control-plane` figure reads from the lab's tables: connections, ballots and the latest change.
 
-import { cutBetween } from "../diagram/links.js";
+import { cutBetween } from "../state/links.js";
 
 export const nodesOf = (store) => Object.keys(store.table("machine")).filter((name) => store.table("machine")[name].role === "control-plane").sort();
 

@@ -5,15 +5,20 @@ import { quorumOf } from "../state/quorum.js";
 import { t } from "../words.js";
 import { state } from "./parts.js";
 
-/** Draw one seat for each voting node, filled from the left, with a line where the quorum is reached. */
-export function tally({ store, explains }, label, voters) {
+/**
+ * Draw one seat for each voting node, filled from the left, with a line where the quorum is reached.
+ * @param {boolean} [isBallot] whether the seats name their voters, as in an election
+ */
+export function tally({ store, explains }, label, voters, isBallot = false) {
   const { all, quorum } = quorumOf(store);
   const params = { n: voters.length, all, quorum };
-  return h("div", { class: `vote-count ${explains && voters.length < quorum ? "short" : ""}`, key: label },
-    h("div", { class: "title" }, h("span", { class: "kind" }, label),
-      h("b", { class: "num" }, explains ? t("{n} of {all}, needs {quorum}", params) : t("{n} of {all}", params))),
+  return h("div", { class: `vote-count ${isBallot ? "ballot" : ""}`, key: label },
+    h("span", { class: "kind" }, label),
+    h("b", { class: "num" }, explains ? t("{n} of {all}, needs {quorum}", params) : t("{n} of {all}", params)),
     h("div", { class: "seats", "aria-hidden": true }, Array.from({ length: all }, (_, seat) =>
-      h("span", { class: `seat ${voters[seat] ? "taken" : ""} ${explains && seat + 1 === quorum ? "decides" : ""}` }, h("span", null, voters[seat])))));
+      h("span", { class: `seat ${voters[seat] ? "taken" : ""}` },
+        voters[seat] && h("span", null, isBallot ? voters[seat] : "✓"),
+        explains && seat + 1 === quorum && h("i", null, !isBallot && h("small", null, t("quorum")))))));
 }
 
 export function changeCard(change, heading) {

@@ -6,9 +6,10 @@ import { t } from "../words.js";
 import { appCard, paths } from "./control-plane-paths.js";
 import { ballotOf, buildingsOf, changeOf, connectedVoters, nodesOf } from "./control-plane-state.js";
 import { changeCard, sizes, tally } from "./control-plane-votes.js";
-import { named, podTile, podsOf, state, thing } from "./parts.js";
+import { named, podsOf, state, thing } from "./parts.js";
+import { podBlock } from "./workers-parts.js";
 
-const OPTIONS = ["small", "paths", "taints", "votes", "election", "buildings", "sizes"];
+const OPTIONS = ["small", "paths", "taints", "count", "votes", "election", "buildings", "sizes"];
 const ICONS = {
   power: "M12 5v7M8 7.5a6 6 0 1 0 8 0",
   server: "M6 6.5h12v4.5H6zM6 13h12v4.5H6zM8.5 8.75h.1M8.5 15.25h.1",
@@ -47,7 +48,7 @@ function planeCard(view, size, showsLeader, ...content) {
 const powerWord = ({ power }) => ({ on: "", booting: t("Booting") })[power] ?? t("Off");
 
 function smallPlane(view) {
-  return planeCard(view, "small", false, h("div", { class: "cp-nodes" }, nodesOf(view.store).map((name) => {
+  return planeCard(view, "slim", false, h("div", { class: "cp-nodes" }, nodesOf(view.store).map((name) => {
     const word = powerWord(view.store.table("machine")[name]);
     return thing(view, "Node", name, { class: `card cp-node ${word ? "off" : ""}` }, h("b", null, name), word && h("small", null, word));
   })));
@@ -60,9 +61,11 @@ function largePlane(view, options) {
   const votersFor = (candidate) => names.filter((name) => ballotOf(store, name) === candidate);
   return planeCard(view, "large", options.election,
     options.votes && changeCard(change, t("Change")),
-    h("div", { class: "cp-nodes" }, names.map((name) => (options.taints ? host(view, name) : member(view, name, options, change)))),
-    options.election && names.map((name) => tally(view, t("Votes for {name}", { name }), votersFor(name))),
-    options.votes && (change?.voters.length
+    options.taints
+      ? h("div", { class: "cp-nodes worker-list small" }, names.map((name) => host(view, name)))
+      : h("div", { class: "cp-nodes" }, names.map((name) => member(view, name, options, change))),
+    options.election && names.map((name) => tally(view, t("Votes for {name}", { name }), votersFor(name), true)),
+    (options.count || options.votes) && (change?.voters.length
       ? tally(view, t("Votes for this change"), change.voters.filter((name) => store.table("member")[name]?.votes))
       : tally(view, t("Nodes that can vote"), connectedVoters(store, names))));
 }
@@ -74,7 +77,7 @@ function buildings(view, options) {
     h("div", { class: `card plane building ${accepts(store, names) ? "" : "bad"}` },
       h("div", { class: "title" }, h("b", null, t("Building {name}", { name: "AB"[side] })), status(store, names, true)),
       h("div", { class: "cp-nodes" }, names.map((name) => member(view, name, options))),
-      tally(view, t("Nodes in reach"), connectedVoters(store, names))));
+      tally(view, t("Connected nodes"), connectedVoters(store, names))));
   const cable = h("div", { class: `cable ${isCut ? "cut" : ""}` }, h("small", null, t("Cable")), h("i", null, isCut && "✕"), isCut && state("bad", t("cut")));
   return named(view, ["control-plane"], { class: "campus" }, heading(view), first, second && [cable, second]);
 }
@@ -107,9 +110,9 @@ function member(view, name, options, change) {
 function host(view, name) {
   const { taints = [], allocatable_cpu: cpu = 0, requested_cpu: requested = 0 } = view.store.table("node")[name] ?? {};
   const pods = podsOf(view).filter((key) => view.store.table("pod")[key].node === name);
-  return named(view, [name], { key: name, class: "card" },
+  return named(view, [name], { key: name, class: "card host" },
     thing(view, "Node", name, { class: "title", names: [] },
       h("b", null, name), h("small", null, t("{n} cores free", { n: ((cpu - requested) / 1000).toFixed(1) }))),
     taints.length ? state("warn", `⊘ ${t("Taint")}`, "taint") : state("ok", t("No taint"), "taint"),
-    h("div", { class: "pods" }, pods.map((key) => podTile(view, key))));
+    h("div", { class: "slots" }, pods.map((key) => podBlock(view, key))));
 }
