@@ -3,7 +3,7 @@
 from django.urls import include, path
 
 from clusterlab.labs import views
-from clusterlab.lessons import preview, project_download
+from clusterlab.lessons import preview, project_download, stills
 from clusterlab.lessons import views as lessons
 
 urlpatterns = [
@@ -12,6 +12,7 @@ urlpatterns = [
     path("lesson/<str:name>/start", lessons.start, name="lesson-start"),
     path("lesson/<str:name>/act", lessons.act, name="lesson-act"),
     path("lesson/<str:name>/written", preview.poll_changes, name="lesson-written"),
+    path("lesson/<str:name>/still/<str:step>/<str:phase>", stills.still, name="lesson-still"),
     path("incident", lessons.incident, name="incident"),
     path("learned", lessons.learned, name="learned"),
     path("course/code", lessons.code, name="course-code"),
