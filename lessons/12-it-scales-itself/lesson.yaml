@@ -163,6 +163,7 @@ steps:
       terminal: >-
         kubectl get --raw
         /apis/custom.metrics.k8s.io/v1beta1/namespaces/default/services/web/http_requests_per_second
+        | jq '.items[] | {metricName, value}'
     after: {}
 
   - id: per-pod
@@ -204,7 +205,7 @@ steps:
     run:
       acts:
         - kubectl autoscale deployment web --cpu=50% --min=4 --max=20
-        - load 500/s http://shop.local/
+        - load 600/s http://shop.local/
       for: 3m
       speed: 15
       values:

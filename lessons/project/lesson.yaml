@@ -144,5 +144,5 @@ steps:
       limit: 3m
       speed: 10
     after: {}
-    rule: {about: again/after}
+    rule: {about: route/after}
     simplified: {}

@@ -33,11 +33,11 @@ export function metricOf({ autoscaler, rate }) {
   return { ...metricOf({ autoscaler: null, rate }), sum, fromSum, label: sum.metric, formatSum: number };
 }
 
-/** Say what the autoscaler will do next. */
+/** Return one or two sentences about what the autoscaler will do next. */
 export function statusOf({ autoscaler, pods }, sum, now) {
-  if (!autoscaler) return many("The Deployment asks for {n} pod.", "The Deployment asks for {n} pods.", pods.length);
+  if (!autoscaler) return [many("The Deployment asks for {n} pod.", "The Deployment asks for {n} pods.", pods.length)];
   const next = autoscaler.next_at === null ? "" : t("Next check in {n} s.", { n: Math.max(0, Math.ceil((autoscaler.next_at - now) / 1000)) });
-  return `${verdict(autoscaler, sum, pods)} ${next}`.trim();
+  return [verdict(autoscaler, sum, pods), next].filter(Boolean);
 }
 
 function verdict(autoscaler, sum, pods) {

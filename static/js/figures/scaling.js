@@ -28,9 +28,9 @@ export function draw(view, name) {
       h("div", { class: "bars" },
         Array.from({ length: slots }, (_, i) => (pods[i] ? bar(view, pods[i], metric) : h("div", { key: i, class: "slot" }))),
         metric.target > 0 && h("i", { key: "target", class: "target", style: `bottom:${metric.heightOf(metric.target)}%` }))),
-    named(view, ["formula"], { class: "card sum" },
+    named(view, ["formula"], { class: `sum ${autoscaler ? "card" : ""}` },
       metric.sum && !metric.sum.trouble && formula(metric),
-      h("p", null, statusOf(scaling, metric.sum, view.now))));
+      h("p", null, statusOf(scaling, metric.sum, view.now).map((sentence) => [h("span", null, sentence), " "]))));
 }
 
 /** The slider can be dragged while a task highlights the customers. */
