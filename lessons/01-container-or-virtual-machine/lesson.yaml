@@ -1,16 +1,63 @@
 # The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 1
-minutes: 8
+minutes: 10
 picture: container-or-vm
 lab: {scenario: ./two-servers.yaml}
+figures: [servers memory]
 earned: [container]
 links:
   - docker/get-started/docker-concepts/the-basics/what-is-a-container
   - concepts/containers
 
 steps:
+  - id: conflict
+    start: new
+    lab: {scenario: ./one-library.yaml}
+    figures: [servers libraries server-a]
+    say: {light: [pod/chat]}
+    predict:
+      right: b
+      outcomes:
+        a: 'container("server-a/blog").running && container("server-a/chat").running'
+        b: '!container("server-a/blog").running && container("server-a/chat").running'
+        c: 'container("server-a/blog").running && !container("server-a/chat").running'
+    run:
+      acts:
+        - docker exec blog sh -c 'echo 3 > /libraries/Flask'
+        - docker restart -t 0 blog chat
+      for: 2s
+      speed: 1
+    after: {light: [pod/blog]}
+
+  - id: boxed
+    figures: [servers libraries]
+    do:
+      terminal: docker -c server-b run -d --name blog shop.local/blog
+    run:
+      until: 'container("server-b/blog").running'
+      limit: 30s
+      speed: 1
+    after: {light: [server-b]}
+
+  - id: together
+    figures: [servers libraries]
+    predict:
+      right: a
+      outcomes:
+        a: 'container("server-b/blog").running && container("server-b/chat").running'
+        b: '!container("server-b/blog").running && container("server-b/chat").running'
+        c: '!container("server-b/chat").running'
+    do:
+      terminal: docker -c server-b run -d --name chat shop.local/chat
+    run:
+      until: 'container("server-b/chat").running && container("server-b/chat").age >= 1'
+      limit: 30s
+      speed: 1
+    after: {light: [server-b]}
+
   - id: two
-    say: {light: [server-a, server-b]}
+    start: new
+    say: {}
 
   - id: sixth
     predict:
@@ -60,13 +107,15 @@ steps:
     after: {light: [server-a]}
 
   - id: kernel
+    figures: [servers memory server-b]
     do:
       terminal: docker -c server-b run --rm alpine uname -r
     run: {for: 3s, speed: 1}
     see: {right: b}
-    after: {}
+    after: {light: [system]}
 
   - id: ends
+    figures: [servers memory server-b]
     predict:
       right: b
       outcomes:
@@ -79,11 +128,11 @@ steps:
     run:
       for: 10s
       speed: 4
-    after: {}
+    after: {light: [pod/hello]}
 
   - id: told
-    debrief: [sixth, full, ends]
-    rule: {}
+    debrief: [conflict, together, sixth, full, ends]
+    rule: {about: full/after}
 
   - id: smaller
     start: new

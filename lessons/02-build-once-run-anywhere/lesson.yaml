@@ -1,9 +1,9 @@
 # The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 2
-minutes: 9
+minutes: 11
 picture: build-once
 lab: {scenario: ./laptop-and-server.yaml}
-shows: [layers]
+figures: [layers registry server]
 earned: [image, registry]
 links:
   - docker/get-started/docker-concepts/the-basics/what-is-an-image
@@ -13,10 +13,34 @@ links:
 
 steps:
   - id: laptop
+    figures: [layers code server]
     say: {light: [laptop]}
-    recall: {right: b}
+    recall: {right: b, about: container-or-virtual-machine/sixth/after}
+
+  - id: page
+    figures: [layers code]
+    do:
+      control: editor shop.py
+      line: <h1>
+      goal: >-
+        home_page("shop.py", 8080) != ""
+        && !(file("shop.py").contains("<h1>My shop</h1>") && file("shop.py").contains("<p>Shoes for every day.</p>"))
+      near:
+        broken: 'home_page("shop.py", 8080) == ""'
+      solution:
+        # This writes the whole file, so it also fixes broken code.
+        - >-
+          printf 'from flask import Flask\n\nPAGE = """\n<h1>Corner Shoes</h1>\n<p>Shoes for every day.</p>\n"""\n\napp
+          = Flask(__name__)\n\n\n@app.route("/")\ndef home():\n    return PAGE\n\n\napp.run(host="0.0.0.0",
+          port=8080)\n' > shop.py
+      also:
+        - [sed -i 's/Shoes for every day/Fresh bread/' shop.py]
+      half:
+        broken: [sed -i 's/PAGE = """/PAGE = /' shop.py]
+    after: {light: [code]}
 
   - id: build
+    figures: [layers dockerfile image]
     predict:
       right: c
       outcomes:
@@ -34,6 +58,7 @@ steps:
     after: {light: [image]}
 
   - id: push
+    figures: [layers image registry]
     do:
       terminal: docker push shop.local/shop:1
     run:
@@ -43,6 +68,7 @@ steps:
     after: {light: [registry]}
 
   - id: start
+    figures: ["browser http://server:8080/", layers registry server]
     predict:
       right: b
       outcomes:
@@ -57,7 +83,7 @@ steps:
       until: 'container("shop").serves'
       limit: 1m
       speed: 1
-    after: {light: [server]}
+    after: {light: [browser]}
 
   - id: line
     predict:
@@ -70,15 +96,16 @@ steps:
         d: 'work("server/pull").layers == 0'
     run:
       acts:
-        - sed -i 's/Welcome/Welcome, open until 6/' shop.py
+        - sed -i 's|return |return "<mark>Open until 6</mark>" + |' shop.py
         - docker build -q -t shop.local/shop:2 .
         - docker push -q shop.local/shop:2
       until: 'work("laptop/push").image.contains("shop:2") && work("laptop/push").done'
       limit: 1m
       speed: 0.25
-    after: {light: [registry, server]}
+    after: {light: [registry]}
 
   - id: fetch
+    figures: ["browser http://server:8081/", layers registry server]
     do:
       terminal: docker -c server run -d --name shop2 -p 8081:8080 shop.local/shop:2
       speed: 0.25
@@ -90,10 +117,11 @@ steps:
     after: {light: [server]}
 
   - id: same
+    figures: ["browser http://server:8081/", layers registry server]
     predict:
       right: b
       outcomes:
-        a: 'container("shop2").answer.contains("until 9")'
+        a: 'container("shop2").serves && !container("shop2").answer.contains("until 6")'
         b: 'container("shop2").answer.contains("until 6")'
         c: '!container("shop2").serves'
       beliefs: {a: [5]}
@@ -111,18 +139,19 @@ steps:
             work("laptop/build").age <= seconds() && work("laptop/push").age <= work("laptop/build").age
             && work("laptop/push").done
           light: [registry]
-      values: {said: 'container("shop2").answer'}
-    after: {light: [server]}
+    after: {light: [browser]}
 
   - id: orders
+    figures: [layers server]
     run:
       acts: [docker -c server exec shop2 sh -c 'echo 3 pairs of shoes > /app/orders']
       until: 'container("shop2").files.size() > 0'
       limit: 10s
       speed: 1
-    after: {light: [server]}
+    after: {light: [pod/shop2]}
 
   - id: gone
+    figures: [layers server]
     predict:
       right: c
       outcomes:
@@ -137,11 +166,11 @@ steps:
       until: 'container("shop3").serves'
       limit: 1m
       speed: 1
-    after: {}
+    after: {light: [pod/shop3]}
 
   - id: told
     debrief: [build, start, line, same, gone]
-    rule: {}
+    rule: {about: line/after}
 
   - id: cart
     start: new

@@ -1,17 +1,17 @@
 # The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 3
-minutes: 8
+minutes: 12
 picture: who-repairs
 lab: {scenario: ./three-servers.yaml}
-shows: [users]
+figures: [servers users]
 links:
   - docker/engine/containers/start-containers-automatically
   - concepts/overview
 
 steps:
   - id: evening
-    say: {light: [server-a]}
-    recall: {right: c}
+    say: {light: [pod/web]}
+    recall: {right: c, about: build-once-run-anywhere/orders/after}
 
   - id: crash
     predict:
@@ -36,7 +36,7 @@ steps:
     run:
       for: 2s
       speed: 0.5
-    after: {light: [server-a]}
+    after: {light: [pod/web]}
 
   - id: night
     predict:
@@ -69,10 +69,12 @@ steps:
     after: {light: [server-b, server-c]}
 
   - id: help
-    names: [all]
     do:
       control: terminal
       draft: docker -c server-a run -d --name web -p 8080:8080 --restart always shop.local/web:1.4
+      commands:
+        - docker -c server-b run -d --name web -p 8080:8080 --restart always shop.local/web:1.4
+        - docker -c server-c run -d --name web -p 8080:8080 --restart always shop.local/web:1.4
       goal: 'answers("shop.local/") && !machine("server-a").on'
       near:
         back: 'machine("server-a").on || machine("server-a").booting'
@@ -102,7 +104,7 @@ steps:
         no-power: [docker -c server-a run -d --name web -p 8080:8080 --restart always shop.local/web:1.4]
         no-image: [docker -c server-b run web]
         back: [power-on server-a]
-    after: {light: [server-b]}
+    after: {light: [serving]}
 
   - id: morning
     predict:
@@ -118,14 +120,42 @@ steps:
       until: 'container("server-a/web").requests > 0'
       limit: 2m
       speed: 8
-    after: {light: [server-a, server-b]}
+    after: {light: [serving]}
+
+  - id: script
+    start: new
+    lab: {scenario: ./deploy-script.yaml}
+    figures: [servers]
+    do:
+      terminal: sh deploy.sh
+    run:
+      until: 'containers("").filter(c, c.serves).size() == 6'
+      limit: 1m
+      speed: 4
+    after: {}
+
+  - id: weeks
+    figures: [servers]
+    predict:
+      right: c
+      outcomes:
+        a: 'containers("").size() > 6'
+        b: 'containers("").size() == 6 && containers("").all(c, c.running)'
+        c: 'containers("").filter(c, c.running).size() == 4'
+    run:
+      acts: [power-off server-b]
+      for: 10m
+      speed: 100
+    after: {light: [server-b]}
 
   - id: told
-    debrief: [crash, night, morning]
-    rule: {}
+    figures: [servers]
+    debrief: [crash, night, morning, weeks]
+    rule: {about: night/after}
 
   - id: room
     start: new
+    figures: [servers memory]
     predict:
       right: c
       outcomes:
@@ -144,5 +174,35 @@ steps:
       until: 'containers("server-a").filter(c, c.oom).size() == 2'
       limit: 30s
       speed: 0.25
-    after: {}
+    after: {light: [server-a]}
     simplified: {}
+
+  - id: kubernetes
+    start: new
+    lab: {adds: ./same-night.yaml}
+    figures: [traffic plain web, workers web]
+    say: {light: [pod/web]}
+    predict:
+      right: b
+      outcomes:
+        a: 'answers("web") && seconds("kubernetes") < 10'
+        b: 'answers("web") && seconds("kubernetes") >= 10'
+        c: '!answers("web")'
+    do:
+      control: power worker-1
+      goal: '!machine("worker-1").on'
+      near:
+        other: '!machine("worker-2").on || !machine("worker-3").on'
+      solution: [power-off worker-1]
+      half:
+        other: [power-off worker-2]
+    run:
+      until: 'answers("web") && pods("web").exists(p, p.ready && p.node != "worker-1")'
+      limit: 15m
+      speed: 40
+      stops:
+        - id: noticed
+          when: 'node("worker-1").status == "NotReady"'
+          light: [worker-1]
+      values: {lost: 'failed("web", "kubernetes")'}
+    after: {light: [new-pods]}

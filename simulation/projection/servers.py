@@ -6,6 +6,7 @@ Everything is the actual state, except for a container's state, which is what it
 from typing import Any
 
 from simulation.containers import dockerfile, engine, published_ports, virtual_machines
+from simulation.containers.docker_container import base_profile_of, exec_context_of
 from simulation.containers.images.profiles import parse_reference
 from simulation.containers.process_model import process_model_of
 from simulation.kube.world import World
@@ -22,6 +23,10 @@ from simulation.machines.machine import BOOTING, SYSTEM_MEMORY, VIRTUAL, Machine
 
 Row = dict[str, Any]
 Rows = dict[str, Row]
+SHOWN_VERSION_LENGTH = 12
+REQUIREMENTS = "/app/requirements.txt"
+LIBRARIES = "/libraries"
+"""An image entry can pin versions in REQUIREMENTS. Each file in this folder holds a library's installed version."""
 
 
 def server_tables(world: World) -> dict[str, Rows]:
@@ -128,7 +133,26 @@ def _container(world: World, machine: Machine, each: Container) -> Row:
         "oom": each.out_of_memory,
         "restarts": each.restarts,
         "own": sorted(path for path, text in each.files.items() if text is not None),
+        "libraries": _libraries(world, machine, each),
     }
+
+
+def _libraries(world: World, machine: Machine, container: Container) -> list[Row]:
+    """Return the library versions that a container's app requires, and the ones that it finds."""
+    requirements = base_profile_of(world, machine, container).files.get(REQUIREMENTS)
+    if not requirements:
+        return []
+    files = exec_context_of(world, machine, container).files
+    is_shared = any(root == LIBRARIES for _, root in container.spec.volumes)
+    return [
+        {
+            "name": name,
+            "required": version,
+            "found": files.get(f"{LIBRARIES}/{name}", "").strip()[:SHOWN_VERSION_LENGTH],
+            "is_shared": is_shared,
+        }
+        for name, _, version in (line.partition("==") for line in requirements.split())
+    ]
 
 
 def _takes(world: World, machine: Machine, each: Container) -> int:

@@ -6,7 +6,15 @@
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from simulation.containers import docker_requests, engine, published_ports, virtual_machines
+from simulation.containers import (
+    docker_requests,
+    engine,
+    packages,
+    published_ports,
+    virtual_machines,
+)
+from simulation.containers.languages.commands import analyze
+from simulation.containers.languages.program import Context, Program
 from simulation.docker.lookup import find_image
 from simulation.kernel.units import MIB, SECOND
 from simulation.lab.conditions.fields import Fact, Facts, Field
@@ -140,10 +148,21 @@ def file(facts: Facts, name: str) -> str:
     return facts.world.outside.files.get(name, "")
 
 
+def home_page(facts: Facts, name: str, port: int) -> str:
+    """Return the page that a Flask app in a terminal file would serve at `/` on a public port, or else ""."""
+    files = {f"/{name}": file(facts, name), packages.python_package_path("flask"): ""}
+    program = analyze(("python", name), Context(files, {}, "/", "", knows_files=True), Program())
+    if program is None or not program.listens or (program.host, program.port) != ("0.0.0.0", port):
+        return ""
+    response = next((route.respond() for route in program.routes if route.path == "/"), None)
+    return response.body if response is not None and response.code == 200 else ""
+
+
 FUNCTIONS: dict[str, Callable[..., Any]] = {
     "container": container,
     "containers": containers,
     "file": file,
+    "home_page": home_page,
     "image": image,
     "server": server,
     "work": work,

@@ -89,7 +89,7 @@ function server(draws, name) {
     shelf(draws, place, tenants.ended, name));
 }
 
-const gibibytes = (bytes) => (Math.round((bytes / GIB) * 10) / 10).toLocaleString();
+export const gibibytes = (bytes) => (Math.round((bytes / GIB) * 10) / 10).toLocaleString();
 
 /** Say of a server what is not as it should be, or else how much of its memory is taken. */
 function statusOf(row, machine, isNarrow) {
@@ -101,7 +101,7 @@ function statusOf(row, machine, isNarrow) {
   return { said: isNarrow ? t("{used} of {all} GiB", amounts) : t("{used} of {all} GiB memory", amounts), ink: used / row.memory > FULL ? "warn-text" : "text2" };
 }
 
-function counted(things) {
+export function counted(things) {
   const machines = things.filter((each) => each.isVirtual).length;
   const containers = things.length - machines;
   return [

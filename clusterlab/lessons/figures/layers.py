@@ -1,0 +1,30 @@
+"""`layers [PART…]`: how an image gets from the server that builds it to the server that runs it.
+
+The parts are `code`, `dockerfile`, `image`, `registry` and `server`. The default is all of them but `code`.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from clusterlab.lessons.figures.figure import Figure
+from simulation.projection.deltas import Tables
+
+PARTS = ("code", "dockerfile", "image", "registry", "server")
+
+
+def _shows(tables: Tables, words: Sequence[str]) -> Iterator[str]:
+    servers = tables.get("server", {})
+    if not servers:
+        return
+    parts = set(words or PARTS[1:])
+    builder = next((name for name, row in servers.items() if row["context"]), min(servers))
+    target = min((name for name in servers if name != builder), default=builder)
+    yield from parts - {"server"}
+    if parts - {"registry", "server"}:
+        yield builder
+    if "server" in parts:
+        yield target
+        containers = tables["container"].values()
+        yield from (f"pod/{row['name']}" for row in containers if row["server"] == target)
+
+
+FIGURE = Figure(_shows, options=PARTS)

@@ -1,0 +1,28 @@
+"""`servers [OPTION…] [SERVER…]`: servers without Kubernetes, and their containers.
+
+`users` adds the customers' traffic. `memory` draws containers and virtual machines as large as their memory.
+`libraries` compares the library versions that each app requires with the ones that it finds. To highlight the
+containers that get traffic, use the name `serving`. The name `system` highlights the operating system.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from clusterlab.lessons.figures.figure import Figure
+from simulation.projection.deltas import Tables
+
+
+def _shows(tables: Tables, words: Sequence[str]) -> Iterator[str]:
+    known = tables.get("server", {})
+    servers = [word for word in words if word in known] or list(known)
+    yield from servers
+    for row in tables.get("container", {}).values():
+        if row["server"] in servers:
+            yield f"pod/{row['name']}"
+    if "users" in words:
+        yield from ("users", "serving")
+    if "memory" in words:
+        yield "system"
+        yield from (name for name, row in tables.get("vm", {}).items() if row["host"] in servers)
+
+
+FIGURE = Figure(_shows, takes_names=True)

@@ -1,0 +1,37 @@
+// Servers and containers, as both the `servers` and the `layers` figure draw them.
+
+import { h } from "preact";
+import { COLOUR } from "../diagram/phases.js";
+import { glyph } from "../diagram/pods.js";
+import { lookOfContainer, stateWord } from "../diagram/servers.js";
+import { t } from "../words.js";
+import { named, state, thing } from "./parts.js";
+
+/** Draw the symbol of a status, such as "ok" or "bad". */
+export const statusIcon = (look) => h("svg", { class: "status-icon", viewBox: "-7 -7 14 14", "aria-hidden": true }, glyph(0, 0, look));
+
+/** Return the containers of a server with their keys, oldest first. */
+export function containersOn(store, server) {
+  return Object.entries(store.table("container")).filter(([, row]) => row.server === server)
+    .map(([key, row]) => ({ ...row, key })).sort((a, b) => a.created - b.created || a.name.localeCompare(b.name));
+}
+
+/** Draw a server's card. `note` follows its name, unless there's a problem to report. */
+export function serverCard(view, name, note, ...content) {
+  const { power, cut } = view.store.table("machine")[name];
+  const problem = { off: state("bad", t("powered off")), booting: state("warn", t("starting")) }[power] ?? (cut && state("bad", t("network cut")));
+  return named(view, [name], { key: name, class: `card server ${power === "off" ? "off" : ""}` },
+    thing(view, "Machine", name, { class: "title", names: [] }, h("b", null, name), problem || (note && h("small", null, note))),
+    content);
+}
+
+/** Draw a container's box, with its status icon and then `content`. `props.look` overrides the status. */
+export function containerBox(view, row, { look = lookOfContainer(row), ...props }, ...content) {
+  const label = [row.name, row.image, stateWord(row)].join(", ");
+  return thing(view, "Container", row.key, {
+    title: label, ...props, class: `box ${look} ${props.class ?? ""}`, style: `--ink:var(--${COLOUR[look]});--fill:var(--${COLOUR[look]}-soft);${props.style ?? ""}`,
+  }, statusIcon(look), content);
+}
+
+/** Draw a container's state in Docker's words. */
+export const containerState = (row) => h("small", null, row.oom && !row.alive ? t("out of memory") : stateWord(row));
