@@ -23,7 +23,7 @@ def _shows(tables: Tables, words: Sequence[str]) -> Iterator[str]:
         yield builder
     if "server" in parts:
         yield target
-        containers = tables["container"].values()
+        containers = tables.get("container", {}).values()
         yield from (f"pod/{row['name']}" for row in containers if row["server"] == target)
 
 
