@@ -32,7 +32,7 @@ steps:
   - id: boxed
     figures: [servers libraries]
     do:
-      terminal: docker -c server-b run -d --name blog shop.local/blog
+      terminal: docker -c server-b run -d --name blog team.local/blog
     run:
       until: 'container("server-b/blog").running'
       limit: 30s
@@ -48,7 +48,7 @@ steps:
         b: '!container("server-b/blog").running && container("server-b/chat").running'
         c: '!container("server-b/chat").running'
     do:
-      terminal: docker -c server-b run -d --name chat shop.local/chat
+      terminal: docker -c server-b run -d --name chat team.local/chat
     run:
       until: 'container("server-b/chat").running && container("server-b/chat").age >= 1'
       limit: 30s

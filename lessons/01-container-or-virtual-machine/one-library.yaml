@@ -4,7 +4,7 @@ title: Two apps and one library
 servers: [{name: server-a}, {name: server-b}]
 server: {cpu: "4", memory: 8Gi}
 images:
-  - name: shop.local/blog
+  - name: team.local/blog
     base: alpine
     kind: shell
     size: 20Mi
@@ -18,11 +18,11 @@ images:
         if [ "$found" != "$required" ]; then echo "error: requires $required, but found $found"; exit 1; fi
         echo "started with $found"
         sleep infinity
-  - name: shop.local/chat
-    extends: shop.local/blog
+  - name: team.local/chat
+    extends: team.local/blog
     files: {/app/requirements.txt: Flask==3, /libraries/Flask: "3"}
 runs:
-  - docker run -d --name blog -v libraries:/libraries shop.local/blog
-  - docker run -d --name chat -v libraries:/libraries shop.local/chat
-  - docker -c server-b pull shop.local/blog
-  - docker -c server-b pull shop.local/chat
+  - docker run -d --name blog -v libraries:/libraries team.local/blog
+  - docker run -d --name chat -v libraries:/libraries team.local/chat
+  - docker -c server-b pull team.local/blog
+  - docker -c server-b pull team.local/chat

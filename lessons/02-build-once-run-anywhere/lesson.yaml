@@ -58,7 +58,7 @@ steps:
     after: {light: [image]}
 
   - id: push
-    figures: [layers image registry]
+    figures: [layers image registry server]
     do:
       terminal: docker push shop.local/shop:1
     run:

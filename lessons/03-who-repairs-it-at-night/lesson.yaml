@@ -194,6 +194,8 @@ steps:
       near:
         other: '!machine("worker-2").on || !machine("worker-3").on'
       solution: [power-off worker-1]
+      also:
+        - [shut-down worker-1, wait 60s]
       half:
         other: [power-off worker-2]
     run:
