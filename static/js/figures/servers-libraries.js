@@ -6,7 +6,7 @@ import { state } from "./parts.js";
 import { containerBox, containersOn, serverCard } from "./servers-parts.js";
 
 /** Version numbers are colored in turn, so that equal versions look the same. */
-const COLORS = ["l-2", "l-0", "l-4"];
+const COLORS = ["l-2", "l-0", "raft"];
 
 const library = (name, version, note) =>
   h("span", { class: "library", style: `--lane:var(--${COLORS[Number.parseInt(version, 10) % COLORS.length] ?? "l-5"})` },
