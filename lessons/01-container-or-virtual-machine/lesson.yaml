@@ -95,6 +95,7 @@ steps:
       control: fill server-b shop.local/catalog
       # Too little memory is left for another copy.
       goal: 'server("server-b").free < 256'
+      holds: 1s
       near:
         other-server: '!server("server-b").on'
       values: {copies: 'server("server-b").containers'}

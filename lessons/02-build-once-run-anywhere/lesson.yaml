@@ -58,7 +58,7 @@ steps:
     after: {light: [image]}
 
   - id: push
-    figures: [layers image registry server]
+    figures: [layers image registry]
     do:
       terminal: docker push shop.local/shop:1
     run:
@@ -68,7 +68,7 @@ steps:
     after: {light: [registry]}
 
   - id: start
-    figures: ["browser http://server:8080/", layers registry server]
+    figures: ["browser http://server:8080/ later", layers registry server]
     predict:
       right: b
       outcomes:
@@ -105,7 +105,7 @@ steps:
     after: {light: [registry]}
 
   - id: fetch
-    figures: ["browser http://server:8081/", layers registry server]
+    figures: [layers registry server, "browser http://server:8081/ later"]
     do:
       terminal: docker -c server run -d --name shop2 -p 8081:8080 shop.local/shop:2
       speed: 0.25
@@ -117,7 +117,7 @@ steps:
     after: {light: [server]}
 
   - id: same
-    figures: ["browser http://server:8081/", layers registry server]
+    figures: [layers registry server, "browser http://server:8081/"]
     predict:
       right: b
       outcomes:
@@ -139,7 +139,7 @@ steps:
             work("laptop/build").age <= seconds() && work("laptop/push").age <= work("laptop/build").age
             && work("laptop/push").done
           light: [registry]
-    after: {light: [browser]}
+    after: {light: [registry]}
 
   - id: orders
     figures: [layers server]
