@@ -33,11 +33,11 @@ steps:
       stops:
         - id: dark
           when: '!machines("control-plane").exists(m, m.on)'
-          light: [service/web, service/pay]
+          light: [control-plane]
       values:
-        served: 'answered("web") + answered("cart") + answered("pay")'
+        served: 'answered("web") + answered("pay")'
     see: {right: c}
-    after: {light: [users, service/web, service/pay]}
+    after: {}
 
   - id: wish
     predict:
@@ -67,6 +67,8 @@ steps:
       stops:
         - id: crashed
           when: '!machine("worker-2").on && !pods("pay").exists(p, p.running)'
+          # The kubelet has noticed the crash by then, and hasn't restarted the container yet.
+          holds: 300ms
           light: [worker-2, pod/pay]
     after: {light: [worker-2, pod/pay]}
 
