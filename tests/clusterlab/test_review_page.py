@@ -1,6 +1,8 @@
 """What was learned can be looked up, and nothing that is still to be found out stands there."""
 
+import json
 from datetime import UTC, datetime
+from typing import Any
 
 import pytest
 from django.test import Client
@@ -14,6 +16,11 @@ DONE = {"step": "", "phase": "", "done_at": datetime(2026, 3, 1, tzinfo=UTC)}
 
 def page_of(learner: Learner) -> str:
     return learner.client.get("/learned").content.decode()
+
+
+def recaps_of(learner: Learner) -> Any:
+    script = page_of(learner).partition('<script id="recaps" type="application/json">')[2]
+    return json.loads(script.partition("</script>")[0])
 
 
 def test_who_has_learned_nothing_is_sent_to_the_course() -> None:
@@ -60,7 +67,7 @@ def test_incidents_of_one_kind_have_one_rule_by_the_name_of_their_cause() -> Non
 
     Run.objects.update(**DONE)
     page = page_of(learner)
-    assert page.count('class="entry"') - page.count("<dt>") == 2
+    assert len(recaps_of(learner)) == 2
     assert "A node ran out of disk space" in page
 
 
@@ -73,3 +80,42 @@ def test_the_page_says_that_what_was_missed_comes_back() -> None:
     Run.objects.update(missed={"plug": True})
 
     assert "틀린 질문은 다른 강의나 장애 해결을 시작할 때 다시 나와요." in page_of(learner)
+
+
+def test_the_ending_and_the_review_page_show_the_same_mistakes_and_commands() -> None:
+    learner = Learner()
+    learner.begin()
+    answers = {f"{step}/predict": {"choice": "a"} for step in ("plug", "ask", "wait")}
+    outcomes = {"plug": "b", "ask": "a"}
+    Run.objects.update(**DONE, answers=answers, outcomes=outcomes, commands=["kubectl get pods"])
+
+    learner.look()
+
+    recap = learner.state["recap"]
+    assert recaps_of(learner) == [recap]
+    assert [each["result"] for each in recap["predictions"]] == ["wrong", "correct"]
+    assert recap["commands"] == ["kubectl get pods"]
+    assert recap["picture"]["url"].startswith("/lesson/a-node-dies/still/")
+
+
+def test_a_missed_prediction_is_reviewed_with_its_own_picture() -> None:
+    earlier = Learner()
+    earlier.begin()
+    Run.objects.update(missed={"ask": True})
+    learner = Learner("you-only-say-how-many")
+    learner.client = earlier.client
+    learner.begin()
+    learner.act("next")
+
+    asked = learner.state["recall"]
+    assert asked["from"] == {"number": 7, "title": "A node dies"}
+    assert (asked["picture"]["url"], asked["verdict"]) == (
+        "/lesson/a-node-dies/still/ask/predict",
+        None,
+    )
+
+    learner.answer("b")
+
+    answered = learner.state["recall"]
+    assert answered["verdict"]["result"] == "wrong"
+    assert answered["picture"]["url"] == "/lesson/a-node-dies/still/ask/after"
