@@ -20,7 +20,8 @@ from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
 
 TOPICS = ("apps", "problems")
-LOWEST_PRIORITY = 19
+NICENESS = 5
+"""Labs come first, but a busy server still gets its pictures within seconds."""
 
 
 def still_path(folder: Path, step: str, phase: str) -> Path:
@@ -59,5 +60,5 @@ def _without_alternatives(lesson: Lesson) -> Lesson:
 
 if __name__ == "__main__":
     die_with_parent()
-    os.nice(LOWEST_PRIORITY)
+    os.nice(NICENESS)
     render_stills(pickle.load(sys.stdin.buffer), Path(sys.argv[1]))

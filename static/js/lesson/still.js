@@ -57,7 +57,7 @@ export class Still extends Component {
     const { store, views, props: { picture } } = this;
     if (!store || !this.element?.clientWidth) return;
     const isBare = store.settings.kind === "servers" && !picture.figures.length;
-    const figures = isBare ? [picture.shows.includes("layers") ? "layers" : "servers"] : picture.figures;
+    const figures = isBare ? ["servers"] : picture.figures;
     if (figures.length) views.drawFigures({ store, now: store.now(), lab: null, actions: null, explains: picture.explains, light: picture.light }, figures);
     else views.draw({ store, subscription: { set() {} } }, picture, () => this.drawNodes());
   }
