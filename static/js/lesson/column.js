@@ -8,6 +8,7 @@ import { goOn, paragraphs, sentence } from "./parts.js";
 import { question } from "./question.js";
 import { task } from "./task.js";
 import { written } from "./texts.js";
+import { firstUsesOnly } from "./underlines.js";
 import { verdicts } from "./verdict.js";
 import { waiting } from "./waiting.js";
 
@@ -29,7 +30,7 @@ export function column(page) {
   if (run.told.number === run.told.of) modules(page).ending();
   return [
     h("button", { type: "button", class: "grip", key: "grip", "aria-expanded": String(!page.isAside), "aria-label": page.isAside ? t("Show text") : t("Show diagram"), onclick: () => page.turn("isAside") }),
-    h("div", { class: `phase ${run.told.phase}`, key: page.moment }, !run.told.done && verdicts(run.told), draw(page)),
+    h("div", { class: `phase ${run.told.phase}`, key: page.moment }, !run.told.done && verdicts(run.told), firstUsesOnly(draw(page))),
     reviewPicture(page),
   ];
 }

@@ -4,7 +4,8 @@ import { h } from "preact";
 import { t } from "../words.js";
 import { goOn, onward, paragraphs } from "./parts.js";
 import { UNKNOWN } from "./sentences.js";
-import { pressed, written } from "./texts.js";
+import { written } from "./texts.js";
+import { withoutTerms } from "./underlines.js";
 import { verdict, verdictCard } from "./verdict.js";
 
 /** Answers so short stand side by side where the column is wide and low. */
@@ -33,7 +34,7 @@ export function question(page) {
 /** The text that introduced a missed prediction. On a phone it starts closed, to leave room for the picture. */
 function background(page, { context, values, step }) {
   return h("details", { class: "background", open: !page.isPhone },
-    h("summary", null, t("Background")), context.map((text) => h("p", null, written(text, values, step))));
+    h("summary", null, t("Background")), context.map((text) => h("p", null, withoutTerms(written(text, values, step)))));
 }
 
 /** After a wrong observation, say where to look and ask again. */
@@ -51,7 +52,8 @@ function answer(page, letter, text, isChosen) {
   return h("label", { class: `answer ${letter === UNKNOWN ? "unknown" : ""} ${isChosen ? "on" : ""}` },
     h("input", { type: "radio", name: "answer", value: letter, checked: isChosen, onchange: () => page.choose(letter) }),
     h("kbd", { "aria-hidden": true }, letter === UNKNOWN ? letter : letter.toUpperCase()),
-    h("span", null, pressed(text)));
+    // Pressing an answer chooses it, so its terms couldn't show their definitions.
+    h("span", null, withoutTerms(written(text))));
 }
 
 /** A prediction is given with how sure one is: one button with two halves, so that it takes no press more. */

@@ -4,6 +4,7 @@ import { h } from "preact";
 import { t } from "../words.js";
 import { splitAt } from "./sentences.js";
 import { written } from "./texts.js";
+import { withoutTerms } from "./underlines.js";
 
 const SHORT_QUESTION_WORDS = 4;
 const SHAPES = {
@@ -24,7 +25,7 @@ export function mark(result, isDecorative = false) {
 }
 
 export function verdictCard(result, title, ...content) {
-  return h("div", { class: `verdict-card ${result}`, role: "alert" }, h("b", { class: "verdict-title" }, mark(result, true), title), content);
+  return h("div", { class: `verdict-card ${result}`, role: "alert" }, h("b", { class: "verdict-title" }, mark(result, true), title), withoutTerms(content));
 }
 
 /** Draw the verdicts that are due at the learner's position. */
