@@ -1,10 +1,10 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 7
-minutes: 9
+minutes: 11
 picture: node-dies
 lab: {scenario: default}
-shows: [users, services, control-plane]
-earned: [worker, pod, deployment, service, control-plane, controller, api, scheduler, notready]
+figures: [traffic plain, workers]
+earned: [worker, pod, deployment, control-plane, controller, api, scheduler, notready]
 links:
   - concepts/architecture/nodes
   - concepts/scheduling-eviction/taint-and-toleration
@@ -12,11 +12,12 @@ links:
 
 steps:
   - id: friday
+    figures: [control-plane small, traffic plain, workers]
     say: {light: [worker-3]}
-    recall: {right: a}
+    recall: {right: a, about: nobody-left-to-decide/off/predict}
 
   - id: plug
-    names: [worker-3]
+    figures: [workers, traffic plain]
     predict:
       right: b
       decided: wait
@@ -42,6 +43,7 @@ steps:
     run: {for: 10s, speed: 1}
 
   - id: ask
+    figures: [heartbeats, workers pay]
     predict:
       right: a
       outcomes:
@@ -55,7 +57,7 @@ steps:
     after: {light: [worker-3]}
 
   - id: wait
-    names: [pay]
+    figures: [heartbeats worker-3 pay, traffic plain, workers]
     predict:
       right: c
       outcomes:
@@ -82,7 +84,6 @@ steps:
         deleted: '!machine("worker-3").on && seconds("plug") < 340'
       values:
         took: 'seconds("plug")'
-        running: 'seconds("plug") - seconds("given-up")'
         lost: 'failed("pay", "plug")'
         where: >-
           (pods("web") + pods("cart") + pods("pay"))
@@ -90,8 +91,9 @@ steps:
     see: {right: d, replay: given-up}
 
   - id: told
+    figures: [heartbeats worker-3, workers]
     debrief: [plug, ask, wait]
-    rule: {}
+    rule: {about: told/rule}
 
   - id: again
     start: first
@@ -127,6 +129,7 @@ steps:
 
   - id: other
     start: first
+    figures: [heartbeats worker-3 pay, workers pay]
     predict:
       right: c
       outcomes:
@@ -144,11 +147,29 @@ steps:
       asks: true
     after: {light: [pod/pay]}
 
+  - id: reconnect
+    figures: [heartbeats worker-3 pay, workers pay]
+    predict:
+      right: b
+      outcomes:
+        a: 'pods("pay").filter(p, p.running).map(p, p.node) == ["worker-3"]'
+        b: >-
+          pods("pay").filter(p, p.running).size() == 1
+          && pods("pay").exists(p, p.running && p.node != "worker-3")
+        c: 'pods("pay").filter(p, p.running).size() == 2'
+    run:
+      acts: [heal worker-3 cp-1, heal worker-3 cp-2, heal worker-3 cp-3]
+      for: 1m
+      speed: 10
+    after: {light: [pod/pay, worker-3]}
+
   # The same failure in a large cluster. 1,000 workers would run as fast, but every student in a class has a lab,
   # and a lab of that size takes 120 MB.
   - id: hundreds
     start: new
     lab: {scenario: large, workers: 300}
+    figures: [workers worker-57, heartbeats worker-57]
+    say: {}
     predict:
       right: b
       outcomes:
@@ -156,8 +177,7 @@ steps:
         b: 'seconds("hundreds") > 120 && seconds("hundreds") <= 900'
         c: 'seconds("hundreds") > 900'
     do:
-      control: terminal
-      draft: power-off worker-57
+      control: power worker-57
       goal: '!machine("worker-57").on'
       near:
         another: 'machine("worker-57").on && machines("worker").exists(m, !m.on)'

@@ -1,7 +1,10 @@
-"""`workers [small] [worker-N] [WORKLOAD…]`: the worker nodes, with the pods of some workloads or of all.
+"""`workers [OPTION…] [worker-N] [WORKLOAD…]`: the worker nodes, with the pods of some workloads or of all.
 
-Each worker shows its real state next to the status that the cluster has recorded. `small` draws each pod as one
-line, without its name suffix. Naming a worker that doesn't exist yet keeps a place for it.
+Each worker shows its real state next to the status that the cluster has recorded. Naming a worker that doesn't
+exist yet keeps a place for it. In a large cluster, each worker is a square, and only the named ones get a card.
+
+- `small` draws each pod as one line, without its name suffix.
+- `pods-only` hides the workers around the pods.
 """
 
 import re
@@ -10,14 +13,18 @@ from collections.abc import Sequence
 from clusterlab.lessons.figures.figure import Figure, app_names, machine_names
 from simulation.projection.deltas import Tables
 
+OPTIONS = ("small", "pods-only")
 WORKER = re.compile(r"worker-\d+")
 
 
 def _shows(tables: Tables, words: Sequence[str]) -> list[str]:
-    spares = [word for word in words if WORKER.fullmatch(word)]
-    apps = [word for word in words if word not in ("small", *spares)]
+    named = [word for word in words if WORKER.fullmatch(word)]
+    if "tile" in tables:
+        return named
+    apps = [word for word in words if word not in (*OPTIONS, *named)]
     pods = [f"pod/{name}" for name in apps or app_names(tables)]
-    return [*machine_names(tables, "worker"), *spares, *pods, "new-pods", "queue"]
+    workers = [] if "pods-only" in words else [*machine_names(tables, "worker"), *named]
+    return [*workers, *pods, "new-pods", "queue"]
 
 
-FIGURE = Figure(_shows, options=("small",), takes_names=True)
+FIGURE = Figure(_shows, options=OPTIONS, takes_names=True)

@@ -1,1 +1,76 @@
-export const draw = () => null;
+// The `heartbeats` figure: the heartbeats that reach the control plane, and the two timers that run when they stop.
+
+import { h } from "preact";
+import { namesOf } from "../diagram/scene.js";
+import { between, span, t } from "../words.js";
+import { beatsOf, timersOf } from "./heartbeats-clocks.js";
+import { named, podsOf, state } from "./parts.js";
+import { isWorker } from "./workers-parts.js";
+
+/** How much of the past a line shows, and how many units of its SVG element that is. */
+const [WINDOW_MS, WIDTH] = [70_000, 700];
+
+export function draw(view, ...words) {
+  const { store } = view;
+  const [chosen] = words.filter(isWorker);
+  const apps = words.filter((word) => !isWorker(word));
+  const names = (chosen ? [chosen] : namesOf(store).workers).filter((name) => store.table("node")[name]);
+  return [
+    named(view, ["heartbeats", "control-plane"], { class: "card" },
+      h("small", { class: "kind" }, t("Heartbeats that reach the control plane")),
+      h("div", { class: "lines" }, names.map((name) => line(view, name))),
+      chosen && names.length > 0 && timers(view, chosen)),
+    apps.length > 0 && replacement(view, apps),
+  ];
+}
+
+function line({ store, now }, name) {
+  const node = store.table("node")[name];
+  const beats = beatsOf(node, store.settings, now, WINDOW_MS);
+  const x = (at) => Math.max(0, WIDTH - ((now - at) / WINDOW_MS) * WIDTH);
+  const isSilent = node.heartbeat !== null;
+  const end = isSilent ? x(node.heartbeat) : WIDTH;
+  const spikes = beats.map((at) => `H${(x(at) - 16).toFixed(1)}l6 -13l6 18l4 -5`).join("");
+  return [
+    h("b", null, name),
+    h("svg", { viewBox: `0 0 ${WIDTH} 22`, preserveAspectRatio: "none", "aria-hidden": true },
+      h("path", { d: `M0 15${spikes}H${end}` }), isSilent && h("path", { class: "flat", d: `M${end} 15H${WIDTH}` })),
+    isSilent
+      ? state("bad", t("silent for {span}", { span: span(between(node.heartbeat, now)) }), "silent")
+      : state("ok", beats.length ? t("{span} ago", { span: span(between(beats.at(-1), now)) }) : ""),
+  ];
+}
+
+/** The second timer stays a question mark until it starts, because its length is worth predicting. */
+function timers(view, name) {
+  const { grace_s: grace, toleration_s: toleration } = view.store.settings;
+  const [detection, eviction] = timersOf(view.store, name, view.now);
+  const left = (timer) => ({ span: span(timer.leftMs) });
+  return named(view, ["timers"], { class: "timers" },
+    timer(detection, t("1. Wait for a heartbeat"), t("grace period: about {span}", { span: span(grace * 1000) }),
+      { idle: t("Ready"), running: t("NotReady in {span}", left(detection)), done: t("Marked NotReady") }),
+    eviction.stage === "idle"
+      ? h("div", { class: "timer unknown" }, t("2. Then what?"))
+      : timer(eviction, t("2. Wait for the node"), t("toleration: {span}", { span: span(toleration * 1000) }),
+        { running: t("Eviction in {span}", left(eviction)), done: t("Pods evicted") }));
+}
+
+function timer({ stage, share }, title, setting, words) {
+  return h("div", { class: `timer ${stage}` },
+    h("b", null, title), h("small", null, setting),
+    h("i", { "aria-hidden": true }, h("u", { style: `width:${(share * 100).toFixed(1)}%` })),
+    state({ idle: "ok", running: "warn", done: "bad" }[stage], words[stage]));
+}
+
+/** Compare an evicted pod with the pod that replaces it. */
+function replacement(view, apps) {
+  const pods = podsOf(view, apps).map((key) => view.store.table("pod")[key]);
+  const [old, fresh] = [pods.find((pod) => pod.deleting !== null), pods.findLast((pod) => pod.deleting === null)];
+  if (!old || !fresh) return null;
+  const row = (title, pod, status) => h("tr", null, h("th", { scope: "row" }, title),
+    [pod.name.replace(/-[a-z0-9]+-(?=[a-z0-9]{5}$)/, "-…-"), pod.ip || "–", pod.node || "–"].map((text) => h("td", null, h("code", null, text))),
+    h("td", null, status));
+  return h("div", { class: "card" }, h("table", null, h("tbody", null,
+    row(t("Old pod"), old, old.reality === "running" ? state("warn", t("running")) : state("", t("stopped"))),
+    row(t("New pod"), fresh, fresh.ready ? state("ok", t("running")) : state("", t("starting"))))));
+}

@@ -43,8 +43,10 @@ export function workerCard(view, name, ...content) {
     content);
 }
 
+export const isWorker = (word) => /^worker-\d+$/.test(word);
+
 /** Return the workers among a figure's arguments that don't exist yet. */
-export const missingWorkers = (store, words) => words.filter((word) => /^worker-\d+$/.test(word) && !store.table("machine")[word]);
+export const missingWorkers = (store, words) => words.filter((word) => isWorker(word) && !store.table("machine")[word]);
 
 /** Draw the place of a worker that is about to be added. The button that adds it appears below the title. */
 export function sparePlace(view, name) {
@@ -55,7 +57,8 @@ export function sparePlace(view, name) {
 /** Draw a pod. Unlike a tile, it can take any width and height. `detail` replaces the suffix of its name. */
 export function podBlock(view, key, { detail = "", style = "" } = {}) {
   const pod = view.store.table("pod")[key];
-  const phase = phaseOf(pod);
+  // An evicted pod keeps running on a node that never got the message.
+  const phase = pod.orphan ? "orphan" : phaseOf(pod);
   const lane = laneFinder(view.store)(pod);
   const label = [pod.name, ...new Set([phaseWord(phase), pod.status]), pod.node].filter(Boolean).join(", ");
   return thing(view, "Pod", key, { class: `pod-block is-${phase}`, label, title: label, style, "data-phase": phase },

@@ -2,22 +2,41 @@
 
 import { h } from "preact";
 import { namesOf } from "../diagram/scene.js";
-import { t } from "../words.js";
+import { many, number, t } from "../words.js";
 import { named, podsOf, state } from "./parts.js";
-import { isWaiting, missingWorkers, podBlock, sparePlace, workerCard } from "./workers-parts.js";
+import { isWaiting, isWorker, missingWorkers, podBlock, sparePlace, statusOf, workerCard } from "./workers-parts.js";
+
+const OPTIONS = ["small", "pods-only"];
 
 export function draw(view, ...words) {
   const { store } = view;
-  const apps = words.filter((word) => !/^(small|worker-\d+)$/.test(word));
+  if (store.tables.tile) return largeCluster(view, words);
+  const options = words.filter((word) => OPTIONS.includes(word));
+  const apps = words.filter((word) => !options.includes(word) && !isWorker(word));
   const shown = podsOf(view, apps);
   const waiting = shown.filter((key) => isWaiting(store.table("pod")[key], view.now));
-  return h("div", { class: `worker-list ${words.includes("small") ? "small" : ""}` },
+  return h("div", { class: `worker-list ${options.join(" ")}` },
     waiting.length > 0 && named(view, ["queue"], { key: "queue", class: "card worker dashed warn queue" },
       h("div", { class: "title" }, h("b", null, t("Pending")), state("warn", t("no node yet"))),
       h("div", { class: "slots" }, waiting.map((key) => podBlock(view, key)))),
     namesOf(store).workers.map((name) => workerCard(view, name,
       h("div", { class: "slots" }, slotsOn(store, name, shown).map((key) => (key ? podBlock(view, key) : h("i")))))),
     missingWorkers(store, words).map((name) => sparePlace(view, name)));
+}
+
+/** Draw a square for each worker, in a fixed number of columns, and a card for each worker that is named. */
+function largeCluster(view, words) {
+  const { store } = view;
+  const { workers } = namesOf(store);
+  const levels = workers.map((name) => (({ real, recorded }) => (real ?? recorded)[0])(statusOf(store, name)));
+  const podCount = (name) => many("{n} pod", "{n} pods", store.table("tile")[name]?.pods.replaceAll(" ", "").length ?? 0);
+  return h("div", { class: "worker-list small large" },
+    h("div", { class: "card" },
+      h("div", { class: "title" }, h("b", null, t("Workers")),
+        state("", t("{n} of {all} healthy", { n: number(levels.filter((level) => level === "ok").length), all: number(workers.length) }))),
+      h("div", { class: "squares", "aria-hidden": true }, workers.map((name, i) =>
+        h("i", { class: `${levels[i]} ${words.includes(name) ? "named" : ""}`, title: name })))),
+    workers.filter((name) => words.includes(name)).map((name) => workerCard(view, name, h("small", null, podCount(name)))));
 }
 
 /** Return the shown pods of a node in their slots, with null for each gap, so that a pod stays put when another goes. */
