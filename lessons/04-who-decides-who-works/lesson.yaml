@@ -1,10 +1,10 @@
 # The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 4
-minutes: 7
+minutes: 10
 picture: who-decides
 lab: {scenario: default, adds: ./search.yaml}
-shows: [users, services, control-plane, resources]
-earned: [cluster, node, container, image, pod, service, worker, control-plane, deployment, queue, phase-pend]
+figures: [capacity]
+earned: [cluster, node, container, image, pod, worker, control-plane, deployment, queue, phase-pend]
 links:
   - concepts/overview/components
   - concepts/architecture/nodes
@@ -12,14 +12,34 @@ links:
 
 steps:
   - id: search
+    figures: [traffic plain]
     say: {light: [service/search]}
     recall: {}
 
   - id: boxes
+    figures: [traffic plain, workers pods-only]
+    say: {light: [pod/web]}
+
+  - id: workers
+    figures: [traffic plain, workers]
     say: {light: [worker-1, worker-2, worker-3]}
 
+  - id: manager
+    figures: [control-plane small, workers]
+    say: {light: [control-plane]}
+
+  - id: cluster
+    figures: [control-plane small, workers small]
+    say: {}
+    do: {terminal: kubectl get nodes}
+    see: {right: b}
+
+  - id: requests
+    say: {}
+    see: {right: b}
+
   - id: order
-    shows: [users, services, control-plane, resources, queue]
+    figures: [capacity search, traffic plain search]
     predict:
       right: b
       outcomes:
@@ -49,10 +69,14 @@ steps:
         a: 'pods("search").exists(p, p.node == "worker-2")'
         b: 'pods("search").exists(p, p.node != "") && pods("search").size() > 1'
         c: 'pods("search").exists(p, p.node == "")'
-    after: {light: [control-plane]}
+    after: {light: [queue]}
+
+  - id: scheduler
+    figures: [control-plane small, capacity search]
+    say: {light: [control-plane]}
 
   - id: fourth
-    shows: [users, services, control-plane, resources, queue]
+    figures: [capacity search worker-4, traffic plain search]
     say: {}
     predict:
       right: b
@@ -85,13 +109,19 @@ steps:
 
   - id: told
     debrief: [order, fourth]
-    rule: {}
+    rule: {about: order/after}
+
+  - id: owner
+    figures: [deployment web stored, workers web]
+    say: {light: [deployment/web]}
 
   - id: again
+    figures: [workers]
     do:
       control: any
       goal: 'pods("web").exists(p, p.node == "worker-4" && p.ready)'
       near:
+        restarted: 'pods("web").exists(p, p.restarts > 0)'
         fewer: 'deployment("web").replicas < 6'
         closed: 'node("worker-1").cordoned'
         other-program: 'deployment("cart").replicas != 4'
@@ -102,13 +132,14 @@ steps:
         - [kubectl delete pod -l app=web]
         - [kubectl rollout restart deployment web]
       half:
+        restarted: [kill-container web, wait 15s]
         fewer: [kubectl scale deployment web --replicas=4]
         closed: [kubectl cordon worker-1]
         other-program: [kubectl scale deployment cart --replicas=5]
     after: {light: [worker-4]}
 
   - id: film
-    shows: [users, services, control-plane, resources, queue]
+    figures: [capacity memory film]
     predict:
       right: b
       outcomes:

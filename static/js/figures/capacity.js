@@ -1,1 +1,78 @@
-export const draw = () => null;
+// The `capacity` figure: each worker as a bar, filled by pods that are as wide as what they request.
+
+import { h } from "preact";
+import { namesOf } from "../diagram/scene.js";
+import { many, t } from "../words.js";
+import { named, podsOf, state, thing } from "./parts.js";
+import { isWaiting, isWorker, missingWorkers, podBlock, sparePlace, statusOf } from "./workers-parts.js";
+
+const RESOURCES = {
+  cpu: {
+    unit: 1_000,
+    caption: () => t("A pod’s width is the CPU that it requests, in cores."),
+    amount: (n) => many("{n} core", "{n} cores", n, { n }),
+  },
+  memory: {
+    unit: 2 ** 30,
+    caption: () => t("A pod’s width is the memory that it requests, in GiB."),
+    amount: (n) => t("{n} GiB", { n }),
+  },
+};
+/** More waiting pods would push the workers out of sight. */
+const WAITING_SHOWN = 2;
+
+export function draw(view, ...words) {
+  const { store } = view;
+  const resource = words.includes("memory") ? "memory" : "cpu";
+  const { unit, caption, amount } = RESOURCES[resource];
+  const app = words.find((word) => word !== "memory" && !isWorker(word));
+  const { workers } = namesOf(store);
+  const waiting = podsOf(view, app ? [app] : []).filter((key) => isWaiting(store.table("pod")[key], view.now));
+  const needed = store.table("pod")[waiting[0]]?.[resource] ?? 0;
+  const largest = Math.max(1, ...workers.map((name) => store.table("machine")[name][resource]));
+  const units = (value) => Math.round((value / unit) * 100) / 100;
+  const scale = {
+    resource, needed, units,
+    amount: (value) => amount(units(value)),
+    width: (value, whole = Math.max(largest, needed)) => `width:${((value / whole) * 100).toFixed(2)}%`,
+  };
+  return [
+    (app || waiting.length > 0) && queue(view, app, waiting, scale),
+    workers.map((name) => worker(view, name, scale)),
+    missingWorkers(store, words).map((name) => sparePlace(view, name)),
+    h("small", null, caption()),
+  ];
+}
+
+/** A waiting pod ends where the workers end, so that it's easy to compare with their free space. */
+function queue(view, app, waiting, scale) {
+  const pods = view.store.table("pod");
+  return named(view, ["queue"], { key: "queue", class: `card dashed queue ${waiting.length ? "warn" : ""}` },
+    h("div", { class: "title" },
+      app && thing(view, "Deployment", `default/${app}`, {}, h("b", null, app)),
+      waiting.length > 0 && state("warn", `Pending · ${many("{n} pod", "{n} pods", waiting.length)}`)),
+    waiting.slice(0, WAITING_SHOWN).map((key) => h("div", { key, class: "track" },
+      podBlock(view, key, { detail: t("requests {amount}", { amount: scale.amount(pods[key][scale.resource]) }), style: scale.width(pods[key][scale.resource]) }))),
+    waiting.length === 0 && h("div", { class: "track" }, h("small", null, t("No pod is waiting."))));
+}
+
+function worker(view, name, scale) {
+  const { store } = view;
+  const { resource, needed, units, amount, width } = scale;
+  const node = store.table("node")[name];
+  const size = node?.[`allocatable_${resource}`] || store.table("machine")[name][resource];
+  const requested = node?.[`requested_${resource}`] ?? 0;
+  const pods = podsOf(view).map((key) => [key, store.table("pod")[key]])
+    .filter(([, pod]) => pod.node === name && !["Succeeded", "Failed"].includes(pod.phase));
+  const system = pods.reduce((rest, [, pod]) => rest - pod[resource], requested);
+  const { real, recorded } = statusOf(store, name);
+  const problem = real ?? (recorded[0] === "ok" ? null : recorded);
+  return named(view, [name], { key: name, class: "row" },
+    h("div", { style: width(size) },
+      thing(view, "Node", name, { class: "title", names: [] }, h("b", null, name), h("small", null, amount(size)),
+        problem ? state(...problem) : state(needed > size - requested ? "warn" : "", t("{amount} free", { amount: amount(size - requested) }))),
+      h("div", { class: "track bar" },
+        system > 0 && h("div", { class: "system", style: width(system, size), title: t("Kubernetes’ own pods") }, h("small", null, t("system"))),
+        pods.map(([key, pod]) => podBlock(view, key, { detail: String(units(pod[resource])), style: width(pod[resource], size) })),
+        !problem && needed > size - requested && h("u", { class: needed > size ? "too-large" : "", style: width(needed, size) }))));
+}

@@ -19,7 +19,8 @@ export function statusOf(store, name) {
   const fault = faultOf(store, name, machine);
   const real = fault ?? (node?.unschedulable ? ["warn", t("cordoned"), "cordon"] : null);
   if (!node) return { real, recorded: real ? null : ["", t("not registered")] };
-  if (node.ready !== "True") return { real, recorded: ["bad", "NotReady", "notready"] };
+  // A node that reports this status itself has usually just joined.
+  if (node.ready !== "True") return { real, recorded: [node.ready === "False" ? "warn" : "bad", "NotReady", "notready"] };
   return { real, recorded: fault ? ["warn", t("listed as Ready"), "silent"] : ["ok", "Ready"] };
 }
 

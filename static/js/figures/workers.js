@@ -29,7 +29,7 @@ function largeCluster(view, words) {
   const { store } = view;
   const { workers } = namesOf(store);
   const levels = workers.map((name) => (({ real, recorded }) => (real ?? recorded)[0])(statusOf(store, name)));
-  const podCount = (name) => many("{n} pod", "{n} pods", store.table("tile")[name]?.pods.replaceAll(" ", "").length ?? 0);
+  const podCount = (name) => many("{n} pod", "{n} pods", store.table("tile")[name]?.pods.replaceAll(".", "").length ?? 0);
   return h("div", { class: "worker-list small large" },
     h("div", { class: "card" },
       h("div", { class: "title" }, h("b", null, t("Workers")),

@@ -1,0 +1,22 @@
+"""`capacity [memory] [DEPLOYMENT] [worker-N]`: each worker as a bar, with pods as wide as the CPU that they request.
+
+A pod that fits nowhere is laid over each worker's free space. `memory` measures memory instead of CPU. Naming a
+Deployment keeps a place for its waiting pods and its scale buttons. Naming a worker that doesn't exist yet keeps a
+place for it.
+"""
+
+from collections.abc import Sequence
+
+from clusterlab.lessons.figures.figure import Figure, app_names, machine_names
+from clusterlab.lessons.figures.workers import WORKER
+from simulation.projection.deltas import Tables
+
+
+def _shows(tables: Tables, words: Sequence[str]) -> list[str]:
+    names = [word for word in words if word != "memory"]
+    named = [name if WORKER.fullmatch(name) else f"deployment/{name}" for name in names]
+    pods = [f"pod/{name}" for name in app_names(tables)]
+    return [*machine_names(tables, "worker"), *named, *pods, "new-pods", "queue"]
+
+
+FIGURE = Figure(_shows, options=("memory",), takes_names=True)
