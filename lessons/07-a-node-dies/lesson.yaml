@@ -17,7 +17,7 @@ steps:
     recall: {right: a, about: nobody-left-to-decide/off/predict}
 
   - id: plug
-    figures: [workers, traffic plain]
+    figures: [traffic plain small, workers]
     predict:
       right: b
       decided: wait
@@ -43,7 +43,7 @@ steps:
     run: {for: 10s, speed: 1}
 
   - id: ask
-    figures: [heartbeats, workers pay]
+    figures: [workers small]
     predict:
       right: a
       outcomes:
@@ -54,10 +54,14 @@ steps:
       beliefs: {b: [25], c: [26], d: [14]}
     do: {terminal: kubectl get pods}
     see: {right: a}
-    after: {light: [worker-3]}
+    after: {}
+
+  - id: heartbeat
+    figures: [heartbeats, workers small]
+    say: {light: [heartbeats]}
 
   - id: wait
-    figures: [heartbeats worker-3 pay, traffic plain, workers]
+    figures: [heartbeats worker-3 pay, traffic plain small, workers small]
     predict:
       right: c
       outcomes:
@@ -78,7 +82,7 @@ steps:
           light: [worker-3, service/pay]
         - id: given-up
           when: 'pods("pay").exists(p, p.node != "worker-3" && p.node != "")'
-          light: [pod/pay]
+          light: [pod/pay, new-pods]
       ways:
         returned: 'machine("worker-3").on'
         deleted: '!machine("worker-3").on && seconds("plug") < 340'
@@ -91,7 +95,7 @@ steps:
     see: {right: d, replay: given-up}
 
   - id: told
-    figures: [heartbeats worker-3, workers]
+    figures: [heartbeats worker-3, workers small]
     debrief: [plug, ask, wait]
     rule: {about: told/rule}
 
@@ -129,7 +133,7 @@ steps:
 
   - id: other
     start: first
-    figures: [heartbeats worker-3 pay, workers pay]
+    figures: [heartbeats worker-3 pay, workers small pay]
     predict:
       right: c
       outcomes:
@@ -148,7 +152,7 @@ steps:
     after: {light: [pod/pay]}
 
   - id: reconnect
-    figures: [heartbeats worker-3 pay, workers pay]
+    figures: [heartbeats worker-3 pay, workers small pay]
     predict:
       right: b
       outcomes:

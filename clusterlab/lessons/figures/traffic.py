@@ -1,6 +1,7 @@
-"""`traffic [plain] [SERVICE…]`: the customers, and how many of their requests to each Service are OK, slow or failing.
+"""`traffic [OPTION…] [SERVICE…]`: the customers, and whether their requests to each Service are OK, slow or failing.
 
-`plain` leaves out the word Service, for lessons that haven't taught it.
+- `plain` leaves out the word Service, for lessons that haven't taught it.
+- `small` leaves out the customers.
 """
 
 from collections.abc import Sequence
@@ -8,10 +9,13 @@ from collections.abc import Sequence
 from clusterlab.lessons.figures.figure import Figure, service_names
 from simulation.projection.deltas import Tables
 
+OPTIONS = ("plain", "small")
+
 
 def _shows(tables: Tables, words: Sequence[str]) -> list[str]:
-    names = [word for word in words if word != "plain"]
-    return ["users", *(f"service/{name}" for name in names or service_names(tables))]
+    names = [word for word in words if word not in OPTIONS]
+    users = [] if "small" in words else ["users"]
+    return [*users, *(f"service/{name}" for name in names or service_names(tables))]
 
 
-FIGURE = Figure(_shows, options=("plain",), takes_names=True)
+FIGURE = Figure(_shows, options=OPTIONS, takes_names=True)

@@ -4,6 +4,7 @@
 // the lab's where they are the same things; it leaves out what a lesson has not come to, and has room.
 
 import { h, render } from "preact";
+import { demandOf } from "../state/demand.js";
 import { many, t } from "../words.js";
 import { control, spare, tray } from "./calmcontrol.js";
 import { SPARE, calmLayout } from "./calmlayout.js";
@@ -13,7 +14,6 @@ import { calmLines, calmSources } from "./calmtraffic.js";
 import { chosen, circle, colour, cross, dotted, path, rect, ring, text } from "./pen.js";
 import { glyph } from "./pods.js";
 import { laneFinder, namesOf, slotsOf } from "./scene.js";
-import { ratesOf } from "./traffic.js";
 import { lookOf } from "./workers.js";
 
 /** Of the services those from here on may lie below the editor. */
@@ -41,7 +41,7 @@ export function drawCalm(svg, state, now, view) {
   const slots = slotsOf(state);
   const places = placesOf(state, view, slots);
   const lights = lightsOf(view, state, slots);
-  const draws = { state, now, view, places, slots, lights, laneOf: laneFinder(state), rates: ratesOf(state) };
+  const draws = { state, now, view, places, slots, lights, laneOf: laneFinder(state), rates: demandOf(state) };
   render([
     places.control && h("g", { key: "control", class: lights.isLit("members") ? "" : lights.aside("control-plane") }, control(draws)),
     places.queue && h("g", { key: "queue", class: lights.aside("queue") }, tray(draws)),

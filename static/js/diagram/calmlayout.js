@@ -1,7 +1,7 @@
 // Where everything stands in the calm picture: what a lesson has taught so far, and room around it.
 //
 // Pure: names and the size of the place in, rectangles out. A wide place has lines of traffic from the
-// left to the workers; a narrow one, a phone's, has the services in a row and the workers below them.
+// left to the workers; a narrow one, a phone's, has the customers, a row of services and the workers.
 // Nothing here depends on the state of the lab, so that no update moves anything.
 
 import { memberBoxes, rowTop } from "./layout.js";
@@ -21,7 +21,8 @@ const LOOKED_INTO = 116;
 const LABELLED = 90;
 /** On a phone pods are small, unless something on them is to be read. */
 const READ = ["addresses", "versions", "labels"];
-const NARROW_PX = 760;
+/** Lines of traffic need this width, and more if they pass an ingress. */
+const NARROW_PX = { plain: 690, ingress: 760 };
 /** Below this width everything moves a little closer together. */
 const ROOMY_PX = 1_000;
 
@@ -53,7 +54,8 @@ const NARROW = {
  * @param {Wanted} wanted
  */
 export function calmLayout(wanted) {
-  return wanted.isCompact || wanted.width < NARROW_PX ? narrow(wanted) : wide(wanted);
+  const least = wanted.shows.includes("ingress") ? NARROW_PX.ingress : NARROW_PX.plain;
+  return wanted.isCompact || wanted.width < least ? narrow(wanted) : wide(wanted);
 }
 
 /** A projector shows the picture of a desk, larger. */
@@ -212,15 +214,17 @@ function narrow(wanted) {
   const under = (boxes, y) => Math.max(y, ...boxes.map((box) => box.y + box.h + gap));
   const first = under([queue, control].filter(Boolean), top);
   // What users feel stands above the workers: words may come over the lower part.
-  const services = has("services") ? chips(wanted.services, { x: side, y: first, w }) : {};
-  const y = under(Object.values(services), first);
+  const entry = has("users") || has("ingress") ? { x: side, y: first, w, h: 24 } : null;
+  const second = entry ? first + entry.h + 12 : first;
+  const services = has("services") ? chips(wanted.services, { x: side, y: second, w }) : {};
+  const y = under(Object.values(services), second);
   const frame = { ...NARROW, head: NARROW.head + (has("resources") ? 32 : 0) };
   const workers = workerBoxes(frame, wanted, { x: side, y, w });
   const height = under(Object.values(workers), y) - gap + NARROW.bottom;
   const scale = Math.min(wanted.width / PHONE_WIDTH, wanted.height / height);
   const besides = (all, mine) => (Number.isFinite(all) ? (all - mine * scale) / 2 : 0);
   return {
-    isNarrow: true, scale, width: PHONE_WIDTH, height, left: besides(wanted.width, PHONE_WIDTH), top: besides(wanted.height, height), control, queue, workers, services,
+    isNarrow: true, scale, width: PHONE_WIDTH, height, left: besides(wanted.width, PHONE_WIDTH), top: besides(wanted.height, height), control, queue, entry, workers, services,
     machines: control?.hasNodes ? machineBoxes(control, wanted.members, has("queue") || has("resources") ? 44 : 0) : {},
     members: control?.cards ? memberBoxes(control.cards, wanted.members, wanted.leader) : {},
     arc: (control?.y ?? 0) + 50, users: null, ingress: null, hasIngress: false,

@@ -3,6 +3,7 @@
 // A line that leads to a dead machine ends at its frame, in a cross: its requests get no answer.
 
 import { h } from "preact";
+import { healthOf } from "../state/demand.js";
 import { isLed } from "../state/ingresses.js";
 import { many, number, t } from "../words.js";
 import { rounded, slotAt, stub, wayTo } from "./layout.js";
@@ -88,7 +89,7 @@ function upTo(worker, way) {
   return [...way.slice(0, inside), [worker.x, way[inside][1]]];
 }
 
-/** Draw what stands at the left: users, the ingress, and services as boxes; on a phone the services alone. */
+/** Draw what stands at the left: users, the ingress, and services as boxes. On a phone, they are above the workers. */
 export function calmSources(draws) {
   const { places, state, lights, view } = draws;
   const services = Object.entries(places.services).filter(([, place]) => place.isShown);
@@ -96,6 +97,7 @@ export function calmSources(draws) {
   return [
     places.users && users(draws),
     places.hasIngress && ingress(draws),
+    places.entry && entryBar(draws),
     first && !places.isNarrow && h("g", { key: "services" }, text(first.x, first.y - 12, t("Services"), { size: 13, weight: 600, fill: colour("text2"), term: "service" })),
     ...services.map(([key, place]) => {
       const { name } = state.table("service")[key];
@@ -106,11 +108,12 @@ export function calmSources(draws) {
   ];
 }
 
+const totalsOf = (rates) => ["rps", "errors"].map((field) => Object.values(rates).reduce((sum, rate) => sum + rate[field], 0));
+
 /** Draw the users, and how they fare. */
 export function users({ places, rates, lights }) {
   const { x, y, r } = places.users;
-  let [asked, failed] = [0, 0];
-  for (const rate of Object.values(rates)) [asked, failed] = [asked + rate.rps, failed + rate.errors];
+  const [asked, failed] = totalsOf(rates);
   const line = (dy, content, o) => text(x, y + r + dy, content, { size: 13, weight: 500, anchor: "middle", fill: colour("text2"), ...o });
   return h("g", { key: "users", class: lights.aside("users"), "data-term": "internet" },
     circle(x, y, r, { fill: colour("surface"), stroke: colour("line2") }),
@@ -145,7 +148,9 @@ function ingress({ places, state, view, lights }) {
 /** What a service's users notice, in two or three words. */
 function felt(rate, count) {
   if (!rate && count) return { said: many("{n} pod", "{n} pods", count), ink: "text2" };
-  if (rate?.errors >= FAILS) return { said: t("{n}/s failing", { n: number(rate.errors) }), ink: "bad" };
+  const health = healthOf(rate);
+  if (health.level === "bad") return { said: health.text, ink: "bad" };
+  if (health.level === "warn") return { said: health.text, ink: "warn-text" };
   if (!count) return { said: t("no ready pods"), ink: "bad" };
   return { said: t("{n}/s", { n: number(rate?.rps ?? 0) }), ink: "text2" };
 }
@@ -166,16 +171,37 @@ function service({ state, rates, view }, key, box) {
     isHigh && text(box.x + 28, top + 19, fit(said, box.w - 32, 13), { size: 13, weight: isBad ? 700 : 500, fill: colour(ink) }));
 }
 
-/** On a phone a service is a word: it works, or it fails. */
+/** On a phone, one bar has the customers and the ingress, and a short line leads to each Service in the first row. */
+function entryBar({ state, places, rates, view, lights }) {
+  const box = places.entry;
+  const [asked, failed] = totalsOf(rates);
+  const hasIngress = view.shows.includes("ingress");
+  const isClosed = hasIngress && controllersOf(state) === 0;
+  const isBad = isClosed || failed >= FAILS;
+  const status = isClosed ? `${t("Ingress")}: ${t("no controller")}` : isBad ? t("{n}/s failing", { n: number(failed) }) : hasIngress && t("Ingress");
+  const [baseline, bottom] = [box.y + box.h / 2 + 4.4, box.y + box.h];
+  const chips = Object.entries(places.services);
+  return h("g", { key: "entry" },
+    chips.filter(([key, chip]) => chip.y === chips[0][1].y && rates[key]?.rps).map(([key, chip]) => {
+      const points = [[chip.x + chip.w / 2, bottom], [chip.x + chip.w / 2, chip.y]];
+      const ink = `l-${state.table("service")[key].lane % 6}`;
+      return path(rounded(points), { key, "stroke-width": 4, ...(healthOf(rates[key]).isDown ? { stroke: colour("bad"), "stroke-dasharray": "2 3" } : { stroke: colour(ink) }) });
+    }),
+    rect(box, { rx: 11, fill: colour("surface"), stroke: colour(isBad ? "bad" : "line2") }),
+    text(box.x + 12, baseline, `${t("Customers")} · ${t("{n}/s", { n: number(asked) })}`, { size: 12.5, weight: 650 }),
+    status && text(box.x + box.w - 12, baseline, status, { size: 12.5, weight: 650, anchor: "end", fill: colour(isBad ? "bad" : "text2") }),
+    (lights.isLit("users") || lights.isLit("ingress")) && ring(box, 11, 3));
+}
+
+/** On a phone, a Service is a chip with its name and its traffic. */
 function chip({ state, rates, view }, key, box) {
   const row = state.table("service")[key];
-  const { ink } = felt(rates[key], row.endpoints.length);
+  const { said, ink } = felt(rates[key], row.endpoints.length);
   const isBad = ink === "bad";
-  const said = isBad ? t("failing") : t("healthy");
   const middle = box.y + box.h / 2;
   return h("g", chosen(view.actions, "Service", key, `${row.name}, ${said}`),
     rect(box, { rx: 11, fill: colour("surface"), stroke: colour(isBad ? "bad" : "line2"), "stroke-width": isBad ? 1.8 : 1 }),
     rect({ x: box.x + 9, y: middle - 10, w: 4, h: 20 }, { rx: 2, fill: colour(`l-${row.lane % 6}`) }),
-    text(box.x + 20, middle + 4.6, row.name, { size: 13, weight: 650 }),
-    text(box.x + box.w - 9, middle + 4.6, said, { size: 12, weight: isBad ? 700 : 500, anchor: "end", fill: colour(isBad ? "bad" : "text2") }));
+    text(box.x + 20, middle - 2.5, fit(row.name, box.w - 26, 13, { weight: 650 }), { size: 13, weight: 650 }),
+    text(box.x + 20, middle + 12, said, { size: 12, weight: isBad ? 700 : 500, fill: colour(ink) }));
 }

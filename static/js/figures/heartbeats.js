@@ -2,7 +2,7 @@
 
 import { h } from "preact";
 import { namesOf } from "../diagram/scene.js";
-import { between, span, t } from "../words.js";
+import { between, lasting, span, t } from "../words.js";
 import { beatsOf, timersOf } from "./heartbeats-clocks.js";
 import { named, podsOf, state } from "./parts.js";
 import { isWorker } from "./workers-parts.js";
@@ -47,11 +47,11 @@ function timers(view, name) {
   const [detection, eviction] = timersOf(view.store, name, view.now);
   const left = (timer) => ({ span: span(timer.leftMs) });
   return named(view, ["timers"], { class: "timers" },
-    timer(detection, t("1. Wait for a heartbeat"), t("grace period: about {span}", { span: span(grace * 1000) }),
+    timer(detection, t("1. Wait for a heartbeat"), t("grace period: at least {span}", { span: span(grace * 1000) }),
       { idle: t("Ready"), running: t("NotReady in {span}", left(detection)), done: t("Marked NotReady") }),
     eviction.stage === "idle"
       ? h("div", { class: "timer unknown" }, t("2. Then what?"))
-      : timer(eviction, t("2. Wait for the node"), t("toleration: {span}", { span: span(toleration * 1000) }),
+      : timer(eviction, t("2. Wait for the node"), t("toleration: {span}", { span: lasting(toleration * 1000) }),
         { running: t("Eviction in {span}", left(eviction)), done: t("Pods evicted") }));
 }
 
@@ -62,13 +62,13 @@ function timer({ stage, share }, title, setting, words) {
     state({ idle: "ok", running: "warn", done: "bad" }[stage], words[stage]));
 }
 
-/** Compare an evicted pod with the pod that replaces it. */
+/** Compare an evicted pod with the pod that replaces it, once that has an IP address. */
 function replacement(view, apps) {
   const pods = podsOf(view, apps).map((key) => view.store.table("pod")[key]);
   const [old, fresh] = [pods.find((pod) => pod.deleting !== null), pods.findLast((pod) => pod.deleting === null)];
-  if (!old || !fresh) return null;
+  if (!old || !fresh?.ip) return null;
   const row = (title, pod, status) => h("tr", null, h("th", { scope: "row" }, title),
-    [pod.name.replace(/-[a-z0-9]+-(?=[a-z0-9]{5}$)/, "-…-"), pod.ip || "–", pod.node || "–"].map((text) => h("td", null, h("code", null, text))),
+    [pod.name.replace(/-[a-z0-9]+-(?=[a-z0-9]{5}$)/, "-…-"), pod.ip, pod.node].map((text) => h("td", null, h("code", null, text))),
     h("td", null, status));
   return h("div", { class: "card" }, h("table", null, h("tbody", null,
     row(t("Old pod"), old, old.reality === "running" ? state("warn", t("running")) : state("", t("stopped"))),

@@ -6,26 +6,29 @@ import { demandOf, healthOf } from "../state/demand.js";
 import { number, t } from "../words.js";
 import { kindLabel, link, state, thing } from "./parts.js";
 
+const OPTIONS = ["plain", "small"];
+
 export function draw(view, ...words) {
-  const names = words.filter((word) => word !== "plain");
+  const names = words.filter((word) => !OPTIONS.includes(word));
   const demand = demandOf(view.store);
   const keys = names.length ? names.map((name) => `default/${name}`) : namesOf(view.store).services;
   const counted = names.length ? keys.map((key) => demand[key]) : Object.values(demand);
   const [rps, errors, slow] = ["rps", "errors", "slow"].map((field) => counted.reduce((sum, rate) => sum + (rate?.[field] ?? 0), 0));
   const health = healthOf({ rps, errors, slow });
   return [
-    thing(view, "Users", "", { class: `card customers-card ${health.isDown ? "bad" : ""}` },
+    !words.includes("small") && thing(view, "Users", "", { class: `card customers-card ${health.isDown ? "bad" : ""}` },
       h("b", null, t("Customers")), h("span", { class: "num" }, t("{n} requests per second", { n: number(rps) })),
       health.isDown && state("bad", t("all failing"))),
-    h("div", { class: "cards" }, keys.map((key) => service(view, key, demand[key], words.includes("plain")))),
+    h("div", { class: "cards" }, keys.map((key) => service(view, key, demand[key], words))),
   ];
 }
 
-function service(view, key, rate, isPlain) {
+function service(view, key, rate, words) {
+  const isPlain = words.includes("plain");
   const { level, text, isDown } = healthOf(rate);
   const lane = view.store.table("service")[key]?.lane ?? 5;
   return h("div", { key, style: `--lane:var(--l-${lane % 6})` },
-    link(isDown ? "broken" : level ? "flowing" : "idle"),
+    !words.includes("small") && link(isDown ? "broken" : level ? "flowing" : "idle"),
     thing(view, "Service", key, { class: `card laned ${isPlain ? "" : "dashed"} ${level}` },
       h("span", { class: "title" }, !isPlain && kindLabel("Service"), h("b", null, key.split("/")[1])), state(level, text)));
 }
