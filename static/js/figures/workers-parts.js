@@ -5,6 +5,7 @@ import { SPARE } from "../diagram/calmlayout.js";
 import { ownLetters, phaseOf, phaseWord } from "../diagram/phases.js";
 import { glyph } from "../diagram/pods.js";
 import { laneFinder } from "../diagram/scene.js";
+import { quorumOf } from "../state/quorum.js";
 import { t } from "../words.js";
 import { named, state, thing } from "./parts.js";
 
@@ -55,11 +56,17 @@ export function sparePlace(view, name) {
     h("div", { class: "title", "data-kind": "Node", "data-key": SPARE }, h("b", null, name), state("", t("not added yet"))));
 }
 
+export function lookOf(store, pod) {
+  // Without a control plane, no status is reported, so a pod shows what it's really doing.
+  if (!quorumOf(store).has && !pod.ghost && pod.ready) return pod.reality === "running" ? "ok" : "bad";
+  // An evicted pod keeps running on a node that never got the message.
+  return pod.orphan ? "orphan" : phaseOf(pod);
+}
+
 /** Draw a pod. Unlike a tile, it can take any width and height. `detail` replaces the suffix of its name. */
 export function podBlock(view, key, { detail = "", style = "" } = {}) {
   const pod = view.store.table("pod")[key];
-  // An evicted pod keeps running on a node that never got the message.
-  const phase = pod.orphan ? "orphan" : phaseOf(pod);
+  const phase = lookOf(view.store, pod);
   const lane = laneFinder(view.store)(pod);
   const label = [pod.name, ...new Set([phaseWord(phase), pod.status]), pod.node].filter(Boolean).join(", ");
   return thing(view, "Pod", key, { class: `pod-block is-${phase}`, label, title: label, style, "data-phase": phase },
