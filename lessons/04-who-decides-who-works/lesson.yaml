@@ -39,7 +39,7 @@ steps:
     see: {right: b}
 
   - id: order
-    figures: [capacity search, traffic plain search]
+    figures: [capacity search, traffic plain small search]
     predict:
       right: b
       outcomes:
@@ -76,7 +76,7 @@ steps:
     say: {light: [control-plane]}
 
   - id: fourth
-    figures: [capacity search worker-4, traffic plain search]
+    figures: [capacity search worker-4, traffic plain small search]
     say: {}
     predict:
       right: b

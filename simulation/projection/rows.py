@@ -90,12 +90,10 @@ def node_row(world: World, node: Node) -> Row:
 
 def node_clocks(world: World, name: str) -> Row:
     """Return what runs out for a node: the patience with its silence, and that of its pods."""
-    lease = world.heartbeats.state.leases.get(name)
-    silent = lease is not None and not lease.renewing
+    silent = name in world.heartbeats.state.leases and not world.heartbeats.renewing(name)
     counted = silent and is_monitoring_nodes(world)
     return {
         "heartbeat": world.heartbeats.last_renewal(world, name) if silent else None,
-        "beats_from": lease.since if lease is not None and lease.renewing else None,
         "noticed": world.heartbeats.noticed_at(world, name) if counted else None,
         "judged_at": not_ready_at(world, name) if counted else None,
         "evicts_at": next_eviction_at(world, name),
@@ -431,7 +429,6 @@ def settings_row(world: World, scenario: str, seed: int, opened: int) -> Row:
     settings = world.settings
     return {
         "grace_s": settings.node_monitor_grace // SECOND,
-        "heartbeat_s": settings.lease_renew_interval // SECOND,
         "toleration_s": settings.toleration_seconds,
         "shortened": settings.shortened(),
         "scenario": scenario,

@@ -47,10 +47,9 @@ export function draw(view, ...words) {
 /** A waiting pod ends where the workers end, so that it's easy to compare with their free space. */
 function queue(view, app, waiting, scale) {
   const pods = view.store.table("pod");
+  const status = waiting.length > 0 && state("warn", `Pending · ${many("{n} pod", "{n} pods", waiting.length)}`);
   return named(view, ["queue"], { key: "queue", class: `card dashed queue ${waiting.length ? "warn" : ""}` },
-    h("div", { class: "title" },
-      app && thing(view, "Deployment", `default/${app}`, {}, h("b", null, app)),
-      waiting.length > 0 && state("warn", `Pending · ${many("{n} pod", "{n} pods", waiting.length)}`)),
+    app ? thing(view, "Deployment", `default/${app}`, { class: "title" }, h("b", null, app), status) : status,
     waiting.slice(0, WAITING_SHOWN).map((key) => h("div", { key, class: "track" },
       podBlock(view, key, { detail: t("requests {amount}", { amount: scale.amount(pods[key][scale.resource]) }), style: scale.width(pods[key][scale.resource]) }))),
     waiting.length === 0 && h("div", { class: "track" }, h("small", null, t("No pod is waiting."))));
@@ -60,19 +59,20 @@ function worker(view, name, scale) {
   const { store } = view;
   const { resource, needed, units, amount, width } = scale;
   const node = store.table("node")[name];
-  const size = node?.[`allocatable_${resource}`] || store.table("machine")[name][resource];
-  const requested = node?.[`requested_${resource}`] ?? 0;
+  const size = store.table("machine")[name][resource];
+  const free = node ? node[`allocatable_${resource}`] - node[`requested_${resource}`] : size;
   const pods = podsOf(view).map((key) => [key, store.table("pod")[key]])
     .filter(([, pod]) => pod.node === name && !["Succeeded", "Failed"].includes(pod.phase));
-  const system = pods.reduce((rest, [, pod]) => rest - pod[resource], requested);
+  const system = pods.reduce((rest, [, pod]) => rest - pod[resource], size - free);
   const { real, recorded } = statusOf(store, name);
   const problem = real ?? (recorded[0] === "ok" ? null : recorded);
   return named(view, [name], { key: name, class: "row" },
     h("div", { style: width(size) },
       thing(view, "Node", name, { class: "title", names: [] }, h("b", null, name), h("small", null, amount(size)),
-        problem ? state(...problem) : state(needed > size - requested ? "warn" : "", t("{amount} free", { amount: amount(size - requested) }))),
+        problem ? state(...problem) : state(needed > free ? "warn" : "", t("{amount} free", { amount: amount(free) }))),
       h("div", { class: "track bar" },
-        system > 0 && h("div", { class: "system", style: width(system, size), title: t("Kubernetes’ own pods") }, h("small", null, t("system"))),
+        system > 0 && h("div", { class: "system", style: width(system, size), title: t("Reserved for Kubernetes itself") }, h("small", null, t("system"))),
         pods.map(([key, pod]) => podBlock(view, key, { detail: String(units(pod[resource])), style: width(pod[resource], size) })),
-        !problem && needed > size - requested && h("u", { class: needed > size ? "too-large" : "", style: width(needed, size) }))));
+        !problem && needed > free && h("u", { class: needed > size ? "too-large" : "", style: width(needed, size) },
+          h("i", { style: width(needed - (needed > size ? size : free), needed) })))));
 }
