@@ -36,7 +36,7 @@ class Run(models.Model):
     hints = models.JSONField(default=dict)
     """"plug/do" to the last hint that was given."""
     solved = models.JSONField(default=list, db_default=[])
-    """The steps that the learner has finished. Going back doesn't change this."""
+    """The steps whose task or wait the learner has completed. Going back doesn't change this."""
     commands = models.JSONField(default=list, db_default=[])
     """The commands that the learner ran in the terminal."""
     files = models.JSONField(default=dict, db_default={})
@@ -44,7 +44,7 @@ class Run(models.Model):
     marks = models.JSONField(default=dict)
     """Instants of the lab by name."""
     pins = models.JSONField(default=dict)
-    """Step to the lab that holds its beginning."""
+    """The lab that holds each pin: the start of a step, or the moment when it was solved."""
     until = models.CharField(max_length=80, default="", blank=True, db_default="")
     """The last place that a class lets this run reach, step/phase; empty: any."""
     waits = models.BooleanField(default=False, db_default=False)

@@ -4,7 +4,7 @@ Each action names the position that it's meant for, and has no effect at any oth
 a second tab is therefore harmless. The lab's watch decides whether a condition came true, never the page.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from typing import Any
 
 import msgspec
@@ -14,9 +14,8 @@ from django.utils import timezone
 from clusterlab.lessons import learner_work, missed_questions, run_labs, scenes
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.registry import Lesson
-from clusterlab.lessons.scenes import ASKED, END, GOAL, RETRY
+from clusterlab.lessons.scenes import ASKED, END, GOAL, LATE, RETRY
 from clusterlab.lessons.structure import Step
-from clusterlab.lessons.text_validation import final_hint_commands
 from simulation.kernel.reasons import Refused
 
 action_applied = Signal()
@@ -24,6 +23,11 @@ action_applied = Signal()
 UNSURE = "?"
 """I don't know: an answer like the others."""
 ANSWER_CHOICES = (*"abcd", UNSURE)
+SOLVING, SKIPPING = "/solving", "/skipping"
+"""Entries of `Run.read` that aren't stops: the lesson is solving a task for the learner, or skipping a phase."""
+ACTIVE_PHASES = ("do", "run")
+"""The phases in which the lab changes."""
+LAST_HINT = 3
 
 
 class Action(msgspec.Struct):
@@ -35,6 +39,7 @@ class Action(msgspec.Struct):
     sure: bool | None = None
     n: int = 0
     step: str = ""
+    phase: str = ""
     file: str = ""
     text: str = ""
 
@@ -125,10 +130,18 @@ def reload_run(run: Run, lesson: Lesson, is_lab_new: bool) -> None:
     new = next((id for id in ids if id not in run.pins), ids[-1])
     place = ids.index(run.step if run.step in ids else new)
     kept = [id for id in ids[: place + 1] if id in run.pins]
+    run.solved = [id for id in run.solved if id in kept[:-1]]
     if kept:
+        _forget_from(run, ids[ids.index(kept[-1]) :])
         _back(run, lesson, Action("back", step=kept[-1]))
     else:
         resume_run(run, lesson)
+
+
+def _forget_from(run: Run, steps: list[str]) -> None:
+    for name in ("answers", "values", "outcomes", "ways", "hints"):
+        found = getattr(run, name).items()
+        setattr(run, name, {key: each for key, each in found if key.split("/")[0] not in steps})
 
 
 # --- going on
@@ -159,7 +172,7 @@ def _is_there(run: Run, lesson: Lesson, step: Step, phase: str) -> bool:
         return missed_questions.get_question(run) is not None
     if phase == "see":
         # Where another way led here, what was to be seen did not happen.
-        return step.id not in run.ways
+        return step.id not in run.ways and bool(_right_to_see(run, step))
     return phase != "debrief" or bool(debrief_predictions(run, lesson, step))
 
 
@@ -174,6 +187,12 @@ def has_to_wait(run: Run, lesson: Lesson) -> bool:
     if run.until not in known or here not in known:
         return False
     return known.index(here) >= known.index(run.until)
+
+
+def may_enter(run: Run, lesson: Lesson, step: Step, phase: str = "") -> bool:
+    """Return whether a run's class lets it reach a step, or one of the step's phases."""
+    known, place = lesson_positions(lesson), f"{step.id}/{phase or step.phases()[0]}"
+    return run.until not in known or known.index(place) <= known.index(run.until)
 
 
 def debrief_predictions(run: Run, lesson: Lesson, step: Step) -> list[Step]:
@@ -202,9 +221,13 @@ def _enter(run: Run, lesson: Lesson, step: Step) -> None:
 
 def start_step(run: Run, lesson: Lesson, step: Step) -> None:
     """Put a run at the start of a step, in the lab that it already has."""
+    _begin_phase(run, lesson, step, first_phase(run, lesson, step), pin=step.id)
+
+
+def first_phase(run: Run, lesson: Lesson, step: Step) -> str:
+    """Return the phase that a step starts with for this learner."""
     phases = step.phases()
-    first = next((phase for phase in phases if _is_there(run, lesson, step, phase)), phases[0])
-    _begin_phase(run, lesson, step, first, pin=step.id)
+    return next((phase for phase in phases if _is_there(run, lesson, step, phase)), phases[0])
 
 
 def _begin_phase(run: Run, lesson: Lesson, step: Step, phase: str, pin: str = "") -> None:
@@ -226,11 +249,11 @@ def _next(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
         _go_on(run, lesson, step)
         return
     is_look = run.phase == "do" and step.do is not None and not step.do.goal
-    if run.phase in ("predict", "see") or is_look:
+    if is_look or (run.phase in ("predict", "see") and not is_answered(run, step)):
         return
     if run.phase == "recall" and current_position(run) not in run.answers:
         return
-    if run.phase not in ("do", "run"):
+    if run.phase not in ACTIVE_PHASES:
         _go_on(run, lesson, step)
     elif run.stop:
         _leave_stop(run, lesson, step)
@@ -241,20 +264,13 @@ def _next(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
         _see_what_came(run, lesson, step)
 
 
-def _skip(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
-    if run.phase == "do":
-        _go_on(run, lesson, step)
-    elif run.phase == "run":
-        # What did not happen is neither asked about nor explained.
-        _go_on(run, lesson, step, past=("see", "after"))
-
-
 def _looked(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
     """The learner ran a line in the terminal: enough where there is no goal."""
     if run.phase == "do" and step.do is not None and not step.do.goal:
         came = run_labs.reached_stops(run)
         if GOAL in came:
             _note(run, lesson, step, came[GOAL]["read"])
+        _mark_solved(run, step)
         _go_on(run, lesson, step)
 
 
@@ -264,7 +280,7 @@ def _leave_stop(run: Run, lesson: Lesson, step: Step) -> None:
         _go_on(run, lesson, step)
         return
     run.stop = ""
-    run_labs.resume_lab(run, scenes.build_scene(lesson.structure, step, run.phase))
+    run_labs.set_pace(run, scenes.build_scene(lesson.structure, step, run.phase).pace)
 
 
 def _see_what_came(run: Run, lesson: Lesson, step: Step) -> None:
@@ -279,14 +295,29 @@ def _see_what_came(run: Run, lesson: Lesson, step: Step) -> None:
         run.read = [*run.read, name]
         if name in (GOAL, END):
             _note(run, lesson, step, came[name]["read"])
+            _mark_solved(run, step)
             if step.id in run.ways:
                 run.stop = run.ways[step.id]
             else:
                 _go_on(run, lesson, step)
             return
-        if name != RETRY:
+        if SKIPPING in run.read and name not in (RETRY, LATE):
+            if END not in came:
+                run_labs.set_pace(run, scenes.SKIP_WAIT_PACE)
+        elif name != RETRY:
             run.stop = name
             return
+
+
+def _mark_solved(run: Run, step: Step) -> None:
+    """If the step has nothing left to do or wait for, keep its lab, so that the learner needn't repeat it."""
+    if run.phase == _active_phases(step)[-1]:
+        run.solved = [*(id for id in run.solved if id != step.id), step.id]
+        run_labs.pin_lab(run, run_labs.solved_pin(step))
+
+
+def _active_phases(step: Step) -> list[str]:
+    return [phase for phase in step.phases() if phase in ACTIVE_PHASES]
 
 
 def _note(run: Run, lesson: Lesson, step: Step, read: dict[str, Any]) -> None:
@@ -297,6 +328,7 @@ def _note(run: Run, lesson: Lesson, step: Step, read: dict[str, Any]) -> None:
         step.id: {**run.values.get(step.id, {}), **extract_values(step, read)},
     }
     way = scenes.alternative_ending(read, step.run) if step.run and run.phase == "run" else ""
+    run.ways = {id: each for id, each in run.ways.items() if id != step.id}
     if way:
         run.ways = {**run.ways, step.id: way}
     for each in lesson.structure.steps:
@@ -327,6 +359,9 @@ def _answer(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
     place = current_position(run)
     if run.phase not in ("recall", "predict", "see") or act.choice not in ANSWER_CHOICES:
         return
+    if is_answered(run, step):
+        _go_on(run, lesson, step)
+        return
     answer = {"choice": act.choice, "sure": act.sure}
     if run.phase == "see":
         answer["wrong"] = act.choice != _right_to_see(run, step)
@@ -337,41 +372,109 @@ def _answer(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
         _go_on(run, lesson, step)
 
 
+def is_answered(run: Run, step: Step) -> bool:
+    """Return whether the learner went back to a question whose answer can't change, because they know the result."""
+    answer = run.answers.get(current_position(run))
+    if answer is not None and run.phase == "see":
+        return bool(answer["choice"] == _right_to_see(run, step))
+    return answer is not None and run.phase == "predict" and step.id in run.outcomes
+
+
 def _right_to_see(run: Run, step: Step) -> str:
     assert step.see is not None
     return step.see.right or run.outcomes.get(f"{step.id}/see", "")
 
 
+# --- ways out
+
+
 def _hint(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
-    """Remember a hint; the last one does it."""
-    if run.phase not in ("do", "run") or not 1 <= act.n <= 3:
+    """Record that a hint was shown. The last one solves the task."""
+    if run.phase not in ACTIVE_PHASES or not 1 <= act.n <= LAST_HINT:
         return
     place = current_position(run)
-    is_new = act.n > run.hints.get(place, 0)
     run.hints = {**run.hints, place: max(act.n, run.hints.get(place, 0))}
-    if act.n < 3 or not is_new:
+    if act.n < LAST_HINT:
         return
     if run.phase == "run":
-        run_labs.resume_lab(run, scenes.build_scene(lesson.structure, step, run.phase))
+        run_labs.set_pace(run, _scene(run, lesson, step).pace)
     elif step.do is not None and step.do.goal:
+        # The solution is only known to work in the lab that the step started with.
+        if {RETRY, SOLVING} & set(run.read) or run_labs.has_changed_since(run, step.id):
+            _restart(run, lesson, step)
+        _solve(run, lesson, step, scenes.solution_pace(step.do))
+
+
+def _solve(run: Run, lesson: Lesson, step: Step, pace: dict[str, Any]) -> None:
+    assert step.do is not None
+    learner_work.forget_file(run, step)
+    run.read = [*run.read, SOLVING]
+    run_labs.run_lines(run, lesson, scenes.solution_lines(step.do), pace)
+
+
+def _skip(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
+    """Hurry through a task or a wait, which leaves the lab as later steps expect it. If that has been tried, move
+    on with the lab as it is.
+    """
+    if run.phase not in ACTIVE_PHASES:
+        return
+    is_stuck = SKIPPING in run.read or run.stop == LATE
+    if run.phase == "do" and (is_stuck or step.do is None or not step.do.goal):
+        _go_on(run, lesson, step)
+    elif is_stuck:
+        # What did not happen is neither asked about nor explained.
+        _go_on(run, lesson, step, past=("see", "after"))
+    elif run.phase == "do":
+        _restart(run, lesson, step)
+        run.read = [SKIPPING]
+        _solve(run, lesson, step, scenes.SKIP_TASK_PACE)
+    elif run.stop in (step.run.ways if step.run else ()):
+        _leave_stop(run, lesson, step)
+    else:
+        if _scene(run, lesson, step).watch is None:
+            _next(run, lesson, step, act)
+        run.stop, run.read = "", [*run.read, SKIPPING]
+        run_labs.set_pace(run, scenes.SKIP_WAIT_PACE)
+
+
+def _reset(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
+    if run.phase == "do":
         learner_work.forget_file(run, step)
-        run_labs.run_lines(run, lesson, final_hint_commands(step.do))
+    if run.phase in ACTIVE_PHASES:
+        _restart(run, lesson, step)
+
+
+def _restart(run: Run, lesson: Lesson, step: Step) -> None:
+    """Start a step's task or wait again, in the lab that the step started with."""
+    run_labs.rewind(run, step.id)
+    _begin_phase(run, lesson, step, _active_phases(step)[0], pin=step.id)
+
+
+def is_solved(run: Run, step: Step, pins: Collection[str]) -> bool:
+    """Return whether a step was solved, and its lab from then is among the pins."""
+    return step.id in run.solved and run_labs.solved_pin(step) in pins
+
+
+def _pass(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
+    """Move past a task or a wait that the learner has already completed."""
+    if run.phase in ACTIVE_PHASES and is_solved(run, step, run_labs.available_pins(run)):
+        run_labs.rewind(run, run_labs.solved_pin(step))
+        run.phase, run.stop, run.read = _active_phases(step)[-1], "", []
+        _go_on(run, lesson, step)
 
 
 def _back(run: Run, lesson: Lesson, act: Action) -> None:
-    """Go back to the beginning of a step; what was answered from there on is asked again."""
-    ids = [each.id for each in lesson.structure.steps]
-    if act.step not in ids or act.step not in run.pins:
+    """Go to a step that the learner has visited: to its start, or to its explanation if they solved it."""
+    step = lesson.structure.step(act.step)
+    if step is None or step.id not in run.pins or not may_enter(run, lesson, step):
         return
-    later = ids[ids.index(act.step) :]
-    for name in ("answers", "values", "outcomes", "ways", "hints"):
-        kept = {
-            key: each for key, each in getattr(run, name).items() if key.split("/")[0] not in later
-        }
-        setattr(run, name, kept)
-    step = lesson.structure.steps[ids.index(act.step)]
-    run_labs.rewind_to_step(run, lesson, step)
-    start_step(run, lesson, step)
+    has_explanation = step.after is not None and may_enter(run, lesson, step, "after")
+    if act.phase == "after" and has_explanation and is_solved(run, step, run.pins):
+        run_labs.rewind(run, run_labs.solved_pin(step))
+        _begin_phase(run, lesson, step, "after")
+    else:
+        run_labs.rewind(run, step.id)
+        start_step(run, lesson, step)
 
 
 _ACTS: dict[str, Callable[[Run, Lesson, Step, Action], None]] = {
@@ -379,5 +482,7 @@ _ACTS: dict[str, Callable[[Run, Lesson, Step, Action], None]] = {
     "next": _next,
     "hint": _hint,
     "skip": _skip,
+    "reset": _reset,
+    "pass": _pass,
     "looked": _looked,
 }

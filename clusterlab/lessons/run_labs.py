@@ -9,14 +9,16 @@ from typing import Any
 
 import redis
 from django.db import transaction
+from django.db.models import Subquery
 
 from clusterlab.labs.models import OwnedLab, hash_token
+from clusterlab.lessons import project
 from clusterlab.lessons.loader import Lesson, lesson_scenario
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.scenes import Scene
 from clusterlab.lessons.structure import FIRST, NEW, LabSetup, Step
 from clusterlab.runtime import forks, lifecycle, mailbox
-from clusterlab.runtime.models import Lab, Link
+from clusterlab.runtime.models import JournalEntry, Lab, Link, Pin
 from simulation.kernel.reasons import Refused
 
 log = logging.getLogger(__name__)
@@ -29,30 +31,43 @@ def prepare_lab(run: Run, lesson: Lesson, step: Step) -> None:
     elif step.start == FIRST:
         first = lesson.structure.steps[0].id
         if first in run.pins:
-            _fork(run, first)
+            rewind(run, first)
         else:
             # Labs of one scenario begin alike.
             _open(run, lesson, lesson.structure.lab)
     elif step.start:
-        _fork(run, step.start)
-
-
-def rewind_to_step(run: Run, lesson: Lesson, step: Step) -> None:
-    """Give a run a fork of its lab from the start of a step."""
-    _fork(run, step.id)
+        rewind(run, step.start)
 
 
 def _open(run: Run, lesson: Lesson, setup: LabSetup) -> None:
-    content = lesson_scenario(lesson, setup)
+    content = project.with_learner_files(run, lesson, lesson_scenario(lesson, setup))
     _take(run, lifecycle.open_lab(setup.scenario, content=content))
 
 
-def _fork(run: Run, id: str) -> None:
-    """Go off from the beginning of a step; raise Refused while it is not kept yet."""
-    lab = Lab.objects.filter(id=run.pins.get(id, "")).first()
+def rewind(run: Run, pin: str) -> None:
+    """Give a run a fork of its lab at a pin, such as a step's ID. Raise Refused if it isn't saved yet."""
+    lab = Lab.objects.filter(id=run.pins.get(pin, "")).first()
     if lab is None:
         raise Refused("moment-unknown")
-    _take(run, forks.fork_lab(lab, id))
+    _take(run, forks.fork_lab(lab, pin))
+
+
+def solved_pin(step: Step) -> str:
+    """Return the name of the pin at the end of a step's task or wait."""
+    return f"{step.id}/solved"
+
+
+def available_pins(run: Run) -> set[str]:
+    """Return the run's pins whose labs haven't been deleted."""
+    labs = set(Lab.objects.filter(id__in=set(run.pins.values())).values_list("id", flat=True))
+    return {name for name, lab in run.pins.items() if lab in labs}
+
+
+def has_changed_since(run: Run, pin: str) -> bool:
+    """Return whether the run's lab has received a command since a pin."""
+    lab = run.link.lab_id if run.link else ""
+    seq = Pin.objects.filter(lab=lab, name=pin).values("seq")
+    return JournalEntry.objects.filter(lab=lab, seq__gt=Subquery(seq)).exists()
 
 
 def _take(run: Run, link: Link) -> None:
@@ -85,14 +100,14 @@ def send_scene(run: Run, lesson: Lesson, scene: Scene, pin: str = "") -> None:
     _send(run, body | build_lines_payload(lesson, scene.lines), name)
 
 
-def resume_lab(run: Run, scene: Scene) -> None:
-    """Unpause the lab without changing its watch."""
-    _send(run, {"pace": scene.pace})
+def set_pace(run: Run, pace: dict[str, Any]) -> None:
+    """Change the lab's pace without changing its watch."""
+    _send(run, {"pace": pace})
 
 
-def run_lines(run: Run, lesson: Lesson, lines: list[str]) -> None:
+def run_lines(run: Run, lesson: Lesson, lines: list[str], pace: dict[str, Any]) -> None:
     """Run commands for the learner, as if they had typed them."""
-    _send(run, build_lines_payload(lesson, lines))
+    _send(run, {"pace": pace} | build_lines_payload(lesson, lines))
 
 
 def build_lines_payload(lesson: Lesson, lines: list[str]) -> dict[str, Any]:
@@ -100,6 +115,13 @@ def build_lines_payload(lesson: Lesson, lines: list[str]) -> dict[str, Any]:
     words = {word for line in lines for word in line.split()}
     files = {name: text for name, text in lesson.files.items() if name in words}
     return {"lines": lines, "files": files} if lines else {}
+
+
+def pin_lab(run: Run, name: str) -> None:
+    """Pin the lab's current state, so that the run can return to it."""
+    assert run.link is not None
+    run.pins = {**run.pins, name: run.link.lab_id}
+    _send(run, {"pin": name})
 
 
 def pin_now(run: Run) -> str:

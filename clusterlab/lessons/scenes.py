@@ -10,6 +10,7 @@ from typing import Any
 import msgspec
 
 from clusterlab.lessons.structure import RunPhase, Step, Structure, Task
+from clusterlab.runtime.line_queue import is_wait
 from simulation.kernel.units import SECOND, Duration
 
 GOAL, END, LATE, RETRY = "goal", "end", "late", "retry"
@@ -18,6 +19,9 @@ ASKED = "asked"
 """Not a real stop. It records that the learner chose to play an optional run phase."""
 RESERVED_STOPS = (GOAL, END, LATE, RETRY, ASKED)
 REAL_TIME_PACE = {"paused": False, "speed": 1.0}
+SKIP_TASK_PACE = {"paused": False, "speed": 12.0}
+"""The commands of a solution are typed between the host's turns, so a higher speed would spread them out."""
+SKIP_WAIT_PACE = {"paused": False, "speed": 100.0}
 RETRY_AFTER: Duration = 15 * SECOND
 """A goal that is out of reach is given up after this: what went wrong has to be seen first."""
 
@@ -42,6 +46,20 @@ def build_scene(structure: Structure, step: Step, phase: str) -> Scene:
         reads = step.run.values | {_way(name): when for name, when in step.run.ways.items()}
         return _course(step, step.run, reads | outcomes_at(structure, step))
     return Scene()
+
+
+def solution_lines(task: Task) -> list[str]:
+    """Return the lines that solve a task. Waits at the end are left out, because the lab keeps running anyway."""
+    lines = list(task.solution)
+    while lines and is_wait(lines[-1]):
+        lines.pop()
+    return lines
+
+
+def solution_pace(task: Task) -> dict[str, Any]:
+    """Return the pace at which a learner watches a solution: the task's own, unless the solution has to wait."""
+    has_waits = any(map(is_wait, solution_lines(task)))
+    return SKIP_TASK_PACE if has_waits else REAL_TIME_PACE | {"speed": float(task.speed)}
 
 
 def outcomes_at(structure: Structure, step: Step) -> dict[str, str]:

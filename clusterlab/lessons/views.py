@@ -24,7 +24,16 @@ from clusterlab.labs.rate_limits import (
     try_consume,
 )
 from clusterlab.labs.translations import UnicodeJSONEncoder
-from clusterlab.lessons import home, incidents, page, preview, progress, review, run_labs
+from clusterlab.lessons import (
+    home,
+    incidents,
+    navigation,
+    page,
+    preview,
+    progress,
+    review,
+    run_labs,
+)
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.progress import action_applied
 from clusterlab.lessons.registry import Lesson
@@ -92,7 +101,8 @@ def _run_of(request: HttpRequest, lesson: Lesson) -> Run | None:
 
 
 def _run_state(run: Run, lesson: Lesson) -> dict[str, Any]:
-    return page.serialize_run(run, lesson, get_language()) | {"files": run.files}
+    state = page.serialize_run(run, lesson, get_language())
+    return state | navigation.serialize_navigation(run, lesson) | {"files": run.files}
 
 
 @require_safe

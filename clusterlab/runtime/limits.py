@@ -222,7 +222,7 @@ CHECKPOINTS_KEPT = 24
 the lab's life. The same number are kept from before an update."""
 
 PINS_MAX = 200
-"""Saved moments per lab, at 33 KiB each. A lesson saves one per step, and one when a learner starts
+"""Saved moments per lab, at 33 KiB each. A lesson saves two per step, and one when a learner starts
 exploring freely."""
 
 NEW_LABS_KEPT = 32

@@ -1,7 +1,8 @@
 """Queue of command lines that the server types for a learner. They run one at a time, as in a shell.
 
 An action on a machine takes effect immediately, and the next line follows. A kubectl command that takes lab time
-has to finish first. The lines become ordinary commands, and are journaled under the learner's name.
+has to finish first, and `wait 30s` holds back the following lines.
+The lines become ordinary commands, and are journaled under the learner's name.
 """
 
 import logging
@@ -10,11 +11,20 @@ from typing import Any
 
 from clusterlab.runtime.mailbox import Message
 from simulation.kernel.reasons import Refused
+from simulation.kernel.units import MINUTE, Duration, Instant
+from simulation.kubectl.cli.durations import parse_duration
 from simulation.kubectl.session import DONE
 from simulation.lab.lab import Lab
 from simulation.lab.terminal_input import handle_line
 
 log = logging.getLogger(__name__)
+SETTLE_TIME: Duration = MINUTE
+"""How long `settle` waits if it doesn't name a duration."""
+
+
+def is_wait(line: str) -> bool:
+    """Return whether a line of a script only lets lab time pass."""
+    return line.split()[:1] in (["wait"], ["settle"])
 
 
 class LineQueue:
@@ -24,6 +34,7 @@ class LineQueue:
         self._left: deque[Message] = deque()
         self._running = ""
         """The session that has to end before the next line."""
+        self._waits_until: Instant = 0
 
     def take(self, message: Message) -> None:
         """Take the lines of a message, and the files that they name."""
@@ -40,6 +51,12 @@ class LineQueue:
         found: list[Message] = []
         while self._left and not self._is_busy(universe, [*waiting, *found]):
             line = self._left.popleft()
+            if is_wait(line.body["line"]):
+                _, *span = line.body["line"].split()
+                self._waits_until = universe.now + (
+                    parse_duration(span[0]) if span else SETTLE_TIME
+                )
+                continue
             for number, body in enumerate(_commands(universe, line)):
                 id = f"{line.id}.{number}" if number else line.id
                 found.append(Message("command", id, line.actor, "", body))
@@ -47,7 +64,9 @@ class LineQueue:
         return found
 
     def _is_busy(self, universe: Lab, waiting: list[Message]) -> bool:
-        if any(message.id == self._running for message in waiting):
+        if universe.now < self._waits_until or any(
+            message.id == self._running for message in waiting
+        ):
             return True
         session = universe.sessions.state.sessions.get(self._running)
         return session is not None and session.stage != DONE

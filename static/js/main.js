@@ -3,6 +3,7 @@
 import { h, render } from "preact";
 import { problemList } from "./apps/problem-list.js";
 import { Switcher } from "./apps/switcher.js";
+import { sendCommand } from "./net/buttons.js";
 import { Lab } from "./net/lab.js";
 import { DETAIL_MS, learnDetail, learnVerdicts } from "./state/detail.js";
 import { neighbour } from "./state/past.js";
@@ -33,11 +34,8 @@ import { startCableDrag } from "./diagram/drag.js";
 import { startDiagramKeys } from "./diagram/keys.js";
 
 const IDLE_DRAW_MS = 250;
-const FOLLOW_MS = 500;
 /** So much of a phone's screen no sheet lies over. */
 const FREE_PART = 0.3;
-/** Verbs of buttons that are kubectl commands, and may have to wait. */
-const THROUGH_THE_API = ["apply", "delete", "delete-pod", "kubectl", "scale"];
 
 const $ = (id) => document.getElementById(id);
 const { dataset } = document.body;
@@ -69,23 +67,6 @@ let sought = null;
 /** The URL that the Open app panel was last asked to show. */
 let opening = null;
 
-/**
- * Follow a button's command through the API, as the terminal follows a line: while it waits the
- * button says for what, and when it failed, why.
- */
-async function followSession(id) {
-  try {
-    for (let body = null; !body?.done; ) {
-      if (body) await new Promise((resolve) => setTimeout(resolve, FOLLOW_MS));
-      body = await lab.ask({ ask: "session", session: id, from: 0 });
-      store.follows(id, body);
-    }
-    learnDetail(lab);
-  } catch (problem) {
-    store.settle({ t: "refused", id, reason: problem.reason });
-  }
-}
-
 const actions = {
   /** Look at an earlier instant, or at the present again (null). */
   look(at) {
@@ -116,11 +97,7 @@ const actions = {
       if (byKey) $("inspector")?.querySelector(".close")?.focus({ preventScroll: phone.matches });
     };
   },
-  /** Send a button's command. The promise resolves when the command has ended, whether or not it worked. */
-  command(body, place, label) {
-    const [id, answered] = lab.press(body, place, label);
-    return answered.then(() => THROUGH_THE_API.includes(body.do) && followSession(id)).catch(() => {});
-  },
+  command: (body, place, label) => sendCommand(lab, body, place, label),
   pace(wish) {
     store.wish = wish;
     lab.order({ pace: wish }).catch((problem) => say(because(problem.reason))).finally(() => store.wish === wish && (store.wish = null));
@@ -312,7 +289,7 @@ function redraw(now) {
     drawBrowser();
     const hasDetails = store.selection || store.beside.has("machines");
     const found = details();
-    render(hasDetails && (isBare ? bare.serversInspector(store, actions) : found?.inspector(store, actions, now, hasMany ? groups()?.group : null)), $("inspector"));
+    render(hasDetails && (isBare ? bare.serversInspector(store, actions) : found?.inspector(store, actions, now, { group: hasMany ? groups()?.group : null })), $("inspector"));
   });
   learnVerdicts(lab);
   explain ??= import("./panels/tooltip.js").then(({ startTooltips }) => startTooltips()).catch(() => {});

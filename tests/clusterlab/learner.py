@@ -56,6 +56,13 @@ class Learner:
         post(self.hosted.id, Message("command", id, "link:me", "", {"do": do, **more}))
         self.serve()
 
+    def type(self, line: str) -> None:
+        """Run a line in the terminal."""
+        id = f"line{self.hosted.seq}"
+        post(self.hosted.id, Message("scene", id, "link:me", "", {"lines": [line]}))
+        self.serve()
+        self.serve()
+
     @property
     def hosted(self) -> Any:
         """The lab that the lesson is played in."""

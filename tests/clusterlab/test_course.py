@@ -162,7 +162,7 @@ def test_back_is_a_new_lab_as_it_was_when_the_step_began() -> None:
     assert learner.state["at"] == "plug/predict"
     assert learner.state["lab"]["id"] != old
     assert learner.hosted.universe.world.machines["worker-3"].is_on
-    assert "plug/predict" not in learner.state["answers"]
+    assert learner.state["answers"]["plug/predict"]["choice"] == "a"
 
 
 def test_who_does_it_another_way_is_told_what_came_of_that() -> None:

@@ -72,14 +72,6 @@ test("a server that cannot be reached is asked again", async () => {
   assert.equal(run.place, "plug/predict");
 });
 
-test("back leads to the beginning of this step, and from there to the one before", () => {
-  const [at_the_task] = a_run(told("plug", "do"));
-  const [at_the_question] = a_run(told("plug", "predict"));
-  const [at_the_door] = a_run(told("friday", "say"));
-
-  assert.deepEqual([at_the_task.before, at_the_question.before, at_the_door.before], ["plug", "friday", ""]);
-});
-
 test("lit is what is spoken of, what is to be used, or what the stop is about", () => {
   const light = (...all) => a_run(told(...all))[0].light;
 

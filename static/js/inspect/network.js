@@ -52,7 +52,7 @@ const section = (title, ...content) => h("div", { class: "net-section" }, h("h2"
 const followButton = (store, actions, request) =>
   h("button", { class: "act", disabled: store.isPast || !request, onclick: () => actions.trace(request) }, t("Follow a request"));
 
-const openButton = (actions, url) => h("button", { class: "act", disabled: !url, onclick: () => actions.openApp(url) }, t("Open app"));
+const openButton = (actions, url) => actions.openApp && h("button", { class: "act", disabled: !url, onclick: () => actions.openApp(url) }, t("Open app"));
 
 function traffic(store, actions, isShown = () => true) {
   const routes = Object.entries(store.table("route")).filter(([, route]) => isShown(route));
@@ -77,7 +77,7 @@ export function service(store, actions, key) {
     h("div", { class: "request-acts" },
       openButton(actions, facts?.request.url),
       followButton(store, actions, facts?.request),
-      h("button", { class: `act ${isHighlighted ? "on" : ""}`, "aria-pressed": String(isHighlighted), onclick: () => actions.follow(isHighlighted ? "" : key) },
+      actions.follow && h("button", { class: `act ${isHighlighted ? "on" : ""}`, "aria-pressed": String(isHighlighted), onclick: () => actions.follow(isHighlighted ? "" : key) },
         t("Highlight in Nodes view"))),
     kv([t("Type"), [h("b", null, type), h("small", { class: "net-note" }, TYPES[type]?.())]],
       facts && [t("DNS name"), h("code", null, breakable(facts.dns))],

@@ -1,7 +1,6 @@
 // What can be done to the things of the picture, as commands of the lab. Pure: a thing in, its acts out.
 
 import { SPARE } from "../diagram/calmlayout.js";
-import { describeCommand } from "../state/commands.js";
 import { many, number, t } from "../words.js";
 
 const RPS_STEP = 50;
@@ -12,8 +11,6 @@ const LESS = "−";
  * @property {string} label where the thing itself is beside it
  * @property {string} long with the thing's name
  * @property {any} body the command
- * @property {string} [line] a line to run in the terminal, instead of a command
- * @property {boolean} [isHeading] only names the acts that follow
  * @property {string} [sign] its sign
  * @property {boolean} [isLess] the other way: it stands beside the one that is lit
  */
@@ -56,36 +53,11 @@ export function strayed(store, control) {
     .map(([key]) => ({ kind: "Node", key, acts: [power(store, key)] }));
 }
 
-/** Return all that can be done to a thing, where the choice is free. */
+/** Return what can be done to something that has no panel in the inspector. */
 export function actsOf(store, kind, key) {
-  const hasKubectl = store.settings.kind !== "servers" && kind !== "Cluster";
-  return [...changesTo(store, kind, key), ...(hasKubectl ? [describe(kind, key)] : [])];
-}
-
-function changesTo(store, kind, key) {
-  if (kind === "Node" || kind === "Machine") return store.table("machine")[key] ? [power(store, key), cable(store, key)] : [];
+  if (kind === "Machine") return store.table("machine")[key] ? [power(store, key), cable(store, key)] : [];
   if (kind === "Container") return store.table("container")[key] ? [crash(store, key)] : [];
-  if (kind === "Pod") return store.table("pod")[key] ? [remove(store, key), kill(store, key), ...scaleOwner(store, key)] : [];
-  if (kind === "Cluster") return [...switchedOff(store), add("add-control-plane"), add("add-worker")];
-  if (kind === "Service") return traffic(store, key);
-  return scale(store, key.replace("/", `/${kind}/`));
-}
-
-function describe(kind, key) {
-  const line = describeCommand(kind, key);
-  return { body: null, line, label: "kubectl describe", long: line };
-}
-
-/** The Nodes view draws no workloads, so a pod's menu scales the workload that owns it. */
-function scaleOwner(store, key) {
-  const { workload } = store.table("pod")[key];
-  const acts = scale(store, workload);
-  return acts.length ? [{ body: null, isHeading: true, label: workload.split("/").slice(1).join(" "), long: "" }, ...acts] : [];
-}
-
-/** In a menu, traffic has words instead of − and +, which mean replicas there. */
-function traffic(store, service) {
-  return load(store, routeOf(store, service)).filter((act) => act.body).map((act) => ({ ...act, label: act.long }));
+  return kind === "Cluster" ? [...switchedOff(store), add("add-control-plane"), add("add-worker")] : [];
 }
 
 /** The control plane's machines are not in every picture: those that are off can be switched on where it stands. */
@@ -144,7 +116,8 @@ function remove(store, pod) {
 
 function kill(store, pod, container = "") {
   const { name } = store.table("pod")[pod];
-  return { body: { do: "kill-container", pod, container }, label: container ? t("Kill {name}", { name: container }) : t("Kill container"), long: t("Kill the container in {name}", { name }) };
+  const label = container ? t("Kill the {name} container", { name: container }) : t("Kill container");
+  return { body: { do: "kill-container", pod, container }, label, long: container ? label : t("Kill the container in {name}", { name }) };
 }
 
 /** Remove or add one of a workload's pods. The direction that a step is about is highlighted. */
@@ -159,8 +132,6 @@ function scale(store, workload, isDown = false) {
     one(row.wanted + 1, "+", t("Add one {name} pod", { name: row.name })),
   ];
 }
-
-const routeOf = (store, service) => Object.entries(store.table("route")).find(([, row]) => row.service === service)?.[0];
 
 function load(store, route) {
   const row = store.table("route")[route];

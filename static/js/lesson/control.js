@@ -2,10 +2,10 @@
 
 import { h } from "preact";
 import { slotAt } from "../diagram/layout.js";
+import { sendCommand } from "../net/buttons.js";
+import { outcomeText } from "../panels/act.js";
 import { namesOf } from "../state/names.js";
-import { scalingOf } from "../state/scaling.js";
-import { shownAt, slider } from "../panels/slider.js";
-import { because, number, t } from "../words.js";
+import { t } from "../words.js";
 import { actsOf, controlOf, strayed } from "./acts.js";
 
 const SIGNS = {
@@ -35,33 +35,11 @@ export function controlledThing(page) {
 /** Draw the controls over the picture. */
 export function control(page) {
   const { lab: { store }, places, run, free } = page;
-  if (places?.slider) return customers(page);
   if (!(places || page.apps) || !page.isDoing) return null;
   // A menu would lie over what is to be tapped next on a phone: there it stands below the words.
   if (free) return page.isPhone ? null : handle(page, selected(page), "");
   const isNearly = Object.keys(page.watch?.now ?? {}).length > 0;
   return [handle(page, lit(page), "main"), isNearly && strayed(store, run.phase.control).map((found) => handle(page, found, "less"))];
-}
-
-/** Requests that a slider offers; and from one place to the next, so that a key moves it visibly. */
-const [REQUESTS, STEP] = [600, 20];
-
-/** What customers ask for, above the pods that answer: it can be dragged when a step is about that. */
-function customers(page) {
-  const { places, run, lab } = page;
-  const { route, rate } = scalingOf(lab.store, run.step.scales);
-  if (!rate) return null;
-  const rps = rate.rps / 1000;
-  const isLit = page.isDoing && run.phase.control === `load ${route}`;
-  const px = (units, from = 0) => `${(from + units * places.scale).toFixed(1)}px`;
-  const shown = shownAt(PLACE, rps);
-  const most = Math.max(REQUESTS, rps);
-  const said = t("{n} requests per second", { n: number(shown) });
-  const { x, y, w } = places.slider;
-  return h("label", { class: `customers ${isLit ? "lit" : ""}`, style: `left:${px(x, places.left)};top:${px(y, places.top)};width:${px(w)};font-size:${px(places.isNarrow ? 13 : 16.5)}` },
-    h("span", null, t("Customers")), h("output", { class: "num" }, said),
-    slider(PLACE, rps, (value) => lab.press({ do: "load", route, rps: value, ...(rate.keeps && { keeps: true }) }, PLACE), {
-      min: 0, max: most, step: STEP, style: `--part:${((shown / most) * 100).toFixed(1)}%`, disabled: !isLit || lab.store.isPast, "aria-label": t("Customers"), "aria-valuetext": said }));
 }
 
 /** Draw the acts of a thing where it stands. */
@@ -72,14 +50,14 @@ function handle(page, found, look) {
   const isMenu = !look;
   if (page.isPhone && !isMenu) return !apps && tappable(page, at, found);
   const style = apps ? positionedInApps(apps, at, found.kind, isMenu) : positioned(places, at, found.kind, isMenu);
-  const opensBelow = isMenu && (apps || ["Pod", "Service"].includes(found.kind));
+  const opensBelow = isMenu && apps;
   const thingPx = opensBelow ? at.h * (places?.scale ?? 1) : 0;
   return h("div", { class: `handle ${isMenu ? "menu" : ""} ${found.kind}`, key: `${found.kind} ${found.key}`, style, ref: (element) => keepInside(element, thingPx) },
     found.acts.map((act) => button(page, act, look)), look !== "less" && refusal(page.lab.store));
 }
 
 /**
- * Move a control that would stick out of the picture, or under the terminal, back inside.
+ * Move a control that would stick out of the picture back inside.
  * @param {number} thingPx the height of the thing that it opens below, or 0. Without room there, it opens above.
  */
 function keepInside(element, thingPx) {
@@ -87,7 +65,7 @@ function keepInside(element, thingPx) {
   element.style.translate = "";
   const [box, place] = [element, element.offsetParent].map((each) => each?.getBoundingClientRect());
   if (!place) return;
-  const bottom = place.bottom - document.getElementById("dock").offsetHeight;
+  const { bottom } = place;
   const shift = (from, to, min, max) => Math.max(min + GAP_PX - from, Math.min(0, max - GAP_PX - to));
   const flip = thingPx && box.bottom > bottom ? -(box.height + thingPx + 2 * GAP_PX) : 0;
   element.style.translate = `${shift(box.left, box.right, place.left, place.right)}px ${flip + shift(box.top + flip, box.bottom + flip, place.top, bottom)}px`;
@@ -124,7 +102,7 @@ function tappable({ lab, places: { scale, left, top } }, { x, y, w, h: tall }, {
   const act = acts.length === 1 && acts[0];
   const px = (units, from = 0) => `${(from + units * scale).toFixed(1)}px`;
   const style = `left:${px(x, left)};top:${px(y, top)};width:${px(w)};height:${px(tall)}`;
-  return act && h("div", { class: "over", key: `over ${x} ${y}`, style, "aria-hidden": true, onclick: () => lab.press(act.body, PLACE) });
+  return act && h("div", { class: "over", key: `over ${x} ${y}`, style, "aria-hidden": true, onclick: () => sendCommand(lab, act.body, PLACE) });
 }
 
 /** Where the choice is free: what can be done to the thing that was chosen. */
@@ -145,8 +123,6 @@ export function underThumb(page) {
 
 function button(page, act, look, isLong = false) {
   const { lab } = page;
-  if (act.isHeading) return h("b", { class: "owner" }, act.label);
-  if (act.line) return h("button", { type: "button", class: `describe ${look}`, title: act.line, onclick: () => page.runInTerminal(act.line) }, h("code", null, act.label));
   if (!act.body) return h("output", { class: "num" }, act.label);
   const asked = lab.store.askedAt(PLACE);
   const isAsked = asked?.state === "asked" && JSON.stringify(asked.command) === JSON.stringify(act.body);
@@ -154,7 +130,7 @@ function button(page, act, look, isLong = false) {
   return h("button", {
     type: "button", class: act.isLess ? "less" : look, "aria-label": act.long || undefined, "data-do": act.body.do, disabled: act.isDisabled,
     "aria-disabled": isAsked ? "true" : undefined,
-    onclick: () => isAsked || lab.press(act.body, PLACE),
+    onclick: () => isAsked || sendCommand(lab, act.body, PLACE),
   }, act.sign && sign(act.sign), isAsked ? t("Sending…") : said);
 }
 
@@ -162,7 +138,8 @@ const sign = (name) => h("svg", { width: 17, height: 17, viewBox: "0 0 16 16", f
 
 function refusal(store) {
   const asked = store.askedAt(PLACE);
-  return asked?.state === "refused" && h("p", { class: "refusal", role: "alert" }, because(asked.reason));
+  const text = asked && outcomeText(asked);
+  return text && h("p", { class: "refusal", role: "alert" }, text);
 }
 
 /** Return the box of a thing in the picture. */

@@ -1,15 +1,17 @@
-// The terminal and the editor: they come over the picture's lower part, which keeps its place.
+// The terminal and the editor, below the picture.
 
 import { h, render } from "preact";
+import { say } from "../panels/notice.js";
 import { command } from "../panels/terms.js";
 import { storage } from "../storage.js";
-import { t } from "../words.js";
+import { because, t } from "../words.js";
+import { INCIDENT_COMMANDS, chips } from "./chips.js";
 import { filled } from "./sentences.js";
 
 /** What a step opens by itself. */
-export function wantedBy({ told, phase, step }) {
+function wantedBy({ told, phase, step }) {
   const [control, file = ""] = (phase.control ?? "").split(" ");
-  if (phase.terminal || control === "terminal") return { name: "terminal" };
+  if (phase.terminal || control === "terminal" || (!control && phase.commands?.length)) return { name: "terminal" };
   if (control === "editor") return { name: "editor", file };
   // What was read there is asked about next: it stays.
   return step.do?.terminal && ["run", "see", "after"].includes(told.phase) ? { name: "terminal" } : null;
@@ -27,6 +29,7 @@ export class Dock {
     this.line = "";
     /** The step's file while the editor holds it: {name, draftKey}. */
     this.file = null;
+    this.labId = "";
     addEventListener("pagehide", () => this.keepDraft());
   }
 
@@ -35,14 +38,36 @@ export class Dock {
     return Boolean(this.opened?.running);
   }
 
-  /** Open or close it as the step wants. */
-  async follow(wish) {
+  /** The command that the step prefills, or "". */
+  get offered() {
+    const { phase, told } = this.page.run;
+    return filled(phase.terminal || phase.draft || "", told.values, told.step);
+  }
+
+  /** Open or close the dock for the lesson's position. */
+  async follow() {
+    const { run } = this.page;
+    // On a phone, an explanation that highlights something needs the room for the picture.
+    const needsRoom = this.page.isPhone && run.told.phase === "after" && run.light.length > 0;
+    const wish = run.told.done || needsRoom ? null : wantedBy(run);
+    if (this.labId !== run.told.lab.id) this.opened?.restart();
+    this.labId = run.told.lab.id;
+    this.file = null;
     this.show(wish?.name ?? "");
-    if (wish?.name === "terminal") {
-      const { phase, told } = this.page.run;
-      this.put(filled(phase.terminal || phase.draft || "", told.values, told.step));
-    }
+    if (wish?.name === "terminal") this.put(this.offered);
     if (wish?.name === "editor") await this.openFile(wish.file);
+  }
+
+  /** Whether the step's own terminal or file is open. */
+  get showsWanted() {
+    const wish = wantedBy(this.page.run);
+    return !wish || (this.shown === wish.name && (!wish.file || !this.file || this.sheet.name === wish.file));
+  }
+
+  reopen() {
+    const { name, file } = wantedBy(this.page.run);
+    this.show(name);
+    if (file && this.sheet?.name !== file) this.openFile(file);
   }
 
   /** Open the step's file at the line in question. It's one of the lesson's manifests, or else a file in the lab. */
@@ -70,6 +95,7 @@ export class Dock {
   show(name) {
     this.shown = name;
     this.place.hidden = !name;
+    this.place.dataset.shows = name;
     for (const each of ["terminal", "editor"]) document.getElementById(each).hidden = each !== name;
     if (name === "terminal") this.openTerminal();
     if (name === "editor") this.openEditor();
@@ -78,8 +104,7 @@ export class Dock {
 
   /** Open the terminal for who is about to type, or close it. On a phone a keyboard would cover the picture. */
   turn() {
-    // The menu of what is chosen would stand half behind it.
-    this.page.lab.store.select(null);
+    if (this.page.isPhone) this.page.lab.store.select(null);
     this.show(this.shown === "terminal" ? "" : "terminal");
     if (this.shown && matchMedia("(hover: hover)").matches) this.focus();
   }
@@ -144,8 +169,32 @@ export class Dock {
 
   /** Open the editor with a file. */
   async write(name, text) {
+    (await this.takeEditor())?.open(name, text);
+  }
+
+  /** Open the editor with an object or a file of the lab. `target` is what to point out: see Editor.show. */
+  async edit(kind, key, target) {
+    try {
+      const answer = await this.page.lab.ask({ ask: "yaml", kind, key });
+      (await this.takeEditor())?.show(kind, key, answer, target);
+    } catch (problem) {
+      say(because(problem.reason));
+    }
+  }
+
+  /** Open the editor for something other than the step's file. */
+  takeEditor() {
+    this.keepDraft();
+    if (this.page.isPhone) this.page.lab.store.select(null);
     this.show("editor");
-    (await this.openEditor())?.open(name, text);
+    return this.openEditor();
+  }
+
+  /** Send a command, unless it could change the lab while the lesson doesn't expect that. */
+  order(body) {
+    const { lab, isDoing, run: { told, step } } = this.page;
+    if (isDoing || body.do === "cancel" || (told.phase === "run" && step.do?.terminal)) return lab.order(body);
+    return Promise.reject(new Error(t("You can only change the lab during a task. To experiment, open Free play.")));
   }
 
   failed(name, sentence) {
@@ -159,15 +208,12 @@ export class Dock {
     return {
       mayCommand: true,
       wraps: true,
-      saved: (file, text) => file === this.file?.name && page.act("saved", { file, text }),
+      saved: (file, text) => page.run.lesson.steps.some((step) => step.do?.control === `editor ${file}`) && page.act("saved", { file, text }),
       ask: (question) => page.lab.ask(question),
-      order: (command) => page.lab.order(command),
+      order: (body) => this.order(body),
+      say,
       files: () => this.sheet?.files() ?? {},
-      edit: async (kind, key) => {
-        const answer = await page.lab.ask({ ask: "yaml", kind, key });
-        this.show("editor");
-        (await this.openEditor())?.show(kind, key, answer);
-      },
+      edit: (kind, key) => this.edit(kind, key),
       write: (name, text) => this.write(name, text),
       now: () => page.lab.store.now(),
       table: (name) => page.lab.store.live[name] ?? {},
@@ -179,6 +225,7 @@ export class Dock {
     if (!this.shown) return;
     render([
       h("h2", null, this.shown === "terminal" ? t("Terminal") : t("Editor")),
+      this.shown === "terminal" && this.page.hasSwitch && chips(this.page, INCIDENT_COMMANDS),
       this.line && this.page.isDoing && runButton(this.page),
       h("button", { type: "button", class: "quiet close", "aria-label": t("Close"), onclick: () => this.show("") }, "×"),
     ], this.head);
@@ -187,9 +234,8 @@ export class Dock {
 
 /** Draw the way back to a task's editor or terminal, after the learner has closed it. */
 export function reopenButton({ run, dock }) {
-  const wanted = !dock.shown && wantedBy(run)?.name;
-  return wanted && h("button", { type: "button", class: "offer", onclick: () => dock.show(wanted) },
-    wanted === "editor" ? t("Open the file again") : t("Open the terminal again"));
+  return !dock.showsWanted && h("button", { type: "button", class: "offer", onclick: () => dock.reopen() },
+    wantedBy(run).file ? t("Open the file again") : t("Open the terminal again"));
 }
 
 /** The line that stands at the prompt, as the one button of the page; one that is to be changed is read there. */

@@ -1,18 +1,16 @@
-// Ways on beside the lesson's own: a step back, a hint, and the lab itself.
+// The lesson's navigation: back, forward to the furthest step, and out to free play.
 
 import { h } from "preact";
 import { t } from "../words.js";
 import { chevron } from "./head.js";
 
-/** Draw them: quiet, and only those that lead somewhere. */
+/** Draw the buttons that lead somewhere. */
 export function foot(page) {
-  const { run, hint } = page;
-  const target = run.before;
+  const { lesson, told: { back, forward } } = page.run;
   return [
-    target && h("button", { type: "button", class: "quiet back", onclick: () => page.back(target) }, chevron(), t("Back")),
-    page.isDoing && !hint && run.phase.hints?.length > 0 && !run.told.retry
-      && h("button", { type: "button", class: "quiet", onclick: () => page.showHint(1) }, t("Hint")),
-    page.free && h("button", { type: "button", class: "quiet", "aria-pressed": String(page.dock.shown === "terminal"), onclick: () => page.dock.turn() }, t("Terminal")),
+    back && h("button", { type: "button", class: "quiet back", onclick: () => page.act("back", back) }, chevron(), t("Back")),
+    forward && h("button", { type: "button", class: "quiet forward", onclick: () => page.act("back", forward) },
+      t("Go to step {n}", { n: lesson.steps.findIndex(({ id }) => id === forward.step) + 1 }), chevron()),
     h("button", { type: "button", class: "quiet free", onclick: () => page.play() }, t("Free play")),
   ];
 }

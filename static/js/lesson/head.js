@@ -12,12 +12,13 @@ export function head(page) {
     h("h1", null, run.lesson.title),
     h("span", { class: "num clock", "aria-hidden": true }, clock(lab.store.now())),
     h("ol", { class: "steps", "aria-label": t("Steps") }, run.lesson.steps.map((step, index) => {
-      const state = run.told.done || index < number - 1 ? "done" : index === number - 1 ? "now" : "";
-      const label = t("Step {n} of {of}", { n: index + 1, of });
-      return h("li", { class: state, "aria-current": state === "now" ? "step" : undefined },
-        state === "done"
-          ? h("button", { type: "button", "aria-label": t("Back to step {n}", { n: index + 1 }), title: t("Back to step {n}", { n: index + 1 }), onclick: () => page.back(step.id) }, h("i"))
-          : h("i", { role: "img", "aria-label": label }));
+      const isHere = !run.told.done && index === number - 1;
+      const isVisited = run.told.visited.includes(step.id);
+      const goTo = t("Go to step {n}", { n: index + 1 });
+      return h("li", { class: isHere ? "now" : isVisited || index < number ? "done" : "", "aria-current": isHere ? "step" : undefined },
+        isVisited && !isHere
+          ? h("button", { type: "button", "aria-label": goTo, title: goTo, onclick: () => page.act("back", { step: step.id }) }, h("i"))
+          : h("i", { role: "img", "aria-label": t("Step {n} of {of}", { n: index + 1, of }) }));
     })),
     h("span", { class: "num at", "aria-hidden": true }, `${number} / ${of}`),
     h("button", { type: "button", class: "dots", "aria-label": t("More"), "aria-expanded": String(page.isMenuOpen), onclick: () => page.turn("isMenuOpen") },

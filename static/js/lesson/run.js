@@ -1,7 +1,5 @@
 // A learner's run through a lesson, as the server tells it: the page asks to go on, and never goes ahead.
 
-/** The phases of a step, in the order in which they happen. */
-const PHASES = ["say", "recall", "predict", "do", "run", "see", "after", "debrief", "rule", "simplified"];
 /** Actions that only record the learner's work, so they still apply after the lesson has moved on. */
 const RECORDS = ["ran", "saved"];
 /** Browsers reject keepalive requests of more than 64 KiB. */
@@ -55,13 +53,6 @@ export class Run {
   /** The present step; of a lesson that is done the last one. */
   get step() {
     return this.lesson.steps.find((step) => step.id === this.told.step) ?? this.lesson.steps.at(-1);
-  }
-
-  /** The step that Back leads to the beginning of: this one, or from there the one before. */
-  get before() {
-    const { lesson, step, told } = this;
-    const isFirst = PHASES.find((phase) => step[phase]) === told.phase && !told.stop;
-    return isFirst ? lesson.steps[lesson.steps.indexOf(step) - 1]?.id ?? "" : step.id;
   }
 
   get phase() {

@@ -2,7 +2,6 @@
 
 import { h } from "preact";
 import { speedWord, icon } from "../panels/toolbar.js";
-import { failures } from "../state/history.js";
 import { thinned } from "../state/past.js";
 import { clock, t } from "../words.js";
 
@@ -49,6 +48,7 @@ function bar(page, width) {
   const live = store.liveNow();
   const to = opened + Math.max(SHORTEST_MS, (live - opened) * AHEAD);
   const x = (at) => Math.max(0, Math.min(1, (at - opened) / (to - opened))) * width;
+  const { outages, marks } = page.timeline.read();
   const shown = store.past.at ?? live;
   const at = (event) => {
     const box = event.currentTarget.getBoundingClientRect();
@@ -67,8 +67,8 @@ function bar(page, width) {
   },
     h("rect", { x: 0, y: 10, width, height: 14, rx: 5, fill: "var(--gone-soft)" }),
     h("rect", { x: 0, y: 10, width: x(live), height: 14, rx: 5, fill: "var(--accent-soft)" }),
-    failures(store.history.samples, live).map(([from, until]) => h("rect", { x: x(from), y: 10, width: Math.max(1, x(until) - x(from)), height: 5, fill: "var(--bad)" })),
-    thinned(store.history.marks.filter((mark) => mark.at >= opened && mark.level !== "info"), x, MARK_PX).map((mark) =>
+    outages.map(([from, until]) => h("rect", { x: x(from), y: 10, width: Math.max(1, x(until) - x(from)), height: 5, fill: "var(--bad)" })),
+    thinned(marks.filter((mark) => mark.at >= opened), x, MARK_PX).map((mark) =>
       h("g", { key: mark.id, fill: mark.level === "bad" ? "var(--bad)" : "var(--ok)" },
         h("rect", { x: x(mark.at) - 0.8, y: 5, width: 1.6, height: 24 }), h("path", { d: `M${x(mark.at).toFixed(1)} 1l5 4.5-5 4.5-5-4.5z` }))),
     h("rect", { x: x(shown) - 1.5, y: 3, width: 3, height: 28, rx: 1.5, fill: store.isPast ? "var(--accent)" : "var(--text)" }));

@@ -3,24 +3,25 @@
 import { h } from "preact";
 import { t } from "../words.js";
 import { onward, paragraphs } from "./parts.js";
+import { chips, commandsOf } from "./chips.js";
 import { isControlBelowText, underThumb } from "./control.js";
 import { reopenButton, runButton } from "./dock.js";
-import { pressed, written } from "./texts.js";
-
-/** Without progress for so long the first hint is offered. */
-export const OFFERED_MS = 60_000;
+import { hintCard, solvedCard } from "./help.js";
+import { written } from "./texts.js";
 
 /** Draw the task. Its control stands in the picture, at the thing itself; on a phone also here, under the thumb. */
 export function task(page) {
   const { run } = page;
   return [
+    solvedCard(page),
     paragraphs(page, run.phase.text),
     meanwhile(page),
     page.free && h("p", { class: "more" }, t("Select anything in the diagram to see what you can do with it.")),
+    chips(page, commandsOf(run).filter((line) => !page.isLooking || line !== page.dock.offered)),
     h("div", { class: "nearly", role: "status" }, run.told.retry ? retry(page) : near(page)),
     h("div", { class: `thumb ${isControlBelowText(page) ? "needed" : ""}` }, underThumb(page) || runButton(page)),
     reopenButton(page),
-    hints(page),
+    hintCard(page),
   ];
 }
 
@@ -44,24 +45,5 @@ function near(page) {
 /** The goal is out of reach: the step can begin anew. */
 function retry(page) {
   const said = near(page) ?? h("p", { class: "near" }, t("You can’t reach the goal from here. Try the step again."));
-  return [said, onward(page, t("Try again"), () => page.back(page.run.told.step))];
-}
-
-/** Three hints: where to look, what to think of, and the third does it. */
-function hints(page) {
-  const { run, hint } = page;
-  const all = run.phase.hints ?? [];
-  if (!all.length || run.told.retry) return null;
-  if (!hint) {
-    return page.isHintOffered && h("button", { type: "button", class: "offer", onclick: () => page.showHint(1) }, t("Need a hint?"));
-  }
-  const isLast = hint >= all.length - 1;
-  return h("div", { class: "clues" },
-    h("div", { class: "clue", role: "status" },
-      h("b", null, t("Hint {n} of {of}", { n: hint, of: all.length })),
-      h("p", null, written(all[hint - 1])),
-      page.hasSwitch && !page.apps && h("p", { class: "more" }, t("The Apps view now explains any problems that it finds."))),
-    isLast
-      ? h("button", { type: "button", class: "quiet doit", onclick: () => page.act("hint", { n: all.length }) }, h("span", null, pressed(all.at(-1))))
-      : h("button", { type: "button", class: "quiet", onclick: () => page.showHint(hint + 1) }, t("Next hint")));
+  return [said, onward(page, t("Try again"), () => page.act("reset"))];
 }

@@ -2,6 +2,7 @@
 
 import { h } from "preact";
 import { between, span, t } from "../words.js";
+import { hintCard, solvedCard } from "./help.js";
 import { goOn, onward, paragraphs, sentence } from "./parts.js";
 import { splitAt } from "./sentences.js";
 import { written } from "./texts.js";
@@ -13,14 +14,21 @@ const LONG_MS = 60_000;
 
 /** Draw a run: while it goes on, and where it stops by itself. */
 export function waiting(page) {
+  return [solvedCard(page), ...progress(page), hintCard(page)];
+}
+
+function progress(page) {
   const { run } = page;
   if (run.told.stop === "late") return late(page);
-  if (run.told.stop) return [yourWords(page), stopped(page), goOn(page)];
+  if (run.told.stop) return [yourWords(page), stopped(page), run.told.stop in run.phase.ways && tryAgain(page), goOn(page)];
   if (run.phase.asks && !run.told.asked && !run.asking) {
     return [yourWords(page), onward(page, t("Run it"), () => page.act("next"))];
   }
   return [yourWords(page), wait(page), past(page)];
 }
+
+/** The step ended in another way than the lesson intends. */
+const tryAgain = (page) => h("button", { type: "button", class: "offer", onclick: () => page.act("reset") }, t("Try again"));
 
 /** What the learner said stays in sight until it is answered by what happens. */
 export function yourWords({ run }) {
@@ -97,5 +105,5 @@ function past(page) {
 
 /** It took longer than the lesson thought: no learner has to wait for ever. */
 function late(page) {
-  return [paragraphs(page, page.run.phase.late), onward(page, t("Skip"), () => page.act("skip"))];
+  return [paragraphs(page, page.run.phase.late), onward(page, t("Try again"), () => page.act("reset"))];
 }

@@ -66,14 +66,14 @@ function askedWord(store, asked) {
 /** Show what became of what was asked at a place, over what follows it; a click puts it away. */
 export function outcome(store, place) {
   const asked = store.askedAt(place);
-  const sentence = asked && said(asked);
+  const sentence = asked && outcomeText(asked);
   if (!sentence) return null;
   return h("div", { class: "outcome", key: `outcome ${place}`, onclick: () => store.forget(place) },
     h("p", { class: "refusal", role: "alert", ref: keepInSight }, sentence));
 }
 
 /** Say what holds a command up, or why it failed, in the terminal's words. */
-function said({ state, reason, waiting, isUnanswered, said: told }) {
+export function outcomeText({ state, reason, waiting, isUnanswered, said: told }) {
   if (state === "refused") return because(reason);
   const silent = t("No response: the control plane has no quorum");
   if (state === "waiting") return waiting?.key === "waiting-for-quorum" && silent;

@@ -77,6 +77,7 @@ export class Editor {
     // The page's own Escape closes the inspector: here it only lets the next Tab out.
     this.sheet.addEventListener("keydown", (event) => event.key === "Escape" && event.stopPropagation());
     this.sheet.addEventListener("click", () => this.folded && this.view?.replaceAtCursor(FOLDED, this.folded));
+    this.sheet.addEventListener("click", () => this.view?.selectGap(true));
     // Loaded after the picture is there: a learner who never opens the editor does not pay for it.
     whenSeen(place, () => this.load());
   }
@@ -150,6 +151,7 @@ export class Editor {
     await this.load();
     const index = this.read().split("\n").findIndex((line) => line.includes(part));
     this.view?.jump(Math.max(1, index + 1), Infinity, false);
+    this.view?.selectGap();
   }
 
   fill(name, content, isFile, argv) {
@@ -185,11 +187,12 @@ export class Editor {
     this.run = run;
     this.runs.set(run.name, run);
     try {
+      const isObject = Boolean(this.argv);
       const outcome = await command(run);
+      if (!isObject && outcome.status === 0) this.lab.saved?.(run.name, run.text);
       if (this.run === run) {
         this.tell(outcome, run.text);
         if (this.saved !== null && outcome.status === 0) this.saved = run.text;
-        if (!this.argv && outcome.status === 0) this.lab.saved?.(run.name, run.text);
         if (this.isFile && outcome.status === 0) this.note(t("saved"), "good");
       } else if (outcome.status) {
         const error = outcome.lines.find((each) => each.stream === "stderr")?.text ?? "";

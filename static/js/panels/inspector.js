@@ -46,19 +46,25 @@ const PANELS = {
   Users: network("users"),
 };
 
-/** Draw the selection. `group` is the panel for a zone or pool, which only large labs load. */
-export function inspector(store, actions, now, group) {
+/**
+ * Draw the selection.
+ * @param {object} options
+ * @param {Function} [options.group] the panel for a zone or pool, which only large labs load
+ * @param {boolean} [options.hasOverview] whether to draw the Machines panel when there's no object to show
+ * @param {any} [options.extra] content for below an object's header
+ */
+export function inspector(store, actions, now, { group, hasOverview = true, extra } = {}) {
   const { kind, key } = store.selection ?? {};
   const draw = kind === "Group" ? group : kind && (PANELS[kind] ?? object);
   const content = draw?.(store, actions, key, now);
-  if (!content) return overview(store, actions, now, kind ? key : "");
+  if (!content) return hasOverview ? overview(store, actions, now, kind ? key : "") : null;
   return h("section", { class: "inspector", "aria-label": t("Inspector") },
     h("button", { class: "close", "aria-label": t("Close"), onclick: () => actions.select(null) }, "×"),
-    isApiObject(kind) ? withCommonSections(store, actions, now, content) : content);
+    isApiObject(kind) ? withCommonSections(store, actions, now, content, extra) : content);
 }
 
 /** Add the sections that every Kubernetes object has. */
-function withCommonSections(store, actions, now, [header, ...body]) {
+function withCommonSections(store, actions, now, [header, ...body], extra) {
   const { kind, key } = store.selection;
   const diagnoses = h("div", { class: "diagnoses", key: "diagnoses" }, selectionProblems(store, actions, now));
   // The object doesn't exist, such as a ConfigMap that a pod refers to.
@@ -66,6 +72,7 @@ function withCommonSections(store, actions, now, [header, ...body]) {
   const reasons = [diagnoses, why(store, actions)];
   return [
     header,
+    extra,
     // A node's buttons come first, so that they stay in place while it fails and recovers.
     kind === "Node" ? [body, reasons] : [reasons, body],
     manifest(store, actions),

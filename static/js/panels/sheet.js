@@ -54,6 +54,14 @@ export async function openSheet(place, text, onApply, wraps) {
       const at = row.text.indexOf(text);
       if (at >= 0) view.dispatch({ changes: { from: row.from + at, to: row.from + at + text.length, insert } });
     },
+    /** Select a gap of underscores on the cursor's line, so that typing replaces it. */
+    selectGap(onlyAtCursor = false) {
+      const { head, empty } = view.state.selection.main;
+      const row = view.state.doc.lineAt(head);
+      const gap = [...row.text.matchAll(/_{3,}/g)].map(({ index, 0: found }) => ({ anchor: row.from + index, head: row.from + index + found.length }))
+        .find((each) => !onlyAtCursor || (empty && each.anchor <= head && head <= each.head));
+      if (gap) view.dispatch({ selection: gap });
+    },
     jump(number, column, takesFocus = true) {
       const { from, to } = range({ line: number, column });
       view.dispatch({ selection: { anchor: from, head: number === 1 ? from : to } });

@@ -163,6 +163,16 @@ export class Terminal {
     if (running?.session) this.lab.order({ do: "cancel", session: running.session }).catch(() => {});
   }
 
+  /** Start again with an empty screen, because the page has moved to another lab. */
+  restart() {
+    Object.assign(this, { running: null, inside: null, waitingLines: [], forwards: [], line: empty(this.line.history) });
+    this.stop.hidden = true;
+    this.stand();
+    this.whole();
+    this.screen.clear();
+    this.screen.prompt(this.line);
+  }
+
   /** Complete the word before the cursor as far as there is one way only; else say which ways there are. */
   complete() {
     const { text, at } = this.line;
@@ -243,7 +253,7 @@ export class Terminal {
     }
     const status = body.waits ? await this.follow(await this.start(body.argv), running, say) : Number(Boolean(body.stderr));
     this.status = body.waits ? status : body.status;
-    if (body.waits && status === 0 && body.opens) await this.lab.preload(body.opens);
+    if (body.waits && status === 0 && body.opens) await this.lab.preload?.(body.opens);
     return status;
   }
 

@@ -1,0 +1,43 @@
+// Keyboard shortcuts of the lesson page.
+
+import { UNKNOWN } from "./sentences.js";
+
+export function startKeys(page) {
+  for (const handler of [tabToAction, typeInTerminal, chooseByKey]) document.addEventListener("keydown", (event) => handler(event, page));
+}
+
+/** Tab goes from the sentence straight to the next action. Shift-Tab reaches the glossary terms. */
+function tabToAction(event) {
+  if (event.key !== "Tab" || event.shiftKey || !event.target.matches?.(".sentence")) return;
+  const next = [...document.querySelectorAll("#column input:checked, #column input, #column .main, #control .main, #dock .main, #dock .apply")]
+    .find((each) => !each.matches(".off") && (each.offsetParent || each.matches("input")));
+  const target = next?.matches("button, a, input") ? next : next?.querySelector("button");
+  if (!target) return;
+  event.preventDefault();
+  target.focus();
+}
+
+/** While a command is prefilled, Enter runs it and typing goes to the terminal. */
+function typeInTerminal(event, page) {
+  if (!page.isDoing || page.dock.shown !== "terminal" || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
+  if (!event.target.matches?.("body, .sentence")) return;
+  if (event.key === "Enter" && page.dock.line) {
+    event.preventDefault();
+    page.dock.run();
+    // It may have to be changed.
+    if (page.run.phase.draft) page.dock.focus();
+  } else if (event.key.length === 1 || event.key === "ArrowLeft" || event.key === "ArrowUp") page.dock.focus();
+}
+
+/** An answer's letter chooses it, wherever the focus is. Escape clears the selection. */
+function chooseByKey(event, page) {
+  if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest("textarea, input:not([type=radio])")) return;
+  if (event.key === "Escape" && page.lab.store.selection) page.selection.select(null, "", true);
+  if (!page.run.isQuestion) return;
+  const letter = event.key === UNKNOWN ? UNKNOWN : event.key.toLowerCase();
+  const input = document.getElementById("column").querySelector(`input[value="${CSS.escape(letter)}"]`);
+  if (!input) return;
+  event.preventDefault();
+  page.choose(letter);
+  input.focus();
+}
