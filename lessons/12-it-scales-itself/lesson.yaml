@@ -194,7 +194,7 @@ steps:
 
   - id: room
     start: first
-    figures: [workers small]
+    figures: [capacity web]
     predict:
       right: b
       outcomes:

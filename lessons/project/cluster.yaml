@@ -18,7 +18,7 @@ files:
 
     PAGE = """
     <h1>My shop</h1>
-    <p>Welcome! We're open.</p>
+    <p>Shoes for every day.</p>
     """
 
     app = Flask(__name__)

@@ -2,7 +2,7 @@
 minutes: 15
 picture: own-shop
 lab: {scenario: default, adds: ./cluster.yaml}
-figures: [workers shop]
+figures: [workers small shop]
 earned: [pod, service, worker, deployment, image, registry]
 links:
   - concepts/containers/images
@@ -38,7 +38,9 @@ steps:
       goal: >-
         pushed(deployment("shop").image) && pods("shop").exists(p, p.ready)
         && pods("shop").all(p, p.node == "" || (p.ready && pushed(p.image)))
+      holds: 3s
       near:
+        crash: 'pods("shop").exists(p, p.restarts > 0)'
         image: 'deployment("shop").exists && !pushed(deployment("shop").image)'
         none: 'deployment("shop").exists && deployment("shop").replicas == 0'
       solution: [kubectl apply -f deployment-right.yaml]
@@ -48,6 +50,11 @@ steps:
           - wait 10s
           - kubectl apply -f deployment-right.yaml
       half:
+        crash:
+          - echo 'def (' > shop.py
+          - docker build -t shop.local/shop:1 .
+          - docker push shop.local/shop:1
+          - kubectl apply -f deployment-right.yaml
         image: [kubectl create deployment shop --image=shop.local/shop:2]
         none: [kubectl create deployment shop --image=shop.local/shop:1 --replicas=0]
     after: {light: [pod/shop]}
@@ -99,6 +106,7 @@ steps:
         - load 240/s http://shop.local/ --ramp=2m
       for: 3m
       speed: 10
+      values: {lost: 'failed("shop.local/")'}
     after: {light: [report]}
 
   - id: again
@@ -140,8 +148,7 @@ steps:
     figures: [browser http://shop.local/, workers small shop]
     run:
       acts: [power-on pool/workers, load 40/s http://shop.local/]
-      until: 'nodes().all(n, n.status == "Ready") && pods("shop").all(p, p.ready || p.node == "")'
-      limit: 3m
+      for: 45s
       speed: 10
     after: {}
     rule: {about: route/after}

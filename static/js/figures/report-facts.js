@@ -6,7 +6,7 @@ import { many, t } from "../words.js";
 
 const sum = (numbers) => numbers.reduce((a, b) => a + b, 0);
 
-/** Count the requests since the lab opened. `causes` holds pairs of a cause and a count, the largest first. */
+/** Count the requests since the lab opened. `causes` holds pairs of a cause and a count, the largest first. `rps` is the current rate. */
 export function countRequests(store, now) {
   const { at = now, ok = 0, slow = 0, failed = {} } = store.table("totals").users ?? {};
   const routes = Object.values(store.table("route"));
@@ -17,7 +17,7 @@ export function countRequests(store, now) {
     .filter(([, count]) => count > 0)
     .sort(([, a], [, b]) => b - a);
   const counts = { ok: ok + since((route) => route.ok), slow: slow + since((route) => route.slow), lost: sum(causes.map(([, count]) => count)) };
-  return { ...counts, total: counts.ok + counts.slow + counts.lost, causes };
+  return { ...counts, total: counts.ok + counts.slow + counts.lost, causes, rps: sum(routes.map((route) => route.rps)) / 1000 };
 }
 
 /** Explain why requests were lost. */

@@ -8,7 +8,9 @@ import { countRequests, explainCause, reviewSetup } from "./report-facts.js";
 export function draw(view, name) {
   const requests = countRequests(view.store, view.now);
   return h("div", { class: "cards" },
-    named(view, ["report"], { class: "card outcome" }, requests.total ? outcome(requests) : h("small", null, t("No requests yet"))),
+    named(view, ["report"], { class: "card" },
+      h("div", { class: "heading" }, h("small", { class: "kind" }, t("Report")), h("small", { class: "num" }, t("{n} requests per second", { n: number(requests.rps) }))),
+      requests.total ? outcome(requests) : t("No requests yet")),
     named(view, ["setup", `deployment/${name}`], { tag: "dl", class: "card setup" },
       reviewSetup(view.store, name, requests).map(({ title, value, advice }) =>
         h("div", { key: title }, h("dt", null, title), h("dd", null, h("b", null, value)), advice && h("dd", { class: "advice" }, advice)))));
@@ -19,8 +21,8 @@ function outcome({ ok, slow, lost, total, causes }) {
   const row = (level, count, text) => h("li", { key: text, class: level }, h("b", { class: "num" }, number(count)), h("span", null, text));
   return [
     h("div", { class: `title ${lost ? "bad" : "ok"}` },
-      h("b", { class: "num" }, lost ? t("{n} lost", { n: number(lost) }) : t("None lost")),
-      h("span", { class: "num" }, t("of {n} requests", { n: number(total) }), lost > 0 && ` (${percent || "<0.1"}%)`)),
+      h("b", { class: "num" }, lost ? t("{n} lost ({percent}%)", { n: number(lost), percent: percent || "<0.1" }) : t("None lost")),
+      h("span", { class: "num" }, t("of {n} requests", { n: number(total) }))),
     h("div", { class: "shares", "aria-hidden": true },
       Object.entries({ bad: lost, warn: slow, ok }).map(([level, count]) => count > 0 && h("i", { class: level, style: `flex-grow:${count}` }))),
     h("ul", null,

@@ -1,0 +1,52 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { countRequests, reviewSetup } from "../../static/js/figures/report-facts.js";
+import { metricOf, statusOf } from "../../static/js/figures/scaling-facts.js";
+
+const WORKLOAD = "default/Deployment/shop";
+const storeOf = (tables) => ({ table: (name) => tables[name] ?? {} });
+const cpu = { metric: "cpu", type: "Resource", percent: true, target: 50, replicas: 5 };
+
+test("the autoscaler only claims to hold back while fewer pods would do", () => {
+  const scaling = { autoscaler: { held_until: 60_000, max: 6, next_at: null }, pods: Array(5).fill(["", { cpu: 100 }]) };
+
+  assert.match(statusOf(scaling, { ...cpu, replicas: 3 }, 0)[0], /won’t scale down/);
+  assert.doesNotMatch(statusOf(scaling, cpu, 0)[0], /won’t scale down/);
+});
+
+test("the bars follow the metric that asks for the most pods", () => {
+  const pod = { cpu: 400, cpu_now: 100, memory: 200 };
+  const label = (other) => {
+    const metric = metricOf({ autoscaler: { live: [cpu, { ...cpu, ...other }], memory: { a: 150 } }, rate: { pods: [["a", 70_000]] } });
+    return metric.format(metric.usageOf("a", pod));
+  };
+
+  assert.equal(label({ metric: "memory", replicas: 4 }), "25%");
+  assert.equal(label({ metric: "memory", replicas: 6 }), "75%");
+  assert.equal(label({ metric: "http_requests_per_second", type: "Pods", percent: false, target: 40_000, replicas: 7 }), "70/s");
+  assert.equal(label({ metric: "queue_length", type: "External", percent: false, replicas: 7 }), "25%");
+});
+
+test("the report adds the requests since the counters were last updated", () => {
+  const store = storeOf({
+    totals: { users: { at: 1_000, ok: 100, slow: 5, failed: { "connect-timeout": 30 } } },
+    route: { "shop.local/": { rps: 30_000, ok: 10_000, slow: 0, failed: { overloaded: 20_000 } } },
+  });
+
+  assert.deepEqual(countRequests(store, 3_000),
+    { ok: 120, slow: 5, lost: 70, total: 195, rps: 30, causes: [["overloaded", 40], ["connect-timeout", 30]] });
+});
+
+test("the report's advice fits the cause and the setup", () => {
+  const advice = (cause, wanted, autoscaler) => reviewSetup(
+    storeOf({ workload: { [WORKLOAD]: { wanted } }, autoscaler: autoscaler && { shop: { workload: WORKLOAD, ...autoscaler } } }),
+    "shop", { causes: cause ? [[cause, 1]] : [] }).map((row) => row.advice).filter(Boolean).join(" ");
+
+  assert.equal(advice("", 1), "");
+  assert.match(advice("no-endpoints", 1), /^Run more than one/);
+  assert.match(advice("no-endpoints", 3), /^Spread the pods/);
+  assert.match(advice("overloaded", 2), /^Run enough for the peak.* Add one/);
+  assert.match(advice("overloaded", 4, { min: 2, max: 4 }), /^It reached its maximum/);
+  assert.match(advice("overloaded", 9, { min: 2, max: 10 }), /^It needs time/);
+});
