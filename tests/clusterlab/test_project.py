@@ -126,7 +126,9 @@ def test_only_the_owner_can_download_and_not_too_often(monkeypatch: pytest.Monke
 
 def test_the_outage_hits_the_worker_with_most_of_the_shops_pods() -> None:
     lesson = registry.all_lessons()["project"]
-    lab = Lab.create(Genesis(7, "default", lesson_scenario(lesson, lesson.structure.lab), CREATED_AT))
+    lab = Lab.create(
+        Genesis(7, "default", lesson_scenario(lesson, lesson.structure.lab), CREATED_AT)
+    )
     script = """
         kubectl cordon worker-2 worker-3
         kubectl create deployment shop --image=nginx

@@ -28,7 +28,7 @@ export function draw(view, name) {
       h("div", { class: "bars" },
         Array.from({ length: slots }, (_, i) => (pods[i] ? bar(view, pods[i], metric) : h("div", { key: i, class: "slot" }))),
         metric.target > 0 && h("i", { key: "target", class: "target", style: `bottom:${metric.heightOf(metric.target)}%` }))),
-    named(view, ["formula"], { class: `sum ${autoscaler ? "card" : ""}` },
+    named(view, ["formula"], { class: `calculation ${autoscaler ? "card" : ""}` },
       metric.sum && !metric.sum.trouble && formula(metric),
       h("p", null, statusOf(scaling, metric.sum, view.now).map((sentence) => [h("span", null, sentence), " "]))));
 }
@@ -55,7 +55,7 @@ function bar(view, [key, pod], metric) {
   const text = phase !== "ok" ? phaseWord(phase) : usage === null ? "?" : metric.format(usage);
   const names = [...namesOf(view.store, "Pod", key), ...(pod.node ? [] : ["queue"])];
   const isOver = metric.target > 0 && usage > metric.target;
-  return named(view, names, { key, class: `slot bar is-${phase} ${isOver ? "over" : ""}`, role: "img", "aria-label": `${pod.name}, ${text}` },
+  return named(view, names, { key, class: `slot pod-bar is-${phase} ${isOver ? "is-over" : ""}`, role: "img", "aria-label": `${pod.name}, ${text}` },
     phase === "ok" && usage > 0 && h("i", { style: `height:${metric.heightOf(usage)}%` }),
     h("b", { class: "num" }, text));
 }
