@@ -17,7 +17,7 @@ from simulation.kube.network.metrics.server import current_cpu_usage
 from simulation.kube.network.service_colors import assign_lanes, is_system_service
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
-from simulation.kube.objects.service import Ingress, Service
+from simulation.kube.objects.service import Ingress, IngressBackend, Service
 from simulation.kube.objects.workload import DaemonSet, Deployment, ReplicaSet, StatefulSet
 from simulation.kube.rules.ingress_class import CLASS_ANNOTATION
 from simulation.kube.rules.names import HASH_LABEL, SYSTEM_NAMESPACES
@@ -28,7 +28,7 @@ from simulation.kube.store.indexes import PODS_BY_NODE, REPLICA_SETS_BY_OWNER, S
 from simulation.kube.store.view import View
 from simulation.kube.world import World
 from simulation.lab.countdowns import is_monitoring_nodes, next_eviction_at, not_ready_at
-from simulation.machines.machine import BOOTING, Machine, resource_usage
+from simulation.machines.machine import BOOTING, Machine, processes_of, resource_usage
 from simulation.projection.deltas import Row, Rows
 from simulation.projection.latest_change import latest_change
 
@@ -38,6 +38,7 @@ def machine_row(world: World, machine: Machine, is_whole: bool = True) -> Row:
     row = {
         "role": machine.role,
         "zone": machine.zone,
+        "address": machine.address,
         "power": machine.power,
         "since": machine.since,
         "ready_at": machine.ready_at if machine.power == BOOTING else None,
@@ -178,6 +179,7 @@ def pod_row(world: World, key: str, pod: Pod, slot: int, services: list[str]) ->
         "used_cpu": world.traffic.state.load.get(key, 0),
         "cpu_now": current_cpu_usage(world, pod),
         "ip": pod.status.pod_ip,
+        "ports": _listening_ports(world, pod),
         "image": pod.spec.containers[0].image if pod.spec.containers else "",
         "labels": {name: value for name, value in meta.labels.items() if name != HASH_LABEL},
         "containers": _containers_of(pod) if len(pod.spec.containers) > 1 else [],
@@ -185,6 +187,12 @@ def pod_row(world: World, key: str, pod: Pod, slot: int, services: list[str]) ->
         "ghost": parted == GHOST,
         "orphan": parted == ORPHAN,
     }
+
+
+def _listening_ports(world: World, pod: Pod) -> list[int]:
+    machine = world.machines.get(pod.spec.node_name)
+    processes = processes_of(machine, pod.metadata.uid) if machine else ()
+    return sorted({port for each in processes for port in each.ports or ()})
 
 
 GHOST = "ghost"
@@ -300,7 +308,10 @@ def service_rows(world: World, is_whole: bool = True) -> Rows:
             "ns": meta.namespace,
             "type": spec.type,
             "cluster_ip": spec.cluster_ip,
+            "external_ip": next((each.ip for each in service.status.load_balancer.ingress), ""),
             "ports": [each.port for each in spec.ports],
+            "target_ports": [each.target_port or each.port for each in spec.ports],
+            "node_ports": [each.node_port for each in spec.ports if each.node_port],
             "selector": spec.selector or {},
             **({"endpoints": endpoints} if is_whole else {"listed": len(listed)}),
             "lane": lanes.get(key, 0),
@@ -329,6 +340,7 @@ def ingress_rows(world: World) -> Rows:
                 "path": path.path,
                 "path_type": path.path_type,
                 "service": path.backend.service.name if path.backend.service else "",
+                "port": _backend_port(path.backend),
             }
             for rule in ingress.spec.rules
             for path in (rule.http.paths if rule.http else ())
@@ -342,6 +354,10 @@ def ingress_rows(world: World) -> Rows:
             "canary": canary.weight * 100 // canary.total if canary else None,
         }
     return rows
+
+
+def _backend_port(backend: IngressBackend) -> int | str:
+    return (backend.service.port.number or backend.service.port.name) if backend.service else ""
 
 
 def route_rows(world: World, is_whole: bool = True) -> Rows:

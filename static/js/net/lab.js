@@ -79,8 +79,10 @@ export class Lab {
     this.requests.settle(message);
   }
 
-  ask(question) {
-    return this.requests.send(question)[1];
+  async ask(question) {
+    const answer = await this.requests.send(question)[1];
+    if (answer?.responders) this.store.noteResponders(answer.responders);
+    return answer;
   }
 
   order(command) {
