@@ -1,6 +1,6 @@
 """The lab's web browser: loads a page from outside the cluster, following redirects and keeping cookies.
 
-It trusts no certificate, because a lab has no certificate authority. The user can continue past the warning.
+It only trusts the lab's own certificate authority. The user can continue past a warning.
 """
 
 import re
@@ -14,6 +14,7 @@ from simulation.containers.apps.web_servers import REDIRECTS
 from simulation.kernel.budget import charge
 from simulation.kernel.records import Record
 from simulation.kube.network.hops import A_MARK, NOTHING, Request, Trace
+from simulation.kube.network.ingress.certificates import Certificate, is_trusted
 from simulation.kube.network.responses import apply_side_effects
 from simulation.kube.network.trace import trace_from_outside
 from simulation.lab.limits import COOKIE_CHARACTERS_MAX, REDIRECTS_MAX, URL_CHARACTERS_MAX
@@ -74,7 +75,7 @@ def load_page(world: TerminalWorld, navigation: Navigation, is_real: bool = Fals
         charge(REQUEST_WORK)
         request = replace(build_request(navigation), leaves=A_MARK if is_real else NOTHING)
         trace = trace_from_workstation(world, request)
-        if trace.certificate is not None and request.host not in navigation.trusted:
+        if untrusted_certificate(trace, request.host) and request.host not in navigation.trusted:
             return PageLoad(request, trace, navigation.cookies, redirects, "certificate")
         if is_real:
             _apply_side_effects(world, request, trace)
@@ -87,6 +88,11 @@ def load_page(world: TerminalWorld, navigation: Navigation, is_real: bool = Fals
             navigation, url=_resolve(request, location), form=form, cookies=cookies
         )
     return PageLoad(request, trace, cookies, REDIRECTS_MAX, "redirects")
+
+
+def untrusted_certificate(trace: Trace, host: str) -> Certificate | None:
+    """Return the certificate that a server presented, unless the browser trusts it."""
+    return None if trace.certificate and is_trusted(trace.certificate, host) else trace.certificate
 
 
 def trace_from_workstation(world: TerminalWorld, request: Request) -> Trace:

@@ -39,11 +39,13 @@ from simulation.kube.network.proxy_cache import get_service_map
 from simulation.kube.network.responses import attach_response
 from simulation.kube.network.services import TCP, Backend
 from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.service import Service
 from simulation.kube.rules.container_process import infer_process
 from simulation.kube.rules.hostnames import CLUSTER_DOMAIN, pod_hostname
 from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
 from simulation.machines.links import INTERNET
 from simulation.machines.machine import (
+    WORKER,
     Machine,
     find_listener,
     is_serving,
@@ -81,7 +83,7 @@ def trace_from_outside(cluster: NetworkCluster, request: Request) -> Trace:
     """Trace one user request to a node port or through an ingress controller."""
     if _is_inside(request.host):
         return _not_from_outside(request.host)
-    machine = _machine_at(cluster, request.host)
+    machine = _machine_at(cluster, request.host) or _balanced_node(cluster, request)
     if machine and (request.port not in INGRESS_PORTS or _is_taken(cluster, machine, request)):
         hops = [Hop(0, OUTSIDE, f"{request.host}:{request.port}{request.path}")]
         sender = _Sender(INTERNET, PacketFilter(cluster, INTERNET))
@@ -100,6 +102,23 @@ def trace_from_outside(cluster: NetworkCluster, request: Request) -> Trace:
         refused = Hop(1, LOAD_BALANCER, phrase("hop-not-listening", port=request.port))
         return Trace(0, "", 1, (refused,), REFUSED)
     return trace_ingress_request(cluster, request, trace_from_pod)
+
+
+def _balanced_node(cluster: NetworkCluster, request: Request) -> str:
+    """Return the healthy node to which a LoadBalancer Service's external IP leads, or "" if there is none."""
+    if not _is_address(request.host) or request.host == LOAD_BALANCER_ADDRESS:
+        return ""
+    balancers = (each.status.load_balancer.ingress for each in cluster.store.list(Service))
+    if not any(each.ip == request.host for addresses in balancers for each in addresses):
+        return ""
+    healthy = (
+        name
+        for name, machine in sorted(cluster.machines.items())
+        if machine.role == WORKER
+        and cluster.is_up(name)
+        and cluster.links.both_ways(INTERNET, name)
+    )
+    return next((name for name in healthy if _is_taken(cluster, name, request)), "")
 
 
 def _is_taken(cluster: NetworkCluster, machine: str, request: Request) -> bool:

@@ -18,7 +18,7 @@ from simulation.kube.network.hops import (
     Request,
     Trace,
 )
-from simulation.kube.network.ingress.certificates import Certificate, matches_hostname
+from simulation.kube.network.ingress.certificates import Certificate, is_trusted, matches_hostname
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.api_http import response_body
 from simulation.shell.output import Output
@@ -128,8 +128,8 @@ def _problem(steps: list[Step], options: CurlOptions) -> tuple[str, int] | None:
 
 
 def _distrust(certificate: Certificate | None, host: str, options: CurlOptions) -> str:
-    """Return why curl does not trust a server; a lab has no authority that it would know."""
-    if certificate is None or options.trusts:
+    """Return why curl does not trust a server, or "" if it does."""
+    if certificate is None or options.trusts or is_trusted(certificate, host):
         return ""
     if not options.authority or not certificate.secret:
         if certificate.is_self_signed:

@@ -20,7 +20,7 @@ const CERTIFICATE_PROBLEMS = {
   fake: () => t("The ingress controller presents its fake certificate, so browsers show a warning: {message}."),
   "other-host": () => t("The certificate in the `{secret}` Secret is only valid for {names}."),
   "self-signed": () => t("The certificate in the `{secret}` Secret is self-signed, so browsers don’t trust it."),
-  "unknown-issuer": () => t("ClusterLab’s browser knows no certificate authorities, so it can’t verify the certificate in the `{secret}` Secret."),
+  "unknown-issuer": () => t("ClusterLab’s browser doesn’t know the authority that issued the certificate in the `{secret}` Secret."),
 };
 
 const SERVER_FAILURES = {

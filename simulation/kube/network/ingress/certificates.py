@@ -14,6 +14,8 @@ from simulation.kernel.records import Record
 from simulation.kube.limits import CERTIFICATE_CHARACTERS_MAX
 
 PEM = re.compile(r"-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \1-----", re.DOTALL)
+TRUSTED_ISSUER = "CN=ClusterLab CA"
+"""The only certificate authority that the lab's browser and curl know."""
 
 
 class KeyPairError(Exception):
@@ -50,6 +52,11 @@ def matches_hostname(certificate: Certificate, host: str) -> bool:
     """Return whether a certificate is valid for a host. A wildcard matches one label."""
     label, _, domain = host.lower().partition(".")
     return any(name in (host.lower(), f"*.{domain}") and label for name in certificate.names)
+
+
+def is_trusted(certificate: Certificate, host: str) -> bool:
+    """Return whether the lab's certificate authority issued a certificate for a host."""
+    return certificate.issuer == TRUSTED_ISSUER and matches_hostname(certificate, host)
 
 
 @lru_cache(maxsize=256)

@@ -14,7 +14,14 @@ from simulation.kube.network.hops import Trace
 from simulation.kube.network.ingress.certificates import Certificate, matches_hostname
 from simulation.kube.objects.pod import Pod
 from simulation.kube.world import World
-from simulation.lab.browser import InvalidRequest, Navigation, PageLoad, format_url, load_page
+from simulation.lab.browser import (
+    InvalidRequest,
+    Navigation,
+    PageLoad,
+    format_url,
+    load_page,
+    untrusted_certificate,
+)
 from simulation.lab.inspect.network.addresses import list_addresses, suggest_port_forward
 from simulation.lab.inspect.network.calls import (
     explain_calls,
@@ -64,6 +71,7 @@ def _load(lab: Lab, navigation: Navigation, command: str) -> PageLoad:
 
 def _describe(world: TerminalWorld, load: PageLoad) -> Json:
     request, trace = load.request, load.trace
+    untrusted = untrusted_certificate(trace, request.host)
     page: Json = {
         "url": format_url(request),
         "form": request.body if request.method == "POST" else None,
@@ -71,7 +79,7 @@ def _describe(world: TerminalWorld, load: PageLoad) -> Json:
         "redirects": load.redirects,
         "stopped_by": load.stopped_by,
         "result": summarize_trace(trace),
-        "certificate": trace.certificate and _certificate(trace.certificate, request.host),
+        "certificate": untrusted and _certificate(untrusted, request.host),
         "content": None if load.stopped_by else _content(trace),
     }
     if world.servers():
