@@ -1,9 +1,8 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 10
-minutes: 10
+minutes: 15
 picture: one-name
 lab: {scenario: default, adds: ./raffle.yaml}
-shows: [users, services]
 earned: [label, pod, service, worker, deployment, controller]
 links:
   - concepts/services-networking/service
@@ -12,13 +11,13 @@ links:
 
 steps:
   - id: lost
-    shows: [users, services, addresses]
-    say: {light: [pod/page, pod/tickets]}
-    recall: {right: c}
+    figures: ["service tickets from=page"]
+    say: {light: [pod/tickets]}
+    recall: {right: c, about: two-programs-one-address/crash/predict}
 
   - id: name
-    shows: [users, services, addresses]
-    say: {light: [pod/page, pod/tickets]}
+    figures: ["service tickets from=page"]
+    say: {light: [service/tickets]}
     do:
       control: editor tickets.yaml
       goal: 'curl("page", "http://tickets/") != [""]'
@@ -30,7 +29,7 @@ steps:
     after: {light: [service/tickets]}
 
   - id: replaced
-    shows: [users, services, addresses]
+    figures: ["service tickets from=page"]
     predict:
       right: c
       outcomes:
@@ -44,7 +43,7 @@ steps:
       near:
         service: '!service("tickets").exists'
       values: {old: 'pods("tickets")[0].ip'}
-      solution: [kubectl delete pod -l app=tickets]
+      solution: [kubectl apply -f tickets.yaml, kubectl delete pod -l app=tickets]
       also:
         - [kubectl rollout restart deployment tickets]
       half:
@@ -57,9 +56,10 @@ steps:
       speed: 2
       values: {ip: 'pods("tickets")[0].ip'}
     see: {right: b}
-    after: {light: [service/tickets, pod/tickets]}
+    after: {light: [service/tickets]}
 
   - id: ready
+    figures: ["service pay deployment"]
     predict:
       right: b
       outcomes:
@@ -80,10 +80,10 @@ steps:
         many: [kubectl scale deployment pay --replicas=3]
     run: {for: 10s, speed: 1}
     see: {right: a}
-    after: {light: [service/pay, pod/pay]}
+    after: {}
 
   - id: sick
-    shows: [users, services, labels]
+    figures: ["service cart labels nodes"]
     say: {light: [worker-1]}
     predict:
       right: b
@@ -98,9 +98,12 @@ steps:
       for: 15s
       speed: 2
     see: {right: b}
-    after: {light: [service/cart, pod/cart]}
+    after: {light: [service/cart]}
 
   - id: eight
+    # The random choices depend on the lab's time. At its first second, they don't look like a rotation.
+    start: first
+    figures: ["service cart replies from=web"]
     predict:
       right: c
       outcomes:
@@ -119,9 +122,10 @@ steps:
       beliefs: {a: [49], b: [49]}
     do: {terminal: 'kubectl exec deploy/web -- curl -s -H "Connection: close" "http://cart/[1-8]"'}
     see: {right: b}
-    after: {light: [service/cart]}
+    after: {}
 
   - id: kept
+    figures: ["service cart replies from=web"]
     predict:
       right: c
       outcomes:
@@ -131,16 +135,19 @@ steps:
       beliefs: {a: [49], b: [49, 57]}
     do: {terminal: 'kubectl exec deploy/web -- curl -s "http://cart/[1-8]"'}
     see: {right: a}
-    after: {light: [service/cart]}
+    after: {}
 
   - id: told
+    figures: ["service cart labels"]
     debrief: [replaced, sick, eight, kept]
-    rule: {}
+    rule: {about: sick/after}
 
   - id: mend
-    shows: [users, services, labels]
+    figures: ["service page labels ports from=web"]
+    say: {light: [pod/page]}
     do:
       control: editor page.yaml
+      line: "selector:"
       goal: 'curl("web", "http://page/") != [""]'
       near:
         label: 'service("page").exists && service("page").endpoints == 0'
@@ -156,7 +163,52 @@ steps:
         port: [kubectl expose deployment page --port=80 --target-port=80]
     after: {light: [service/page]}
 
+  - id: node-port
+    figures: ["service page http://10.0.0.21:30080/"]
+    say: {light: [browser]}
+    do:
+      control: editor node-port.yaml
+      line: "type:"
+      goal: 'curl("", "http://10.0.0.21:30080/")[0].startsWith("page-")'
+      near:
+        changed: 'service("page").type != "ClusterIP" && curl("", "http://10.0.0.21:30080/") == [""]'
+      solution: [kubectl apply -f node-port.yaml]
+      also:
+        - [kubectl apply -f balancer.yaml]
+      half:
+        changed: ["kubectl patch service page -p '{\"spec\":{\"type\":\"NodePort\"}}'"]
+    after: {light: [worker-1]}
+
+  - id: balancer
+    figures: ["service page outside"]
+    say: {light: [worker-1]}
+    do:
+      control: editor node-port.yaml
+      line: "type:"
+      goal: 'service("page").type == "LoadBalancer" && curl("web", "http://page/") != [""]'
+      near:
+        changed: 'curl("web", "http://page/") == [""]'
+      solution: [kubectl apply -f balancer.yaml]
+      also:
+        - ["kubectl patch service page -p '{\"spec\":{\"type\":\"LoadBalancer\"}}'"]
+      half:
+        changed: [kubectl apply -f page.yaml]
+    after: {light: [balancer]}
+
+  - id: external-ip
+    figures: ["service page http://203.0.113.20/"]
+    run:
+      # A cloud provider reports the address in the Service's status.
+      acts:
+        - >-
+          kubectl patch service page --subresource=status
+          -p '{"status":{"loadBalancer":{"ingress":[{"ip":"203.0.113.20"}]}}}'
+      for: 4s
+      speed: 1
+    after: {light: [balancer]}
+
   - id: home
+    figures: ["service page http://page/ later"]
     predict:
       right: c
       outcomes:
@@ -165,5 +217,5 @@ steps:
         c: 'curl("", "http://page/") == [""]'
       beliefs: {a: [44], b: [44]}
     do: {terminal: 'curl http://page/'}
-    after: {light: [users]}
+    after: {light: [browser]}
     simplified: {}

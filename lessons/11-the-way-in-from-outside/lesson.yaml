@@ -1,9 +1,8 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 11
-minutes: 12
+minutes: 14
 picture: way-in
 lab: {scenario: default, adds: ./page.yaml}
-shows: [users, ingress, services]
 earned: [pod, service, deployment, ingress]
 links:
   - concepts/services-networking/ingress
@@ -12,13 +11,12 @@ links:
 
 steps:
   - id: home
-    say: {light: [users, ingress]}
-    recall: {right: b}
+    figures: ["ingress http://shop.local/cart plain web cart pay page"]
+    say: {light: [ingress]}
+    recall: {right: b, about: one-name-for-many/eight/predict}
 
   - id: rule
-    view: apps
-    rows: [web, page]
-    columns: [sources, services]
+    figures: ["ingress http://shop.local/raffle plain web cart pay page"]
     predict:
       right: b
       outcomes:
@@ -29,6 +27,7 @@ steps:
           && curl("", "-H Connection:close http://shop.local/raffle/[1-8]").exists(n, n.startsWith("page-"))
     do:
       control: editor raffle.yaml
+      line: "host:"
       goal: 'curl("", "-H Connection:close http://shop.local/raffle/[1-8]").all(n, n.startsWith("page-"))'
       holds: 1s
       near:
@@ -38,18 +37,22 @@ steps:
         - [kubectl create ingress prize --class=nginx "--rule=shop.local/raffle*=page:80"]
       half:
         port: [kubectl create ingress raffle --class=nginx "--rule=shop.local/raffle*=page:8080"]
-    after: {light: [ingress, service/page]}
+    after: {light: [service/page]}
 
   - id: ask
-    view: apps
-    rows: [web, page]
-    columns: [sources, services]
+    figures: ["ingress http://shop.local/sale later plain web cart pay page"]
     do: {terminal: 'curl http://shop.local/sale'}
     see: {right: c}
-    after: {light: [ingress]}
+    after: {light: [service/web]}
+
+  - id: nginx
+    figures: ["ingress nginx"]
+    say: {light: [controller]}
+    after: {light: [nginx]}
 
   - id: door
-    say: {light: [ingress]}
+    figures: ["ingress http://shop.local/ web cart pay page"]
+    say: {light: [controller]}
     predict:
       right: c
       outcomes:
@@ -61,13 +64,11 @@ steps:
       acts: [kubectl scale deployment ingress-nginx-controller -n ingress-nginx --replicas=0]
       for: 20s
       speed: 2
-    after: {light: [ingress]}
+    after: {}
 
   - id: names
     start: door
-    view: apps
-    rows: [web, cart]
-    columns: [sources, services]
+    figures: ["ingress http://shop.local/cart web cart pay page"]
     predict:
       right: b
       outcomes:
@@ -79,19 +80,20 @@ steps:
       acts: [kubectl delete service cart]
       for: 10s
       speed: 1
-    after: {light: [pod/cart]}
+    after: {light: [service/cart]}
 
   - id: told
+    start: door
+    figures: ["ingress http://shop.local/raffle web cart pay page"]
     debrief: [rule, door, names]
-    rule: {}
+    rule: {about: told/rule}
 
   - id: own
     start: door
-    view: apps
-    rows: [web, page]
-    columns: [sources, services]
+    figures: ["ingress http://raffle.local/ ports plain web page"]
     do:
       control: editor own.yaml
+      line: "path: "
       goal: 'curl("", "http://raffle.local/")[0].startsWith("page-")'
       near:
         path: 'ingress("own").exists && !("raffle.local/" in ingress("own").paths)'
@@ -102,10 +104,12 @@ steps:
       half:
         path: [kubectl apply -f own.yaml]
         port: [kubectl create ingress own --class=nginx "--rule=raffle.local/*=page:8080"]
-    after: {light: [ingress, service/page]}
+    after: {light: [service/page]}
 
   - id: lock
     start: door
+    figures: ["ingress https://raffle.local/ later page"]
+    say: {}
     predict:
       right: b
       outcomes:
@@ -118,15 +122,47 @@ steps:
       acts: ['kubectl create ingress lock --class=nginx "--rule=raffle.local/*=page:80,tls=raffle-cert"']
       for: 5s
       speed: 1
-    after: {light: [ingress]}
+    after: {light: [browser]}
 
   - id: warned
+    figures: ["ingress https://raffle.local/ page"]
     do: {terminal: 'curl https://raffle.local/'}
     see: {right: a}
+    after: {light: [browser]}
+
+  - id: authority
+    figures: ["ingress https://raffle.local/ page"]
+    run:
+      # The lab's browser trusts certificates from this issuer.
+      acts:
+        - openssl req -x509 -newkey rsa:2048 -nodes -subj "/CN=ClusterLab CA" -keyout ca.key -out ca.crt
+        - openssl req -newkey rsa:2048 -nodes -subj /CN=raffle.local -keyout raffle.key -out raffle.csr
+        - openssl x509 -req -in raffle.csr -CA ca.crt -CAkey ca.key -out raffle.crt
+      for: 3s
+      speed: 1
     after: {light: [ingress]}
+
+  - id: secret
+    figures: ["ingress https://raffle.local/ page"]
+    do:
+      control: terminal
+      commands:
+        - kubectl create secret tls raffle-cert --cert=raffle.crt --key=raffle.key
+      goal: 'curl("", "https://raffle.local/")[0].startsWith("page-")'
+      slips:
+        rejected: 'kubectl create secret .*'
+      solution:
+        - kubectl delete secret raffle-cert --ignore-not-found
+        - kubectl create secret tls raffle-cert --cert=raffle.crt --key=raffle.key
+      also:
+        - [kubectl create secret generic raffle-cert --from-file=tls.crt=raffle.crt --from-file=tls.key=raffle.key]
+      half:
+        rejected: [kubectl create secret tls raffle-cert --cert=raffle.key --key=raffle.crt]
+    after: {light: [browser]}
 
   - id: inside
     start: door
+    figures: ["ingress http://shop.local/cart cart from=web"]
     predict:
       right: a
       outcomes:
@@ -137,5 +173,5 @@ steps:
       acts: [kubectl scale deployment ingress-nginx-controller -n ingress-nginx --replicas=0]
       for: 20s
       speed: 2
-    after: {light: [service/cart]}
+    after: {light: [pod/web]}
     simplified: {}

@@ -1,1 +1,91 @@
-export const draw = () => null;
+// The `ingress` figure: the ingress controller and its rules, and the Services and pods that they lead to.
+
+import { h } from "preact";
+import { isFailure } from "../browser/tab.js";
+import { demandOf, healthOf } from "../state/demand.js";
+import { matchRule, rulesOf } from "../state/ingresses.js";
+import { many, t } from "../words.js";
+import { kindLabel, link, named, state, thing } from "./parts.js";
+import { Caller, belowBrowser, callerIn, podMarks, podsBehind } from "./service-parts.js";
+
+const CONTROLLER = "ingress-nginx";
+const OPTIONS = ["plain", "ports", "nginx", "later"];
+
+export function draw(view, ...words) {
+  const { store } = view;
+  const names = words.filter((word) => !OPTIONS.includes(word) && !/[:=]/.test(word));
+  const rules = rulesOf(store).sort((a, b) => a.path.length - b.path.length);
+  const keys = names.length ? names.map((name) => `default/${name}`) : [...new Set(rules.map((rule) => rule.serviceKey))];
+  const controllers = Object.entries(store.table("pod")).filter(([, pod]) => pod.ns === CONTROLLER && pod.ready && pod.deleting === null).map(([key]) => key);
+  const isDown = !controllers.length;
+  const demand = demandOf(store);
+  const app = callerIn(words);
+  return h("div", { class: "stack" }, belowBrowser(view, words, (url, page) => {
+    const match = url && !isDown && !page?.stopped_by ? matchRule(rules, url.hostname, url.pathname) : undefined;
+    const shown = rules.filter((rule) => rule === match || keys.includes(rule.serviceKey));
+    const status = isDown || (page && isFailure(page)) ? "broken" : url ? "flowing" : "idle";
+    const total = (field) => Object.values(demand).reduce((sum, rate) => sum + rate[field], 0);
+    const table = ruleTable(view, shown, match, words.includes("ports"));
+    return [
+      words.some((word) => word.includes("://")) && link(status, isDown && healthOf({ rps: total("rps"), errors: total("errors"), slow: 0 }).text),
+      words.includes("plain") && !isDown ? table : named(view, ["controller"], { class: `card controller ${isDown ? "bad dashed" : ""}` },
+        h("div", { class: "about" }, h("span", { class: "kind" }, t("Ingress controller")), h("b", null, CONTROLLER),
+          isDown ? state("bad", `✕ ${t("No pods running")}`) : [podMarks(view, controllers), h("small", null, many("{n} pod", "{n} pods", controllers.length))]),
+        table, words.includes("nginx") && nginxConfig(view, shown)),
+      !words.includes("nginx") && h("div", { class: "cards backends" }, keys.map((key) => {
+        const own = rules.filter((rule) => rule.serviceKey === key);
+        const line = !own.length ? "" : isDown ? "broken" : match?.serviceKey === key ? status : "idle";
+        return backend(view, key, own, line, isDown ? undefined : demand[key], page, words.includes("ports"));
+      })),
+      app && keys.length > 0 && h(Caller, { view, app, service: keys.at(-1).split("/")[1], isBelow: true }),
+    ];
+  }));
+}
+
+const hostsOf = (rules) => [...new Set(rules.map((rule) => rule.host))].sort().reverse().map((host) => [host, rules.filter((rule) => rule.host === host)]);
+
+function ruleTable(view, rules, match, hasPorts) {
+  return named(view, ["ingress"], { class: "card rules" },
+    kindLabel("Ingress", t("Ingress rules")),
+    !rules.length && h("small", null, t("no rules")),
+    hostsOf(rules).map(([host, own]) => [
+      h("div", { class: "title" }, h("b", null, host || "*"), certificate(own[0].secret)),
+      own.map((rule, i) => thing(view, "Ingress", rule.ingress, { key: `${host} ${i}`, names: [], class: `route ${rule === match ? "matched" : ""}`, "aria-current": rule === match },
+        h("code", null, rule.path || "/"), h("i", { "aria-hidden": true }, "→"), h("code", null, rule.service, hasPorts && `:${rule.port}`),
+        rule === match && h("small", null, t("match")))),
+    ]));
+}
+
+/** `secret` is undefined without HTTPS, and empty while the controller uses its default certificate. */
+function certificate(secret) {
+  if (secret === undefined) return null;
+  return secret ? state("ok", `✓ HTTPS · ${secret.split("/").at(-1)}`) : state("warn", `✕ ${t("certificate missing")}`);
+}
+
+/** Write the rules the way that someone would configure nginx by hand. */
+function nginxConfig(view, rules) {
+  const servers = hostsOf(rules).map(([host, own]) => [
+    "server {", `  server_name ${host || "_"};`,
+    ...own.map((rule) => `  location ${rule.path_type === "Exact" ? "= " : ""}${rule.path} { proxy_pass http://${rule.service}; }`), "}"]);
+  return named(view, ["nginx"], { class: "card config" }, h("span", { class: "kind" }, t("The same rules in nginx.conf")), h("pre", null, servers.flat().join("\n")));
+}
+
+function backend(view, key, rules, line, rate, page, hasPorts) {
+  const service = view.store.table("service")[key];
+  const pods = podsBehind(view, key);
+  const { level, text } = backendHealth(view, service, rules, rate);
+  return h("div", { key, style: `--lane:var(--l-${service?.lane ?? 5})` },
+    h("div", { class: line ? "" : "no-link" }, link(line || "idle")),
+    thing(view, "Service", key, { class: `card dashed ${service ? "laned" : ""} ${level === "bad" ? "bad" : ""}` },
+      kindLabel("Service", t("Service")), h("b", null, key.split("/")[1], hasPorts && service && h("code", null, `:${service.ports[0]}`)), text && state(level, text)),
+    h("div", { class: `short ${service?.endpoints?.length ? "" : "no-link"}` }, link(line === "flowing" ? line : "idle")),
+    podMarks(view, pods, page), h("small", { class: "caption" }, many("{n} pod", "{n} pods", pods.length)));
+}
+
+function backendHealth(view, service, rules, rate) {
+  if (!service) return { level: "bad", text: t("not found") };
+  if (!rules.length) return { level: "", text: t("no rule") };
+  if (service.endpoints?.length === 0) return { level: "bad", text: t("no ready pods") };
+  if (view.explains && rules.some(({ port }) => typeof port === "number" && !service.ports.includes(port))) return { level: "bad", text: t("wrong port") };
+  return healthOf(rate);
+}

@@ -1,1 +1,115 @@
-export const draw = () => null;
+// The `service` figure: a Service, who calls it, and the pods that are and aren't its endpoints.
+
+import { h } from "preact";
+import { isFailure } from "../browser/tab.js";
+import { phaseOf } from "../diagram/phases.js";
+import { namesOf as machinesOf } from "../diagram/scene.js";
+import { sentence } from "../inspect/sentence.js";
+import { demandOf, healthOf } from "../state/demand.js";
+import { namesOf } from "../state/names.js";
+import { many, number, t } from "../words.js";
+import { kindLabel, link, named, state, thing } from "./parts.js";
+import { Caller, belowBrowser, callerIn, podGlyph, podMarks, podsBehind, selects } from "./service-parts.js";
+
+export function draw(view, name, ...words) {
+  const key = `default/${name}`;
+  const service = view.store.table("service")[key];
+  const has = Object.fromEntries(words.map((word) => [word, true]));
+  const isOutside = has.outside || words.some((word) => word.includes("://"));
+  const app = callerIn(words);
+  const rate = demandOf(view.store)[key];
+  const pods = podsBehind(view, key);
+  const columns = ["minmax(0, 1fr)", has.labels && "5.8em", has.ports && "4.8em", has.replies ? "12.6em" : "7em"].filter(Boolean).join(" ");
+  return h("div", { class: "stack", style: `--lane:var(--l-${service?.lane ?? 5});--columns:${columns}` },
+    belowBrowser(view, words, (url, page) => [
+      isOutside ? entrances(view, service, url, page) : app ? h(Caller, { view, app, service: name }) : rate && customers(view, rate),
+      service ? serviceCard(view, key, service, has) : named(view, [`service/${name}`], { class: "card dashed missing" }, h("span", null, sentence(t("Nothing is named `{name}`"), { name }))),
+      isOutside
+        ? [link(page && !isFailure(page) ? "flowing" : "idle"), podMarks(view, pods, page), h("small", { class: "caption" }, many("{n} pod", "{n} pods", pods.length))]
+        : h("div", { class: "pod-rows" }, pods.map((each) => podRow(view, each, service, rate, has))),
+      has.deployment && deployment(view, name),
+    ]));
+}
+
+function customers(view, rate) {
+  const { level, text } = healthOf(rate);
+  return [
+    thing(view, "Users", "", { class: `card caller ${level}` }, h("b", null, t("Customers")), state(level, text)),
+    link(level === "bad" ? "broken" : level ? "flowing" : "idle"),
+  ];
+}
+
+/** Draw the ways in from outside: the load balancer, and the node port on each worker. */
+function entrances(view, service, url, page) {
+  const status = page ? (isFailure(page) ? "broken" : "flowing") : "idle";
+  const nodePort = service?.node_ports[0];
+  const isBalanced = Boolean(service?.external_ip) && url?.hostname === service.external_ip;
+  return [
+    service?.type === "LoadBalancer" && [
+      url && link(isBalanced ? status : "idle"),
+      named(view, ["balancer"], { class: `card caller ${service.external_ip ? "" : "dashed warn"}` }, h("b", null, t("Load balancer")),
+        h("span", null, h("small", null, t("External IP")), " ", h("code", null, service.external_ip || "<pending>"))),
+    ],
+    h("div", { class: "cards nodes" }, machinesOf(view.store).workers.map((name) => {
+      const { address, power } = view.store.table("machine")[name] ?? {};
+      const isUsed = power === "on" && (isBalanced || url?.hostname === address);
+      const line = (isDrawn) => h("div", { class: isDrawn ? "" : "no-link" }, link(isUsed ? status : "idle"));
+      return h("div", { key: name }, line(isUsed || service?.type === "LoadBalancer"),
+        thing(view, "Node", name, { class: `card ${power === "on" ? "" : "off"}` }, h("b", null, name), h("code", null, address),
+          nodePort ? state("ok", t("port {port}", { port: String(nodePort) })) : h("small", null, t("no open port"))),
+        line(nodePort));
+    })),
+  ];
+}
+
+const cell = (label, value, isWrong = false) =>
+  h("span", { class: `cell ${isWrong ? "wrong" : ""}` }, h("small", null, label), h("code", null, isWrong && "✕ ", value));
+const pairs = (labels) => Object.entries(labels).map((pair) => pair.join("=")).join(" ") || "–";
+
+/** A named port, or a pod that isn't listening yet, can't be compared. */
+const missesPort = ({ target_ports: [target] }, pod) => typeof target === "number" && pod.ports.length > 0 && !pod.ports.includes(target);
+
+function serviceCard(view, key, service, has) {
+  const endpoints = (service.endpoints ?? []).map((each) => view.store.table("pod")[each]).filter(Boolean);
+  const hasWrongPort = endpoints.some((pod) => missesPort(service, pod));
+  const selectsNothing = !podsBehind(view, key).some((each) => selects(service, view.store.table("pod")[each]));
+  return thing(view, "Service", key, { class: `card dashed laned columns ${!endpoints.length || hasWrongPort ? "bad" : ""}` },
+    h("span", { class: "cell" },
+      h("span", null, kindLabel("Service", t("Service")), (has.outside || service.type !== "ClusterIP") && h("small", null, ` · ${service.type}`)),
+      h("b", { class: "name" }, service.name), h("code", null, [service.cluster_ip, ...service.ports.slice(0, 1)].join(":"))),
+    has.labels && cell(t("Selector"), pairs(service.selector), view.explains && selectsNothing),
+    has.ports && cell(t("Target port"), service.target_ports[0], view.explains && hasWrongPort),
+    h("span", { class: "cell last" }, h("small", null, t("Endpoints")), state(endpoints.length ? "" : "bad", number(endpoints.length))));
+}
+
+function podRow(view, key, service, rate, has) {
+  const pod = view.store.table("pod")[key];
+  const isEndpoint = Boolean(service?.endpoints?.includes(key));
+  const isSelected = service && selects(service, pod);
+  return h("div", { key, class: `pod-row ${isEndpoint ? "endpoint" : ""}` },
+    thing(view, "Pod", key, { class: `card columns ${phaseOf(pod)}`, names: [...namesOf(view.store, "Pod", key), pod.node] },
+      h("span", { class: "pod-name" }, podGlyph(pod),
+        h("span", { class: "cell" }, h("b", null, pod.name.replace(/-[a-z0-9]+-(?=[a-z0-9]{5}$)/, "-…")),
+          h("small", null, has.nodes ? pod.node : h("code", null, pod.ip || "–")))),
+      has.labels && cell(t("Label"), pairs(pod.labels), view.explains && service && !isSelected),
+      has.ports && cell(t("Listens on"), pod.ports.join(" ") || "–", view.explains && isEndpoint && missesPort(service, pod)),
+      h("span", { class: "cell last" }, has.replies && isEndpoint ? replies(view, key) : service && membership(pod, isEndpoint, isSelected, rate?.pods[key]))));
+}
+
+function membership(pod, isEndpoint, isSelected, rps) {
+  if (isEndpoint) return [state("ok", t("Endpoint")), rps > 0 && h("small", { class: "num" }, t("{n}/s", { n: number(rps) }))];
+  const reason = pod.deleting !== null ? t("Terminating") : isSelected ? t("Not ready") : t("Not selected");
+  return [state("warn", reason), h("small", null, t("no requests"))];
+}
+
+/** Draw the numbers of the terminal's latest requests that a pod served. */
+function replies({ store }, key) {
+  const numbers = store.responders?.flatMap((each, i) => (each === key ? [i + 1] : [])) ?? [];
+  return numbers.length ? h("span", { class: "replies" }, numbers.map((each) => h("i", null, each))) : state("", t("Endpoint"));
+}
+
+function deployment(view, name) {
+  const row = view.store.table("workload")[`default/Deployment/${name}`];
+  return row && thing(view, "Deployment", `default/${name}`, { class: "title owner" },
+    kindLabel("Deployment", t("Deployment")), h("b", null, name), h("small", null, t("replicas: {n}", { n: number(row.wanted) })));
+}

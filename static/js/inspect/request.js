@@ -21,7 +21,7 @@ export const ERRORS = {
   "too-costly": () => t("Following this request takes more work than a lab allows. Try a shorter URL or fewer rules."),
 };
 
-const TROUBLES = {
+export const TROUBLES = {
   "no-name": () => t("Name not found"),
   "no-answer": () => t("Request timed out"),
   "no-tls": () => t("TLS handshake failed"),

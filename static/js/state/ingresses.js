@@ -3,3 +3,20 @@
 /** Whether users have a way to a service, though no request may have come for it yet. */
 export const isLed = (state, service) => Object.entries(state.table("ingress")).some(([key, { rules }]) =>
   rules.some((rule) => `${key.split("/")[0]}/${rule.service}` === service));
+
+/** Return every Ingress rule, with the keys of its Ingress and its Service, and with its host's TLS Secret. */
+export const rulesOf = (store) => Object.entries(store.table("ingress")).flatMap(([ingress, { rules, tls }]) =>
+  rules.map((rule) => ({ ...rule, ingress, serviceKey: `${ingress.split("/")[0]}/${rule.service}`, secret: tls[rule.host] })));
+
+/** Return the rule for a request: the best host first, and then the longest path. */
+export function matchRule(rules, host, path) {
+  const hosts = [host, host.replace(/^[^.]*/, "*"), ""];
+  const best = hosts.find((each) => rules.some((rule) => rule.host === each));
+  const rank = (rule) => 2 * rule.path.replace(/\/$/, "").length + (rule.path_type === "Exact");
+  return rules.filter((rule) => rule.host === best && covers(rule, path)).sort((a, b) => rank(b) - rank(a))[0];
+}
+
+function covers(rule, path) {
+  if (rule.path_type === "Exact") return path === rule.path;
+  return rule.path_type === "Prefix" ? `${path}/`.startsWith(rule.path.replace(/\/?$/, "/")) : path.startsWith(rule.path);
+}

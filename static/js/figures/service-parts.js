@@ -1,0 +1,105 @@
+// What the `service` and `ingress` figures share: their arguments, a Service's pods, and a pod that calls it.
+
+import { Component, h } from "preact";
+import { phaseOf, phaseWord } from "../diagram/phases.js";
+import { glyph } from "../diagram/pods.js";
+import { TROUBLES } from "../inspect/request.js";
+import { sentence } from "../inspect/sentence.js";
+import { t } from "../words.js";
+import { browser } from "./browser.js";
+import { link, named, podsOf, state, thing } from "./parts.js";
+
+/** The shortest time between two of a caller's requests. */
+const CALL_MS = 500;
+
+/** Return the workload that `from=WORKLOAD` names. */
+export const callerIn = (words) => words.find((word) => word.startsWith("from="))?.slice("from=".length);
+
+/** Draw a figure below a compact browser if one of its words is a URL. `draw` gets the address and the page. */
+export function belowBrowser(view, words, draw) {
+  const url = words.find((word) => word.includes("://"));
+  if (!url) return draw(null, null);
+  return browser(view, url, ["compact", ...words], (address, page) => draw(parseUrl(address), page));
+}
+
+function parseUrl(address) {
+  try {
+    return new URL(address);
+  } catch {
+    return null;
+  }
+}
+
+/** Return whether a Service's selector matches a pod. */
+export function selects({ selector }, pod) {
+  const pairs = Object.entries(selector);
+  return pairs.length > 0 && pairs.every(([key, value]) => pod.labels[key] === value);
+}
+
+/** Return the pods that a Service selects, and those that are named after it, whether or not it exists. */
+export function podsBehind(view, key) {
+  const [namespace, name] = key.split("/");
+  const service = view.store.table("service")[key];
+  return podsOf(view).filter((each) => {
+    const pod = view.store.table("pod")[each];
+    const isNamesake = pod.app === name || (!pod.workload && pod.name.startsWith(`${name}-`));
+    return pod.ns === namespace && (isNamesake || (service && selects(service, pod)));
+  });
+}
+
+export const podGlyph = (pod) => h("svg", { class: "glyph", viewBox: "-7 -7 14 14", "aria-hidden": true }, glyph(0, 0, phaseOf(pod), 1));
+
+/** Draw pods as small marks, with a ring around the one that served a page. */
+export function podMarks(view, keys, page) {
+  return h("div", { class: "pod-marks" }, keys.map((key) => {
+    const pod = view.store.table("pod")[key];
+    const label = `${pod.name}, ${phaseWord(phaseOf(pod))}`;
+    const hasResponded = !page?.stopped_by && page?.responder?.key === key;
+    return thing(view, "Pod", key, { class: `pod-mark ${phaseOf(pod)} ${hasResponded ? "responded" : ""}`, label, title: label }, podGlyph(pod));
+  }));
+}
+
+/** Props: `view`, `app` and `service`. Draws a workload's call to a Service. With `isBelow`, its line goes up. */
+export class Caller extends Component {
+  state = { result: null };
+  /** What the latest request was about. */
+  asked = [];
+  isBusy = false;
+
+  componentDidMount() {
+    this.componentDidUpdate();
+  }
+
+  async componentDidUpdate() {
+    const { view, app, service } = this.props;
+    const { lab, store } = view;
+    const from = podsOf(view, [app]).find((key) => store.table("pod")[key].ready);
+    const now = [store.live, from, service];
+    if (!lab || store.connection !== "open" || this.isBusy || now.every((each, i) => each === this.asked[i])) return;
+    [this.asked, this.isBusy] = [now, true];
+    const answer = from && await lab.ask({ ask: "request", url: `http://${service}/`, from }).catch(() => null);
+    this.setState({ result: answer?.result && { ...answer.result, service } });
+    this.timer = setTimeout(() => {
+      this.isBusy = false;
+      this.forceUpdate();
+    }, CALL_MS);
+  }
+
+  componentWillUnmount() {
+    clearTimeout(this.timer);
+  }
+
+  render({ view, app, service, isBelow }) {
+    const result = !view.store.isPast && this.state.result?.service === service && this.state.result;
+    const hasFailed = result && (!result.code || result.code >= 400);
+    const outcome = result && (result.code ? `${result.code} ${result.phrase}` : TROUBLES[result.trouble]());
+    const line = link(result ? (hasFailed ? "broken" : "flowing") : "idle");
+    return [
+      isBelow && line,
+      named(view, [`pod/${app}`], { class: `card caller ${hasFailed ? "bad" : ""}` },
+        h("span", null, sentence(t("`{app}` calls `{url}`"), { app, url: `http://${service}/` })),
+        result && state(hasFailed ? "bad" : "ok", `${hasFailed ? "✕" : "✓"} ${outcome}`)),
+      !isBelow && line,
+    ];
+  }
+}
