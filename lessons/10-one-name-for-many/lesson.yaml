@@ -43,7 +43,7 @@ steps:
       near:
         service: '!service("tickets").exists'
       values: {old: 'pods("tickets")[0].ip'}
-      solution: [kubectl apply -f tickets.yaml, kubectl delete pod -l app=tickets]
+      solution: [kubectl delete pod -l app=tickets]
       also:
         - [kubectl rollout restart deployment tickets]
       half:
@@ -122,7 +122,7 @@ steps:
       beliefs: {a: [49], b: [49]}
     do: {terminal: 'kubectl exec deploy/web -- curl -s -H "Connection: close" "http://cart/[1-8]"'}
     see: {right: b}
-    after: {}
+    after: {light: [pod/cart]}
 
   - id: kept
     figures: ["service cart replies from=web"]
@@ -135,7 +135,7 @@ steps:
       beliefs: {a: [49], b: [49, 57]}
     do: {terminal: 'kubectl exec deploy/web -- curl -s "http://cart/[1-8]"'}
     see: {right: a}
-    after: {}
+    after: {light: [pod/cart]}
 
   - id: told
     figures: ["service cart labels"]
@@ -147,7 +147,7 @@ steps:
     say: {light: [pod/page]}
     do:
       control: editor page.yaml
-      line: "selector:"
+      line: "app:"
       goal: 'curl("web", "http://page/") != [""]'
       near:
         label: 'service("page").exists && service("page").endpoints == 0'

@@ -27,7 +27,7 @@ steps:
           && curl("", "-H Connection:close http://shop.local/raffle/[1-8]").exists(n, n.startsWith("page-"))
     do:
       control: editor raffle.yaml
-      line: "host:"
+      line: "path: "
       goal: 'curl("", "-H Connection:close http://shop.local/raffle/[1-8]").all(n, n.startsWith("page-"))'
       holds: 1s
       near:
@@ -152,7 +152,6 @@ steps:
       slips:
         rejected: 'kubectl create secret .*'
       solution:
-        - kubectl delete secret raffle-cert --ignore-not-found
         - kubectl create secret tls raffle-cert --cert=raffle.crt --key=raffle.key
       also:
         - [kubectl create secret generic raffle-cert --from-file=tls.crt=raffle.crt --from-file=tls.key=raffle.key]

@@ -10,4 +10,7 @@ spec:
         paths:
           - path: /
             pathType: Prefix
-            backend: {service: {name: page, port: {number: 80}}}
+            backend:
+              service:
+                name: page
+                port: {number: 80}

@@ -10,4 +10,7 @@ spec:
         paths:
           - path: /raffle
             pathType: Prefix
-            backend: {service: {name: page, port: {number: 8080}}}
+            backend:
+              service:
+                name: page
+                port: {number: 8080}

@@ -210,13 +210,10 @@ def _faults(lab: Lab, question: dict[str, Any]) -> Any:
 def _line(lab: Lab, question: dict[str, Any]) -> Any:
     inside = tuple(str(word) for word in question.get("inside") or ())
     status = int(question.get("status") or 0) % 256
-    repeats = lab.sessions.repeats
-    with collect_messages([]) as messages, repeats.collecting_responders() as responders:
+    with collect_messages([]) as messages:
         said = handle_line(
             lab, str(question["line"]), str(question.get("server", "")), inside, status
         )
-    if responders:
-        said |= {"responders": responders}
     output = said.get("before", "") + said["stdout"] + said["stderr"]
     return said | prompt_fields(lab.world) | {"messages": messages_in_output(messages, output)}
 

@@ -23,7 +23,6 @@ class RepeatCounter:
         """What a request that is sent now leaves behind."""
         self.side_effects = 0
         """Counts requests with side effects. Compare it before and after running a line."""
-        self._responders: list[str] | None = None
         self._at: Instant = -1
         self._counts: dict[tuple[str, ...], int] = {}
 
@@ -35,20 +34,6 @@ class RepeatCounter:
     def note_side_effects(self) -> None:
         """Report a request that makes an app log or write something."""
         self.side_effects += 1
-
-    def note_responder(self, pod: str) -> None:
-        """Report which pod responded to a request."""
-        if self._responders is not None:
-            self._responders.append(pod)
-
-    @contextmanager
-    def collecting_responders(self) -> Iterator[list[str]]:
-        """Collect the keys of the pods that respond to a line's requests, in order."""
-        self._responders = []
-        try:
-            yield self._responders
-        finally:
-            self._responders = None
 
     @contextmanager
     def counted(self, more: int) -> Iterator[None]:

@@ -38,8 +38,6 @@ def cluster_client(
 
 def commit_request(world: TerminalWorld, trace: Trace) -> None:
     """Apply a request's side effects. A read-only line only reports that it would have some."""
-    if trace.pod and trace.code:
-        world.sessions.repeats.note_responder(trace.pod)
     if not trace.has_side_effects:
         return
     world.sessions.repeats.note_side_effects()

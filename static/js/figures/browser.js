@@ -107,7 +107,7 @@ class LiveBrowser extends Component {
             value: this.draft ?? address, "aria-label": t("Address"), inputmode: "url", enterkeyhint: "go", autocapitalize: "off", autocomplete: "off", spellcheck: false,
             oninput: ({ target }) => (this.draft = target.value),
           }),
-          page?.result && status(page),
+          page?.result && (isCompact || page.content || isFailure(page)) && status(page),
           h("button", { "aria-label": t("Reload"), title: t("Reload") }, icon(RELOAD_ICON))),
         h("div", { class: "window-page", ref: (box) => (this.pageBox = box) },
           !isCompact && h(PageFrame, { key: "frame", html: content?.is_html ? content.text : null, visit: tab.visit, onOpen: this.onOpenLink }),
@@ -120,23 +120,23 @@ class LiveBrowser extends Component {
 
   renderNotice(page, isCompact) {
     if (!page) return notice("", t("Loading…"));
+    if (isCompact && page.result?.code && !page.stopped_by) return summary(page, this.props.view.store);
     // Like a real browser, it doesn't suggest a way to reach a Service from outside.
-    const message = pageNotice(this.tab, { ...page, port_forward: null }, null);
-    return message ?? (isCompact ? summary(page) : null);
+    return pageNotice(this.tab, { ...page, port_forward: null }, null);
   }
 }
 
-/** Sum up a page that has content: its title or its error, and who responded. */
-function summary(page) {
+/** Sum up a response: its error, or else its title and who responded. */
+function summary(page, store) {
   const { content, responder, result } = page;
   if (isFailure(page)) return notice("bad", `${result.code} ${result.phrase}`);
-  const title = content.is_html && new DOMParser().parseFromString(content.text, "text/html").title;
-  return notice("ok", title || t("The page loads"), responder && sentence(t("Served by `{name}`"), { name: responder.key.split("/")[1] }));
+  const title = content?.is_html && new DOMParser().parseFromString(content.text, "text/html").title;
+  return notice("ok", title || store.table("pod")[responder?.key]?.app || t("The page loads"), responder && sentence(t("Served by `{name}`"), { name: responder.key.split("/")[1] }));
 }
 
 function status(page) {
   const { code, phrase } = page.result;
   if (page.certificate) return state("warn", t("Not secure"));
   if (isFailure(page)) return state("bad", `✕ ${code || t("No response")}`);
-  return page.content && state("ok", `✓ ${code} ${phrase}`);
+  return state("ok", `✓ ${code} ${phrase}`);
 }

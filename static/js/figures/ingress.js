@@ -9,6 +9,7 @@ import { kindLabel, link, named, state, thing } from "./parts.js";
 import { Caller, belowBrowser, callerIn, podMarks, podsBehind } from "./service-parts.js";
 
 const CONTROLLER = "ingress-nginx";
+const NO_REQUESTS = { rps: 0, errors: 0, slow: 0 };
 const OPTIONS = ["plain", "ports", "nginx", "later"];
 
 export function draw(view, ...words) {
@@ -35,7 +36,9 @@ export function draw(view, ...words) {
       !words.includes("nginx") && h("div", { class: "cards backends" }, keys.map((key) => {
         const own = rules.filter((rule) => rule.serviceKey === key);
         const line = !own.length ? "" : isDown ? "broken" : match?.serviceKey === key ? status : "idle";
-        return backend(view, key, own, line, isDown ? undefined : demand[key], page, words.includes("ports"));
+        // The rates only count customers, so they would contradict a caller.
+        const rate = !app && (isDown ? NO_REQUESTS : demand[key]);
+        return backend(view, key, own, line, rate, page, words.includes("ports"));
       })),
       app && keys.length > 0 && h(Caller, { view, app, service: keys.at(-1).split("/")[1], isBelow: true }),
     ];
@@ -77,7 +80,7 @@ function backend(view, key, rules, line, rate, page, hasPorts) {
   return h("div", { key, style: `--lane:var(--l-${service?.lane ?? 5})` },
     h("div", { class: line ? "" : "no-link" }, link(line || "idle")),
     thing(view, "Service", key, { class: `card dashed ${service ? "laned" : ""} ${level === "bad" ? "bad" : ""}` },
-      kindLabel("Service", t("Service")), h("b", null, key.split("/")[1], hasPorts && service && h("code", null, `:${service.ports[0]}`)), text && state(level, text)),
+      kindLabel("Service", t("Service")), h("b", null, key.split("/")[1], hasPorts && service && h("code", null, `:${service.ports[0]}`)), state(level, text)),
     h("div", { class: `short ${service?.endpoints?.length ? "" : "no-link"}` }, link(line === "flowing" ? line : "idle")),
     podMarks(view, pods, page), h("small", { class: "caption" }, many("{n} pod", "{n} pods", pods.length)));
 }
@@ -87,5 +90,5 @@ function backendHealth(view, service, rules, rate) {
   if (!rules.length) return { level: "", text: t("no rule") };
   if (service.endpoints?.length === 0) return { level: "bad", text: t("no ready pods") };
   if (view.explains && rules.some(({ port }) => typeof port === "number" && !service.ports.includes(port))) return { level: "bad", text: t("wrong port") };
-  return healthOf(rate);
+  return rate ? healthOf(rate) : { level: "", text: "" };
 }

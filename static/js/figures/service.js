@@ -19,11 +19,11 @@ export function draw(view, name, ...words) {
   const app = callerIn(words);
   const rate = demandOf(view.store)[key];
   const pods = podsBehind(view, key);
-  const columns = ["minmax(0, 1fr)", has.labels && "5.8em", has.ports && "4.8em", has.replies ? "12.6em" : "7em"].filter(Boolean).join(" ");
+  const columns = ["minmax(0, 1fr)", has.labels && "5.8em", has.ports && "4.7em", has.replies ? "12.6em" : "6.4em"].filter(Boolean).join(" ");
   return h("div", { class: "stack", style: `--lane:var(--l-${service?.lane ?? 5});--columns:${columns}` },
     belowBrowser(view, words, (url, page) => [
       isOutside ? entrances(view, service, url, page) : app ? h(Caller, { view, app, service: name }) : rate && customers(view, rate),
-      service ? serviceCard(view, key, service, has) : named(view, [`service/${name}`], { class: "card dashed missing" }, h("span", null, sentence(t("Nothing is named `{name}`"), { name }))),
+      service ? serviceCard(view, key, service, has, isOutside) : named(view, [`service/${name}`], { class: "card dashed missing" }, h("span", null, sentence(t("No Service is named `{host}`."), { host: name }))),
       isOutside
         ? [link(page && !isFailure(page) ? "flowing" : "idle"), podMarks(view, pods, page), h("small", { class: "caption" }, many("{n} pod", "{n} pods", pods.length))]
         : h("div", { class: "pod-rows" }, pods.map((each) => podRow(view, each, service, rate, has))),
@@ -69,13 +69,13 @@ const pairs = (labels) => Object.entries(labels).map((pair) => pair.join("=")).j
 /** A named port, or a pod that isn't listening yet, can't be compared. */
 const missesPort = ({ target_ports: [target] }, pod) => typeof target === "number" && pod.ports.length > 0 && !pod.ports.includes(target);
 
-function serviceCard(view, key, service, has) {
+function serviceCard(view, key, service, has, isOutside) {
   const endpoints = (service.endpoints ?? []).map((each) => view.store.table("pod")[each]).filter(Boolean);
   const hasWrongPort = endpoints.some((pod) => missesPort(service, pod));
   const selectsNothing = !podsBehind(view, key).some((each) => selects(service, view.store.table("pod")[each]));
   return thing(view, "Service", key, { class: `card dashed laned columns ${!endpoints.length || hasWrongPort ? "bad" : ""}` },
     h("span", { class: "cell" },
-      h("span", null, kindLabel("Service", t("Service")), (has.outside || service.type !== "ClusterIP") && h("small", null, ` · ${service.type}`)),
+      h("span", null, kindLabel("Service", t("Service")), (isOutside || service.type !== "ClusterIP") && h("small", null, ` · ${service.type}`)),
       h("b", { class: "name" }, service.name), h("code", null, [service.cluster_ip, ...service.ports.slice(0, 1)].join(":"))),
     has.labels && cell(t("Selector"), pairs(service.selector), view.explains && selectsNothing),
     has.ports && cell(t("Target port"), service.target_ports[0], view.explains && hasWrongPort),
@@ -89,7 +89,7 @@ function podRow(view, key, service, rate, has) {
   return h("div", { key, class: `pod-row ${isEndpoint ? "endpoint" : ""}` },
     thing(view, "Pod", key, { class: `card columns ${phaseOf(pod)}`, names: [...namesOf(view.store, "Pod", key), pod.node] },
       h("span", { class: "pod-name" }, podGlyph(pod),
-        h("span", { class: "cell" }, h("b", null, pod.name.replace(/-[a-z0-9]+-(?=[a-z0-9]{5}$)/, "-…")),
+        h("span", { class: "cell" }, h("b", null, has.labels && has.ports ? t("Pod") : sentence(t("Pod {name}"), { name: pod.name.replace(/-[a-z0-9]+-(?=[a-z0-9]{5}$)/, "-…") })),
           h("small", null, has.nodes ? pod.node : h("code", null, pod.ip || "–")))),
       has.labels && cell(t("Label"), pairs(pod.labels), view.explains && service && !isSelected),
       has.ports && cell(t("Listens on"), pod.ports.join(" ") || "–", view.explains && isEndpoint && missesPort(service, pod)),
@@ -104,12 +104,11 @@ function membership(pod, isEndpoint, isSelected, rps) {
 
 /** Draw the numbers of the terminal's latest requests that a pod served. */
 function replies({ store }, key) {
-  const numbers = store.responders?.flatMap((each, i) => (each === key ? [i + 1] : [])) ?? [];
+  const numbers = store.sentRequest?.receivers?.flatMap((each, i) => (each === key ? [i + 1] : [])) ?? [];
   return numbers.length ? h("span", { class: "replies" }, numbers.map((each) => h("i", null, each))) : state("", t("Endpoint"));
 }
 
 function deployment(view, name) {
-  const row = view.store.table("workload")[`default/Deployment/${name}`];
-  return row && thing(view, "Deployment", `default/${name}`, { class: "title owner" },
-    kindLabel("Deployment", t("Deployment")), h("b", null, name), h("small", null, t("replicas: {n}", { n: number(row.wanted) })));
+  return `default/Deployment/${name}` in view.store.table("workload") && thing(view, "Deployment", `default/${name}`, { class: "card deployment" },
+    kindLabel("Deployment", t("Deployment")), h("b", null, name));
 }

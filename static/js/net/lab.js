@@ -79,10 +79,8 @@ export class Lab {
     this.requests.settle(message);
   }
 
-  async ask(question) {
-    const answer = await this.requests.send(question)[1];
-    if (answer?.responders) this.store.noteResponders(answer.responders);
-    return answer;
+  ask(question) {
+    return this.requests.send(question)[1];
   }
 
   order(command) {

@@ -39,8 +39,6 @@ export class Store {
     this.held = { reason: null, until: 0 };
     this.listeners = new Set();
     this.arrivals = [];
-    /** The pods that responded to the terminal's latest requests, in order. */
-    this.responders = [];
     this.why = null;
     this.detail = null;
     this.detailRefused = null;
@@ -121,11 +119,6 @@ export class Store {
   /** Remember what was asked, so that the button can say so until it has happened. */
   noteAsked(id, place, label, command) {
     this.asked.set(id, { place, label, command, state: "asked", reason: null, at: Date.now() });
-    this.changed();
-  }
-
-  noteResponders(pods) {
-    this.responders = pods;
     this.changed();
   }
 
