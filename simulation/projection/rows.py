@@ -4,7 +4,7 @@ Three views are kept separate. *machine* and *link* are the actual state. *node*
 *service* are what the API reports. *member* and *office* are the control plane.
 """
 
-from simulation.kernel.units import SECOND, MilliCpu
+from simulation.kernel.units import SECOND, Instant, MilliCpu
 from simulation.kube.api.printing.pods import pod_status
 from simulation.kube.controllers.deployment.revisions import revision_of
 from simulation.kube.network.ingress.annotations.options import parse_canary
@@ -16,7 +16,7 @@ from simulation.kube.network.ingress.ingresses import (
 from simulation.kube.network.metrics.server import current_cpu_usage
 from simulation.kube.network.service_colors import assign_lanes, is_system_service
 from simulation.kube.objects.node import Node
-from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.pod import ContainerStatus, Pod
 from simulation.kube.objects.service import Ingress, IngressBackend, Service
 from simulation.kube.objects.workload import DaemonSet, Deployment, ReplicaSet, StatefulSet
 from simulation.kube.rules.ingress_class import CLASS_ANNOTATION
@@ -91,10 +91,12 @@ def node_row(world: World, node: Node) -> Row:
 
 def node_clocks(world: World, name: str) -> Row:
     """Return what runs out for a node: the patience with its silence, and that of its pods."""
-    silent = name in world.heartbeats.state.leases and not world.heartbeats.renewing(name)
+    lease = world.heartbeats.state.leases.get(name)
+    silent = lease is not None and not lease.renewing
     counted = silent and is_monitoring_nodes(world)
     return {
         "heartbeat": world.heartbeats.last_renewal(world, name) if silent else None,
+        "beats_from": lease.since if lease is not None and lease.renewing else None,
         "noticed": world.heartbeats.noticed_at(world, name) if counted else None,
         "judged_at": not_ready_at(world, name) if counted else None,
         "evicts_at": next_eviction_at(world, name),
@@ -221,9 +223,16 @@ def _containers_of(pod: Pod) -> list[Row]:
             "name": name,
             "ready": name in told and told[name].ready,
             "restarts": told[name].restart_count if name in told else 0,
+            "started": _started_at(told.get(name)),
         }
         for name in (each.name for each in pod.spec.containers)
     ]
+
+
+def _started_at(status: ContainerStatus | None) -> Instant | None:
+    """Return when a container's current run started, or None if it isn't running."""
+    running = status.state.running if status is not None else None
+    return running.started_at if running is not None else None
 
 
 def workload_rows(world: World) -> Rows:
@@ -445,6 +454,7 @@ def settings_row(world: World, scenario: str, seed: int, opened: int) -> Row:
     settings = world.settings
     return {
         "grace_s": settings.node_monitor_grace // SECOND,
+        "heartbeat_s": settings.lease_renew_interval // SECOND,
         "toleration_s": settings.toleration_seconds,
         "shortened": settings.shortened(),
         "scenario": scenario,
