@@ -9,7 +9,7 @@ from collections.abc import Iterator
 import msgspec
 
 from clusterlab.lessons.problems import Problem, suggest_name
-from clusterlab.lessons.structure import Step, Structure, Task
+from clusterlab.lessons.structure import Step, Structure
 from clusterlab.lessons.texts import Section
 
 ANSWERS = "abcd"
@@ -213,13 +213,3 @@ def compare_languages(
                 )
                 yield Problem(files[1], twin.line, text)
         yield from compare_languages(files, section, twin, f"{place}/")
-
-
-def final_hint_commands(task: Task) -> list[str]:
-    """Return the commands that the third hint runs: the solution up to its first wait."""
-    lines = []
-    for line in task.solution:
-        if line.split()[:1] in (["wait"], ["settle"]):
-            break
-        lines.append(line)
-    return lines

@@ -26,22 +26,32 @@ def judge(choice: str, right: str) -> str:
 
 
 def current_verdicts(run: Run, lesson: Lesson, language: str) -> list[Verdict]:
-    """Return the verdicts to show at a run's position. An observation's comes first, because it's the latest."""
+    """Return the verdicts to show at a run's position.
+
+    An observation's verdict yields to a prediction's, because "Correct" above "Not quite" would be confusing.
+    """
     if run.waits:
         return []
-    here, found = (run.step, run.phase), []
-    for step in lesson.structure.steps:
-        seen = run.answers.get(f"{step.id}/see")
-        if seen and not seen.get("wrong") and _next_screen(run, lesson, step) == here:
-            question = lesson.words[language].steps[step.id].parts["see"]
-            answer = question.answers.get(seen["choice"])
-            found.append({"step": step.id, "phase": "see", "result": CORRECT, "mine": answer})
-    for step in _answered(run, lesson):
-        decider = deciding_step(lesson, step)
-        is_due = step.id in run.outcomes and _next_screen(run, lesson, decider) == here
-        if is_due and not _is_held_for_class(run, lesson, decider):
-            found.append(prediction_verdict(run, lesson, step, language))
-    return found
+    here = (run.step, run.phase)
+    return [
+        prediction_verdict(run, lesson, step, language)
+        for step in _answered(run, lesson)
+        if step.id in run.outcomes
+        and _next_screen(run, lesson, deciding_step(lesson, step)) == here
+        and not _is_held_for_class(run, lesson, deciding_step(lesson, step))
+    ] or [
+        {
+            "step": step.id,
+            "phase": "see",
+            "result": CORRECT,
+            "mine": lesson.words[language].steps[step.id].parts["see"].answers.get(seen["choice"]),
+        }
+        for step in lesson.structure.steps
+        if step.see
+        and (seen := run.answers.get(f"{step.id}/see"))
+        and not seen.get("wrong")
+        and _next_screen(run, lesson, step) == here
+    ]
 
 
 def scorecard(run: Run, lesson: Lesson, language: str) -> list[Verdict]:

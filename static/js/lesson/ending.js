@@ -21,10 +21,10 @@ export function ending(run) {
 
 const lessonTitle = ({ number }) => (number ? t("Lesson {n} complete", { n: number }) : t("You did it!"));
 
-/** The last hint applies the fix, so it doesn't count as finding the cause. */
+/** The last hint applies the fix, so using it doesn't count as finding the cause. */
 function incidentTitles({ hints, recap }) {
   return Object.values(hints).some((n) => n >= LAST_HINT)
-    ? [t("The shop is working again."), t("You had help with this one. See how far you get on your own next time.")]
+    ? [t("Incident closed"), t("You had help with this one. See how far you get on your own next time.")]
     : [t("You found the cause and fixed it."), recap.title];
 }
 

@@ -59,6 +59,7 @@ function answer(page, letter, text, isChosen) {
 /** A prediction is given with how sure one is: one button with two halves, so that it takes no press more. */
 function decide(page) {
   const { chosen, run } = page;
+  if (run.told.answered) return goOn(page);
   if (!chosen) return h("button", { type: "button", class: "main off", "aria-disabled": "true" }, t("Choose an answer"));
   const give = (sure) => () => page.act("answer", { choice: chosen, sure });
   if (run.told.phase !== "predict" || chosen === UNKNOWN) return onward(page, run.told.phase === "predict" ? t("Continue") : t("Submit"), give(null));

@@ -88,7 +88,7 @@ export class StageStill extends Component {
   componentDidMount() {
     const { picture, from } = this.props;
     this.stage = Object.assign(document.createElement("section"), { className: "review-stage", ariaLabel: from.title });
-    document.getElementById("place").after(this.stage);
+    document.getElementById("main").append(this.stage);
     render([
       h("p", { class: "review-origin" }, h("span", null, from.number ? t("Review of lesson {n}", { n: from.number }) : t("From an earlier lesson")), h("b", null, from.title)),
       h(Still, { picture }),
