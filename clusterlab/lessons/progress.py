@@ -303,7 +303,7 @@ def _see_what_came(run: Run, lesson: Lesson, step: Step) -> None:
             return
         if SKIPPING in run.read and name not in (RETRY, LATE):
             if END not in came:
-                run_labs.set_pace(run, scenes.SKIP_WAIT_PACE)
+                run_labs.fast_forward(run)
         elif name != RETRY:
             run.stop = name
             return
@@ -409,6 +409,7 @@ def _solve(run: Run, lesson: Lesson, step: Step, pace: dict[str, Any]) -> None:
     assert step.do is not None
     learner_work.forget_file(run, step)
     run.read = [*run.read, SOLVING]
+    run.hints = {**run.hints, current_position(run): LAST_HINT}
     run_labs.run_lines(run, lesson, scenes.solution_lines(step.do), pace)
 
 
@@ -427,14 +428,14 @@ def _skip(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
     elif run.phase == "do":
         _restart(run, lesson, step)
         run.read = [SKIPPING]
-        _solve(run, lesson, step, scenes.SKIP_TASK_PACE)
+        _solve(run, lesson, step, scenes.HURRIED_PACE)
     elif run.stop in (step.run.ways if step.run else ()):
         _leave_stop(run, lesson, step)
     else:
         if _scene(run, lesson, step).watch is None:
             _next(run, lesson, step, act)
         run.stop, run.read = "", [*run.read, SKIPPING]
-        run_labs.set_pace(run, scenes.SKIP_WAIT_PACE)
+        run_labs.fast_forward(run)
 
 
 def _reset(run: Run, lesson: Lesson, step: Step, act: Action) -> None:

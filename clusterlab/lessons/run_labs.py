@@ -15,7 +15,7 @@ from clusterlab.labs.models import OwnedLab, hash_token
 from clusterlab.lessons import project
 from clusterlab.lessons.loader import Lesson, lesson_scenario
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.scenes import Scene
+from clusterlab.lessons.scenes import HURRIED_PACE, SKIP_SPEED, Scene
 from clusterlab.lessons.structure import FIRST, NEW, LabSetup, Step
 from clusterlab.runtime import forks, lifecycle, mailbox
 from clusterlab.runtime.models import JournalEntry, Lab, Link, Pin
@@ -103,6 +103,11 @@ def send_scene(run: Run, lesson: Lesson, scene: Scene, pin: str = "") -> None:
 def set_pace(run: Run, pace: dict[str, Any]) -> None:
     """Change the lab's pace without changing its watch."""
     _send(run, {"pace": pace})
+
+
+def fast_forward(run: Run) -> None:
+    """Run the lab at top speed, as soon as the phase's commands have been typed."""
+    _send(run, {"pace": HURRIED_PACE, "final_speed": SKIP_SPEED})
 
 
 def run_lines(run: Run, lesson: Lesson, lines: list[str], pace: dict[str, Any]) -> None:

@@ -19,9 +19,10 @@ ASKED = "asked"
 """Not a real stop. It records that the learner chose to play an optional run phase."""
 RESERVED_STOPS = (GOAL, END, LATE, RETRY, ASKED)
 REAL_TIME_PACE = {"paused": False, "speed": 1.0}
-SKIP_TASK_PACE = {"paused": False, "speed": 12.0}
-"""The commands of a solution are typed between the host's turns, so a higher speed would spread them out."""
-SKIP_WAIT_PACE = {"paused": False, "speed": 100.0}
+HURRIED_PACE = {"paused": False, "speed": 8.0}
+"""The pace while lines are typed during a skip. They're typed between the host's turns, so a higher speed would
+spread them out."""
+SKIP_SPEED = 100.0
 RETRY_AFTER: Duration = 15 * SECOND
 """A goal that is out of reach is given up after this: what went wrong has to be seen first."""
 
@@ -59,7 +60,7 @@ def solution_lines(task: Task) -> list[str]:
 def solution_pace(task: Task) -> dict[str, Any]:
     """Return the pace at which a learner watches a solution: the task's own, unless the solution has to wait."""
     has_waits = any(map(is_wait, solution_lines(task)))
-    return SKIP_TASK_PACE if has_waits else REAL_TIME_PACE | {"speed": float(task.speed)}
+    return HURRIED_PACE if has_waits else REAL_TIME_PACE | {"speed": float(task.speed)}
 
 
 def outcomes_at(structure: Structure, step: Step) -> dict[str, str]:

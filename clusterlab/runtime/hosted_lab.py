@@ -239,6 +239,8 @@ class HostedLab(Playback):
     def type_lines(self) -> None:
         """Queue the commands of the next lines that the server types into this lab."""
         self.messages += self.typed.next_commands(self.universe, [*self.held, *self.messages])
+        if speed := self.typed.take_final_speed():
+            self.pace_changed |= not pacer.apply_request(self.pace, {"speed": speed})
 
     def _begin_scene(self, message: Message) -> None:
         """Do what the server asks for in the name of a lesson."""
@@ -248,7 +250,6 @@ class HostedLab(Playback):
             log.exception("Lab %s received an invalid lesson scene", self.id)
             return
         self.typed.take(message)
-        self.type_lines()
         if "hold" in message.body:
             pacer.set_hold(self.pace, message.body["hold"])
             self.pace_changed = True
@@ -258,6 +259,7 @@ class HostedLab(Playback):
                 log.error("Lab %s received a scene with an invalid pace field: %s", self.id, wrong)
             else:
                 self.pace_changed = True
+        self.type_lines()
 
     def _look_back(self, message: Message) -> dict[str, Any]:
         """Have an instant that has passed worked out elsewhere; the answer comes later."""

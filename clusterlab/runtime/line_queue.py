@@ -35,13 +35,23 @@ class LineQueue:
         self._running = ""
         """The session that has to end before the next line."""
         self._waits_until: Instant = 0
+        self._final_speed = 0.0
 
     def take(self, message: Message) -> None:
         """Take the lines of a message, and the files that they name."""
         files = message.body.get("files", {})
+        if "pace" in message.body:
+            self._final_speed = message.body.get("final_speed", 0.0)
         for number, line in enumerate(message.body.get("lines", ())):
             body = {"line": str(line), "files": files}
             self._left.append(Message("line", f"{message.id}-{number}", message.actor, "", body))
+
+    def take_final_speed(self) -> float:
+        """Once the last line has been typed, return the speed that the lab should switch to. Otherwise, return 0."""
+        if self._left:
+            return 0.0
+        speed, self._final_speed = self._final_speed, 0.0
+        return speed
 
     def next_commands(self, universe: Lab, waiting: list[Message]) -> list[Message]:
         """Return what the next lines mean, as messages with commands.

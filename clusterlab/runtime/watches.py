@@ -1,7 +1,8 @@
 """Watches and pins of a hosted lab: the conditions that the server waits for, and the moments that it saves.
 
 A lesson directs a lab with a `scene` message: {pin: name, watch: {...} or null, lines: [...], hold: {...},
-pace: {...}}. Every field is optional, and they're applied in that order. A null watch ends the current one.
+pace: {...}, final_speed: 100}. Every field is optional, and they're applied in that order.
+A null watch ends the current one, and final_speed takes effect once the last line has been typed.
 Pins and watches are idempotent, because a watch is identified by its ID and a pin by its name.
 
 A condition that comes true is saved to the database, with the resulting pace and time, before viewers see it.

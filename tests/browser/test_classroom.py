@@ -360,7 +360,7 @@ def test_the_projector_follows_the_system_theme_and_an_invalid_fault_is_refused(
     expect(wall.locator("#scene")).to_contain_text("powered off")
 
 
-def test_on_a_phone_the_actions_for_a_node_appear_in_the_column_instead_of_a_sheet(
+def test_on_a_phone_the_inspector_leaves_the_selected_node_in_view(
     visit: Visit, site: Site
 ) -> None:
     room = Classroom(visit, site, sheet="# lesson: a-node-dies\ncue\nown again until again/after\n")
@@ -370,18 +370,15 @@ def test_on_a_phone_the_actions_for_a_node_appear_in_the_column_instead_of_a_she
     page.wait_for_url("**/lesson/a-node-dies")
     expect(page.locator("body.player:not(.loading)")).to_be_attached()
 
-    page.locator("#scene [data-key='worker-3'], #scene [aria-label^='worker-3']").first.tap(
-        position={"x": 30, "y": 12}, force=True
-    )
+    page.locator("#place [data-kind=Node][data-key='worker-3']").first.tap()
 
-    expect(page.locator("#column .thumb")).to_contain_text("worker-3")
-    expect(page.locator("#column .thumb button")).to_have_count(3)
-    expect(page.locator("#control .handle")).to_have_count(0)
+    expect(page.locator("#inspector [data-do=power-off]")).to_be_in_viewport()
+    expect(page.locator("#place .marked")).to_be_in_viewport()
     # Tapping the background clears the selection.
     place = page.locator("#place").bounding_box()
     assert place is not None
     page.touchscreen.tap(4, place["y"] + 4)
-    expect(page.locator("#column .thumb button")).to_have_count(0)
+    expect(page.locator("#inspector")).to_be_hidden()
 
 
 def test_a_class_that_went_back_by_mistake_can_resume(visit: Visit, site: Site) -> None:

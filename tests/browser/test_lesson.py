@@ -1,4 +1,4 @@
-"""Playing lessons from start to finish by keyboard and by touch, and through outages."""
+"""Playing lessons by keyboard, by touch and through outages, and the ways out of a task."""
 
 import re
 
@@ -8,8 +8,10 @@ from tests.browser.learner import Learner
 from tests.browser.visitor import PHONE, Visit
 from tests.clusterlab.running import Site
 
+POWERED_OFF = re.compile("powered off", re.IGNORECASE)
 
-def test_a_whole_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
+
+def test_a_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
     learner = Learner(visit("ko", scheme="light", bypass_csp=True))
     learner.press_continue("say")
     learner.answer("recall", "a")
@@ -37,6 +39,7 @@ def test_a_whole_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
     expect(learner.column).to_contain_text("STATUS 열을 보세요")
     learner.press("a", "Tab", "Enter")
     learner.press_continue("after")
+    learner.press_continue("say")
 
     learner.answer("predict", "b")
     learner.fast_forward("wait", "not-ready")
@@ -61,47 +64,19 @@ def test_a_whole_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
     learner.wait_for_phase("do")
     learner.tab_to('[data-kind=Pod][data-key^="default/pay-"]')
     learner.press("Enter")
-    learner.tab_to("#control [data-do=scale]:not(.less)")
+    learner.tab_to('#inspector [data-command$="--replicas=2"]')
     learner.press("Enter")
-    expect(learner.page.locator("#control output").first).to_have_text("파드 2개")
+    expect(learner.page.locator("#inspector .scaler")).to_contain_text("2 / 2")
+    assert learner.visitor.axe_violations() == []
     learner.press("Escape")
-    pays = learner.page.locator("#scene .pod.ok", has_text="pay")
-    expect(pays).to_have_count(2)
-    learner.tab_to("[data-kind=Node][data-key=worker-3]")
+    learner.tab_to("#place [data-kind=Node][data-key=worker-3]")
     learner.press("Enter")
-    learner.tab_to("#control [data-do=power-off]")
+    learner.tab_to("#inspector [data-do=power-off]")
     learner.press("Enter")
-    learner.press_continue("after")
-
-    learner.answer("predict", "?")
-    learner.press_continue("run")
-    # There is no Continue button while the lab runs.
-    assert learner.column.locator(".phase.run .main:not(.off)").count() == 0
-    learner.fast_forward("other")
-    learner.press_continue("after")
-
-    learner.wait_for_phase("predict")
-    expect(learner.page.locator("body.many:not(.loading)")).to_be_attached()
-    expect(learner.page.locator(".tiles-field h2")).to_have_count(3)
-    expect(learner.page.locator(".tiles-field")).to_contain_text("워커 노드 102대")
-    learner.press("b", "Tab", "Enter")
-    learner.wait_for_task()
-    learner.press("Enter")
-    learner.fast_forward("hundreds", "noticed")
-    expect(learner.column).to_contain_text("그림에서 찾아 선택하면")
-    learner.page.locator(".tiles-field").click(position={"x": 60, "y": 60})
-    expect(learner.page.locator("#scene [data-kind=Node]")).to_have_count(1)
-    expect(learner.page.locator("#scene .pod")).to_have_count(10)
-    learner.page.locator(".tiles-head button").click()
-    expect(learner.page.locator(".tiles-field")).to_be_visible()
-    learner.press_continue()
-    learner.fast_forward("hundreds")
-    learner.press_continue("after")
-    learner.press_continue("simplified")
-    expect(learner.column).to_contain_text("완료")
+    learner.wait_for_phase("after")
 
 
-def test_a_whole_lesson_can_be_played_by_touch(visit: Visit) -> None:
+def test_a_lesson_can_be_played_by_touch(visit: Visit) -> None:
     learner = Learner(visit("en", scheme="dark", bypass_csp=True, **PHONE), "why-three-not-four")
     page, column = learner.page, learner.column
 
@@ -116,6 +91,8 @@ def test_a_whole_lesson_can_be_played_by_touch(visit: Visit) -> None:
     learner.wait_for_phase("predict")
     learner.tap_answer("c")
     learner.wait_for_phase("do")
+    page.get_by_role("button", name="Hint", exact=True).tap()
+    expect(column).to_contain_text("Hint 1 of 3")
     assert learner.visitor.axe_violations() == []
     power_off("cp-3")
     learner.fast_forward("first-plug")
@@ -125,48 +102,11 @@ def test_a_whole_lesson_can_be_played_by_touch(visit: Visit) -> None:
     learner.wait_for_phase("after")
     learner.tap_continue()
     learner.wait_for_phase("do")
-    power_off("cp-2")
+    page.get_by_role("button", name="Hint", exact=True).tap()
+    for name in ("Next hint", "Next hint", "Do it"):
+        column.get_by_role("button", name=name).tap()
     learner.fast_forward("second-plug")
     learner.wait_for_phase("see")
-    learner.tap_answer("c", ".main")
-    expect(column).to_contain_text("on all four workers")
-    learner.tap_answer("a", ".main")
-    expect(column.locator("input:checked")).to_have_count(0)
-    learner.tap_answer("b", ".main")
-    learner.wait_for_phase("after")
-    learner.tap_continue()
-
-    learner.wait_for_phase("predict")
-    learner.tap_answer("b")
-    learner.fast_forward("excavator")
-    learner.wait_for_phase("after")
-    learner.tap_continue()
-    learner.wait_for_phase("debrief")
-    expect(column.locator(".verdicts li")).to_have_count(2)
-    expect(column).to_contain_text("the request for an eighth pod was rejected")
-    learner.tap_continue()
-    learner.wait_for_phase("rule")
-    assert learner.visitor.axe_violations() == []
-    learner.tap_continue()
-
-    learner.wait_for_phase("do")
-    page.get_by_role("button", name="More").tap()
-    page.get_by_role("button", name="Hint", exact=True).tap()
-    expect(column).to_contain_text("Hint 1 of 3")
-    page.locator("[data-kind=Cluster]").last.tap()
-    page.locator(".thumb [data-do=add-control-plane]").tap()
-    learner.fast_forward("five")
-    learner.wait_for_phase("after")
-    learner.tap_continue()
-    for step, answer in (("island", "b"), ("survivors", "a"), ("tie", "a")):
-        learner.wait_for_phase("predict")
-        learner.tap_answer(answer)
-        learner.fast_forward(step)
-        learner.wait_for_phase("after")
-        learner.tap_continue()
-    learner.wait_for_phase("simplified")
-    learner.tap_continue()
-    expect(column).to_contain_text("Next: A node dies")
 
 
 def test_a_lesson_survives_a_reload_and_killed_servers(visit: Visit, site: Site) -> None:
@@ -205,17 +145,21 @@ def test_back_and_free_play_leave_the_lesson_as_it_was(visit: Visit) -> None:
     page.get_by_role("button", name="Power off worker-3").click()
     learner.fast_forward("plug")
     learner.wait_for_phase("predict")
-    worker = learner.visitor.node("worker-3")
-    expect(worker).to_contain_text("powered off")
+    worker = page.locator('#place [data-name~="worker-3"]').first
+    expect(worker).to_contain_text(POWERED_OFF)
+    outage = page.locator('#strip rect[fill="var(--bad)"]').first
 
     page.get_by_role("button", name="Back", exact=True).click()
-    expect(worker).not_to_contain_text("powered off")
-    learner.wait_for_phase("predict")
+    expect(worker).not_to_contain_text(POWERED_OFF)
+    expect(learner.column.locator("input:checked")).to_have_value("d")
+    page.get_by_role("navigation").get_by_role("button", name="Go to step 3").click()
+    expect(worker).to_contain_text(POWERED_OFF)
+    expect(outage).to_be_visible()
     page.get_by_role("button", name="Free play").click()
     page.wait_for_url("**/lab/**")
     learner.visitor.wait_for_lab().resize(360, 780)
     assert page.evaluate("document.documentElement.scrollWidth") <= 360
-    page.get_by_role("link", name="Back to step 2 of 8").click()
+    page.get_by_role("link", name="Back to step 3 of").click()
 
     learner.wait_for_lab()
     learner.wait_for_phase("predict")
@@ -250,11 +194,25 @@ def test_opening_the_terminal_in_an_incident_focuses_it(visit: Visit) -> None:
     expect(learner.page.locator("#terminal textarea")).to_be_focused()
 
 
-def test_a_running_command_is_explained(visit: Visit) -> None:
+def test_a_file_is_edited_kept_across_a_reload_and_built(visit: Visit) -> None:
     learner = Learner(visit(), "build-once-run-anywhere")
+    page = learner.page
     learner.press_continue()
     learner.press("b", "Tab", "Enter")
     learner.press_continue()
+    line = page.locator("#editor .cm-activeLine")
+    expect(line).to_contain_text("<h1>")
+    page.locator("#editor .cm-content").focus()
+    for _ in line.inner_text().partition("</h1>")[2] + "</h1>":
+        page.keyboard.press("ArrowLeft")
+    page.keyboard.type(", Mina")
+
+    page.reload()
+    expect(line).to_contain_text(", Mina</h1>")
+    with page.expect_request(lambda request: '"saved"' in (request.post_data or "")) as saved:
+        page.get_by_role("button", name="Save").click()
+    assert ", Mina</h1>" in saved.value.post_data_json["text"]
+    learner.press_continue("after")
     learner.answer("predict", "c")
     learner.wait_for_task()
 

@@ -9,7 +9,7 @@ from tests.clusterlab.learner import Learner
 
 MOVES_MAX = 600
 TURNS_MAX = 400
-TURN_S = 1.0
+TURN_S = 0.5
 DETOUR_CHANCE = 0.15
 CLUSTER_MISTAKES = (
     "power-off worker-1",

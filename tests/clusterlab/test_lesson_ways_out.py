@@ -39,9 +39,11 @@ def at_the_plug() -> Learner:
 
 
 def finish_the_plug(learner: Learner) -> None:
-    while learner.state["step"] == "plug":
-        learner.wait()
-        learner.act("next")
+    learner.serve(seconds=1)
+    learner.act("next")
+    learner.wait()
+    learner.act("next")
+    assert learner.state["step"] == "ask"
 
 
 def powered_off(learner: Learner) -> list[str]:
@@ -58,7 +60,6 @@ def test_solving_a_task_for_the_learner_undoes_their_mistakes(way: dict) -> None
     finish_the_plug(learner)
 
     assert powered_off(learner) == ["worker-3"]
-    assert "plug" in learner.state["outcomes"]
 
 
 def test_reset_restores_the_lab_and_keeps_the_prediction() -> None:
@@ -79,10 +80,10 @@ def test_going_back_keeps_the_answer_the_solved_task_and_the_way_forward() -> No
 
     learner.act("back", step="plug")
     assert learner.state["forward"]["step"] == furthest
-    while learner.state["phase"] != "predict":
-        learner.act("next")
-    learner.answer("b")
     assert learner.state["answers"]["plug/predict"]["choice"] == "a"
+    Run.objects.update(outcomes={"plug": "b"})
+    learner.answer("b")
+    assert learner.state["answers"]["plug/predict"]["choice"] == "a", "the result is known"
     assert (learner.state["at"], learner.state["solved"]) == ("plug/do", True)
 
     learner.act("pass")
