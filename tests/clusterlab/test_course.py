@@ -37,6 +37,7 @@ def at_the_wait() -> Learner:
     learner.act("looked")
     learner.answer("a")
     learner.act("next")
+    learner.act("next")
     assert learner.state["at"] == "wait/predict"
     return learner
 
@@ -59,10 +60,10 @@ def test_a_lesson_is_learned_from_its_first_word_to_its_last() -> None:
     learner.answer("d")
 
     told = learner.state["debrief"]
-    assert [(each["step"], each["right"]) for each in told] == [
-        ("plug", False),
-        ("ask", True),
-        ("wait", True),
+    assert [(each["step"], each["result"]) for each in told] == [
+        ("plug", "wrong"),
+        ("ask", "correct"),
+        ("wait", "correct"),
     ]
     assert learner.state["values"]["wait"]["took"] == {"seconds": 380}
     assert learner.state["missed"] == ["plug"]
@@ -72,11 +73,6 @@ def test_a_lesson_is_learned_from_its_first_word_to_its_last() -> None:
     assert learner.state["at"] == "again/do"
     assert learner.hosted.universe.world.machines["worker-3"].is_on
     learner.act("hint", n=3)
-    learner.serve(seconds=1.9)
-    learner.host.labs[learner.state["lab"]["id"]].universe.advance(
-        learner.hosted.universe.now + 40_000
-    )
-    learner.command("power-off", node="worker-3")
     learner.wait()
     learner.act("next")
     assert learner.state["at"] == "again/after"
@@ -89,6 +85,10 @@ def test_a_lesson_is_learned_from_its_first_word_to_its_last() -> None:
     learner.wait()
     learner.act("next")
     learner.act("next")
+    learner.answer("b")
+    learner.wait()
+    for _ in range(3):
+        learner.act("next")
     assert learner.state["at"] == "hundreds/predict"
     assert len(learner.hosted.universe.world.workers()) == 300
     learner.answer("b")
@@ -179,15 +179,8 @@ def test_who_does_it_another_way_is_told_what_came_of_that() -> None:
     learner.act("next")
 
     assert learner.state["at"] == "told/debrief", "what was to be seen did not happen"
-    told = {each["step"]: each["said"] for each in learner.state["debrief"]}
-    assert told["wait"] == [
-        [
-            [
-                "text",
-                "worker-3 came back before its pods were evicted, so the same pods started again.",
-            ]
-        ]
-    ]
+    results = {each["step"]: each["result"] for each in learner.state["debrief"]}
+    assert results["wait"] == "untested"
 
 
 def test_a_goal_that_is_out_of_reach_says_so() -> None:
@@ -220,7 +213,7 @@ def test_free_play_goes_off_from_here_and_shows_the_way_back() -> None:
 
     page = learner.client.get(address)
     assert page.status_code == 200
-    assert page.context["lesson"] == {"href": "/lesson/a-node-dies", "number": 2, "of": 8}
+    assert page.context["lesson"] == {"href": "/lesson/a-node-dies", "number": 2, "of": 10}
     learner.look()
     assert learner.state["at"] == "plug/do"
 

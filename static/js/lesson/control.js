@@ -7,6 +7,7 @@ import { outcomeText } from "../panels/act.js";
 import { namesOf } from "../state/names.js";
 import { t } from "../words.js";
 import { actsOf, controlOf, strayed } from "./acts.js";
+import { placeNear } from "./placement.js";
 
 const SIGNS = {
   power: "M8 1.8v5.6M4.6 3.8a5.6 5.6 0 1 0 6.8 0",
@@ -49,44 +50,30 @@ function handle(page, found, look) {
   if (!at) return null;
   const isMenu = !look;
   if (page.isPhone && !isMenu) return !apps && tappable(page, at, found);
-  const style = apps ? positionedInApps(apps, at, found.kind, isMenu) : positioned(places, at, found.kind, isMenu);
-  const opensBelow = isMenu && apps;
-  const thingPx = opensBelow ? at.h * (places?.scale ?? 1) : 0;
-  return h("div", { class: `handle ${isMenu ? "menu" : ""} ${found.kind}`, key: `${found.kind} ${found.key}`, style, ref: (element) => keepInside(element, thingPx) },
+  const position = apps
+    ? { ref: (element) => element && placeNear(element, at, apps) }
+    : { style: positioned(places, at, found.kind, isMenu), ref: (element) => keepInside(element) };
+  return h("div", { class: `handle ${isMenu ? "menu" : ""} ${found.kind}`, key: `${found.kind} ${found.key}`, ...position },
     found.acts.map((act) => button(page, act, look)), look !== "less" && refusal(page.lab.store));
 }
 
-/**
- * Move a control that would stick out of the picture back inside.
- * @param {number} thingPx the height of the thing that it opens below, or 0. Without room there, it opens above.
- */
-function keepInside(element, thingPx) {
+/** Move a control that would stick out of the Nodes view back inside. */
+function keepInside(element) {
   if (!element) return;
   element.style.translate = "";
   const [box, place] = [element, element.offsetParent].map((each) => each?.getBoundingClientRect());
   if (!place) return;
-  const { bottom } = place;
   const shift = (from, to, min, max) => Math.max(min + GAP_PX - from, Math.min(0, max - GAP_PX - to));
-  const flip = thingPx && box.bottom > bottom ? -(box.height + thingPx + 2 * GAP_PX) : 0;
-  element.style.translate = `${shift(box.left, box.right, place.left, place.right)}px ${flip + shift(box.top + flip, box.bottom + flip, place.top, bottom)}px`;
+  element.style.translate = `${shift(box.left, box.right, place.left, place.right)}px ${shift(box.top, box.bottom, place.top, place.bottom)}px`;
 }
 
-/** Return the box of a thing in the Apps view, in pixels, or null if it isn't drawn or is scrolled out of sight. */
-function boxInApps({ apps, picked }, { kind, key }) {
+/** Return a thing's element in a figure or the Apps view, or null if it isn't drawn or is scrolled out of sight. */
+function elementOf({ apps, picked }, { kind, key }) {
   const all = [...apps.querySelectorAll(`[data-kind="${CSS.escape(kind)}"][data-key="${CSS.escape(key)}"]`)];
   const element = all.includes(picked) ? picked : all[0];
   if (!element) return null;
-  // A pod's box includes the name of its node.
-  const [box, outer] = [element.closest(".placed") ?? element, apps].map((each) => each.getBoundingClientRect());
-  if (box.bottom < outer.top || box.top > outer.bottom) return null;
-  const card = element.closest(".workload")?.getBoundingClientRect() ?? box;
-  return { x: box.left - outer.left, y: box.top - outer.top, w: box.width, h: box.height, cardRight: card.right - outer.left };
-}
-
-/** A step's scale buttons sit at the end of the workload's title. Everything else opens below its thing. */
-function positionedInApps(apps, { x, y, w, h: tall, cardRight }, kind, isMenu) {
-  if (kind === "Deployment" && !isMenu) return `right:${apps.offsetWidth - cardRight + 2 * GAP_PX}px;top:${y + tall / 2 + GAP_PX}px;transform:translateY(-50%)`;
-  return `left:${x + w / 2}px;top:${y + tall + GAP_PX}px;transform:translateX(-50%)`;
+  const [box, outer] = [element, apps].map((each) => each.getBoundingClientRect());
+  return box.bottom < outer.top || box.top > outer.bottom ? null : element;
 }
 
 /** Return whether a control or a menu has no place in the picture, so that it has to appear below the text. */
@@ -95,7 +82,7 @@ export function isControlBelowText(page) {
   return Boolean(found) && !locate(page, found);
 }
 
-const locate = (page, found) => (page.apps ? boxInApps(page, found) : page.places && boxOf(page.places, found.kind, found.key));
+const locate = (page, found) => (page.apps ? elementOf(page, found) : page.places && boxOf(page.places, found.kind, found.key));
 
 /** On a phone the button is under the thumb; the thing itself can be tapped as well. */
 function tappable({ lab, places: { scale, left, top } }, { x, y, w, h: tall }, { acts }) {
