@@ -23,16 +23,11 @@ steps:
       control: editor shop.py
       line: <h1>
       goal: >-
-        home_page("shop.py", 8080) != ""
-        && !(file("shop.py").contains("<h1>My shop</h1>") && file("shop.py").contains("<p>Shoes for every day.</p>"))
+        !(home_page("shop.py", 8080) in ["", "\n<h1>My shop</h1>\n<p>Shoes for every day.</p>\n"])
       near:
         broken: 'home_page("shop.py", 8080) == ""'
       solution:
-        # This writes the whole file, so it also fixes broken code.
-        - >-
-          printf 'from flask import Flask\n\nPAGE = """\n<h1>Corner Shoes</h1>\n<p>Shoes for every day.</p>\n"""\n\napp
-          = Flask(__name__)\n\n\n@app.route("/")\ndef home():\n    return PAGE\n\n\napp.run(host="0.0.0.0",
-          port=8080)\n' > shop.py
+        - sed -i 's/My shop/Corner Shoes/' shop.py
       also:
         - [sed -i 's/Shoes for every day/Fresh bread/' shop.py]
       half:

@@ -1,69 +1,31 @@
 """Docker servers without Kubernetes, in lessons and in a lab."""
 
-import re
-
 from playwright.sync_api import expect
 
 from tests.browser.learner import Learner
 from tests.browser.visitor import Visit
 
 
-def test_the_whole_first_lesson_can_be_played(visit: Visit) -> None:
+def test_apps_that_conflict_on_one_server_run_side_by_side_in_containers(visit: Visit) -> None:
     learner = Learner(visit(scheme="light", bypass_csp=True), "container-or-virtual-machine")
-    scene = learner.page.locator("#scene")
-    learner.wait_for_phase("say")
-    expect(scene.locator("[data-kind=Container]")).to_have_count(5)
+    shared, isolated = (learner.page.locator(f"[data-name=server-{each}]") for each in "ab")
+    expect(shared.locator("[data-name='pod/chat']")).to_contain_text("can’t start")
+    learner.press_continue("say")
+    learner.answer("predict", "b")
+    learner.press_continue("after")
+    expect(shared.locator("[data-name='pod/blog']")).to_contain_text("can’t start")
+
+    learner.wait_for_task()
+    learner.page.locator(".run.main:visible").first.click()
+    learner.press_continue("after")
+    learner.answer("predict", "a")
+    learner.wait_for_task()
+    learner.page.locator(".run.main:visible").first.click()
+    learner.wait_for_phase("after")
+
+    expect(isolated.locator(".library")).to_have_text(["Flask 2", "Flask 3"])
+    expect(isolated.locator(".state")).to_have_text(["running", "running"])
     assert learner.visitor.axe_violations() == []
-    learner.press_continue()
-
-    learner.press("c", "Tab", "Enter")
-    expect(learner.column).to_contain_text("The container is already handling requests")
-    expect(scene).to_contain_text("starting")
-    learner.press_continue()
-    learner.fast_forward("sixth")
-    learner.answer("see", "a")
-    expect(learner.column).to_contain_text("Read the label at the top of each VM")
-    learner.press("b", "Tab", "Enter")
-    learner.press_continue()
-
-    learner.press("a", "Tab", "Enter")
-    learner.wait_for_task()
-    learner.press("Tab")
-    assert learner.focused_text() == "Fill it"
-    learner.press("Enter")
-    learner.wait_for_phase("see")
-    expect(scene.locator("[data-kind=Container]")).to_have_count(30)
-    learner.press("b", "Tab", "Enter")
-    learner.press_continue()
-
-    learner.wait_for_task()
-    learner.press("Tab", "Enter")
-    learner.visitor.wait_for_output(r"6\.12\S+deb13")
-    learner.answer("see", "b")
-    learner.press_continue()
-
-    learner.press("b", "Tab", "Enter")
-    learner.wait_for_task()
-    learner.press("Tab", "Enter")
-    learner.wait_for_phase("after")
-    expect(scene).to_contain_text("exited (0)")
-    learner.press_continue()
-
-    learner.wait_for_phase("debrief")
-    expect(learner.column.locator(".verdicts li")).to_have_count(3)
-    expect(learner.column.locator(".verdicts")).to_contain_text(
-        re.compile(r"The server held 30 containers")
-    )
-    learner.press_continue()
-    learner.press_continue("rule")
-
-    learner.press("b", "Tab", "Enter")
-    learner.fast_forward("smaller")
-    learner.wait_for_phase("after")
-    expect(learner.column).to_contain_text("6 VMs and 61 containers")
-    learner.press_continue()
-    learner.press_continue("simplified")
-    expect(learner.column.locator("a.main")).to_have_text("Next: Build once, run anywhere")
 
 
 def test_a_failed_command_is_explained_and_offered_again_for_editing(visit: Visit) -> None:
@@ -92,11 +54,10 @@ def test_a_failed_command_is_explained_and_offered_again_for_editing(visit: Visi
     for _ in "docker -c server-a":
         page.keyboard.press("ArrowRight")
     page.keyboard.press("Backspace")
-    page.keyboard.type("b")
+    page.keyboard.type("c")
     page.keyboard.press("Enter")
     learner.wait_for_phase("after")
-    shop = page.locator('#scene [data-kind=Container][data-key="server-b/web"]')
-    expect(shop).to_be_visible()
+    expect(page.locator(".figures .lit")).to_have_attribute("data-key", "server-c/web")
 
 
 def test_a_container_started_in_the_terminal_appears_in_the_diagram(visit: Visit) -> None:

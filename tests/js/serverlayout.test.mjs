@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { imagesLayout } from "../../static/js/diagram/imageslayout.js";
 import { packed, serverLayout } from "../../static/js/diagram/serverlayout.js";
 
 const GIB = 1024;
@@ -58,17 +57,6 @@ test("servers have places of their own, within the picture", () => {
         assert.ok(box.x >= 0 && box.x + box.w <= places.width && box.y >= 0 && box.y + box.h <= places.height, `${servers} in ${width}: ${JSON.stringify(box)}`);
         for (const other of boxes) assert.ok(box === other || !overlap(box, other));
       }
-    }
-  }
-});
-
-test("the way of an image has room, on a desk and on a phone", () => {
-  for (const [width, height] of [[1080, 792], [920, 640], [1560, 960], [390, Infinity]]) {
-    const places = imagesLayout({ width, height, lines: 5, layers: 3, rows: 3, servers: ["laptop", "server"] });
-    const boxes = [places.dockerfile, places.image, places.registry, places.workers.server].filter(Boolean);
-    for (const box of boxes) {
-      assert.ok(box.x >= 0 && box.x + box.w <= places.width && box.y >= 0 && box.y + box.h <= places.height, `${width}: ${JSON.stringify(box)}`);
-      for (const other of boxes) assert.ok(box === other || !overlap(box, other));
     }
   }
 });

@@ -12,6 +12,7 @@ const DEFAULT_PARTS = ["dockerfile", "image", "registry", "server"];
 const COLORS = ["l-2", "l-4", "l-0", "l-3", "l-1", "l-5"];
 const REGISTRY_NAMES_MAX = 3;
 const ID_LENGTH = 4;
+const LOCAL_PARTS = { code, dockerfile, image };
 
 const colorAt = (height) => `--lane:var(--${COLORS[height % COLORS.length]})`;
 const megabytes = (bytes) => (bytes < MB ? t("under 1 MB") : t("{n} MB", { n: number(bytes / MB) }));
@@ -38,8 +39,6 @@ const imagesOn = (store, server) => Object.values(store.table("image")).filter((
 
 /** Return the layers that a build, a push or a pull has transferred so far. */
 const transferred = (work, states = ["done", "moving"]) => shownLayers((work?.layers ?? []).filter((layer) => states.includes(layer.state)));
-
-const LOCAL_PARTS = { code, dockerfile, image };
 
 function builderCard(view, server, parts) {
   const { store } = view;

@@ -25,8 +25,11 @@ export function serverCard(view, name, note, ...content) {
     content);
 }
 
+/** A ghost's icon has a check mark, which would suggest that a container on a dead server is fine. */
+const lookOf = (row) => lookOfContainer(row).replace("ghost", "gone");
+
 /** Draw a container's box, with its status icon and then `content`. `props.look` overrides the status. */
-export function containerBox(view, row, { look = lookOfContainer(row), ...props }, ...content) {
+export function containerBox(view, row, { look = lookOf(row), ...props }, ...content) {
   const label = [row.name, row.image, stateWord(row)].join(", ");
   return thing(view, "Container", row.key, {
     title: label, ...props, class: `box ${look} ${props.class ?? ""}`, style: `--ink:var(--${COLOUR[look]});--fill:var(--${COLOUR[look]}-soft);${props.style ?? ""}`,

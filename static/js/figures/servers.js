@@ -2,14 +2,12 @@
 
 import { h } from "preact";
 import { ratesOf } from "../diagram/traffic.js";
+import { healthOf } from "../state/demand.js";
 import { many, number, t } from "../words.js";
 import { link, state, thing } from "./parts.js";
 import { librariesCard } from "./servers-libraries.js";
 import { memoryCard } from "./servers-memory.js";
 import { containerBox, containerState, containersOn, serverCard } from "./servers-parts.js";
-
-/** A smaller rate would be shown as 0/s. */
-const VISIBLE_RPS = 0.5;
 
 export function draw(view, ...words) {
   const all = Object.keys(view.store.table("server")).sort();
@@ -20,27 +18,23 @@ export function draw(view, ...words) {
   if (words.includes("libraries")) return columns((name) => librariesCard(view, name));
   const rates = words.includes("users") ? Object.values(ratesOf(view.store)) : [];
   const received = Object.assign({}, ...rates.map((each) => each.pods));
+  const total = (field) => rates.reduce((sum, each) => sum + each[field], 0);
+  const health = healthOf({ rps: total("rps"), errors: total("errors"), slow: total("slow") });
   return [
-    rates.length > 0 && [customers(view, rates), columns((name) => trafficLine(view, name, received, rates))],
+    rates.length > 0 && [customers(view, health), columns((name) => trafficLine(view, name, received, health))],
     columns((name) => containersCard(view, name, received)),
   ];
 }
 
-const total = (rates, field) => rates.reduce((sum, each) => sum + each[field], 0);
-
-function customers(view, rates) {
-  const errors = total(rates, "errors");
-  const isFailing = errors > VISIBLE_RPS;
-  return thing(view, "Users", "", { class: `card shoppers ${isFailing ? "bad" : ""}` },
-    h("b", null, t("Customers")),
-    isFailing ? state("bad", t("{n}/s failing", { n: number(errors) })) : state("ok", t("{n} requests per second", { n: number(total(rates, "rps")) })));
+function customers(view, { level, text }) {
+  return thing(view, "Users", "", { class: `card shoppers ${level}` }, h("b", null, t("Customers")), state(level, text));
 }
 
-function trafficLine(view, server, received, rates) {
+function trafficLine(view, server, received, health) {
   const containers = containersOn(view.store, server);
   const rps = containers.reduce((sum, row) => sum + (row.serves ? received[row.key] ?? 0 : 0), 0);
-  if (rps > VISIBLE_RPS) return link("flowing", t("{n}/s", { n: number(rps) }));
-  const isBroken = total(rates, "errors") > VISIBLE_RPS && containers.some((row) => row.ports.length);
+  if (rps > 0) return link("flowing", t("{n}/s", { n: number(rps) }));
+  const isBroken = health.level === "bad" && containers.some((row) => row.ports.length);
   return isBroken ? link("broken", "✕") : h("div", { class: "link-down" });
 }
 

@@ -1,5 +1,7 @@
 """Servers that nobody looks after: their power, their memory, and who is asked when one is gone."""
 
+import pytest
+
 from simulation.lab.lab import RefusedCommand
 from simulation.projection.frame import FrameFolder
 from tests.simulation.docker.person import Person
@@ -68,3 +70,21 @@ def test_a_server_holds_as_many_containers_as_it_has_memory_for():
     person.types("docker -c server-b run -d --name more shop.local/catalog")
     person.waits(1)
     assert person.reads('container("more").oom && server("server-b").containers == 30')
+
+
+@pytest.mark.parametrize(
+    ("ending", "page"),
+    [
+        ('app.run(host="0.0.0.0", port=8080)', "Hello"),
+        ('app.run(host="0.0.0.0", port=5000)', ""),
+        ("app.run(port=8080)", ""),
+        ('app.run(host="0.0.0.0", port=8080', ""),
+        ('import redis; app.run(host="0.0.0.0", port=8080)', ""),
+    ],
+)
+def test_a_file_only_has_a_home_page_if_customers_could_load_it(ending: str, page: str) -> None:
+    person = Person()
+    start = 'from flask import Flask\napp = Flask("a")\n@app.route("/")\ndef f(): return "Hello"\n'
+    person.lab.world.outside.files["app.py"] = start + ending
+
+    assert person.reads(f'home_page("app.py", 8080) == "{page}"')
