@@ -94,7 +94,8 @@ steps:
         - power-on cp-2
         - power-on cp-3
         - power-on worker-2
-        - sleep 30 && kubectl scale deployment web --replicas=8
+        - wait 30s
+        - kubectl scale deployment web --replicas=8
       also:
         - [power-on cp-2, power-on cp-3, wait 30s, kubectl scale deployment web --replicas=8, power-on worker-2, wait 30s]
       half:
