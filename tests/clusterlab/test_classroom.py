@@ -164,7 +164,7 @@ def test_a_lessons_run_stands_still_where_the_lesson_says_and_decides_its_questi
         stops.append(state["stop"]["en"][0][0][1])
         hall.do("next")
 
-    assert len(stops) == 2 and stops[0].startswith("After about 50 seconds without a heartbeat")
+    assert len(stops) == 2 and stops[0].startswith("The first timer ran out")
     assert (state["question"]["came"], state["question"]["took"]) == (
         "c",
         pytest.approx(380, abs=15),
@@ -438,14 +438,15 @@ def test_the_wall_says_in_one_line_what_went_wrong_in_a_learners_lab(clock: Fake
     assert row["near"]["values"]["plug"] == {"off": ["worker-2"]}
 
 
-def test_the_projector_shows_what_a_terminal_says_and_the_names_that_a_question_is_about() -> None:
+def test_the_projector_shows_what_a_terminal_says_and_the_pods_that_a_question_is_about() -> None:
     hall = Hall("# lesson: a-node-dies\ncue\ndo ask\ncue\nask wait/see\n")
     assert hall.wait()["cue"]["terminal"] == "kubectl get pods"
 
     hall.do("next")
 
     seen = hall.state(PROJECTOR)
-    assert (seen["cue"]["terminal"], seen["picture"]["names"]) == ("", ["pay"])
+    assert seen["cue"]["terminal"] == ""
+    assert "heartbeats worker-3 pay" in seen["picture"]["figures"]
 
 
 def test_results_tell_who_solved_a_step_from_who_only_reached_it() -> None:
@@ -463,8 +464,8 @@ def test_results_tell_who_solved_a_step_from_who_only_reached_it() -> None:
     Run.objects.create(person=newt, lesson="a-node-dies", **moved)
 
     page = hall.browser.get(f"/class/{hall.id}/results").content.decode()
-    assert "solved step 6 of 8" in page and "reached step 6 of 8" in page
-    assert "reached step 7 of 8, steps solved: 6" in page
+    assert "solved step 7 of 10" in page and "reached step 7 of 10" in page
+    assert "reached step 8 of 10, steps solved: 7" in page
 
     table = hall.browser.get(f"/class/{hall.id}/results.csv").content.decode("utf-8-sig")
     head, tern, hare, newt_row = csv.reader(io.StringIO(table))

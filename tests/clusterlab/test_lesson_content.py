@@ -41,7 +41,7 @@ def test_a_text_is_pieces_that_a_page_can_draw() -> None:
 
 def test_all_mistakes_are_told_at_once_with_their_lines(copied: Path) -> None:
     lines = [
-        edit(copied / "lesson.yaml", "minutes: 9", "minutes: some"),
+        edit(copied / "lesson.yaml", "minutes: 11", "minutes: some"),
         edit(copied / "lesson.yaml", "goal: '!machine(\"worker-3\").on'", "gaol: x"),
         edit(copied / "ko.md", "### simplified", "### simple"),
     ]
@@ -159,7 +159,7 @@ def test_a_lesson_that_is_being_written_keeps_no_other_from_being_read(
     monkeypatch.setattr(registry, "_known", registry.ScanResult())
     assert list(registry.all_lessons()) == ["a-node-dies"]
 
-    edit(copied / "lesson.yaml", "minutes: 9", "minutes: some")
+    edit(copied / "lesson.yaml", "minutes: 11", "minutes: some")
     assert not registry.all_lessons()
 
     edit(copied / "lesson.yaml", "minutes: some", "minutes: 10")

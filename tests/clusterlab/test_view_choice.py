@@ -17,11 +17,11 @@ ALL_COLUMNS = ("sources", "services", "uses")
 
 
 def lesson_with(tmp_path: Path, top: str = "", step: str = "") -> Path:
-    """Return a copy of lesson 7 with more keys at its top and in the step `plug`."""
+    """Return a copy of lesson 7 with other keys in place of the figures at its top and in the step `plug`."""
     folder = copied(tmp_path)
-    edit(folder / "lesson.yaml", "minutes: 9\n", f"minutes: 9\n{top}\n")
+    edit(folder / "lesson.yaml", "figures: [traffic plain, workers]\n", f"{top}\n")
     lines = "".join(f"    {line}\n" for line in step.splitlines())
-    edit(folder / "lesson.yaml", "- id: plug\n", f"- id: plug\n{lines}")
+    edit(folder / "lesson.yaml", "    figures: [traffic plain small, workers]\n", lines)
     return folder
 
 

@@ -1,0 +1,57 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { beatsOf, timersOf } from "../../static/js/figures/heartbeats-clocks.js";
+import { lookOf, statusOf } from "../../static/js/figures/workers-parts.js";
+import { slotsOn } from "../../static/js/figures/workers.js";
+import { demandOf, healthOf } from "../../static/js/state/demand.js";
+
+const settings = { heartbeat_s: 10, toleration_s: 300 };
+const storeOf = (tables) => ({ settings, clocks: tables.clocks, table: (name) => tables[name] ?? {} });
+const NODE = { ready: "True", heartbeat: null, beats_from: 3_000, judged_at: null, evicts_at: null };
+const MACHINE = { power: "on", cut: false, stopped: [] };
+
+test("heartbeats arrive on the node's own schedule, and end with the last one", () => {
+  assert.deepEqual(beatsOf(NODE, settings, 35_000, 25_000), [13_000, 23_000, 33_000]);
+  assert.deepEqual(beatsOf(NODE, settings, 15_000, 70_000), [3_000, 13_000]);
+  assert.deepEqual(beatsOf({ heartbeat: 23_000, beats_from: null }, settings, 35_000, 25_000), [13_000, 23_000]);
+});
+
+test("the two timers run one after the other", () => {
+  const at = (node, now, clocks) => timersOf(storeOf({ node: { w: { ...NODE, ...node } }, clocks }), "w", now).map(({ stage, share }) => [stage, share]);
+  assert.deepEqual(at({}, 0), [["idle", 1], ["idle", 1]]);
+  assert.deepEqual(at({ heartbeat: 0, judged_at: 60_000 }, 45_000), [["running", 0.25], ["idle", 1]]);
+  assert.deepEqual(at({ ready: "Unknown", evicts_at: 360_000 }, 210_000), [["done", 0], ["running", 0.5]]);
+  assert.deepEqual(at({ ready: "Unknown" }, 400_000, { machine: "w", evicted_at: 360_000 }), [["done", 0], ["done", 0]]);
+});
+
+test("a worker shows its real state next to its recorded status", () => {
+  const words = (machine, node, more) => {
+    const { real, recorded } = statusOf(storeOf({ machine: { w: { ...MACHINE, ...machine } }, node: { w: { ...NODE, ...node } }, ...more }), "w");
+    return [real?.[1], recorded[1]];
+  };
+  assert.deepEqual(words({}, { unschedulable: true }), ["cordoned", "Ready"]);
+  assert.deepEqual(words({ power: "off" }), ["powered off", "listed as Ready"]);
+  assert.deepEqual(words({}, { ready: "Unknown" }, { member: { "cp-1": {} }, link: { "cp-1|w": { cut: true } } }), ["network cut", "NotReady"]);
+});
+
+test("an evicted pod on an unreachable node doesn't look stopped", () => {
+  assert.equal(lookOf(storeOf({}), { orphan: true, deleting: 1, ready: false }), "orphan");
+});
+
+test("a pod keeps its place when another goes, and hidden pods leave no gap", () => {
+  const pod = { b: { node: "w", slot: 1 }, hidden: { node: "w", slot: 2 }, d: { node: "w", slot: 3 } };
+  assert.deepEqual(slotsOn(storeOf({ pod }), "w", ["b", "d"]), [null, "b", "d"]);
+});
+
+test("without an ingress controller, requests fail at the Service that their rule names", () => {
+  const route = (path, rps) => ({ host: "shop.local", path, service: "", rps, ok: 0, slow: 0, failed: { refused: rps }, pods: [] });
+  const rules = [["/", "web"], ["/cart", "cart"]].map(([path, service]) => ({ host: "shop.local", path, service, path_type: "Prefix" }));
+  const demand = demandOf(storeOf({ route: { a: route("/cartoons", 9_000), b: route("/cart", 4_000) }, ingress: { "default/shop": { rules } } }));
+  assert.deepEqual(healthOf(demand["default/web"]), { level: "bad", text: "9/s failing", isDown: true });
+  assert.equal(healthOf(demand["default/cart"]).text, "4/s failing");
+});
+
+test("slow requests are a warning, and a Service without requests has no status", () => {
+  assert.deepEqual([healthOf({ rps: 9, errors: 0, slow: 3 }).level, healthOf(undefined).level], ["warn", ""]);
+});
