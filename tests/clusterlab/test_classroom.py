@@ -469,7 +469,7 @@ def test_results_tell_who_solved_a_step_from_who_only_reached_it() -> None:
 
     table = hall.browser.get(f"/class/{hall.id}/results.csv").content.decode("utf-8-sig")
     head, tern, hare, newt_row = csv.reader(io.StringIO(table))
-    assert (tern[7], hare[7], newt_row[-1]) == ("solved", "open", "6")
+    assert (tern[7], hare[7], newt_row[-1]) == ("solved", "open", "7")
     # Whoever has only the table knows what the letters mean.
     assert "b: Four, all except report" in head[8] and head[8].endswith("Right: b)")
 

@@ -85,7 +85,7 @@ def test_without_lessons_of_a_school_nothing_is_said_of_them(school: Write) -> N
 
 def test_a_lesson_with_a_mistake_is_named_to_teachers_and_the_others_go_on(school: Write) -> None:
     school("01-our-shop")
-    change(school("02-broken") / "lesson.yaml", "minutes: 9", "minutes: some")
+    change(school("02-broken") / "lesson.yaml", "minutes: 11", "minutes: some")
 
     home, teach = page(), teacher().get("/teach").content.decode()
 
@@ -101,7 +101,7 @@ def test_who_is_in_a_lesson_goes_on_while_it_is_being_rewritten(school: Write) -
     learner = Learner("our-shop")
     learner.begin()
 
-    change(folder / "en.md", "### say", "### sya")
+    change(folder / "en.md", "### say\nIt's Friday", "### sya\nIt's Friday")
     learner.act("next")
 
     assert learner.state["at"] == "friday/recall"
@@ -169,7 +169,7 @@ def test_a_lesson_in_one_language_is_shown_in_that_one_and_says_so(
 
 def test_a_lesson_without_a_rule_leaves_nothing_to_look_up(school: Write) -> None:
     folder = school("our-shop")
-    change(folder / "lesson.yaml", "    rule: {}\n", "")
+    change(folder / "lesson.yaml", "    rule: {about: told/rule}\n", "")
     for language in ("en", "ko"):
         text = (folder / f"{language}.md").read_text(encoding="utf-8")
         without = re.sub(r"### rule\n.*?(?=\n## )", "", text, flags=re.DOTALL)

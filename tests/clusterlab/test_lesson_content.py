@@ -105,8 +105,8 @@ def test_all_mistakes_are_told_at_once_with_their_lines(copied: Path) -> None:
         ),
         (
             "ko.md",
-            "### say\n",
-            "### say\n<b>쇼핑몰</b> ",
+            "### say\n금요일",
+            "### say\n<b>금요일</b>",
             "HTML is not supported",
         ),
     ],

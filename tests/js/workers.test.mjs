@@ -1,10 +1,18 @@
 import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
+import { register } from "node:module";
 import { test } from "node:test";
 
-import { beatsOf, timersOf } from "../../static/js/figures/heartbeats-clocks.js";
-import { lookOf, statusOf } from "../../static/js/figures/workers-parts.js";
-import { slotsOn } from "../../static/js/figures/workers.js";
-import { demandOf, healthOf } from "../../static/js/state/demand.js";
+// The page finds Preact through its import map.
+const vendor = new URL("../../static/vendor/", import.meta.url);
+const preact = new URL(readdirSync(vendor).find((name) => name.startsWith("preact-")), vendor).href;
+const hook = `export const resolve = (name, context, next) => next(name === "preact" ? ${JSON.stringify(preact)} : name, context);`;
+register(`data:text/javascript,${encodeURIComponent(hook)}`);
+
+const { beatsOf, timersOf } = await import("../../static/js/figures/heartbeats-clocks.js");
+const { lookOf, statusOf } = await import("../../static/js/figures/workers-parts.js");
+const { slotsOn } = await import("../../static/js/figures/workers.js");
+const { demandOf, healthOf } = await import("../../static/js/state/demand.js");
 
 const settings = { heartbeat_s: 10, toleration_s: 300 };
 const storeOf = (tables) => ({ settings, clocks: tables.clocks, table: (name) => tables[name] ?? {} });
@@ -47,7 +55,7 @@ test("a pod keeps its place when another goes, and hidden pods leave no gap", ()
 test("without an ingress controller, requests fail at the Service that their rule names", () => {
   const route = (path, rps) => ({ host: "shop.local", path, service: "", rps, ok: 0, slow: 0, failed: { refused: rps }, pods: [] });
   const rules = [["/", "web"], ["/cart", "cart"]].map(([path, service]) => ({ host: "shop.local", path, service, path_type: "Prefix" }));
-  const demand = demandOf(storeOf({ route: { a: route("/cartoons", 9_000), b: route("/cart", 4_000) }, ingress: { "default/shop": { rules } } }));
+  const demand = demandOf(storeOf({ route: { a: route("/cartoons", 9_000), b: route("/cart", 4_000) }, ingress: { "default/shop": { rules, tls: {} } } }));
   assert.deepEqual(healthOf(demand["default/web"]), { level: "bad", text: "9/s failing", isDown: true });
   assert.equal(healthOf(demand["default/cart"]).text, "4/s failing");
 });

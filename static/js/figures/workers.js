@@ -15,13 +15,14 @@ export function draw(view, ...words) {
   const apps = words.filter((word) => !options.includes(word) && !isWorker(word));
   const shown = podsOf(view, apps);
   const waiting = shown.filter((key) => isWaiting(store.table("pod")[key], view.now));
-  return h("div", { class: `worker-list ${options.join(" ")}` },
+  const [{ workers }, missing] = [namesOf(store), missingWorkers(store, words)];
+  return h("div", { class: `worker-list ${options.join(" ")}`, style: `--columns:${workers.length + missing.length === 3 ? 3 : 2}` },
     waiting.length > 0 && named(view, ["queue"], { key: "queue", class: "card worker dashed warn queue" },
       h("div", { class: "title" }, h("b", null, t("Pending")), state("warn", t("no node yet"))),
       h("div", { class: "slots" }, waiting.map((key) => podBlock(view, key)))),
-    namesOf(store).workers.map((name) => workerCard(view, name,
+    workers.map((name) => workerCard(view, name,
       h("div", { class: "slots" }, slotsOn(store, name, shown).map((key) => (key ? podBlock(view, key) : h("i")))))),
-    missingWorkers(store, words).map((name) => sparePlace(view, name)));
+    missing.map((name) => sparePlace(view, name)));
 }
 
 /** Draw a square for each worker, in a fixed number of columns, and a card for each worker that is named. */

@@ -2,21 +2,13 @@
 
 import { ratesOf } from "../diagram/traffic.js";
 import { number, t } from "../words.js";
+import { matchRule, rulesOf } from "./ingresses.js";
 
 /** A smaller rate would be shown as 0/s. */
 const VISIBLE_RPS = 0.5;
 
 /** Return the rates by Service. A request that no ingress controller handles counts for the Service that its rule names. */
-export const demandOf = (store) => ratesOf(store, (route) => route.service || intendedService(store, route));
-
-function intendedService(store, { host, path }) {
-  const matches = Object.entries(store.table("ingress")).flatMap(([key, { rules }]) => rules
-    .filter((rule) => [host, ""].includes(rule.host) && covers(rule, path))
-    .map((rule) => ({ length: rule.path.length, service: `${key.split("/")[0]}/${rule.service}` })));
-  return matches.sort((a, b) => b.length - a.length)[0]?.service ?? "";
-}
-
-const covers = (rule, path) => path === rule.path || (rule.path_type !== "Exact" && path.startsWith(rule.path.replace(/\/?$/, "/")));
+export const demandOf = (store) => ratesOf(store, (route) => route.service || (matchRule(rulesOf(store), route.host, route.path)?.serviceKey ?? ""));
 
 /** Describe some rates. `level` is "ok", "warn", "bad", or "" without traffic. `isDown` means that every request fails. */
 export function healthOf({ rps, errors, slow } = { rps: 0, errors: 0, slow: 0 }) {
