@@ -60,7 +60,7 @@ steps:
     after: {light: [pod/shop]}
 
   - id: expose
-    figures: [traffic shop, workers shop]
+    figures: [service shop labels ports]
     do:
       control: editor service.yaml
       line: ___
@@ -79,7 +79,7 @@ steps:
     after: {light: [service/shop]}
 
   - id: route
-    figures: [browser http://shop.local/, traffic shop]
+    figures: [ingress http://shop.local/ plain ports]
     do:
       control: editor ingress.yaml
       line: ___
@@ -94,7 +94,11 @@ steps:
       half:
         host: ["kubectl create ingress shop --rule=shop.example/*=shop:80"]
         backend: ["kubectl create ingress shop --rule=shop.local/*=shop:8081"]
-    after: {light: [browser]}
+    after: {light: [ingress]}
+
+  - id: visit
+    figures: [browser http://shop.local/]
+    say: {}
 
   - id: night
     figures: [workers small shop, report shop]

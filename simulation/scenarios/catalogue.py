@@ -67,8 +67,8 @@ def with_overlay(content: str, more: str) -> str:
     """
     scenario, added = yaml.safe_load(content), yaml.safe_load(more)
     if added.pop("empty", False):
-        kept = filter(_is_infrastructure, yaml.safe_load_all(scenario["manifests"]))
-        scenario |= {"manifests": yaml.safe_dump_all(kept, sort_keys=False), "load": {}}
+        base = filter(_is_infrastructure, yaml.safe_load_all(scenario["manifests"]))
+        scenario |= {"manifests": yaml.safe_dump_all(base, sort_keys=False), "load": {}}
         placement = scenario.get("placement", {})
         scenario["placement"] = {k: v for k, v in placement.items() if not k.startswith("default/")}
     for name, value in added.items():
