@@ -103,37 +103,37 @@ steps:
   - id: eight
     # The random choices depend on the lab's time. At its first second, they don't look like a rotation.
     start: first
-    figures: ["service cart replies from=web"]
+    figures: ["service cart replies from=tickets"]
     predict:
       right: c
       outcomes:
         a: >-
-          curl("web", "-H Connection:close http://cart/[1-8]").all(n, n == curl("web", "-H Connection:close http://cart/[1-8]")[0])
+          curl("tickets", "-H Connection:close http://cart/[1-8]").all(n, n == curl("tickets", "-H Connection:close http://cart/[1-8]")[0])
         b: >-
-          curl("web", "-H Connection:close http://cart/[1-8]")[0] != curl("web", "-H Connection:close http://cart/[1-8]")[1]
-          && curl("web", "-H Connection:close http://cart/[1-8]")[0] == curl("web", "-H Connection:close http://cart/[1-8]")[4]
-          && curl("web", "-H Connection:close http://cart/[1-8]")[1] == curl("web", "-H Connection:close http://cart/[1-8]")[5]
-          && curl("web", "-H Connection:close http://cart/[1-8]")[2] == curl("web", "-H Connection:close http://cart/[1-8]")[6]
+          curl("tickets", "-H Connection:close http://cart/[1-8]")[0] != curl("tickets", "-H Connection:close http://cart/[1-8]")[1]
+          && curl("tickets", "-H Connection:close http://cart/[1-8]")[0] == curl("tickets", "-H Connection:close http://cart/[1-8]")[4]
+          && curl("tickets", "-H Connection:close http://cart/[1-8]")[1] == curl("tickets", "-H Connection:close http://cart/[1-8]")[5]
+          && curl("tickets", "-H Connection:close http://cart/[1-8]")[2] == curl("tickets", "-H Connection:close http://cart/[1-8]")[6]
         c: >-
-          curl("web", "-H Connection:close http://cart/[1-8]").exists(n, n != curl("web", "-H Connection:close http://cart/[1-8]")[0])
-          && !(curl("web", "-H Connection:close http://cart/[1-8]")[0] == curl("web", "-H Connection:close http://cart/[1-8]")[4]
-          && curl("web", "-H Connection:close http://cart/[1-8]")[1] == curl("web", "-H Connection:close http://cart/[1-8]")[5]
-          && curl("web", "-H Connection:close http://cart/[1-8]")[2] == curl("web", "-H Connection:close http://cart/[1-8]")[6])
+          curl("tickets", "-H Connection:close http://cart/[1-8]").exists(n, n != curl("tickets", "-H Connection:close http://cart/[1-8]")[0])
+          && !(curl("tickets", "-H Connection:close http://cart/[1-8]")[0] == curl("tickets", "-H Connection:close http://cart/[1-8]")[4]
+          && curl("tickets", "-H Connection:close http://cart/[1-8]")[1] == curl("tickets", "-H Connection:close http://cart/[1-8]")[5]
+          && curl("tickets", "-H Connection:close http://cart/[1-8]")[2] == curl("tickets", "-H Connection:close http://cart/[1-8]")[6])
       beliefs: {a: [49], b: [49]}
-    do: {terminal: 'kubectl exec deploy/web -- curl -s -H "Connection: close" "http://cart/[1-8]"'}
+    do: {terminal: 'kubectl exec deploy/tickets -- curl -s -H "Connection: close" "http://cart/[1-8]"'}
     see: {right: b}
     after: {light: [pod/cart]}
 
   - id: kept
-    figures: ["service cart replies from=web"]
+    figures: ["service cart replies from=tickets"]
     predict:
       right: c
       outcomes:
-        a: 'curl("web", "http://cart/[1-8]").exists(n, n != curl("web", "http://cart/")[0])'
+        a: 'curl("tickets", "http://cart/[1-8]").exists(n, n != curl("tickets", "http://cart/")[0])'
         b: 'false'
-        c: 'curl("web", "http://cart/[1-8]").all(n, n == curl("web", "http://cart/")[0])'
+        c: 'curl("tickets", "http://cart/[1-8]").all(n, n == curl("tickets", "http://cart/")[0])'
       beliefs: {a: [49], b: [49, 57]}
-    do: {terminal: 'kubectl exec deploy/web -- curl -s "http://cart/[1-8]"'}
+    do: {terminal: 'kubectl exec deploy/tickets -- curl -s "http://cart/[1-8]"'}
     see: {right: a}
     after: {light: [pod/cart]}
 

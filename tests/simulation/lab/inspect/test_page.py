@@ -98,6 +98,39 @@ def test_a_certificate_warning_keeps_a_form_from_reaching_the_app(shop):
     assert page["result"]["code"] == 200 and "Grace" not in page["content"]["text"]
 
 
+@pytest.mark.parametrize(
+    ("issuer", "stopped_by"), [("ClusterLab CA", ""), ("Other CA", "certificate")]
+)
+def test_only_the_labs_own_authority_is_trusted(shop, issuer, stopped_by):
+    request = "openssl req -newkey rsa:2048 -nodes"
+    for line in (
+        f'{request} -x509 -subj "/CN={issuer}" -keyout ca.key -out ca.crt',
+        f"{request} -subj /CN=secure.local -keyout site.key -out site.csr",
+        "openssl x509 -req -in site.csr -CA ca.crt -CAkey ca.key -out site.crt",
+        "kubectl create secret tls site --cert=site.crt --key=site.key",
+        'kubectl create ingress site --class=nginx "--rule=secure.local/*=web:80,tls=site"',
+    ):
+        run(shop, line)
+
+    page = look(shop, "https://secure.local/")
+    assert (page["stopped_by"], bool(page["certificate"])) == (stopped_by, bool(stopped_by))
+
+
+def test_a_load_balancers_address_works_once_assigned_and_survives_a_node(shop):
+    url = "http://203.0.113.20/"
+    run(shop, """kubectl patch service web -p '{"spec":{"type":"LoadBalancer"}}'""")
+    assert look(shop, url)["result"]["code"] == 0
+
+    status = json.dumps({"status": {"loadBalancer": {"ingress": [{"ip": "203.0.113.20"}]}}})
+    run(shop, f"kubectl patch service web --subresource=status -p '{status}'")
+    assert look(shop, url)["result"]["code"] == 200
+    assert look(shop, "http://203.0.113.20:81/")["result"]["code"] == 0
+
+    shop.submit(commands.parse({"do": "power-off", "node": "worker-1"}), "off", "tester")
+    pages = [look(shop, f"{url}healthz", attempt=each) for each in range(8)]
+    assert any(each["result"]["code"] == 200 for each in pages)
+
+
 def test_a_cookie_keeps_the_browser_on_one_pod_and_a_redirect_loop_ends(shop):
     run(shop, f"{ANNOTATE}/affinity=cookie")
     first = look(shop, SHOP)
