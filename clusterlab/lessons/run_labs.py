@@ -15,7 +15,7 @@ from clusterlab.labs.models import OwnedLab, hash_token
 from clusterlab.lessons import project
 from clusterlab.lessons.loader import Lesson, lesson_scenario
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.scenes import HURRIED_PACE, SKIP_SPEED, Scene
+from clusterlab.lessons.scenes import REAL_TIME_PACE, SKIP_SPEED, Scene
 from clusterlab.lessons.structure import FIRST, NEW, LabSetup, Step
 from clusterlab.runtime import forks, lifecycle, mailbox
 from clusterlab.runtime.models import JournalEntry, Lab, Link, Pin
@@ -107,7 +107,7 @@ def set_pace(run: Run, pace: dict[str, Any]) -> None:
 
 def fast_forward(run: Run) -> None:
     """Run the lab at top speed, as soon as the phase's commands have been typed."""
-    _send(run, {"pace": HURRIED_PACE, "final_speed": SKIP_SPEED})
+    _send(run, {"pace": REAL_TIME_PACE, "final_speed": SKIP_SPEED})
 
 
 def run_lines(run: Run, lesson: Lesson, lines: list[str], pace: dict[str, Any]) -> None:

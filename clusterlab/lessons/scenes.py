@@ -20,8 +20,7 @@ ASKED = "asked"
 RESERVED_STOPS = (GOAL, END, LATE, RETRY, ASKED)
 REAL_TIME_PACE = {"paused": False, "speed": 1.0}
 HURRIED_PACE = {"paused": False, "speed": 8.0}
-"""The pace while lines are typed during a skip. They're typed between the host's turns, so a higher speed would
-spread them out."""
+"""The pace of a skipped task. Lines are typed between the host's turns, so a higher speed would spread them out."""
 SKIP_SPEED = 100.0
 RETRY_AFTER: Duration = 15 * SECOND
 """A goal that is out of reach is given up after this: what went wrong has to be seen first."""

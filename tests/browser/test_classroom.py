@@ -135,7 +135,7 @@ def test_the_instructor_can_inject_faults_help_learners_and_export_results(room:
     room.page.get_by_label("Fault or command to run").fill("power-off worker-2")
     room.press("Run it")
     for page in (projector, tern.page):
-        expect(page.locator("#scene")).to_contain_text("powered off")
+        expect(page.locator(".figures")).to_contain_text("powered off")
 
     # In self-paced mode, each learner has a lab.
     room.press("Self-paced")
@@ -206,14 +206,14 @@ def test_a_class_led_by_remote_survives_killed_servers(room: Classroom, site: Si
         expect(room.page.locator("#next")).to_have_text(label)
         expect(projector.locator(f".choices.{stage}")).to_be_visible()
         projector.keyboard.press("PageDown")
-    expect(projector.locator("#scene")).to_contain_text("can’t make changes")
+    expect(projector.locator(".figures")).to_contain_text("Can’t accept changes")
     site.kill("host@")
 
     # Another host takes over the shared lab and finishes the run.
     expect(tern.page.locator(".answer.so")).to_contain_text("Nothing")
     expect(projector.locator(".choices.decided")).to_be_visible()
     projector.keyboard.press("PageUp")
-    expect(projector.locator("#scene")).to_contain_text("all 4 workers responding")
+    expect(projector.locator(".figures")).to_contain_text("Accepting changes")
 
 
 @pytest.mark.parametrize(
@@ -357,7 +357,7 @@ def test_the_projector_follows_the_system_theme_and_an_invalid_fault_is_refused(
         room.page.locator("#sheet .main").click()
         expect(room.page.locator("#sheet .refusal")).to_have_count(refused)
     expect(room.page.locator("#sheet")).to_be_hidden()
-    expect(wall.locator("#scene")).to_contain_text("powered off")
+    expect(wall.locator(".figures")).to_contain_text("powered off")
 
 
 def test_on_a_phone_the_inspector_leaves_the_selected_node_in_view(

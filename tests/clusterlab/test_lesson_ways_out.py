@@ -9,8 +9,8 @@ from tests.clusterlab.random_walk import RandomWalk
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
-LESSONS = [folder.name.partition("-")[2] for folder in registry.course_folders()]
-IN_CI = ("who-repairs-it-at-night", "one-name-for-many")
+LESSONS = [folder.name.split("-", 1)[-1] for folder in registry.course_folders()]
+IN_CI = ("who-repairs-it-at-night", "the-way-in-from-outside")
 WALKS = [
     pytest.param(name, seed, marks=() if name in IN_CI and seed == 1 else pytest.mark.soak)
     for seed in (1, 2, 3)

@@ -54,7 +54,7 @@ export class Dock {
     this.labId = run.told.lab.id;
     this.file = null;
     this.show(wish?.name ?? "");
-    if (wish?.name === "terminal") this.put(this.offered);
+    if (wish?.name === "terminal" && (this.offered || this.line)) this.put(this.offered);
     if (wish?.name === "editor") await this.openFile(wish.file);
   }
 
