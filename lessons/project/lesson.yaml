@@ -79,7 +79,7 @@ steps:
     after: {light: [service/shop]}
 
   - id: route
-    figures: [ingress http://shop.local/ plain ports]
+    figures: [ingress http://shop.local/ shop plain ports]
     do:
       control: editor ingress.yaml
       line: ___
