@@ -37,6 +37,7 @@ from simulation.lab.terminal_input import handle_line
 from simulation.shell.command_line import MANIFEST_SUFFIXES
 from simulation.terminal import terminal
 from simulation.terminal.hosts.workstation import prompt_fields
+from simulation.terminal.sent_requests import collect_latest_request
 
 
 def answer(lab: Lab, question: dict[str, Any]) -> Any:
@@ -210,10 +211,12 @@ def _faults(lab: Lab, question: dict[str, Any]) -> Any:
 def _line(lab: Lab, question: dict[str, Any]) -> Any:
     inside = tuple(str(word) for word in question.get("inside") or ())
     status = int(question.get("status") or 0) % 256
-    with collect_messages([]) as messages:
+    with collect_messages([]) as messages, collect_latest_request() as request:
         said = handle_line(
             lab, str(question["line"]), str(question.get("server", "")), inside, status
         )
+    if request:
+        said["request"] = request
     output = said.get("before", "") + said["stdout"] + said["stderr"]
     return said | prompt_fields(lab.world) | {"messages": messages_in_output(messages, output)}
 

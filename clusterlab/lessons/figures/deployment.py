@@ -1,6 +1,7 @@
 """`deployment NAME [OPTION…]`: a Deployment with its template's image and its pods.
 
 - `loop` adds the controller's latest decision: how many pods it wanted, how many it counted, and what it did.
+  It's hidden while the step withholds its `explanations`.
 - `replicasets` groups the pods by ReplicaSet.
 - `rollout` lists the pods that the latest rollout created and deleted, in order.
 - `versions` labels each pod with its image instead of its node.

@@ -9,13 +9,13 @@ from simulation.kube.controllers.statefulset.claims import template_name
 from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
-from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.pod import Container, Pod
 from simulation.kube.objects.policy import PodDisruptionBudget
 from simulation.kube.objects.workload import CronJob, Deployment, Job, ReplicaSet, StatefulSet
 from simulation.kube.rules import volumes
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.rules.references import Reference
-from simulation.kube.rules.unstructured import get_map
+from simulation.kube.rules.unstructured import get_map, get_string
 from simulation.kube.world import World
 from simulation.lab.workloads import CONTROLLER_KINDS, WorkloadObject, template_of
 from simulation.projection.apps import status
@@ -66,6 +66,7 @@ class RowBuilder:
             "ready": 0,
             "scalable": plan.kind in SCALABLE_KINDS,
             "images": [],
+            "containers": [],
             "status": "",
             "schedule": "",
             "next_at": None,
@@ -110,10 +111,12 @@ class RowBuilder:
             for each, pods in owners[1:]
             if pods.pods or not isinstance(each, ReplicaSet) or each.spec.replicas
         ]
+        containers = template_of(obj).spec.containers
         row = {
             "wanted": wanted,
             "ready": ready,
-            "images": [each.image for each in template_of(obj).spec.containers],
+            "images": [each.image for each in containers],
+            "containers": [self._container(each) for each in containers[:APP_ROW_PARTS_MAX]],
             "status": status.status_of(obj),
             "assumed_pod": next((min(each.assumed) for each in self._groups if each.assumed), ""),
             "groups": [self._group(each, pods, each is obj) for each, pods in self._limit(shown)],
@@ -123,6 +126,17 @@ class RowBuilder:
         if isinstance(obj, CronJob):
             row |= {"schedule": obj.spec.schedule, "next_at": status.next_run_at(self._world, obj)}
         return row
+
+    def _container(self, spec: Container) -> Row:
+        ports = [each.container_port for each in spec.ports[:APP_ROW_PARTS_MAX]]
+        mounts = (spec.rest.get("volumeMounts") or [])[:APP_ROW_PARTS_MAX]
+        self.parts += 1 + len(mounts)
+        return {
+            "name": spec.name,
+            "ports": ports,
+            "cpu": spec.resources.requests.cpu or 0,
+            "volumes": [get_string(each, "name") for each in mounts],
+        }
 
     def _pod_owners(self, obj: WorkloadObject) -> list[WorkloadObject]:
         """Return the objects that own a workload's pods, newest first."""

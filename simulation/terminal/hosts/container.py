@@ -183,6 +183,7 @@ class ContainerHost(RemoteHost):
                 self.pod,
                 words,
                 lambda path: stdin.rest() if path == "-" else self.read(path),
+                self.own.name,
             )
         written = {self.whole(path): text for path, text in output.written.items()}
         return self.changed(msgspec.structs.replace(output, written=written))

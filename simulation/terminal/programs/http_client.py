@@ -13,6 +13,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kubectl.api_http import add_api_response, trace_api_endpoint
 from simulation.terminal.limits import REQUESTS_MAX
 from simulation.terminal.programs import localhost
+from simulation.terminal.sent_requests import note_request
 from simulation.terminal.world import TerminalWorld
 
 FORM = "application/x-www-form-urlencoded"
@@ -30,10 +31,16 @@ class HttpClient(NamedTuple):
 
 
 def cluster_client(
-    world: TerminalWorld, pod: Pod | None, read: ReadFile = lambda path: None
+    world: TerminalWorld, pod: Pod | None, read: ReadFile = lambda path: None, container: str = ""
 ) -> HttpClient:
     """Return the client of a pod, or of the workstation if there is no pod."""
-    return HttpClient(partial(_trace, world, pod), read, partial(commit_request, world))
+
+    def send(request: Request) -> Trace:
+        trace = _trace(world, pod, request)
+        note_request(pod, container, request, trace)
+        return trace
+
+    return HttpClient(send, read, partial(commit_request, world))
 
 
 def commit_request(world: TerminalWorld, trace: Trace) -> None:

@@ -29,12 +29,16 @@ SITE = re.compile(
 
 
 def run_network_program(
-    world: TerminalWorld, pod: Pod, words: tuple[str, ...], read: ReadFile = lambda path: None
+    world: TerminalWorld,
+    pod: Pod,
+    words: tuple[str, ...],
+    read: ReadFile = lambda path: None,
+    container: str = "",
 ) -> Output:
     """Run one of `NETWORK_PROGRAMS` in a pod."""
     name = words[0].rpartition("/")[2]
     if name in HTTP_PROGRAMS:
-        return HTTP_PROGRAMS[name](list(words), cluster_client(world, pod, read))
+        return HTTP_PROGRAMS[name](list(words), cluster_client(world, pod, read, container))
     return _PROGRAMS[name](world, pod, list(words))
 
 

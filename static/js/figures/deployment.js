@@ -2,8 +2,7 @@
 
 import { h } from "preact";
 import { ownLetters, phaseOf } from "../diagram/phases.js";
-import { ratesOf } from "../diagram/traffic.js";
-import { RATE_MIN } from "../state/calls.js";
+import { demandOf, healthOf } from "../state/demand.js";
 import { many, number, t } from "../words.js";
 import { latestDecision, removedPods, rolloutActions } from "./deployment-history.js";
 import { kindLabel, link, named, podTile, podsOf, state, thing } from "./parts.js";
@@ -33,12 +32,12 @@ const shortImage = (image) => image.replace(/@.*/, "").replace(/.*\//, "");
 
 function loop(view, row, decision) {
   const isRunning = view.store.table("office")["kube-controller-manager"]?.lost === false;
-  return [
+  // The loop explains the outcome, so it keeps its place but stays hidden while a question is open.
+  return h("div", { class: `controller ${view.explains ? "" : "withheld"}` },
     named(view, ["controller"], { class: `loop ${isRunning ? "" : "stopped"}` },
       h("b", { "data-term": "controller" }, t("Controller")),
       isRunning ? loopSteps(view, row, decision) : state("bad", ["✕ ", t("Not running")])),
-    link(isRunning ? "idle" : "broken"),
-  ];
+    link(isRunning ? "idle" : "broken"));
 }
 
 function loopSteps(view, row, decision) {
@@ -100,8 +99,6 @@ function rollout(view, row) {
 }
 
 function customers(view, name) {
-  const { rps = 0, errors = 0 } = ratesOf(view.store)[`default/${name}`] ?? {};
-  return thing(view, "Users", "", { class: "title demand" }, h("b", null, t("Customers")),
-    h("span", { class: "num" }, t("{n} requests per second", { n: number(rps) })),
-    errors >= RATE_MIN ? state("bad", t("{n}/s failing", { n: number(errors) })) : state("ok", ["✓ ", t("none failing")]));
+  const { level, text } = healthOf(demandOf(view.store)[`default/${name}`]);
+  return thing(view, "Users", "", { class: "title demand" }, h("b", null, t("Customers")), state(level, text));
 }

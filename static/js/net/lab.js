@@ -80,7 +80,9 @@ export class Lab {
   }
 
   ask(question) {
-    return this.requests.send(question)[1];
+    const [, answered] = this.requests.send(question);
+    if (question.ask === "line") answered.then(({ request }) => request && this.store.noteRequest(request), () => {});
+    return answered;
   }
 
   order(command) {

@@ -42,6 +42,8 @@ export class Store {
     this.why = null;
     this.detail = null;
     this.detailRefused = null;
+    /** The latest HTTP request that this page's terminal sent. */
+    this.sentRequest = null;
   }
 
   get tables() {
@@ -119,6 +121,11 @@ export class Store {
   /** Remember what was asked, so that the button can say so until it has happened. */
   noteAsked(id, place, label, command) {
     this.asked.set(id, { place, label, command, state: "asked", reason: null, at: Date.now() });
+    this.changed();
+  }
+
+  noteRequest(request) {
+    this.sentRequest = request;
     this.changed();
   }
 
