@@ -1,9 +1,8 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 8
-minutes: 9
+minutes: 15
 picture: how-many
 lab: {scenario: default, adds: ./monday.yaml}
-shows: [users, services, control-plane]
 earned: [pod, service, worker, control-plane, deployment, controller, replicas, rollout]
 links:
   - concepts/workloads/controllers/deployment
@@ -12,14 +11,12 @@ links:
 
 steps:
   - id: monday
-    names: [cart]
-    say: {light: [service/cart]}
-    recall: {right: b}
+    figures: [deployment cart customers]
+    say: {light: [deployment/cart]}
+    recall: {right: b, about: a-node-dies/told/debrief}
 
   - id: fewer
-    view: apps
-    rows: [cart]
-    columns: []
+    figures: [deployment cart loop]
     predict:
       right: c
       outcomes:
@@ -47,12 +44,11 @@ steps:
       values:
         where: 'pods("cart").filter(p, p.age < 60)[0].node'
     see: {right: b}
-    after: {light: [deployment/cart]}
+    after: {light: [controller]}
 
   - id: number
-    view: apps
-    rows: [cart]
-    columns: []
+    figures: [deployment cart loop]
+    explanations: always
     do:
       control: scale cart down
       goal: 'deployment("cart").replicas == 3'
@@ -70,13 +66,11 @@ steps:
       until: 'pods("cart").size() == 3'
       limit: 2m
       speed: 1
-    after: {light: [deployment/cart]}
+    after: {light: [controller]}
 
   - id: template
-    view: apps
-    rows: [cart]
-    columns: [sources, services]
-    say: {light: [pod/cart]}
+    figures: [deployment cart versions rollout customers]
+    say: {light: [template]}
     predict:
       right: d
       outcomes:
@@ -93,6 +87,7 @@ steps:
       beliefs: {a: [5], b: [37], c: [35]}
     do:
       control: editor cart.yaml
+      line: "image:"
       goal: 'deployment("cart").image.endsWith(":1.5")'
       near:
         no-such: >-
@@ -110,14 +105,11 @@ steps:
       speed: 2
       values: {served: 'answered("cart", "template")'}
     see: {right: b}
-    after: {}
+    after: {light: [rollout]}
 
   - id: typo
-    view: apps
-    rows: [web]
-    columns: [sources, services]
-    # Finding the typo is the task in the step mend.
-    explanations: never
+    figures: [deployment web replicasets customers]
+    say: {light: [replicasets]}
     predict:
       right: c
       outcomes:
@@ -135,19 +127,23 @@ steps:
     after: {}
 
   - id: told
-    view: apps
-    rows: [web]
-    columns: [sources, services]
-    explanations: never
+    figures: [deployment web replicasets customers]
     debrief: [fewer, template, typo]
-    rule: {}
+    rule: {about: fewer/after}
+
+  - id: describe
+    figures: [deployment web replicasets]
+    do:
+      terminal: kubectl describe pod {pod} | tail
+      values: {pod: '(pods("web").filter(p, !p.ready) + pods("web"))[0].name'}
+    see: {right: b}
+    after: {}
 
   - id: mend
-    view: apps
-    rows: [web]
-    columns: [sources, services]
+    figures: [deployment web replicasets]
     do:
       control: editor web.yaml
+      line: "image:"
       goal: 'pods("web").size() == 6 && pods("web").all(p, p.ready)'
       near:
         deleted: >-
@@ -160,17 +156,61 @@ steps:
       values:
         wanted: 'deployment("web").replicas'
         image: 'deployment("web").image'
-      solution: [kubectl rollout undo deployment/web]
+      solution: [kubectl set image deployment/web web=shop.local/web:1.5]
       also:
-        - [kubectl set image deployment/web web=shop.local/web:1.5]
+        - [kubectl rollout undo deployment/web]
       half:
         deleted: [kubectl delete pod -l app=web --field-selector status.phase=Pending, wait 5s]
         scaled: [kubectl scale deployment web --replicas=8]
         no-such: [kubectl set image deployment/web web=shop.local/web:1.7, wait 10s]
     after: {}
 
+  - id: release
+    figures: [deployment web replicasets customers]
+    say: {light: [template]}
+    run:
+      acts: [kubectl set image deployment/web web=shop.local/v2/web:2.0]
+      until: 'pods("web").filter(p, p.status == "CrashLoopBackOff").size() == 3'
+      limit: 5m
+      speed: 8
+    after: {}
+
+  - id: logs
+    figures: [deployment web replicasets]
+    do:
+      terminal: kubectl logs {pod}
+      values: {pod: '(pods("web").filter(p, p.restarts > 0 && !p.ready) + pods("web"))[0].name'}
+    see: {right: c}
+    after: {}
+
+  - id: undo
+    figures: [deployment web replicasets]
+    do:
+      control: terminal
+      commands: [kubectl rollout history deployment/web, kubectl rollout undo deployment/web]
+      goal: 'deployment("web").image in ["shop.local/web:1.4", "shop.local/web:1.5"]'
+      near:
+        deleted: >-
+          deployment("web").image == "shop.local/v2/web:2.0"
+          && pods("web").exists(p, p.age < seconds())
+        other-image: >-
+          !(deployment("web").image
+          in ["shop.local/web:1.4", "shop.local/web:1.5", "shop.local/v2/web:2.0"])
+      values: {image: 'deployment("web").image'}
+      solution: [kubectl rollout undo deployment/web]
+      also:
+        - [kubectl set image deployment/web web=shop.local/web:1.4]
+      half:
+        deleted: [wait 2s, kubectl delete pod -l app=web, wait 5s]
+        other-image: [kubectl set image deployment/web web=shop.local/v2/web:2.1]
+    run:
+      until: 'pods("web").size() == deployment("web").replicas && pods("web").all(p, p.ready)'
+      limit: 5m
+      speed: 4
+    after: {light: [template]}
+
   - id: night
-    shows: [users, services, control-plane, versions]
+    figures: [deployment pay versions]
     say: {light: [pod/pay]}
     run:
       acts: [kubectl set image pods -l app=pay pay=shop.local/pay:1.5]
@@ -179,7 +219,7 @@ steps:
       speed: 8
 
   - id: morning
-    shows: [users, services, control-plane, versions]
+    figures: [deployment pay versions loop]
     predict:
       right: b
       outcomes:
@@ -191,12 +231,46 @@ steps:
       acts: [kubectl delete pod -l app=pay]
       for: 30s
       speed: 8
-    after: {light: [pod/pay]}
+    after: {light: [template, pod/pay]}
+
+  - id: declare
+    figures: [deployment catalog stored loop, workers small catalog]
+    explanations: always
+    do:
+      control: editor catalog.yaml
+      line: "replicas:"
+      goal: 'deployment("catalog").replicas == 4 && deployment("catalog").image == "shop.local/catalog:1.0"'
+      near:
+        edited: >-
+          deployment("catalog").exists
+          && (deployment("catalog").replicas != 4 || deployment("catalog").image != "shop.local/catalog:1.0")
+      solution: [kubectl apply -f catalog.yaml]
+      also:
+        - [kubectl create deployment catalog --image=shop.local/catalog:1.0 --replicas=4]
+      half:
+        edited: [kubectl create deployment catalog --image=shop.local/catalog:1.0]
+    run:
+      until: 'pods("catalog").filter(p, p.ready).size() == 4'
+      limit: 3m
+      speed: 2
+    after: {light: [deployment/catalog, pod/catalog]}
+
+  - id: elsewhere
+    figures: [deployment catalog stored loop, workers small catalog]
+    explanations: always
+    say: {light: [worker-2]}
+    run:
+      acts: [power-off worker-2]
+      until: 'pods("catalog").filter(p, p.ready && p.node != "worker-2").size() == 4'
+      limit: 10m
+      speed: 30
+    after: {light: [controller]}
 
   - id: record
-    view: apps
-    rows: [cart]
-    columns: []
+    # This undoes the power failure of the previous step.
+    start: night
+    figures: [deployment cart stored loop, workers small cart]
+    explanations: always
     predict:
       right: b
       outcomes:
@@ -217,6 +291,6 @@ steps:
         - id: idle
           when: 'deployment("cart").replicas == 6 && pods("cart").size() == 3'
           holds: 5s
-          light: [pod/cart]
-    after: {light: [pod/cart]}
+          light: [controller, deployment/cart]
+    after: {light: [controller]}
     simplified: {}

@@ -1,9 +1,8 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 9
-minutes: 9
+minutes: 13
 picture: one-address
 lab: {scenario: default, adds: ./raffle.yaml}
-shows: [containers, addresses]
 earned: [pod, worker, deployment]
 links:
   - concepts/workloads/pods
@@ -11,10 +10,12 @@ links:
 
 steps:
   - id: raffle
-    say: {light: [pod/raffle]}
-    recall: {right: b}
+    figures: [pod raffle]
+    say: {light: [container/page, container/tickets]}
+    recall: {right: b, about: you-only-say-how-many/typo/predict}
 
   - id: inside
+    figures: [pod raffle calls]
     predict:
       right: b
       outcomes:
@@ -24,9 +25,27 @@ steps:
       beliefs: {a: [39], c: [39]}
     do: {terminal: 'kubectl exec deploy/raffle -c page -- curl -s localhost:9000'}
     see: {right: c}
-    after: {light: [pod/raffle]}
+    after: {light: [address]}
+
+  - id: neighbor
+    figures: [pod web raffle calls]
+    predict:
+      right: c
+      outcomes:
+        a: 'curl("web", "http://localhost:9000/")[0].startsWith("raffle-")'
+        b: 'curl("web", "http://localhost:9000/")[0].startsWith("web-")'
+        c: 'curl("web", "http://localhost:9000/")[0] == ""'
+      beliefs: {a: [39], b: [39]}
+    do: {terminal: 'kubectl exec deploy/web -- curl localhost:9000'}
+    after: {light: [pod/web]}
+
+  - id: by-address
+    figures: [pod web raffle calls]
+    do: {terminal: 'kubectl exec deploy/web -- curl 10.244.11.2:9000'}
+    after: {light: [address]}
 
   - id: outside
+    figures: [pod raffle outside]
     predict:
       right: c
       outcomes:
@@ -38,7 +57,15 @@ steps:
     see: {right: b}
     after: {light: [pod/raffle]}
 
+  - id: volume
+    start: new
+    figures: [pod raffle volumes]
+    say: {light: [volumes]}
+    do: {terminal: 'kubectl exec deploy/raffle -c page -- cat /shared/prize.txt'}
+    after: {light: [volumes]}
+
   - id: crash
+    figures: [pod raffle uptime]
     predict:
       right: c
       outcomes:
@@ -58,10 +85,11 @@ steps:
         deleted: [kubectl delete pod -l app=raffle]
     run: {for: 10s, speed: 1}
     see: {right: a}
-    after: {light: [pod/raffle]}
+    after: {light: [address, container/tickets]}
 
   - id: settings
     start: first
+    figures: [pod web raffle small]
     say: {light: [pod/raffle]}
     predict:
       right: c
@@ -91,7 +119,13 @@ steps:
       values: {ip: 'pods("raffle")[0].ip'}
     after: {light: [pod/raffle]}
 
+  - id: stale
+    figures: [pod web raffle small calls]
+    do: {terminal: 'kubectl exec deploy/web -- curl 10.244.11.2:8080'}
+    after: {}
+
   - id: three
+    figures: [pod raffle small]
     predict:
       right: c
       outcomes:
@@ -105,19 +139,24 @@ steps:
       limit: 5m
       speed: 4
     see: {right: c}
-    after: {light: [pod/raffle]}
+    after: {light: [container/tickets]}
 
   - id: told
+    figures: [pod raffle small]
     debrief: [inside, crash, three]
-    rule: {}
+    rule: {about: crash/after}
 
   - id: apart
     start: new
-    shows: [addresses]
+    figures: [pod tickets page small]
     lab: {scenario: default, adds: ./apart.yaml}
     say: {light: [pod/page, pod/tickets]}
     do:
       control: terminal
+      commands:
+        - kubectl get deployments
+        - kubectl scale deployment tickets --replicas=3
+        - kubectl scale deployment page --replicas=3
       goal: 'deployment("page").replicas == 3 && deployment("tickets").replicas == 1'
       near:
         tickets: 'deployment("tickets").replicas > 1'
@@ -136,7 +175,7 @@ steps:
     after: {light: [pod/page, pod/tickets]}
 
   - id: photo
-    shows: [resources, queue]
+    figures: [pod photo requests, workers small photo]
     predict:
       right: c
       outcomes:

@@ -1,5 +1,22 @@
-# A small shop, so that there is room to draw the containers in each pod. The raffle pod is alone on
-# worker-1, so its IP address is always 10.244.11.2.
+# A small shop with a raffle. The raffle pod is alone on worker-1, so its IP address is always 10.244.11.2.
+images:
+  - name: ghcr.io/shop/page
+    base: alpine
+    programs: curl
+    ports: 8080
+    log: page is listening on port ${port}
+    pages:
+      /: {body: "${hostname}: Welcome to the raffle!\n"}
+      /ready: {body: ok, is_health_check: true}
+  - name: ghcr.io/shop/tickets
+    base: alpine
+    programs: curl
+    ports: 9000
+    log: tickets is listening on port ${port}
+    creates:
+      /shared/prize.txt: "Ticket number 100 wins a bicycle.\n"
+    pages:
+      /: {body: "${hostname}: Here is ticket number ${requests}.\n"}
 placement:
   default/raffle: [worker-1]
   default/web: [worker-2]
@@ -21,10 +38,13 @@ manifests: |
             ports: [{containerPort: 8080}]
             resources: {requests: {cpu: 100m, memory: 64Mi}}
             readinessProbe: {httpGet: {path: /ready, port: 8080}, periodSeconds: 5}
+            volumeMounts: [{name: shared, mountPath: /shared}]
           - name: tickets
             image: ghcr.io/shop/tickets:1.0
             ports: [{containerPort: 9000}]
             resources: {requests: {cpu: 100m, memory: 64Mi}}
+            volumeMounts: [{name: shared, mountPath: /shared}]
+        volumes: [{name: shared, emptyDir: {}}]
   ---
   apiVersion: apps/v1
   kind: Deployment

@@ -23,7 +23,7 @@ export function draw(view, name, ...words) {
 }
 
 function controlPlane(view, content) {
-  return named(view, ["control-plane"], { class: "plane" }, h("b", { "data-term": "control-plane" }, t("Control plane")), content);
+  return named(view, ["control-plane"], { class: "plane-frame" }, h("b", { "data-term": "control-plane" }, t("Control plane")), content);
 }
 
 const podsIn = (view, row) => podsOf(view, [row.name]).map((key) => ({ key, ...view.store.table("pod")[key] }));

@@ -56,7 +56,7 @@ function heading(view, pod, phase) {
   return h("div", { class: "heading" },
     thing(view, "Pod", pod.key, { class: "title", names: [] },
       h("span", { class: "kind", "data-term": "pod" }, "Pod"), h("b", null, pod.app), h("code", null, ownLetters(pod.name)), h("small", null, pod.node)),
-    named(view, ["address"], { class: "title address" },
+    named(view, ["address"], { class: "title ip" },
       pod.ip && h("span", { class: "kind" }, "IP"),
       pod.ip ? h("code", null, pod.ip) : state(LEVELS[phase] ?? "", phaseWord(phase))));
 }
