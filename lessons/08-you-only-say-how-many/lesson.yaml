@@ -122,7 +122,9 @@ steps:
       acts: [kubectl set image deployment/web web=shop.lcoal/web:1.5]
       for: 15m
       speed: 60
-      values: {served: 'answered("web")'}
+      values:
+        served: 'answered("web")'
+        pod: '(pods("web").filter(p, !p.ready) + pods("web"))[0].name'
     see: {right: c}
     after: {}
 
@@ -134,8 +136,7 @@ steps:
   - id: describe
     figures: [deployment web replicasets]
     do:
-      terminal: kubectl describe pod {pod} | tail
-      values: {pod: '(pods("web").filter(p, !p.ready) + pods("web"))[0].name'}
+      terminal: kubectl describe pod {typo.pod} | tail
     see: {right: b}
     after: {}
 
@@ -170,16 +171,16 @@ steps:
     say: {light: [template]}
     run:
       acts: [kubectl set image deployment/web web=shop.local/v2/web:2.0]
-      until: 'pods("web").filter(p, p.status == "CrashLoopBackOff").size() == 3'
+      until: 'pods("web").filter(p, p.restarts > 1 && p.status == "CrashLoopBackOff").size() == 3'
       limit: 5m
-      speed: 8
+      speed: 4
+      values: {pod: '(pods("web").filter(p, !p.ready) + pods("web"))[0].name'}
     after: {}
 
   - id: logs
     figures: [deployment web replicasets]
     do:
-      terminal: kubectl logs {pod}
-      values: {pod: '(pods("web").filter(p, p.restarts > 0 && !p.ready) + pods("web"))[0].name'}
+      terminal: kubectl logs {release.pod}
     see: {right: c}
     after: {}
 
