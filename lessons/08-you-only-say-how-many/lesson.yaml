@@ -13,7 +13,7 @@ steps:
   - id: monday
     figures: [deployment cart customers]
     say: {light: [deployment/cart]}
-    recall: {right: b, about: a-node-dies/told/debrief}
+    recall: {right: b, about: a-node-dies/wait/see}
 
   - id: fewer
     figures: [deployment cart loop]

@@ -175,7 +175,7 @@ steps:
     after: {light: [pod/page, pod/tickets]}
 
   - id: photo
-    figures: [pod photo requests, workers small photo]
+    figures: [pod photo requests, capacity]
     predict:
       right: c
       outcomes:
