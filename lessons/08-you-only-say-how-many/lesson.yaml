@@ -122,9 +122,7 @@ steps:
       acts: [kubectl set image deployment/web web=shop.lcoal/web:1.5]
       for: 15m
       speed: 60
-      values:
-        served: 'answered("web")'
-        pod: '(pods("web").filter(p, !p.ready) + pods("web"))[0].name'
+      values: {served: 'answered("web")'}
     see: {right: c}
     after: {}
 
@@ -133,10 +131,18 @@ steps:
     debrief: [fewer, template, typo]
     rule: {about: fewer/after}
 
+  - id: status
+    figures: [deployment web replicasets]
+    say: {}
+    run:
+      for: 1s
+      speed: 4
+      values: {pod: '(pods("web").filter(p, !p.ready) + pods("web"))[0].name'}
+
   - id: describe
     figures: [deployment web replicasets]
     do:
-      terminal: kubectl describe pod {typo.pod} | tail
+      terminal: kubectl describe pod {status.pod} | tail
     see: {right: b}
     after: {}
 
@@ -146,6 +152,7 @@ steps:
       control: editor web.yaml
       line: "image:"
       goal: 'pods("web").size() == 6 && pods("web").all(p, p.ready)'
+      holds: 1s
       near:
         deleted: >-
           deployment("web").image.startsWith("shop.lcoal/")
@@ -205,7 +212,9 @@ steps:
         deleted: [wait 2s, kubectl delete pod -l app=web, wait 5s]
         other-image: [kubectl set image deployment/web web=shop.local/v2/web:2.1]
     run:
-      until: 'pods("web").size() == deployment("web").replicas && pods("web").all(p, p.ready)'
+      until: >-
+        pods("web").size() == deployment("web").replicas
+        && deployment("web").available == deployment("web").replicas
       limit: 5m
       speed: 4
     after: {light: [template]}
@@ -235,7 +244,7 @@ steps:
     after: {light: [template, pod/pay]}
 
   - id: declare
-    figures: [deployment catalog stored loop, workers small catalog]
+    figures: [deployment catalog stored loop, workers catalog]
     explanations: always
     do:
       control: editor catalog.yaml
@@ -257,7 +266,7 @@ steps:
     after: {light: [deployment/catalog, pod/catalog]}
 
   - id: elsewhere
-    figures: [deployment catalog stored loop, workers small catalog]
+    figures: [deployment catalog stored loop, workers catalog]
     explanations: always
     say: {light: [worker-2]}
     run:

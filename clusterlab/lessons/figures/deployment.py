@@ -4,7 +4,7 @@
   It's hidden while the step withholds its `explanations`.
 - `replicasets` groups the pods by ReplicaSet.
 - `rollout` lists the pods that the latest rollout created and deleted, in order.
-- `versions` labels each pod with its image instead of its node.
+- `versions` labels each pod with its image's tag instead of its node.
 - `customers` adds the requests to the Service with the same name.
 - `stored` draws the Deployment inside the control plane, without its pods. Add `workers NAME` to show them.
 """

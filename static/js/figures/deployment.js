@@ -19,7 +19,7 @@ export function draw(view, name, ...words) {
     options.has("rollout") && rollout(view, row),
     options.has("customers") && customers(view, name),
   ] : named(view, [`deployment/${name}`], { class: "card dashed missing" }, t("The {name} Deployment doesn’t exist yet", { name }));
-  return h("div", { class: "deployment-stack" }, options.has("stored") ? controlPlane(view, content) : content);
+  return h("div", { class: `deployment-stack ${options.has("replicasets") || options.has("stored") ? "" : "single"}` }, options.has("stored") ? controlPlane(view, content) : content);
 }
 
 function controlPlane(view, content) {
@@ -60,18 +60,22 @@ function outcome({ verb, pods }) {
 
 function card(view, row, options, decision) {
   const pods = podsIn(view, row);
-  const counts = { wanted: number(row.wanted), count: number(countActive(pods)) };
+  const wanted = number(row.wanted);
+  // A rollout adds extra pods, so the ready ones say more than the total.
+  const count = options.has("replicasets")
+    ? t("wants {wanted}, has {count} ready", { wanted, count: number(countActive(pods.filter((pod) => pod.ready))) })
+    : t("wants {wanted}, has {count}", { wanted, count: number(countActive(pods)) });
   const status = { "rolling-out": state("warn", t("Rolling out")), "stuck": state("bad", t("Rollout stuck")) }[row.status];
   const removed = decision ? removedPods(view.store, row.name, decision) : [];
   return named(view, [`deployment/${row.name}`], { class: "card workload" },
     thing(view, "Deployment", `default/${row.name}`, { class: "title", names: [] }, kindLabel("Deployment"), h("b", null, row.name),
-      h("span", { class: "num", "data-term": "replicas" }, t("wants {wanted}, has {count}", counts))),
+      h("span", { class: "num", "data-term": "replicas" }, count)),
     h("div", { class: "title" },
       named(view, ["template"], { class: "title template" }, h("span", { class: "kind" }, t("Pod template")), row.images.map((image) => h("code", null, image))),
       options.has("replicasets") && status),
     !options.has("stored") && h("div", { class: "groups" }, options.has("replicasets")
       ? row.groups.toReversed().map((group) => replicaSet(view, row, group, pods, options))
-      : h("div", { class: "group" }, tiles(view, [...pods, ...removed], options))));
+      : h("div", { class: "group" }, tiles(view, row, [...pods, ...removed], options))));
 }
 
 function replicaSet(view, row, group, pods, options) {
@@ -79,13 +83,14 @@ function replicaSet(view, row, group, pods, options) {
   return named(view, ["replicasets"], { class: "group", key: group.name },
     thing(view, "ReplicaSet", `${row.ns}/${group.name}`, { class: "title" },
       kindLabel("ReplicaSet"), h("code", null, shortImage(group.image)), h("span", { class: "num" }, t("wants {n}", { n: group.wanted }))),
-    tiles(view, own, options),
+    tiles(view, row, own, options),
     [...new Set(own.filter((pod) => phaseOf(pod) === "bad").map((pod) => pod.status))].map((status) => state("bad", status)));
 }
 
 /** A removed pod has no key. It keeps its place, so that the learner can see what changed. */
-function tiles(view, pods, options) {
-  const caption = (pod) => (options.has("versions") ? h("code", { class: "version" }, shortImage(pod.image)) : pod.node || t("no node"));
+function tiles(view, row, pods, options) {
+  const version = ({ image }) => h("code", { class: `version ${image === row.images[0] ? "" : "other"}` }, shortImage(image).split(":")[1] ?? "latest");
+  const caption = (pod) => (options.has("versions") ? version(pod) : pod.node || t("no node"));
   return h("div", { class: "pods" }, pods.toSorted((a, b) => a.created - b.created || a.name.localeCompare(b.name)).map((pod) => (pod.key
     ? podTile(view, pod.key, caption(pod))
     : h("div", { class: "placed", key: pod.name }, h("code", { class: "removed" }, ownLetters(pod.name)), h("small", null, t("deleted"))))));
