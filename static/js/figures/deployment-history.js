@@ -10,7 +10,7 @@ const eventsOf = (store) => Object.values(store.table("story"));
 const nameOf = (event) => event.subject.split("/").at(-1);
 
 /** Return each pod that a Deployment's ReplicaSets created or deleted, oldest first. */
-export function actionsOf(store, name) {
+function actionsOf(store, name) {
   return eventsOf(store)
     .filter(({ reason, subject }) => VERBS[reason.key] && subject.startsWith("Pod/default/") && reason.params.replicaset.replace(/-[^-]*$/, "") === name)
     .map((event) => {

@@ -16,7 +16,7 @@ export function latestCall(store) {
 }
 
 /** Return where an arrow starts and ends, as shares of a row's width. `to` is -1 if no column is the target. */
-export function arrowEnds(weights, from, to) {
+function arrowEnds(weights, from, to) {
   const sum = (some) => some.reduce((total, each) => total + each, 0);
   const middle = (i) => (sum(weights.slice(0, i)) + weights[i] / 2) / sum(weights);
   const start = middle(from);

@@ -103,6 +103,20 @@ def test_every_order_that_a_form_gives_can_be_sent_back():
             assert isinstance(outcome, Applied)
 
 
+def test_a_line_describes_the_request_that_it_sent():
+    lab = a_lab()
+
+    answered = ask("kubectl exec deploy/web -- curl localhost:8080", lab)["request"]
+    refused = ask("kubectl exec deploy/web -- curl localhost:9000", lab)["request"]
+    outside = ask("curl 10.244.11.2:8080", lab)["request"]
+
+    assert answered["sender"].startswith("default/web-") and answered["container"] == "web"
+    assert (answered["receiver"], answered["code"]) == (answered["sender"], 200)
+    assert (refused["port"], refused["receiver"], refused["trouble"]) == (9000, "", "refused")
+    assert (outside["sender"], outside["code"]) == ("", 0)
+    assert "request" not in ask("kubectl get pods", lab)
+
+
 def test_help_leads_with_three_things_that_can_be_tried():
     lines = ask("help")["stdout"].splitlines()
 

@@ -92,6 +92,23 @@ def test_a_rollout_shows_both_replica_sets_until_the_old_one_is_empty(shop):
     assert pick(shop.rows[WEB]["groups"], "revision", "counts") == [(2, {"r": 6})]
 
 
+def test_a_row_describes_its_templates_containers(shop):
+    container = {
+        "name": "helper",
+        "image": "nginx",
+        "ports": [{"containerPort": 80}],
+        "resources": {"requests": {"cpu": "50m"}},
+        "volumeMounts": [{"name": "shared", "mountPath": "/shared"}],
+    }
+    spec = {"containers": [container], "volumes": [{"name": "shared", "emptyDir": {}}]}
+
+    shop.patch("deployment/pay", {"spec": {"template": {"spec": spec}}})
+
+    assert shop.rows["default/Deployment/pay"]["containers"] == [
+        {"name": "helper", "ports": [80], "cpu": 50, "volumes": ["shared"]}
+    ]
+
+
 def test_a_rollout_can_be_stuck_or_paused(shop):
     shop.patch("deployment web", {"spec": {"progressDeadlineSeconds": 20}})
     shop.run("kubectl set image deployment/web web=shop.local/nothing:1", wait=MINUTE)
