@@ -14,7 +14,10 @@ _latest: ContextVar[Json | None] = ContextVar("latest_request", default=None)
 
 @contextmanager
 def collect_latest_request() -> Iterator[Json]:
-    """Yield a dict that describes this block's latest request. It stays empty if there is none."""
+    """Yield a dict that describes this block's latest request. It stays empty if there is none.
+
+    `receivers` lists the pod that responded to each of the block's requests.
+    """
     latest: Json = {}
     token = _latest.set(latest)
     try:
@@ -27,12 +30,14 @@ def note_request(pod: Pod | None, container: str, request: Request, trace: Trace
     """Report a request from a pod's container, or from the workstation if there is no pod."""
     latest = _latest.get()
     if latest is not None:
+        receiver = trace.pod if trace.code else ""
+        latest.setdefault("receivers", []).append(receiver)
         latest.update(
             sender=key_of(pod) if pod is not None else "",
             container=container,
             host=request.host,
             port=request.port,
-            receiver=trace.pod if trace.code else "",
+            receiver=receiver,
             code=trace.code,
             trouble="" if trace.code else trace.trouble,
         )
