@@ -43,6 +43,8 @@ def test_of_two_containers_the_one_that_was_killed_has_a_restart() -> None:
     two = the_lab.world.store.get(Pod, "default/two")
     row = pod_row(the_lab.world, "default/two", two, 0, [])
 
+    first_started, second_started = (each.pop("started") for each in row["containers"])
+    assert first_started < second_started
     assert row["containers"] == [
         {"name": "first", "ready": True, "restarts": 0},
         {"name": "second", "ready": True, "restarts": 1},
