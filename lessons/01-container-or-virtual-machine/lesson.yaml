@@ -23,8 +23,8 @@ steps:
         c: 'container("server-a/blog").running && !container("server-a/chat").running'
     run:
       acts:
-        - docker exec blog sh -c 'echo 3 > /libraries/Flask'
-        - docker restart -t 0 blog chat
+        # One line, so that the restart waits for the upgrade.
+        - docker exec blog sh -c 'echo 3 > /libraries/Flask' && docker restart -t 0 blog chat
       for: 2s
       speed: 1
     after: {light: [pod/blog]}
