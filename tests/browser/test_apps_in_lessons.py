@@ -11,11 +11,6 @@ from tests.clusterlab.running import Site
 SMALLEST_TEXT_PX = """apps => Math.min(...[...apps.querySelectorAll("*")]
   .filter((each) => [...each.childNodes].some((node) => node.data?.trim()))
   .map((each) => parseFloat(getComputedStyle(each).fontSize) * (each.getScreenCTM?.().a ?? 1)))"""
-RECORD_FLIGHTS = """() => {
-  const { animate } = Element.prototype;
-  globalThis.flights = [];
-  Element.prototype.animate = function (...options) { flights.push(this); return animate.apply(this, options); };
-}"""
 
 
 @pytest.mark.parametrize(
@@ -27,28 +22,22 @@ def test_a_lesson_step_shows_a_deployment_with_a_working_control(
     learner = Learner(visit(bypass_csp=True, **screen), "you-only-say-how-many")
     page = learner.page
     learner.press_continue("say")
-    expect(page.locator("#scene .pod").first).to_be_visible()
-    loaded = page.evaluate("performance.getEntriesByType('resource').map(each => each.name).join()")
-    assert "apps/switcher" in loaded and "apps/view" not in loaded
     learner.answer("recall", "b")
-    page.evaluate(RECORD_FLIGHTS)
-    page.emulate_media(reduced_motion="no-preference")
     learner.press_continue()
-
-    expect(page.get_by_role("group", name="Deployment cart")).to_be_visible()
-    assert page.evaluate("flights.length") == 4
-    page.emulate_media(reduced_motion="reduce")
     learner.answer("predict", "c")
-    expect(page.locator(".apps .app")).to_have_count(1)
-    expect(page.locator(".apps .tile.lit")).to_have_count(1)
-    doomed = page.locator(".apps .tile.lit").get_attribute("data-key")
+    figure = page.locator(".figure-deployment")
+    expect(figure.locator(".tile.lit")).to_have_count(1)
+    doomed = figure.locator(".tile.lit").get_attribute("data-key") or ""
     assert learner.visitor.axe_violations() == []
     page.locator(f"{controls} [data-do=delete-pod]").click()
     learner.fast_forward("fewer")
 
     learner.wait_for_phase("see")
-    expect(page.locator(f'.apps [data-key="{doomed}"]')).to_have_count(0)
-    expect(page.locator(".apps .tile")).to_have_count(4)
+    expect(figure.locator(".removed")).to_have_text(doomed[-5:])
+    expect(figure.locator(".tile")).to_have_count(4)
+    expect(figure.locator(".loop")).to_be_hidden()
+    learner.answer("see", "b")
+    expect(figure.get_by_text("counted 3")).to_be_visible()
 
 
 def test_an_incident_is_explained_only_after_a_hint(visit: Visit) -> None:

@@ -106,10 +106,9 @@ def test_a_lesson_taught_as_a_class_follows_its_steps_and_keeps_its_secrets() ->
 
     shown = dict(zip(places, views(text), strict=True))
 
-    assert shown["monday", "say"]["view"] == "nodes"
-    assert (shown["mend", "do"]["view"], shown["mend", "do"]["rows"]) == ("apps", ["web"])
-    explained = [("typo", "after"), ("told", "rule"), ("mend", "do"), ("mend", "after")]
-    assert [shown[place]["explains"] for place in explained] == [False, False, False, True]
+    assert list(shown["mend", "do"]["figures"]) == ["deployment web replicasets"]
+    explained = [("fewer", "do"), ("fewer", "after"), ("number", "do")]
+    assert [shown[place]["explains"] for place in explained] == [False, True, True]
 
 
 @pytest.mark.parametrize(
