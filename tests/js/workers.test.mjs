@@ -33,6 +33,11 @@ test("the two timers run one after the other", () => {
   assert.deepEqual(at({ ready: "Unknown" }, 400_000, { machine: "w", evicted_at: 360_000 }), [["done", 0], ["done", 0]]);
 });
 
+test("the second timer also ends when only the cables to the control plane are cut", () => {
+  const store = storeOf({ node: { w: { ...NODE, ready: "Unknown", heartbeat: 0 } }, pod: { pay: { node: "w", deleting: 360_000 } } });
+  assert.equal(timersOf(store, "w", 600_000)[1].stage, "done");
+});
+
 test("a worker shows its real state next to its recorded status", () => {
   const words = (machine, node, more) => {
     const { real, recorded } = statusOf(storeOf({ machine: { w: { ...MACHINE, ...machine } }, node: { w: { ...NODE, ...node } }, ...more }), "w");

@@ -25,7 +25,8 @@ export function timersOf(store, name, now) {
   const tolerationMs = store.settings.toleration_s * 1000;
   if (node.evicts_at !== null) return [DONE, running(node.evicts_at, tolerationMs, now)];
   const fault = store.clocks?.machine === name ? store.clocks : null;
-  if (fault?.evicted_at) return [DONE, DONE];
+  // Cutting single cables leaves no record of a fault, but the evicted pods are still there.
+  if (fault?.evicted_at || Object.values(store.table("pod")).some((pod) => pod.node === name && pod.deleting !== null)) return [DONE, DONE];
   // The eviction timers start with the node's taint, a few seconds after it's marked NotReady.
-  return [DONE, fault?.silent ? running(now + tolerationMs, tolerationMs, now) : IDLE];
+  return [DONE, node.heartbeat !== null ? running(now + tolerationMs, tolerationMs, now) : IDLE];
 }
