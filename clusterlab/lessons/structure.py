@@ -134,8 +134,8 @@ class Task(Record):
 
     goal: Condition = ""
     terminal: str = ""
-    """The command that is prefilled in the terminal. Without a goal, running any command completes the task.
-    Placeholders in braces work as they do in text, because values such as IP addresses differ between runs."""
+    """The command that is prefilled in the terminal. Without a goal, running any command completes the task,
+    unless a run follows. Placeholders in braces work as they do in text, because values such as IP addresses differ between runs."""
     control: str = ""
     speed: str = "1"
     """The lab's speed during the task. At normal speed, a command's effect may be too quick to see."""

@@ -1,5 +1,7 @@
 """A lesson's picture has to show whatever the lesson points at or names."""
 
+import re
+
 import pytest
 
 from clusterlab.lessons import playthrough, registry
@@ -68,3 +70,15 @@ def test_a_mistake_in_a_row_of_figures_is_reported_with_its_line(tmp_path, figur
     (problem,) = raised.value.problems
     assert problem.line == 4
     assert message in problem.text
+
+
+def test_the_course_guide_names_steps_that_exist():
+    guide = (registry.COURSE_DIR.parent / "docs" / "course.md").read_text(encoding="utf-8")
+    lessons = registry.course_lessons().values()
+
+    named = set(re.findall(r"(\d+) `([a-z-]+)`", guide))
+
+    assert named
+    assert named <= {
+        (str(each.number), step.id) for each in lessons for step in each.structure.steps
+    }

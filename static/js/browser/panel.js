@@ -1,6 +1,7 @@
 // The Open app panel: a small browser that shows what a customer would get right now. Load it with `withWords`.
 
 import { Component, h } from "preact";
+import { loadStylesheet } from "../stylesheet.js";
 import { because, t } from "../words.js";
 import { PageFrame, isTyping } from "./frame.js";
 import { pageNotice, resultLine } from "./notices.js";
@@ -15,11 +16,7 @@ const ICONS = {
   close: "m4 4 8 8m0-8-8 8",
 };
 
-/** Resolves once the panel's styles have loaded, or failed to. */
-const styled = new Promise((resolve) => {
-  const href = new URL("../../css/browser.css", import.meta.url);
-  document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href, onload: resolve, onerror: resolve }));
-});
+const styled = loadStylesheet("browser");
 
 const iconButton = (icon, label, props) => h("button", { type: "button", class: "browser-icon", "aria-label": label, title: label, ...props },
   h("svg", { viewBox: "0 0 16 16", "aria-hidden": true }, h("path", { d: ICONS[icon] })));

@@ -4,6 +4,7 @@
 
 import { h } from "preact";
 import { later } from "../later.js";
+import { loadStylesheet } from "../stylesheet.js";
 import { withWords } from "../words.js";
 
 const LOADERS = {
@@ -34,26 +35,13 @@ const LOADERS = {
  * @property {string[]} light the names to highlight
  */
 
-const styles = new Map();
-
-/** Resolve once a stylesheet has loaded, or failed to. */
-function loadStyles(name) {
-  const href = new URL(`../../css/figures/${name}.css`, import.meta.url);
-  if (!styles.has(name)) {
-    styles.set(name, new Promise((resolve) => {
-      document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href, onload: resolve, onerror: resolve }));
-    }));
-  }
-  return styles.get(name);
-}
-
 const parse = (rows) => rows.map((row) => row.split("|").map((figure) => figure.trim().split(/\s+/)));
 
 export class Figures {
   /** @param {() => void} changed asks for a redraw */
   constructor(changed) {
     this.modules = Object.fromEntries(Object.entries(LOADERS).map(([name, load]) =>
-      [name, later(async () => (await Promise.all([load(), loadStyles("base"), loadStyles(name)]))[0], changed)]));
+      [name, later(async () => (await Promise.all([load(), loadStylesheet("figures/base"), loadStylesheet(`figures/${name}`)]))[0], changed)]));
   }
 
   /** Start loading the figures of some rows, and return whether they have all arrived. */
