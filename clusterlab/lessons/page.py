@@ -7,6 +7,7 @@ the conditions that the lab checks, and the feedback for each answer.
 from typing import Any
 
 import msgspec
+from django.urls import reverse
 
 from clusterlab.lessons import (
     home,
@@ -19,7 +20,6 @@ from clusterlab.lessons import (
     stills,
     verdicts,
 )
-from clusterlab.lessons.documentation import build_links
 from clusterlab.lessons.loader import INCIDENT
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.progress import current_position
@@ -42,9 +42,7 @@ def serialize_lesson(lesson: Lesson, language: str) -> dict[str, Any]:
         "of": registry.course_length(),
         "title": words.title,
         "minutes": structure.minutes,
-        "home": "/",
         "next": _next(lesson, language),
-        "links": build_links(structure.links, language),
         "steps": [
             {
                 "id": step.id,
@@ -72,7 +70,8 @@ def _next(lesson: Lesson, language: str) -> dict[str, Any] | None:
     place = names.index(lesson.name) + 1 if lesson.name in names else len(names)
     for each in known[place:]:
         card = home.lesson_card(each, None, language)
-        return {"href": card["url"], **{key: card[key] for key in ("title", "sentence", "minutes")}}
+        start = reverse("lesson-start", args=[each.name])
+        return {"start": start, **{key: card[key] for key in ("title", "sentence", "minutes")}}
     return None
 
 

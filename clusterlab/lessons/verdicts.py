@@ -26,20 +26,18 @@ def judge(choice: str, right: str) -> str:
 
 
 def current_verdicts(run: Run, lesson: Lesson, language: str) -> list[Verdict]:
-    """Return the verdicts to show at a run's position.
-
-    An observation's verdict yields to a prediction's, because "Correct" above "Not quite" would be confusing.
-    """
+    """Return the verdicts to show at a run's position, starting with the observation that was just answered."""
     if run.waits:
         return []
     here = (run.step, run.phase)
-    return [
+    predictions = [
         prediction_verdict(run, lesson, step, language)
         for step in _answered(run, lesson)
         if step.id in run.outcomes
         and _next_screen(run, lesson, deciding_step(lesson, step)) == here
         and not _is_held_for_class(run, lesson, deciding_step(lesson, step))
-    ] or [
+    ]
+    observations = [
         {
             "step": step.id,
             "phase": "see",
@@ -52,6 +50,7 @@ def current_verdicts(run: Run, lesson: Lesson, language: str) -> list[Verdict]:
         and not seen.get("wrong")
         and _next_screen(run, lesson, step) == here
     ]
+    return observations[-1:] + predictions
 
 
 def scorecard(run: Run, lesson: Lesson, language: str) -> list[Verdict]:

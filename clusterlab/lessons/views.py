@@ -167,8 +167,10 @@ def lab(request: HttpRequest, lab_id: str) -> HttpResponse:
 
 @require_POST
 def start(request: HttpRequest, name: str) -> HttpResponse:
-    """Start or restart a lesson."""
+    """Start or restart a lesson. With the field `resume`, a learner who has started it keeps their progress."""
     found = _lesson(name)
+    if "resume" in request.POST and _run_of(request, found):
+        return redirect("lesson", name)
     if status := admit_lab(request, "lesson", limits.LESSON_LABS_PER_HOUR):
         context = {
             "lesson": home.lesson_card(found, None, get_language()),

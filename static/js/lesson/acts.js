@@ -55,6 +55,7 @@ export function strayed(store, control) {
 
 /** Return what can be done to something that has no panel in the inspector. */
 export function actsOf(store, kind, key) {
+  if (kind === "Node") return [power(store, key)];
   if (kind === "Machine") return store.table("machine")[key] ? [power(store, key), cable(store, key)] : [];
   if (kind === "Container") return store.table("container")[key] ? [crash(store, key)] : [];
   return kind === "Cluster" ? [...switchedOff(store), add("add-control-plane"), add("add-worker")] : [];

@@ -4,6 +4,7 @@ import { h } from "preact";
 import { later } from "../later.js";
 import { t, withWords } from "../words.js";
 import { debrief } from "./debrief.js";
+import { reopenButton } from "./dock.js";
 import { goOn, paragraphs, sentence } from "./parts.js";
 import { question } from "./question.js";
 import { task } from "./task.js";
@@ -50,26 +51,27 @@ function ahead() {
 }
 
 function spoken(page) {
-  return [paragraphs(page, page.run.phase.text), goOn(page)];
+  const { told, step, phase } = page.run;
+  const leadsToReview = told.phase === "say" && step.recall?.answers.length > 0;
+  return [paragraphs(page, phase.text), reopenButton(page), goOn(page, leadsToReview ? t("Continue to a quick review") : undefined)];
 }
 
-/** The one rule of the lesson, the terms to look it up by, and where the documentation tells more. */
+/** The one rule of the lesson, and the terms to look it up by. */
 function rule(page) {
-  const { phase, lesson } = page.run;
+  const { phase } = page.run;
   return [
     h("h2", { class: "kicker" }, t("The rule")),
     h("blockquote", { class: "quote sentence", tabindex: -1 }, phase.text.map((text) => h("p", null, written(text)))),
-    goOn(page),
     phase.terms?.length > 0 && h("section", { class: "lookup" },
       h("h3", null, t("Related terms")),
-      h("ul", null, phase.terms.map((text) => h("li", null, written(text)))),
-      h("p", null, lesson.links.map(({ title, href }) => h("a", { href, target: "_blank", rel: "noopener" }, title)))),
+      h("ul", null, phase.terms.map((text) => h("li", null, written(text))))),
+    goOn(page),
   ];
 }
 
 function simplified(page) {
   return [
-    sentence(t("How a real cluster differs")),
+    sentence(t("What this lab simplifies")),
     h("ul", { class: "simpler" }, page.run.phase.text.map((each) => h("li", null, written(each)))),
     goOn(page),
   ];

@@ -93,9 +93,9 @@ function tappable({ lab, places: { scale, left, top } }, { x, y, w, h: tall }, {
 }
 
 /** Where the choice is free: what can be done to the thing that was chosen. */
-function selected({ lab: { store } }) {
+function selected({ lab: { store }, selection }) {
   const chosen = store.selection;
-  const acts = chosen ? actsOf(store, chosen.kind, chosen.key) : [];
+  const acts = selection.hasMenu ? actsOf(store, chosen.kind, chosen.key) : [];
   return acts.length ? { ...chosen, acts } : null;
 }
 
@@ -130,7 +130,7 @@ function refusal(store) {
 }
 
 /** Return the box of a thing in the picture. */
-export function boxOf(places, kind, key) {
+function boxOf(places, kind, key) {
   if (kind === "Node") return places.workers[key] ?? places.machines[key] ?? places.members[key] ?? null;
   if (kind === "Machine") return places.workers[key] ?? null;
   if (kind === "Container") return places.workers[key.split("/")[0]]?.things?.[key] ?? null;

@@ -27,9 +27,11 @@ export class Dock {
     this.shown = "";
     this.terminal = this.editor = null;
     this.line = "";
-    /** The step's file while the editor holds it: {name, draftKey}. */
+    /** The step's file while the editor holds it: {name, draftKey, original}. */
     this.file = null;
     this.labId = "";
+    /** Whether the dock closes if the picture needs its room. */
+    this.mayYield = false;
     addEventListener("pagehide", () => this.keepDraft());
   }
 
@@ -47,15 +49,20 @@ export class Dock {
   /** Open or close the dock for the lesson's position. */
   async follow() {
     const { run } = this.page;
-    // On a phone, an explanation that highlights something needs the room for the picture.
-    const needsRoom = this.page.isPhone && run.told.phase === "after" && run.light.length > 0;
-    const wish = run.told.done || needsRoom ? null : wantedBy(run);
+    const wish = run.told.done ? null : wantedBy(run);
+    this.mayYield = run.told.phase === "after";
     if (this.labId !== run.told.lab.id) this.opened?.restart();
     this.labId = run.told.lab.id;
     this.file = null;
     this.show(wish?.name ?? "");
     if (wish?.name === "terminal" && (this.offered || this.line)) this.put(this.offered);
     if (wish?.name === "editor") await this.openFile(wish.file);
+  }
+
+  /** Close the dock, unless the learner has opened it again. */
+  makeRoom() {
+    if (this.mayYield && this.shown) this.show("");
+    this.mayYield = false;
   }
 
   /** Whether the step's own terminal or file is open. */
@@ -82,8 +89,16 @@ export class Dock {
     if (!editor || inLab === null) return;
     editor.fill(name, storage.getItem(draftKey) ?? (inLab ? inLab.text : told.files[name] ?? manifest), Boolean(inLab), null);
     if (inLab) editor.saved = inLab.text;
-    this.file = { name, draftKey };
+    this.file = { name, draftKey, original: inLab?.text };
     await editor.showLine(phase.line);
+  }
+
+  /** Record a save of a file that the lesson asks the learner to edit. */
+  saved(file, text) {
+    const { page, sheet } = this;
+    if (!page.run.lesson.steps.some((step) => step.do?.control === `editor ${file}`)) return;
+    page.savedUnchanged = sheet.isFile && text === this.file?.original;
+    page.act("saved", { file, text });
   }
 
   /** Keep unsaved edits across a reload. */
@@ -125,6 +140,7 @@ export class Dock {
 
   /** Open the terminal and run a line in it. */
   async enter(line) {
+    if (line === this.line) this.line = "";
     this.show("terminal");
     (await this.openTerminal())?.enterOutside(line);
     if (matchMedia("(hover: hover)").matches) this.focus();
@@ -208,7 +224,7 @@ export class Dock {
     return {
       mayCommand: true,
       wraps: true,
-      saved: (file, text) => page.run.lesson.steps.some((step) => step.do?.control === `editor ${file}`) && page.act("saved", { file, text }),
+      saved: (file, text) => this.saved(file, text),
       ask: (question) => page.lab.ask(question),
       order: (body) => this.order(body),
       say,
@@ -232,7 +248,7 @@ export class Dock {
   }
 }
 
-/** Draw the way back to a task's editor or terminal, after the learner has closed it. */
+/** Draw the way back to a step's editor or terminal, after it was closed. */
 export function reopenButton({ run, dock }) {
   return !dock.showsWanted && h("button", { type: "button", class: "offer", onclick: () => dock.reopen() },
     wantedBy(run).file ? t("Open the file again") : t("Open the terminal again"));

@@ -28,7 +28,7 @@ function incidentTitles({ hints, recap }) {
     : [t("You found the cause and fixed it."), recap.title];
 }
 
-function nextSteps({ lesson: { next, source }, told: { keep } }) {
+function nextSteps({ lesson: { next, source }, told: { keep }, token }) {
   const main = (href, label) => h("a", { class: "main", href }, label);
   const other = (href, label, props) => h("a", { class: "ending-other", href, ...props }, label);
   if (keep) return [other(keep.download, t("Download your files"), { download: "" }), main(keep.lab, t("Open your lab"))];
@@ -36,6 +36,9 @@ function nextSteps({ lesson: { next, source }, told: { keep } }) {
   if (!next) return [other("/learned", t("What you’ve learned")), main("/", t("Go to the course"))];
   return [
     h("p", null, h("small", null, t("Up next · {m} min", { m: next.minutes })), next.sentence),
-    main(next.href, t("Next: {title}", { title: next.title })),
+    // The footer says what the next lesson's cover would, so this starts it directly.
+    h("form", { method: "post", action: next.start },
+      h("input", { type: "hidden", name: "csrfmiddlewaretoken", value: token }),
+      h("button", { class: "main", name: "resume", value: "1" }, t("Next: {title}", { title: next.title }))),
   ];
 }

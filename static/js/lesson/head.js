@@ -10,7 +10,7 @@ export function head(page) {
   return [
     h("a", { class: "up", href: "/", "aria-label": t("Course") }, chevron()),
     h("h1", null, run.lesson.title),
-    h("span", { class: "num clock", "aria-hidden": true }, clock(lab.store.now())),
+    h("span", { class: "num clock", "aria-hidden": true }, h("small", null, t("Lab time")), clock(lab.store.now())),
     h("ol", { class: "steps", "aria-label": t("Steps") }, run.lesson.steps.map((step, index) => {
       const isHere = !run.told.done && index === number - 1;
       const isVisited = run.told.visited.includes(step.id);

@@ -2,6 +2,7 @@
 
 import { h } from "preact";
 import { t } from "../words.js";
+import { reveal } from "./parts.js";
 import { pressed, written } from "./texts.js";
 
 /** How long the lesson gets to solve or skip something before the learner can try again. */
@@ -73,15 +74,13 @@ function generalHint({ run, isDoing }) {
   return t("There’s nothing to do here but watch. To get to the result faster, press Skip.");
 }
 
-const reveal = (element) => element?.scrollIntoView({ block: "nearest" });
-
 const card = (title, content, next) => h("div", { class: "clue", key: title, ref: reveal },
   h("div", { role: "status" }, h("b", null, title), content), next);
 
-/** After going back, offer the way past a task or a wait that the learner has already completed. */
+/** After going back, offer the way past a task or a wait that the learner has already completed, unless they chose to redo it. */
 export function solvedCard(page) {
   const { told } = page.run;
-  return told.solved && !told.stop && h("div", { class: "solved" },
+  return told.solved && !told.stop && page.resetStep !== told.step && h("div", { class: "solved" },
     h("span", null, t("You’ve already done this step.")),
     h("button", { type: "button", class: "less", onclick: () => page.act("pass") }, t("Continue")));
 }

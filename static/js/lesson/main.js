@@ -11,11 +11,11 @@ import { drawBanner } from "./banner.js";
 import { commandsOf } from "./chips.js";
 import { column } from "./column.js";
 import { Dock } from "./dock.js";
-import { evidence } from "./evidence.js";
 import { foot } from "./foot.js";
 import { head } from "./head.js";
 import { helpBar, hintsSeen } from "./help.js";
 import { startKeys } from "./keys.js";
+import { reveal } from "./parts.js";
 import { Run } from "./run.js";
 import { hasMoreBelow } from "./scrolling.js";
 import { Selection } from "./selection.js";
@@ -56,7 +56,10 @@ const page = {
   hint: 0,
   /** When the learner last asked the lesson to solve or skip something. */
   helpedAt: -Infinity,
-  evidence: () => evidence(page),
+  /** The step that the learner has chosen to do again. */
+  resetStep: "",
+  /** Whether the task's file was saved without any change. */
+  savedUnchanged: false,
   dock: null,
   stage: null,
   selection: null,
@@ -97,6 +100,7 @@ const page = {
     return (this.isDoing && !run.phase.terminal) || (run.told.phase === "run" && !run.told.stop);
   },
   async act(what, fields) {
+    if (what === "reset" || what === "back") this.resetStep = what === "reset" ? run.told.step : "";
     const answered = run.act(what, fields);
     draw();
     const told = await answered;
@@ -109,6 +113,7 @@ const page = {
     if (!run.told.answered) this.chosen = letter;
     // At once: the next key may be for the button that this brings.
     draw();
+    if (this.isPhone) reveal($("column").querySelector(".main"));
   },
   showHint(n) {
     Object.assign(this, { hint: n, isAside: false });
@@ -218,6 +223,7 @@ function draw() {
   page.dock.draw();
   document.body.classList.toggle("put-aside", page.isAside);
   document.body.classList.toggle("menu-open", page.isMenuOpen);
+  if (page.isPhone && page.stage.isCramped && !page.isAside && !store.selection) page.dock.makeRoom();
   drawBanner($("banner"), page);
   if (isNew) focusSentence();
   else if (!held.isConnected && document.activeElement === document.body) handOn();
@@ -230,7 +236,7 @@ function begin() {
   const { told, place } = run;
   // After going back, a question shows the learner's answer.
   const chosen = told.wrong ? "" : told.answers[place]?.choice ?? "";
-  Object.assign(page, { chosen, failed: "", hint: told.solved || told.stop ? 0 : hintsSeen(run), isAside: false, isMenuOpen: false });
+  Object.assign(page, { chosen, failed: "", savedUnchanged: false, hint: told.solved || told.stop ? 0 : hintsSeen(run), isAside: false, isMenuOpen: false });
   $("column").scrollTo(0, 0);
   page.lab.store.selection = null;
   const moment = run.told.wrong ? run.told.marks?.[run.phase.replay] : undefined;
@@ -253,8 +259,9 @@ function focusSentence() {
   const isFirst = !shown;
   shown = page.moment;
   const said = $("column").querySelector(".sentence");
-  if ($("dock").contains(document.activeElement)) $("told").textContent = said?.textContent ?? "";
-  else if (!isFirst) said?.focus({ preventScroll: false });
+  const isTyping = $("dock").contains(document.activeElement);
+  $("told").textContent = isTyping ? said?.textContent ?? "" : "";
+  if (!isTyping && !isFirst) said?.focus({ preventScroll: false });
 }
 
 /** A menu closes with whatever is chosen, in it or beside it. */

@@ -6,11 +6,12 @@ import { isShort, splitAt } from "./sentences.js";
 import { written } from "./texts.js";
 
 /** The main button of the page: there is one at most. */
-export function onward(page, label, press, props = {}) {
-  return h("button", { type: "button", class: "main", onclick: press, ...props }, label);
-}
+export const mainButton = (label, onclick) => h("button", { type: "button", class: "main", onclick }, label);
 
-export const goOn = (page) => onward(page, t("Continue"), () => page.act("next"));
+export const goOn = (page, label = t("Continue")) => mainButton(label, () => page.act("next"));
+
+/** Scroll an element into view when it appears. Use it as a `ref`. */
+export const reveal = (element) => element?.scrollIntoView({ block: "nearest" });
 
 /** The sentence that takes the focus when a new place begins: it is read out, and Tab leads on from it. */
 export const sentence = (content, props = {}) => h("h2", { class: "sentence", tabindex: -1, ...props }, content);

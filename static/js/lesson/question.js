@@ -2,8 +2,9 @@
 
 import { h } from "preact";
 import { t } from "../words.js";
-import { goOn, onward, paragraphs } from "./parts.js";
-import { UNKNOWN } from "./sentences.js";
+import { evidence } from "./evidence.js";
+import { goOn, mainButton, paragraphs } from "./parts.js";
+import { UNKNOWN, isShort } from "./sentences.js";
 import { written } from "./texts.js";
 import { withoutTerms } from "./underlines.js";
 import { verdict, verdictCard } from "./verdict.js";
@@ -16,24 +17,24 @@ export function question(page) {
   const { run, chosen } = page;
   const { told } = run;
   const asked = told.phase === "recall" && told.recall ? told.recall : run.phase;
-  const kicker = told.phase === "recall" && h("p", { class: `kicker ${asked.picture ? "pictured" : ""}` }, asked.from?.number ? t("From lesson {n}", { n: asked.from.number }) : t("From an earlier lesson"));
-  if (asked.verdict) return [kicker, verdict(asked.verdict), paragraphs(page, asked.after, "first", asked), goOn(page)];
+  const kicker = told.phase === "recall" && h("p", { class: `kicker ${asked.picture ? "pictured" : ""}` }, asked.from?.number ? t("Quick review of lesson {n}", { n: asked.from.number }) : t("From an earlier lesson"));
+  if (asked.verdict) return [kicker, verdict(asked.verdict), paragraphs(page, asked.after, "first", asked), goOn(page, t("Continue to this lesson"))];
   const answers = [...asked.answers, [UNKNOWN, [["text", t("I don’t know")]]]];
-  const isShort = asked.answers.every(([, text]) => text.reduce((sum, [, said]) => sum + said.length, 0) <= SHORT);
+  const areShort = asked.answers.every(([, text]) => text.reduce((sum, [, said]) => sum + said.length, 0) <= SHORT);
   return [
     kicker,
     asked.context?.length > 0 && background(page, asked),
     told.wrong ? again(page) : paragraphs(page, asked.text, "last", asked),
-    told.wrong && told.phase === "see" && page.evidence(),
-    h("div", { class: `answers ${isShort ? "short" : ""}`, role: "radiogroup", "aria-label": t("Answers") },
+    told.wrong && told.phase === "see" && evidence(page),
+    h("div", { class: `answers ${areShort ? "short" : ""}`, role: "radiogroup", "aria-label": t("Answers") },
       answers.map(([letter, text]) => answer(page, letter, text, chosen === letter))),
     decide(page),
   ];
 }
 
-/** The text that introduced a missed prediction. On a phone it starts closed, to leave room for the picture. */
-function background(page, { context, values, step }) {
-  return h("details", { class: "background", open: !page.isPhone },
+/** The text that introduced a missed prediction. It starts closed on a phone, and if the question is long enough to set the scene. */
+function background(page, { context, text: [first], values, step }) {
+  return h("details", { class: "background", open: !page.isPhone && isShort(first) },
     h("summary", null, t("Background")), context.map((text) => h("p", null, withoutTerms(written(text, values, step)))));
 }
 
@@ -62,7 +63,7 @@ function decide(page) {
   if (run.told.answered) return goOn(page);
   if (!chosen) return h("button", { type: "button", class: "main off", "aria-disabled": "true" }, t("Choose an answer"));
   const give = (sure) => () => page.act("answer", { choice: chosen, sure });
-  if (run.told.phase !== "predict" || chosen === UNKNOWN) return onward(page, run.told.phase === "predict" ? t("Continue") : t("Submit"), give(null));
+  if (run.told.phase !== "predict" || chosen === UNKNOWN) return mainButton(run.told.phase === "predict" ? t("Continue") : t("Submit"), give(null));
   return h("div", { class: "main two", role: "group", "aria-label": t("How sure are you?") },
     h("button", { type: "button", onclick: give(true) }, t("I’m sure")),
     h("button", { type: "button", onclick: give(false) }, t("Just guessing")));

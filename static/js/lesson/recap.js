@@ -30,7 +30,7 @@ export function sections({ predictions, commands, terms, links, values }) {
     commands.length > 0 && [t("Commands you used"), h("ul", { class: "recap-commands" }, commands.map((line) => h("li", null, command(line))))],
     terms.length + links.length > 0 && [t("Related terms"), [
       h("ul", { class: "recap-terms" }, terms.map((text) => h("li", null, written(text, values)))),
-      h("p", { class: "recap-links" }, links.map(({ title, href }) => h("a", { href, target: "_blank", rel: "noopener" }, title))),
+      links.length > 0 && h("p", { class: "recap-links" }, h("b", null, t("Official documentation")), links.map(({ title, href }) => h("a", { href, target: "_blank", rel: "noopener" }, title))),
     ]],
   ].filter(Boolean);
 }

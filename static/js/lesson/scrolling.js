@@ -24,6 +24,8 @@ export class Scrolling {
   constructor(cue) {
     this.cue = cue;
     this.moment = this.layout = "";
+    /** How tall the subjects are together. */
+    this.subjectHeight = 0;
   }
 
   /**
@@ -41,7 +43,7 @@ export class Scrolling {
     const subject = { top: Math.min(...boxes.map((box) => box.top)), bottom: Math.max(...boxes.map((box) => box.bottom)) };
     const layout = [moment, width, height, Math.round((subject.top - room.top + scroller.scrollTop) / MORE_PX), boxes.length].join(" ");
     if (layout !== this.layout && boxes.length) scroller.scrollBy(0, distanceTo(subject, room));
-    Object.assign(this, { moment, layout });
+    Object.assign(this, { moment, layout, subjectHeight: boxes.length ? subject.bottom - subject.top : 0 });
     const scroll = () => scroller.scrollBy({ top: 0.7 * scroller.clientHeight, behavior: matchMedia("(prefers-reduced-motion: reduce)").matches ? "auto" : "smooth" });
     render(hasMoreBelow(scroller) && h("button", { type: "button", onclick: scroll }, t("More below"), h("span", { "aria-hidden": true }, " ↓")), this.cue);
   }

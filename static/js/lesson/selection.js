@@ -21,6 +21,17 @@ export class Selection {
     this.origin = null;
     this.wantsFocus = false;
     this.drawn = null;
+    this.menu = { selection: null, isWanted: false };
+  }
+
+  /** Whether the selection gets a menu instead of the inspector. In a lesson's task, a node that was off only needs its power switch. */
+  get hasMenu() {
+    const { free, hasSwitch, lab: { store, store: { selection } } } = this.page;
+    if (selection !== this.menu.selection) {
+      const isOff = selection?.kind === "Node" && store.table("machine")[selection.key]?.power === "off";
+      this.menu = { selection, isWanted: MENU_KINDS.includes(selection?.kind) || (isOff && free && !hasSwitch) };
+    }
+    return this.menu.isWanted;
   }
 
   select(kind, key, byKey = false) {
@@ -33,7 +44,7 @@ export class Selection {
   draw(now) {
     const { page, panel } = this;
     const { selection } = page.lab.store;
-    const hasPanel = selection && page.mayInspect && !MENU_KINDS.includes(selection.kind);
+    const hasPanel = selection && page.mayInspect && !this.hasMenu;
     const module = hasPanel && this.module();
     const content = module && module.drawInspector(page, now);
     if (module && !content) this.select(null);

@@ -80,6 +80,11 @@ export class Stage {
     render(control(page), $("control"));
   }
 
+  /** Whether the picture is too short to show everything that's highlighted at once. */
+  get isCramped() {
+    return this.scrolling.moment === this.page.moment && this.scrolling.subjectHeight > this.place.clientHeight;
+  }
+
   /** Return the elements to keep in view: the selected object, or else the highlighted ones. */
   subjects(selection, lit) {
     const find = (selector) => [...(this.page.apps ?? this.scene).querySelectorAll(selector)];

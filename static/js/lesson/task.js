@@ -2,7 +2,7 @@
 
 import { h } from "preact";
 import { t } from "../words.js";
-import { onward, paragraphs } from "./parts.js";
+import { mainButton, paragraphs, reveal } from "./parts.js";
 import { chips, commandsOf } from "./chips.js";
 import { isControlBelowText, underThumb } from "./control.js";
 import { reopenButton, runButton } from "./dock.js";
@@ -17,12 +17,18 @@ export function task(page) {
     paragraphs(page, run.phase.text),
     meanwhile(page),
     page.free && h("p", { class: "more" }, t("Select anything in the diagram to see what you can do with it.")),
-    chips(page, commandsOf(run).filter((line) => !page.isLooking || line !== page.dock.offered)),
+    chips(page, commandsBelowText(page)),
     h("div", { class: "nearly", role: "status" }, run.told.retry ? retry(page) : near(page)),
     h("div", { class: `thumb ${isControlBelowText(page) ? "needed" : ""}` }, underThumb(page) || runButton(page)),
     reopenButton(page),
     hintCard(page),
   ];
+}
+
+/** Return the commands to offer. A prefilled one comes first, except on a phone, where its Run button is right below. */
+function commandsBelowText({ run, dock, isLooking, isPhone }) {
+  const others = commandsOf(run).filter((line) => !isLooking || line !== dock.offered);
+  return isLooking && !isPhone ? [dock.offered, ...others] : others;
 }
 
 /** While a line is at work, the words of the run that follows say what it does. */
@@ -37,13 +43,15 @@ function near(page) {
   const now = watch?.now ?? {};
   const slip = failed && Object.entries(run.phase.slips ?? {}).find(([, pattern]) => new RegExp(`^(?:${pattern})`).test(failed));
   const name = slip ? slip[0] : Object.keys(run.phase.near ?? {}).find((each) => each in now);
-  if (!name) return null;
+  if (!name) return page.savedUnchanged && nearMiss("unchanged", t("The file hasn’t changed yet. Edit it, and then save it again."));
   const values = { [run.told.step]: { ...run.told.values[run.told.step], ...now[name] } };
-  return h("p", { class: "near" }, run.phase.near[name].flatMap((text) => written(text, values, run.told.step)));
+  return nearMiss(name, run.phase.near[name].flatMap((text) => written(text, values, run.told.step)));
 }
+
+const nearMiss = (key, content) => h("p", { class: "near", key, ref: reveal }, content);
 
 /** The goal is out of reach: the step can begin anew. */
 function retry(page) {
-  const said = near(page) ?? h("p", { class: "near" }, t("You can’t reach the goal from here. Try the step again."));
-  return [said, onward(page, t("Try again"), () => page.act("reset"))];
+  const said = near(page) || nearMiss("retry", t("You can’t reach the goal from here. Try the step again."));
+  return [said, mainButton(t("Try again"), () => page.act("reset"))];
 }

@@ -28,13 +28,34 @@ export function verdictCard(result, title, ...content) {
   return h("div", { class: `verdict-card ${result}`, role: "alert" }, h("b", { class: "verdict-title" }, mark(result, true), title), withoutTerms(content));
 }
 
-/** Draw the verdicts that are due at the learner's position. */
-export const verdicts = (told) => told.verdicts.map((each) => verdict(each, told.values));
+/** Draw the verdicts that are due. An observation's takes a single line if a prediction's box follows it. */
+export function verdicts({ verdicts: all, values, step }) {
+  const hasSeveral = all.length > 1;
+  return all.map((each) => (hasSeveral && each.phase === "see"
+    ? confirmation(each)
+    : verdict(each, values, each.phase === "predict" && (hasSeveral || each.step !== step))));
+}
 
-export function verdict({ step, phase, result, mine, right, said }, values = {}) {
+function confirmation({ mine }) {
+  return h("p", { class: "verdict-line", role: "status" }, mark("correct", true),
+    h("span", null, h("b", null, t("Correct")), mine && [": ", withoutTerms(written(mine))]));
+}
+
+function titleOf({ phase, result }, isEarlier) {
+  if (result === "untested") return t("Your run went differently");
+  if (isEarlier) return { correct: t("Your earlier guess was right"), wrong: t("Your earlier guess was off"), unsure: t("Back to the earlier question") }[result];
+  if (result === "unsure") return phase === "predict" ? t("Here’s what happened") : t("Here’s the answer");
+  return label(result);
+}
+
+/** Draw a verdict's box. If the learner has done something else since answering, it `isEarlier` and repeats the question. */
+export function verdict({ step, phase, result, question, mine, right, said }, values = {}, isEarlier = false) {
   const draw = (text) => written(text, values, step);
-  const title = { unsure: phase === "predict" ? t("Here’s what happened") : t("Here’s the answer"), untested: t("Your run went differently") }[result] ?? label(result);
-  const yours = mine && h("span", { class: "verdict-mine" }, phase === "predict" ? t("You predicted") : t("Your answer"), ": ", draw(mine));
+  const title = titleOf({ phase, result }, isEarlier);
+  const yours = [
+    isEarlier && h("p", { class: "verdict-question" }, draw(questionOf(question))),
+    mine && h("span", { class: "verdict-mine" }, phase === "predict" ? t("You predicted") : t("Your answer"), ": ", draw(mine)),
+  ];
   if (result === "untested") return verdictCard(result, title, yours, h("p", null, t("That’s fine. This prediction doesn’t count.")));
   const showsAnswer = result === "unsure" || (result === "wrong" && !said);
   return verdictCard(result, title, yours,
@@ -53,5 +74,6 @@ export function questionOf(text) {
 export function score(all) {
   const tested = all.filter(({ result }) => result !== "untested");
   const n = tested.filter(({ result }) => result === "correct").length;
-  return tested.length ? t("Correct predictions: {n} of {of}", { n, of: tested.length }) : "";
+  if (!tested.length) return "";
+  return n ? t("Correct predictions: {n} of {of}", { n, of: tested.length }) : t("Predictions to review: {n}", { n: tested.length });
 }

@@ -3,7 +3,7 @@
 import { h } from "preact";
 import { between, span, t } from "../words.js";
 import { hintCard, solvedCard } from "./help.js";
-import { goOn, onward, paragraphs, sentence } from "./parts.js";
+import { goOn, mainButton, paragraphs, sentence } from "./parts.js";
 import { splitAt } from "./sentences.js";
 import { written } from "./texts.js";
 
@@ -22,7 +22,7 @@ function progress(page) {
   if (run.told.stop === "late") return late(page);
   if (run.told.stop) return [yourWords(page), stopped(page), run.told.stop in run.phase.ways && tryAgain(page), goOn(page)];
   if (run.phase.asks && !run.told.asked && !run.asking) {
-    return [yourWords(page), onward(page, t("Run it"), () => page.act("next"))];
+    return [yourWords(page), goOn(page, t("Run it"))];
   }
   return [yourWords(page), wait(page), past(page)];
 }
@@ -31,9 +31,9 @@ function progress(page) {
 const tryAgain = (page) => h("button", { type: "button", class: "offer", onclick: () => page.act("reset") }, t("Try again"));
 
 /** What the learner said stays in sight until it is answered by what happens. */
-export function yourWords({ run }) {
+function yourWords({ run }) {
   const said = run.said();
-  return said?.text && h("p", { class: "yours" }, t("You predicted"), h("b", null, written(said.text)));
+  return said?.text && !run.told.verdicts.length && h("p", { class: "yours" }, t("You predicted"), h("b", null, written(said.text)));
 }
 
 /** The clock stopped here: how long after the beginning, and why this moment matters. */
@@ -66,7 +66,8 @@ function reasonOf({ key, params }) {
 
 /** What to look for where the lesson says nothing of its own: what was predicted, or what changes. */
 function toWatch({ run }) {
-  return run.said()?.text ? t("Watch the diagram to see if you were right.") : t("Watch what changes in the diagram.");
+  if (run.said()?.text) return t("Watch the diagram to see if you were right.");
+  return run.step.do?.terminal ? t("Watch the terminal and the diagram.") : t("Watch what changes in the diagram.");
 }
 
 function wait(page) {
@@ -79,15 +80,16 @@ function wait(page) {
   // A number is shown for what the run ends with, not for one of several things that happen meanwhile.
   const due = end ? { due: end, since: end - page.run.phase.for } : page.run.phase.from && reason && awaited;
   const [own] = page.run.phase.waiting ?? [];
-  const goesOn = t("The lab is running and will pause automatically.");
-  if (!due || due.due <= now) return sentence(own ? written(own) : reason || (end ? goesOn : toWatch(page)), { class: "sentence watching" });
+  if (!due || due.due <= now) return sentence(own ? written(own) : reason || toWatch(page), { class: "sentence watching" });
   const left = between(now, due.due);
   const share = Math.max(0, Math.min(1, (now - due.since) / (due.due - due.since)));
   // A long wait of the lab alone is told as the learner's own: nobody is to think of half an hour.
-  const isShown = !due.reason && speed > FAST && due.due - due.since >= LONG_MS;
+  const isLong = due.due - due.since >= LONG_MS;
+  const isShown = !due.reason && speed > FAST && isLong;
   return h("div", { class: "wait" },
-    h("h2", { class: "sentence small", tabindex: -1 }, own ? written(own) : due.reason ? reason : goesOn),
-    h("p", { class: "big num", role: "timer" }, span(isShown ? left / speed : left), " ", h("small", null, t("left"))),
+    h("h2", { class: "sentence small", tabindex: -1 }, own ? written(own) : due.reason ? reason : toWatch(page)),
+    // Counting down a few seconds would look like a time limit.
+    (due.reason || isLong) && h("p", { class: "big num", role: "timer" }, span(isShown ? left / speed : left), " ", h("small", null, t("left"))),
     h("i", { class: "meter", "aria-hidden": true }, h("u", { style: `width:${(share * 100).toFixed(1)}%` })),
     due.reason && h("p", { class: "more" }, speed > FAST ? t("A real cluster takes this long too. The lab is just fast-forwarding.") : t("A real cluster takes this long too.")),
     isShown && h("p", { class: "more" }, t("Fast-forwarding through the remaining {span} of lab time.", { span: span(left) })));
@@ -105,5 +107,5 @@ function past(page) {
 
 /** It took longer than the lesson thought: no learner has to wait for ever. */
 function late(page) {
-  return [paragraphs(page, page.run.phase.late), onward(page, t("Try again"), () => page.act("reset"))];
+  return [paragraphs(page, page.run.phase.late), mainButton(t("Try again"), () => page.act("reset"))];
 }
