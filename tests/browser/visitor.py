@@ -54,7 +54,7 @@ class Visitor:
     def _on_console(self, message: ConsoleMessage) -> None:
         text = message.text
         if message.type == "error" and "WebSocket" not in text and "net::ERR" not in text:
-            self.errors.append(f"console: {text}")
+            self.errors.append(f"console: {text} ({message.location['url']})")
 
     # --- opening labs
 

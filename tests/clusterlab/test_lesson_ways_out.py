@@ -118,3 +118,14 @@ def test_commands_and_files_are_kept_within_limits(monkeypatch: pytest.MonkeyPat
 
     assert Run.objects.get().commands == ["kubectl get pods", "kubectl get svc"]
     assert (learner.state["files"], statuses) == ({"tickets.yaml": "kind: Service"}, {409})
+
+
+def test_the_next_lesson_button_keeps_progress_in_that_lesson() -> None:
+    learner = Learner()
+    learner.begin()
+    learner.act("next")
+
+    learner.client.post(f"{learner.lesson}/start", {"resume": "1"})
+
+    learner.look()
+    assert learner.state["at"] != "friday/say"

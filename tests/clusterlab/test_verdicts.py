@@ -67,11 +67,11 @@ def test_a_correct_observation_gets_a_verdict() -> None:
     ]
 
 
-def test_a_missed_prediction_is_not_shown_below_a_correct_observation() -> None:
+def test_a_correct_observation_is_confirmed_before_the_earlier_prediction() -> None:
     run = run_with({"ask": "b"})
     run.answers["ask/see"] = {"choice": "a", "wrong": False}
 
-    assert [each["result"] for _, each in shown(run)] == ["wrong"]
+    assert [each["result"] for _, each in shown(run)] == ["correct", "wrong"]
 
 
 def test_a_prediction_is_not_marked_wrong_if_the_run_went_differently() -> None:
