@@ -154,7 +154,7 @@ steps:
     do:
       control: terminal
       commands:
-        - kubectl get deployments
+        - kubectl scale deployment tickets --replicas=1
         - kubectl scale deployment tickets --replicas=3
         - kubectl scale deployment page --replicas=3
       goal: 'deployment("page").replicas == 3 && deployment("tickets").replicas == 1'

@@ -50,7 +50,7 @@ steps:
         service: [kubectl delete service tickets]
     run:
       until: >-
-        pods("tickets").size() == 1 && pods("tickets").all(p, p.ready && p.age <= seconds("replaced"))
+        pods("tickets").size() == 1 && pods("tickets").all(p, p.ready && p.age >= 12 && p.age <= seconds("replaced"))
         && curl("page", "http://tickets/") != [""]
       limit: 3m
       speed: 2
@@ -81,6 +81,14 @@ steps:
     run: {for: 10s, speed: 1}
     see: {right: a}
     after: {}
+
+  - id: joined
+    figures: ["service pay"]
+    run:
+      until: 'service("pay").endpoints >= 2 && pods("pay").all(p, p.ready && p.age >= 30)'
+      limit: 2m
+      speed: 3
+    after: {light: [service/pay]}
 
   - id: sick
     figures: ["service cart labels nodes"]
@@ -122,7 +130,7 @@ steps:
       beliefs: {a: [49], b: [49]}
     do: {terminal: 'kubectl exec deploy/tickets -- curl -s -H "Connection: close" "http://cart/[1-8]"'}
     see: {right: b}
-    after: {light: [pod/cart]}
+    after: {light: [service/cart]}
 
   - id: kept
     figures: ["service cart replies from=tickets"]
@@ -135,7 +143,7 @@ steps:
       beliefs: {a: [49], b: [49, 57]}
     do: {terminal: 'kubectl exec deploy/tickets -- curl -s "http://cart/[1-8]"'}
     see: {right: a}
-    after: {light: [pod/cart]}
+    after: {}
 
   - id: told
     figures: ["service cart labels"]

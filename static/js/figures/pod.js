@@ -16,7 +16,8 @@ const LEVELS = { ok: "ok", bad: "bad", pend: "warn" };
 export function draw(view, ...words) {
   const options = new Set(words.filter((word) => OPTIONS.includes(word)));
   const pods = words.filter((word) => !options.has(word)).flatMap((name) => podsOfWorkload(view, name));
-  const call = options.has("calls") || options.has("outside") ? latestCall(view.store) : null;
+  const latest = latestCall(view.store);
+  const call = options.has(latest?.sender === "" ? "outside" : "calls") ? latest : null;
   const weights = pods.map(({ specs }) => (options.has("small") ? 1 : specs.length));
   const isOneRow = pods.length <= IN_ONE_ROW_MAX;
   const [from, to] = [call?.sender, call?.receiver].map((key) => pods.findIndex((pod) => key && pod.key === key));
@@ -55,7 +56,7 @@ function heading(view, pod, phase) {
   if (!pod.key) return h("div", { class: "title" }, h("span", { class: "kind" }, t("Pod template")), h("b", null, pod.app));
   return h("div", { class: "heading" },
     thing(view, "Pod", pod.key, { class: "title", names: [] },
-      h("span", { class: "kind", "data-term": "pod" }, "Pod"), h("b", null, pod.app), h("code", null, ownLetters(pod.name)), h("small", null, pod.node)),
+      h("span", { class: "kind", "data-term": "pod" }, t("Pod")), h("b", null, pod.app), h("code", null, ownLetters(pod.name)), h("small", null, pod.node)),
     named(view, ["address"], { class: "title ip" },
       pod.ip && h("span", { class: "kind" }, "IP"),
       pod.ip ? h("code", null, pod.ip) : state(LEVELS[phase] ?? "", phaseWord(phase))));

@@ -105,10 +105,12 @@ function membership(pod, isEndpoint, isSelected, rps) {
 /** Draw the numbers of the terminal's latest requests that a pod served. */
 function replies({ store }, key) {
   const numbers = store.sentRequest?.receivers?.flatMap((each, i) => (each === key ? [i + 1] : [])) ?? [];
-  return numbers.length ? h("span", { class: "replies" }, numbers.map((each) => h("i", null, each))) : state("", t("Endpoint"));
+  if (!numbers.length) return state("", t("Endpoint"));
+  return [h("small", null, t("Request number")), h("span", { class: "replies" }, numbers.map((each) => h("i", null, each)))];
 }
 
 function deployment(view, name) {
-  return `default/Deployment/${name}` in view.store.table("workload") && thing(view, "Deployment", `default/${name}`, { class: "card deployment" },
-    kindLabel("Deployment", t("Deployment")), h("b", null, name));
+  const workload = view.store.table("workload")[`default/Deployment/${name}`];
+  return workload && thing(view, "Deployment", `default/${name}`, { class: "card deployment" },
+    kindLabel("Deployment", t("Deployment")), h("b", null, name), h("small", null, many("{n} pod", "{n} pods", workload.wanted)));
 }
