@@ -306,6 +306,12 @@ def _see_what_came(run: Run, lesson: Lesson, step: Step) -> None:
                 run_labs.fast_forward(run)
         elif name != RETRY:
             run.stop = name
+            seen = [
+                each
+                for each in lesson.structure.steps
+                if each.predict and each.predict.stop == name
+            ]
+            _note_predictions(run, seen, came[name]["read"])
             return
 
 
@@ -331,14 +337,19 @@ def _note(run: Run, lesson: Lesson, step: Step, read: dict[str, Any]) -> None:
     run.ways = {id: each for id, each in run.ways.items() if id != step.id}
     if way:
         run.ways = {**run.ways, step.id: way}
-    for each in lesson.structure.steps:
+    _note_predictions(run, lesson.structure.steps, read)
+    if step.see is not None and step.see.outcomes:
+        came = scenes.true_answer(read, f"{step.id}/see", list(step.see.outcomes))
+        run.outcomes = {**run.outcomes, f"{step.id}/see": came}
+
+
+def _note_predictions(run: Run, steps: list[Step], read: dict[str, Any]) -> None:
+    """Record the outcome of each of these steps' predictions that the lab's readings decide."""
+    for each in steps:
         if each.predict is not None and f"{each.id}={each.predict.right}" in read:
             came = scenes.true_answer(read, each.id, list(each.predict.outcomes))
             run.outcomes = {**run.outcomes, each.id: came}
             missed_questions.record_outcome(run, each, came)
-    if step.see is not None and step.see.outcomes:
-        came = scenes.true_answer(read, f"{step.id}/see", list(step.see.outcomes))
-        run.outcomes = {**run.outcomes, f"{step.id}/see": came}
 
 
 def extract_values(step: Step, read: dict[str, Any]) -> dict[str, Any]:

@@ -123,6 +123,8 @@ class Prediction(Record):
     """Answer to what is true if it came so; exactly one is."""
     decided: str = ""
     """The step at whose end the engine can tell; empty: this one."""
+    stop: str = ""
+    """A stop of that step at which the outcome can already be seen. The verdict appears there."""
     beliefs: dict[str, list[int]] = {}
     """Answer to the misconceptions behind it; for authors."""
     times: dict[str, Span] = {}

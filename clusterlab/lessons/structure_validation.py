@@ -202,6 +202,11 @@ def _question(written: YamlReader, structure: Structure, place: int) -> None:
                 f"one that has do or run. {suggest_name(decided, later)}"
             )
             written.wrong(text, *path, "predict", "decided")
+        elif step.predict.stop and (decider := structure.step(decided)):
+            stops = [stop.id for stop in decider.run.stops] if decider.run else []
+            if step.predict.stop not in stops:
+                text = f'stop must name a stop in "{decided}". {suggest_name(step.predict.stop, stops)}'
+                written.wrong(text, *path, "predict", "stop")
     if step.see is not None:
         if bool(step.see.right) == bool(step.see.outcomes):
             written.wrong("see needs either right or outcomes. Set exactly one.", *path, "see")

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from clusterlab.lessons.figures.catalog import shown_by
+from clusterlab.lessons.figures.catalog import mistyped_options, shown_by
 from clusterlab.lessons.figures.figure import app_names, machine_names, service_names
 from clusterlab.lessons.loader import Lesson
 from clusterlab.lessons.problems import Problem, suggest_name
@@ -45,6 +45,11 @@ class PictureCheck:
         shown = shown_in(lesson.structure, step, tables)
         where = f'The picture at "{"/".join(filter(None, (step.id, phase, stop)))}"'
         line = lesson.lines.get(("steps", lesson.structure.steps.index(step), phase), 1)
+        for text in mistyped_options(lesson.structure.view_of(step).figures, _objects(tables)):
+            place = ("steps", lesson.structure.steps.index(step), "figures")
+            self._report(
+                lesson.file, lesson.lines.get(place) or lesson.lines.get(("figures",), 1), text
+            )
         for name in highlights(step, phase, stop):
             if name not in shown:
                 text = f'{where} does not show "{name}", which the step points at. Add it to the picture.'

@@ -3,12 +3,11 @@ number: 5
 minutes: 9
 picture: nobody-decides
 lab: {scenario: default}
-figures: [control-plane paths web pay, workers small web pay]
+figures: [control-plane paths api web pay, workers small web pay]
 earned: [pod, service, worker, control-plane, deployment, queue, phase-pend, taint]
 links:
   - concepts/overview/components
   - concepts/architecture
-  - concepts/scheduling-eviction/taint-and-toleration
   - tasks/debug/debug-cluster
 
 steps:
@@ -18,6 +17,7 @@ steps:
     recall: {right: b, about: who-decides-who-works/fourth/after}
 
   - id: off
+    figures: [control-plane paths web pay, workers small web pay]
     predict:
       right: a
       outcomes:
@@ -48,10 +48,11 @@ steps:
         c: 'deployment("web").replicas == 6'
       beliefs: {a: [15], b: [11]}
     do: {terminal: kubectl scale deployment web --replicas=8}
-    run: {for: 5s, speed: 1}
-    after: {light: [control-plane]}
+    run: {for: 5s, speed: 2}
+    after: {light: [api-server]}
 
   - id: broken
+    figures: [control-plane paths web pay, workers small kubelets web pay]
     predict:
       right: b
       outcomes:
@@ -70,9 +71,10 @@ steps:
           # The kubelet has noticed the crash by then, and hasn't restarted the container yet.
           holds: 300ms
           light: [worker-2, pod/pay]
-    after: {light: [worker-2, pod/pay]}
+    after: {light: [kubelet]}
 
   - id: told
+    figures: [control-plane paths api web pay, workers small kubelets web pay]
     debrief: [off, wish, broken]
     rule: {about: off/after}
 
@@ -80,7 +82,12 @@ steps:
     do:
       control: any
       speed: 2
-      commands: [kubectl scale deployment web --replicas=8]
+      commands:
+        - power-on cp-1
+        - power-on cp-2
+        - power-on cp-3
+        - power-on worker-2
+        - kubectl scale deployment web --replicas=8
       goal: 'writes() && deployment("web").replicas == 8 && machine("worker-2").on'
       near:
         starting: '!writes() && machines("control-plane").filter(m, m.on || m.booting).size() > 1'
@@ -113,6 +120,7 @@ steps:
   - id: spare
     start: first
     figures: [control-plane taints, workers small web]
+    say: {}
     predict:
       right: b
       outcomes:

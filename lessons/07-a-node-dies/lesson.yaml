@@ -21,11 +21,17 @@ steps:
     predict:
       right: b
       decided: wait
+      stop: given-up
+      # At the stop, the new pods exist but haven't started yet.
       outcomes:
-        a: 'pods("report").exists(p, p.running) && pods("pay").exists(p, p.running)'
-        b: '!pods("report").exists(p, p.running) && pods("pay").exists(p, p.running)'
-        c: '!pods("pay").exists(p, p.running) && pods("cart").filter(p, p.running).size() == 4'
-        d: '!pods("pay").exists(p, p.running) && pods("cart").filter(p, p.running).size() < 4'
+        a: 'pods("report").exists(p, p.running)'
+        b: '!pods("report").exists(p, p.running) && pods("pay").exists(p, p.running || p.node != "worker-3")'
+        c: >-
+          !pods("pay").exists(p, p.running || p.node != "worker-3")
+          && pods("cart").filter(p, p.node != "worker-3").size() == 4
+        d: >-
+          !pods("pay").exists(p, p.running || p.node != "worker-3")
+          && pods("cart").filter(p, p.node != "worker-3").size() < 4
       beliefs: {a: [27, 42], d: [7, 29]}
     do:
       control: power worker-3
@@ -82,6 +88,8 @@ steps:
           light: [worker-3, service/pay]
         - id: given-up
           when: 'pods("pay").exists(p, p.node != "worker-3" && p.node != "")'
+          # The other three pods are replaced a moment later.
+          holds: 2s
           light: [pod/pay, new-pods]
       ways:
         returned: 'machine("worker-3").on'
@@ -89,9 +97,6 @@ steps:
       values:
         took: 'seconds("plug")'
         lost: 'failed("pay", "plug")'
-        where: >-
-          (pods("web") + pods("cart") + pods("pay"))
-          .filter(p, p.age < seconds("plug")).map(p, p.node)
     see: {right: d, replay: given-up}
 
   - id: told

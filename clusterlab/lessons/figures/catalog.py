@@ -1,6 +1,7 @@
 """The available figures, and the syntax of a row of figures."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator
+from difflib import get_close_matches
 from functools import cache
 from importlib import import_module
 
@@ -52,6 +53,16 @@ def check_row(row: str) -> Iterator[str]:
             if word not in figure.options:
                 hint = suggest_name(word, figure.options) if figure.options else "Remove it."
                 yield f'The {name} figure has no option "{word}". {hint}'
+
+
+def mistyped_options(rows: Iterable[str], objects: Container[str]) -> Iterator[str]:
+    """Yield a message for each argument that names none of a lab's objects, but looks like an option."""
+    for name, arguments in (figure for row in rows for figure in parse_row(row)):
+        figure = get_figure(name)
+        for word in arguments[len(figure.required) :]:
+            close = get_close_matches(word, figure.options, n=1, cutoff=0.75)
+            if close and word not in figure.options and word not in objects:
+                yield f'The {name} figure has no option "{word}". Did you mean "{close[0]}"?'
 
 
 def shown_by(rows: Iterable[str], tables: Tables) -> set[str]:

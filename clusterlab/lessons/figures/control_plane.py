@@ -2,6 +2,7 @@
 
 - `small`: one slim card, for steps about something else.
 - `paths`: customers' requests and kubectl's changes, side by side. Put `workers` in the next row.
+- `api`: the API server, with `small` or `paths`.
 - `taints`: each node's free CPU, its taints and the pods on it.
 - `count`: how many nodes can vote, against the quorum.
 - `votes`: the latest kubectl command, and which nodes voted for it.
@@ -18,13 +19,15 @@ from collections.abc import Iterator, Sequence
 from clusterlab.lessons.figures.figure import Figure, machine_names
 from simulation.projection.deltas import Tables
 
-OPTIONS = ("small", "paths", "taints", "count", "votes", "election", "buildings", "sizes")
+OPTIONS = ("small", "paths", "api", "taints", "count", "votes", "election", "buildings", "sizes")
 
 
 def _shows(tables: Tables, words: Sequence[str]) -> Iterator[str]:
     yield from ("control-plane", *machine_names(tables, "control-plane"))
     if "paths" in words:
         yield "users"
+    if "api" in words and {"small", "paths"} & set(words):
+        yield "api-server"
     for app in (word for word in words if word not in OPTIONS):
         yield f"service/{app}"
         if "paths" not in words:

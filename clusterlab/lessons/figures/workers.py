@@ -5,6 +5,7 @@ exist yet keeps a place for it. In a large cluster, each worker is a square, and
 
 - `small` draws each pod as one line, without its name suffix.
 - `pods-only` hides the workers around the pods.
+- `kubelets` adds each worker's kubelet while explanations are shown. `kubelet` highlights any that restarted a container.
 """
 
 import re
@@ -13,7 +14,7 @@ from collections.abc import Sequence
 from clusterlab.lessons.figures.figure import Figure, app_names, machine_names
 from simulation.projection.deltas import Tables
 
-OPTIONS = ("small", "pods-only")
+OPTIONS = ("small", "pods-only", "kubelets")
 WORKER = re.compile(r"worker-\d+")
 
 
@@ -24,7 +25,8 @@ def _shows(tables: Tables, words: Sequence[str]) -> list[str]:
     apps = [word for word in words if word not in (*OPTIONS, *named)]
     pods = [f"pod/{name}" for name in apps or app_names(tables)]
     workers = [] if "pods-only" in words else [*machine_names(tables, "worker"), *named]
-    return [*workers, *pods, "new-pods", "queue"]
+    kubelets = ["kubelet"] if "kubelets" in words else []
+    return [*workers, *pods, *kubelets, "new-pods", "queue"]
 
 
 FIGURE = Figure(_shows, options=OPTIONS, takes_names=True)

@@ -9,7 +9,7 @@ import { changeCard, sizes, tally } from "./control-plane-votes.js";
 import { named, podsOf, state, thing } from "./parts.js";
 import { podBlock } from "./workers-parts.js";
 
-const OPTIONS = ["small", "paths", "taints", "count", "votes", "election", "buildings", "sizes"];
+const OPTIONS = ["small", "paths", "api", "taints", "count", "votes", "election", "buildings", "sizes"];
 const ICONS = {
   power: "M12 5v7M8 7.5a6 6 0 1 0 8 0",
   server: "M6 6.5h12v4.5H6zM6 13h12v4.5H6zM8.5 8.75h.1M8.5 15.25h.1",
@@ -20,7 +20,7 @@ const ICONS = {
 export function draw(view, ...words) {
   const options = Object.fromEntries(OPTIONS.map((option) => [option, words.includes(option)]));
   const apps = words.filter((word) => !OPTIONS.includes(word));
-  if (options.paths) return paths(view, apps, smallPlane(view));
+  if (options.paths) return paths(view, apps, smallPlane(view, options));
   const plane = options.small ? smallPlane : options.buildings ? buildings : largePlane;
   return [plane(view, options), options.sizes && sizes(view), apps.map((app) => appCard(view, app))];
 }
@@ -47,8 +47,15 @@ function planeCard(view, size, showsLeader, ...content) {
 
 const powerWord = ({ power }) => ({ on: "", booting: t("Booting") })[power] ?? t("Off");
 
-function smallPlane(view) {
-  return planeCard(view, "slim", false, h("div", { class: "cp-nodes" }, nodesOf(view.store).map((name) => {
+function apiServer(view) {
+  const machines = nodesOf(view.store).map((name) => view.store.table("machine")[name]);
+  const isRunning = machines.some(({ power, stopped }) => power === "on" && !stopped.includes("kube-apiserver"));
+  return named(view, ["api-server"], { class: "program" },
+    h("b", null, t("API server")), isRunning ? state("ok", t("running")) : state("bad", t("stopped")));
+}
+
+function smallPlane(view, options) {
+  return planeCard(view, "slim", false, options.api && apiServer(view), h("div", { class: "cp-nodes" }, nodesOf(view.store).map((name) => {
     const word = powerWord(view.store.table("machine")[name]);
     return thing(view, "Node", name, { class: `card cp-node ${word ? "off" : ""}` }, h("b", null, name), word && h("small", null, word));
   })));

@@ -22,6 +22,8 @@ export function statusOf(store, name) {
   if (!node) return { real, recorded: real ? null : ["", t("not registered")] };
   // A node that reports this status itself has usually just joined.
   if (node.ready !== "True") return { real, recorded: [node.ready === "False" ? "warn" : "bad", "NotReady", "notready"] };
+  // Without a control plane, nobody can read the recorded status.
+  if (fault && quorumOf(store).all > 0 && !quorumOf(store).has) return { real, recorded: null };
   return { real, recorded: fault ? ["warn", t("listed as Ready"), "silent"] : ["ok", "Ready"] };
 }
 
@@ -58,7 +60,7 @@ export function sparePlace(view, name) {
 
 export function lookOf(store, pod) {
   // Without a control plane, no status is reported, so a pod shows what it's really doing.
-  if (!quorumOf(store).has && !pod.ghost && pod.ready) return pod.reality === "running" ? "ok" : "bad";
+  if (!quorumOf(store).has && pod.ready) return pod.reality === "running" ? "ok" : "bad";
   // An evicted pod keeps running on a node that never got the message.
   return pod.orphan ? "orphan" : phaseOf(pod);
 }

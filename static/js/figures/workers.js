@@ -6,7 +6,8 @@ import { many, number, t } from "../words.js";
 import { named, podsOf, state } from "./parts.js";
 import { isWaiting, isWorker, missingWorkers, podBlock, sparePlace, statusOf, workerCard } from "./workers-parts.js";
 
-const OPTIONS = ["small", "pods-only"];
+const OPTIONS = ["small", "pods-only", "kubelets"];
+const CRASHES = ["container-killed", "container-crashes"];
 
 export function draw(view, ...words) {
   const { store } = view;
@@ -21,8 +22,20 @@ export function draw(view, ...words) {
       h("div", { class: "title" }, h("b", null, t("Pending")), state("warn", t("no node yet"))),
       h("div", { class: "slots" }, waiting.map((key) => podBlock(view, key)))),
     workers.map((name) => workerCard(view, name,
+      options.includes("kubelets") && view.explains && kubelet(view, name, shown),
       h("div", { class: "slots" }, slotsOn(store, name, shown).map((key) => (key ? podBlock(view, key) : h("i")))))),
     missing.map((name) => sparePlace(view, name)));
+}
+
+/** Draw a worker's kubelet. Restart counts are only reported through the control plane, so it goes by the lab's events. */
+function kubelet(view, node, shown) {
+  const { power, stopped } = view.store.table("machine")[node];
+  const crashed = Object.values(view.store.table("story")).filter(({ reason }) => CRASHES.includes(reason.key)).map(({ subject }) => subject);
+  const restarted = shown.filter((key) => crashed.includes(`Pod/${key}`)).map((key) => view.store.table("pod")[key])
+    .find((pod) => pod.node === node && pod.reality === "running");
+  const status = power !== "on" || stopped.includes("kubelet") ? state("bad", t("stopped"))
+    : restarted ? state("ok", t("restarted {name}", { name: restarted.app })) : state("", t("running"));
+  return named(view, restarted ? ["kubelet"] : [], { class: "program" }, h("b", null, "kubelet"), status);
 }
 
 /** Draw a square for each worker, in a fixed number of columns, and a card for each worker that is named. */
