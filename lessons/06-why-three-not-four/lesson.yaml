@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 6
-minutes: 11
+minutes: 12
 picture: three-not-four
 lab: {scenario: default, control_plane: 4}
 figures: [control-plane count]
@@ -103,7 +103,7 @@ steps:
     figures: [control-plane count sizes]
     explanations: always
     do:
-      control: any
+      control: add-control-plane
       goal: 'machines("control-plane").size() >= 5'
       near:
         worker: 'machines("worker").size() > 4'
@@ -121,6 +121,16 @@ steps:
         && machines("control-plane").all(m, m.stopped.size() == 0)
       limit: 5m
       speed: 12
+    after: {}
+
+  - id: two-down
+    figures: [control-plane votes sizes]
+    explanations: always
+    run:
+      acts: [power-off cp-4, power-off cp-5, sleep 3 && kubectl scale deployment web --replicas=7]
+      until: 'deployment("web").replicas == 7'
+      limit: 1m
+      speed: 1
     after: {}
 
   - id: island

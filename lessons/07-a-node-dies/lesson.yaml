@@ -85,6 +85,8 @@ steps:
       stops:
         - id: not-ready
           when: 'node("worker-3").status == "NotReady"'
+          # It takes a moment for requests to stop going to the node's pods.
+          holds: 2s
           light: [worker-3, service/pay]
         - id: given-up
           when: 'pods("pay").exists(p, p.node != "worker-3" && p.node != "")'

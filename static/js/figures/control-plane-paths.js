@@ -6,7 +6,8 @@ import { quorumOf } from "../state/quorum.js";
 import { number, t } from "../words.js";
 import { changeOf } from "./control-plane-state.js";
 import { changeCard } from "./control-plane-votes.js";
-import { link, podTile, podsOf, state, thing } from "./parts.js";
+import { link, podsOf, state, thing } from "./parts.js";
+import { podBlock } from "./workers-parts.js";
 
 function service(view, app) {
   const { level, text } = healthOf(demandOf(view.store)[`default/${app}`]);
@@ -15,7 +16,8 @@ function service(view, app) {
 
 /** Draw an app's traffic and its pods. */
 export const appCard = (view, app) =>
-  h("div", { class: "card app-card", key: app }, service(view, app), h("div", { class: "pods" }, podsOf(view, [app]).map((key) => podTile(view, key))));
+  h("div", { class: "card app-card", key: app }, service(view, app),
+    h("div", { class: "worker-list small" }, h("div", { class: "slots" }, podsOf(view, [app]).map((key) => podBlock(view, key)))));
 
 /** Draw two columns that both lead down to the workers: one for requests, and one for changes. */
 export function paths(view, apps, plane) {

@@ -18,13 +18,14 @@ export function draw(view, ...words) {
   return [
     named(view, ["heartbeats", "control-plane"], { class: "card" },
       h("small", { class: "kind" }, t("Heartbeats that reach the control plane")),
-      h("div", { class: "lines" }, names.map((name) => line(view, name))),
+      h("div", { class: "lines" }, names.map((name) => line(view, name, Boolean(chosen)))),
       chosen && names.length > 0 && timers(view, chosen)),
     apps.length > 0 && replacement(view, apps),
   ];
 }
 
-function line({ store, now }, name) {
+/** Next to the timers, a line doesn't count its silence, so that only one clock is running. */
+function line({ store, now }, name, hasTimers) {
   const node = store.table("node")[name];
   const beats = beatsOf(node, store.settings, now, WINDOW_MS);
   const x = (at) => Math.max(0, WIDTH - ((now - at) / WINDOW_MS) * WIDTH);
@@ -36,28 +37,28 @@ function line({ store, now }, name) {
     h("svg", { viewBox: `0 0 ${WIDTH} 22`, preserveAspectRatio: "none", "aria-hidden": true },
       h("path", { d: `M0 15${spikes}H${end}` }), isSilent && h("path", { class: "flat", d: `M${end} 15H${WIDTH}` })),
     isSilent
-      ? state("bad", t("silent for {span}", { span: span(between(node.heartbeat, now)) }), "silent")
+      ? state("bad", hasTimers ? t("no heartbeat") : t("silent for {span}", { span: span(between(node.heartbeat, now)) }), "silent")
       : state("ok", beats.length ? t("{span} ago", { span: span(between(beats.at(-1), now)) }) : ""),
   ];
 }
 
 /** The second timer stays a question mark until it starts, because its length is worth predicting. */
 function timers(view, name) {
-  const { grace_s: grace, toleration_s: toleration } = view.store.settings;
+  const tolerationMs = view.store.settings.toleration_s * 1000;
   const [detection, eviction] = timersOf(view.store, name, view.now);
   const left = (timer) => ({ span: span(timer.leftMs) });
   return named(view, ["timers"], { class: "timers" },
-    timer(detection, t("1. Wait for a heartbeat"), t("grace period: at least {span}", { span: span(grace * 1000) }),
+    timer(detection, t("1. Wait for a heartbeat"), t("in case it’s just a glitch"),
       { idle: t("Ready"), running: t("NotReady in {span}", left(detection)), done: t("Marked NotReady") }),
     eviction.stage === "idle"
       ? h("div", { class: "timer unknown" }, t("2. Then what?"))
-      : timer(eviction, t("2. Wait for the node"), t("toleration: {span}", { span: lasting(toleration * 1000) }),
-        { running: t("Eviction in {span}", left(eviction)), done: t("Pods evicted") }));
+      : timer(eviction, t("2. Wait for the node"), t("for up to {span}", { span: lasting(tolerationMs) }),
+        { running: t("Gives up in {span}", left(eviction)), done: t("Pods evicted") }));
 }
 
-function timer({ stage, share }, title, setting, words) {
+function timer({ stage, share }, title, note, words) {
   return h("div", { class: `timer ${stage}` },
-    h("b", null, title), h("small", null, setting),
+    h("b", null, title), h("small", null, note),
     h("i", { "aria-hidden": true }, h("u", { style: `width:${(share * 100).toFixed(1)}%` })),
     state({ idle: "ok", running: "warn", done: "bad" }[stage], words[stage]));
 }
@@ -70,7 +71,9 @@ function replacement(view, apps) {
   const row = (title, pod, status) => h("tr", null, h("th", { scope: "row" }, title),
     [pod.name.replace(/-[a-z0-9]+-(?=[a-z0-9]{5}$)/, "-…-"), pod.ip, pod.node].map((text) => h("td", null, h("code", null, text))),
     h("td", null, status));
-  return h("div", { class: "card" }, h("table", null, h("tbody", null,
-    row(t("Old pod"), old, old.reality === "running" ? state("warn", t("running")) : state("", t("stopped"))),
-    row(t("New pod"), fresh, fresh.ready ? state("ok", t("running")) : state("", t("starting"))))));
+  return h("div", { class: "card" }, h("table", null,
+    h("thead", null, h("tr", null, h("td"), [t("Name"), t("IP address"), t("Node")].map((text) => h("th", { scope: "col", class: "kind" }, text)), h("td"))),
+    h("tbody", null,
+      row(t("Old pod"), old, old.reality === "running" ? state("warn", t("running")) : state("", t("stopped"))),
+      row(t("New pod"), fresh, fresh.ready ? state("ok", t("running")) : state("", t("starting"))))));
 }
