@@ -220,6 +220,7 @@ class Playthrough:
             for id in [id for id in ahead if id in came]:
                 ahead.remove(id)
                 self.visit(stage.lab, step, "run", id)
+                self._decide(step, came[id].read, id)
         for place, stop in enumerate(run.stops):
             if stop.id not in came:
                 text = f'The lab never reaches the stop "{stop.id}". Check its when condition.'
@@ -257,13 +258,13 @@ class Playthrough:
         mine = self.read.setdefault(step.id, {})
         mine.update({name: value for name, value in read.items() if value is not None})
 
-    def _decide(self, step: Step, read: dict[str, Any]) -> None:
-        """Exactly one answer comes true, and it is the right one."""
+    def _decide(self, step: Step, read: dict[str, Any], stop: str = "") -> None:
+        """Check that only the right answer is true, at the end of a step and at a prediction's stop."""
         for each in self.lesson.structure.steps:
             asked = each.predict
             if asked is None or (asked.decided or each.id) != step.id:
                 continue
-            if f"{each.id}={asked.right}" not in read:
+            if f"{each.id}={asked.right}" not in read or stop not in ("", asked.stop):
                 continue
             self.decided.add(each.id)
             true = [letter for letter in asked.outcomes if read.get(f"{each.id}={letter}") is True]
@@ -274,7 +275,7 @@ class Playthrough:
                     "Fix right or outcomes."
                 )
                 self._wrong(text, *self._path(each, "predict", "outcomes"))
-            else:
+            elif not stop:
                 self._tell(each, f"answer {asked.right} comes true")
 
     def _value(self, step: Step, name: str) -> str:

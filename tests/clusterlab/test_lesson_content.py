@@ -93,7 +93,7 @@ def test_all_mistakes_are_told_at_once_with_their_lines(copied: Path) -> None:
         ("en.md", "## again", "## other-evening", 'The step "again" has no text'),
         (
             "ko.md",
-            "- 노드에서 파드를 제거하는 일: 축출(eviction)\n",
+            "- **축출(eviction)**: 노드에서 파드를 제거하는 일\n",
             "",
             'rule/terms" is 3 here, but 4 in',
         ),

@@ -41,6 +41,14 @@ def test_only_objects_that_no_figure_shows_are_reported(tmp_path):
     assert '"pay"' in app
 
 
+def test_a_mistyped_option_is_not_taken_for_an_app(tmp_path):
+    (problem,) = picture_problems(write_lesson(tmp_path, "control-plane vots web"))
+
+    assert problem.endswith(
+        ':4: The control-plane figure has no option "vots". Did you mean "votes"?'
+    )
+
+
 def test_a_rule_must_refer_to_a_picture_that_exists(tmp_path):
     (problem,) = picture_problems(write_lesson(tmp_path, "traffic", about="look/sya"))
 

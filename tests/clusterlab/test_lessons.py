@@ -90,7 +90,7 @@ def test_a_lesson_that_does_not_do_what_it_says_is_found(
     ("file", "old", "new", "said"),
     [
         ("lesson.yaml", ".cut'", ".cutt'", "Invalid expression at 'cutt'"),
-        ("en.md", "### say\n", "### say\n" + "word " * 56, "Shorten it to 55"),
+        ("en.md", "### rule\n", "### rule\n" + "word " * 56, "Shorten it to 55"),
         (
             "en.md",
             "\n- b. Four",

@@ -106,3 +106,12 @@ def test_the_scorecard_includes_a_prediction_that_was_never_tested() -> None:
         ("ask", "correct"),
         ("wait", "untested"),
     ]
+
+
+def test_a_verdict_appears_only_at_the_stop_that_shows_the_outcome() -> None:
+    run = run_with({"plug": "a"}, step="wait", phase="run", stop="given-up")
+
+    (verdict,) = verdicts.current_verdicts(run, all_lessons()[LESSON], "en")
+
+    assert (verdict["step"], verdict["result"]) == ("plug", "wrong")
+    assert shown(run_with({"plug": "a"}, marks={"given-up": 350_000})) == []
