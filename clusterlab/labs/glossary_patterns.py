@@ -36,6 +36,7 @@ TERM_PATTERNS: dict[str, dict[str, str]] = {
     "heartbeat": {"en": r"heartbeats?", "ko": r"하트비트"},
     "image": {"en": r"images?", "ko": r"이미지"},
     "ingress": {"en": r"Ingress(?:es)?", "ko": r"인그레스"},
+    "ingress-controller": {"en": r"ingress controllers?", "ko": r"인그레스 컨트롤러"},
     "kernel": {"en": r"kernels?", "ko": r"커널"},
     "kubelet": {"en": r"kubelets?", "ko": r"kubelet"},
     "label": {"en": r"labels?", "ko": r"레이블"},

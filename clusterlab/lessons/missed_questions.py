@@ -1,8 +1,10 @@
 """Missed predictions, which later lessons ask again.
 
 People learn the most from correcting confident errors, so predictions that the learner was sure of come first.
+A question that is missed again waits until the others have had their turn.
 """
 
+from collections import Counter
 from typing import Any
 
 from clusterlab.lessons.models import Run
@@ -28,8 +30,10 @@ def choose_question(run: Run, lesson: Lesson) -> dict[str, str]:
     if not any(step.recall for step in lesson.structure.steps):
         return {}
     known = all_lessons()
-    found: list[tuple[bool, Any, str, str]] = []
-    for other in Run.objects.filter(person=run.person).exclude(lesson=run.lesson):
+    others = list(Run.objects.filter(person=run.person).exclude(lesson=run.lesson))
+    asked = Counter((other.recall.get("lesson"), other.recall.get("step")) for other in others)
+    found: list[tuple[int, bool, Any, str, str]] = []
+    for other in others:
         earlier = known.get(other.lesson)
         # An incident belongs to no place of the course: all lessons were before it.
         if earlier is None or (lesson.number and earlier.number >= lesson.number):
@@ -37,10 +41,12 @@ def choose_question(run: Run, lesson: Lesson) -> dict[str, str]:
         for id, sure in other.missed.items():
             step = earlier.structure.step(id)
             if step is not None and step.predict is not None:
-                found.append((not sure, other.changed_at, other.lesson, id))
+                found.append(
+                    (asked[other.lesson, id], not sure, other.changed_at, other.lesson, id)
+                )
     if not found:
         return {}
-    _, _, name, id = min(found)
+    *_, name, id = min(found)
     return {"lesson": name, "step": id}
 
 

@@ -2,7 +2,7 @@
 
 import { h } from "preact";
 import { later } from "../later.js";
-import { t, withWords } from "../words.js";
+import { many, t, withWords } from "../words.js";
 import { debrief } from "./debrief.js";
 import { reopenButton } from "./dock.js";
 import { goOn, paragraphs, sentence } from "./parts.js";
@@ -58,14 +58,15 @@ function spoken(page) {
 
 /** The one rule of the lesson, and the terms to look it up by. */
 function rule(page) {
-  const { phase } = page.run;
+  const { phase, told } = page.run;
+  const stepsLeft = told.of - told.number;
   return [
     h("h2", { class: "kicker" }, t("The rule")),
     h("blockquote", { class: "quote sentence", tabindex: -1 }, phase.text.map((text) => h("p", null, written(text)))),
     phase.terms?.length > 0 && h("section", { class: "lookup" },
       h("h3", null, t("Related terms")),
       h("ul", null, phase.terms.map((text) => h("li", null, written(text))))),
-    goOn(page),
+    goOn(page, stepsLeft ? many("Continue ({n} more step)", "Continue ({n} more steps)", stepsLeft) : undefined),
   ];
 }
 

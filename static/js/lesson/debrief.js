@@ -7,20 +7,22 @@ import { stopwatch } from "./waiting.js";
 import { written } from "./texts.js";
 import { mark, questionOf, score } from "./verdict.js";
 
-/** Draw each prediction as its question and the right answer. The verdicts have already explained them. */
+/** Draw each prediction as its question and the right answer. One that has only just been decided also gets its feedback. */
 export function debrief(page) {
   const { run } = page;
-  const { debrief: all, values } = run.told;
+  const { debrief: all, verdicts, values } = run.told;
+  const isDue = (step) => verdicts.some((each) => each.step === step && each.phase === "predict");
   return [
     sentence(score(all) || t("Your predictions and what happened")),
-    h("ol", { class: "verdicts" }, all.map(({ step, result, question, right }) =>
+    h("ol", { class: "verdicts" }, all.map(({ step, result, question, right, said }) =>
       h("li", { key: step },
         mark(result),
         h("div", null,
           h("p", null, written(questionOf(question), values, step)),
           result === "untested"
             ? h("p", null, t("Not tested in your run"))
-            : h("p", null, result !== "correct" && `${t("Correct answer")}: `, h("b", null, written(right, values, step))))))),
+            : h("p", null, result !== "correct" && `${t("Correct answer")}: `, h("b", null, written(right, values, step))),
+          said && isDue(step) && h("p", null, written(said, values, step)))))),
     all.map(({ step }) => timeBar(run, step)),
     goOn(page),
   ];

@@ -159,7 +159,7 @@ export class Dock {
     this.terminal?.then((terminal) => terminal?.screen.focus());
   }
 
-  /** Begin reading where the answer begins. */
+  /** Scroll to the start of the latest output. */
   showLatest() {
     this.terminal?.then((terminal) => terminal?.screen.showLatest());
   }
@@ -257,5 +257,8 @@ export function reopenButton({ run, dock }) {
 /** The line that stands at the prompt, as the one button of the page; one that is to be changed is read there. */
 export function runButton(page) {
   const { line } = page.dock;
-  return line && h("button", { type: "button", class: "main run", onclick: () => page.dock.run() }, t("Run"), !page.run.phase.draft && [" ", command(line)]);
+  const { draft, commands } = page.run.phase;
+  // Finished commands beside a draft are the easier way, so its button steps back.
+  const look = draft && commands.length ? "secondary" : "";
+  return line && h("button", { type: "button", class: `main run ${look}`, onclick: () => page.dock.run() }, t("Run"), !draft && [" ", command(line)]);
 }

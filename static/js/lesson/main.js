@@ -128,7 +128,8 @@ const page = {
   },
   /** A line was run in the terminal: looking leaves no trace in the lab, so that the page tells of it. */
   ran(line, hasFailed) {
-    this.dock.showLatest();
+    // A table needs its headings. Other output ends with its result.
+    if (/^kubectl (get|top) /.test(line)) this.dock.showLatest();
     this.failed = hasFailed ? line : "";
     if (this.isDoing && run.phase.draft) this.dock.changed(line, hasFailed);
     if (!hasFailed) this.act("ran", { text: line });

@@ -50,7 +50,9 @@ function again(page) {
 }
 
 function answer(page, letter, text, isChosen) {
-  return h("label", { class: `answer ${letter === UNKNOWN ? "unknown" : ""} ${isChosen ? "on" : ""}` },
+  const { told, place } = page.run;
+  const isRejected = told.wrong && letter !== UNKNOWN && told.answers[place].choice === letter;
+  return h("label", { class: `answer ${letter === UNKNOWN ? "unknown" : ""} ${isRejected ? "rejected" : ""} ${isChosen ? "on" : ""}` },
     h("input", { type: "radio", name: "answer", value: letter, checked: isChosen, onchange: () => page.choose(letter) }),
     h("kbd", { "aria-hidden": true }, letter === UNKNOWN ? letter : letter.toUpperCase()),
     // Pressing an answer chooses it, so its terms couldn't show their definitions.

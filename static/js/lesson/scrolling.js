@@ -45,6 +45,6 @@ export class Scrolling {
     if (layout !== this.layout && boxes.length) scroller.scrollBy(0, distanceTo(subject, room));
     Object.assign(this, { moment, layout, subjectHeight: boxes.length ? subject.bottom - subject.top : 0 });
     const scroll = () => scroller.scrollBy({ top: 0.7 * scroller.clientHeight, behavior: matchMedia("(prefers-reduced-motion: reduce)").matches ? "auto" : "smooth" });
-    render(hasMoreBelow(scroller) && h("button", { type: "button", onclick: scroll }, t("More below"), h("span", { "aria-hidden": true }, " ↓")), this.cue);
+    render(hasMoreBelow(scroller) && h("button", { type: "button", "aria-label": t("More below"), onclick: scroll }, h("span", { class: "words" }, t("More below"), " "), "↓"), this.cue);
   }
 }

@@ -20,7 +20,7 @@ export function strip(page, width) {
     bar(page, width),
     store.isPast
       ? h("button", { type: "button", class: "quiet", onclick: () => page.look(null) }, t("Back to now"))
-      : h("span", { class: "pace" }, paceWords(page)),
+      : h("span", { class: "pace", "data-term": store.pace?.paused ? undefined : "speed" }, paceWords(page)),
   ];
 }
 

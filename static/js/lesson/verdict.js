@@ -28,17 +28,19 @@ export function verdictCard(result, title, ...content) {
   return h("div", { class: `verdict-card ${result}`, role: "alert" }, h("b", { class: "verdict-title" }, mark(result, true), title), withoutTerms(content));
 }
 
-/** Draw the verdicts that are due. An observation's takes a single line if a prediction's box follows it. */
-export function verdicts({ verdicts: all, values, step }) {
-  const hasSeveral = all.length > 1;
-  return all.map((each) => (hasSeveral && each.phase === "see"
-    ? confirmation(each)
-    : verdict(each, values, each.phase === "predict" && (hasSeveral || each.step !== step))));
+/** Draw the verdicts that are due. An observation's takes a single line, unless it's alone above its explanation. */
+export function verdicts({ verdicts: all, values, step, phase }) {
+  return all.map((each) => {
+    const isEarlier = all.length > 1 || each.step !== step;
+    if (each.phase === "see") return isEarlier || phase !== "after" ? confirmation(each, phase === "predict") : verdict(each);
+    // The scorecard has a row for each prediction.
+    return phase !== "debrief" && verdict(each, values, isEarlier);
+  });
 }
 
-function confirmation({ mine }) {
+function confirmation({ mine }, isAboveQuestion) {
   return h("p", { class: "verdict-line", role: "status" }, mark("correct", true),
-    h("span", null, h("b", null, t("Correct")), mine && [": ", withoutTerms(written(mine))]));
+    h("span", null, h("b", null, isAboveQuestion ? t("Your last answer was right") : t("Correct")), mine && [": ", withoutTerms(written(mine))]));
 }
 
 function titleOf({ phase, result }, isEarlier) {

@@ -92,7 +92,7 @@ function wait(page) {
     (due.reason || isLong) && h("p", { class: "big num", role: "timer" }, span(isShown ? left / speed : left), " ", h("small", null, t("left"))),
     h("i", { class: "meter", "aria-hidden": true }, h("u", { style: `width:${(share * 100).toFixed(1)}%` })),
     due.reason && h("p", { class: "more" }, speed > FAST ? t("A real cluster takes this long too. The lab is just fast-forwarding.") : t("A real cluster takes this long too.")),
-    isShown && h("p", { class: "more" }, t("Fast-forwarding through the remaining {span} of lab time.", { span: span(left) })));
+    isShown && h("p", { class: "more" }, t("Fast-forwarding through {span} of lab time.", { span: span(due.due - due.since) })));
 }
 
 /** The moments that were stopped at, in their first sentences. */

@@ -172,7 +172,8 @@ class Screen {
   showLatest() {
     this.term.write("", () => {
       const { active } = this.term.buffer;
-      let row = active.length - 1;
+      // The cursor's own row may already hold the next prompt.
+      let row = Math.max(0, active.baseY + active.cursorY - 1);
       while (row > 0 && !BEGINNING.test(active.getLine(row)?.translateToString(true) ?? "")) row -= 1;
       this.term.scrollToLine(row);
     });
