@@ -35,13 +35,24 @@ const LOADERS = {
  * @property {string[]} light the names to highlight
  */
 
+/** The stylesheets that a figure builds on, besides base.css. */
+const SHARED_STYLES = {
+  capacity: ["workers"],
+  "control-plane": ["workers"],
+  ingress: ["browser", "service-parts"],
+  layers: ["servers"],
+  service: ["browser", "service-parts"],
+};
+
+const loadStyles = (name) => ["base", ...(SHARED_STYLES[name] ?? []), name].map((each) => loadStylesheet(`figures/${each}`));
+
 const parse = (rows) => rows.map((row) => row.split("|").map((figure) => figure.trim().split(/\s+/)));
 
 export class Figures {
   /** @param {() => void} changed asks for a redraw */
   constructor(changed) {
     this.modules = Object.fromEntries(Object.entries(LOADERS).map(([name, load]) =>
-      [name, later(async () => (await Promise.all([load(), loadStylesheet("figures/base"), loadStylesheet(`figures/${name}`)]))[0], changed)]));
+      [name, later(async () => (await Promise.all([load(), ...loadStyles(name)]))[0], changed)]));
   }
 
   /** Start loading the figures of some rows, and return whether they have all arrived. */
