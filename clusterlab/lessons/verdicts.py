@@ -34,10 +34,10 @@ def current_verdicts(run: Run, lesson: Lesson, language: str) -> list[Verdict]:
         prediction_verdict(run, lesson, step, language)
         for step in _answered(run, lesson)
         if step.id in run.outcomes
-        and _next_screen(run, lesson, deciding_step(lesson, step)) == here
+        and _is_due(run, lesson, step)
         and not _is_held_for_class(run, lesson, deciding_step(lesson, step))
     ]
-    observations = [
+    observations: list[Verdict] = [
         {
             "step": step.id,
             "phase": "see",
@@ -119,6 +119,15 @@ def _next_screen(run: Run, lesson: Lesson, step: Step) -> tuple[str, str]:
         if phase not in PHASES_WITHOUT_VERDICTS and not is_skipped:
             return each.id, phase
     return "", ""
+
+
+def _is_due(run: Run, lesson: Lesson, step: Step) -> bool:
+    """Return whether a run is where a prediction gets its verdict: at its stop, unless the lab never got there."""
+    assert step.predict is not None
+    stop, decider = step.predict.stop, deciding_step(lesson, step)
+    if stop and (run.step, run.stop) == (decider.id, stop):
+        return True
+    return stop not in run.marks and _next_screen(run, lesson, decider) == (run.step, run.phase)
 
 
 def _is_held_for_class(run: Run, lesson: Lesson, decider: Step) -> bool:
