@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 1
-minutes: 10
+minutes: 11
 picture: container-or-vm
 lab: {scenario: ./two-servers.yaml}
 figures: [servers memory]
@@ -108,15 +108,22 @@ steps:
     after: {light: [server-a]}
 
   - id: kernel
-    figures: [servers memory server-b]
+    start: new
+    lab: {scenario: ./two-systems.yaml}
+    figures: [servers kernel server-b]
+    say: {light: [system]}
     do:
-      terminal: docker -c server-b run --rm alpine uname -r
-    run: {for: 3s, speed: 1}
+      terminal: docker -c server-b exec alpine uname -r
+    run: {for: 1s, speed: 1}
     see: {right: b}
     after: {light: [system]}
 
+  - id: risk
+    figures: [servers kernel server-b]
+    say: {light: [system]}
+
   - id: ends
-    figures: [servers memory server-b]
+    figures: [servers kernel server-b]
     predict:
       right: b
       outcomes:
@@ -125,13 +132,14 @@ steps:
         c: 'container("hello").restarts > 0'
       beliefs: {a: [3]}
     do:
-      terminal: docker -c server-b run --name hello busybox echo Hello
+      terminal: docker -c server-b run --name hello alpine echo Hello
     run:
       for: 10s
       speed: 4
     after: {light: [pod/hello]}
 
   - id: told
+    figures: [servers kernel server-b]
     debrief: [conflict, together, sixth, full, ends]
     rule: {about: full/after}
 

@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 2
-minutes: 11
+minutes: 12
 picture: build-once
 lab: {scenario: ./laptop-and-server.yaml}
 figures: [layers registry server]
@@ -18,7 +18,7 @@ steps:
     recall: {right: b, about: container-or-virtual-machine/sixth/after}
 
   - id: page
-    figures: [layers code]
+    figures: [layers page]
     do:
       control: editor shop.py
       line: <h1>
@@ -32,10 +32,10 @@ steps:
         - [sed -i 's/Shoes for every day/Fresh bread/' shop.py]
       half:
         broken: [sed -i 's/PAGE = """/PAGE = /' shop.py]
-    after: {light: [code]}
+    after: {light: [page]}
 
   - id: build
-    figures: [layers dockerfile image]
+    figures: [layers dockerfile image later]
     predict:
       right: c
       outcomes:
@@ -91,16 +91,16 @@ steps:
         d: 'work("server/pull").layers == 0'
     run:
       acts:
-        - sed -i 's|return |return "<mark>Open until 6</mark>" + |' shop.py
-        - docker build -q -t shop.local/shop:2 .
-        - docker push -q shop.local/shop:2
+        # One line, so that each command waits for the one before it.
+        - >-
+          sed -i 's|return |return "<mark>Open until 6</mark>" + |' shop.py
+          && docker build -q -t shop.local/shop:2 . && docker push -q shop.local/shop:2
       until: 'work("laptop/push").image.contains("shop:2") && work("laptop/push").done'
       limit: 1m
       speed: 0.25
     after: {light: [registry]}
 
   - id: fetch
-    figures: [layers registry server, "browser http://server:8081/ later"]
     do:
       terminal: docker -c server run -d --name shop2 -p 8081:8080 shop.local/shop:2
       speed: 0.25
@@ -122,9 +122,9 @@ steps:
       beliefs: {a: [5]}
     run:
       acts:
-        - sed -i 's/until 6/until 9/' shop.py
-        - docker build -q -t shop.local/shop:2 .
-        - docker push -q shop.local/shop:2
+        - >-
+          sed -i 's/until 6/until 9/' shop.py
+          && docker build -q -t shop.local/shop:2 . && docker push -q shop.local/shop:2
       for: 1m
       speed: 12
       stops:
@@ -135,6 +135,18 @@ steps:
             && work("laptop/push").done
           light: [registry]
     after: {light: [registry]}
+
+  - id: update
+    figures: ["browser http://server:8081/", layers registry server]
+    do:
+      terminal: >-
+        docker -c server rm -f shop2
+        && docker -c server run -q -d --pull always --name shop2 -p 8081:8080 shop.local/shop:2
+    run:
+      until: 'container("shop2").answer.contains("until 9")'
+      limit: 1m
+      speed: 1
+    after: {light: [browser]}
 
   - id: orders
     figures: [layers server]
@@ -154,10 +166,11 @@ steps:
         b: 'image("server/shop.local/shop:2").layers > 5'
         c: 'container("shop3").files.size() == 0 && image("server/shop.local/shop:2").layers <= 5'
       beliefs: {a: [4], b: [2]}
+    do:
+      terminal: >-
+        docker -c server rm -f shop2
+        && docker -c server run -d --name shop3 -p 8081:8080 shop.local/shop:2
     run:
-      acts:
-        - docker -c server rm -f shop2
-        - docker -c server run -d --name shop3 -p 8081:8080 shop.local/shop:2
       until: 'container("shop3").serves'
       limit: 1m
       speed: 1

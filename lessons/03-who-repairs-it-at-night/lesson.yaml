@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 3
-minutes: 12
+minutes: 13
 picture: who-repairs
 lab: {scenario: ./three-servers.yaml}
 figures: [servers users]
@@ -91,8 +91,9 @@ steps:
           .map(c, "docker -c " + c.server + " rm -f " + c.name)
       solution:
         # An earlier attempt may have taken the container name.
-        - docker -c server-b rm -f web $(docker -c server-b ps -aq)
-        - docker -c server-b run -d --name web -p 8080:8080 --restart always shop.local/web:1.4
+        - >-
+          docker -c server-b rm -f web $(docker -c server-b ps -aq);
+          docker -c server-b run -d --name web -p 8080:8080 --restart always shop.local/web:1.4
       also:
         - [docker -c server-c run -d -p 8080:8080 shop.local/web:1.4]
         # The third hint must work after an attempt that took the name.
@@ -122,9 +123,14 @@ steps:
       speed: 8
     after: {light: [serving]}
 
-  - id: script
+  - id: grown
     start: new
     lab: {scenario: ./deploy-script.yaml}
+    figures: [servers]
+    do: {terminal: cat deploy.sh}
+    after: {}
+
+  - id: script
     figures: [servers]
     do:
       terminal: sh deploy.sh
@@ -148,40 +154,11 @@ steps:
       speed: 100
     after: {light: [server-b]}
 
-  - id: told
-    figures: [servers]
-    debrief: [crash, night, morning, weeks]
-    rule: {about: night/after}
-
-  - id: room
-    start: new
-    figures: [servers memory]
-    predict:
-      right: c
-      outcomes:
-        a: 'containers("server-b").size() > 0 || containers("server-c").size() > 0'
-        b: 'containers("server-a").exists(c, c.status == "created")'
-        c: >-
-          containers("server-a").exists(c, c.oom)
-          && containers("server-b").size() + containers("server-c").size() == 0
-      beliefs: {a: [12]}
-    run:
-      acts:
-        - docker run -q -d --name catalog-1 shop.local/catalog
-        - docker run -q -d --name catalog-2 shop.local/catalog
-        - docker run -q -d --name catalog-3 shop.local/catalog
-        - docker run -q -d --name catalog-4 shop.local/catalog
-      until: 'containers("server-a").filter(c, c.oom).size() == 2'
-      limit: 30s
-      speed: 0.25
-    after: {light: [server-a]}
-    simplified: {}
-
   - id: kubernetes
     start: new
     lab: {adds: ./same-night.yaml}
-    figures: [traffic plain web, workers web]
-    say: {light: [pod/web]}
+    figures: [servers users web]
+    say: {light: [control-plane]}
     predict:
       right: b
       outcomes:
@@ -208,3 +185,34 @@ steps:
           light: [worker-1]
       values: {lost: 'failed("web", "kubernetes")'}
     after: {light: [new-pods]}
+
+  - id: told
+    figures: [servers users web]
+    debrief: [crash, night, morning, weeks, kubernetes]
+    rule: {about: night/after}
+
+  - id: room
+    start: new
+    figures: [servers memory]
+    predict:
+      right: c
+      outcomes:
+        a: 'containers("server-b").size() > 0 || containers("server-c").size() > 0'
+        b: 'containers("server-a").exists(c, c.status == "created")'
+        c: >-
+          containers("server-a").exists(c, c.oom)
+          && containers("server-b").size() + containers("server-c").size() == 0
+      beliefs: {a: [12]}
+    run:
+      acts:
+        - docker run -q -d --name catalog-1 shop.local/catalog
+        - docker run -q -d --name catalog-2 shop.local/catalog
+        - docker run -q -d --name catalog-3 shop.local/catalog
+        - docker run -q -d --name catalog-4 shop.local/catalog
+      until: >-
+        containers("server-a").filter(c, c.oom).size() == 2
+        && containers("server-a").all(c, c.oom || c.serves)
+      limit: 30s
+      speed: 0.25
+    after: {light: [server-a]}
+    simplified: {}

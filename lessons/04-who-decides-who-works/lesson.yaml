@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 4
-minutes: 10
+minutes: 11
 picture: who-decides
 lab: {scenario: default, adds: ./search.yaml}
 figures: [capacity]
@@ -20,6 +20,10 @@ steps:
     figures: [traffic plain, workers pods-only]
     say: {light: [pod/web]}
 
+  - id: inside
+    figures: [pod pay]
+    say: {light: [container/pay]}
+
   - id: workers
     figures: [traffic plain, workers]
     say: {light: [worker-1, worker-2, worker-3]}
@@ -30,16 +34,17 @@ steps:
 
   - id: cluster
     figures: [control-plane small, workers small]
-    say: {}
+    say: {light: [control-plane, worker-1, worker-2, worker-3]}
     do: {terminal: kubectl get nodes}
     see: {right: b}
 
   - id: requests
     say: {}
     see: {right: b}
+    after: {light: [worker-2]}
 
   - id: order
-    figures: [capacity search, traffic plain small search]
+    figures: [capacity search]
     predict:
       right: b
       outcomes:
@@ -72,8 +77,8 @@ steps:
     after: {light: [queue]}
 
   - id: scheduler
-    figures: [control-plane small, capacity search]
-    say: {light: [control-plane]}
+    figures: [capacity scheduler search]
+    say: {light: [scheduler]}
 
   - id: fourth
     figures: [capacity search worker-4, traffic plain small search]
@@ -109,14 +114,14 @@ steps:
 
   - id: told
     debrief: [order, fourth]
-    rule: {about: order/after}
+    rule: {about: scheduler/say}
 
   - id: owner
-    figures: [deployment web stored, workers web]
+    figures: [deployment web stored, workers small]
     say: {light: [deployment/web]}
 
   - id: again
-    figures: [workers]
+    figures: [deployment web stored, workers small]
     do:
       control: any
       goal: 'pods("web").exists(p, p.node == "worker-4" && p.ready)'

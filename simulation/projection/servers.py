@@ -7,6 +7,7 @@ from typing import Any
 
 from simulation.containers import dockerfile, engine, published_ports, virtual_machines
 from simulation.containers.docker_container import base_profile_of, exec_context_of
+from simulation.containers.exec_commands import KERNEL
 from simulation.containers.images.profiles import parse_reference
 from simulation.containers.process_model import process_model_of
 from simulation.kube.world import World
@@ -67,6 +68,7 @@ def _server(world: World, machine: Machine, store: EngineState) -> Row:
     return {
         "memory": machine.memory,
         "system": SYSTEM_MEMORY,
+        "kernel": KERNEL,
         "free": max(0, memory.free_bytes(machine)) if machine.is_on else machine.memory,
         "disk": disk.used_bytes(store),
         "running": sum(

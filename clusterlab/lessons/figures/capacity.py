@@ -1,8 +1,10 @@
-"""`capacity [memory] [DEPLOYMENT] [worker-N]`: each worker as a bar, with pods as wide as the CPU that they request.
+"""`capacity [OPTION…] [DEPLOYMENT] [worker-N]`: each worker as a bar, with pods as wide as the CPU that they request.
 
-A pod that fits nowhere is laid over each worker's free space. `memory` measures memory instead of CPU. Naming a
-Deployment keeps a place for its waiting pods and its scale buttons. Naming a worker that doesn't exist yet keeps a
-place for it.
+When explanations are shown, a pod that fits nowhere is laid over each worker's free space. Naming a Deployment keeps
+a place for its waiting pods and its scale buttons. Naming a worker that doesn't exist yet keeps a place for it.
+
+- `memory` measures memory instead of CPU.
+- `scheduler` adds the scheduler above the workers.
 """
 
 from collections.abc import Sequence
@@ -11,12 +13,15 @@ from clusterlab.lessons.figures.figure import Figure, app_names, machine_names
 from clusterlab.lessons.figures.workers import WORKER
 from simulation.projection.deltas import Tables
 
+OPTIONS = ("memory", "scheduler")
+
 
 def _shows(tables: Tables, words: Sequence[str]) -> list[str]:
-    names = [word for word in words if word != "memory"]
+    names = [word for word in words if word not in OPTIONS]
     named = [name if WORKER.fullmatch(name) else f"deployment/{name}" for name in names]
     pods = [f"pod/{name}" for name in app_names(tables)]
-    return [*machine_names(tables, "worker"), *named, *pods, "new-pods", "queue"]
+    scheduler = ["scheduler"] if "scheduler" in words else []
+    return [*machine_names(tables, "worker"), *named, *pods, *scheduler, "new-pods", "queue"]
 
 
-FIGURE = Figure(_shows, options=("memory",), takes_names=True)
+FIGURE = Figure(_shows, options=OPTIONS, takes_names=True)

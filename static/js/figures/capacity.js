@@ -18,14 +18,17 @@ const RESOURCES = {
     amount: (n) => t("{n} GiB", { n }),
   },
 };
+const OPTIONS = ["memory", "scheduler"];
 /** More waiting pods would push the workers out of sight. */
 const WAITING_SHOWN = 2;
+/** On a phone, a pod needs this share of a worker's width to spell out its request. */
+const WIDE_SHARE = 0.4;
 
 export function draw(view, ...words) {
   const { store } = view;
   const resource = words.includes("memory") ? "memory" : "cpu";
   const { unit, caption, amount } = RESOURCES[resource];
-  const app = words.find((word) => word !== "memory" && !isWorker(word));
+  const app = words.find((word) => !OPTIONS.includes(word) && !isWorker(word));
   const { workers } = namesOf(store);
   const waiting = podsOf(view, app ? [app] : []).filter((key) => isWaiting(store.table("pod")[key], view.now));
   const needed = store.table("pod")[waiting[0]]?.[resource] ?? 0;
@@ -34,14 +37,22 @@ export function draw(view, ...words) {
   const scale = {
     resource, needed, units,
     amount: (value) => amount(units(value)),
+    request: (value) => (value < largest * WIDE_SHARE ? String(units(value)) : t("requests {amount}", { amount: amount(units(value)) })),
     width: (value, whole = Math.max(largest, needed)) => `width:${((value / whole) * 100).toFixed(2)}%`,
   };
   return [
+    words.includes("scheduler") && scheduler(view, waiting),
     (app || waiting.length > 0) && queue(view, app, waiting, scale),
     workers.map((name) => worker(view, name, scale)),
     missingWorkers(store, words).map((name) => sparePlace(view, name)),
     h("small", null, caption()),
   ];
+}
+
+function scheduler(view, waiting) {
+  const isStuck = waiting.some((key) => view.store.table("pod")[key].unfit);
+  return named(view, ["scheduler"], { key: "scheduler", class: "card title scheduler" },
+    h("b", null, t("Scheduler")), h("small", null, t("in the control plane")), isStuck && state("warn", t("no worker has room")));
 }
 
 /** A waiting pod ends where the workers end, so that it's easy to compare with their free space. */
@@ -51,7 +62,7 @@ function queue(view, app, waiting, scale) {
   return named(view, ["queue"], { key: "queue", class: `card dashed queue ${waiting.length ? "warn" : ""}` },
     app ? thing(view, "Deployment", `default/${app}`, { class: "title" }, h("b", null, app), status) : status,
     waiting.slice(0, WAITING_SHOWN).map((key) => h("div", { key, class: "track" },
-      podBlock(view, key, { detail: t("requests {amount}", { amount: scale.amount(pods[key][scale.resource]) }), style: scale.width(pods[key][scale.resource]) }))),
+      podBlock(view, key, { detail: scale.request(pods[key][scale.resource]), style: scale.width(pods[key][scale.resource]) }))),
     waiting.length === 0 && h("div", { class: "track" }, h("small", null, t("No pod is waiting."))));
 }
 
@@ -73,6 +84,6 @@ function worker(view, name, scale) {
       h("div", { class: "track bar" },
         system > 0 && h("div", { class: "system", style: width(system, size), title: t("Reserved for Kubernetes itself") }, h("small", null, t("system"))),
         pods.map(([key, pod]) => podBlock(view, key, { detail: String(units(pod[resource])), style: width(pod[resource], size) })),
-        !problem && needed > free && h("u", { class: needed > size ? "too-large" : "", style: width(needed, size) },
+        view.explains && !problem && needed > free && h("u", { class: needed > size ? "too-large" : "", style: width(needed, size) },
           h("i", { style: width(needed - (needed > size ? size : free), needed) })))));
 }

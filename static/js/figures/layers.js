@@ -1,6 +1,7 @@
 // The `layers` figure: an image is built from a Dockerfile, pushed to a registry, and pulled by a server.
 
 import { h } from "preact";
+import { PageFrame } from "../browser/frame.js";
 import { shownLayers, strata } from "../state/layers.js";
 import { number, t } from "../words.js";
 import { named } from "./parts.js";
@@ -12,7 +13,7 @@ const DEFAULT_PARTS = ["dockerfile", "image", "registry", "server"];
 const COLORS = ["l-2", "l-4", "l-0", "l-3", "l-1", "l-5"];
 const REGISTRY_NAMES_MAX = 3;
 const ID_LENGTH = 4;
-const LOCAL_PARTS = { code, dockerfile, image };
+const LOCAL_PARTS = { code, page, dockerfile, image };
 
 const colorAt = (height) => `--lane:var(--${COLORS[height % COLORS.length]})`;
 const megabytes = (bytes) => (bytes < MB ? t("under 1 MB") : t("{n} MB", { n: number(bytes / MB) }));
@@ -27,7 +28,7 @@ export function draw(view, ...words) {
   const local = parts.filter((part) => part in LOCAL_PARTS);
   const [hasRegistry, hasServer] = ["registry", "server"].map((part) => parts.includes(part));
   return h("div", { class: `pipeline ${local.length && hasRegistry && hasServer ? "long" : ""}` },
-    local.length > 0 && builderCard(view, builder, local),
+    local.length > 0 && builderCard(view, builder, local, words.includes("later")),
     local.length > 0 && hasRegistry && arrow(view, t("push"), `${builder}/push`),
     hasRegistry && registryCard(view),
     hasRegistry && hasServer && arrow(view, t("pull"), `${target}/pull`),
@@ -40,22 +41,32 @@ const imagesOn = (store, server) => Object.values(store.table("image")).filter((
 /** Return the layers that a build, a push or a pull has transferred so far. */
 const transferred = (work, states = ["done", "moving"]) => shownLayers((work?.layers ?? []).filter((layer) => states.includes(layer.state)));
 
-function builderCard(view, server, parts) {
+function builderCard(view, server, parts, waitsForBuild) {
   const { store } = view;
   const work = store.table("work")[`${server}/build`];
   const latest = imagesOn(store, server).filter((row) => row.names.length).sort((a, b) => b.created - a.created)[0];
   const built = work && !work.done
     ? { name: t("building…"), layers: transferred(work, ["done", "cached", "exists"]) }
     : latest && { name: latest.names[0], layers: layersOf(store, server, latest.layers) };
-  return serverCard(view, server, "", h("div", { class: "local" }, parts.map((part) => LOCAL_PARTS[part](view, built))));
+  return serverCard(view, server, "", h("div", { class: "local" }, parts.map((part) => LOCAL_PARTS[part](view, built, waitsForBuild && !work))));
+}
+
+const sourceFile = (store) => Object.entries(store.table("file")).find(([, row]) => !row.lines) ?? [];
+
+/** Preview the HTML in the source file's first triple-quoted string. */
+function page(view) {
+  const [name, file] = sourceFile(view.store);
+  return file && named(view, ["page"], { class: "preview" }, h("small", null, t("Preview of {file}", { file: name })),
+    h(PageFrame, { html: file.text.split('"""')[1] ?? "", visit: 0, onOpen: () => {} }));
 }
 
 function code(view) {
-  const [name, file] = Object.entries(view.store.table("file")).find(([, row]) => !row.lines) ?? [];
+  const [name, file] = sourceFile(view.store);
   return file && named(view, ["code"], { class: "file" }, h("b", null, name), h("pre", null, file.text.trim().replace(/\n{3,}/g, "\n\n")));
 }
 
-function dockerfile(view, built) {
+function dockerfile(view, built, isClosed) {
+  if (isClosed) return named(view, ["dockerfile"], { class: "file" }, h("b", null, "Dockerfile"), h("small", null, t("instructions for building the image")));
   const heightOf = ({ text, layer }) => (built?.layers ?? []).findIndex((each) => (text.startsWith("FROM") ? each.base : layer && each.id === layer));
   return named(view, ["dockerfile"], { class: "file" }, h("b", null, "Dockerfile"),
     (view.store.table("file").Dockerfile?.lines ?? []).map((line) => h("code", { style: heightOf(line) < 0 ? "" : colorAt(heightOf(line)) }, line.text)));
@@ -89,19 +100,20 @@ function registryEntry({ name, id, layers }) {
     h("b", null, name.split("/").at(-1)), top && h("small", null, top.label, " ", layerId(top)));
 }
 
-/** Draw a push or a pull, with what the latest one transferred. */
+/** Draw a push or a pull, with what it transferred, until another build, push or pull starts. */
 function arrow(view, verb, key) {
   const work = view.store.table("work")[key];
-  const layers = transferred(work);
+  const isLatest = Object.values(view.store.table("work")).every((other) => other.since <= work?.since);
+  const layers = isLatest ? transferred(work) : [];
   return h("div", { class: `transfer ${work && !work.done ? "active" : ""}` },
-    h("b", null, verb.replace(/\(.*\)/, "")), h("i", { "aria-hidden": true }),
+    h("b", null, verb.replace("(", " (")), h("i", { "aria-hidden": true }),
     layers.length > 0 && h("small", null, layers.length > 1 ? megabytes(layers.reduce((sum, layer) => sum + layer.size, 0)) : layers[0].label));
 }
 
 function targetCard(view, server) {
   const { store } = view;
   const containers = containersOn(store, server).map((row) => ({ container: row, layers: layersOf(store, server, row.layers) }));
-  const unused = imagesOn(store, server).filter((row) => !row.containers).map((row) => ({ layers: layersOf(store, server, row.layers) }));
+  const unused = imagesOn(store, server).filter((row) => row.names.length && !row.containers).map((row) => ({ layers: layersOf(store, server, row.layers) }));
   const { columns, rows } = strata([...containers, ...unused]);
   return serverCard(view, server, t("{n} MB on disk", { n: number(store.table("server")[server].disk / MB) }),
     columns.length

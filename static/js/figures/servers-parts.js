@@ -21,7 +21,7 @@ export function serverCard(view, name, note, ...content) {
   const { power, cut } = view.store.table("machine")[name];
   const problem = { off: state("bad", t("powered off")), booting: state("warn", t("starting")) }[power] ?? (cut && state("bad", t("network cut")));
   return named(view, [name], { key: name, class: `card server ${power === "off" ? "off" : ""}` },
-    thing(view, "Machine", name, { class: "title", names: [] }, h("b", null, name), problem || (note && h("small", null, note))),
+    thing(view, view.store.table("server")[name] ? "Machine" : "Node", name, { class: "title", names: [] }, h("b", null, name), problem || (note && h("small", null, note))),
     content);
 }
 
@@ -31,10 +31,18 @@ const lookOf = (row) => lookOfContainer(row).replace("ghost", "gone");
 /** Draw a container's box, with its status icon and then `content`. `props.look` overrides the status. */
 export function containerBox(view, row, { look = lookOf(row), ...props }, ...content) {
   const label = [row.name, row.image, stateWord(row)].join(", ");
-  return thing(view, "Container", row.key, {
-    title: label, ...props, class: `box ${look} ${props.class ?? ""}`, style: `--ink:var(--${COLOUR[look]});--fill:var(--${COLOUR[look]}-soft);${props.style ?? ""}`,
+  return statusBox(view, "Container", row.key, look, { title: label, ...props }, content);
+}
+
+/** Draw an object as a box in the colors of a status. */
+export function statusBox(view, kind, key, look, props, ...content) {
+  return thing(view, kind, key, {
+    ...props, class: `box ${look} ${props.class ?? ""}`, style: `--ink:var(--${COLOUR[look]});--fill:var(--${COLOUR[look]}-soft);${props.style ?? ""}`,
   }, statusIcon(look), content);
 }
 
 /** Draw a container's state in Docker's words. */
-export const containerState = (row) => h("small", null, row.oom && !row.alive ? t("out of memory") : stateWord(row));
+export function containerState(row) {
+  if (row.oom && !row.alive) return h("small", null, t("out of memory"));
+  return h("small", null, row.alive && row.state === "running" ? t("running") : stateWord(row));
+}
