@@ -100,7 +100,7 @@ steps:
 
   - id: five
     start: first
-    figures: [control-plane count sizes]
+    figures: [control-plane count sizes cp-5]
     explanations: always
     do:
       control: add-control-plane

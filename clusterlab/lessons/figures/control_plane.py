@@ -10,16 +10,20 @@
 - `buildings`: the nodes in two buildings, with the cable between them and a count for each.
 - `sizes`: a table of how many nodes a control plane can lose, up to its current size.
 
+Naming a node that doesn't exist yet, such as `cp-5`, keeps a place for it in the large card.
+
 Any other word names an app. The figure shows its Service's traffic and, without `paths`, its pods. The quorum
 is only marked when explanations are shown.
 """
 
+import re
 from collections.abc import Iterator, Sequence
 
 from clusterlab.lessons.figures.figure import Figure, machine_names
 from simulation.projection.deltas import Tables
 
 OPTIONS = ("small", "paths", "api", "taints", "count", "votes", "election", "buildings", "sizes")
+NODE = re.compile(r"cp-\d+")
 
 
 def _shows(tables: Tables, words: Sequence[str]) -> Iterator[str]:
@@ -28,7 +32,7 @@ def _shows(tables: Tables, words: Sequence[str]) -> Iterator[str]:
         yield "users"
     if "api" in words and {"small", "paths"} & set(words):
         yield "api-server"
-    for app in (word for word in words if word not in OPTIONS):
+    for app in (word for word in words if word not in OPTIONS and not NODE.fullmatch(word)):
         yield f"service/{app}"
         if "paths" not in words:
             yield from (f"pod/{app}", "new-pods")

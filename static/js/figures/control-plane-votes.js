@@ -12,9 +12,10 @@ import { state } from "./parts.js";
 export function tally({ store, explains }, label, voters, isBallot = false) {
   const { all, quorum } = quorumOf(store);
   const params = { n: voters.length, all, quorum };
+  const withQuorum = isBallot ? t("{n} of {all} votes, needs {quorum}", params) : t("{n} of {all}, needs {quorum}", params);
   return h("div", { class: `vote-count ${isBallot ? "ballot" : ""}`, key: label },
     h("span", { class: "kind" }, label),
-    h("b", { class: "num" }, explains ? t("{n} of {all}, needs {quorum}", params) : t("{n} of {all}", params)),
+    h("b", { class: "num" }, explains ? withQuorum : t("{n} of {all}", params)),
     h("div", { class: "seats", "aria-hidden": true }, Array.from({ length: all }, (_, seat) =>
       h("span", { class: `seat ${voters[seat] ? "taken" : ""}` },
         voters[seat] && h("span", null, isBallot ? voters[seat] : "✓"),

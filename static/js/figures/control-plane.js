@@ -1,6 +1,7 @@
 // The `control-plane` figure: the control plane's nodes, their votes, and whether it accepts changes.
 
 import { h } from "preact";
+import { SPARE } from "../diagram/calmlayout.js";
 import { quorumOf } from "../state/quorum.js";
 import { t } from "../words.js";
 import { appCard, paths } from "./control-plane-paths.js";
@@ -19,10 +20,11 @@ const ICONS = {
 
 export function draw(view, ...words) {
   const options = Object.fromEntries(OPTIONS.map((option) => [option, words.includes(option)]));
-  const apps = words.filter((word) => !OPTIONS.includes(word));
+  const nodes = words.filter((word) => /^cp-\d+$/.test(word));
+  const apps = words.filter((word) => !OPTIONS.includes(word) && !nodes.includes(word));
   if (options.paths) return paths(view, apps, smallPlane(view, options));
   const plane = options.small ? smallPlane : options.buildings ? buildings : largePlane;
-  return [plane(view, options), options.sizes && sizes(view), apps.map((app) => appCard(view, app))];
+  return [plane(view, options, nodes.filter((name) => !view.store.table("machine")[name])), options.sizes && sizes(view), apps.map((app) => appCard(view, app))];
 }
 
 /** Draw whether some nodes accept changes. A figure that shows the leader also shows that changes wait for one. */
@@ -61,7 +63,7 @@ function smallPlane(view, options) {
   })));
 }
 
-function largePlane(view, options) {
+function largePlane(view, options, missing) {
   const { store } = view;
   const names = nodesOf(store);
   const change = options.votes ? changeOf(store) : null;
@@ -70,7 +72,7 @@ function largePlane(view, options) {
     options.votes && changeCard(change, t("Change")),
     options.taints
       ? h("div", { class: "cp-nodes worker-list small" }, names.map((name) => host(view, name)))
-      : h("div", { class: "cp-nodes" }, names.map((name) => member(view, name, options, change))),
+      : h("div", { class: "cp-nodes" }, names.map((name) => member(view, name, options, change)), missing.map((name) => sparePlace(view, name))),
     options.election && names.map((name) => tally(view, t("Votes for {name}", { name }), votersFor(name), true)),
     (options.count || options.votes) && (change?.voters.length
       ? tally(view, t("Votes for this change"), change.voters.filter((name) => store.table("member")[name]?.votes))
@@ -111,6 +113,12 @@ function member(view, name, options, change) {
   return thing(view, "Node", name, { class: `card cp-node is-${icon} ${icon === "power" ? "off" : ""}` },
     h("svg", { viewBox: "0 0 24 24", "aria-hidden": true }, h("path", { d: ICONS[icon] })),
     h("b", null, name), lines.map((line) => h("small", null, line)));
+}
+
+/** Draw the place of a node that is about to be added. The button that adds it appears below. */
+function sparePlace(view, name) {
+  return named(view, [name, SPARE], { key: name, class: "card cp-node dashed spare", "data-kind": "Node", "data-key": SPARE },
+    h("b", null, name), h("small", null, t("not added yet")));
 }
 
 /** Draw a control plane node as a place where pods could run. */
