@@ -27,7 +27,11 @@ def shown(run: Run) -> list[tuple[str, dict[str, Any]]]:
     lesson, found = all_lessons()[run.lesson], []
     for position in [*progress.lesson_positions(lesson), "/"]:
         run.step, run.phase = position.split("/")
-        found += [(position, each) for each in verdicts.current_verdicts(run, lesson, "en")]
+        stops = lesson.structure.step(run.step).run.stops if run.phase == "run" else []
+        for stop in ["", *(each.id for each in stops)]:
+            run.stop, here = stop, f"{position}/{stop}" if stop else position
+            found += [(here, each) for each in verdicts.current_verdicts(run, lesson, "en")]
+            run.marks[stop] = 0
     return found
 
 
@@ -51,12 +55,10 @@ def test_a_verdict_follows_the_observation_that_it_would_give_away(
     assert (verdict["mine"] is None) == (choice == "?")
 
 
-def test_a_verdict_waits_for_the_step_that_decides_the_prediction() -> None:
-    positions = progress.lesson_positions(all_lessons()[LESSON])
-
+def test_a_verdict_waits_for_the_stop_that_shows_the_outcome() -> None:
     ((position, _),) = shown(run_with({"plug": "a"}))
 
-    assert position == positions[positions.index("wait/see") + 1]
+    assert position == "wait/run/given-up"
 
 
 def test_a_correct_observation_gets_a_verdict() -> None:
@@ -106,12 +108,3 @@ def test_the_scorecard_includes_a_prediction_that_was_never_tested() -> None:
         ("ask", "correct"),
         ("wait", "untested"),
     ]
-
-
-def test_a_verdict_appears_only_at_the_stop_that_shows_the_outcome() -> None:
-    run = run_with({"plug": "a"}, step="wait", phase="run", stop="given-up")
-
-    (verdict,) = verdicts.current_verdicts(run, all_lessons()[LESSON], "en")
-
-    assert (verdict["step"], verdict["result"]) == ("plug", "wrong")
-    assert shown(run_with({"plug": "a"}, marks={"given-up": 350_000})) == []
