@@ -1,4 +1,5 @@
 # A small shop with a raffle. The raffle pod is alone on worker-1, so its IP address is always 10.244.11.2.
+load: {shop.local/: 40, shop.local/cart: 20, shop.local/pay: 20}
 images:
   - name: ghcr.io/shop/page
     base: alpine

@@ -90,7 +90,7 @@ steps:
 
   - id: own
     start: door
-    figures: ["ingress http://raffle.local/ ports plain web page"]
+    figures: ["ingress http://raffle.local/ ports plain page"]
     do:
       control: editor own.yaml
       line: "path: "

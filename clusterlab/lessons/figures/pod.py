@@ -1,6 +1,6 @@
 """`pod WORKLOAD… [OPTION…]`: the inside of some workloads' pods: IP addresses, containers and ports.
 
-- `calls` draws the latest request that the learner sent from one of these pods in the terminal.
+- `calls` draws the learner's latest request in the terminal, if it came from the first workload.
 - `outside` adds the learner's computer, outside the cluster, and the latest request from there.
 - `uptime` adds how long each container has been running, and how often it has restarted.
 - `volumes` adds the volumes that the containers mount.

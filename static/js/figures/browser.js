@@ -24,12 +24,15 @@ export const draw = (view, url, ...options) => browser(view, url, options);
  */
 export function browser(view, url, options, below = () => null) {
   const isCompact = options.includes("compact");
-  const isWaiting = options.includes("later") && !view.explains;
+  const isWaiting = options.includes("later") && !view.explains && !wasRequested(view.store, url);
   if (view.lab && !isWaiting) return h(LiveBrowser, { key: view.lab.address, view, url, isCompact, below });
   const content = isWaiting ? notice("", t("Not opened yet")) : stillNotice(view.store, url);
   return [windowOf(view, isCompact || !isWaiting, {}, h("div", { class: "window-bar" }, h("code", null, url)), h("div", { class: "window-page" }, content)),
     below(isWaiting ? "" : url, null)];
 }
+
+/** Return whether the terminal's latest request went to a URL's site from outside the cluster. */
+const wasRequested = ({ sentRequest: sent }, url) => sent?.sender === "" && url.startsWith(`${sent.port === 443 ? "https" : "http"}://${sent.host}/`);
 
 const windowOf = (view, isCompact, props, ...content) =>
   named(view, ["browser"], { tag: "section", key: "window", class: `window ${isCompact ? "compact" : ""}`, "aria-label": t("Browser"), ...props }, content);

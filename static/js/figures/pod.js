@@ -17,7 +17,8 @@ export function draw(view, ...words) {
   const options = new Set(words.filter((word) => OPTIONS.includes(word)));
   const pods = words.filter((word) => !options.has(word)).flatMap((name) => podsOfWorkload(view, name));
   const latest = latestCall(view.store);
-  const call = options.has(latest?.sender === "" ? "outside" : "calls") ? latest : null;
+  const isShown = latest?.sender ? options.has("calls") && view.store.table("pod")[latest.sender]?.app === words[0] : options.has("outside");
+  const call = isShown ? latest : null;
   const weights = pods.map(({ specs }) => (options.has("small") ? 1 : specs.length));
   const isOneRow = pods.length <= IN_ONE_ROW_MAX;
   const [from, to] = [call?.sender, call?.receiver].map((key) => pods.findIndex((pod) => key && pod.key === key));

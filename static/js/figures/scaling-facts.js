@@ -1,6 +1,6 @@
 // What the `scaling` figure says, computed from a Deployment's pods and autoscaler.
 
-import { clock, many, number, quantity, t } from "../words.js";
+import { many, number, quantity, span, t } from "../words.js";
 
 const REQUEST_METRICS = ["http_requests_per_second", "requests-per-second"];
 
@@ -36,6 +36,10 @@ export function metricOf({ autoscaler, rate }) {
 /** Return one or two sentences about what the autoscaler will do next. */
 export function statusOf({ autoscaler, pods }, sum, now) {
   if (!autoscaler) return [many("The Deployment asks for {n} pod.", "The Deployment asks for {n} pods.", pods.length)];
+  // The hold dates from the last check, and usage may have risen since.
+  if (autoscaler.held_until > now && sum && !sum.trouble && sum.replicas < pods.length) {
+    return [t("It won’t scale down for another {span}.", { span: span(autoscaler.held_until - now) })];
+  }
   const next = autoscaler.next_at === null ? "" : t("Next check in {n} s.", { n: Math.max(0, Math.ceil((autoscaler.next_at - now) / 1000)) });
   return [verdict(autoscaler, sum, pods), next].filter(Boolean);
 }
@@ -44,12 +48,8 @@ function verdict(autoscaler, sum, pods) {
   if (!sum || sum.trouble) {
     return sum?.metric === "cpu" && pods.some(([, pod]) => !pod.cpu) ? t("These pods have no CPU request to compare usage against.") : t("No metrics yet.");
   }
-  // The hold dates from the last check, and usage may have risen since.
-  if (autoscaler.held_until && sum.replicas < pods.length) {
-    return t("It won’t scale down until {time}, in case the load returns.", { time: clock(autoscaler.held_until) });
-  }
   if (sum.replicas > autoscaler.max) return t("The maximum is {n} pods.", { n: autoscaler.max });
   if (sum.unready) return many("{n} new pod counts as idle until it’s ready.", "{n} new pods count as idle until they’re ready.", sum.unready);
-  if (sum.kept) return t("Usage is within 10% of the target, so nothing changes.");
+  if (sum.kept && sum.used !== sum.target) return t("Usage is within 10% of the target, so nothing changes.");
   return sum.replicas > 2 * pods.length ? t("Only a limited number of pods can be added in one step.") : t("The autoscaler recalculates every 15 s.");
 }

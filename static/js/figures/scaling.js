@@ -23,7 +23,7 @@ export function draw(view, name) {
     rate && [customers(view, scaling), link(rate.rps ? "flowing" : "idle")],
     named(view, [`service/${name}`, `deployment/${name}`], { class: `card ${rate ? "dashed" : ""}` },
       h("div", { class: "title" },
-        kindLabel(rate ? "Service" : "Deployment"), h("b", null, name), h("small", null, metric.caption),
+        rate ? kindLabel("Service", t("Service")) : kindLabel("Deployment", t("Deployment")), h("b", null, name), h("small", null, metric.caption),
         metric.target > 0 && h("small", { class: "legend" }, t("target"), " ", metric.format(metric.target))),
       h("div", { class: "bars" },
         Array.from({ length: slots }, (_, i) => (pods[i] ? bar(view, pods[i], metric) : h("div", { key: i, class: "slot" }))),
