@@ -31,7 +31,7 @@ def shown(run: Run) -> list[tuple[str, dict[str, Any]]]:
         for stop in ["", *(each.id for each in stops)]:
             run.stop, here = stop, f"{position}/{stop}" if stop else position
             found += [(here, each) for each in verdicts.current_verdicts(run, lesson, "en")]
-            run.marks[stop] = 0
+            run.marks |= {stop: 0} if stop else {}
     return found
 
 
