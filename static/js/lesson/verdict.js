@@ -45,7 +45,7 @@ function confirmation({ mine }, isAboveQuestion) {
 
 function titleOf({ phase, result }, isEarlier) {
   if (result === "untested") return t("Your run went differently");
-  if (isEarlier) return { correct: t("Your earlier guess was right"), wrong: t("Your earlier guess was off"), unsure: t("Back to the earlier question") }[result];
+  if (isEarlier) return { correct: t("Your earlier prediction: Correct"), wrong: t("Your earlier prediction: Not quite"), unsure: t("Back to the earlier question") }[result];
   if (result === "unsure") return phase === "predict" ? t("Here’s what happened") : t("Here’s the answer");
   return label(result);
 }
