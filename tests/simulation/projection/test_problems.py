@@ -228,7 +228,7 @@ INCIDENTS = {
     "05-wrong-port": "port",
     "06-too-large": "schedule-cpu",
     "07-silent-node": "node-silent",
-    "08-crashing-version": "exit-command",
+    "08-crashing-version": "exit-command-log",
     "09-dead-name-server": "dns-scaled-down",
     "10-full-disk": "node-disk",
     "11-missing-settings": "missing",
