@@ -70,8 +70,8 @@ def _next(lesson: Lesson, language: str) -> dict[str, Any] | None:
     place = names.index(lesson.name) + 1 if lesson.name in names else len(names)
     for each in known[place:]:
         card = home.lesson_card(each, None, language)
-        start = reverse("lesson-start", args=[each.name])
-        return {"start": start, **{key: card[key] for key in ("title", "sentence", "minutes")}}
+        urls = {"href": f"/lesson/{each.name}", "start": reverse("lesson-start", args=[each.name])}
+        return {**urls, **{key: card[key] for key in ("title", "sentence", "minutes")}}
     return None
 
 

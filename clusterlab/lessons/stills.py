@@ -6,7 +6,6 @@ processes runs at a time. Until a still is there, pages show the lesson's drawin
 """
 
 import contextlib
-import fcntl
 import gzip
 import hashlib
 import logging
@@ -99,6 +98,9 @@ def _start_rendering(lesson: Lesson, folder: Path) -> Thread:
 
 
 def _render(lesson: Lesson, folder: Path) -> None:
+    # Windows has no such module, and has to get as far as the message that says what to use instead.
+    import fcntl
+
     try:
         folder.parent.mkdir(exist_ok=True)
         with (folder.parent / "lock").open("w") as lock:
