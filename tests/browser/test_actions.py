@@ -55,7 +55,7 @@ def test_an_app_is_added_changed_and_downloaded(visit: Visit) -> None:
     panel.get_by_role("button", name="Apply").click()
     learner.advance_until(panel.locator("header", has_text="Deployment · no"))
     expect(page.locator("body.in-apps")).to_be_visible()
-    learner.advance_until(page.locator("[data-app$=weblog]", has_text="20/s"))
+    learner.advance_until(page.locator("[data-app$=weblog]", has_text="20 requests/s"))
 
     panel.get_by_role("button", name="Change image").click()
     panel.get_by_label("New image").fill("httpd:2.4")
