@@ -45,7 +45,7 @@ def _works(files: dict[str, str]) -> bool:
 
 
 def keep_finished_lab(run: Run, **details: Any) -> None:
-    """After a learner's action: if it finished the project, make its lab one of their own labs."""
+    """If a learner's action finished the project, add its lab to "Your labs"."""
     if _is_finished(run):
         OwnedLab.objects.filter(link=run.link, person=run.person).update(lesson=KEPT)
 

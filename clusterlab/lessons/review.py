@@ -65,7 +65,7 @@ def build_recap(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
     rule, picture = Section(0), None
     if step is not None and step.rule is not None:
         rule = words.steps[step.id].parts["rule"]
-        # Each incident has a seed of its own, so its stills couldn't be shared.
+        # Each incident has a different seed, so learners can't share its stills.
         if not is_incident:
             picture = stills.describe_still(lesson, step.rule.about or f"{step.id}/rule")
     predictions = verdicts.scorecard(run, lesson, language)
