@@ -14,8 +14,8 @@ from clusterlab.classroom.cues import Sheet, SheetQuestion
 from clusterlab.classroom.models import Classroom, Member, Question, Vote
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.lessons import progress
+from clusterlab.lessons.actions import ANSWER_CHOICES, Action, action_applied, apply_action
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.progress import ANSWER_CHOICES, Action, action_applied
 from clusterlab.lessons.registry import all_lessons
 from simulation.kernel.reasons import Refused
 
@@ -127,7 +127,7 @@ def answer_lesson(lesson: str, key: str, votes: list[Vote]) -> dict[int, Refused
             continue
         try:
             with transaction.atomic():
-                progress.apply_action(run, found, Action("answer", place, vote.choice))
+                apply_action(run, found, Action("answer", place, vote.choice))
                 run.save()
         except Refused as why:
             refused[vote.member_id] = why

@@ -10,8 +10,8 @@ from django.utils.translation import gettext
 from clusterlab.classroom import pages, polls
 from clusterlab.classroom.models import Classroom, Member, Question, Vote
 from clusterlab.classroom.sheet_loader import load_sheet
+from clusterlab.lessons.actions import UNSURE
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.progress import UNSURE
 from clusterlab.lessons.registry import all_lessons
 from clusterlab.lessons.structure import Step
 from clusterlab.lessons.texts import Text, to_plain_text

@@ -11,6 +11,6 @@ class LessonsConfig(AppConfig):
 
     def ready(self) -> None:
         """Keep the lab of each finished project."""
-        from clusterlab.lessons import progress, project
+        from clusterlab.lessons import actions, project
 
-        progress.action_applied.connect(project.keep_finished_lab)
+        actions.action_applied.connect(project.keep_finished_lab)

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from clusterlab.lessons import progress, run_labs
+from clusterlab.lessons import actions, progress, run_labs
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.registry import Lesson
 from clusterlab.lessons.structure import Step
@@ -18,7 +18,7 @@ def serialize_navigation(run: Run, lesson: Lesson) -> dict[str, Any]:
     later = [step for step in visited if steps.index(step) > place]
 
     def explanation_of(step: Step) -> dict[str, str]:
-        has_one = progress.is_solved(run, step, pins) and step.after is not None
+        has_one = actions.is_solved(run, step, pins) and step.after is not None
         return {"step": step.id, "phase": "after" if has_one else ""}
 
     back = explanation_of(earlier[-1]) if earlier else None
@@ -33,8 +33,8 @@ def serialize_navigation(run: Run, lesson: Lesson) -> dict[str, Any]:
         "visited": [step.id for step in visited],
         "back": back,
         "forward": explanation_of(later[-1]) if later else None,
-        "solved": here is not None and progress.is_solved(run, here, pins),
-        "answered": here is not None and progress.is_answered(run, here),
+        "solved": here is not None and actions.is_solved(run, here, pins),
+        "answered": here is not None and actions.is_answered(run, here),
         "solving": progress.SOLVING in run.read,
         "skipping": progress.SKIPPING in run.read,
         "fork": {"of": lab.parent_id, "at": lab.begins_at} if lab and lab.parent_id else None,

@@ -14,7 +14,7 @@ from django.shortcuts import render
 from django.views.decorators.http import require_http_methods
 
 from clusterlab.labs import identity
-from clusterlab.lessons import lint, progress, registry
+from clusterlab.lessons import actions, lint, registry
 from clusterlab.lessons.loader import Lesson
 from clusterlab.lessons.models import Run
 from simulation.kernel.reasons import Refused
@@ -82,5 +82,5 @@ def _renew(runs: Any, lesson: Lesson, is_lab_new: bool) -> None:
     with transaction.atomic():
         run = runs.select_for_update(of=("self",)).first()
         if run is not None:
-            progress.reload_run(run, lesson, is_lab_new)
+            actions.reload_run(run, lesson, is_lab_new)
             run.save()

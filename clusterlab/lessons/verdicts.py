@@ -6,7 +6,7 @@ A verdict belongs to one position of the lesson, so nothing has to record that i
 from collections.abc import Iterator
 from typing import Any
 
-from clusterlab.lessons import progress
+from clusterlab.lessons import actions, progress
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.registry import Lesson
 from clusterlab.lessons.structure import PHASES, Step
@@ -22,7 +22,7 @@ Verdict = dict[str, Any]
 
 def judge(choice: str, right: str) -> str:
     """Return the result of an answer."""
-    return CORRECT if choice == right else UNSURE if choice == progress.UNSURE else WRONG
+    return CORRECT if choice == right else UNSURE if choice == actions.UNSURE else WRONG
 
 
 def current_verdicts(run: Run, lesson: Lesson, language: str) -> list[Verdict]:

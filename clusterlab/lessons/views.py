@@ -25,6 +25,7 @@ from clusterlab.labs.rate_limits import (
 )
 from clusterlab.labs.translations import UnicodeJSONEncoder
 from clusterlab.lessons import (
+    actions,
     home,
     incidents,
     navigation,
@@ -35,7 +36,6 @@ from clusterlab.lessons import (
     run_labs,
 )
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.progress import action_applied
 from clusterlab.lessons.registry import Lesson
 from clusterlab.runtime import sizes
 from simulation.kernel.reasons import Reason, Refused
@@ -201,20 +201,20 @@ def act(request: HttpRequest, name: str) -> HttpResponse:
     if run is None:
         raise Http404
     try:
-        asked = msgspec.json.decode(request.body, type=progress.Action)
+        asked = msgspec.json.decode(request.body, type=actions.Action)
     except (msgspec.MsgspecError, UnicodeDecodeError):
         return _refused(Reason("message-malformed"), 400)
     try:
         if asked.do == "free":
             return JsonResponse({"to": _free(request, run)})
         run = _take_effect(request, run, found, asked)
-        action_applied.send(Run, run=run, act=asked)
+        actions.action_applied.send(Run, run=run, act=asked)
     except Refused as refused:
         return _refused(refused.reason, TOO_MANY if refused.reason.key == "too-frequent" else 409)
     return JsonResponse(_run_state(run, found), encoder=UnicodeJSONEncoder)
 
 
-def _take_effect(request: HttpRequest, run: Run, lesson: Lesson, asked: progress.Action) -> Run:
+def _take_effect(request: HttpRequest, run: Run, lesson: Lesson, asked: actions.Action) -> Run:
     """Let an act take effect whole or not at all; wait if it needs a moment that is being kept."""
     ends = clock.monotonic() + PIN_WAIT_S
     while True:
@@ -223,10 +223,10 @@ def _take_effect(request: HttpRequest, run: Run, lesson: Lesson, asked: progress
                 # One after another: two tabs, or two taps.
                 run = Run.objects.select_for_update(of=("self",)).get(pk=run.pk)
                 before = run.link_id
-                progress.apply_action(run, lesson, asked)
+                actions.apply_action(run, lesson, asked)
                 is_new = run.link_id != before
                 if is_new:
-                    progress.check_not_taken_over(run)
+                    actions.check_not_taken_over(run)
                 if is_new and not try_consume(request, "lesson", limits.LESSON_LABS_PER_HOUR):
                     raise Refused("too-frequent")
                 run.save()
@@ -239,8 +239,8 @@ def _take_effect(request: HttpRequest, run: Run, lesson: Lesson, asked: progress
 
 def _free(request: HttpRequest, run: Run) -> str:
     """Fork the run's lab for free play, and return the fork's URL."""
-    progress.check_not_frozen(run)
-    progress.check_not_taken_over(run)
+    actions.check_not_frozen(run)
+    actions.check_not_taken_over(run)
     if not try_consume(request, "lesson", limits.LESSON_LABS_PER_HOUR):
         raise Refused("too-frequent")
     pin = run_labs.pin_now(run)
