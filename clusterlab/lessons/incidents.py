@@ -74,6 +74,8 @@ class Incident(Record):
     solution: list[str]
     also: list[list[str]]
     """Other ways that count."""
+    cleanup: list[str] = []
+    """Commands that run after the fix, to remove what the incident left behind."""
     choices: dict[str, list[str]] = {}
     """More names; the seed takes one value for each."""
     holds: Span = 15 * SECOND
@@ -197,9 +199,10 @@ def _structure(incident: Incident) -> Structure:
         also=incident.also,
         half=LEFT_ALONE,
     )
+    cleanup = RunPhase(lasts=2 * SECOND, speed="1", acts=incident.cleanup)
     steps = [
         Step(id=CALL, explanations=NEVER, recall=Recall(), run=call),
-        Step(id=REPAIR, do=repair, after=Narration()),
+        Step(id=REPAIR, do=repair, run=cleanup if incident.cleanup else None, after=Narration()),
         Step(id=LEARNED, say=Narration(), after=Narration(), rule=Rule()),
     ]
     return Structure(number=0, minutes=MINUTES, steps=steps, shows=SHOWS, earned=incident.earned)
@@ -209,6 +212,8 @@ def _place(path: tuple[str | int, ...]) -> tuple[str | int, ...]:
     """Map a path in incident.yaml to the matching path in the generated lesson."""
     if path[:1] == ("breaks",):
         return ("steps", 0, "run", "acts", *path[1:])
+    if path[:1] == ("cleanup",):
+        return ("steps", 1, "run", "acts", *path[1:])
     if path[:1] == ("shows",):
         return ("steps", 0, "run", "until")
     return ("steps", 1, "do", *path)

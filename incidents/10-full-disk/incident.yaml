@@ -10,4 +10,5 @@ shows: size(node("{node}").pressure) > 0
 goal: >-
   machine("{node}").filled < 80 && deployment("web").available == 6 && deployment("cart").available == 4 && deployment("pay").available == 1
 solution: ["fill-disk {node} 20%"]
+cleanup: [kubectl delete pods -A --field-selector status.phase=Failed]
 also: [["remove-worker {node}", "wait 1m"]]
