@@ -2,7 +2,8 @@
 
 import { h } from "preact";
 import { many, number, t } from "../words.js";
-import { RATE_MIN, failureWords } from "../state/calls.js";
+import { failureWords } from "../state/calls.js";
+import { RATE_MIN } from "../state/demand.js";
 import { causeWord } from "../state/causes.js";
 import { isSame, trafficOf } from "./arrange.js";
 import { followedSteps, isMarked, kindLabel, pickable, symptom, wire, worst, wrappable } from "./cards.js";

@@ -19,8 +19,8 @@ const RESOURCES = {
   },
 };
 const OPTIONS = ["memory", "scheduler"];
-/** More waiting pods would push the workers out of sight. */
-const WAITING_SHOWN = 2;
+/** More rows of waiting pods would push the workers out of sight. */
+const WAITING_ROWS = 2;
 /** On a phone, a pod needs this share of a worker's width to spell out its request. */
 const WIDE_SHARE = 0.4;
 
@@ -31,11 +31,12 @@ export function draw(view, ...words) {
   const app = words.find((word) => !OPTIONS.includes(word) && !isWorker(word));
   const { workers } = namesOf(store);
   const waiting = podsOf(view, app ? [app] : []).filter((key) => isWaiting(store.table("pod")[key], view.now));
+  const active = podsOf(view).map((key) => [key, store.table("pod")[key]]).filter(([, pod]) => !["Succeeded", "Failed"].includes(pod.phase));
   const needed = store.table("pod")[waiting[0]]?.[resource] ?? 0;
   const largest = Math.max(1, ...workers.map((name) => store.table("machine")[name][resource]));
   const units = (value) => Math.round((value / unit) * 100) / 100;
   const scale = {
-    resource, needed, units,
+    resource, needed, units, perRow: Math.max(1, Math.floor(largest / (needed || largest))),
     amount: (value) => amount(units(value)),
     request: (value) => (value < largest * WIDE_SHARE ? String(units(value)) : t("requests {amount}", { amount: amount(units(value)) })),
     width: (value, whole = Math.max(largest, needed)) => `width:${((value / whole) * 100).toFixed(2)}%`,
@@ -43,7 +44,7 @@ export function draw(view, ...words) {
   return [
     words.includes("scheduler") && scheduler(view, waiting),
     (app || waiting.length > 0) && queue(view, app, waiting, scale),
-    workers.map((name) => worker(view, name, scale)),
+    workers.map((name) => worker(view, name, active, scale)),
     missingWorkers(store, words).map((name) => sparePlace(view, name)),
     h("small", null, caption()),
   ];
@@ -58,22 +59,22 @@ function scheduler(view, waiting) {
 /** A waiting pod ends where the workers end, so that it's easy to compare with their free space. */
 function queue(view, app, waiting, scale) {
   const pods = view.store.table("pod");
+  const rows = Array.from({ length: WAITING_ROWS }, (_, i) => waiting.slice(i * scale.perRow, (i + 1) * scale.perRow));
   const status = waiting.length > 0 && state("warn", `Pending · ${many("{n} pod", "{n} pods", waiting.length)}`);
   return named(view, ["queue"], { key: "queue", class: `card dashed queue ${waiting.length ? "warn" : ""}` },
     app ? thing(view, "Deployment", `default/${app}`, { class: "title" }, h("b", null, app), status) : status,
-    waiting.slice(0, WAITING_SHOWN).map((key) => h("div", { key, class: "track" },
-      podBlock(view, key, { detail: scale.request(pods[key][scale.resource]), style: scale.width(pods[key][scale.resource]) }))),
+    rows.map((row, i) => row.length > 0 && h("div", { key: i, class: "track" }, row.map((key) =>
+      podBlock(view, key, { detail: scale.request(pods[key][scale.resource]), style: scale.width(pods[key][scale.resource]) })))),
     waiting.length === 0 && h("div", { class: "track" }, h("small", null, t("No pod is waiting."))));
 }
 
-function worker(view, name, scale) {
+function worker(view, name, active, scale) {
   const { store } = view;
   const { resource, needed, units, amount, width } = scale;
   const node = store.table("node")[name];
   const size = store.table("machine")[name][resource];
   const free = node ? node[`allocatable_${resource}`] - node[`requested_${resource}`] : size;
-  const pods = podsOf(view).map((key) => [key, store.table("pod")[key]])
-    .filter(([, pod]) => pod.node === name && !["Succeeded", "Failed"].includes(pod.phase));
+  const pods = active.filter(([, pod]) => pod.node === name);
   const system = pods.reduce((rest, [, pod]) => rest - pod[resource], size - free);
   const { real, recorded } = statusOf(store, name);
   const problem = real ?? (recorded[0] === "ok" ? null : recorded);

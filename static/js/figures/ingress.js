@@ -5,7 +5,7 @@ import { isFailure } from "../browser/tab.js";
 import { demandOf, healthOf } from "../state/demand.js";
 import { matchRule, rulesOf } from "../state/ingresses.js";
 import { many, t } from "../words.js";
-import { kindLabel, link, named, state, thing } from "./parts.js";
+import { kindLabel, laneStyle, link, named, state, thing } from "./parts.js";
 import { Caller, belowBrowser, callerIn, podMarks, podsBehind } from "./service-parts.js";
 
 const CONTROLLER = "ingress-nginx";
@@ -77,7 +77,7 @@ function backend(view, key, rules, line, rate, page, hasPorts) {
   const service = view.store.table("service")[key];
   const pods = podsBehind(view, key);
   const { level, text } = backendHealth(view, service, rules, rate);
-  return h("div", { key, style: `--lane:var(--l-${service?.lane ?? 5})` },
+  return h("div", { key, style: laneStyle(service) },
     h("div", { class: line ? "" : "no-link" }, link(line || "idle")),
     thing(view, "Service", key, { class: `card dashed ${service ? "laned" : ""} ${level === "bad" ? "bad" : ""}` },
       kindLabel("Service", t("Service")), h("b", null, key.split("/")[1], hasPorts && service && h("code", null, `:${service.ports[0]}`)), state(level, text)),

@@ -9,6 +9,7 @@ import { namesOf } from "../state/names.js";
 export { kindLabel, wrappable } from "../apps/cards.js";
 
 const TILE = 47;
+const LANES = 6;
 
 /** Draw an element that a lesson can highlight by any of its names. `props.tag` defaults to a div. */
 export function named(view, names, { tag = "div", ...props }, ...content) {
@@ -51,6 +52,9 @@ export function podsOf({ store }, apps = []) {
     .sort(([, a], [, b]) => a.created - b.created || a.name.localeCompare(b.name))
     .map(([key]) => key);
 }
+
+/** Return the style that gives an element a Service's color. */
+export const laneStyle = (service) => `--lane:var(--l-${(service?.lane ?? LANES - 1) % LANES})`;
 
 /** Draw a status in words. `level` is "ok", "warn", "bad" or "". */
 export const state = (level, text, term) => h("span", { class: `state ${level}`, "data-term": term }, text);

@@ -6,7 +6,7 @@ import { shownAt, slider } from "../panels/slider.js";
 import { namesOf } from "../state/names.js";
 import { scalingOf } from "../state/scaling.js";
 import { number, t } from "../words.js";
-import { kindLabel, link, named } from "./parts.js";
+import { kindLabel, laneStyle, link, named } from "./parts.js";
 import { decimal, metricOf, statusOf } from "./scaling-facts.js";
 
 /** How many bars there's room for when no autoscaler sets a maximum, and at most. */
@@ -18,8 +18,7 @@ export function draw(view, name) {
   const { autoscaler, pods, rate } = scaling;
   const metric = metricOf(scaling);
   const slots = Math.min(SLOTS.max, Math.max(autoscaler?.max ?? SLOTS.usual, pods.length));
-  const lane = view.store.table("service")[`default/${name}`]?.lane ?? 5;
-  return h("div", { style: `--lane:var(--l-${lane})` },
+  return h("div", { style: laneStyle(view.store.table("service")[`default/${name}`]) },
     rate && [customers(view, scaling), link(rate.rps ? "flowing" : "idle")],
     named(view, [`service/${name}`, `deployment/${name}`], { class: `card ${rate ? "dashed" : ""}` },
       h("div", { class: "title" },

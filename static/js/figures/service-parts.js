@@ -49,13 +49,14 @@ export function podsBehind(view, key) {
 
 export const podGlyph = (pod) => h("svg", { class: "glyph", viewBox: "-7 -7 14 14", "aria-hidden": true }, glyph(0, 0, phaseOf(pod), 1));
 
-/** Draw pods as small marks, with a ring around the one that served a page. */
-export function podMarks(view, keys, page) {
+/** Draw pods as small marks, with a ring around the one that served a page. `hasNodes` puts each pod's node beside it. */
+export function podMarks(view, keys, page, hasNodes = false) {
   return h("div", { class: "pod-marks" }, keys.map((key) => {
     const pod = view.store.table("pod")[key];
     const label = `${pod.name}, ${phaseWord(phaseOf(pod))}`;
     const hasResponded = !page?.stopped_by && page?.responder?.key === key;
-    return thing(view, "Pod", key, { class: `pod-mark ${phaseOf(pod)} ${hasResponded ? "responded" : ""}`, label, title: label }, podGlyph(pod));
+    return thing(view, "Pod", key, { class: `pod-mark ${phaseOf(pod)} ${hasResponded ? "responded" : ""}`, label, title: label },
+      podGlyph(pod), hasNodes && h("small", null, pod.node));
   }));
 }
 

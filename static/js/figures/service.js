@@ -8,7 +8,7 @@ import { sentence } from "../inspect/sentence.js";
 import { demandOf, healthOf } from "../state/demand.js";
 import { namesOf } from "../state/names.js";
 import { many, number, t } from "../words.js";
-import { kindLabel, link, named, state, thing } from "./parts.js";
+import { kindLabel, laneStyle, link, named, state, thing } from "./parts.js";
 import { Caller, belowBrowser, callerIn, podGlyph, podMarks, podsBehind, selects } from "./service-parts.js";
 
 export function draw(view, name, ...words) {
@@ -20,12 +20,12 @@ export function draw(view, name, ...words) {
   const rate = demandOf(view.store)[key];
   const pods = podsBehind(view, key);
   const columns = ["minmax(0, 1fr)", has.labels && "5.8em", has.ports && "4.7em", has.replies ? "12.6em" : "6.4em"].filter(Boolean).join(" ");
-  return h("div", { class: "stack", style: `--lane:var(--l-${service?.lane ?? 5});--columns:${columns}` },
+  return h("div", { class: "stack", style: `${laneStyle(service)};--columns:${columns}` },
     belowBrowser(view, words, (url, page) => [
       isOutside ? entrances(view, service, url, page) : app ? h(Caller, { view, app, service: name }) : rate && customers(view, rate),
       service ? serviceCard(view, key, service, has, isOutside) : named(view, [`service/${name}`], { class: "card dashed missing" }, h("span", null, sentence(t("No Service is named `{host}`."), { host: name }))),
       isOutside
-        ? [link(page && !isFailure(page) ? "flowing" : "idle"), podMarks(view, pods, page), h("small", { class: "caption" }, many("{n} pod", "{n} pods", pods.length))]
+        ? [link(page && !isFailure(page) ? "flowing" : "idle"), podMarks(view, pods, page, true), h("small", { class: "caption" }, many("{n} pod", "{n} pods", pods.length))]
         : h("div", { class: "pod-rows" }, pods.map((each) => podRow(view, each, service, rate, has))),
       has.deployment && deployment(view, name),
     ]));

@@ -4,7 +4,7 @@ import { h } from "preact";
 import { namesOf } from "../diagram/scene.js";
 import { demandOf, healthOf } from "../state/demand.js";
 import { number, t } from "../words.js";
-import { kindLabel, link, state, thing } from "./parts.js";
+import { kindLabel, laneStyle, link, state, thing } from "./parts.js";
 
 const OPTIONS = ["plain", "small"];
 
@@ -26,8 +26,7 @@ export function draw(view, ...words) {
 function service(view, key, rate, words) {
   const isPlain = words.includes("plain");
   const { level, text, isDown } = healthOf(rate);
-  const lane = view.store.table("service")[key]?.lane ?? 5;
-  return h("div", { key, style: `--lane:var(--l-${lane % 6})` },
+  return h("div", { key, style: laneStyle(view.store.table("service")[key]) },
     !words.includes("small") && link(isDown ? "broken" : level ? "flowing" : "idle"),
     thing(view, "Service", key, { class: `card laned ${isPlain ? "" : "dashed"} ${level}` },
       h("span", { class: "title" }, !isPlain && kindLabel("Service"), h("b", null, key.split("/")[1])), state(level, text)));

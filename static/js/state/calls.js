@@ -2,9 +2,7 @@
 
 import { number, t } from "../words.js";
 import { causeWord } from "./causes.js";
-
-/** Rates below this many requests per second round to zero. */
-export const RATE_MIN = 0.5;
+import { RATE_MIN } from "./demand.js";
 
 /** Return the requests per second of some routes, clients or calls, how many of them fail, and the most common cause. */
 export function sumFlows(flows) {

@@ -4,15 +4,15 @@ import { ratesOf } from "../diagram/traffic.js";
 import { number, t } from "../words.js";
 import { matchRule, rulesOf } from "./ingresses.js";
 
-/** A smaller rate would be shown as 0/s. */
-const VISIBLE_RPS = 0.5;
+/** Rates below this many requests per second round to zero. */
+export const RATE_MIN = 0.5;
 
 /** Return the rates by Service. A request that no ingress controller handles counts for the Service that its rule names. */
 export const demandOf = (store) => ratesOf(store, (route) => route.service || (matchRule(rulesOf(store), route.host, route.path)?.serviceKey ?? ""));
 
 /** Describe some rates. `level` is "ok", "warn", "bad", or "" without traffic. `isDown` means that every request fails. */
 export function healthOf({ rps, errors, slow } = { rps: 0, errors: 0, slow: 0 }) {
-  if (errors >= VISIBLE_RPS) return { level: "bad", text: t("{n}/s failing", { n: number(errors) }), isDown: rps - errors < VISIBLE_RPS };
-  if (slow >= VISIBLE_RPS) return { level: "warn", text: t("OK, {n}% slow", { n: Math.max(1, Math.round((slow / rps) * 100)) }), isDown: false };
+  if (errors >= RATE_MIN) return { level: "bad", text: t("{n}/s failing", { n: number(errors) }), isDown: rps - errors < RATE_MIN };
+  if (slow >= RATE_MIN) return { level: "warn", text: t("OK, {n}% slow", { n: Math.max(1, Math.round((slow / rps) * 100)) }), isDown: false };
   return rps > 0 ? { level: "ok", text: t("{n}/s OK", { n: number(rps) }), isDown: false } : { level: "", text: t("no requests"), isDown: false };
 }
