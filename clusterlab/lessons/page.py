@@ -87,8 +87,10 @@ def _phase(lesson: Lesson, step: Step, phase: str, said: Section | None) -> Any:
         wrong = _part(said, "wrong").text
         asked = {"text": said.text, "answers": _answers(said)}
         return asked | {"wrong": wrong, "replay": step.see.replay}
-    if phase in ("recall", "predict"):
-        return {"text": said.text, "answers": _answers(said), **_times(step, phase)}
+    if phase == "recall" and step.recall is not None:
+        return {"text": said.text, "answers": _answers(said), "first": step.recall.first}
+    if phase == "predict":
+        return {"text": said.text, "answers": _answers(said), **_times(step)}
     if phase == "rule":
         return {"text": said.text, "terms": _part(said, "terms").items}
     if phase == "simplified":
@@ -150,9 +152,8 @@ def _answers(said: Section) -> list[tuple[str, Text]]:
     return list(said.answers.items())
 
 
-def _times(step: Step, phase: str) -> dict[str, Any]:
-    times = step.predict.times if step.predict and phase == "predict" else {}
-    return {"times": times} if times else {}
+def _times(step: Step) -> dict[str, Any]:
+    return {"times": step.predict.times} if step.predict and step.predict.times else {}
 
 
 # --- where one is

@@ -23,7 +23,7 @@ PHASES = (
     "rule",
     "simplified",
 )
-"""The phases of a step happen in this order; each may be absent."""
+"""The phases of a step happen in this order, unless `recall.first` is set. Each one is optional."""
 QUESTIONS = ("recall", "predict", "see")
 FIRST, NEW = "first", "new"
 """What a step's `start` may be besides another step: the lesson's first second, or a new lab."""
@@ -113,6 +113,8 @@ class Recall(Record):
     """If this is empty, only missed questions are asked."""
     about: str = ""
     """The picture that goes with the question, as LESSON/STEP/PHASE."""
+    first: bool = False
+    """Ask the question before the step's `say`, so that it doesn't interrupt the story."""
 
 
 class Prediction(Record):
@@ -244,7 +246,10 @@ class Step(Record):
 
     def phases(self) -> list[str]:
         """Return the phases that this step has, in their order."""
-        return [phase for phase in PHASES if getattr(self, phase) is not None]
+        found = [phase for phase in PHASES if getattr(self, phase) is not None]
+        if self.recall and self.recall.first:
+            found.sort(key=lambda phase: phase != "recall")
+        return found
 
     def is_settled(self, phase: str) -> bool:
         """Return whether a phase comes after the step's prediction, task and observation."""

@@ -14,8 +14,8 @@ links:
 steps:
   - id: laptop
     figures: [layers code server]
+    recall: {first: true, right: b, about: container-or-virtual-machine/sixth/after}
     say: {light: [laptop]}
-    recall: {right: b, about: container-or-virtual-machine/sixth/after}
 
   - id: page
     figures: [layers page]

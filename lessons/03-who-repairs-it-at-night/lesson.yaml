@@ -10,8 +10,8 @@ links:
 
 steps:
   - id: evening
+    recall: {first: true, right: c, about: build-once-run-anywhere/orders/after}
     say: {light: [pod/web]}
-    recall: {right: c, about: build-once-run-anywhere/orders/after}
 
   - id: crash
     predict:

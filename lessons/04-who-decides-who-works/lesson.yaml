@@ -13,12 +13,13 @@ links:
 steps:
   - id: search
     figures: [traffic plain]
+    recall: {first: true}
     say: {light: [service/search]}
-    recall: {}
 
   - id: boxes
     figures: [traffic plain, workers pods-only]
     say: {light: [pod/web]}
+    see: {right: c}
 
   - id: inside
     figures: [pod pay]
@@ -27,6 +28,7 @@ steps:
   - id: workers
     figures: [traffic plain, workers]
     say: {light: [worker-1, worker-2, worker-3]}
+    see: {right: b}
 
   - id: manager
     figures: [control-plane small, workers]

@@ -13,8 +13,8 @@ links:
 steps:
   - id: fuse
     figures: [control-plane, workers small web pay]
+    recall: {first: true, right: b, about: who-decides-who-works/fourth/after}
     say: {light: [control-plane]}
-    recall: {right: b, about: who-decides-who-works/fourth/after}
 
   - id: off
     figures: [control-plane paths web pay, workers small web pay]

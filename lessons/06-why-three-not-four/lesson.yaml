@@ -12,8 +12,8 @@ links:
 steps:
   - id: gift
     figures: [control-plane]
+    recall: {first: true, right: b, about: nobody-left-to-decide/broken/after}
     say: {light: [cp-4]}
-    recall: {right: b, about: nobody-left-to-decide/broken/after}
 
   - id: first-plug
     explanations: never

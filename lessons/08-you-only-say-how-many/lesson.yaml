@@ -12,8 +12,8 @@ links:
 steps:
   - id: monday
     figures: [deployment cart customers]
+    recall: {first: true, right: b, about: a-node-dies/wait/see}
     say: {light: [deployment/cart]}
-    recall: {right: b, about: a-node-dies/wait/see}
 
   - id: fewer
     figures: [deployment cart loop]

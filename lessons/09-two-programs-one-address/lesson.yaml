@@ -11,8 +11,8 @@ links:
 steps:
   - id: raffle
     figures: [pod raffle]
+    recall: {first: true, right: b, about: you-only-say-how-many/typo/predict}
     say: {light: [container/page, container/tickets]}
-    recall: {right: b, about: you-only-say-how-many/typo/predict}
 
   - id: inside
     figures: [pod raffle calls]

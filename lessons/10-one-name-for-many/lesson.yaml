@@ -12,8 +12,8 @@ links:
 steps:
   - id: lost
     figures: ["service tickets from=page"]
+    recall: {first: true, right: c, about: two-programs-one-address/crash/predict}
     say: {light: [pod/tickets]}
-    recall: {right: c, about: two-programs-one-address/crash/predict}
 
   - id: name
     figures: ["service tickets from=page"]

@@ -12,8 +12,8 @@ links:
 steps:
   - id: home
     figures: ["ingress http://shop.local/cart plain web cart pay page"]
+    recall: {first: true, right: b, about: one-name-for-many/eight/predict}
     say: {light: [ingress]}
-    recall: {right: b, about: one-name-for-many/eight/predict}
 
   - id: rule
     figures: ["ingress http://shop.local/raffle plain web cart pay page"]

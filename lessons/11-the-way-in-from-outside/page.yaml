@@ -1,4 +1,13 @@
 # Adds the raffle to the shop, with a Service that is only reachable inside the cluster.
+images:
+  - name: ghcr.io/shop/page
+    base: alpine
+    programs: curl
+    ports: 8080
+    log: page is listening on port ${port}
+    pages:
+      /ready: {body: ok, is_health_check: true}
+      "/*": {title: "Raffle: win a bicycle!", body: "<p>Every order earns you a ticket.</p>"}
 manifests: |
   apiVersion: apps/v1
   kind: Deployment

@@ -12,10 +12,25 @@ links:
 
 steps:
   - id: evening
+    recall: {first: true, right: b, about: who-decides-who-works/order/after}
     say: {light: [service/web]}
-    recall: {right: b, about: who-decides-who-works/order/after}
+
+  - id: crowd
+    do:
+      control: load shop.local/
+      goal: 'pods("web").size() == 4 && pods("web").all(p, p.used > 90)'
+      holds: 1s
+      near:
+        few: 'asked("shop.local/") > 160 && asked("shop.local/") < 290'
+      solution: [load 300/s http://shop.local/]
+      also:
+        - [load 500/s http://shop.local/]
+      half:
+        few: [load 240/s http://shop.local/]
+    after: {}
 
   - id: wish
+    start: first
     do:
       control: editor autoscaler.yaml
       line: averageUtilization

@@ -10,8 +10,8 @@ links:
 
 steps:
   - id: empty
+    recall: {first: true}
     say: {}
-    recall: {}
 
   - id: publish
     do:

@@ -52,7 +52,7 @@ function ahead() {
 
 function spoken(page) {
   const { told, step, phase } = page.run;
-  const leadsToReview = told.phase === "say" && step.recall?.answers.length > 0;
+  const leadsToReview = told.phase === "say" && step.recall?.answers.length > 0 && !step.recall.first;
   return [paragraphs(page, phase.text), reopenButton(page), goOn(page, leadsToReview ? t("Continue to a quick review") : undefined)];
 }
 
