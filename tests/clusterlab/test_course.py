@@ -118,6 +118,19 @@ def test_a_second_tap_does_no_harm() -> None:
     assert learner.state["at"] == "friday/recall"
 
 
+def test_a_review_question_can_come_before_the_story() -> None:
+    learner = Learner("one-name-for-many")
+    learner.begin()
+    assert learner.state["at"] == "lost/recall"
+
+    learner.answer("c")
+    learner.act("next")
+    assert learner.state["at"] == "lost/say"
+
+    learner.act("next")
+    assert learner.state["at"] == "name/say"
+
+
 def test_nothing_goes_on_before_it_came_true() -> None:
     learner = at_the_plug()
 

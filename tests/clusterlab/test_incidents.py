@@ -10,6 +10,7 @@ from clusterlab.lessons import incidents, playthrough
 from clusterlab.lessons.problems import InvalidLesson
 from clusterlab.lessons.prove import prove_incident
 from clusterlab.lessons.texts import to_plain_text, walk_texts
+from simulation.kube.objects.pod import Pod
 from tests.clusterlab.learner import Learner
 
 KINDS = list(incidents.incident_folders())
@@ -126,6 +127,30 @@ def test_an_incident_is_repaired_and_then_explained() -> None:
         assert learner.state["at"] == f"learned/{phase}"
     learner.act("next")
     assert learner.state["done"]
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.slow
+def test_evicted_pods_are_gone_once_the_full_disk_is_fixed() -> None:
+    learner = Learner("incident-10-1")
+
+    def evicted():
+        pods = learner.hosted.lab.world.store.list(Pod)
+        return [pod for pod in pods if pod.status.phase == "Failed"]
+
+    learner.begin()
+    learner.wait()
+    learner.act("next")
+    learner.act("hint", n=3)
+    learner.wait()
+    assert evicted()
+
+    learner.act("next")
+    learner.wait()
+    learner.act("next")
+
+    assert learner.state["at"] == "repair/after"
+    assert not evicted()
 
 
 def test_always_another_kind_comes_until_all_were_there() -> None:

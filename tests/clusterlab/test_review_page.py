@@ -105,7 +105,6 @@ def test_a_missed_prediction_is_reviewed_with_its_own_picture() -> None:
     learner = Learner("you-only-say-how-many")
     learner.client = earlier.client
     learner.begin()
-    learner.act("next")
 
     asked = learner.state["recall"]
     assert asked["from"] == {"number": 7, "title": "A node dies"}
