@@ -12,7 +12,7 @@ links:
 steps:
   - id: home
     figures: ["ingress http://shop.local/cart plain web cart pay page"]
-    recall: {first: true, right: b, about: one-name-for-many/eight/predict}
+    recall: {first: true, right: b, about: one-name-for-many/replaced/predict}
     say: {light: [ingress]}
 
   - id: rule
