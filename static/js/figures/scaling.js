@@ -11,6 +11,8 @@ import { decimal, metricOf, statusOf } from "./scaling-facts.js";
 
 /** How many bars there's room for when no autoscaler sets a maximum, and at most. */
 const SLOTS = { usual: 10, max: 24 };
+/** Without a target, a pod counts as overloaded above this CPU usage. */
+const BUSY_PERCENT = 85;
 const SLIDER = { place: "traffic", max: 600, step: 20 };
 
 export function draw(view, name) {
@@ -53,7 +55,7 @@ function bar(view, [key, pod], metric) {
   const usage = metric.usageOf(key, pod);
   const text = phase !== "ok" ? phaseWord(phase) : usage === null ? "?" : metric.format(usage);
   const names = [...namesOf(view.store, "Pod", key), ...(pod.node ? [] : ["queue"])];
-  const isOver = metric.target > 0 && usage > metric.target;
+  const isOver = usage > (metric.target || BUSY_PERCENT);
   return named(view, names, { key, class: `slot pod-bar is-${phase} ${isOver ? "is-over" : ""}`, role: "img", "aria-label": `${pod.name}, ${text}` },
     phase === "ok" && usage > 0 && h("i", { style: `height:${metric.heightOf(usage)}%` }),
     h("b", { class: "num" }, text));

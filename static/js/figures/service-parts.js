@@ -56,7 +56,7 @@ export function podMarks(view, keys, page, hasNodes = false) {
     const label = `${pod.name}, ${phaseWord(phaseOf(pod))}`;
     const hasResponded = !page?.stopped_by && page?.responder?.key === key;
     return thing(view, "Pod", key, { class: `pod-mark ${phaseOf(pod)} ${hasResponded ? "responded" : ""}`, label, title: label },
-      podGlyph(pod), hasNodes && h("small", null, pod.node));
+      podGlyph(pod), hasNodes && h("small", null, t("on {node}", { node: pod.node })));
   }));
 }
 
