@@ -12,7 +12,7 @@ from clusterlab.lessons.texts import Section, Text, to_plain_text
 from simulation.lab.conditions import expressions
 
 QUESTIONS = ("recall", "predict", "see")
-LISTS = ("hints", "terms", "times", "simplified")
+LISTS = ("hints", "terms", "also", "times", "simplified")
 """The only sections whose list items the page shows, apart from answers."""
 
 

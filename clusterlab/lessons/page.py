@@ -25,7 +25,7 @@ from clusterlab.lessons.models import Run
 from clusterlab.lessons.progress import current_position
 from clusterlab.lessons.registry import Lesson
 from clusterlab.lessons.scenes import ASKED, LATE, RETRY
-from clusterlab.lessons.structure import Step
+from clusterlab.lessons.structure import NEW, Step
 from clusterlab.lessons.texts import Section, Text
 
 EDITOR = "editor"
@@ -48,6 +48,7 @@ def serialize_lesson(lesson: Lesson, language: str) -> dict[str, Any]:
                 "id": step.id,
                 "shows": structure.shows if step.shows is None else step.shows,
                 "names": step.names,
+                **({"resets": step.phases()[0]} if step.start not in ("", NEW) else {}),
                 "scales": structure.scales if step.scales is None else step.scales,
                 **msgspec.structs.asdict(structure.view_of(step)),
                 "settled": [phase for phase in step.phases() if step.is_settled(phase)],
@@ -92,7 +93,8 @@ def _phase(lesson: Lesson, step: Step, phase: str, said: Section | None) -> Any:
     if phase == "predict":
         return {"text": said.text, "answers": _answers(said), **_times(step)}
     if phase == "rule":
-        return {"text": said.text, "terms": _part(said, "terms").items}
+        terms = _part(said, "terms").items
+        return {"text": said.text, "terms": terms, "next": _part(said, "next").text}
     if phase == "simplified":
         return {"text": said.items}
     return {"text": said.text, "light": getattr(step, phase).light}

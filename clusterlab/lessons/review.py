@@ -74,6 +74,7 @@ def build_recap(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
         "title": incidents.cause_of(lesson, language) if is_incident else words.title,
         "url": f"/lesson/{lesson.name}",
         "rule": rule.text,
+        "also": rule.parts.get("also", Section(0)).items,
         "terms": rule.parts.get("terms", Section(0)).items,
         "links": build_links(lesson.structure.links, language),
         "picture": picture,

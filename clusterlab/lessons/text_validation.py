@@ -94,7 +94,10 @@ def _see(structure: Structure, step: Step) -> SectionSpec:
 
 
 def _rule(structure: Structure, step: Step) -> SectionSpec:
-    return SectionSpec(text=True, may={"terms": SectionSpec(items=True)})
+    items = SectionSpec(items=True)
+    return SectionSpec(
+        text=True, may={"terms": items, "next": SectionSpec(text=True), "also": items}
+    )
 
 
 def _simplified(structure: Structure, step: Step) -> SectionSpec:

@@ -52,6 +52,8 @@ class LiveBrowser extends Component {
   draft = null;
   /** The state of the lab when the page was last loaded. */
   loaded = {};
+  /** The tables that the page on screen is known to match. */
+  shown = null;
 
   componentDidMount() {
     const { store } = this.props.view;
@@ -68,11 +70,16 @@ class LiveBrowser extends Component {
     const now = { url, tables: store.live, isPaused: store.pace?.paused };
     if (url !== loaded.url || (!tab.navigation.url && !tab.isBusy && now.tables !== loaded.tables)) {
       this.loaded = now;
-      tab.preview(url);
+      tab.preview(url).then(() => this.showFor(now.tables));
     } else if (!tab.isBusy && (now.isPaused !== loaded.isPaused || (now.isPaused && now.tables !== loaded.tables))) {
       this.loaded = now;
-      tab.refresh();
+      tab.refresh().then(() => this.showFor(now.tables));
     }
+  }
+
+  showFor(tables) {
+    this.shown = tables;
+    this.props.view.store.changed();
   }
 
   componentWillUnmount() {
@@ -101,8 +108,10 @@ class LiveBrowser extends Component {
     const message = this.renderNotice(page, isCompact);
     const content = message ? null : page.content;
     const hasExplanation = !isCompact && page?.result && (view.explains || !isFailure(page));
+    // The text beside a paused lab describes its outcome, which an older page would contradict.
+    const isStale = Boolean(view.store.pace?.paused) && this.shown !== view.store.live;
     return [
-      windowOf(view, isCompact, { "aria-busy": String(tab.isLoading) },
+      windowOf(view, isCompact, { "aria-busy": String(tab.isLoading || isStale) },
         h("form", { class: "window-bar", onsubmit: this.onSubmit },
           page?.result && address.startsWith("https:") && !page.certificate && page.result.code > 0 &&
             h("span", { class: "window-lock", role: "img", "aria-label": t("Secure connection") }, icon(LOCK_ICON)),

@@ -31,9 +31,15 @@ export function column(page) {
   if (run.told.number === run.told.of) modules(page).ending();
   return [
     h("button", { type: "button", class: "grip", key: "grip", "aria-expanded": String(!page.isAside), "aria-label": page.isAside ? t("Show text") : t("Show diagram"), onclick: () => page.turn("isAside") }),
-    h("div", { class: `phase ${run.told.phase}`, key: page.moment }, !run.told.done && verdicts(run.told), firstUsesOnly(draw(page))),
+    h("div", { class: `phase ${run.told.phase}`, key: page.moment },
+      !run.told.done && [verdicts(run.told), resetNote(run)], firstUsesOnly(draw(page))),
     reviewPicture(page),
   ];
+}
+
+/** A step that rewinds the lab says so, because the learner's changes disappear. A summary only needs its picture back. */
+function resetNote({ step, told: { phase } }) {
+  return step.resets === phase && !["debrief", "rule"].includes(phase) && h("p", { class: "kicker" }, "↺ ", t("The lab was rewound for this step."));
 }
 
 const PHASES = {
@@ -56,16 +62,22 @@ function spoken(page) {
   return [paragraphs(page, phase.text), reopenButton(page), goOn(page, leadsToReview ? t("Continue to a quick review") : undefined)];
 }
 
-/** The one rule of the lesson, and the terms to look it up by. */
+/** The lesson's rule, with its terms. In a lesson with two parts, it ends the first one, and the terms wait for the ending. */
 function rule(page) {
   const { phase, told } = page.run;
   const stepsLeft = told.of - told.number;
+  const quote = h("blockquote", { class: "quote sentence", tabindex: -1 }, phase.text.map((text) => h("p", null, written(text))));
+  const section = (title, content) => h("section", { class: "lookup" }, h("h3", null, title), content);
+  if (phase.next.length) {
+    return [
+      h("h2", { class: "kicker" }, t("The rule from part 1")), quote,
+      section(t("Next, in part 2"), h("p", null, written(phase.next[0]), " ", t("Your progress is saved if you’d like a break."))),
+      goOn(page, t("Start part 2")),
+    ];
+  }
   return [
-    h("h2", { class: "kicker" }, t("The rule")),
-    h("blockquote", { class: "quote sentence", tabindex: -1 }, phase.text.map((text) => h("p", null, written(text)))),
-    phase.terms?.length > 0 && h("section", { class: "lookup" },
-      h("h3", null, t("Related terms")),
-      h("ul", null, phase.terms.map((text) => h("li", null, written(text))))),
+    h("h2", { class: "kicker" }, t("The rule")), quote,
+    phase.terms.length > 0 && section(t("Related terms"), h("ul", null, phase.terms.map((text) => h("li", null, written(text))))),
     goOn(page, stepsLeft ? many("Continue ({n} more step)", "Continue ({n} more steps)", stepsLeft) : undefined),
   ];
 }

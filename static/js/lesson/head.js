@@ -15,7 +15,7 @@ export function head(page) {
       const isHere = !run.told.done && index === number - 1;
       const isVisited = run.told.visited.includes(step.id);
       const goTo = t("Go to step {n}", { n: index + 1 });
-      return h("li", { class: isHere ? "now" : isVisited || index < number ? "done" : "", "aria-current": isHere ? "step" : undefined },
+      return h("li", { class: `${isHere ? "now" : isVisited || index < number ? "done" : ""} ${step.rule?.next.length ? "part-end" : ""}`.trim(), "aria-current": isHere ? "step" : undefined },
         isVisited && !isHere
           ? h("button", { type: "button", "aria-label": goTo, title: goTo, onclick: () => page.act("back", { step: step.id }) }, h("i"))
           : h("i", { role: "img", "aria-label": t("Step {n} of {of}", { n: index + 1, of }) }));

@@ -53,11 +53,14 @@ function actionsOf(page) {
   };
 }
 
-/** Not every picture draws workloads, so a pod's panel can scale the workload that owns it. */
+/** Not every picture draws workloads, so the panel of a pod or a Service can scale the workload behind it. */
 function ownerScaler(store, actions) {
   const { kind, key } = store.selection;
-  const owner = kind === "Pod" && store.table("workload")[store.table("pod")[key]?.workload];
+  const pods = { Pod: [key], Service: store.table("service")[key]?.endpoints }[kind] ?? [];
+  const [workload, ...others] = new Set(pods.map((each) => store.table("pod")[each]?.workload));
+  const owner = !others.length && store.table("workload")[workload];
   return SCALABLE_KINDS.includes(owner?.kind) && h("div", { class: "line", key: "owner" },
-    h("button", { type: "button", class: "name", onclick: () => actions.select(owner.kind, `${owner.ns}/${owner.name}`) }, `${owner.kind} `, h("b", null, owner.name)),
+    h("button", { type: "button", class: "name", onclick: () => actions.select(owner.kind, `${owner.ns}/${owner.name}`) },
+      h("b", null, t("Number of {name} pods", { name: owner.name }))),
     scaler(store, actions, owner));
 }

@@ -2,6 +2,7 @@
 
 import { h } from "preact";
 import { t } from "../words.js";
+import { reopenButton } from "./dock.js";
 import { evidence } from "./evidence.js";
 import { goOn, mainButton, paragraphs } from "./parts.js";
 import { UNKNOWN, isShort } from "./sentences.js";
@@ -18,7 +19,7 @@ export function question(page) {
   const { told } = run;
   const asked = told.phase === "recall" && told.recall ? told.recall : run.phase;
   const kicker = told.phase === "recall" && h("p", { class: `kicker ${asked.picture ? "pictured" : ""}` }, asked.from?.number ? t("Quick review of lesson {n}", { n: asked.from.number }) : t("From an earlier lesson"));
-  if (asked.verdict) return [kicker, verdict(asked.verdict), paragraphs(page, asked.after, "first", asked), goOn(page, t("Continue to this lesson"))];
+  if (asked.verdict) return [kicker, verdict(asked.verdict), paragraphs(page, asked.after, "first", asked), goOn(page, t("Start the lesson"))];
   const answers = [...asked.answers, [UNKNOWN, [["text", t("I don’t know")]]]];
   const areShort = asked.answers.every(([, text]) => text.reduce((sum, [, said]) => sum + said.length, 0) <= SHORT);
   return [
@@ -26,6 +27,7 @@ export function question(page) {
     asked.context?.length > 0 && background(page, asked),
     told.wrong ? again(page) : paragraphs(page, asked.text, "last", asked),
     told.wrong && told.phase === "see" && evidence(page),
+    reopenButton(page),
     h("div", { class: `answers ${areShort ? "short" : ""}`, role: "radiogroup", "aria-label": t("Answers") },
       answers.map(([letter, text]) => answer(page, letter, text, chosen === letter))),
     decide(page),

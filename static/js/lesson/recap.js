@@ -11,9 +11,10 @@ import { mark, score } from "./verdict.js";
 await loadStylesheet("recap");
 
 /** Draw the lesson's picture beside its rule. `before` and `after` go around the rule. */
-export function summary({ rule, picture, values }, before, after) {
+export function summary({ rule, also, picture, values }, before, after) {
   return h("div", { class: "recap-summary" },
-    h("div", { class: "recap-rule" }, before, h("blockquote", null, rule.map((text) => h("p", null, written(text, values)))), after),
+    h("div", { class: "recap-rule" }, before, h("blockquote", null, rule.map((text) => h("p", null, written(text, values)))),
+      also.length > 0 && h("ul", null, also.map((text) => h("li", null, written(text, values)))), after),
     picture && h(Still, { picture }));
 }
 

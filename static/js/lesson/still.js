@@ -21,7 +21,7 @@ export class Still extends Component {
   }
 
   render() {
-    return h("div", { class: "still-picture", "aria-busy": true, ref: (element) => (this.element = element) }, h("svg", { class: "still-nodes", role: "group", "aria-label": t("Cluster diagram") }, h("g")));
+    return h("div", { class: "still-picture", "aria-busy": true, "data-loading": t("Loading…"), ref: (element) => (this.element = element) }, h("svg", { class: "still-nodes", role: "group", "aria-label": t("Cluster diagram") }, h("g")));
   }
 
   componentDidMount() {
