@@ -222,9 +222,12 @@ def _recall(run: Run, lesson: Lesson, language: str) -> dict[str, Any] | None:
         question, right = words.steps[step.id].parts["predict"], step.predict.right
         other = Run.objects.filter(person=run.person, lesson=earlier.name).first() or Run()
         line = verdicts.said_line(other, earlier, step, choice, language)
-        after = [line] if line else _part(words.steps[step.id], "after").text
-        # Once the question is answered, its picture shows the outcome.
         decider = verdicts.deciding_step(earlier, step)
+        # The feedback on an answer says what happened, and the step's explanation says why.
+        after = [line] if line else []
+        if decider is step or not line:
+            after += _part(words.steps[step.id], "after").text
+        # Once the question is answered, its picture shows the outcome.
         position = f"{decider.id}/after" if choice and decider.after else f"{step.id}/predict"
         context = {
             **_origin(earlier, position, language),

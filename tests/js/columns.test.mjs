@@ -10,6 +10,12 @@ test("a table has a width, and other lines have none", () => {
   assert.equal(tableWidth("Error from server (NotFound): pods \"x\" not found\n"), 0);
 });
 
+test("an event's row wraps between words on a screen that doesn't scroll sideways", () => {
+  const event = "Warning  Failed  kubelet  no such host";
+  assert.equal(folded(event, 20), event);
+  assert.equal(folded(event, 20, false), "Warning  Failed \nkubelet  no such\nhost");
+});
+
 test("what stands beside a table is folded at its spaces, the table is not", () => {
   assert.equal(folded(`${TABLE}\none two three\n`, 8), `${TABLE}\none two\nthree\n`);
 });

@@ -8,6 +8,11 @@ import { because, t } from "../words.js";
 import { INCIDENT_COMMANDS, chips } from "./chips.js";
 import { filled } from "./sentences.js";
 
+const OUTPUT = "clusterlab.output";
+const OUTPUT_MAX = 4_000;
+
+const outputKeyOf = ({ told }) => `${told.lab.id} ${told.step}\n`;
+
 /** What a step opens by itself. */
 function wantedBy({ told, phase, step }) {
   const [control, file = ""] = (phase.control ?? "").split(" ");
@@ -32,7 +37,18 @@ export class Dock {
     this.labId = "";
     /** Whether the dock closes if the picture needs its room. */
     this.mayYield = false;
-    addEventListener("pagehide", () => this.keepDraft());
+    /** Names the step whose output the terminal shows. */
+    this.outputKey = "";
+    addEventListener("pagehide", () => {
+      this.keepDraft();
+      if (this.opened) storage.setItem(OUTPUT, `${this.outputKey}${this.opened.screen.log.textContent.slice(-OUTPUT_MAX)}`);
+    });
+  }
+
+  /** After a reload, print the output that the question is about again. */
+  async restoreOutput() {
+    const [saved, { outputKey }] = [storage.getItem(OUTPUT), this];
+    if (saved?.startsWith(outputKey)) (await this.openTerminal())?.screen.print(saved.slice(outputKey.length));
   }
 
   /** Whether a line is at work: some take a while. */
@@ -51,11 +67,16 @@ export class Dock {
     const { run } = this.page;
     const wish = run.told.done ? null : wantedBy(run);
     this.mayYield = run.told.phase === "after";
-    if (this.labId !== run.told.lab.id) this.opened?.restart();
+    const isFirst = !this.labId;
+    // An earlier step's output would distract from this one's.
+    const isNewUse = wish?.name === "terminal" && this.outputKey !== outputKeyOf(run);
+    if (isNewUse || this.labId !== run.told.lab.id) this.opened?.restart();
+    if (isNewUse) this.outputKey = outputKeyOf(run);
     this.labId = run.told.lab.id;
     this.file = null;
     this.show(wish?.name ?? "");
     if (wish?.name === "terminal" && (this.offered || this.line)) this.put(this.offered);
+    if (wish?.name === "terminal" && isFirst && run.told.phase !== "do") this.restoreOutput();
     if (wish?.name === "editor") await this.openFile(wish.file);
   }
 

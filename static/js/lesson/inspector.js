@@ -5,6 +5,9 @@ import { SCALABLE_KINDS, scaler } from "../inspect/scaler.js";
 import { sendCommand } from "../net/buttons.js";
 import { inspector } from "../panels/inspector.js";
 import { DETAIL_MS, learnDetail, learnVerdicts } from "../state/detail.js";
+import { t } from "../words.js";
+import { splitAt } from "./sentences.js";
+import { pressed } from "./texts.js";
 
 const STYLES = ["cards", "toolbar", "inspector", "pod", "request", "workload", "why"];
 
@@ -29,7 +32,7 @@ export function drawInspector(page, now) {
   store.judged = null;
   const panel = inspector(store, actions, now, { hasOverview: false, extra: page.mayChange && ownerScaler(store, actions) });
   learnVerdicts(lab);
-  return panel;
+  return panel && [page.isDoing && h("p", { class: "task-reminder", key: "task" }, pressed(splitAt(page.run.phase.text[0], "first")[0])), panel];
 }
 
 /** Return the store as the step lets the inspector see it: read-only outside tasks, and without explanations that spoil one. */

@@ -18,7 +18,7 @@ export function question(page) {
   const { run, chosen } = page;
   const { told } = run;
   const asked = told.phase === "recall" && told.recall ? told.recall : run.phase;
-  const kicker = told.phase === "recall" && h("p", { class: `kicker ${asked.picture ? "pictured" : ""}` }, asked.from?.number ? t("Quick review of lesson {n}", { n: asked.from.number }) : t("From an earlier lesson"));
+  const kicker = told.phase === "recall" && h("p", { class: "kicker" }, asked.context ? t("Before you start, try this question again") : t("Before you start, a quick review"));
   if (asked.verdict) return [kicker, verdict(asked.verdict), paragraphs(page, asked.after, "first", asked), goOn(page, t("Start the lesson"))];
   const answers = [...asked.answers, [UNKNOWN, [["text", t("I don’t know")]]]];
   const areShort = asked.answers.every(([, text]) => text.reduce((sum, [, said]) => sum + said.length, 0) <= SHORT);

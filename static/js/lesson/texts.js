@@ -8,6 +8,8 @@ import { valueOf } from "./sentences.js";
 /** @typedef {import("./sentences.js").Text} Text */
 
 const BY_KEY = { tabindex: 0 };
+/** A Korean particle after a closing parenthesis belongs on the same line. */
+const BEFORE_PARTICLE = /(?<=\))(?=[가-힣])/g;
 
 /** Draw a text that is part of something to press: its terms cannot be chosen by themselves. */
 export const pressed = (text) => written(text, {}, "", {});
@@ -15,7 +17,7 @@ export const pressed = (text) => written(text, {}, "", {});
 /** Draw a text. Terms that have an explanation are dotted, as everywhere on the page. */
 export function written(text, values = {}, step = "", terms = BY_KEY) {
   return text.map(([kind, piece, href]) => {
-    const said = kind === "text" || kind === "strong" ? piece.replace(BEFORE_COUNTER, "\u00a0") : piece;
+    const said = kind === "text" || kind === "strong" ? piece.replace(BEFORE_COUNTER, "\u00a0").replace(BEFORE_PARTICLE, "\u2060") : piece;
     if (kind === "code") return command(said, terms);
     if (kind === "strong") return h("strong", null, explained(said, terms));
     if (kind === "value" && href === "code") return command(valueOf(values, said, step), terms);

@@ -28,13 +28,15 @@ export function verdictCard(result, title, ...content) {
   return h("div", { class: `verdict-card ${result}`, role: "alert" }, h("b", { class: "verdict-title" }, mark(result, true), title), withoutTerms(content));
 }
 
-/** Draw the verdicts that are due. An observation's takes a single line, unless it's alone above its explanation. */
+/** Draw the verdicts that are due. Above a prediction's verdict, an observation only states the outcome, so that there's one result to read. */
 export function verdicts({ verdicts: all, values, step, phase }) {
+  const hasPrediction = phase !== "debrief" && all.some((each) => each.phase !== "see");
   return all.map((each) => {
     const isEarlier = all.length > 1 || each.step !== step;
-    if (each.phase === "see") return isEarlier || phase !== "after" ? confirmation(each, phase === "predict") : verdict(each);
     // The scorecard has a row for each prediction.
-    return phase !== "debrief" && verdict(each, values, isEarlier);
+    if (each.phase !== "see") return phase !== "debrief" && verdict(each, values, isEarlier);
+    if (hasPrediction && each.mine) return h("p", { class: "verdict-line" }, h("span", null, t("That’s what happened:"), " ", withoutTerms(written(each.mine))));
+    return isEarlier || phase !== "after" ? confirmation(each, phase === "predict") : verdict(each);
   });
 }
 

@@ -76,8 +76,8 @@ function wait(page) {
   const { waiting: awaited, running_at: speed = 1 } = store.pace ?? {};
   const begun = page.run.told.marks[page.run.told.step] ?? page.watch?.begun;
   const end = page.run.phase.for && begun !== undefined ? begun + page.run.phase.for : null;
-  // Heartbeats are only worth mentioning in a run that times them.
-  const isDistraction = awaited?.reason?.key === "waiting-for-lease" && !page.run.phase.from;
+  // Unless the run times them, heartbeats aren't worth mentioning, and neither is anything else while a prediction is open.
+  const isDistraction = !page.run.phase.from && (awaited?.reason?.key === "waiting-for-lease" || page.run.said()?.text);
   const reason = awaited?.reason && !isDistraction && reasonOf(awaited.reason);
   // A number is shown for what the run ends with, not for one of several things that happen meanwhile.
   const due = end ? { due: end, since: end - page.run.phase.for } : page.run.phase.from && reason && awaited;

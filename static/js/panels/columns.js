@@ -30,9 +30,9 @@ export function tableWidth(text) {
   return Math.min(TABLE_MAX, Math.max(0, ...tables.map((line) => widthOf(line.trimEnd()) + 1)));
 }
 
-/** Fold the lines that belong to no table at their last space before a column. */
-export function folded(text, columns) {
-  return blocks(text).flatMap(([isTable, lines]) => (isTable ? lines : lines.flatMap((line) => (ROW.test(line) ? line : fold(line, columns))))).join("\n");
+/** Fold the lines that belong to no table at their last space before a column. Without `canScroll`, fold lone rows too. */
+export function folded(text, columns, canScroll = true) {
+  return blocks(text).flatMap(([isTable, lines]) => (isTable ? lines : lines.flatMap((line) => (canScroll && ROW.test(line) ? line : fold(line, columns))))).join("\n");
 }
 
 /** Fit ClusterLab's own messages to a narrow screen. A description in `help` moves below its command. */

@@ -9,6 +9,8 @@ import { folded, tableWidth } from "./columns.js";
 import { placeAfter, plain } from "./line.js";
 
 const LINES_MAX = 2_000;
+/** On a screen this narrow, most lines wrap, so they wrap between words. */
+const NARROW_COLUMNS = 60;
 /** What can be read again: as much as those lines at their usual length. */
 const REMEMBERED_MAX = 200_000;
 /** Letters of Pretendard are narrower than the two cells that xterm gives them. */
@@ -184,7 +186,8 @@ class Screen {
     const { line } = this.shown ?? {};
     this.erase();
     this.widen(tableWidth(text));
-    const lines = this.cols > this.seen ? folded(text, this.seen) : text;
+    const isWide = this.cols > this.seen;
+    const lines = isWide || this.seen < NARROW_COLUMNS ? folded(text, this.seen, isWide) : text;
     // As kubectl paints it: a warning is no error.
     const ink = tone === "r" && text.startsWith("Warning: ") ? INK.y : INK[tone];
     this.term.write(ink + (tone ? lines : painted(lines)) + PLAIN);
