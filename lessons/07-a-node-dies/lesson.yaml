@@ -102,7 +102,7 @@ steps:
     see: {right: d, replay: given-up}
 
   - id: told
-    figures: [heartbeats worker-3, workers small]
+    figures: [heartbeats worker-3 pay, workers small]
     debrief: [plug, ask, wait]
     rule: {about: told/rule}
 
@@ -121,6 +121,7 @@ steps:
           && deployment("pay").replicas > 1 && failed("pay") > 0
         drained: 'node("worker-3").cordoned && failed("pay") > 0'
         other-service: 'deployment("cart").replicas > 4 && deployment("pay").replicas == 1'
+        starting: 'machine("worker-3").on && deployment("pay").replicas > 1 && deployment("pay").ready < 2'
         watched: '!machine("worker-3").on && failed("pay") == 0'
       values:
         lost: 'failed("pay")'
@@ -135,12 +136,13 @@ steps:
         too-early: [kubectl scale deployment pay --replicas=2, wait 10s, power-off worker-3]
         drained: [kubectl drain worker-3 --ignore-daemonsets --force, power-off worker-3]
         other-service: [kubectl scale deployment cart --replicas=8, wait 30s, power-off worker-3]
+        starting: [kubectl scale deployment pay --replicas=2, wait 5s]
         watched: [power-off worker-3]
     after: {}
 
   - id: other
     start: first
-    figures: [heartbeats worker-3 pay, workers small pay]
+    figures: [heartbeats worker-3 pay known, workers small pay]
     predict:
       right: c
       outcomes:
@@ -159,7 +161,7 @@ steps:
     after: {light: [pod/pay]}
 
   - id: reconnect
-    figures: [heartbeats worker-3 pay, workers small pay]
+    figures: [heartbeats worker-3 pay known, workers small pay]
     predict:
       right: b
       outcomes:
@@ -170,8 +172,8 @@ steps:
         c: 'pods("pay").filter(p, p.running).size() == 2'
     run:
       acts: [heal worker-3 cp-1, heal worker-3 cp-2, heal worker-3 cp-3]
-      for: 1m
-      speed: 10
+      for: 30s
+      speed: 2
     after: {light: [pod/pay, worker-3]}
 
   # The same failure in a large cluster. 1,000 workers would run as fast, but every student in a class has a lab,
@@ -179,7 +181,7 @@ steps:
   - id: hundreds
     start: new
     lab: {scenario: large, workers: 300}
-    figures: [workers worker-57, heartbeats worker-57]
+    figures: [workers worker-57, heartbeats worker-57 known]
     say: {}
     predict:
       right: b

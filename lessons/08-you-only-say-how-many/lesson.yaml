@@ -142,7 +142,7 @@ steps:
   - id: describe
     figures: [deployment web replicasets]
     do:
-      terminal: kubectl describe pod {status.pod} | tail
+      terminal: kubectl describe pod {status.pod} | tail -n 3
     see: {right: b}
     after: {}
 
@@ -151,8 +151,11 @@ steps:
     do:
       control: editor web.yaml
       line: "image:"
-      goal: 'pods("web").size() == 6 && pods("web").all(p, p.ready)'
-      holds: 1s
+      # The expected fixes count immediately. Any other image counts once its pods are ready.
+      goal: >-
+        deployment("web").replicas == 6
+        && (deployment("web").image in ["shop.local/web:1.4", "shop.local/web:1.5"]
+        || pods("web").exists(p, p.ready && p.image == deployment("web").image))
       near:
         deleted: >-
           deployment("web").image.startsWith("shop.lcoal/")
@@ -171,6 +174,10 @@ steps:
         deleted: [kubectl delete pod -l app=web --field-selector status.phase=Pending, wait 5s]
         scaled: [kubectl scale deployment web --replicas=8]
         no-such: [kubectl set image deployment/web web=shop.local/web:1.7, wait 10s]
+    run:
+      until: 'pods("web").size() == 6 && pods("web").all(p, p.ready && p.image == deployment("web").image)'
+      limit: 5m
+      speed: 3
     after: {}
 
   - id: release
@@ -195,7 +202,7 @@ steps:
     figures: [deployment web replicasets]
     do:
       control: terminal
-      commands: [kubectl rollout history deployment/web, kubectl rollout undo deployment/web]
+      commands: [kubectl rollout undo deployment/web]
       goal: 'deployment("web").image in ["shop.local/web:1.4", "shop.local/web:1.5"]'
       near:
         deleted: >-
@@ -216,12 +223,12 @@ steps:
         pods("web").size() == deployment("web").replicas
         && deployment("web").available == deployment("web").replicas
       limit: 5m
-      speed: 4
+      speed: 1
     after: {light: [template]}
 
   - id: night
     figures: [deployment pay versions]
-    say: {light: [pod/pay]}
+    say: {}
     run:
       acts: [kubectl set image pods -l app=pay pay=shop.local/pay:1.5]
       until: 'pods("pay").exists(p, p.ready && p.restarts > 0) && answers("pay")'

@@ -1,4 +1,7 @@
 # The raffle split into two Deployments, plus a photo pod that is too big for any worker.
+placement:
+  default/page: [worker-2]
+  default/tickets: [worker-4]
 manifests: |
   apiVersion: apps/v1
   kind: Deployment

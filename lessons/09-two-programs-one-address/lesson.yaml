@@ -23,7 +23,7 @@ steps:
         b: 'curl("raffle", "http://10.244.11.2:9000/")[0] != ""'
         c: 'curl("raffle", "http://10.0.0.21:9000/")[0] != ""'
       beliefs: {a: [39], c: [39]}
-    do: {terminal: 'kubectl exec deploy/raffle -c page -- curl -s localhost:9000'}
+    do: {terminal: 'kubectl exec deploy/raffle -c page -- curl localhost:9000'}
     see: {right: c}
     after: {light: [address]}
 
@@ -75,6 +75,8 @@ steps:
       beliefs: {a: [41], b: [39]}
     do:
       control: kill-container raffle tickets
+      # At normal speed, the container is back before the learner has seen it stop.
+      speed: 0.3
       goal: 'pods("raffle").exists(p, p.restarts > 0)'
       near:
         deleted: 'pods("raffle").exists(p, p.age < 60)'
@@ -83,7 +85,7 @@ steps:
         - [kill-container raffle page]
       half:
         deleted: [kubectl delete pod -l app=raffle]
-    run: {for: 10s, speed: 1}
+    run: {for: 10s, speed: 2}
     see: {right: a}
     after: {light: [address, container/tickets]}
 
@@ -121,7 +123,7 @@ steps:
 
   - id: stale
     figures: [pod web raffle small calls]
-    do: {terminal: 'kubectl exec deploy/web -- curl 10.244.11.2:8080'}
+    do: {terminal: 'kubectl exec deploy/web -- curl 10.244.11.2:9000'}
     after: {}
 
   - id: three
@@ -138,7 +140,17 @@ steps:
       until: 'pods("raffle").filter(p, p.ready).size() == 3'
       limit: 5m
       speed: 4
+      values:
+        first: 'pods("raffle")[0].ip'
+        second: 'pods("raffle")[1].ip'
+        third: 'pods("raffle")[2].ip'
     see: {right: c}
+    after: {light: [container/tickets]}
+
+  - id: winners
+    figures: [pod raffle small]
+    do:
+      terminal: kubectl exec deploy/raffle -c page -- sh -c 'curl {three.first}:9000; curl {three.second}:9000; curl {three.third}:9000'
     after: {light: [container/tickets]}
 
   - id: told
@@ -154,9 +166,9 @@ steps:
     do:
       control: terminal
       commands:
-        - kubectl scale deployment tickets --replicas=1
         - kubectl scale deployment tickets --replicas=3
         - kubectl scale deployment page --replicas=3
+        - kubectl scale deployment tickets --replicas=1
       goal: 'deployment("page").replicas == 3 && deployment("tickets").replicas == 1'
       near:
         tickets: 'deployment("tickets").replicas > 1'

@@ -43,7 +43,7 @@ def test_a_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
 
     learner.answer("predict", "b")
     learner.fast_forward("wait", "not-ready")
-    stopped = learner.column.locator(".big", has_text="정전 후 경과 시간")
+    stopped = learner.column.locator(".big", has_text="전원이 꺼진 뒤 흐른 시간")
     # The 50 seconds of grace count from the last heartbeat, up to 10 seconds before the outage.
     expect(stopped).to_contain_text(re.compile(r"0:[45]\d|1:0\d"))
     with learner.visitor.expect_briefly("#column .big", "남음"):

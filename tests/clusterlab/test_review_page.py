@@ -41,7 +41,7 @@ def test_the_rule_of_a_lesson_stands_there_once_it_was_read() -> None:
     Run.objects.update(step="again", phase="do")
     page = page_of(learner)
     assert rule in page
-    assert "node monitor grace period" in page, "the names to look up"
+    assert "removing pods from a node" in page, "the names to look up"
     assert "<dt>Scheduler</dt>" in page, "a term that the lesson explains"
     assert "<dt>Ingress</dt>" not in page, "one of a later lesson"
 

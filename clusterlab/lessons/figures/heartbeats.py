@@ -1,7 +1,8 @@
-"""`heartbeats [worker-N] [WORKLOAD]`: the heartbeats that reach the control plane from each worker.
+"""`heartbeats [worker-N] [WORKLOAD] [known]`: the heartbeats that reach the control plane from each worker.
 
 Naming a worker shows only that worker, with the timers until it's marked NotReady and until its pods are evicted.
 Naming a workload compares its evicted pod with the replacement, while both exist.
+`known` shows the second timer before it starts, instead of a question mark.
 """
 
 from collections.abc import Sequence
@@ -17,4 +18,4 @@ def _shows(tables: Tables, words: Sequence[str]) -> list[str]:
     return ["heartbeats", "control-plane", *lines]
 
 
-FIGURE = Figure(_shows, takes_names=True)
+FIGURE = Figure(_shows, options=("known",), takes_names=True)

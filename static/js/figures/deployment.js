@@ -36,7 +36,7 @@ function loop(view, row, decision) {
   return h("div", { class: `controller ${view.explains ? "" : "withheld"}` },
     named(view, ["controller"], { class: `loop ${isRunning ? "" : "stopped"}` },
       h("b", { "data-term": "controller" }, t("Controller")),
-      isRunning ? loopSteps(view, row, decision) : state("bad", ["✕ ", t("Not running")])),
+      isRunning ? loopSteps(view, row, decision) : state("bad", ["✕ ", t("stopped")])),
     link(isRunning ? "idle" : "broken"));
 }
 
@@ -97,10 +97,12 @@ function tiles(view, row, pods, options) {
 }
 
 function rollout(view, row) {
-  const label = ({ verb, isNew }) => `${verb === "created" ? "+" : "−"} ${isNew ? t("new pod") : t("old pod")}`;
+  const label = ({ verb, isNew }) => (verb === "created"
+    ? (isNew ? t("Added a new pod") : t("Added an old pod"))
+    : (isNew ? t("Removed a new pod") : t("Removed an old pod")));
   const actions = rolloutActions(view.store, row).slice(0, ROLLOUT_STEPS_MAX);
   return named(view, ["rollout"], { tag: "ol", class: "rollout" }, actions.map((action, i) =>
-    h("li", { class: action.verb, key: i }, h("small", null, i + 1), " ", label(action))));
+    h("li", { class: action.verb, key: i }, h("small", null, `${i + 1}.`), " ", label(action))));
 }
 
 function customers(view, name) {

@@ -13,13 +13,13 @@ const [WINDOW_MS, WIDTH] = [70_000, 700];
 export function draw(view, ...words) {
   const { store } = view;
   const [chosen] = words.filter(isWorker);
-  const apps = words.filter((word) => !isWorker(word));
+  const apps = words.filter((word) => !isWorker(word) && word !== "known");
   const names = (chosen ? [chosen] : namesOf(store).workers).filter((name) => store.table("node")[name]);
   return [
     named(view, ["heartbeats", "control-plane"], { class: "card" },
       h("small", { class: "kind" }, t("Heartbeats that reach the control plane")),
       h("div", { class: "lines" }, names.map((name) => line(view, name, Boolean(chosen)))),
-      chosen && names.length > 0 && timers(view, chosen)),
+      chosen && names.length > 0 && timers(view, chosen, words.includes("known"))),
     apps.length > 0 && replacement(view, apps),
   ];
 }
@@ -42,24 +42,24 @@ function line({ store, now }, name, hasTimers) {
   ];
 }
 
-/** The second timer stays a question mark until it starts, because its length is worth predicting. */
-function timers(view, name) {
+/** Unless the learner knows it already, the second timer stays a question mark until it starts. */
+function timers(view, name, isKnown) {
   const tolerationMs = view.store.settings.toleration_s * 1000;
   const [detection, eviction] = timersOf(view.store, name, view.now);
   const left = (timer) => ({ span: span(timer.leftMs) });
   return named(view, ["timers"], { class: "timers" },
     timer(detection, t("1. Wait for a heartbeat"), t("in case it’s just a glitch"),
       { idle: t("Ready"), running: t("NotReady in {span}", left(detection)), done: t("Marked NotReady") }),
-    eviction.stage === "idle"
+    eviction.stage === "idle" && !isKnown
       ? h("div", { class: "timer unknown" }, t("2. Then what?"))
       : timer(eviction, t("2. Wait for the node"), t("for up to {span}", { span: lasting(tolerationMs) }),
-        { running: t("Gives up in {span}", left(eviction)), done: t("Pods evicted") }));
+        { idle: t("Not started"), running: t("Gives up in {span}", left(eviction)), done: t("Pods evicted") }));
 }
 
 function timer({ stage, share }, title, note, words) {
   return h("div", { class: `timer ${stage}` },
     h("b", null, title), h("small", null, note),
-    h("i", { "aria-hidden": true }, h("u", { style: `width:${(share * 100).toFixed(1)}%` })),
+    h("i", { "aria-hidden": true }, h("u", { style: `width:${((1 - share) * 100).toFixed(1)}%` })),
     state({ idle: "ok", running: "warn", done: "bad" }[stage], words[stage]));
 }
 

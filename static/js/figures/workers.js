@@ -43,14 +43,26 @@ function largeCluster(view, words) {
   const { store } = view;
   const { workers } = namesOf(store);
   const levels = workers.map((name) => (({ real, recorded }) => (real ?? recorded)[0])(statusOf(store, name)));
-  const podCount = (name) => many("{n} pod", "{n} pods", store.table("tile")[name]?.pods.replaceAll(".", "").length ?? 0);
+  const podsOn = (name) => [...(store.table("tile")[name]?.pods ?? "")].filter((letter) => letter !== ".");
+  const evictedOn = (name) => podsOn(name).filter((letter) => letter === "t").length;
+  const podCount = (name) => (evictedOn(name)
+    ? many("{n} evicted pod", "{n} evicted pods", evictedOn(name))
+    : many("{n} pod", "{n} pods", podsOn(name).length));
+  const hosts = replacementHosts(store);
   return h("div", { class: "worker-list small large" },
     h("div", { class: "card" },
       h("div", { class: "title" }, h("b", null, t("Workers")),
-        state("", t("{n} of {all} healthy", { n: number(levels.filter((level) => level === "ok").length), all: number(workers.length) }))),
+        state("", t("{n} of {all} healthy", { n: number(levels.filter((level) => level === "ok").length), all: number(workers.length) })),
+        hosts.length > 0 && state("ok", ["+ ", many("{n} replacement pod", "{n} replacement pods", hosts.length)])),
       h("div", { class: "squares", "aria-hidden": true }, workers.map((name, i) =>
-        h("i", { class: `${levels[i]} ${words.includes(name) ? "named" : ""}`, title: name })))),
+        h("i", { class: `${levels[i]} ${words.includes(name) ? "named" : ""} ${hosts.includes(name) ? "gained" : ""}`, title: name })))),
     workers.filter((name) => words.includes(name)).map((name) => workerCard(view, name, h("small", null, podCount(name)))));
+}
+
+/** Return the node of each pod that was scheduled after the lab opened. */
+function replacementHosts(store) {
+  return Object.values(store.table("story"))
+    .filter(({ reason, at }) => reason.key === "pod-scheduled" && at > store.settings.opened).map(({ reason }) => reason.params.node);
 }
 
 /** Return the shown pods of a node in their slots, with null for each gap, so that a pod stays put when another goes. */
