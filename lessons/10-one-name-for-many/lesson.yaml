@@ -100,11 +100,20 @@ steps:
         b: 'pods("sick").exists(p, p.running) && service("cart").endpoints == 4'
         c: '!pods("sick").exists(p, p.running)'
       beliefs: {a: [46], c: [46]}
-    run:
-      acts:
+    do:
+      control: terminal
+      draft: kubectl label pods -l app=cart --field-selector spec.nodeName=worker-1 app=sick --overwrite
+      goal: 'pods("sick").size() == 1'
+      holds: 1s
+      near:
+        many: 'pods("sick").size() > 1'
+      solution:
         - kubectl label pods -l app=cart --field-selector spec.nodeName=worker-1 app=sick --overwrite
-      for: 15s
-      speed: 2
+      also:
+        - [kubectl label pods -l app=cart --field-selector spec.nodeName=worker-4 app=sick --overwrite]
+      half:
+        many: [kubectl label pods -l app=cart app=sick --overwrite]
+    run: {for: 15s, speed: 2}
     see: {right: b}
     after: {light: [service/cart]}
 
@@ -147,6 +156,7 @@ steps:
 
   - id: told
     figures: ["service cart labels"]
+    say: {light: [service/cart]}
     debrief: [replaced, sick, eight, kept]
     rule: {about: sick/after}
 
@@ -172,24 +182,34 @@ steps:
     after: {light: [service/page]}
 
   - id: node-port
-    figures: ["service page http://10.0.0.21:30080/"]
+    figures: ["service page http://10.0.0.23:30080/"]
     say: {light: [browser]}
     do:
       control: editor node-port.yaml
       line: "type:"
-      goal: 'curl("", "http://10.0.0.21:30080/")[0].startsWith("page-")'
+      goal: 'curl("", "http://10.0.0.23:30080/")[0].startsWith("page-")'
+      holds: 2s
       near:
-        changed: 'service("page").type != "ClusterIP" && curl("", "http://10.0.0.21:30080/") == [""]'
+        changed: 'service("page").type != "ClusterIP" && curl("", "http://10.0.0.23:30080/") == [""]'
       solution: [kubectl apply -f node-port.yaml]
       also:
         - [kubectl apply -f balancer.yaml]
       half:
         changed: ["kubectl patch service page -p '{\"spec\":{\"type\":\"NodePort\"}}'"]
-    after: {light: [worker-1]}
+    after: {light: [worker-3]}
+
+  - id: outage
+    figures: ["service page http://10.0.0.21:30080/"]
+    say: {light: [worker-1]}
+    run:
+      acts: [power-off worker-1]
+      # Long enough for the Service to drop the dead node's pod.
+      for: 60s
+      speed: 15
+    after: {light: [browser]}
 
   - id: balancer
     figures: ["service page outside"]
-    say: {light: [worker-1]}
     do:
       control: editor node-port.yaml
       line: "type:"

@@ -29,7 +29,7 @@ steps:
       control: editor raffle.yaml
       line: "path: "
       goal: 'curl("", "-H Connection:close http://shop.local/raffle/[1-8]").all(n, n.startsWith("page-"))'
-      holds: 1s
+      holds: 2s
       near:
         port: 'ingress("raffle").exists && curl("", "http://shop.local/raffle") == [""]'
       solution: [kubectl apply -f raffle.yaml]
@@ -89,12 +89,12 @@ steps:
     rule: {about: told/rule}
 
   - id: own
-    start: door
-    figures: ["ingress http://raffle.local/ ports plain page"]
+    figures: ["ingress http://raffle.local/ ports plain web cart pay page"]
     do:
       control: editor own.yaml
       line: "path: "
       goal: 'curl("", "http://raffle.local/")[0].startsWith("page-")'
+      holds: 2s
       near:
         path: 'ingress("own").exists && !("raffle.local/" in ingress("own").paths)'
         port: '"raffle.local/" in ingress("own").paths && curl("", "http://raffle.local/") == [""]'
@@ -107,7 +107,6 @@ steps:
     after: {light: [service/page]}
 
   - id: lock
-    start: door
     figures: ["ingress https://raffle.local/ later page"]
     say: {}
     predict:
@@ -118,10 +117,21 @@ steps:
           curl("", "https://raffle.local/") == [""]
           && curl("", "--insecure https://raffle.local/")[0].startsWith("page-")
         c: 'curl("", "--insecure https://raffle.local/") == [""]'
-    run:
-      acts: ['kubectl create ingress lock --class=nginx "--rule=raffle.local/*=page:80,tls=raffle-cert"']
-      for: 5s
-      speed: 1
+    do:
+      control: editor secure.yaml
+      line: "tls:"
+      # Once HTTPS is on, the controller redirects plain HTTP to it.
+      goal: >-
+        curl("", "http://raffle.local/") == [""]
+        && curl("", "--insecure https://raffle.local/")[0].startsWith("page-")
+      near:
+        changed: 'ingress("own").exists && curl("", "--insecure https://raffle.local/") == [""]'
+      solution: [kubectl apply -f secure.yaml]
+      also:
+        - ["kubectl patch ingress own -p '{\"spec\":{\"tls\":[{\"hosts\":[\"raffle.local\"],\"secretName\":\"raffle-cert\"}]}}'"]
+      half:
+        changed: [kubectl apply -f own.yaml]
+    run: {for: 2s, speed: 1}
     after: {light: [browser]}
 
   - id: warned
@@ -131,7 +141,7 @@ steps:
     after: {light: [browser]}
 
   - id: authority
-    figures: ["ingress https://raffle.local/ page"]
+    figures: ["ingress https://raffle.local/ page tls=raffle"]
     run:
       # The lab's browser trusts certificates from this issuer.
       acts:
@@ -140,15 +150,16 @@ steps:
         - openssl x509 -req -in raffle.csr -CA ca.crt -CAkey ca.key -out raffle.crt
       for: 3s
       speed: 1
-    after: {light: [ingress]}
+    after: {light: [files]}
 
   - id: secret
-    figures: ["ingress https://raffle.local/ page"]
+    figures: ["ingress https://raffle.local/ page tls=raffle"]
+    say: {light: [secret]}
     do:
       control: terminal
-      commands:
-        - kubectl create secret tls raffle-cert --cert=raffle.crt --key=raffle.key
+      draft: kubectl create secret tls raffle-cert --cert=raffle.crt --key=raffle.key
       goal: 'curl("", "https://raffle.local/")[0].startsWith("page-")'
+      holds: 2s
       slips:
         rejected: 'kubectl create secret .*'
       solution:

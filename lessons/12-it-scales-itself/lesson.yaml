@@ -56,11 +56,11 @@ steps:
         c: 'deployment("web").replicas >= 10'
     do:
       control: load shop.local/
-      goal: 'autoscaler("web").needed == 8'
+      goal: 'asked("shop.local/") >= 290 && asked("shop.local/") <= 340'
       holds: 1s
       near:
-        few: 'asked("shop.local/") > 160 && autoscaler("web").needed < 8'
-        many: 'autoscaler("web").needed > 8'
+        few: 'asked("shop.local/") > 160 && asked("shop.local/") < 290'
+        many: 'asked("shop.local/") > 340'
       values: {needed: 'autoscaler("web").needed'}
       solution: [load 300/s http://shop.local/]
       also:
@@ -76,6 +76,10 @@ steps:
         took: 'seconds("rush")'
         count: 'deployment("web").replicas'
     see: {right: a}
+    after: {}
+
+  - id: status
+    do: {terminal: kubectl get hpa}
     after: {}
 
   - id: calm
@@ -129,7 +133,8 @@ steps:
       # If the request is more than twice a pod's usage, the autoscaler never adds a third pod.
       goal: 'pods("gift").exists(p, p.reserved > 0 && p.reserved <= 150)'
       near:
-        much: 'pods("gift").exists(p, p.reserved > 150)'
+        cores: 'pods("gift").exists(p, p.reserved >= 2000)'
+        much: 'pods("gift").exists(p, p.reserved > 150 && p.reserved < 2000)'
         by-hand: 'deployment("gift").replicas != 2 && !pods("gift").exists(p, p.reserved > 0)'
         nothing: >-
           deployment("gift").replicas == 2
@@ -142,6 +147,7 @@ steps:
       half:
         by-hand: [kubectl scale deployment gift --replicas=4]
         nothing: [kubectl apply -f gift.yaml, wait 5s]
+        cores: [kubectl set resources deployment gift --requests=cpu=100]
         much: [kubectl set resources deployment gift --requests=cpu=500m]
     run:
       until: >-

@@ -4,13 +4,9 @@ metadata:
   name: shop
 spec:
   replicas: 2
-  selector:
-    matchLabels:
-      app: shop
+  selector: {matchLabels: {app: shop}}
   template:
-    metadata:
-      labels:
-        app: shop
+    metadata: {labels: {app: shop}}
     spec:
       containers:
         - name: shop

@@ -4,13 +4,9 @@ metadata:
   name: shop
 spec:
   replicas: ___
-  selector:
-    matchLabels:
-      app: shop
+  selector: {matchLabels: {app: shop}}
   template:
-    metadata:
-      labels:
-        app: ___
+    metadata: {labels: {app: ___}}
     spec:
       containers:
         - name: shop

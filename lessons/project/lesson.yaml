@@ -84,6 +84,7 @@ steps:
       control: editor ingress.yaml
       line: ___
       goal: 'curl("", "http://shop.local/").exists(pod, pod != "")'
+      holds: 2s
       near:
         host: 'ingress("shop").exists && !("shop.local/" in ingress("shop").paths)'
         backend: >-
@@ -115,7 +116,7 @@ steps:
 
   - id: again
     start: night
-    figures: [workers small shop, report shop]
+    figures: [workers small shop, report shop goal]
     say: {light: [setup]}
     do:
       control: terminal
@@ -144,6 +145,7 @@ steps:
         - load 240/s http://shop.local/ --ramp=2m
       for: 3m
       speed: 10
+      values: {lost: 'failed("shop.local/")'}
       ways:
         losing: 'failed("shop.local/") * 99 >= answered("shop.local/")'
     after: {light: [report]}

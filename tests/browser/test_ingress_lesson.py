@@ -13,6 +13,7 @@ INGRESS = {
     "names/after": (".window", "503"),
     "lock/predict": (".window", "Not opened yet"),
     "lock/after": (".window", "Not secure"),
+    "authority/after": (".tls", "raffle.key"),
     "secret/after": (".window", "200 OK"),
     "inside/after": (".caller", "200 OK"),
 }
@@ -23,6 +24,7 @@ SERVICES = {
     "kept/after": (".replies", "12345678"),
     "mend/say": (".pod-rows", "8080"),
     "node-port/after": (".window", "200 OK"),
+    "outage/after": (".window", "Can’t connect"),
     "balancer/after": (".caller", "<pending>"),
     "external-ip/after": (".window", "200 OK"),
 }

@@ -12,7 +12,7 @@ test("the autoscaler only claims to hold back while fewer pods would do", () => 
   const scaling = { autoscaler: { held_until: 60_000, max: 6, next_at: null }, pods: Array(5).fill(["", { cpu: 100 }]) };
 
   assert.match(statusOf(scaling, { ...cpu, replicas: 3 }, 0)[0], /won’t scale down/);
-  assert.doesNotMatch(statusOf(scaling, cpu, 0)[0], /won’t scale down/);
+  assert.doesNotMatch(statusOf(scaling, cpu, 0).join(" "), /won’t scale down/);
 });
 
 test("the bars follow the metric that asks for the most pods", () => {
@@ -24,7 +24,7 @@ test("the bars follow the metric that asks for the most pods", () => {
 
   assert.equal(label({ metric: "memory", replicas: 4 }), "25%");
   assert.equal(label({ metric: "memory", replicas: 6 }), "75%");
-  assert.equal(label({ metric: "http_requests_per_second", type: "Pods", percent: false, target: 40_000, replicas: 7 }), "70/s");
+  assert.equal(label({ metric: "http_requests_per_second", type: "Pods", percent: false, target: 40_000, replicas: 7 }), "70");
   assert.equal(label({ metric: "queue_length", type: "External", percent: false, replicas: 7 }), "25%");
 });
 
@@ -46,7 +46,7 @@ test("the report's advice fits the cause and the setup", () => {
   assert.equal(advice("", 1), "");
   assert.match(advice("no-endpoints", 1), /^Run more than one/);
   assert.match(advice("no-endpoints", 3), /^Spread the pods/);
-  assert.match(advice("overloaded", 2), /^Run enough for the peak.* Add one/);
+  assert.match(advice("overloaded", 2), /^Run enough pods to handle the peak.* Add one/);
   assert.match(advice("overloaded", 4, { min: 2, max: 4 }), /^It reached its maximum/);
   assert.match(advice("overloaded", 9, { min: 2, max: 10 }), /^It needs time/);
 });

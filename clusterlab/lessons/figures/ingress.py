@@ -5,7 +5,8 @@ Services leaves out the others.
 
 `plain` hides the controller while it's running. `ports` adds the ports of the rules and the Services. `nginx`
 shows the equivalent nginx configuration instead of the Services. `from=WORKLOAD` adds a call from that workload
-to the last Service.
+to the first Service. `tls=NAME` shows the files NAME.crt and NAME.key and the host's Secret instead of the
+Services.
 """
 
 from collections.abc import Sequence
@@ -19,6 +20,8 @@ def _shows(tables: Tables, words: Sequence[str]) -> list[str]:
     names = ["ingress", *caller_names(words), *([] if "plain" in words else ["controller"])]
     if "nginx" in words:
         return [*names, "nginx"]
+    if any(word.startswith("tls=") for word in words):
+        return [*names, "files", "secret"]
     options = ("plain", "ports", "later")
     named = [word for word in words if word not in options and not caller_names([word])]
     routed = (

@@ -22,13 +22,13 @@ export const draw = (view, url, ...options) => browser(view, url, options);
  * Draw the browser. `options` may include "compact" and "later".
  * @param {(url: string, page: any) => any} [below] draws what follows it. `page` is null unless one has loaded.
  */
-export function browser(view, url, options, below = () => null) {
+export function browser(view, url, options, below = null) {
   const isCompact = options.includes("compact");
   const isWaiting = options.includes("later") && !view.explains && !wasRequested(view.store, url);
   if (view.lab && !isWaiting) return h(LiveBrowser, { key: view.lab.address, view, url, isCompact, below });
   const content = isWaiting ? notice("", t("Not opened yet")) : stillNotice(view.store, url);
   return [windowOf(view, isCompact || !isWaiting, {}, h("div", { class: "window-bar" }, h("code", null, url)), h("div", { class: "window-page" }, content)),
-    below(isWaiting ? "" : url, null)];
+    below?.(isWaiting ? "" : url, null)];
 }
 
 /** Return whether the terminal's latest request went to a URL's site from outside the cluster. */
@@ -126,29 +126,31 @@ class LiveBrowser extends Component {
           content?.is_html === false && h("pre", { tabindex: 0 }, content.text),
           message),
         !isCompact && h("p", { class: "window-foot" }, tab.refusal ? because(tab.refusal) : hasExplanation && resultLine(page, null))),
-      below(address, page?.result ? page : null),
+      below?.(address, page?.result ? page : null),
     ];
   }
 
   renderNotice(page, isCompact) {
     if (!page) return notice("", t("Loading…"));
-    if (isCompact && page.result?.code && !page.stopped_by) return summary(page, this.props.view.store);
+    if (isCompact && page.result?.code && !page.stopped_by) return summary(page, this.props.view.store, !this.props.below);
     // Like a real browser, it doesn't suggest a way to reach a Service from outside.
     return pageNotice(this.tab, { ...page, port_forward: null }, null);
   }
 }
 
-/** Sum up a response: its error, or else its title and who responded. */
-function summary(page, store) {
+/** Sum up a response: its error, or else its title and the app that responded. `namesPod` names the pod instead. */
+function summary(page, store, namesPod) {
   const { content, responder, result } = page;
   if (isFailure(page)) return notice("bad", `${result.code} ${result.phrase}`);
   const title = content?.is_html && new DOMParser().parseFromString(content.text, "text/html").title;
-  return notice("ok", title || store.table("pod")[responder?.key]?.app || t("The page loads"), responder && sentence(t("Served by `{name}`"), { name: responder.key.split("/")[1] }));
+  const app = store.table("pod")[responder?.key]?.app;
+  const name = namesPod ? responder?.key.split("/")[1] : app;
+  return notice("ok", title || (namesPod && app) || t("The page loads"), name && sentence(t("Served by `{name}`"), { name }));
 }
 
 function status(page) {
   const { code, phrase } = page.result;
   if (page.certificate) return state("warn", t("Not secure"));
-  if (isFailure(page)) return state("bad", `✕ ${code || t("No response")}`);
+  if (isFailure(page)) return state("bad", `✕ ${code || t("Can’t connect")}`);
   return state("ok", `✓ ${code} ${phrase}`);
 }

@@ -21,31 +21,33 @@ export function draw(view, ...words) {
   const isDown = !controllers.length;
   const demand = demandOf(store);
   const app = callerIn(words);
+  const fileName = words.find((word) => word.startsWith("tls="))?.slice("tls=".length);
   return h("div", { class: "stack" }, belowBrowser(view, words, (url, page) => {
     const match = url && !isDown && !page?.stopped_by ? matchRule(rules, url.hostname, url.pathname) : undefined;
     const shown = rules.filter((rule) => rule === match || keys.includes(rule.serviceKey));
     const status = isDown || (page && isFailure(page)) ? "broken" : url ? "flowing" : "idle";
     const total = (field) => Object.values(demand).reduce((sum, rate) => sum + rate[field], 0);
     const table = ruleTable(view, shown, match, words.includes("ports"));
+    const backends = h("div", { class: "cards backends" }, keys.map((key) => {
+      const own = rules.filter((rule) => rule.serviceKey === key);
+      const line = !own.length ? "" : isDown ? "broken" : match?.serviceKey === key ? status : "idle";
+      // The rates only count customers, so they would contradict a caller.
+      const rate = !app && (isDown ? NO_REQUESTS : demand[key]);
+      return backend(view, key, own, line, rate, page, words.includes("ports"));
+    }));
+    const services = app && keys.length > 0 ? h("div", { class: "sideways" }, h(Caller, { view, app, service: keys[0].split("/")[1] }), backends) : backends;
     return [
       words.some((word) => word.includes("://")) && link(status, isDown && healthOf({ rps: total("rps"), errors: total("errors"), slow: 0 }).text),
       words.includes("plain") && !isDown ? table : named(view, ["controller"], { class: `card controller ${isDown ? "bad dashed" : ""}` },
         h("div", { class: "about" }, h("span", { class: "kind" }, t("Ingress controller")), h("b", null, CONTROLLER),
           isDown ? state("bad", `✕ ${t("No pods running")}`) : [podMarks(view, controllers), h("small", null, many("{n} pod", "{n} pods", controllers.length))]),
         table, words.includes("nginx") && nginxConfig(view, shown)),
-      !words.includes("nginx") && h("div", { class: "cards backends" }, keys.map((key) => {
-        const own = rules.filter((rule) => rule.serviceKey === key);
-        const line = !own.length ? "" : isDown ? "broken" : match?.serviceKey === key ? status : "idle";
-        // The rates only count customers, so they would contradict a caller.
-        const rate = !app && (isDown ? NO_REQUESTS : demand[key]);
-        return backend(view, key, own, line, rate, page, words.includes("ports"));
-      })),
-      app && keys.length > 0 && h(Caller, { view, app, service: keys.at(-1).split("/")[1], isBelow: true }),
+      fileName ? secretRow(view, fileName, rules.find((rule) => rule.host === url?.hostname)?.secret) : !words.includes("nginx") && services,
     ];
   }));
 }
 
-const hostsOf = (rules) => [...new Set(rules.map((rule) => rule.host))].sort().reverse().map((host) => [host, rules.filter((rule) => rule.host === host)]);
+const hostsOf = (rules) => [...new Set(rules.map((rule) => rule.host))].sort().map((host) => [host, rules.filter((rule) => rule.host === host)]);
 
 function ruleTable(view, rules, match, hasPorts) {
   return named(view, ["ingress"], { class: "card rules" },
@@ -63,6 +65,18 @@ function ruleTable(view, rules, match, hasPorts) {
 function certificate(secret) {
   if (secret === undefined) return null;
   return secret ? state("ok", `✓ HTTPS · ${secret.split("/").at(-1)}`) : state("warn", `✕ ${t("certificate missing")}`);
+}
+
+/** Draw a certificate and its key on the learner's computer, and the Secret that the controller reads them from. */
+function secretRow(view, name, secret) {
+  const files = [[`${name}.crt`, t("certificate")], [`${name}.key`, t("private key")]].filter(([file]) => view.store.table("file")[file]);
+  const list = files.map(([file, meaning]) => h("span", { class: "title" }, h("code", null, file), h("small", null, meaning)));
+  const status = secret ? "flowing" : "idle";
+  return h("div", { class: "sideways tls" },
+    named(view, ["files"], { class: "card" }, h("span", { class: "kind" }, t("Your computer")), files.length ? list : h("small", null, t("certificate missing"))),
+    link(status),
+    h("div", null, link(status), named(view, ["secret"], { class: `card ${secret ? "" : "dashed warn"}` }, kindLabel("Secret", t("Secret")),
+      secret ? [h("b", null, secret.split("/").at(-1)), state("ok", `✓ ${t("certificate and key")}`)] : state("warn", t("not found")))));
 }
 
 /** Write the rules the way that someone would configure nginx by hand. */

@@ -44,7 +44,7 @@ export function reviewSetup(store, name, { causes }) {
       title: t("Replicas"),
       value: many("{n} pod", "{n} pods", wanted),
       advice: (wasDown && replicas < 2 && t("Run more than one, so that a pod survives."))
-        || (wasOverloaded && !autoscaler && t("Run enough for the peak, even without one worker.")),
+        || (wasOverloaded && !autoscaler && t("Run enough pods to handle the peak with one worker down.")),
     },
     {
       title: t("Spread"),

@@ -2,18 +2,29 @@
 
 import { h } from "preact";
 import { number, t } from "../words.js";
-import { named } from "./parts.js";
+import { named, state } from "./parts.js";
 import { countRequests, explainCause, reviewSetup } from "./report-facts.js";
 
-export function draw(view, name) {
+/** The share of requests that the `goal` option allows to be lost. */
+const GOAL_PERCENT = 1;
+
+export function draw(view, name, ...options) {
   const requests = countRequests(view.store, view.now);
   return h("div", { class: "cards" },
     named(view, ["report"], { class: "card" },
       h("div", { class: "heading" }, h("small", { class: "kind" }, t("Report")), h("small", { class: "num" }, t("{n} requests per second", { n: number(requests.rps) }))),
-      requests.total ? outcome(requests) : t("No requests yet")),
+      requests.total ? outcome(requests) : t("No requests yet"),
+      options.includes("goal") && goal(view, requests)),
     named(view, ["setup", `deployment/${name}`], { tag: "dl", class: "card setup" },
       reviewSetup(view.store, name, requests).map(({ title, value, advice }) =>
         h("div", { key: title }, h("dt", null, title), h("dd", null, h("b", null, value)), advice && h("dd", { class: "advice" }, advice)))));
+}
+
+function goal(view, { lost, total }) {
+  const params = { percent: GOAL_PERCENT };
+  if (total && lost * 100 >= total * GOAL_PERCENT) return state("bad", `✕ ${t("Goal: lose less than {percent}%", params)}`);
+  const isOver = total > 0 && view.explains && view.store.pace?.paused;
+  return isOver ? state("ok", `✓ ${t("Goal met: less than {percent}% lost", params)}`) : state("", t("Goal: lose less than {percent}%", params));
 }
 
 function outcome({ ok, slow, lost, total, causes }) {
@@ -27,6 +38,6 @@ function outcome({ ok, slow, lost, total, causes }) {
       Object.entries({ bad: lost, warn: slow, ok }).map(([level, count]) => count > 0 && h("i", { class: level, style: `flex-grow:${count}` }))),
     h("ul", null,
       causes.map(([cause, count]) => row("bad", count, explainCause(cause))),
-      slow > 0 && row("warn", slow, t("Slow but not lost: retried on another pod"))),
+      slow > 0 && row("warn", slow, t("Slow but not lost: the ingress controller tried another pod"))),
   ];
 }

@@ -26,7 +26,7 @@ export function metricOf({ autoscaler, rate }) {
       usageOf: (key, pod) => (isPercent && bytesOf(key) ? relative(bytesOf(key), pod.memory) : bytesOf(key)) };
   }
   if (sum.type === "Pods" && REQUEST_METRICS.includes(sum.metric)) {
-    return { label: t("per pod"), caption: t("Requests to each pod"), format: (rps) => t("{n}/s", { n: number(rps) }), ...common,
+    return { label: t("per pod"), caption: t("Requests per second to each pod"), format: number, ...common,
       usageOf: (key) => (rate?.pods.find(([pod]) => pod === key)?.[1] ?? 0) / 1000 };
   }
   // Other metrics don't belong to a pod, so the bars have nothing to compare with the target.
@@ -49,7 +49,8 @@ function verdict(autoscaler, sum, pods) {
     return sum?.metric === "cpu" && pods.some(([, pod]) => !pod.cpu) ? t("These pods have no CPU request to compare usage against.") : t("No metrics yet.");
   }
   if (sum.replicas > autoscaler.max) return t("The maximum is {n} pods.", { n: autoscaler.max });
+  if (sum.replicas < autoscaler.min) return t("The minimum is {n} pods.", { n: autoscaler.min });
   if (sum.unready) return many("{n} new pod counts as idle until it’s ready.", "{n} new pods count as idle until they’re ready.", sum.unready);
   if (sum.kept && sum.used !== sum.target) return t("Usage is within 10% of the target, so nothing changes.");
-  return sum.replicas > 2 * pods.length ? t("Only a limited number of pods can be added in one step.") : t("The autoscaler recalculates every 15 s.");
+  return sum.replicas > 2 * pods.length && t("Only a limited number of pods can be added in one step.");
 }

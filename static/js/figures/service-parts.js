@@ -60,7 +60,7 @@ export function podMarks(view, keys, page, hasNodes = false) {
   }));
 }
 
-/** Props: `view`, `app` and `service`. Draws a workload's call to a Service. With `isBelow`, its line goes up. */
+/** Props: `view`, `app` and `service`. Draws a workload's call to a Service. */
 export class Caller extends Component {
   state = { result: null };
   /** What the latest request was about. */
@@ -90,17 +90,15 @@ export class Caller extends Component {
     clearTimeout(this.timer);
   }
 
-  render({ view, app, service, isBelow }) {
+  render({ view, app, service }) {
     const result = !view.store.isPast && this.state.result?.service === service && this.state.result;
     const hasFailed = result && (!result.code || result.code >= 400);
     const outcome = result && (result.code ? `${result.code} ${result.phrase}` : TROUBLES[result.trouble]());
-    const line = link(result ? (hasFailed ? "broken" : "flowing") : "idle");
     return [
-      isBelow && line,
       named(view, [`pod/${app}`], { class: `card caller ${hasFailed ? "bad" : ""}` },
         h("span", null, sentence(t("`{app}` calls `{url}`"), { app, url: `http://${service}/` })),
         result && state(hasFailed ? "bad" : "ok", `${hasFailed ? "✕" : "✓"} ${outcome}`)),
-      !isBelow && line,
+      link(result ? (hasFailed ? "broken" : "flowing") : "idle"),
     ];
   }
 }

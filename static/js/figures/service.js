@@ -15,18 +15,19 @@ export function draw(view, name, ...words) {
   const key = `default/${name}`;
   const service = view.store.table("service")[key];
   const has = Object.fromEntries(words.map((word) => [word, true]));
-  const isOutside = has.outside || words.some((word) => word.includes("://"));
+  const hasBrowser = words.some((word) => word.includes("://"));
+  const isOutside = has.outside || hasBrowser;
   const app = callerIn(words);
   const rate = demandOf(view.store)[key];
   const pods = podsBehind(view, key);
   const columns = ["minmax(0, 1fr)", has.labels && "5.8em", has.ports && "4.7em", has.replies ? "12.6em" : "6.4em"].filter(Boolean).join(" ");
   return h("div", { class: "stack", style: `${laneStyle(service)};--columns:${columns}` },
     belowBrowser(view, words, (url, page) => [
-      isOutside ? entrances(view, service, url, page) : app ? h(Caller, { view, app, service: name }) : rate && customers(view, rate),
+      isOutside ? entrances(view, service, url, page, hasBrowser) : app ? h(Caller, { view, app, service: name }) : rate && customers(view, rate),
       service ? serviceCard(view, key, service, has, isOutside) : named(view, [`service/${name}`], { class: "card dashed missing" }, h("span", null, sentence(t("No Service is named `{host}`."), { host: name }))),
       isOutside
         ? [link(page && !isFailure(page) ? "flowing" : "idle"), podMarks(view, pods, page, true), h("small", { class: "caption" }, many("{n} pod", "{n} pods", pods.length))]
-        : h("div", { class: "pod-rows" }, pods.map((each) => podRow(view, each, service, rate, has))),
+        : h("div", { class: "pod-rows" }, selectedFirst(view, service, pods).map((each) => podRow(view, each, service, rate, has))),
       has.deployment && deployment(view, name),
     ]));
 }
@@ -40,24 +41,25 @@ function customers(view, rate) {
 }
 
 /** Draw the ways in from outside: the load balancer, and the node port on each worker. */
-function entrances(view, service, url, page) {
+function entrances(view, service, url, page, hasBrowser) {
   const status = page ? (isFailure(page) ? "broken" : "flowing") : "idle";
   const nodePort = service?.node_ports[0];
   const isBalanced = Boolean(service?.external_ip) && url?.hostname === service.external_ip;
   return [
     service?.type === "LoadBalancer" && [
-      url && link(isBalanced ? status : "idle"),
+      hasBrowser && link(isBalanced ? status : "idle"),
       named(view, ["balancer"], { class: `card caller ${service.external_ip ? "" : "dashed warn"}` }, h("b", null, t("Load balancer")),
         h("span", null, h("small", null, t("External IP")), " ", h("code", null, service.external_ip || "<pending>"))),
     ],
     h("div", { class: "cards nodes" }, machinesOf(view.store).workers.map((name) => {
       const { address, power } = view.store.table("machine")[name] ?? {};
-      const isUsed = power === "on" && (isBalanced || url?.hostname === address);
+      const isOn = power === "on";
+      const isUsed = (isOn && isBalanced) || url?.hostname === address;
       const line = (isDrawn) => h("div", { class: isDrawn ? "" : "no-link" }, link(isUsed ? status : "idle"));
       return h("div", { key: name }, line(isUsed || service?.type === "LoadBalancer"),
-        thing(view, "Node", name, { class: `card ${power === "on" ? "" : "off"}` }, h("b", null, name), h("code", null, address),
-          nodePort ? state("ok", t("port {port}", { port: String(nodePort) })) : h("small", null, t("no open port"))),
-        line(nodePort));
+        thing(view, "Node", name, { class: `card ${isOn ? "" : "off"}` }, h("b", null, name), h("code", null, address),
+          !isOn ? state("bad", `✕ ${t("powered off")}`) : nodePort ? state("ok", t("port {port}", { port: String(nodePort) })) : h("small", null, t("no open port"))),
+        line(nodePort && isOn));
     })),
   ];
 }
@@ -82,11 +84,17 @@ function serviceCard(view, key, service, has, isOutside) {
     h("span", { class: "cell last" }, h("small", null, t("Endpoints")), state(endpoints.length ? "" : "bad", number(endpoints.length))));
 }
 
+/** Put the pods that the selector doesn't match last, so that the Service's line doesn't run past them. */
+function selectedFirst({ store }, service, keys) {
+  const rank = (key) => (service && selects(service, store.table("pod")[key]) ? 0 : 1);
+  return [...keys].sort((a, b) => rank(a) - rank(b));
+}
+
 function podRow(view, key, service, rate, has) {
   const pod = view.store.table("pod")[key];
   const isEndpoint = Boolean(service?.endpoints?.includes(key));
   const isSelected = service && selects(service, pod);
-  return h("div", { key, class: `pod-row ${isEndpoint ? "endpoint" : ""}` },
+  return h("div", { key, class: `pod-row ${isEndpoint ? "endpoint" : service && !isSelected ? "unselected" : ""}` },
     thing(view, "Pod", key, { class: `card columns ${phaseOf(pod)}`, names: [...namesOf(view.store, "Pod", key), pod.node] },
       h("span", { class: "pod-name" }, podGlyph(pod),
         h("span", { class: "cell" }, h("b", null, has.labels && has.ports ? t("Pod") : sentence(t("Pod {name}"), { name: pod.name.replace(/-[a-z0-9]+-(?=[a-z0-9]{5}$)/, "-…") })),
