@@ -17,7 +17,7 @@ images:
     creates:
       /shared/prize.txt: "Ticket number 100 wins a bicycle.\n"
     pages:
-      /: {body: "${hostname}: Here is ticket number ${requests}.\n"}
+      /: {body: "${hostname}: ticket number ${requests}.\n"}
 placement:
   default/raffle: [worker-1]
   default/web: [worker-2]
