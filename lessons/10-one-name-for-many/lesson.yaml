@@ -204,7 +204,7 @@ steps:
     run:
       acts: [power-off worker-1]
       # Long enough for the Service to drop the dead node's pod.
-      for: 60s
+      for: 75s
       speed: 15
     after: {light: [browser]}
 
