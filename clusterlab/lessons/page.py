@@ -118,6 +118,11 @@ def _do(lesson: Lesson, step: Step, said: Section) -> dict[str, Any]:
         "slips": task.slips,
         "hints": _part(said, "hints").items,
         "files": files,
+        **(
+            {"needs_edit": True}
+            if files and f"kubectl apply -f {file}" not in task.solution
+            else {}
+        ),
     }
 
 
@@ -139,6 +144,7 @@ def _run(step: Step, said: Section) -> dict[str, Any]:
         LATE: _part(said, LATE).text,
         "waiting": _part(said, "waiting").text,
         "since": next(iter(_part(said, "since").text), None),
+        **{"button": text for text in _part(said, "button").text[:1]},
         "hints": _part(said, "hints").items,
         "times": [list(pair) for pair in zip(stretches, times, strict=bool(times))]
         if times

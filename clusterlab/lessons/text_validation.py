@@ -79,6 +79,7 @@ def _run(structure: Structure, step: Step) -> SectionSpec:
     may = {
         "waiting": SectionSpec(text=True),
         "since": SectionSpec(text=True),
+        "button": SectionSpec(text=True),
         "hints": SectionSpec(items=True),
     }
     return SectionSpec(parts=parts, may=may)

@@ -14,6 +14,7 @@ export function debrief(page) {
   const isDue = (step) => verdicts.some((each) => each.step === step && each.phase === "predict");
   return [
     sentence(score(all) || t("Your predictions and what happened")),
+    all.map(({ step }) => timeBar(run, step)),
     h("ol", { class: "verdicts" }, all.map(({ step, result, question, right, said }) =>
       h("li", { key: step },
         mark(result),
@@ -23,7 +24,6 @@ export function debrief(page) {
             ? h("p", null, t("Not tested in your run"))
             : h("p", null, result !== "correct" && `${t("Correct answer")}: `, h("b", null, written(right, values, step))),
           said && isDue(step) && h("p", null, written(said, values, step)))))),
-    all.map(({ step }) => timeBar(run, step)),
     goOn(page),
   ];
 }
@@ -36,8 +36,10 @@ function timeBar(run, id) {
   const step = run.lesson.steps.find((each) => each.id === id);
   if (!step.run?.times?.length) return null;
   const { from, times } = step.run;
-  const ends = times.map(([mark]) => run.since(from, mark));
-  if (ends.some((end) => end === null)) return null;
+  const exact = times.map(([mark]) => run.since(from, mark));
+  if (exact.includes(null)) return null;
+  // In whole seconds, the parts add up to the total.
+  const ends = exact.map((ms) => Math.round(ms / 1000) * 1000);
   const total = ends.at(-1);
   const x = (ms) => (Math.min(ms, total) / total) * WIDTH;
   const choice = run.told.answers[`${step.id}/predict`]?.choice;

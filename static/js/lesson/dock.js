@@ -118,7 +118,8 @@ export class Dock {
   saved(file, text) {
     const { page, sheet } = this;
     if (!page.run.lesson.steps.some((step) => step.do?.control === `editor ${file}`)) return;
-    page.savedUnchanged = sheet.isFile && text === this.file?.original;
+    const { needs_edit: needsEdit, files } = page.run.phase;
+    page.savedUnchanged = sheet.isFile ? text === this.file?.original : Boolean(needsEdit) && text === files[file];
     page.act("saved", { file, text });
   }
 

@@ -5,7 +5,7 @@ import { between, span, t } from "../words.js";
 import { hintCard, solvedCard } from "./help.js";
 import { goOn, mainButton, paragraphs, sentence } from "./parts.js";
 import { splitAt } from "./sentences.js";
-import { written } from "./texts.js";
+import { pressed, written } from "./texts.js";
 
 /** Faster than this the lab no longer shows what happens as it would be felt. */
 const FAST = 1.5;
@@ -22,7 +22,7 @@ function progress(page) {
   if (run.told.stop === "late") return late(page);
   if (run.told.stop) return [yourWords(page), stopped(page), run.told.stop in run.phase.ways && tryAgain(page), goOn(page)];
   if (run.phase.asks && !run.told.asked && !run.asking) {
-    return [yourWords(page), goOn(page, t("Run it"))];
+    return [yourWords(page), goOn(page, run.phase.button ? pressed(run.phase.button) : t("Run it"))];
   }
   return [yourWords(page), wait(page), past(page)];
 }
