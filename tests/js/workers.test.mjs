@@ -1,13 +1,7 @@
 import assert from "node:assert/strict";
-import { readdirSync } from "node:fs";
-import { register } from "node:module";
 import { test } from "node:test";
 
-// The page finds Preact through its import map.
-const vendor = new URL("../../static/vendor/", import.meta.url);
-const preact = new URL(readdirSync(vendor).find((name) => name.startsWith("preact-")), vendor).href;
-const hook = `export const resolve = (name, context, next) => next(name === "preact" ? ${JSON.stringify(preact)} : name, context);`;
-register(`data:text/javascript,${encodeURIComponent(hook)}`);
+import "./preact.mjs";
 
 const { beatsOf, timersOf } = await import("../../static/js/figures/heartbeats-clocks.js");
 const { lookOf, statusOf } = await import("../../static/js/figures/workers-parts.js");

@@ -34,6 +34,8 @@ function chooseByKey(event, page) {
   if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest("textarea, input:not([type=radio])")) return;
   if (event.key === "Escape" && page.lab.store.selection) page.selection.select(null, "", true);
   if (!page.run.isQuestion) return;
+  // A prediction has two buttons, so Enter only submits the other questions.
+  if (event.key === "Enter" && event.target.matches("input:checked")) document.querySelector("#column button.main:not(.off)")?.click();
   const letter = event.key === UNKNOWN ? UNKNOWN : event.key.toLowerCase();
   const input = document.getElementById("column").querySelector(`input[value="${CSS.escape(letter)}"]`);
   if (!input) return;

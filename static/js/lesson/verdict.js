@@ -35,7 +35,7 @@ export function verdicts({ verdicts: all, values, step, phase }) {
     const isEarlier = all.length > 1 || each.step !== step;
     // The scorecard has a row for each prediction.
     if (each.phase !== "see") return phase !== "debrief" && verdict(each, values, isEarlier);
-    if (hasPrediction && each.mine) return h("p", { class: "verdict-line" }, h("span", null, t("That’s what happened:"), " ", withoutTerms(written(each.mine))));
+    if (hasPrediction && each.mine) return h("p", { class: "verdict-line" }, mark("correct"), h("span", null, t("That’s what happened:"), " ", withoutTerms(written(each.mine))));
     return isEarlier || phase !== "after" ? confirmation(each, phase === "predict") : verdict(each);
   });
 }

@@ -1,7 +1,7 @@
 // Time passes: what is waited for, how long it still takes, and the moments at which the clock stopped.
 
 import { h } from "preact";
-import { between, span, t } from "../words.js";
+import { between, lasting, span, t } from "../words.js";
 import { hintCard, solvedCard } from "./help.js";
 import { goOn, mainButton, paragraphs, sentence } from "./parts.js";
 import { splitAt } from "./sentences.js";
@@ -11,6 +11,8 @@ import { pressed, written } from "./texts.js";
 const FAST = 1.5;
 /** From here on a wait sounds like one that nobody wants to sit through. */
 const LONG_MS = 60_000;
+/** The lab also pauses briefly between phases. */
+const STALLED_MS = 3_000;
 
 /** Draw a run: while it goes on, and where it stops by itself. */
 export function waiting(page) {
@@ -24,7 +26,16 @@ function progress(page) {
   if (run.phase.asks && !run.told.asked && !run.asking) {
     return [yourWords(page), goOn(page, run.phase.button ? pressed(run.phase.button) : t("Run it"))];
   }
-  return [yourWords(page), wait(page), past(page)];
+  return [yourWords(page), wait(page), resumeButton(page), past(page)];
+}
+
+let running = { moment: "", at: 0 };
+
+/** The learner may have paused the lab, or the message to run it may have been lost in an outage. */
+function resumeButton(page) {
+  const { moment, lab: { store } } = page;
+  if (moment !== running.moment || !store.pace?.paused) running = { moment, at: performance.now() };
+  return performance.now() - running.at > STALLED_MS && h("button", { type: "button", class: "offer", onclick: () => page.pause(false) }, t("The lab is paused. Resume"));
 }
 
 /** The step ended in another way than the lesson intends. */
@@ -94,7 +105,7 @@ function wait(page) {
     (due.reason || isLong) && h("p", { class: "big num", role: "timer" }, span(isShown ? left / speed : left), " ", h("small", null, t("left"))),
     h("i", { class: "meter", "aria-hidden": true }, h("u", { style: `width:${(share * 100).toFixed(1)}%` })),
     due.reason && h("p", { class: "more" }, speed > FAST ? t("A real cluster takes this long too. The lab is just fast-forwarding.") : t("A real cluster takes this long too.")),
-    isShown && h("p", { class: "more" }, t("Fast-forwarding through {span} of lab time.", { span: span(due.due - due.since) })));
+    isShown && h("p", { class: "more" }, t("Fast-forwarding through {span} of lab time.", { span: lasting(due.due - due.since) })));
 }
 
 /** The moments that were stopped at, in their first sentences. */

@@ -1,0 +1,26 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import "./preact.mjs";
+
+const { waiting } = await import("../../static/js/lesson/waiting.js");
+
+test("a wait whose lab stays paused offers to resume it", (context) => {
+  let now = 0;
+  context.mock.method(performance, "now", () => now);
+  const pace = { paused: true };
+  const page = {
+    moment: "sixth/run",
+    lab: { store: { pace, now: () => 0 } },
+    run: { told: { marks: {}, verdicts: [] }, phase: {}, step: {}, said: () => null },
+    pause: (paused) => (pace.paused = paused),
+  };
+  const button = () => waiting(page).find((each) => each?.type === "button");
+
+  assert.equal(button(), undefined);
+  now += 4_000;
+  button().props.onclick();
+
+  assert.equal(pace.paused, false);
+  assert.equal(button(), undefined);
+});
