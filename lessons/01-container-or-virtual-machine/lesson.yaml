@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 1
-minutes: 11
+minutes: 12
 picture: container-or-vm
 lab: {scenario: ./two-servers.yaml}
 figures: [servers memory]
@@ -33,6 +33,10 @@ steps:
     figures: [servers libraries]
     do:
       terminal: docker -c server-b run -d --name blog team.local/blog
+      slips:
+        typo: 'docker .*\brun\b(?!.*team\.local/blog\s*$)'
+      half:
+        typo: [docker -c server-b run -d --name blog team.local/blgo]
     run:
       until: 'container("server-b/blog").running'
       limit: 30s
@@ -49,6 +53,10 @@ steps:
         c: '!container("server-b/chat").running'
     do:
       terminal: docker -c server-b run -d --name chat team.local/chat
+      slips:
+        typo: 'docker .*\brun\b(?!.*team\.local/chat\s*$)'
+      half:
+        typo: [docker -c server-b run -d --name chat team.local/caht]
     run:
       until: 'container("server-b/chat").running && container("server-b/chat").age >= 1'
       limit: 30s
@@ -113,14 +121,16 @@ steps:
     figures: [servers kernel server-b]
     say: {light: [system]}
     do:
-      terminal: docker -c server-b exec alpine uname -r
+      terminal: docker -c server-b exec web uname -r
     run: {for: 1s, speed: 1}
     see: {right: b}
     after: {light: [system]}
 
   - id: risk
-    figures: [servers kernel server-b]
-    say: {light: [system]}
+    figures: [servers kernel]
+    say: {}
+    see: {right: b}
+    after: {}
 
   - id: ends
     figures: [servers kernel server-b]
@@ -139,7 +149,7 @@ steps:
     after: {light: [pod/hello]}
 
   - id: told
-    figures: [servers kernel server-b]
+    figures: [servers kernel]
     debrief: [conflict, together, sixth, full, ends]
     rule: {about: full/after}
 

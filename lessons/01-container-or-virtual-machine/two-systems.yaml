@@ -1,7 +1,10 @@
-# A server whose two containers come from other Linux distributions than its own.
-title: Alpine and Ubuntu containers
-servers: [{name: server-b}]
+# One server with virtual machines, and one with containers. `web` comes from another Linux distribution than its server.
+title: Shared and separate kernels
+servers: [{name: server-a}, {name: server-b}]
 server: {cpu: "4", memory: 8Gi}
+vms:
+  server-a: [shop.local/web, shop.local/pay]
 runs:
-  - docker run -d --name alpine alpine sleep infinity
-  - docker run -d --name ubuntu ubuntu sleep infinity
+  - docker -c server-b run -d --name web nginx:alpine
+  - docker -c server-b run -d --name pay shop.local/pay
+  - docker -c server-b pull alpine

@@ -112,7 +112,7 @@ steps:
     after: {light: [server]}
 
   - id: same
-    figures: [layers registry server, "browser http://server:8081/"]
+    figures: ["browser http://server:8081/", layers registry server]
     predict:
       right: b
       outcomes:
@@ -141,7 +141,7 @@ steps:
     do:
       terminal: >-
         docker -c server rm -f shop2
-        && docker -c server run -q -d --pull always --name shop2 -p 8081:8080 shop.local/shop:2
+        && docker -c server run -d --pull always --name shop2 -p 8081:8080 shop.local/shop:2
     run:
       until: 'container("shop2").answer.contains("until 9")'
       limit: 1m
@@ -149,7 +149,7 @@ steps:
     after: {light: [browser]}
 
   - id: orders
-    figures: [layers server]
+    figures: [layers server writable]
     run:
       acts: [docker -c server exec shop2 sh -c 'echo 3 pairs of shoes > /app/orders']
       until: 'container("shop2").files.size() > 0'
@@ -158,7 +158,7 @@ steps:
     after: {light: [pod/shop2]}
 
   - id: gone
-    figures: [layers server]
+    figures: [layers server writable]
     predict:
       right: c
       outcomes:

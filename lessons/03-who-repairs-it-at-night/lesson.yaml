@@ -183,13 +183,13 @@ steps:
         - id: noticed
           when: 'node("worker-1").status == "NotReady"'
           light: [worker-1]
-      values: {lost: 'failed("web", "kubernetes")'}
+      values: {took: 'seconds("kubernetes")'}
     after: {light: [new-pods]}
 
   - id: told
     figures: [servers users web]
     debrief: [crash, night, morning, weeks, kubernetes]
-    rule: {about: night/after}
+    rule: {about: kubernetes/after}
 
   - id: room
     start: new

@@ -17,28 +17,28 @@ steps:
     say: {light: [service/search]}
 
   - id: boxes
-    figures: [traffic plain, workers pods-only]
+    figures: [traffic plain, workers pods-only web cart pay search]
     say: {light: [pod/web]}
     see: {right: c}
+    after: {light: [service/search]}
 
   - id: inside
     figures: [pod pay]
     say: {light: [container/pay]}
 
   - id: workers
-    figures: [traffic plain, workers]
+    figures: [traffic plain, workers web cart pay]
     say: {light: [worker-1, worker-2, worker-3]}
-    see: {right: b}
 
   - id: manager
-    figures: [control-plane small, workers]
+    figures: [control-plane small, workers web cart pay]
     say: {light: [control-plane]}
 
   - id: cluster
-    figures: [control-plane small, workers small]
+    figures: [control-plane small, workers web cart pay]
     say: {light: [control-plane, worker-1, worker-2, worker-3]}
     do: {terminal: kubectl get nodes}
-    see: {right: b}
+    after: {}
 
   - id: requests
     say: {}
@@ -119,11 +119,11 @@ steps:
     rule: {about: scheduler/say}
 
   - id: owner
-    figures: [deployment web stored, workers small]
+    figures: [deployment web stored, workers web search]
     say: {light: [deployment/web]}
 
   - id: again
-    figures: [deployment web stored, workers small]
+    figures: [deployment web stored, workers web search]
     do:
       control: any
       goal: 'pods("web").exists(p, p.node == "worker-4" && p.ready)'

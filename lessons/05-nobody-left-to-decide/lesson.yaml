@@ -18,6 +18,7 @@ steps:
 
   - id: off
     figures: [control-plane paths web pay, workers small web pay]
+    say: {light: [service/web, service/pay]}
     predict:
       right: a
       outcomes:
@@ -52,7 +53,7 @@ steps:
     after: {light: [api-server]}
 
   - id: broken
-    figures: [control-plane paths web pay, workers small kubelets web pay]
+    figures: [control-plane paths api web pay, workers small kubelets web pay]
     predict:
       right: b
       outcomes:
@@ -71,6 +72,9 @@ steps:
           # The kubelet has noticed the crash by then, and hasn't restarted the container yet.
           holds: 300ms
           light: [worker-2, pod/pay]
+        - id: restarted
+          when: 'seconds() >= 2 && pods("pay").exists(p, p.running)'
+          light: [pod/pay]
     after: {light: [kubelet]}
 
   - id: told
@@ -119,7 +123,7 @@ steps:
 
   - id: spare
     start: first
-    figures: [control-plane taints, workers small web]
+    figures: [control-plane taints, workers small web pay]
     say: {}
     predict:
       right: b

@@ -94,9 +94,9 @@ steps:
     after: {}
 
   - id: told
-    figures: [control-plane buildings]
+    figures: [control-plane buildings sizes]
     debrief: [first-plug, excavator]
-    rule: {about: seven/after}
+    rule: {about: odd/say}
 
   - id: five
     start: first
@@ -124,7 +124,7 @@ steps:
     after: {}
 
   - id: two-down
-    figures: [control-plane votes sizes]
+    figures: [control-plane votes web]
     explanations: always
     run:
       acts: [power-off cp-4, power-off cp-5, sleep 3 && kubectl scale deployment web --replicas=7]
@@ -204,4 +204,10 @@ steps:
       stops:
         - {id: split, when: 'leader() == ""', holds: 200ms}
     after: {}
+
+  - id: odd
+    start: new
+    lab: {control_plane: 7}
+    figures: [control-plane small sizes]
+    say: {}
     simplified: {}

@@ -2,6 +2,7 @@
 
 When explanations are shown, a pod that fits nowhere is laid over each worker's free space. Naming a Deployment keeps
 a place for its waiting pods and its scale buttons. Naming a worker that doesn't exist yet keeps a place for it.
+Pods that are too narrow for a label are part of the gray "other" block, unless they're named or highlighted.
 
 - `memory` measures memory instead of CPU.
 - `scheduler` adds the scheduler above the workers.

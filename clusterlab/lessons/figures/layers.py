@@ -2,7 +2,7 @@
 
 The parts are `code`, `dockerfile`, `image`, `registry` and `server`. The default is all of them but `code`.
 `page` previews the HTML in the code's first triple-quoted string. With `later`, the Dockerfile's lines are hidden
-until a build starts, so that they can't give away an answer.
+until a build starts, so that they can't give away an answer. `writable` also draws empty writable layers.
 """
 
 from collections.abc import Iterator, Sequence
@@ -20,8 +20,8 @@ def _shows(tables: Tables, words: Sequence[str]) -> Iterator[str]:
     parts = set(words or PARTS[1:])
     builder = next((name for name, row in servers.items() if row["context"]), min(servers))
     target = min((name for name in servers if name != builder), default=builder)
-    yield from parts - {"server", "later"}
-    if parts - {"registry", "server"}:
+    yield from parts - {"server", "later", "writable"}
+    if parts - {"registry", "server", "writable"}:
         yield builder
     if "server" in parts:
         yield target
@@ -29,4 +29,4 @@ def _shows(tables: Tables, words: Sequence[str]) -> Iterator[str]:
         yield from (f"pod/{row['name']}" for row in containers if row["server"] == target)
 
 
-FIGURE = Figure(_shows, options=(*PARTS, "page", "later"))
+FIGURE = Figure(_shows, options=(*PARTS, "page", "later", "writable"))

@@ -2,7 +2,8 @@
 
 `users` adds the customers' traffic. `memory` draws containers and virtual machines as large as their memory.
 `libraries` compares the library versions that each app requires with the ones that it finds. `kernel` shows the
-kernel that a server's containers share. To highlight the containers that get traffic, use the name `serving`.
+kernel that a server's containers share, and each virtual machine's own.
+To highlight the containers that get traffic, use the name `serving`.
 The name `system` highlights the operating system or the kernel.
 
 In a cluster, it draws the workers in the same style, with Kubernetes below them. Name workloads to show only their pods.

@@ -23,6 +23,8 @@ const OPTIONS = ["memory", "scheduler"];
 const WAITING_ROWS = 2;
 /** On a phone, a pod needs this share of a worker's width to spell out its request. */
 const WIDE_SHARE = 0.4;
+/** A pod with less than this share of a worker's width has no room for its name. */
+const NARROW_SHARE = 0.07;
 
 export function draw(view, ...words) {
   const { store } = view;
@@ -41,14 +43,19 @@ export function draw(view, ...words) {
     request: (value) => (value < largest * WIDE_SHARE ? String(units(value)) : t("requests {amount}", { amount: amount(units(value)) })),
     width: (value, whole = Math.max(largest, needed)) => `width:${((value / whole) * 100).toFixed(2)}%`,
   };
+  const isDrawn = (pod) => pod[resource] >= largest * NARROW_SHARE || pod.app === app || view.light.includes(`pod/${pod.app}`);
+  const drawn = active.filter(([, pod]) => isDrawn(pod));
   return [
     words.includes("scheduler") && scheduler(view, waiting),
     (app || waiting.length > 0) && queue(view, app, waiting, scale),
-    workers.map((name) => worker(view, name, active, scale)),
+    workers.map((name) => worker(view, name, drawn, scale)),
     missingWorkers(store, words).map((name) => sparePlace(view, name)),
-    h("small", null, caption()),
+    view.explains && needed > 0 && waiting.some((key) => store.table("pod")[key].unfit) ? legend() : h("small", null, caption()),
   ];
 }
+
+const legend = () => h("small", { class: "legend" },
+  h("span", null, h("u"), t("size of the waiting pod")), h("span", null, h("i"), t("the part that doesn’t fit")));
 
 function scheduler(view, waiting) {
   const isStuck = waiting.some((key) => view.store.table("pod")[key].unfit);
@@ -65,17 +72,17 @@ function queue(view, app, waiting, scale) {
     app ? thing(view, "Deployment", `default/${app}`, { class: "title" }, h("b", null, app), status) : status,
     rows.map((row, i) => row.length > 0 && h("div", { key: i, class: "track" }, row.map((key) =>
       podBlock(view, key, { detail: scale.request(pods[key][scale.resource]), style: scale.width(pods[key][scale.resource]) })))),
-    waiting.length === 0 && h("div", { class: "track" }, h("small", null, t("No pod is waiting."))));
+    waiting.length === 0 && h("div", { class: "track" }, h("small", null, podsOf(view, [app]).length ? t("No pod is waiting.") : t("No pods"))));
 }
 
-function worker(view, name, active, scale) {
+function worker(view, name, drawn, scale) {
   const { store } = view;
   const { resource, needed, units, amount, width } = scale;
   const node = store.table("node")[name];
   const size = store.table("machine")[name][resource];
   const free = node ? node[`allocatable_${resource}`] - node[`requested_${resource}`] : size;
-  const pods = active.filter(([, pod]) => pod.node === name);
-  const system = pods.reduce((rest, [, pod]) => rest - pod[resource], size - free);
+  const pods = drawn.filter(([, pod]) => pod.node === name);
+  const other = pods.reduce((rest, [, pod]) => rest - pod[resource], size - free);
   const { real, recorded } = statusOf(store, name);
   const problem = real ?? (recorded[0] === "ok" ? null : recorded);
   return named(view, [name], { key: name, class: "row" },
@@ -83,8 +90,8 @@ function worker(view, name, active, scale) {
       thing(view, "Node", name, { class: "title", names: [] }, h("b", null, name), h("small", null, amount(size)),
         problem ? state(...problem) : state(needed > free ? "warn" : "", t("{amount} free", { amount: amount(free) }))),
       h("div", { class: "track bar" },
-        system > 0 && h("div", { class: "system", style: width(system, size), title: t("Reserved for Kubernetes itself") }, h("small", null, t("system"))),
+        other > 0 && h("div", { class: "other", style: width(other, size), title: t("Kubernetes itself and very small pods") }, h("small", null, t("other"))),
         pods.map(([key, pod]) => podBlock(view, key, { detail: String(units(pod[resource])), style: width(pod[resource], size) })),
-        view.explains && !problem && needed > free && h("u", { class: needed > size ? "too-large" : "", style: width(needed, size) },
-          h("i", { style: width(needed - (needed > size ? size : free), needed) })))));
+        view.explains && !problem && needed > free && h("u", { style: width(needed, size) },
+          h("i", { style: width(needed - free, needed) })))));
 }

@@ -29,6 +29,7 @@ export function draw(view, ...words) {
 
 /** Draw whether some nodes accept changes. A figure that shows the leader also shows that changes wait for one. */
 function status(store, names, showsLeader) {
+  if (names.every((name) => store.table("machine")[name].power === "off")) return state("bad", t("powered off"));
   if (!accepts(store, names)) return state("bad", t("Can’t accept changes"));
   const hasLeader = connectedVoters(store, names).includes(store.table("office").etcd?.holder);
   return showsLeader && !hasLeader ? state("warn", t("No leader yet")) : state("ok", t("Accepting changes"));
@@ -105,14 +106,14 @@ function describe({ store, now }, name, options, change) {
   const ballot = ballotOf(store, name);
   const waitMs = row.timer && !row.leader && row.timer.from + row.timer.timeout - now;
   return [icon, waitMs > 0 && !options.buildings ? t("Retries in {n} s", { n: (waitMs / 1000).toFixed(1) }) : role,
-    ballot === name ? t("Voted for itself") : ballot ? t("Voted for {name}", { name: ballot }) : "–"];
+    ballot === name ? t("Voted for itself") : ballot ? t("Voted for {name}", { name: ballot }) : "\u00a0"];
 }
 
 function member(view, name, options, change) {
   const [icon, ...lines] = describe(view, name, options, change);
   return thing(view, "Node", name, { class: `card cp-node is-${icon} ${icon === "power" ? "off" : ""}` },
     h("svg", { viewBox: "0 0 24 24", "aria-hidden": true }, h("path", { d: ICONS[icon] })),
-    h("b", null, name), lines.map((line) => h("small", null, line)));
+    h("b", null, name), lines.map((line) => h("small", null, line)), options.votes && h("small", { class: "database" }, "etcd"));
 }
 
 /** Draw the place of a node that is about to be added. The button that adds it appears below. */

@@ -32,7 +32,7 @@ export function draw(view, ...words) {
     local.length > 0 && hasRegistry && arrow(view, t("push"), `${builder}/push`),
     hasRegistry && registryCard(view),
     hasRegistry && hasServer && arrow(view, t("pull"), `${target}/pull`),
-    hasServer && targetCard(view, target));
+    hasServer && targetCard(view, target, words.includes("writable")));
 }
 
 const layersOf = (store, server, ids) => shownLayers(ids.map((id) => store.table("layer")[`${server}/${id}`]).filter(Boolean));
@@ -100,29 +100,30 @@ function registryEntry({ name, id, layers }) {
     h("b", null, name.split("/").at(-1)), top && h("small", null, top.label, " ", layerId(top)));
 }
 
-/** Draw a push or a pull, with what it transferred, until another build, push or pull starts. */
+/** Draw a push or a pull, with what it transferred, until another build, push or pull starts. The lab's setup doesn't count. */
 function arrow(view, verb, key) {
   const work = view.store.table("work")[key];
   const isLatest = Object.values(view.store.table("work")).every((other) => other.since <= work?.since);
-  const layers = isLatest ? transferred(work) : [];
+  const layers = isLatest && work?.since >= view.store.settings.opened ? transferred(work) : [];
   return h("div", { class: `transfer ${work && !work.done ? "active" : ""}` },
     h("b", null, verb.replace("(", " (")), h("i", { "aria-hidden": true }),
-    layers.length > 0 && h("small", null, layers.length > 1 ? megabytes(layers.reduce((sum, layer) => sum + layer.size, 0)) : layers[0].label));
+    layers.length > 0 && h("small", { class: "moved" }, layers.length > 1 ? megabytes(layers.reduce((sum, layer) => sum + layer.size, 0)) : layers[0].label));
 }
 
-function targetCard(view, server) {
+function targetCard(view, server, showsEmpty) {
   const { store } = view;
   const containers = containersOn(store, server).map((row) => ({ container: row, layers: layersOf(store, server, row.layers) }));
   const unused = imagesOn(store, server).filter((row) => row.names.length && !row.containers).map((row) => ({ layers: layersOf(store, server, row.layers) }));
   const { columns, rows } = strata([...containers, ...unused]);
   return serverCard(view, server, t("{n} MB on disk", { n: number(store.table("server")[server].disk / MB) }),
     columns.length
-      ? [h("div", { class: "stack running", style: `--columns:${columns.length}` }, columns.map(({ container }) => (container ? instance(view, container) : h("div")))), stack(rows, columns.length)]
+      ? [h("div", { class: "stack running", style: `--columns:${columns.length}` }, columns.map(({ container }) => (container ? instance(view, container, showsEmpty) : h("div")))), stack(rows, columns.length)]
       : h("small", { class: "vacant" }, t("nothing installed")));
 }
 
 /** Draw a container, with the files in its writable layer. */
-function instance(view, row) {
-  return containerBox(view, row, { class: "listed" }, h("b", null, row.name), !row.alive && containerState(row),
-    row.own.length > 0 && h("span", { class: "written arriving" }, h("small", null, t("writable layer")), h("code", null, row.own.map((path) => path.split("/").at(-1)).join(", "))));
+function instance(view, row, showsEmpty) {
+  const files = row.own.map((path) => path.split("/").at(-1)).join(", ");
+  return containerBox(view, row, { class: "listed" }, h("b", null, row.name), row.alive ? h("small", null, t("container")) : containerState(row),
+    (files || showsEmpty) && h("span", { class: "written arriving" }, h("small", null, t("writable layer")), files ? h("code", null, files) : h("small", null, t("empty"))));
 }

@@ -28,5 +28,12 @@ export function reportLine(view, worker) {
   return isSilent ? link("idle", "?") : link("flowing", state("ok", "Ready"));
 }
 
-export const kubernetesCard = (view) =>
-  named(view, ["control-plane"], { class: "card orchestrator" }, h("b", null, t("Kubernetes")), h("span", null, t("watches every worker")));
+export const kubernetesCard = (view, apps) =>
+  named(view, ["control-plane"], { class: "card orchestrator" },
+    h("b", null, t("Kubernetes")), h("span", null, t("watches every worker")), apps.map((app) => replicaCount(view, app)));
+
+function replicaCount(view, app) {
+  const row = view.store.table("app")[`default/Deployment/${app}`];
+  const count = podsOf(view, [app]).filter((key) => view.store.table("pod")[key].ready).length;
+  return row && state(count < row.wanted ? "bad" : "ok", [app, ": ", t("wants {wanted}, has {count}", { wanted: row.wanted, count })]);
+}

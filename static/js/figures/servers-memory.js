@@ -17,8 +17,8 @@ export function memoryCard(view, server) {
   const freeShare = Math.min(AREA.h, ...Object.values(boxes).map((box) => box.y)) / AREA.h;
   const apps = [...new Set(things.map((each) => each.app))];
   return serverCard(view, server, t("{used} of {all} GiB memory", { used: gibibytes(memory - free), all: gibibytes(memory) }),
-    h("div", { class: "count" }, counted(things) || t("nothing running"), things.length > 0 && ended.length > 0 && [" ", t("running")], apps.length === 1 && [" · ", h("code", null, apps[0])]),
     h("div", { class: "ended" }, ended.map((row) => containerBox(view, row, {}, h("b", null, row.name), containerState(row)))),
+    h("div", { class: "count" }, counted(things) || t("nothing running"), things.length > 0 && ended.length > 0 && [" ", t("running")], apps.length === 1 && [" · ", h("code", null, apps[0])]),
     h("div", { class: "memory" },
       freeShare > 0.15 && h("small", { class: "vacant", style: `height:${freeShare * 100}%` }, t("{n} GiB free", { n: gibibytes(free) })),
       things.map((each) => h("div", { key: each.key, class: "share arriving", style: position(boxes[each.key]) },

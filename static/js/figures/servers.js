@@ -32,7 +32,7 @@ export function draw(view, ...words) {
   return [
     rates.length > 0 && [customers(view, health), columns((name) => trafficLine(contentOf(name), received, health))],
     isCluster
-      ? [columns((name) => workerAsServer(view, name, apps)), columns((name) => reportLine(view, name)), kubernetesCard(view)]
+      ? [columns((name) => workerAsServer(view, name, apps)), columns((name) => reportLine(view, name)), kubernetesCard(view, apps)]
       : columns((name) => containersCard(view, name, received)),
   ];
 }
@@ -45,6 +45,7 @@ function customers(view, { level, text }) {
 function trafficLine(containers, received, health) {
   const rps = containers.reduce((sum, row) => sum + ((row.serves ?? !row.ghost) ? received[row.key] ?? 0 : 0), 0);
   if (rps > 0) return link("flowing", t("{n}/s", { n: number(rps) }));
+  if (containers.some((row) => row.serves && row.ports?.length)) return link("idle");
   const isBroken = health.level === "bad" && containers.some((row) => row.ghost || row.ports?.length);
   return isBroken ? link("broken", "✕") : h("div", { class: "link-down" });
 }
