@@ -34,6 +34,7 @@ export const kubernetesCard = (view, apps) =>
 
 function replicaCount(view, app) {
   const row = view.store.table("app")[`default/Deployment/${app}`];
-  const count = podsOf(view, [app]).filter((key) => view.store.table("pod")[key].ready).length;
+  const count = podsOf(view, [app]).map((key) => view.store.table("pod")[key])
+    .filter((pod) => pod.ready && view.store.table("node")[pod.node]?.ready === "True").length;
   return row && state(count < row.wanted ? "bad" : "ok", [app, ": ", t("wants {wanted}, has {count}", { wanted: row.wanted, count })]);
 }
