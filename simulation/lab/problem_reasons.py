@@ -37,6 +37,7 @@ PROBLEMS: dict[str, str] = {
     "problem-endpoints-node": "The Service has no ready pods, because their node `{node}` is NotReady.",
     "problem-port": "The Service’s `targetPort` is `{port}`, but these pods listen on `{ports}`.",
     "problem-port-none": "The Service’s `targetPort` is `{port}`, but these pods don’t listen on any port.",
+    "problem-port-loopback": "These pods listen on `127.0.0.1:{port}`, which only the pod itself can reach. Make the app listen on `0.0.0.0`.",
     "problem-port-name": "The Service’s `targetPort` is the name `{port}`, but these pods only have ports named `{names}`.",
     "problem-port-unnamed": "The Service’s `targetPort` is the name `{port}`, but these pods have no named ports.",
     # Ingresses and routes

@@ -17,7 +17,7 @@ from simulation.kube.objects.service import NODE_PORT_SERVICE_TYPES, Service, Se
 from simulation.kube.rules.pods import is_ready
 from simulation.kube.world import World
 from simulation.lab.workloads import LabelIndex
-from simulation.machines.machine import process_key
+from simulation.machines.machine import process_key, processes_of
 from simulation.projection.limits import CRASH_SHOWN_MAX
 from simulation.projection.problems.problem import (
     BAD,
@@ -123,7 +123,16 @@ def _check_ports(
         key, app, ref = key_of(service), scan.app_of(pod), ref_of(service)
         shown = symptom("no-endpoints" if isinstance(port.target_port, str) else "refused")
         level = BAD if is_needed or port in routed else WARN
-        yield Problem(f"port/{key}/{app}", "service", ref, shown, reason, level, app, key, fix=ref)
+        fix = ref
+        if _is_loopback_only(scan, pod, target := find_target_port(port, pod)):
+            reason, fix = sentence("port-loopback", port=target), app_ref(app)
+        yield Problem(f"port/{key}/{app}", "service", ref, shown, reason, level, app, key, fix=fix)
+
+
+def _is_loopback_only(scan: Scan, pod: Pod, port: int | None) -> bool:
+    machine = scan.world.machines.get(pod.spec.node_name)
+    processes = processes_of(machine, pod.metadata.uid) if machine is not None else []
+    return any(port in (each.loopback_ports or ()) for each in processes)
 
 
 def _explain_port(port: ServicePort, pod: Pod, listening: list[int] | None) -> Reason | None:

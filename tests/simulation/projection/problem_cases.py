@@ -190,6 +190,14 @@ CASES = {
         "service", "Service default/cart", CART, "Connection refused",
         "The Service’s `targetPort` is `3000`, but these pods listen on `8080`.", "default/cart",
     ),
+    "loopback port": Case(
+        [deployment(image="redis:7", args=["--bind", "127.0.0.1"]),
+         "kubectl expose deployment demo --port=6379", 20],
+        [deployment(image="redis:7"), 20],
+        "service", "Service default/demo", DEMO, "Connection refused",
+        "These pods listen on `127.0.0.1:6379`, which only the pod itself can reach. Make the app listen on `0.0.0.0`.",
+        "default/demo",
+    ),
     "named port": Case(
         [deployment(ports=[{"name": "web", "containerPort": 80}]),
          "kubectl expose deployment demo --port=80 --target-port=http", 15],

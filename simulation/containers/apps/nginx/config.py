@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Container, Iterator
+from difflib import get_close_matches
 from functools import lru_cache
 
 import msgspec
@@ -25,6 +26,8 @@ BUILT_IN_VARIABLE = re.compile(
     r"(?:arg|cookie|document|http|nginx|proxy|query|remote|request|server|ssl|time|upstream)_\w+"
     r"|args|host|hostname|https|pid|request|scheme|status|uri"
 )
+COMMON_VARIABLES = ("host", "remote_addr", "request_uri", "scheme")
+SIZE_DIRECTIVES = ("client_body_buffer_size", "client_max_body_size")
 UNSIMULATED = ("auth_request", "dav_methods", "limit_except", "stub_status", "sub_filter", "empty_gif")  # fmt: skip
 """Directives that decide a response in ways that ClusterLab doesn't work out."""
 IGNORED = ("limit_conn", "limit_req", "mail", "mirror", "proxy_cache", "proxy_intercept_errors", "stream")  # fmt: skip
@@ -84,6 +87,8 @@ def _load(snapshot: str) -> Config:
     for block in http.walk():
         if block.name in ("server", "location", "if", "limit_except"):
             _check_block(block)
+        if block.name in SIZE_DIRECTIVES and not re.fullmatch(r"[0-9]+[kKmMgG]?", block.args[0]):
+            raise block.error(f'"{block.name}" directive invalid value')
         if block.name in PASSES and (address := _pass_target(block, upstreams)):
             targets.append((address, block))
     _check_variables(http)
@@ -212,7 +217,7 @@ def _pass_target(directive: Directive, upstreams: Container[str]) -> Address | N
 
 
 def _check_variables(http: Directive) -> None:
-    """Reject an environment variable that nothing substituted, such as ${BACKEND}."""
+    """Reject a misspelled variable, and an environment variable that nothing substituted, such as ${BACKEND}."""
     definers = ("auth_request_set", "geo", "js_set", "map", "set", "split_clients")
     every = [*http.walk()]
     defined = " ".join(
@@ -223,5 +228,12 @@ def _check_variables(http: Directive) -> None:
         for found in VARIABLE.finditer(" ".join(each.args) if uses_variables else ""):
             name = found[1] or found[2]
             lower = name.lower()
-            if name.isupper() and lower not in defined and not BUILT_IN_VARIABLE.fullmatch(lower):
+            is_known = lower in defined or BUILT_IN_VARIABLE.fullmatch(lower)
+            if not is_known and (name.isupper() or _is_misspelled(lower)):
                 raise ConfigError(f'unknown "{lower}" variable')
+
+
+def _is_misspelled(name: str) -> bool:
+    """Return whether a name is a typo for a common variable. Other names may belong to a module."""
+    similar = [each for each in COMMON_VARIABLES if abs(len(each) - len(name)) <= 1]
+    return bool(get_close_matches(name, similar, cutoff=0.75))

@@ -13,6 +13,7 @@ BROKEN = [
     ("server {\n root /a\n location / { } }", 'directive "root" is not terminated by ";"', 3),
     ("server { root /a\n index b; }", 'invalid number of arguments in "root" directive', 2),
     ("server { listen 80\n server_name a; }", 'invalid parameter "server_name"', 2),
+    ("server { client_max_body_size 10MB; }", '"client_max_body_size" directive invalid value', 1),
     ("server { listen 80 }", 'unexpected "}"', 1),
     ("server { listen 80;\n", 'unexpected end of file, expecting "}"', 2),
     ("server { } }", 'unexpected "}"', 1),
@@ -118,6 +119,7 @@ def test_a_broken_configuration_stops_nginx_with_its_real_error(site, error, lin
     [
         ({MAIN: "server { }"}, f'"server" directive is not allowed here in {MAIN}:1'),
         ({MAIN: "http { }"}, 'no "events" section in configuration'),
+        ({SITE: "server { proxy_set_header Host $hots; }"}, 'unknown "hots" variable'),
         ({SITE: PROXY.replace("back", "${API}")}, 'unknown "api" variable'),
     ],
 )
