@@ -199,7 +199,7 @@ def _structure(incident: Incident) -> Structure:
         also=incident.also,
         half=LEFT_ALONE,
     )
-    cleanup = RunPhase(lasts=2 * SECOND, speed="1", acts=incident.cleanup)
+    cleanup = RunPhase(lasts=30 * SECOND, speed="15", acts=incident.cleanup)
     steps = [
         Step(id=CALL, explanations=NEVER, recall=Recall(), run=call),
         Step(id=REPAIR, do=repair, run=cleanup if incident.cleanup else None, after=Narration()),

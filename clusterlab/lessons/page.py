@@ -144,7 +144,7 @@ def _run(step: Step, said: Section) -> dict[str, Any]:
         LATE: _part(said, LATE).text,
         "waiting": _part(said, "waiting").text,
         "since": next(iter(_part(said, "since").text), None),
-        **{"button": text for text in _part(said, "button").text[:1]},
+        "button": next(iter(_part(said, "button").text), None),
         "hints": _part(said, "hints").items,
         "times": [list(pair) for pair in zip(stretches, times, strict=bool(times))]
         if times

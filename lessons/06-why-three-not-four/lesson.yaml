@@ -185,6 +185,10 @@ steps:
       speed: 1
     after: {}
 
+  - id: odd
+    figures: [control-plane small sizes]
+    say: {}
+
   - id: tie
     start: new
     lab: {control_plane: 3}
@@ -204,10 +208,4 @@ steps:
       stops:
         - {id: split, when: 'leader() == ""', holds: 200ms}
     after: {}
-
-  - id: odd
-    start: new
-    lab: {control_plane: 7}
-    figures: [control-plane small sizes]
-    say: {}
     simplified: {}

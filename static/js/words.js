@@ -132,6 +132,9 @@ export function toldAt({ at, reason }) {
 
 const whole = new Intl.NumberFormat(locale);
 
+/** Rates below this many requests per second round to zero. */
+export const RATE_MIN = 0.5;
+
 /** Return a whole number with separators. */
 export function number(value) {
   return whole.format(Math.round(value));

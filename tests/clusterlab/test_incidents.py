@@ -6,9 +6,11 @@ from pathlib import Path
 import pytest
 from django.test import Client
 
-from clusterlab.lessons import incidents, playthrough
+from clusterlab.lessons import incidents, playthrough, run_labs
+from clusterlab.lessons.models import Run
 from clusterlab.lessons.problems import InvalidLesson
 from clusterlab.lessons.prove import prove_incident
+from clusterlab.lessons.scenes import GOAL
 from clusterlab.lessons.texts import to_plain_text, walk_texts
 from simulation.kube.objects.pod import Pod
 from tests.clusterlab.learner import Learner
@@ -135,14 +137,17 @@ def test_evicted_pods_are_gone_once_the_full_disk_is_fixed() -> None:
     learner = Learner("incident-10-1")
 
     def evicted():
-        pods = learner.hosted.lab.world.store.list(Pod)
+        pods = learner.hosted.universe.world.store.list(Pod)
         return [pod for pod in pods if pod.status.phase == "Failed"]
 
     learner.begin()
     learner.wait()
     learner.act("next")
     learner.act("hint", n=3)
-    learner.wait()
+    for _ in range(600):
+        if GOAL in run_labs.reached_stops(Run.objects.get()):
+            break
+        learner.serve(seconds=1.9)
     assert evicted()
 
     learner.act("next")

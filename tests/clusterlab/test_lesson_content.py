@@ -95,7 +95,7 @@ def test_all_mistakes_are_told_at_once_with_their_lines(copied: Path) -> None:
             "ko.md",
             "- **축출(eviction)**: 노드에서 파드를 제거하는 일\n",
             "",
-            'rule/terms" is 3 here, but 4 in',
+            'rule/terms" is 2 here, but 3 in',
         ),
         (
             "ko.md",

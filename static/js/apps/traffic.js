@@ -1,9 +1,8 @@
 // The left columns of a row: where traffic comes from, and the Services that it's looked up through.
 
 import { h } from "preact";
-import { many, number, t } from "../words.js";
+import { RATE_MIN, many, number, t } from "../words.js";
 import { failureWords } from "../state/calls.js";
-import { RATE_MIN } from "../state/demand.js";
 import { causeWord } from "../state/causes.js";
 import { isSame, trafficOf } from "./arrange.js";
 import { followedSteps, isMarked, kindLabel, pickable, symptom, wire, worst, wrappable } from "./cards.js";

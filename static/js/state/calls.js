@@ -1,8 +1,7 @@
 // Calls between apps: the rows of the `call` table, in words.
 
-import { number, t } from "../words.js";
+import { RATE_MIN, number, t } from "../words.js";
 import { causeWord } from "./causes.js";
-import { RATE_MIN } from "./demand.js";
 
 /** Return the requests per second of some routes, clients or calls, how many of them fail, and the most common cause. */
 export function sumFlows(flows) {

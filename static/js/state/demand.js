@@ -1,11 +1,8 @@
 // What customers ask of each Service, and how their requests are doing.
 
 import { ratesOf } from "../diagram/traffic.js";
-import { number, t } from "../words.js";
+import { RATE_MIN, number, t } from "../words.js";
 import { matchRule, rulesOf } from "./ingresses.js";
-
-/** Rates below this many requests per second round to zero. */
-export const RATE_MIN = 0.5;
 
 /** Return the rates by Service. A request that no ingress controller handles counts for the Service that its rule names. */
 export const demandOf = (store) => ratesOf(store, (route) => route.service || (matchRule(rulesOf(store), route.host, route.path)?.serviceKey ?? ""));
