@@ -57,6 +57,12 @@ class Learner:
         self.wait_for_phase(phase)
         self.press(letter, "Tab", "Enter")
 
+    def pass_opening(self, letter: str) -> None:
+        """Answer the review question that opens a lesson, and continue past its first paragraph."""
+        self.answer("recall", letter)
+        self.press_continue()
+        self.press_continue("say")
+
     def tab_to(self, selector: str) -> None:
         """Wait for an element, then press Tab until it has the focus."""
         expect(self.page.locator(selector).first).to_be_visible()

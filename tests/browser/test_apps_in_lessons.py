@@ -21,9 +21,7 @@ def test_a_lesson_step_shows_a_deployment_with_a_working_control(
 ) -> None:
     learner = Learner(visit(bypass_csp=True, **screen), "you-only-say-how-many")
     page = learner.page
-    learner.press_continue("say")
-    learner.answer("recall", "b")
-    learner.press_continue()
+    learner.pass_opening("b")
     learner.answer("predict", "c")
     figure = page.locator(".figure-deployment")
     expect(figure.locator(".tile.lit")).to_have_count(1)

@@ -205,9 +205,7 @@ def test_opening_the_terminal_in_an_incident_focuses_it(visit: Visit) -> None:
 def test_a_file_is_edited_kept_across_a_reload_and_built(visit: Visit) -> None:
     learner = Learner(visit(), "build-once-run-anywhere")
     page = learner.page
-    learner.press_continue()
-    learner.press("b", "Tab", "Enter")
-    learner.press_continue()
+    learner.pass_opening("b")
     line = page.locator("#editor .cm-activeLine")
     expect(line).to_contain_text("<h1>")
     page.locator("#editor .cm-content").focus()
@@ -224,7 +222,7 @@ def test_a_file_is_edited_kept_across_a_reload_and_built(visit: Visit) -> None:
     learner.answer("predict", "c")
     learner.wait_for_task()
 
-    with learner.visitor.expect_briefly("#column .phase.do", "creates a layer"):
+    with learner.visitor.expect_briefly("#column .phase.do", "working through the Dockerfile"):
         learner.press("Tab", "Enter")
 
     learner.fast_forward("build")

@@ -31,9 +31,7 @@ def test_apps_that_conflict_on_one_server_run_side_by_side_in_containers(visit: 
 def test_a_failed_command_is_explained_and_offered_again_for_editing(visit: Visit) -> None:
     learner = Learner(visit(), "who-repairs-it-at-night")
     page, column = learner.page, learner.column
-    learner.press_continue()
-    learner.press("c", "Tab", "Enter")
-    learner.press_continue()
+    learner.pass_opening("c")
     learner.press("a", "Tab", "Enter")
     page.get_by_role("button", name="Crash web").click()
     learner.fast_forward("crash")
