@@ -255,13 +255,13 @@ steps:
     explanations: always
     do:
       control: editor catalog.yaml
-      line: "replicas:"
+      line: ___
       goal: 'deployment("catalog").replicas == 4 && deployment("catalog").image == "shop.local/catalog:1.0"'
       near:
         edited: >-
           deployment("catalog").exists
           && (deployment("catalog").replicas != 4 || deployment("catalog").image != "shop.local/catalog:1.0")
-      solution: [kubectl apply -f catalog.yaml]
+      solution: [kubectl apply -f catalog-right.yaml]
       also:
         - [kubectl create deployment catalog --image=shop.local/catalog:1.0 --replicas=4]
       half:

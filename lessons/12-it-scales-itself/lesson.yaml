@@ -57,7 +57,9 @@ steps:
     do:
       control: load shop.local/
       goal: 'asked("shop.local/") >= 290 && asked("shop.local/") <= 340'
-      holds: 1s
+      # At normal speed, the autoscaler would react while the learner is still raising the traffic.
+      speed: 0.2
+      holds: 200ms
       near:
         few: 'asked("shop.local/") > 160 && asked("shop.local/") < 290'
         many: 'asked("shop.local/") > 340'
@@ -69,11 +71,13 @@ steps:
         few: [load 240/s http://shop.local/]
         many: [load 380/s http://shop.local/]
     run:
-      until: 'deployment("web").replicas > 4 && pods("web").all(p, p.ready && p.used > 35 && p.used < 56)'
+      # The next step reads the autoscaler's status, which lags behind the pods.
+      until: >-
+        deployment("web").replicas > 4
+        && pods("web").all(p, p.ready && p.age > 45 && p.used > 35 && p.used < 56)
       limit: 4m
       speed: 4
       values:
-        took: 'seconds("rush")'
         count: 'deployment("web").replicas'
     see: {right: a}
     after: {}

@@ -39,3 +39,10 @@ test("a rollout lists its steps in order, without the scaling before or after it
 
   assert.deepEqual(rolloutActions(store, cart).map(({ verb, isNew }) => [verb, isNew]), [["created", true], ["deleted", false]]);
 });
+
+test("a rollout that corrects a typo doesn't list the removal of the pod with the typo", () => {
+  const store = storeWith(event(130_000, "rollout-begins", "", { deployment: "cart" }), created(130_050, "cart-typo-a", 1, 0),
+    event(140_000, "rollout-begins", "", { deployment: "cart" }), deleted(140_020, "cart-typo-a", 0, 1), created(140_050, "cart-new-b", 1, 0));
+
+  assert.deepEqual(rolloutActions(store, cart).map(({ pod }) => pod), ["cart-new-b"]);
+});

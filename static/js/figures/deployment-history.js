@@ -35,12 +35,16 @@ export function removedPods(store, name, decision) {
   return actionsOf(store, name).filter(({ verb, pod }) => verb === "created" && removed.includes(pod)).map(({ pod, at }) => ({ name: pod, created: at }));
 }
 
-/** Return the actions of the latest rollout, or none if the Deployment was never updated. */
+/** Return the actions of the latest rollout, or none if the Deployment was never updated. Clearing away an abandoned rollout doesn't count. */
 export function rolloutActions(store, row) {
-  const latest = (...keys) => eventsOf(store).findLast(({ reason }) => keys.includes(reason.key) && reason.params.deployment === row.name);
-  const [start, end] = [latest("rollout-begins", "rollout-returns"), latest("rollout-finished")];
-  if (!start || row.groups[0]?.revision === 1) return [];
-  const until = end?.at > start.at ? end.at : Infinity;
-  return actionsOf(store, row.name).filter(({ at }) => at >= start.at && at <= until)
+  const all = (...keys) => eventsOf(store).filter(({ reason }) => keys.includes(reason.key) && reason.params.deployment === row.name).map(({ at }) => at);
+  const [starts, ends] = [all("rollout-begins", "rollout-returns"), all("rollout-finished")];
+  const [start, previous] = starts.toReversed();
+  if (start === undefined || row.groups[0]?.revision === 1) return [];
+  const actions = actionsOf(store, row.name);
+  const isAbandoned = previous > store.settings.opened && !ends.some((at) => at > previous && at <= start);
+  const leftovers = actions.filter(({ verb, at }) => isAbandoned && verb === "created" && at >= previous && at < start).map(({ pod }) => pod);
+  const until = ends.find((at) => at > start) ?? Infinity;
+  return actions.filter(({ at, pod }) => at >= start && at <= until && !leftovers.includes(pod))
     .map((action) => ({ ...action, isNew: action.replicaset === row.groups[0]?.name }));
 }

@@ -1,6 +1,6 @@
 // What the `scaling` figure says, computed from a Deployment's pods and autoscaler.
 
-import { many, number, quantity, span, t } from "../words.js";
+import { lasting, many, number, quantity, t } from "../words.js";
 
 const REQUEST_METRICS = ["http_requests_per_second", "requests-per-second"];
 
@@ -38,7 +38,7 @@ export function statusOf({ autoscaler, pods }, sum, now) {
   if (!autoscaler) return [many("The Deployment asks for {n} pod.", "The Deployment asks for {n} pods.", pods.length)];
   // The hold dates from the last check, and usage may have risen since.
   if (autoscaler.held_until > now && sum && !sum.trouble && sum.replicas < pods.length) {
-    return [t("It won’t scale down for another {span}.", { span: span(autoscaler.held_until - now) })];
+    return [t("It won’t scale down for another {span}.", { span: lasting(autoscaler.held_until - now) })];
   }
   const next = autoscaler.next_at === null ? "" : t("Next check in {n} s.", { n: Math.max(0, Math.ceil((autoscaler.next_at - now) / 1000)) });
   return [verdict(autoscaler, sum, pods), next].filter(Boolean);

@@ -13,7 +13,8 @@ const isActive = ({ told }) => ["do", "run"].includes(told.phase) && !told.done 
 /** Draw the row of buttons that stays in view during every task and wait. */
 export function helpBar(page) {
   const { run, dock } = page;
-  if (!isActive(run)) return null;
+  // On a phone, this row would be where Continue usually is.
+  if (!isActive(run) || (page.isPhone && run.told.stop && run.told.stop !== "late")) return null;
   const button = (label, onclick, props) => h("button", { type: "button", class: "quiet", onclick, ...props }, label);
   const isBusy = run.told.skipping && isRecent(page);
   return [
