@@ -128,9 +128,9 @@ steps:
     explanations: always
     run:
       acts: [power-off cp-4, power-off cp-5, sleep 3 && kubectl scale deployment web --replicas=7]
-      until: 'deployment("web").replicas == 7'
+      until: 'pods("web").filter(p, p.ready).size() == 7'
       limit: 1m
-      speed: 1
+      speed: 2
     after: {}
 
   - id: island

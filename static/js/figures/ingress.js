@@ -37,7 +37,7 @@ export function draw(view, ...words) {
     }));
     const services = app && keys.length > 0 ? h("div", { class: "sideways" }, h(Caller, { view, app, service: keys[0].split("/")[1] }), backends) : backends;
     return [
-      words.some((word) => word.includes("://")) && link(status, isDown && healthOf({ rps: total("rps"), errors: total("errors"), slow: 0 }).text),
+      words.some((word) => word.includes("://")) && link(status, isDown && total("errors") > 0 && healthOf({ rps: total("rps"), errors: total("errors"), slow: 0 }).text),
       words.includes("plain") && !isDown ? table : named(view, ["controller"], { class: `card controller ${isDown ? "bad dashed" : ""}` },
         h("div", { class: "about" }, h("span", { class: "kind" }, t("Ingress controller")), h("b", null, CONTROLLER),
           isDown ? state("bad", `✕ ${t("No pods running")}`) : [podMarks(view, controllers), h("small", null, many("{n} pod", "{n} pods", controllers.length))]),
