@@ -121,8 +121,8 @@ steps:
     figures: [servers kernel server-b]
     say: {light: [system]}
     do:
-      terminal: docker -c server-b exec web uname -r
-    run: {for: 1s, speed: 1}
+      terminal: docker -c server-b run --rm alpine uname -r
+    run: {for: 3s, speed: 1}
     see: {right: b}
     after: {light: [system]}
 

@@ -1,4 +1,4 @@
-# One server with virtual machines, and one with containers. `web` comes from another Linux distribution than its server.
+# One server with virtual machines, and one with containers.
 title: Shared and separate kernels
 servers: [{name: server-a}, {name: server-b}]
 server: {cpu: "4", memory: 8Gi}
