@@ -122,7 +122,6 @@ steps:
       control: terminal
       commands:
         - kubectl scale deployment shop --replicas=3
-        - kubectl scale deployment shop --replicas=6
         - kubectl autoscale deployment shop --cpu=50% --min=3 --max=10
         - load 40/s http://shop.local/
       goal: 'asked("shop.local/") > 0 && pods("shop").all(p, p.ready || p.node == "")'
