@@ -3,7 +3,6 @@
 import { h } from "preact";
 import { later } from "../later.js";
 import { many, t, withWords } from "../words.js";
-import { debrief } from "./debrief.js";
 import { reopenButton } from "./dock.js";
 import { goOn, paragraphs, sentence } from "./parts.js";
 import { question } from "./question.js";
@@ -15,9 +14,10 @@ import { waiting } from "./waiting.js";
 
 let loaders = null;
 
-/** Only review questions and the ending need still pictures, so their code loads on demand. */
+/** Most steps need no scorecard or still picture, so their code loads on demand. */
 function modules({ changed }) {
   return (loaders ??= {
+    debrief: later(() => withWords(import("./debrief.js")), changed),
     still: later(() => withWords(import("./still.js")), changed),
     ending: later(() => withWords(import("./ending.js")), changed),
   });
@@ -27,7 +27,8 @@ function modules({ changed }) {
 export function column(page) {
   const { run } = page;
   const draw = run.told.done ? ending : run.told.waits ? ahead : PHASES[run.told.phase];
-  // The ending's code should be there when the last step ends.
+  // Load the code for the scorecard and the ending before it's needed.
+  if (run.told.number > 1) modules(page).debrief();
   if (run.told.number === run.told.of) modules(page).ending();
   return [
     h("button", { type: "button", class: "grip", key: "grip", "aria-expanded": String(!page.isAside), "aria-label": page.isAside ? t("Show text") : t("Show diagram"), onclick: () => page.turn("isAside") }),
@@ -94,6 +95,10 @@ function reviewPicture(page) {
   const { picture, from } = page.run.told.recall ?? {};
   const module = picture && modules(page).still();
   return module && h(module.StageStill, { key: picture.url, picture, from });
+}
+
+function debrief(page) {
+  return modules(page).debrief()?.debrief(page);
 }
 
 function ending(page) {
