@@ -44,4 +44,5 @@ def measure_conditions(row: Callable[..., dict[str, Any]]) -> list[dict[str, Any
 
     tries = [(played(True), played(False)) for _ in range(TRIES)]
     beyond = min(watched for watched, _ in tries) - min(alone for _, alone in tries)
-    return [row(f"checks of {LESSONS} lessons that run", beyond * LESSONS / PLAYED_S, "cores", 0.1)]
+    name = f"Checking the goals of {LESSONS} running lessons"
+    return [row(name, beyond * LESSONS / PLAYED_S, "cores", 0.1)]
