@@ -20,6 +20,18 @@ class CuePart(msgspec.Struct):
     step: str = ""
     """The step of the lesson that it is taken from, whose words are said at its stops."""
     phase: str = ""
+    files: dict[str, str] = {}
+    """The cue sheet's files that its lines refer to, by name."""
+
+
+class Display(msgspec.Struct):
+    """A file or a command that a cue puts on every screen."""
+
+    text: str
+    name: str = ""
+    """The file's name. It's empty for commands, which are shown at a prompt but not run."""
+    lines: list[int] = []
+    """The lines to point out, counted from 1."""
 
 
 class SheetQuestion(msgspec.Struct):
@@ -75,11 +87,23 @@ class Cue(msgspec.Struct):
     together: bool = False
     anew: str | None = None
     """Restarts the shared lab with this lesson step's setup, or with the class's initial setup if empty."""
+    display: Display | None = None
+    highlight: tuple[str, str] | None = None
+    """The kind and key of an object to point at on every screen."""
+    url: str = ""
+    """A page of the lab's app to show on every screen."""
+    bookmark: str = ""
+    """Bookmarks the shared lab under this name, before the cue's commands run."""
+    revisit: str = ""
+    """Returns the shared lab to the bookmark with this name, before the cue's commands run."""
+    is_copy: bool = False
+    """Self-paced work starts with a new copy of the shared lab, even in a class that has a lesson."""
 
     @property
     def is_empty(self) -> bool:
         """Tell whether nothing happens in it, and nothing is shown."""
-        return self.kind == "say" and not (self.show or self.together or self.view)
+        is_visible = self.show or self.view or self.display or self.highlight or self.url
+        return self.kind == "say" and not (is_visible or self.together or self.bookmark)
 
     @property
     def kind(self) -> str:
@@ -92,7 +116,7 @@ class Cue(msgspec.Struct):
             return "recall"
         if any(part.scene.watch for part in self.parts):
             return "run"
-        return "act" if self.parts or self.anew is not None else "say"
+        return "act" if self.parts or self.revisit or self.anew is not None else "say"
 
 
 class Sheet(msgspec.Struct):
@@ -103,6 +127,11 @@ class Sheet(msgspec.Struct):
     scenario: str = ""
     minutes: int = 0
     cues: list[Cue] = []
+
+    @property
+    def is_demo(self) -> bool:
+        """Return whether the class has no script."""
+        return not self.lesson and len(self.cues) == 1 and self.cues[0].is_empty
 
     def asked(self, key: str) -> SheetQuestion | None:
         """Return a question that is asked in it, by its key."""

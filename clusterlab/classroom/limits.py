@@ -45,6 +45,23 @@ HINT_LETTERS_MAX = 300
 QUESTION_LETTERS_MAX = 200
 """Length of a question typed during class. It has to be readable from the back row."""
 
+# --- live demos
+
+TITLE_LETTERS_MAX = 100
+"""Length of a class's name."""
+
+TASK_LETTERS_MAX = 200
+"""Length of the task that comes with a copy of the shared lab. It stays at the top of a phone screen."""
+
+BOOKMARKS_MAX = 50
+"""Bookmarks in a class. That's one every two minutes of a long class."""
+
+BOOKMARK_LETTERS_MAX = 60
+"""Length of a bookmark's name."""
+
+RECORDED_STEPS_MAX = 5_000
+"""Steps that a class records for "Save this demo", besides the commands that change its lab."""
+
 # --- its sockets
 
 PIN_WAIT_S = 3.0

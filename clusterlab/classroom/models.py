@@ -76,6 +76,18 @@ class Classroom(models.Model):
     """The learner who was handed the shared lab."""
     frozen = models.BooleanField(default=False)
     locked = models.BooleanField(default=False)
+    title = models.CharField(max_length=100, default="", db_default="", blank=True)
+    """The name that the instructor gave the class. If it's empty, the cue sheet's title is used."""
+    is_rehearsal = models.BooleanField(default=False, db_default=False)
+    """The instructor is trying a cue sheet alone. Nobody can join."""
+    is_skipping = models.BooleanField(default=False, db_default=False)
+    """The current cue is running at full speed, and doesn't pause at its stops."""
+    moments: Any = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))
+    """The instructor's bookmarks in the shared lab (moments.py)."""
+    copies = models.IntegerField(default=0, db_default=0)
+    """How many times the class has handed out copies of the shared lab."""
+    task = models.CharField(max_length=200, default="", db_default="", blank=True)
+    """What the instructor asked students to do with the latest copy."""
     begun_at = models.DateTimeField(auto_now_add=True)
     ended_at = models.DateTimeField(null=True)
 
@@ -116,7 +128,9 @@ class Member(models.Model):
     help = models.CharField(max_length=10, default="", blank=True)
     """What the instructor does in their lab: looking, or taken."""
     link = models.ForeignKey(Link, on_delete=models.SET_NULL, null=True, related_name="+")
-    """The learner's individual lab, in a class that has no lesson."""
+    """The learner's individual lab, unless they're working on the class's lesson."""
+    copy = models.IntegerField(default=0, db_default=0)
+    """Which of the class's copies that lab is."""
 
     class Meta:
         """Each person and each name once; who was removed gives the name free."""
@@ -182,3 +196,52 @@ class Vote(models.Model):
 
     def __str__(self) -> str:
         return f"{self.choice} by {self.member_id}"
+
+
+class RecordedStep(models.Model):
+    """Something that the instructor did in class, and that isn't in the shared lab's journal (recording.py)."""
+
+    room = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="steps")
+    kind = models.CharField(max_length=20)
+    fields: Any = models.JSONField(default=dict)
+    lab = models.CharField(max_length=32)
+    """The ID of the shared lab at the time."""
+    seq = models.IntegerField()
+    """The length of that lab's journal at the time."""
+    at = models.BigIntegerField()
+    """That lab's clock, in milliseconds."""
+    created_at = models.DateTimeField(auto_now_add=True)
+
+    class Meta:
+        """In the order in which they happened."""
+
+        ordering = ("id",)
+
+    def __str__(self) -> str:
+        return f"{self.kind} in {self.room_id}"
+
+
+class LibraryFile(models.Model):
+    """A cue sheet or a manifest in an instructor's library."""
+
+    SHEET, MANIFEST = "sheet", "manifest"
+
+    id = models.CharField(primary_key=True, max_length=20, default=new_id)
+    owner = models.ForeignKey(
+        settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="library"
+    )
+    kind = models.CharField(max_length=10, default=SHEET)
+    name = models.CharField(max_length=100)
+    text = models.TextField()
+    changed_at = models.DateTimeField(auto_now=True)
+
+    class Meta:
+        """Names are unique, because cue sheets refer to manifests by name."""
+
+        ordering = ("name",)
+        constraints = (
+            models.UniqueConstraint(fields=("owner", "kind", "name"), name="library_name_once"),
+        )
+
+    def __str__(self) -> str:
+        return self.name

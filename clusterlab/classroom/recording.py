@@ -1,0 +1,20 @@
+"""Recording of what an instructor does in class, so that it can be saved as a cue sheet (saved_demos.py).
+
+The shared lab's journal already has every command that changes the lab. This module records the rest, such as
+read-only commands, views and questions, along with its place in that journal.
+"""
+
+from typing import Any
+
+from clusterlab.classroom import limits
+from clusterlab.classroom.models import Classroom, RecordedStep
+
+
+def record(room: Classroom, kind: str, at: int | None = None, **fields: Any) -> None:
+    """Record a step. `at` is the lab's clock in milliseconds, if the caller knows it."""
+    if room.link is None or room.steps.count() >= limits.RECORDED_STEPS_MAX:
+        return
+    lab = room.link.lab
+    RecordedStep.objects.create(
+        room=room, kind=kind, fields=fields, lab=lab.id, seq=lab.head, at=at or lab.reached
+    )
