@@ -1,22 +1,41 @@
-"""Class creation."""
+"""Opening classes and rehearsals."""
 
 from django.contrib.auth.models import AbstractBaseUser
 from django.db import transaction
 
-from clusterlab.classroom import codes, headers, lab_control, limits, sheets
+from clusterlab.classroom import actions, codes, headers, lab_control, limits, retention, sheets
+from clusterlab.classroom.commands import Command
 from clusterlab.classroom.models import Classroom
 from simulation.kernel.reasons import Refused
 
+REHEARSALS_MAX = 3
+"""Rehearsals per instructor. Opening another one deletes the oldest."""
 
-def open_class(owner: AbstractBaseUser, text: str, names: str) -> Classroom:
+
+def open_class(
+    owner: AbstractBaseUser, text: str, names: str, is_started: bool = False
+) -> Classroom:
     """Open a class from a cue sheet. Raise an error if the sheet is invalid or the owner has too many classes."""
-    text = headers.normalize(text)
-    sheet = sheets.parse_sheet(text)
-    if Classroom.objects.filter(owner=owner).count() >= limits.CLASSES_MAX:
+    if Classroom.objects.filter(owner=owner, is_rehearsal=False).count() >= limits.CLASSES_MAX:
         raise Refused("too-many-classes")
+    return _open(Classroom(owner=owner, code=codes.new_code(), names=names), text, is_started)
+
+
+def open_rehearsal(owner: AbstractBaseUser, text: str) -> Classroom:
+    """Open and start a class that nobody can join. Raise ScriptError if the sheet is invalid."""
+    room = _open(Classroom(owner=owner, is_rehearsal=True), text, is_started=True)
+    for old in Classroom.objects.filter(owner=owner, is_rehearsal=True)[REHEARSALS_MAX:]:
+        retention.delete_class(old)
+    return room
+
+
+def _open(room: Classroom, text: str, is_started: bool) -> Classroom:
+    room.sheet = headers.normalize(text)
+    sheet = sheets.parse_sheet(room.sheet)
     with transaction.atomic():
-        room = Classroom(owner=owner, sheet=text, code=codes.new_code(), names=names)
         room.save()
         lab_control.create_shared_lab(room, sheet)
+        if is_started:
+            actions.ACTIONS["next"](Command(room, sheet, {"n": room.number}))
         room.save()
     return room

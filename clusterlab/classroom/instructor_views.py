@@ -14,6 +14,7 @@ from clusterlab.classroom import (
     actions,
     bundled_sheets,
     creation,
+    demos,
     instructor_actions,
     join_url,
     pages,
@@ -46,7 +47,8 @@ def teach(request: HttpRequest) -> HttpResponse:
         return _teach(request)
     names = Classroom.REAL if request.POST.get("names") == Classroom.REAL else Classroom.MADE_UP
     try:
-        room = creation.open_class(request.user, _sheet(request), names)
+        is_demo = _chosen(request).startswith("demo:")
+        room = creation.open_class(request.user, _sheet(request), names, is_started=is_demo)
     except ScriptError as mistake:
         return _teach(request, 400, problem=str(mistake))
     except Refused as refused:
@@ -66,8 +68,8 @@ def _sheet(request: HttpRequest) -> str:
         return bundled_sheets.read_sources()[name]
     if kind == "lesson" and name in all_lessons():
         return sheet_generator.generate_for_lesson(all_lessons()[name])
-    if kind == "scenario" and name in _scenarios():
-        return sheet_generator.generate_for_scenario(name)
+    if kind in ("demo", "scenario") and name in catalogue.names():
+        return demos.demo_sheet(name)
     file, text = request.FILES.get("cues"), request.POST.get("text", "")
     if kind != "file" or (file is None and not text.strip()):
         raise Refused("nothing-chosen")
@@ -91,11 +93,6 @@ def _chosen(request: HttpRequest) -> str:
     )
 
 
-def _scenarios() -> list[str]:
-    """Return the clusters that a class can be shown: its picture draws each pod, and has no tiles."""
-    return [name for name in catalogue.names() if name != catalogue.LARGE]
-
-
 def _teach(request: HttpRequest, status: int = 200, **more: Any) -> HttpResponse:
     language = get_language()
     rooms = Classroom.objects.filter(owner=request.user.pk)
@@ -115,7 +112,7 @@ def _teach(request: HttpRequest, status: int = 200, **more: Any) -> HttpResponse
             for name, lesson in registry.school_lessons().items()
         ],
         "mistakes": registry.school_problems(),
-        "scenarios": _scenarios(),
+        "scenarios": catalogue.names(),
         "address": join_url.site_url(request),
         "how": join_url.lan_setup_hint(),
         "has_one_writer": settings.DATABASES["default"]["ENGINE"].endswith("sqlite3"),
@@ -143,8 +140,8 @@ def _notes(request: HttpRequest, sheet: Sheet) -> HttpResponse:
 # --- one class
 
 
-def _room(request: HttpRequest, id: str, role: str, act: str) -> Classroom:
-    """Return a class in which a visitor may do something; nobody else learns that there is one."""
+def find_class(request: HttpRequest, id: str, role: str, act: str) -> Classroom:
+    """Return a class if the visitor may perform the action in it. Otherwise, raise Http404."""
     room = Classroom.objects.select_related("link__lab", "view", "lead_link", "lead")
     found = room.filter(id=id).first()
     try:
@@ -160,7 +157,7 @@ def _room(request: HttpRequest, id: str, role: str, act: str) -> Classroom:
 @require_safe
 def show_console(request: HttpRequest, id: str) -> HttpResponse:
     """Show the class to its instructor."""
-    room = _room(request, id, INSTRUCTOR, "console")
+    room = find_class(request, id, INSTRUCTOR, "console")
     _extend_session(request)
     if room.ended_at is not None:
         return redirect("class-results", id)
@@ -170,19 +167,19 @@ def show_console(request: HttpRequest, id: str) -> HttpResponse:
 @require_safe
 def show_class_notes(request: HttpRequest, id: str) -> HttpResponse:
     """Show the notes of a class's cue sheet."""
-    return _notes(request, load_sheet(_room(request, id, INSTRUCTOR, "notes")))
+    return _notes(request, load_sheet(find_class(request, id, INSTRUCTOR, "notes")))
 
 
 @require_safe
 def show_projector(request: HttpRequest, id: str) -> HttpResponse:
     """Show the projector screen."""
-    return pages.render_screen(request, _room(request, id, PROJECTOR, "projector"), PROJECTOR)
+    return pages.render_screen(request, find_class(request, id, PROJECTOR, "projector"), PROJECTOR)
 
 
 @require_POST
 def open_learner_lab(request: HttpRequest, id: str, member: int) -> HttpResponse:
     """Open a learner's lab to view it or take it over. The learner is notified."""
-    _room(request, id, INSTRUCTOR, "look")
+    find_class(request, id, INSTRUCTOR, "look")
     with transaction.atomic():
         room = actions.lock_classroom(id)
         command = Command(room, load_sheet(room), {"member": member})
@@ -195,7 +192,7 @@ def open_learner_lab(request: HttpRequest, id: str, member: int) -> HttpResponse
 @require_safe
 def show_results(request: HttpRequest, id: str) -> HttpResponse:
     """Show a class's attendance, progress and answers."""
-    room = _room(request, id, INSTRUCTOR, "results")
+    room = find_class(request, id, INSTRUCTOR, "results")
     context = {
         "room": pages.summarize_class(room, get_language()),
         "kept_days": settings.CLASSES_KEPT_DAYS,
@@ -207,7 +204,7 @@ def show_results(request: HttpRequest, id: str) -> HttpResponse:
 @require_safe
 def download_results(request: HttpRequest, id: str) -> HttpResponse:
     """Return a class's results as a CSV file."""
-    room = _room(request, id, INSTRUCTOR, "results")
+    room = find_class(request, id, INSTRUCTOR, "results")
     response = HttpResponse(
         results.render_csv(room, get_language()), content_type="text/csv; charset=utf-8"
     )
@@ -218,5 +215,5 @@ def download_results(request: HttpRequest, id: str) -> HttpResponse:
 @require_POST
 def delete_class(request: HttpRequest, id: str) -> HttpResponse:
     """Delete a class with all its data."""
-    retention.delete_class(_room(request, id, INSTRUCTOR, "delete"))
+    retention.delete_class(find_class(request, id, INSTRUCTOR, "delete"))
     return redirect("teach")

@@ -30,7 +30,8 @@ def summarize_class(room: Classroom, language: str) -> dict[str, Any]:
     """Return the summary of a class that lists and headings show."""
     return {
         "id": room.id,
-        "title": localize(load_sheet(room).title, language) or gettext("Class"),
+        "title": room.title or localize(load_sheet(room).title, language) or gettext("Class"),
+        "is_rehearsal": room.is_rehearsal,
         "code": room.code or "",
         "is_open": room.ended_at is None,
         "begun": room.begun_at,

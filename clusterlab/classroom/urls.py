@@ -2,11 +2,14 @@
 
 from django.urls import path
 
-from clusterlab.classroom import accounts, instructor_views, learner_views
+from clusterlab.classroom import accounts, instructor_views, learner_views, library_views
 
 urlpatterns = [
     path("teach", instructor_views.teach, name="teach"),
     path("teach/notes/<str:name>", instructor_views.show_bundled_notes, name="teach-notes"),
+    path("teach/library/manifests", library_views.list_manifests, name="library-manifests"),
+    path("teach/library/<str:id>", library_views.edit_file, name="library-file"),
+    path("teach/library/<str:id>/text", library_views.read_file, name="library-text"),
     path("teach/enter", accounts.SignInView.as_view(), name="teach-enter"),
     path("teach/first", accounts.create_first_account, name="teach-first"),
     path("teach/leave", accounts.SignOutView.as_view(), name="teach-leave"),
