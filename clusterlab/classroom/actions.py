@@ -11,6 +11,7 @@ from django.db import transaction
 from clusterlab import clock
 from clusterlab.classroom import (
     cue_actions,
+    demo_actions,
     instructor_actions,
     learner_actions,
     limits,
@@ -27,6 +28,7 @@ from simulation.kernel.reasons import Refused
 
 ACTIONS = (
     cue_actions.ACTIONS
+    | demo_actions.ACTIONS
     | question_actions.ACTIONS
     | instructor_actions.ACTIONS
     | learner_actions.ACTIONS

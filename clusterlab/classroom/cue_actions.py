@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from django.utils import timezone
 
-from clusterlab.classroom import bookmark, lab_control, polls
+from clusterlab.classroom import bookmark, lab_control, moments, polls, recording, self_paced
 from clusterlab.classroom.commands import Command
 from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom, Question
@@ -33,6 +33,24 @@ def next_action(room: Classroom, sheet: Sheet, question: Question | None) -> str
     return "go" if room.cue + 1 < len(sheet.cues) else "end"
 
 
+def start_class(room: Classroom, sheet: Sheet) -> None:
+    """Start the class's clock and its shared lab, and play the first cue."""
+    room.started_at = timezone.now()
+    lab_control.send_scene(room.link, {"pace": {"paused": False}})
+    _start_cue(room, sheet)
+    arrive(room, sheet)
+
+
+def _start_cue(room: Classroom, sheet: Sheet) -> None:
+    cue = sheet.cues[room.cue]
+    moment = moments.find_moment(room, "name", cue.revisit) if cue.revisit else None
+    if moment is not None:
+        lab_control.return_to_pin(room, moment["lab"], moment["pin"])
+    if cue.bookmark:
+        moments.add_moment(room, cue.bookmark)
+    lab_control.start_cue(room, sheet)
+
+
 def _next(command: Command) -> None:
     room = command.room
     _check_number(command)
@@ -40,10 +58,7 @@ def _next(command: Command) -> None:
     room.poster, room.recalled = False, ""
     match next_action(room, command.sheet, question):
         case "start":
-            room.started_at = timezone.now()
-            lab_control.send_scene(room.link, {"pace": {"paused": False}})
-            lab_control.start_cue(room, command.sheet)
-            arrive(room, command.sheet)
+            start_class(room, command.sheet)
         case "wait" | "end":
             # On a remote nobody sees that there is nothing to press, and it ends no class.
             return
@@ -69,6 +84,17 @@ def _check_number(command: Command) -> None:
         raise Refused("class-went-on")
 
 
+def _skip(command: Command) -> None:
+    """Fast-forward to the end of the current cue."""
+    room = command.room
+    _check_number(command)
+    if room.scene < 0:
+        return
+    room.read, room.stop = [*room.read, room.stop] if room.stop else room.read, ""
+    room.is_skipping = True
+    lab_control.send_scene(room.link, lab_control.SKIP_SCENE)
+
+
 def _go(command: Command) -> None:
     _check_number(command)
     cue = command.fields.get("cue")
@@ -80,13 +106,14 @@ def _go(command: Command) -> None:
 def _enter(command: Command, number: int) -> None:
     """Come to a cue: to the next one, or back to one that was there before."""
     room, sheet = command.room, command.sheet
+    recording.record(room, "cue", cue=number)
     if str(number) in room.pins:
         bookmark.save_position(room)
         room.cue, room.asked = number, _asked_before(sheet, number)
         lab_control.rewind_to_cue(room, sheet)
     elif number == room.cue + 1:
         room.cue = number
-        lab_control.start_cue(room, sheet)
+        _start_cue(room, sheet)
         bookmark.clear_if_passed(room)
     else:
         raise Refused("cue-unknown")
@@ -97,6 +124,7 @@ def _return(command: Command) -> None:
     """Resume from the place that the class was at before it went back."""
     room = command.room
     _check_number(command)
+    recording.record(room, "resume")
     bookmark.restore_position(room)
     if room.mode == Classroom.OWN:
         _lead(room, command.sheet, room.until)
@@ -120,7 +148,11 @@ def arrive(room: Classroom, sheet: Sheet) -> None:
     """Show a cue's question, and send learners where it wants them."""
     cue = sheet.cues[room.cue]
     if cue.question is not None:
-        room.asked = polls.open_question(room, cue.question).key
+        question = polls.open_question(room, cue.question)
+        if question.stage not in Question.OPEN:
+            # The class went back, so this question has been asked before.
+            polls.ask_again(question)
+        room.asked = question.key
     elif cue.kind in ("say", "own", "recall") or (
         (cue.show or cue.anew is not None) and not polls.is_pending(polls.current_question(room))
     ):
@@ -130,26 +162,26 @@ def arrive(room: Classroom, sheet: Sheet) -> None:
     )
     if cue.together:
         room.mode = Classroom.TOGETHER
-    if cue.own is not None:
+    if cue.is_copy:
+        self_paced.hand_out_copies(room, "")
+    elif cue.own is not None:
         _be_on_their_own(room, sheet, cue.own.until)
 
 
 def _mode(command: Command) -> None:
     if command.fields.get("mode") == Classroom.TOGETHER:
         command.room.mode = Classroom.TOGETHER
+        recording.record(command.room, "together")
     elif command.fields.get("mode") == Classroom.OWN:
-        question = polls.current_question(command.room)
-        if question is not None and question.stage not in Question.OPEN:
-            command.room.asked = ""
-        command.room.recalled = ""
+        self_paced.put_question_away(command.room)
+        recording.record(command.room, "own")
         _be_on_their_own(command.room, command.sheet, "")
     else:
         raise Refused("message-malformed")
 
 
 def _be_on_their_own(room: Classroom, sheet: Sheet, until: str) -> None:
-    lab_control.pin_shared_lab(room, lab_control.SELF_PACED_PIN)
-    room.mode = Classroom.OWN
+    self_paced.start_self_paced(room, sheet)
     _lead(room, sheet, until)
 
 
@@ -181,6 +213,7 @@ def _run(command: Command) -> None:
 
 ACTIONS: dict[str, Callable[[Command], None]] = {
     "next": _next,
+    "skip": _skip,
     "go": _go,
     "return": _return,
     "mode": _mode,

@@ -16,7 +16,7 @@ from clusterlab.classroom.models import Classroom, Member
 from clusterlab.lessons import class_control, run_labs
 from clusterlab.lessons.loader import lesson_scenario
 from clusterlab.lessons.registry import all_lessons
-from clusterlab.lessons.scenes import REAL_TIME_PACE
+from clusterlab.lessons.scenes import HURRIED_PACE, REAL_TIME_PACE, SKIP_SPEED
 from clusterlab.lessons.structure import LabSetup
 from clusterlab.runtime import actors, forks, keys, lifecycle, mailbox, publisher
 from clusterlab.runtime.models import Lab, Link
@@ -25,6 +25,9 @@ from simulation.kernel.reasons import Refused
 log = logging.getLogger(__name__)
 SELF_PACED_PIN = "own"
 """The pin at which self-paced work starts."""
+SKIP_SCENE = {"pace": HURRIED_PACE, "final_speed": SKIP_SPEED}
+"""Fast-forwards a lab as soon as its lines have been typed."""
+AUTO_PACE = {"paused": False, "mode": "auto"}
 
 
 def send_scene(link: Link | None, body: dict[str, Any]) -> None:
@@ -75,25 +78,30 @@ def start_cue(room: Classroom, sheet: Sheet) -> None:
     play_cue(room, sheet, 0)
 
 
-def pin_shared_lab(room: Classroom, name: str) -> None:
-    """Pin the shared lab's current state."""
+def send_pin(room: Classroom, prefix: str) -> list[str]:
+    """Pin the shared lab's current state, and return the lab's ID and the pin's name."""
     assert room.link is not None
-    pin = f"{name}-{secrets.token_hex(4)}"
+    pin = f"{prefix}-{secrets.token_hex(4)}"
     send_scene(room.link, {"pin": pin})
-    room.pins = {**room.pins, name: [room.link.lab_id, pin]}
+    return [room.link.lab_id, pin]
 
 
-def rewind_to_cue(room: Classroom, sheet: Sheet) -> None:
-    """Restore the shared lab to the start of the current cue, and play the cue again.
+def pin_shared_lab(room: Classroom, name: str, prefix: str = "") -> None:
+    """Pin the shared lab's current state, and remember the pin under a name."""
+    room.pins = {**room.pins, name: send_pin(room, prefix or name)}
 
-    Raise Refused if the pin hasn't been saved yet.
-    """
-    name = str(room.cue)
-    id, pin = room.pins[name]
-    lab = Lab.objects.filter(id=id).first()
+
+def return_to_pin(room: Classroom, lab_id: str, pin: str) -> None:
+    """Make a paused fork at a pin the shared lab. Raise Refused if the pin hasn't been saved yet."""
+    lab = Lab.objects.filter(id=lab_id).first()
     if lab is None:
         raise Refused("moment-unknown")
     switch_shared_lab(room, forks.fork_lab(lab, pin).lab)
+
+
+def rewind_to_cue(room: Classroom, sheet: Sheet) -> None:
+    """Restore the shared lab to the start of the current cue, and play the cue again."""
+    return_to_pin(room, *room.pins[str(room.cue)])
     later = {each for each in room.pins if each != SELF_PACED_PIN and int(each) > room.cue}
     room.pins = {each: kept for each, kept in room.pins.items() if each not in later}
     play_cue(room, sheet, 0)
@@ -118,6 +126,8 @@ def play_cue(room: Classroom, sheet: Sheet, place: int) -> None:
     """Play the current cue's parts, starting at an index and ending with the first part that has to wait."""
     cue = sheet.cues[room.cue]
     room.scene, room.stop, room.read = -1, "", []
+    if place == 0:
+        stop_skipping(room)
     if not cue.parts and cue.question is not None and room.mode == Classroom.TOGETHER:
         # Pause the lab while the class answers the question.
         send_scene(room.link, {"pace": {"paused": True}, "watch": None})
@@ -126,17 +136,26 @@ def play_cue(room: Classroom, sheet: Sheet, place: int) -> None:
         if part.scene.watch is not None:
             room.scene = number
             return
+    stop_skipping(room)
+
+
+def stop_skipping(room: Classroom) -> None:
+    """Return the shared lab to its normal speed, if it was fast-forwarding."""
+    if room.is_skipping:
+        room.is_skipping = False
+        send_scene(room.link, {"pace": {"speed": 1.0}})
 
 
 def _body(room: Classroom, lesson_name: str, part: CuePart, number: int) -> dict[str, Any]:
     scene = part.scene
-    body: dict[str, Any] = {"pace": scene.pace, "watch": None}
+    body: dict[str, Any] = {"pace": scene.pace, "watch": None, "echo": room.id}
     if scene.watch is not None:
         body["watch"] = {"id": watch_id(room, number), **scene.watch}
+        body |= SKIP_SCENE if room.is_skipping else {}
     lesson = all_lessons().get(lesson_name) if part.step else None
     if lesson is not None:
         return body | run_labs.build_lines_payload(lesson, scene.lines)
-    return body | {"lines": scene.lines}
+    return body | {"lines": scene.lines, "files": part.files}
 
 
 def watch_id(room: Classroom, number: int) -> str:
@@ -205,23 +224,26 @@ def demote_instructor_link(link: Link | None) -> None:
 def learner_labs(lesson: str, members: list[Member]) -> dict[int, Link]:
     """Return the link to each learner's current individual lab, by member.
 
-    A learner who finished early also has an incident. The lab that they used most recently counts.
+    A copy of the shared lab takes precedence over the lesson. A learner who finished the lesson early also has
+    an incident, and the lab that they used most recently counts.
     """
+    copies = {each.pk: each.link for each in members if each.link is not None}
     if not lesson:
-        return {each.pk: each.link for each in members if each.link is not None}
+        return copies
     by_person = {each.person_id: each.pk for each in members}
     runs = (
         class_control.class_runs(lesson, by_person)
         .select_related("link__lab")
         .order_by("changed_at")
     )
-    return {by_person[run.person_id]: run.link for run in runs if run.link is not None}
+    return {by_person[run.person_id]: run.link for run in runs if run.link is not None} | copies
 
 
 def learner_lab_ids(lesson: str, members: list[Member]) -> list[str]:
     """Return only the IDs of the learners' labs, which avoids loading two hundred full rows."""
-    if not lesson:
-        return [each.link.lab_id for each in members if each.link is not None]
-    runs = class_control.class_runs(lesson, [each.person_id for each in members]).exclude(link=None)
-    labs = dict(runs.order_by("changed_at").values_list("person", "link__lab"))
+    labs = {each.person_id: each.link.lab_id for each in members if each.link is not None}
+    if lesson:
+        runs = class_control.class_runs(lesson, [each.person_id for each in members])
+        runs = runs.exclude(link=None).order_by("changed_at")
+        labs = dict(runs.values_list("person", "link__lab")) | labs
     return list(labs.values())

@@ -15,7 +15,7 @@ from clusterlab.classroom.models import Classroom, Question
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.lessons import progress
 from clusterlab.lessons.registry import Lesson, all_lessons
-from clusterlab.lessons.scenes import END, GOAL, RETRY, true_answer
+from clusterlab.lessons.scenes import END, GOAL, LATE, RETRY, true_answer
 from simulation.kernel.units import SECOND
 
 
@@ -36,8 +36,14 @@ def sync_with_lab(room_id: str) -> None:
         if name in (END, GOAL):
             _note(room, sheet, part, came)
             lab_control.play_cue(room, sheet, room.scene + 1)
+        elif room.is_skipping and name in (LATE, RETRY):
+            # The part isn't going to end, so it decides nothing.
+            lab_control.play_cue(room, sheet, room.scene + 1)
         elif name == RETRY:
             room.read = [*room.read, name]
+        elif room.is_skipping:
+            room.read = [*room.read, name]
+            lab_control.send_scene(room.link, lab_control.SKIP_SCENE)
         else:
             room.stop = name
         room.number += 1

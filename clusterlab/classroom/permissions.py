@@ -37,6 +37,7 @@ PERMISSIONS: dict[str, frozenset[str]] = {
     "close": _INSTRUCTOR_ONLY,
     "show": _INSTRUCTOR_ONLY,
     "withdraw": _INSTRUCTOR_ONLY,
+    "dismiss": _INSTRUCTOR_ONLY,
     "decide": _INSTRUCTOR_ONLY,
     "recall": _INSTRUCTOR_ONLY,
     "run": _INSTRUCTOR_ONLY,

@@ -74,10 +74,11 @@ def close_question(question: Question | None) -> None:
 
 
 def ask_again(question: Question | None) -> None:
-    """Open another round of voting after the discussion."""
+    """Open another round of voting. The earlier rounds keep their votes."""
     assert question is not None
     question.stage, question.round = Question.ASKING, question.round + 1
-    question.save(update_fields=["stage", "round"])
+    question.came, question.took_s = "", None
+    question.save(update_fields=["stage", "round", "came", "took_s"])
 
 
 def reveal_votes(question: Question | None, sheet: Sheet) -> None:

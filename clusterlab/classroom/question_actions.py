@@ -1,8 +1,8 @@
-"""Instructor actions on questions: ask, close, show, withdraw, decide and recall."""
+"""Instructor actions on questions: ask, close, show, withdraw, dismiss, decide and recall."""
 
 from collections.abc import Callable
 
-from clusterlab.classroom import lab_control, limits, polls
+from clusterlab.classroom import lab_control, limits, polls, recording
 from clusterlab.classroom.commands import Command, parse_text_line
 from clusterlab.classroom.models import Question
 from clusterlab.classroom.sheets import parse_inline
@@ -22,15 +22,16 @@ def _ask(command: Command) -> None:
     text, answers = command.text("text", limits.QUESTION_LETTERS_MAX), command.fields.get("answers")
     if not isinstance(answers, list) or not 2 <= len(answers) <= 4:
         raise Refused("message-malformed")
+    answers = [parse_text_line(each, limits.QUESTION_LETTERS_MAX) for each in answers]
     listed = [
-        [letter, parse_inline(parse_text_line(each, limits.QUESTION_LETTERS_MAX))[0]]
-        for letter, each in zip("abcd", answers, strict=False)
+        [letter, parse_inline(each)[0]] for letter, each in zip("abcd", answers, strict=False)
     ]
     key = f"{polls.AD_HOC_PREFIX}{command.room.number}"
     words = {"en": {"text": parse_inline(text), "answers": listed}}
     Question.objects.create(room=command.room, key=key, words=words)
     command.room.asked, command.room.recalled = key, ""
     lab_control.send_scene(command.room.link, {"pace": {"paused": True}})
+    recording.record(command.room, "ask", key=key, text=text, answers=answers)
 
 
 def _close(command: Command) -> None:
@@ -45,6 +46,12 @@ def _withdraw(command: Command) -> None:
     """Take a question back, with what was answered."""
     _require_question(command, Question.ASKING, Question.CLOSED, Question.TALKING).delete()
     command.room.asked = ""
+
+
+def _dismiss(command: Command) -> None:
+    """Take a closed question off the screens, and keep its votes."""
+    _require_question(command, Question.CLOSED, *Question.TOLD)
+    command.room.asked = command.room.recalled = ""
 
 
 def _recall(command: Command) -> None:
@@ -79,6 +86,7 @@ ACTIONS: dict[str, Callable[[Command], None]] = {
     "close": _close,
     "show": _show,
     "withdraw": _withdraw,
+    "dismiss": _dismiss,
     "decide": _decide,
     "recall": _recall,
 }

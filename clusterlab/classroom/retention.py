@@ -16,6 +16,7 @@ from clusterlab.runtime.models import Lab
 def delete_class(room: Classroom) -> None:
     """Delete a class and all its data. Learners keep their individual labs."""
     labs = {lab for lab, _ in room.pins.values()}
+    labs |= {*room.steps.values_list("lab", flat=True), *(each["lab"] for each in room.moments)}
     if room.left is not None:
         labs |= {room.left["lab"], *(lab for lab, _ in room.left["pins"].values())}
     if room.link is not None:

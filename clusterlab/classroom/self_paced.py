@@ -2,15 +2,50 @@
 
 from typing import Any
 
-from clusterlab.classroom import lab_control
+from clusterlab.classroom import lab_control, polls
 from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom, Member, Question, Vote
 from clusterlab.labs.models import OwnedLab
 from clusterlab.lessons import class_control
 from clusterlab.lessons.registry import Lesson, all_lessons
 from clusterlab.runtime import forks
-from clusterlab.runtime.models import Lab
+from clusterlab.runtime.models import Lab, Link
 from simulation.kernel.reasons import Refused
+
+COPY_PIN = "copy"
+"""The start of the self-paced pin's name, if learners get a plain copy of the shared lab there."""
+
+
+def start_self_paced(room: Classroom, sheet: Sheet) -> None:
+    """Let learners work on their own. Without a lesson, those who already have a lab return to it."""
+    if sheet.lesson or not _has_copies(room):
+        lab_control.pin_shared_lab(room, lab_control.SELF_PACED_PIN)
+        room.task = ""
+    room.mode = Classroom.OWN
+
+
+def hand_out_copies(room: Classroom, task: str) -> None:
+    """Give every learner a new copy of the shared lab as it is now."""
+    lab_control.pin_shared_lab(room, lab_control.SELF_PACED_PIN, COPY_PIN)
+    room.mode, room.task, room.copies = Classroom.OWN, task, room.copies + 1
+
+
+def put_question_away(room: Classroom) -> None:
+    """Take the question off the screens, unless learners are still answering it."""
+    question = polls.current_question(room)
+    if question is not None and question.stage not in Question.OPEN:
+        room.asked = ""
+    room.recalled = ""
+
+
+def is_in_lesson(room: Classroom, sheet: Sheet) -> bool:
+    """Return whether self-paced work means the class's lesson, rather than a copy of the shared lab."""
+    return bool(sheet.lesson) and not _has_copies(room)
+
+
+def _has_copies(room: Classroom) -> bool:
+    _, pin = room.pins.get(lab_control.SELF_PACED_PIN, ("", ""))
+    return bool(pin.startswith(COPY_PIN))
 
 
 def enter_own_lab(room: Classroom, sheet: Sheet, member: Member) -> str:
@@ -19,28 +54,50 @@ def enter_own_lab(room: Classroom, sheet: Sheet, member: Member) -> str:
     Raise Refused if the pin that they start from hasn't been saved yet.
     """
     lesson = all_lessons().get(sheet.lesson)
-    lab_id, pin = _beginning(room, sheet) if lesson else room.pins[lab_control.SELF_PACED_PIN]
-    lab = Lab.objects.filter(id=lab_id).first()
-    if lesson is not None:
-        moment = class_control.ClassPosition(
-            step_at_cue(sheet, room.cue), lab, pin, *_said(room, member, lesson)
-        )
-        run = class_control.join_lesson(member.person, lesson, moment, room.until)
-        link, address = run.link, f"/lesson/{lesson.name}"
-        if room.frozen:
-            class_control.set_frozen(lesson.name, [member.person_id], True)
+    link: Link | None
+    if lesson is not None and is_in_lesson(room, sheet):
+        link, address = _enter_lesson(room, sheet, member, lesson), f"/lesson/{lesson.name}"
     else:
-        if member.link is None:
-            if lab is None:
-                raise Refused("moment-unknown")
-            member.link = forks.fork_lab(lab, pin)
-            OwnedLab.objects.create(person=member.person, link=member.link)
-            member.save(update_fields=["link"])
-        link = member.link
+        link = _enter_copy(room, member)
         address = f"/lab/{link.lab_id}?k={link.secret}"
     if room.frozen:
         lab_control.update_learner_access(room, link, member)
     return address
+
+
+def _enter_lesson(room: Classroom, sheet: Sheet, member: Member, lesson: Lesson) -> Link | None:
+    lab_id, pin = _beginning(room, sheet)
+    moment = class_control.ClassPosition(
+        step_at_cue(sheet, room.cue),
+        Lab.objects.filter(id=lab_id).first(),
+        pin,
+        *_said(room, member, lesson),
+    )
+    run = class_control.join_lesson(member.person, lesson, moment, room.until)
+    if room.frozen:
+        class_control.set_frozen(lesson.name, [member.person_id], True)
+    if member.link is not None:
+        # They keep their copy, but the dashboard now follows their lesson.
+        member.link = None
+        member.save(update_fields=["link"])
+    return run.link
+
+
+def _enter_copy(room: Classroom, member: Member) -> Link:
+    if member.link is not None and member.copy == room.copies:
+        return member.link
+    lab_id, pin = room.pins[lab_control.SELF_PACED_PIN]
+    lab = Lab.objects.filter(id=lab_id).first()
+    if lab is None:
+        raise Refused("moment-unknown")
+    # The learner keeps an earlier copy, so it must not stay frozen or taken over.
+    lab_control.release_lab(member.link)
+    link = forks.fork_lab(lab, pin)
+    member.link, member.copy, member.help = link, room.copies, ""
+    OwnedLab.objects.create(person=member.person, link=link)
+    member.save(update_fields=["link", "copy", "help"])
+    lab_control.send_scene(link, {"pace": lab_control.AUTO_PACE})
+    return link
 
 
 def _beginning(room: Classroom, sheet: Sheet) -> list[str]:

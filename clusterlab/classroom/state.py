@@ -7,11 +7,14 @@ different ones.
 
 from typing import Any
 
-from clusterlab.classroom import cue_actions, cue_views, polls, self_paced, stops
+import msgspec
+
+from clusterlab.classroom import cue_actions, cue_views, moments, polls, self_paced, stops
 from clusterlab.classroom.cues import Cue, LocalizedText, Sheet
 from clusterlab.classroom.models import Classroom, Member, Question
 from clusterlab.classroom.permissions import INSTRUCTOR, ROLES
-from clusterlab.lessons.registry import all_lessons
+from clusterlab.classroom.sheets import parse_inline
+from clusterlab.lessons.registry import LANGUAGES, all_lessons
 from clusterlab.runtime.models import Link
 
 Fields = dict[str, Any]
@@ -32,7 +35,9 @@ def build_states(room: Classroom, sheet: Sheet) -> dict[str, Fields]:
     common = {
         "t": "state",
         "n": room.number,
-        "title": sheet.title,
+        "title": dict.fromkeys(LANGUAGES, room.title) if room.title else sheet.title,
+        "demo": sheet.is_demo,
+        "rehearsal": room.is_rehearsal,
         "code": room.code or "",
         "locked": room.locked,
         "ended": room.ended_at is not None,
@@ -49,6 +54,7 @@ def build_states(room: Classroom, sheet: Sheet) -> dict[str, Fields]:
         "running": room.scene >= 0 and not room.stop,
         "stop": _stop(room, sheet),
         "task": _task(room, sheet),
+        "copies": room.copies,
         "values": room.values,
         "cue": _cue(room, sheet)
         | {"beside": bool(question and question.key in (cue.recall, _key_of(cue)))},
@@ -87,6 +93,9 @@ def _cue(room: Classroom, sheet: Sheet) -> Fields:
         "show": cue.show,
         "terminal": cue.terminal,
         "mark": cue.mark,
+        "display": msgspec.to_builtins(cue.display),
+        "highlight": cue.highlight and dict(zip(("kind", "key"), cue.highlight, strict=True)),
+        "url": cue.url,
         "step": self_paced.step_at_cue(sheet, room.cue),
     }
 
@@ -119,8 +128,14 @@ def _task(room: Classroom, sheet: Sheet) -> LocalizedText | None:
     lesson, cue = all_lessons().get(sheet.lesson), sheet.cues[room.cue]
     if room.mode != Classroom.OWN:
         return None
+    if room.task:
+        return {LANGUAGES[0]: parse_inline(room.task)}
     if cue.own is not None and cue.show:
         return cue.show
+    if not self_paced.is_in_lesson(room, sheet):
+        # A sheet may also show the task in one cue, and start the work in the next.
+        earlier = sheet.cues[room.cue - 1] if cue.own is not None and room.cue else cue
+        return None if sheet.lesson else earlier.show or None
     id = self_paced.step_at_cue(sheet, room.cue)
     step = lesson.structure.step(id) if lesson else None
     if lesson is None or step is None or step.do is None:
@@ -163,7 +178,9 @@ def _for_instructor(
     place = {"start": room.cue, "go": room.cue + 1}.get(do)
     return {
         "note": sheet.cues[room.cue].after if room.started_at else {},
-        "next": {"do": do, **({} if place is None else _coming(place, sheet))},
+        "next": {"do": do, **({} if place is None else _coming(room, place, sheet))},
+        "skipping": room.is_skipping,
+        "moments": moments.describe_moments(room),
         "right": question.right if question else "",
         "cues": [_brief(number, sheet) for number in range(len(sheet.cues))],
         "recalled": room.recalled,
@@ -177,10 +194,15 @@ def _for_instructor(
     }
 
 
-def _coming(number: int, sheet: Sheet) -> Fields:
+def _coming(room: Classroom, number: int, sheet: Sheet) -> Fields:
     """Return what the next press does, and what is said before it."""
     cue = sheet.cues[number]
-    return {**_brief(number, sheet), "about": _asked(cue, sheet) or cue.show, "note": cue.note}
+    return {
+        **_brief(number, sheet),
+        "about": _asked(cue, sheet) or cue.show,
+        "note": cue.note,
+        "together": cue.together and room.mode == Classroom.OWN,
+    }
 
 
 def _brief(number: int, sheet: Sheet) -> Fields:
@@ -190,7 +212,16 @@ def _brief(number: int, sheet: Sheet) -> Fields:
     lines = [line for part in cue.parts for line in part.scene.lines]
     if cue.view and cue.kind == "say":
         lines = [f"view {cue.view['view']}"]
-    return {"cue": number, "minute": cue.minute, "kind": cue.kind, "about": about, "lines": lines}
+    return {
+        "cue": number,
+        "minute": cue.minute,
+        "kind": cue.kind,
+        "about": about,
+        "lines": lines,
+        "copy": cue.is_copy,
+        "bookmark": cue.bookmark,
+        "revisit": cue.revisit,
+    }
 
 
 def _key_of(cue: Cue) -> str:

@@ -225,6 +225,7 @@ WAITS: dict[str, str] = {
 }
 
 WEB: dict[str, str] = {
+    "bookmark-unknown": "That bookmark doesn’t exist",
     "class-ended": "This class has ended",
     "class-gone": "This class no longer exists",
     "class-went-on": "The class has already moved on; check the screen and try again",
@@ -252,6 +253,7 @@ WEB: dict[str, str] = {
     "question-closed": "This question is closed, so you can’t change your answer",
     "question-unknown": "Unknown query: {ask}",
     "request-too-costly": "That action used too much time or memory, so ClusterLab canceled it and restored your lab. Try it on a smaller scale",
+    "too-many-bookmarks": "A class can have up to {limit} bookmarks",
     "too-frequent": "Too many requests; wait a moment and try again",
 }
 
