@@ -10,6 +10,7 @@ from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom, Question
 from clusterlab.lessons import class_control
 from clusterlab.lessons.registry import all_lessons
+from clusterlab.lessons.scenes import LATE
 from simulation.kernel.reasons import Refused
 
 
@@ -46,9 +47,12 @@ def _start_cue(room: Classroom, sheet: Sheet) -> None:
     moment = moments.find_moment(room, "name", cue.revisit) if cue.revisit else None
     if moment is not None:
         lab_control.return_to_pin(room, moment["lab"], moment["pin"])
+    elif cue.anew is not None:
+        lab_control.switch_shared_lab(room, lab_control.open_lab(sheet, cue.anew).lab)
     if cue.bookmark:
         moments.add_moment(room, cue.bookmark)
-    lab_control.start_cue(room, sheet)
+    lab_control.pin_shared_lab(room, str(room.cue))
+    lab_control.play_cue(room, sheet, 0)
 
 
 def _next(command: Command) -> None:
@@ -62,6 +66,9 @@ def _next(command: Command) -> None:
         case "wait" | "end":
             # On a remote nobody sees that there is nothing to press, and it ends no class.
             return
+        case "go-on" if room.stop == LATE:
+            # What the cue was waiting for isn't going to happen.
+            lab_control.play_cue(room, command.sheet, room.scene + 1)
         case "go-on":
             room.read, room.stop = [*room.read, room.stop], ""
             part = command.sheet.cues[room.cue].parts[room.scene]
@@ -88,9 +95,8 @@ def _skip(command: Command) -> None:
     """Fast-forward to the end of the current cue."""
     room = command.room
     _check_number(command)
-    if room.scene < 0:
+    if room.scene < 0 or room.stop:
         return
-    room.read, room.stop = [*room.read, room.stop] if room.stop else room.read, ""
     room.is_skipping = True
     lab_control.send_scene(room.link, lab_control.SKIP_SCENE)
 

@@ -92,6 +92,8 @@ class Cue(msgspec.Struct):
     """The kind and key of an object to point at on every screen."""
     url: str = ""
     """A page of the lab's app to show on every screen."""
+    output: str = ""
+    """`keep` leaves the previous cue's terminal on the screens, and `hide` keeps this cue's commands off them."""
     bookmark: str = ""
     """Bookmarks the shared lab under this name, before the cue's commands run."""
     revisit: str = ""

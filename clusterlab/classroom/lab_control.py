@@ -13,6 +13,7 @@ from django.db import transaction
 
 from clusterlab.classroom.cues import CuePart, Sheet
 from clusterlab.classroom.models import Classroom, Member
+from clusterlab.classroom.values import fill_values
 from clusterlab.lessons import class_control, run_labs
 from clusterlab.lessons.loader import lesson_scenario
 from clusterlab.lessons.registry import all_lessons
@@ -69,15 +70,6 @@ def create_shared_lab(room: Classroom, sheet: Sheet) -> None:
     send_scene(room.link, {"pace": {"paused": True}})
 
 
-def start_cue(room: Classroom, sheet: Sheet) -> None:
-    """Pin the shared lab and play the current cue in it."""
-    cue = sheet.cues[room.cue]
-    if cue.anew is not None:
-        switch_shared_lab(room, open_lab(sheet, cue.anew).lab)
-    pin_shared_lab(room, str(room.cue))
-    play_cue(room, sheet, 0)
-
-
 def send_pin(room: Classroom, prefix: str) -> list[str]:
     """Pin the shared lab's current state, and return the lab's ID and the pin's name."""
     assert room.link is not None
@@ -132,7 +124,7 @@ def play_cue(room: Classroom, sheet: Sheet, place: int) -> None:
         # Pause the lab while the class answers the question.
         send_scene(room.link, {"pace": {"paused": True}, "watch": None})
     for number, part in enumerate(cue.parts[place:], place):
-        send_scene(room.link, _body(room, sheet.lesson, part, number))
+        send_scene(room.link, _body(room, sheet, part, number))
         if part.scene.watch is not None:
             room.scene = number
             return
@@ -146,16 +138,20 @@ def stop_skipping(room: Classroom) -> None:
         send_scene(room.link, {"pace": {"speed": 1.0}})
 
 
-def _body(room: Classroom, lesson_name: str, part: CuePart, number: int) -> dict[str, Any]:
+def _body(room: Classroom, sheet: Sheet, part: CuePart, number: int) -> dict[str, Any]:
     scene = part.scene
-    body: dict[str, Any] = {"pace": scene.pace, "watch": None, "echo": room.id}
+    body: dict[str, Any] = {"pace": scene.pace, "watch": None}
+    if sheet.cues[room.cue].output != "hide":
+        body["echo"] = room.id
     if scene.watch is not None:
         body["watch"] = {"id": watch_id(room, number), **scene.watch}
         body |= SKIP_SCENE if room.is_skipping else {}
-    lesson = all_lessons().get(lesson_name) if part.step else None
-    if lesson is not None:
-        return body | run_labs.build_lines_payload(lesson, scene.lines)
-    return body | {"lines": scene.lines, "files": part.files}
+    lesson = all_lessons().get(sheet.lesson) if part.step else None
+    if lesson is None:
+        return body | {"lines": scene.lines, "files": part.files}
+    lines = [fill_values(line, room.values, part.step) for line in scene.lines]
+    files = run_labs.build_lines_payload(lesson, lines).get("files", {})
+    return body | {"lines": lines, "files": files | part.files}
 
 
 def watch_id(room: Classroom, number: int) -> str:

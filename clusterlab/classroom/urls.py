@@ -2,7 +2,13 @@
 
 from django.urls import path
 
-from clusterlab.classroom import accounts, instructor_views, learner_views, library_views
+from clusterlab.classroom import (
+    accounts,
+    instructor_views,
+    learner_views,
+    library_views,
+    saved_demo_views,
+)
 
 urlpatterns = [
     path("teach", instructor_views.teach, name="teach"),
@@ -31,5 +37,6 @@ urlpatterns = [
     path("class/<str:id>/look/<int:member>", instructor_views.open_learner_lab, name="class-look"),
     path("class/<str:id>/results", instructor_views.show_results, name="class-results"),
     path("class/<str:id>/results.csv", instructor_views.download_results, name="class-csv"),
+    path("class/<str:id>/save", saved_demo_views.save_demo, name="class-save"),
     path("class/<str:id>/delete", instructor_views.delete_class, name="class-delete"),
 ]

@@ -41,8 +41,10 @@ async def heard(socket: Socket, *kinds: str) -> dict[str, Any]:
 class Hall:
     """A class that has begun."""
 
-    def __init__(self, sheet: str = DEMO, names: str = Classroom.MADE_UP) -> None:
-        self.user, self.browser = an_instructor()
+    def __init__(
+        self, sheet: str = DEMO, names: str = Classroom.MADE_UP, instructor: str = "kim"
+    ) -> None:
+        self.user, self.browser = an_instructor(instructor)
         self.id = creation.open_class(self.user, sheet, names).id
         self.host = Host("a")
         self.serve()

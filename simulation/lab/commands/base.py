@@ -6,7 +6,7 @@ import msgspec
 
 from simulation.kube.faults.declaration import Declaration
 from simulation.kube.world import World
-from simulation.lab.commands.usage import arguments_of, parse_words
+from simulation.lab.commands.usage import arguments_of, format_words, parse_words
 from simulation.terminal.programs.request import resolve_pod_key
 from simulation.terminal.world import TerminalWorld
 
@@ -28,6 +28,10 @@ class Fault(CommandRecord, frozen=True):
     def from_words(cls, usage: str, words: list[str]) -> Self:
         """Parse the words after the verb into the fields, in order. Raise CommandError if they are invalid."""
         return cls(*parse_words(usage, words))
+
+    def to_words(self) -> list[str]:
+        """Return the words after the verb that `from_words` would parse into this command."""
+        return format_words(self.declaration.usage, list(msgspec.structs.astuple(self)))
 
     def resolve(self, world: World) -> list[CommandRecord]:
         """Return the commands that the typed line means in a world. A POD may name a workload."""

@@ -84,6 +84,11 @@ class Load(Fault, frozen=True, tag="load", omit_defaults=True):
         url = parse_url(route)
         return cls(url.host + url.path, int(found[1]), shape, over, keeps)  # type: ignore[arg-type]
 
+    def to_words(self) -> list[str]:
+        """Return the rate, the URL and the options."""
+        shape = [f"--{self.shape}={self.over_s}s"] if self.shape else []
+        return [f"{self.rps}/s", f"http://{self.route}", *shape, *["--keep"] * self.keeps]
+
     def run(self, world: World, id: str, actor: str) -> None:
         if not 0 <= self.rps <= LOAD_MAX_RPS:
             raise Refused("load-too-large", rps=self.rps, limit=LOAD_MAX_RPS)

@@ -75,6 +75,20 @@ def parse_words(usage: str, words: list[str]) -> list[str | int | bool]:
     return [*map(_parse_value, arguments, given), *(flag in words for flag in flags)]
 
 
+def format_words(usage: str, values: list[str | int | bool]) -> list[str]:
+    """Return the words that `parse_words` would turn into these values."""
+    arguments = arguments_of(usage)
+    words = [_format_value(*each) for each in zip(arguments, values, strict=False)]
+    flags = zip(flags_of(usage), values[len(arguments) :], strict=True)
+    return [*filter(None, words), *(flag for flag, is_on in flags if is_on)]
+
+
+def _format_value(argument: Argument, value: str | int) -> str:
+    if argument.kind == "number":
+        return f"{value}m"
+    return f"{value}{_UNITS.get(argument.kind, '')}"
+
+
 def _parse_value(argument: Argument, text: str) -> str | int:
     if argument.kind not in _NUMBERS:
         return text
@@ -98,3 +112,4 @@ _NUMBERS: dict[str, Callable[[str], int]] = {
     "bytes": int_value,
     "number": milli_value,
 }
+_UNITS = {"ms": "ms", "percent": "%"}

@@ -35,6 +35,7 @@ def test_a_usage_line_parses_into_a_command_that_the_journal_can_hold(verb):
     sent = commands.to_json(command)
     assert sent["do"] == verb or verb in FAULTS[sent["do"]].aliases
     assert commands.parse(sent) == command
+    assert parse_fault([verb, *command.to_words()]) == command
 
 
 @pytest.mark.parametrize(
@@ -48,7 +49,10 @@ def test_a_usage_line_parses_into_a_command_that_the_journal_can_hold(verb):
     ],
 )
 def test_words_fill_the_fields_and_optional_ones_can_be_omitted(line, fields):
-    assert commands.to_json(parse_fault(line.split())) == fields
+    command = parse_fault(line.split())
+
+    assert commands.to_json(command) == fields
+    assert parse_fault([fields["do"], *command.to_words()]) == command
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,75 @@
+"""Conversion of a lab's journaled commands, which may have come from buttons, into cue sheet lines."""
+
+import re
+import shlex
+from typing import Any
+
+from clusterlab.classroom import sheets
+from simulation.kernel.reasons import Refused
+from simulation.lab import commands
+from simulation.lab.commands.base import Fault
+from simulation.lab.commands.browser import Visit
+from simulation.lab.commands.terminal import Kubectl
+from simulation.scenarios.script import ScriptError
+from simulation.shell.command_line import BASH_C
+
+OPERATORS = ("|", ">")
+"""Words of a journaled command that stand for shell operators."""
+SAVED_FILE = re.compile(r"(?:\(cd && )?cat > (\S+)(?: && (kubectl apply -f \1))?\)?")
+"""How the editor saves, and optionally applies, a file that's in the lab."""
+
+
+def command_lines(journaled: dict[str, Any]) -> list[str]:
+    """Return the cue sheet lines that repeat a journaled command. There are none for Ctrl-C."""
+    try:
+        command = commands.parse(journaled)
+    except Refused:
+        return []
+    if isinstance(command, Fault):
+        return [shlex.join([journaled["do"], *command.to_words()])]
+    if isinstance(command, Visit):
+        url, form = command.navigation.url, command.navigation.form
+        return [] if form is None else [shlex.join(["curl", "-s", "-d", form, url])]
+    return _terminal_lines(command) if isinstance(command, Kubectl) else []
+
+
+def typed_line(line: str) -> str:
+    """Return the cue sheet line that types a line into the terminal."""
+    for written in (line, f"type {line}"):
+        try:
+            (cue,) = sheets.parse_sheet(f"cue\n{written}\n").cues
+        except (ScriptError, ValueError):
+            continue
+        if [each for part in cue.parts for each in part.scene.lines] == [line]:
+            return written
+    return _with_input("bash", line)
+
+
+def _terminal_lines(command: Kubectl) -> list[str]:
+    argv, files = command.argv, dict(command.files)
+    if argv[:2] == BASH_C:
+        line = " ".join(argv[2:])
+    elif argv[:2] == ("kubectl", "edit") and files:
+        # Nobody is there to edit, so the edited text replaces the object.
+        line = shlex.join(["kubectl", "replace", "-f", *files])
+    else:
+        line = " ".join(word if word in OPERATORS else shlex.quote(word) for word in argv)
+    stdin = files.pop("-", None)
+    lines = [_with_input(f"file {name}", text) for name, text in files.items()]
+    lines += [f"display {name}" for name in list(files)[:1]]
+    if stdin is None:
+        return [*lines, typed_line(line)]
+    if saved := SAVED_FILE.fullmatch(line):
+        path = f"~/{saved[1]}" if line.startswith("(") else saved[1]
+        applied = [f"kubectl apply -f {path}"] if saved[2] else []
+        return [*lines, _with_input(f"cat > {path}", stdin), *applied]
+    return [*lines, _with_input(line, stdin)]
+
+
+def _with_input(line: str, text: str) -> str:
+    """Return a line with a here-document, whose end marker isn't in the text."""
+    taken, end = {each.strip() for each in text.splitlines()}, "END"
+    while end in taken:
+        end += "_"
+    marker = end if line.startswith("file ") else f"'{end}'"
+    return "\n".join([f"{line} <<{marker}", *text.splitlines(), end])

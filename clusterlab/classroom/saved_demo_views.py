@@ -1,0 +1,27 @@
+"""The view behind "Save this demo"."""
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils.translation import get_language
+from django.views.decorators.http import require_POST
+
+from clusterlab.classroom import library, pages, saved_demos
+from clusterlab.classroom.instructor_views import find_class
+from clusterlab.classroom.models import LibraryFile
+from clusterlab.classroom.permissions import INSTRUCTOR
+from clusterlab.classroom.sheet_loader import load_sheet
+
+
+@require_POST
+def save_demo(request: HttpRequest, id: str) -> HttpResponse:
+    """Save a class as a cue sheet in its instructor's library, and open that in the editor."""
+    room = find_class(request, id, INSTRUCTOR, "save")
+    title = pages.summarize_class(room, get_language())["title"]
+    text = saved_demos.write_sheet(room, load_sheet(room), title)
+    try:
+        saved = library.add_file(room.owner, LibraryFile.SHEET, title, text)
+    except library.LibraryError as problem:
+        context = {"problem": problem, "text": text}
+        page = render(request, "classroom/unsaved.html", context, status=400)
+        return pages.disable_caching(page)
+    return redirect("library-file", saved.id)

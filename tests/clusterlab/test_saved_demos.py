@@ -1,0 +1,117 @@
+"""Saving a class as a cue sheet, and running that sheet again."""
+
+import pytest
+
+from clusterlab.classroom import journal_lines, library, recording, sheets
+from clusterlab.classroom.models import LibraryFile
+from clusterlab.runtime import mailbox
+from simulation.lab.terminal_input import handle_line
+from tests.clusterlab.classroom import Hall, ids
+
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+NOTE = (
+    "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: note}\ndata:\n  text: |\n    END\n    cue\n"
+)
+
+
+def press(hall, command, seconds=3):
+    """Send a command as the instructor's lab page does, and let some time pass."""
+    link = hall.room.link
+    mailbox.post(link.lab_id, mailbox.Message("command", f"c{next(ids)}", link.actor, "", command))
+    for _ in range(seconds):
+        hall.serve(seconds=1)
+
+
+def output(hall, line):
+    return handle_line(hall.hosted.universe, line)["stdout"]
+
+
+def save(hall):
+    assert hall.browser.post(f"/class/{hall.id}/save").status_code == 302
+    return LibraryFile.objects.latest("changed_at").text
+
+
+def teach(text):
+    hall = Hall(text, instructor="lee")
+    while hall.wait()["next"]["do"] != "end":
+        hall.do("next")
+    return hall
+
+
+def test_a_saved_demo_leads_to_the_same_cluster():
+    hall = Hall()
+    press(hall, {"do": "scale", "kind": "Deployment", "key": "default/web", "replicas": 8})
+    recording.record(hall.room, "line", line="kubectl get pods | grep web")
+    recording.record(hall.room, "line", line="kubctl get pods", failed=True)
+    hall.do("bookmark")
+    press(hall, {"do": "power-off", "node": "worker-1"})
+    hall.do("revisit", moment=1)
+    hall.do("run", on=True)
+    press(hall, {"do": "apply", "files": {"note.yaml": NOTE}})
+    pod = output(hall, "kubectl get pods -l app=web -o name").split()[-1].removeprefix("pod/")
+    press(hall, {"do": "delete-pod", "pod": f"default/{pod}"})
+    hall.do("ask", text="What now?", answers=["Nothing", "A new pod"])
+    hall.do("close")
+    hall.do("decide", choice="b")
+    hall.do("run", on=True)
+    press(hall, {"do": "kubectl", "argv": ["cat", ">", "a.txt"], "files": {"-": "$HOME\n"}})
+    press(hall, {"do": "cut", "a": "worker-2", "b": ""}, seconds=60)
+    hall.do("copy", task="Fix worker-2")
+
+    text = save(hall)
+    again = teach(text)
+
+    columns = "NAME:.metadata.name,NODE:.spec.nodeName,PHASE:.status.phase"
+    for line in (
+        f"kubectl get pods -o custom-columns={columns}",
+        "kubectl get nodes -o jsonpath={..conditions[*].status}",
+        "kubectl get configmap note -o jsonpath={.data.text}",
+        "cat a.txt",
+    ):
+        assert output(again, line) == output(hall, line) != "", text
+    assert "kubectl get pods | grep web" in text and "kubctl" not in text
+    assert again.room.questions.get().came == "b"
+    assert again.state()["task"] == {"en": [[["text", "Fix worker-2"]]]}
+
+
+def test_a_scripted_class_keeps_its_cues_and_drops_what_it_went_back_from():
+    hall = Hall(
+        "# title: Nodes\n\ncue 0\nshow Hi\n\ncue 5\npower-off worker-1\n\ncue 9\nshow Bye\n"
+    )
+    press(hall, {"do": "reboot", "node": "worker-2"})
+    hall.do("next")
+    press(hall, {"do": "reboot", "node": "worker-3"})
+    hall.do("go", cue=1)
+    press(hall, {"do": "reboot", "node": "worker-4"})
+
+    sheet = sheets.parse_sheet(save(hall))
+
+    lines = [[line for part in cue.parts for line in part.scene.lines] for cue in sheet.cues]
+    assert lines == [[], ["reboot worker-2"], ["power-off worker-1"], ["reboot worker-4"], []]
+    assert [cue.minute for cue in sheet.cues] == [0, 0, 5, 5, 9]
+
+
+def test_a_demo_that_does_not_fit_in_the_library_is_shown_instead(monkeypatch):
+    hall = Hall()
+    press(hall, {"do": "reboot", "node": "worker-2"})
+    monkeypatch.setattr(library, "LIBRARY_FILES_MAX", 0)
+
+    page = hall.browser.post(f"/class/{hall.id}/save")
+
+    assert page.status_code == 400
+    assert "reboot worker-2" in page.text
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "wait",
+        "note=1; echo $note",
+        "for n in 1 2; do echo $n; done",
+        "kubectl apply -f - <<EOF\nkind: Pod\nEOF",
+    ],
+)
+def test_a_typed_line_stays_a_command_in_a_cue_sheet(line):
+    (cue,) = sheets.parse_sheet(f"cue\n{journal_lines.typed_line(line)}\n").cues
+
+    assert [part.scene.lines for part in cue.parts] == [[line]]
