@@ -24,7 +24,7 @@ IN_TEMPLATE = re.compile(r"""{%\s*trans(?:late)?\s+("[^"]*"|'[^']*')""")
 IN_BLOCK = re.compile(
     r"{%\s*blocktrans(?:late)?\b[^%]*%}(.*?){%\s*endblocktrans(?:late)?\s*%}", re.S
 )
-IN_PYTHON = re.compile(r"""\bgettext(?:_noop)?\(\s*("(?:[^"\\]|\\.)*")""")
+IN_PYTHON = re.compile(r"""\bgettext(?:_noop)?\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
 VARIABLE = re.compile(r"{{\s*(\w+)\s*}}")
 SCRIPTS = ROOT / "static" / "js"
 IMPORTED = re.compile(r"""\b(?:from|import)\s*\(?\s*["'](\.[^"']+)["']""")

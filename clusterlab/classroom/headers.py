@@ -27,17 +27,16 @@ def normalize(text: str) -> str:
     for name in NAMES:
         if name in loose:
             index, value = loose[name]
-            changed = [*lines[:index], f"# {name}: {value}", *lines[index + 1 :]]
+            changed = [*lines[:index], f"# {name}: {value}\n", *lines[index + 1 :]]
             if _is_valid(changed) or not _is_valid(lines):
                 lines = changed
-    if lines == text.splitlines() or (not _is_valid(lines) and _is_valid([text])):
-        return text
-    return "\n".join(lines) + "\n"
+    result = "".join(lines)
+    return text if result != text and not _is_valid(lines) and _is_valid([text]) else result
 
 
 def _find_loose_headers(text: str) -> tuple[list[str], dict[str, tuple[int, str]]]:
     """Return the lines, and the index and value of each header that the parser would miss."""
-    lines, exact = text.splitlines(), sheets.exact_headers(text)
+    lines, exact = text.splitlines(keepends=True), sheets.exact_headers(text)
     loose: dict[str, tuple[int, str]] = {}
     for index, line in enumerate(lines):
         visible = INVISIBLE.sub("", line).strip()
@@ -45,7 +44,7 @@ def _find_loose_headers(text: str) -> tuple[list[str], dict[str, tuple[int, str]
             break
         # The parser stops looking for headers at a line that doesn't start with "#".
         if line.strip() and not line.startswith("#"):
-            lines[index] = f"#{visible}"
+            lines[index] = f"#{visible}\n"
         found = HEADER.fullmatch(visible)
         if found is None:
             continue
@@ -53,7 +52,7 @@ def _find_loose_headers(text: str) -> tuple[list[str], dict[str, tuple[int, str]
         if name in NAMES and name not in exact:
             value = found[2].strip() if name.startswith("title") else _fold(found[2])
             loose[name] = (index, value)
-            lines[index] = f"#{visible}"
+            lines[index] = f"#{visible}\n"
     return lines, loose
 
 
@@ -63,7 +62,7 @@ def _fold(text: str) -> str:
 
 def _is_valid(lines: list[str]) -> bool:
     try:
-        sheets.parse_sheet("\n".join(lines))
+        sheets.parse_sheet("".join(lines))
     except ScriptError:
         return False
     return True

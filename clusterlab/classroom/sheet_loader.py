@@ -1,14 +1,16 @@
 """Loader for a class's stored cue sheet, which tolerates later changes to its lesson."""
 
 from functools import lru_cache
+from itertools import takewhile
 
 from clusterlab.classroom import sheets
 from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom
+from clusterlab.classroom.sheet_language.lines import read_lines
 from clusterlab.lessons.registry import all_lessons
 from simulation.scenarios.script import ScriptError
 
-NOTES = ("note", "show")
+KEPT = ("note", "show", "file")
 
 
 def load_sheet(room: Classroom) -> Sheet:
@@ -25,24 +27,24 @@ def load_sheet(room: Classroom) -> Sheet:
 
 @lru_cache(maxsize=200)
 def _what_is_left(text: str, known: tuple[str, ...]) -> Sheet:
-    lines = text.splitlines()
     while True:
         try:
-            return sheets.parse_sheet("\n".join(lines))
-        except ScriptError as mistake:
-            wrong = _wrong(lines, mistake.line - 1)
-            if not wrong:
+            return sheets.parse_sheet(text)
+        except ScriptError as error:
+            dropped = _lines_to_drop(text, error.line)
+            rows = enumerate(text.splitlines(keepends=True), 1)
+            before, text = text, "".join("#\n" if n in dropped else row for n, row in rows)
+            if text == before:
                 raise
-            for place in wrong:
-                lines[place] = ""
 
 
-def _wrong(lines: list[str], place: int) -> list[int]:
-    """Return the lines that a mistake is about: one, or all that a cue does."""
-    if lines[place].split()[:1] != ["cue"]:
-        return [place] if lines[place] else []
-    ends = next(
-        (n for n in range(place + 1, len(lines)) if lines[n].split()[:1] == ["cue"]), len(lines)
-    )
-    words = ((n, lines[n].split()) for n in range(place + 1, ends))
-    return [n for n, found in words if found and found[0].partition(".")[0] not in NOTES]
+def _lines_to_drop(text: str, number: int) -> set[int]:
+    """Return the line numbers that an error covers: a header, a statement, or all of a cue's actions."""
+    lines = [line for line in read_lines(text) if line.number >= number]
+    if not lines or lines[0].number != number:
+        return {number}
+    wrong = lines[:1]
+    if lines[0].word == "cue":
+        in_cue = takewhile(lambda line: line.word != "cue", lines[1:])
+        wrong = [line for line in in_cue if line.word not in KEPT]
+    return {each for line in wrong for each in range(line.number, line.last + 1)}
