@@ -10,7 +10,7 @@ from django.db import DatabaseError
 from django.http import parse_cookie
 
 from clusterlab import clock
-from clusterlab.classroom import actions, limits, snapshots, vote_batches
+from clusterlab.classroom import actions, limits, mirror, snapshots, vote_batches
 from clusterlab.classroom.permissions import LEARNER, ROLES, Visitor
 from clusterlab.classroom.screens import ScreenGroup, get_screen_group
 from clusterlab.labs.base_consumer import SequentialConsumer
@@ -42,6 +42,7 @@ class ClassConsumer(SequentialConsumer):
         self.known_state: Fields | None = None
         self.known_you: Fields | None = None
         self.known_rows: dict[int, Fields] | None = None
+        self.known_mirror: Fields | None = None
         self.has_hung_up = False
         try:
             await self.take_all(receive)
@@ -103,8 +104,13 @@ class ClassConsumer(SequentialConsumer):
         if do == "here":
             await self.tell({"t": "here"})
             return
+        if do == mirror.ACTION and self.screens is not None:
+            await in_thread(mirror.update)(self.room_id, self.visitor, self.role, fields)
+            self.screens.mirror.changed.set()
+            await self.tell({"t": "done", "id": id})
+            return
         if do == "state":
-            self.known_state = self.known_you = self.known_rows = None
+            self.known_state = self.known_you = self.known_rows = self.known_mirror = None
         elif do == vote_batches.VOTE_ACTION and self.role == LEARNER and self.screens is not None:
             await self._answer(self.screens, fields)
         else:

@@ -13,6 +13,7 @@ from typing import Any, Protocol
 
 from clusterlab import clock
 from clusterlab.classroom import limits, presence, snapshots, vote_batches
+from clusterlab.classroom.mirror_feed import MirrorFeed, MirrorScreen
 from clusterlab.classroom.permissions import INSTRUCTOR, LEARNER, Visitor
 from clusterlab.classroom.snapshots import ClassSnapshot, Fields, with_timestamp
 from clusterlab.classroom.vote_batches import OUTAGE_ERRORS
@@ -23,20 +24,14 @@ from clusterlab.labs.wire import OutgoingMessage, text_message
 log = logging.getLogger(__name__)
 
 
-class Screen(Protocol):
+class Screen(MirrorScreen, Protocol):
     """A class's WebSocket: who is connected, and what they have been sent."""
 
     visitor: Visitor
     role: str
-    member: int
-    heard_at: float
     rows_at: float
-    known_state: Fields | None
     known_you: Fields | None
     known_rows: dict[int, Fields] | None
-
-    async def tell(self, message: Fields) -> None:
-        """Say something."""
 
     async def hang_up(self, code: int) -> None:
         """Close, once."""
@@ -53,6 +48,7 @@ class ScreenGroup:
         self.sockets: set[Screen] = set()
         self.answers: Batcher[vote_batches.Answer] = Batcher(partial(vote_batches.record_votes, id))
         self.news = asyncio.Event()
+        self.mirror = MirrorFeed(id, self.sockets)
         self.task: asyncio.Task[None] | None = None
         self.listened_at = self.said_at = 0.0
         self.counted_at = clock.monotonic()
@@ -66,6 +62,7 @@ class ScreenGroup:
             self.task = asyncio.create_task(self._go_on())
 
     async def _go_on(self) -> None:
+        mirroring = asyncio.create_task(self.mirror.run())
         while self.sockets:
             with contextlib.suppress(TimeoutError):
                 # Besides the pause below.
@@ -78,7 +75,10 @@ class ScreenGroup:
                 log.warning("class %s: %s", self.id, problem)
             except Exception:
                 log.exception("Could not read the state of class %s", self.id)
+            # A new cue resets the mirror, and both changes should appear together.
+            self.mirror.changed.set()
             await asyncio.sleep(limits.STATE_PERIOD_S)
+        mirroring.cancel()
         _classes().pop(self.id, None)
 
     async def _turn(self) -> None:

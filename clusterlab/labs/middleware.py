@@ -48,6 +48,8 @@ class SecurityHeaders:
         request.csp_nonce = secrets.token_urlsafe(12)  # type: ignore[attr-defined]
         response = self.get_response(request)
         host = request.get_host()
+        may_be_framed = response.headers.get("X-Frame-Options") == "SAMEORIGIN"
+        ancestors = "'self'" if may_be_framed else "'none'"
         response.headers.setdefault(
             "Content-Security-Policy",
             "default-src 'self'; "
@@ -55,7 +57,7 @@ class SecurityHeaders:
             "style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self'; "
             # Older browsers do not take 'self' for the sockets of the same host.
             f"connect-src 'self' ws://{host} wss://{host}; form-action 'self'; "
-            "frame-ancestors 'none'; base-uri 'none'; object-src 'none'",
+            f"frame-ancestors {ancestors}; base-uri 'none'; object-src 'none'",
         )
         return response
 

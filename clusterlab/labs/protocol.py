@@ -10,8 +10,8 @@ from clusterlab.runtime.models import Link
 from simulation.kernel.reasons import Refused
 
 MAY_COMMAND = (Link.OWNER, Link.OPERATOR)
-WITH_FILES = ("kubectl", "apply")
-"""Commands that carry manifests."""
+WITH_FILES = ("kubectl", "apply", "mirror")
+"""Messages that carry manifests."""
 
 
 def parse_frame(text: str | None, raw: bytes | None) -> dict[str, Any]:

@@ -231,6 +231,8 @@ class Host(LabManager):
         served = [self.labs[lab] for lab in labs if lab in self.labs]
         now_s = clock.monotonic()
         status_reports.save_reports([each.reporter for each in served if each.has_to_report(now_s)])
+        for hosted in served:
+            hosted.typed.publish_echoes()
         self._store(served)
 
     def _journal(self, rows: list[archive.PendingEntry]) -> dict[str, int] | None:

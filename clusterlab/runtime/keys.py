@@ -140,6 +140,11 @@ def class_presence(room: str) -> str:
     return f"{_OURS}class:{room}:present"
 
 
+def class_mirror(room: str) -> str:
+    """What a class's instructor is doing in the shared lab."""
+    return f"{_OURS}class:{room}:mirror"
+
+
 WANTED_LABS = f"{_OURS}wanted"
 """The labs that should be running, as a sorted set scored by when each was last requested."""
 

@@ -296,3 +296,33 @@ SOCKET_PATH_MAX = 100
 CONNECTIONS_WAITING_MAX = 1_024
 """The web server's listen backlog. With Twisted's default of 50, browsers in a class that joins
 together would have to retry after 1, 3 and 7 seconds."""
+
+# --- the mirror, which shows a class what its instructor does
+
+MIRROR_KEPT_S = 3 * 3_600
+"""How long Redis keeps a class's mirror after its last change. That's longer than any break."""
+
+MIRROR_COMMANDS_MAX = 6
+"""Commands in the mirrored terminal. A projector has no room for more."""
+
+MIRROR_TERMINAL_CHARACTERS_MAX = 12_000
+"""Length of the mirrored terminal, which goes to every phone. The oldest commands make room."""
+
+MIRROR_TEXT_CHARACTERS_MAX = 8_000
+"""Length of a mirrored command, or of its output. Longer text loses its middle."""
+
+MIRROR_EDITOR_CHARACTERS_MAX = 16_000
+"""Length of the mirrored editor's text, about 500 lines. A longer file is cut around the cursor."""
+
+MIRROR_LABEL_CHARACTERS_MAX = 400
+"""Length of a mirrored object key, file name, prompt or status. An object's key has up to 317."""
+
+MIRROR_PERIOD_S = 0.08
+"""Minimum time between two updates of the mirror."""
+
+MIRROR_POLL_S = 0.2
+"""How often a web process checks the mirror for changes from hosts and other web processes."""
+
+MIRROR_BYTES_PER_S = 6_000_000
+"""Mirror traffic from one web process to one class. Large updates to many phones are sent less often,
+because the whole room shares one Wi-Fi network."""

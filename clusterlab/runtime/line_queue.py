@@ -1,25 +1,28 @@
-"""Queue of command lines that the server types for a learner. They run one at a time, as in a shell.
+"""Queue of command lines that the server types for a learner or a class. They run one at a time, as in a shell.
 
 An action on a machine takes effect immediately, and the next line follows. A kubectl command that takes lab time
-has to finish first, and `wait 30s` holds back the following lines.
+has to finish first, and `wait 30s` holds back the following lines. A command that never finishes, such as
+`kubectl get pods -w`, gets a Ctrl-C when the next command is due.
 The lines become ordinary commands, and are journaled under the learner's name.
 """
 
 import logging
 from collections import deque
-from typing import Any
+from typing import Any, NamedTuple
 
+from clusterlab.runtime.echo import Echo
 from clusterlab.runtime.mailbox import Message
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import MINUTE, Duration, Instant
 from simulation.kubectl.cli.durations import parse_duration
-from simulation.kubectl.session import DONE
 from simulation.lab.lab import Lab
 from simulation.lab.terminal_input import handle_line
+from simulation.scenarios.story_format import format_reason
 
 log = logging.getLogger(__name__)
 SETTLE_TIME: Duration = MINUTE
 """How long `settle` waits if it doesn't name a duration."""
+INTERACTIVE = "This command is interactive, so it only works when you type it in the terminal."
 
 
 def is_wait(line: str) -> bool:
@@ -27,24 +30,35 @@ def is_wait(line: str) -> bool:
     return line.split()[:1] in (["wait"], ["settle"])
 
 
+class Line(NamedTuple):
+    """A line of a scene. It may span several lines of text, if it has a here-document."""
+
+    id: str
+    text: str
+    scene: Message
+    echo: Echo | None
+
+
 class LineQueue:
     """The lines that are waiting to be typed into one lab."""
 
     def __init__(self) -> None:
-        self._left: deque[Message] = deque()
-        self._running = ""
-        """The session that has to end before the next line."""
+        self._left: deque[Line] = deque()
+        self._running: Line | None = None
+        """The line whose session is in the foreground."""
         self._waits_until: Instant = 0
         self._final_speed = 0.0
+        self.echoes: list[Echo] = []
 
     def take(self, message: Message) -> None:
-        """Take the lines of a message, and the files that they name."""
-        files = message.body.get("files", {})
+        """Take the lines of a scene. If its `echo` names a class, they appear in that class's mirror."""
         if "pace" in message.body:
             self._final_speed = message.body.get("final_speed", 0.0)
-        for number, line in enumerate(message.body.get("lines", ())):
-            body = {"line": str(line), "files": files}
-            self._left.append(Message("line", f"{message.id}-{number}", message.actor, "", body))
+        lines, room = message.body.get("lines", ()), message.body.get("echo")
+        echo = Echo(room) if lines and room else None
+        self.echoes += [echo] if echo else []
+        for number, line in enumerate(lines):
+            self._left.append(Line(f"{message.id}-{number}", str(line), message, echo))
 
     def take_final_speed(self) -> float:
         """Once the last line has been typed, return the speed that the lab should switch to. Otherwise, return 0."""
@@ -59,40 +73,91 @@ class LineQueue:
         waiting: messages that were not journaled yet.
         """
         found: list[Message] = []
+        for echo in self.echoes:
+            echo.follow(universe, {each.id for each in waiting})
         while self._left and not self._is_busy(universe, [*waiting, *found]):
             line = self._left.popleft()
-            if is_wait(line.body["line"]):
-                _, *span = line.body["line"].split()
+            if is_wait(line.text):
+                _, *span = line.text.split()
                 self._waits_until = universe.now + (
                     parse_duration(span[0]) if span else SETTLE_TIME
                 )
                 continue
-            for number, body in enumerate(_commands(universe, line)):
-                id = f"{line.id}.{number}" if number else line.id
-                found.append(Message("command", id, line.actor, "", body))
-                self._running = id if body["do"] == "kubectl" else ""
+            for body in (*self._interrupt(universe), *self._type(universe, line)):
+                fields = {name: value for name, value in body.items() if name != "id"}
+                found.append(Message("command", body["id"], line.scene.actor, "", fields))
         return found
 
+    def publish_echoes(self) -> None:
+        """Send new output to the mirrors, and forget the scenes that are over."""
+        for echo in self.echoes:
+            echo.publish()
+        if not self._left:
+            self.echoes = [each for each in self.echoes if not each.is_idle]
+
     def _is_busy(self, universe: Lab, waiting: list[Message]) -> bool:
-        if universe.now < self._waits_until or any(
-            message.id == self._running for message in waiting
-        ):
+        running, line = self._running, self._left[0]
+        if universe.now < self._waits_until:
             return True
-        session = universe.sessions.state.sessions.get(self._running)
-        return session is not None and session.stage != DONE
+        if running is not None and any(each.id == running.id for each in waiting):
+            return True
+        status = self._foreground(universe)
+        if running is None or status is None:
+            return False
+        if status["attached"] and not status["enters"]:
+            # The program may exit by itself, so only a later scene interrupts it.
+            return line.scene is running.scene
+        return not status["enters"] and _reason(status) not in ("watching", "forwarding")
+
+    def _foreground(self, universe: Lab) -> dict[str, Any] | None:
+        """Return the status of the session in the foreground, unless it has ended."""
+        session = self._running and universe.sessions.state.sessions.get(self._running.id)
+        if not session:
+            return None
+        status = universe.sessions.output_since(session.id, session.dropped + len(session.lines))
+        return None if status["done"] else status
+
+    def _interrupt(self, universe: Lab) -> list[dict[str, Any]]:
+        """Free the prompt. Port forwarding continues in the background, as it does in the terminal."""
+        status, self._running = self._foreground(universe), None
+        if status is None or _reason(status) == "forwarding":
+            return []
+        return [{"id": f"{status['session']}.cancel", "do": "cancel", "session": status["session"]}]
+
+    def _type(self, universe: Lab, line: Line) -> list[dict[str, Any]]:
+        """Run a line if it only reads. Otherwise, return its commands."""
+        files = line.scene.body.get("files", {})
+        try:
+            with universe.sessions.giving(files):
+                said = handle_line(universe, line.text)
+        except Refused as refused:
+            _finish(line, format_reason(refused.reason), True)
+            return []
+        commands = said.get("orders", [])
+        if said["waits"] or said.get("records"):
+            commands = [{"do": "kubectl", "argv": said["argv"], "files": files}]
+            self._running = None if said.get("behind") else line
+        commands = [
+            {**body, "id": f"{line.id}.{number}" if number else line.id}
+            for number, body in enumerate(commands)
+        ]
+        if commands and line.echo:
+            line.echo.started(line.id, line.text, commands)
+        elif "edit" in said or "enters" in said:
+            _finish(line, INTERACTIVE, True)
+        elif not commands:
+            output = said.get("before", "") + said["stdout"] + said["stderr"]
+            _finish(line, output, bool(said["status"]))
+        return list(commands)
 
 
-def _commands(universe: Lab, line: Message) -> list[dict[str, Any]]:
-    try:
-        said = handle_line(universe, line.body["line"])
-    except Refused as refused:
-        log.warning(
-            "The lab refused the scripted line %r: %s", line.body["line"], refused.reason.key
-        )
-        return []
-    if said["waits"] or said.get("records"):
-        files = {name: text for name, text in line.body["files"].items() if name in said["argv"]}
-        return [{"do": "kubectl", "argv": said["argv"], "files": files}]
-    if said["status"]:
-        log.warning("The scripted line %r failed: %s", line.body["line"], said["stderr"])
-    return list(said.get("orders", []))
+def _reason(status: dict[str, Any]) -> str:
+    """Return the key of what a session is waiting for."""
+    return str(status["waiting"]["key"]) if status["waiting"] else ""
+
+
+def _finish(line: Line, output: str, failed: bool) -> None:
+    if line.echo:
+        line.echo.finished(line.id, line.text, output, failed)
+    elif failed:
+        log.warning("The scripted line %r failed: %s", line.text, output)

@@ -43,10 +43,10 @@ const isStage = dataset.view === "stage";
 const stage = isStage ? await import("./stage.js") : null;
 /** Whether there is something new to draw. */
 let wanted = true;
-const lab = new Lab(dataset.ws, {
+export const lab = new Lab(dataset.ws, {
   role: dataset.role,
   changed: () => (wanted = true),
-  moved: (to) => location.replace(`/lab/${to}${location.search}`),
+  moved: (to) => (dataset.presenter ? location.reload() : location.replace(`/lab/${to}${location.search}`)),
   // What came in one delta was many samples.
   returned: () => lab.learn(),
 });
@@ -58,8 +58,8 @@ store.beside = new Beside(lasting, () => phone.matches, () => {
   showBeside();
   store.changed();
 });
-const dock = new Dock(lab);
-const switcher = new Switcher(document.querySelector(".picture"), () => (wanted = true));
+export const dock = new Dock(lab);
+export const switcher = new Switcher(document.querySelector(".picture"), () => (wanted = true));
 const VIEW_KEPT = `clusterlab.view.${dataset.lab}`;
 if ((storage.getItem(VIEW_KEPT) ?? new URLSearchParams(location.search).get("picture")) === "apps") switcher.choose("apps");
 /** The problem to scroll to as soon as its view is drawn. */
@@ -67,7 +67,7 @@ let sought = null;
 /** The URL that the Open app panel was last asked to show. */
 let opening = null;
 
-const actions = {
+export const actions = {
   /** Look at an earlier instant, or at the present again (null). */
   look(at) {
     const { opened } = store.settings;
@@ -106,6 +106,7 @@ const actions = {
   view(name) {
     storage.setItem(VIEW_KEPT, name);
     switcher.choose(name);
+    actions.onView?.(name);
   },
   showProblem(problem, byKey) {
     actions.view(problem.at === "node" ? "nodes" : "apps");

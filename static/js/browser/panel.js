@@ -26,12 +26,14 @@ const iconButton = (icon, label, props) => h("button", { type: "button", class: 
  * - `lab`: the connection to the lab. Give the component a new key if it changes.
  * - `opening`: {url}. Each new object opens its URL, or the lab's first address if the URL is empty.
  * - `actions`: optional. `select`, `trace` and `run` make the panel link to the inspector and the terminal.
+ *   `onVisit` gets the URL of each page that the user opens.
  * - `isHidden`: optional. Stops the automatic refreshes.
  * - `onClose`: optional. Adds a Close button.
  */
 export class AppBrowser extends Component {
   state = { isStyled: false, isListOpen: false, draft: null };
   tab = new Tab(this.props.lab, () => this.forceUpdate());
+  reportedVisit = 0;
 
   componentDidMount() {
     this.timer = setInterval(() => document.hidden || this.props.isHidden || this.tab.refresh(), REFRESH_MS);
@@ -40,6 +42,8 @@ export class AppBrowser extends Component {
   }
 
   componentDidUpdate({ opening, isHidden }) {
+    if (this.reportedVisit !== this.tab.visit) this.props.actions?.onVisit?.(this.tab.store.past.navigation.url);
+    this.reportedVisit = this.tab.visit;
     if (opening !== this.props.opening) this.tab.start(this.props.opening?.url);
     else if (isHidden && !this.props.isHidden) this.tab.refresh();
   }

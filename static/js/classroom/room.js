@@ -12,6 +12,7 @@ const CONNECTING_MS_MAX = 10_000;
 const AGAIN_MS = 3_000;
 /** Why something was refused is read. */
 const REFUSED_KEPT_MS = 6_000;
+const EMPTY_MIRROR = { view: "", selection: null, highlight: null, panel: "", terminal: [], typing: "", prompt: "", editor: null, browser: null };
 
 export class Room {
   /**
@@ -24,6 +25,10 @@ export class Room {
     this.changed = changed;
     this.state = state;
     this.you = null;
+    /** What the instructor is doing in the shared lab. Each change makes a new object. */
+    this.mirror = EMPTY_MIRROR;
+    /** Functions to call after each message from the server. */
+    this.listeners = new Set();
     /** The wall's, by member. */
     this.rows = new Map();
     this.refused = null;
@@ -74,10 +79,12 @@ export class Room {
       this.connection = "open";
       this.attempt = 0;
     } else if (message.t === "you") this.you = message;
+    else if (message.t === "mirror") this.mirror = { ...this.mirror, ...message };
     else if (message.t === "rows") this.takeRows(message);
     else if (message.t === "gone") this.connection = "gone";
     else if (message.t === "done" || message.t === "refused") this.settle(message);
     else return;
+    for (const listener of this.listeners) listener();
     this.changed();
   }
 
@@ -102,11 +109,17 @@ export class Room {
 
   /** Do something; the promise tells whether it was done. */
   act(what, fields = {}) {
-    const message = { do: what, id: identity(), ...fields };
     this.refused = null;
+    const answered = this.send(what, fields);
+    this.changed();
+    return answered;
+  }
+
+  /** Like `act`, for messages that nobody pressed a button for: an earlier error stays on screen. */
+  send(what, fields) {
+    const message = { do: what, id: identity(), ...fields };
     const answered = new Promise((resolve) => this.waiting.set(message.id, { message, sentAt: performance.now(), resolve }));
     this.push(message);
-    this.changed();
     return answered;
   }
 

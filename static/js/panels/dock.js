@@ -30,6 +30,8 @@ export class Dock {
       preload: (name) => this.preload(name),
       write: (name, text) => this.write(name, text),
       say,
+      /** Is told what happens in the dock, if a class is watching (classroom/presenter.js). */
+      listener: null,
       isPaused: () => Boolean(store.pace?.paused),
       play: () => lab.order({ pace: { paused: false } }).catch((problem) => say(because(problem.reason))),
       now: () => store.now(),
@@ -78,6 +80,7 @@ export class Dock {
     if (!this.beside.has("terminal")) this.beside.turn("terminal");
     else this.draw();
     if (name === "editor") this.openEditor();
+    this.tools.listener?.opened(name);
   }
 
   draw() {

@@ -39,13 +39,15 @@ export class Editor {
   /**
    * @param {HTMLElement} place
    * @param {{ask: Function, order: Function, mayCommand: boolean, isPaused?: Function, play?: Function, say?: Function,
-   *   saved?: (name: string, text: string) => void, wraps?: boolean}} lab
+   *   saved?: (name: string, text: string) => void, wraps?: boolean, listener?: {edited: Function}}} lab
    */
   constructor(place, lab) {
     this.lab = lab;
     this.name = "example.yaml";
     this.text = EXAMPLE;
     this.wrong = [];
+    /** The first error since the text was last sent. */
+    this.error = "";
     place.innerHTML = "";
     this.sheet = make("div", { class: "sheet" });
     const leave = make("span", { class: "leave", id: LEAVE }, t("Press Esc, then Tab to leave the editor"));
@@ -85,7 +87,7 @@ export class Editor {
   /** Load the editor once; what was opened meanwhile is shown in it. */
   load() {
     const wraps = this.lab.wraps || matchMedia("(max-width: 700px)").matches;
-    this.loading ??= openSheet(this.sheet, this.text, () => this.send(), wraps).then((sheet) => {
+    this.loading ??= openSheet(this.sheet, this.text, () => this.send(), wraps, () => this.lab.listener?.edited()).then((sheet) => {
       this.view = sheet;
       this.view.write(this.text, this.isYaml);
     }).catch(() => {
@@ -165,6 +167,7 @@ export class Editor {
 
   clear() {
     this.run = null;
+    this.error = "";
     this.list.replaceChildren();
     this.wrong = [];
     this.view?.mark([]);
@@ -177,6 +180,7 @@ export class Editor {
     if (this.said.textContent !== sentence) this.said.textContent = this.said.title = sentence;
     this.said.className = `said ${tone}`;
     this.play.hidden = tone !== "paused";
+    this.lab.listener?.edited();
   }
 
   /** Run a command for the text, and show its outcome unless another file or command has taken its place. */
@@ -293,6 +297,7 @@ export class Editor {
   problem(content, line, column, tone = "") {
     const item = make("li", { class: tone });
     const plain = plainly(content);
+    if (!tone) this.error ||= content;
     if (plain) item.append(make("b", {}, plain), " ");
     if (line) {
       const jump = make("button", { class: "link", type: "button" }, `${line}:${column}  ${content}`);

@@ -14,13 +14,15 @@ const ROWS_ABOVE = 2;
  * @param {string} text
  * @param {() => void} onApply
  * @param {boolean} wraps whether long lines wrap
+ * @param {() => void} onChange is called when the text changes or the cursor moves
  */
-export async function openSheet(place, text, onApply, wraps) {
+export async function openSheet(place, text, onApply, wraps, onChange) {
   const mirror = await import("codemirror");
   const { EditorState, EditorView, setDiagnostics } = mirror;
   /** Who only walks through the page with Tab is led on; who has begun to write indents. */
   const hand = { writes: false };
-  const extensions = [parts(mirror, onApply, hand), wraps ? EditorView.lineWrapping : []];
+  const changes = EditorView.updateListener.of((update) => (update.docChanged || update.selectionSet) && onChange());
+  const extensions = [parts(mirror, onApply, hand), changes, wraps ? EditorView.lineWrapping : []];
   const stateOf = (doc, isYaml) => EditorState.create({ doc, extensions: [extensions, isYaml ? mirror.yaml() : []] });
   const view = new EditorView({ parent: place, state: stateOf(text, true) });
   view.contentDOM.addEventListener("blur", () => (hand.writes = false));
@@ -41,6 +43,7 @@ export async function openSheet(place, text, onApply, wraps) {
   };
   return {
     read: () => view.state.doc.toString(),
+    cursorLine: () => view.state.doc.lineAt(view.state.selection.main.head).number,
     write: (content, isYaml = true) => view.setState(stateOf(content, isYaml)),
     /** Mark what is wrong, each at its line, and bring the first of them into sight. */
     mark(wrong) {

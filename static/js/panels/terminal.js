@@ -21,7 +21,8 @@ export class Terminal {
   /**
    * @param {HTMLElement} place
    * @param {{ask: Function, order: Function, table: Function, files: () => Object<string, string>,
-   *   mayCommand: boolean, ran?: (line: string, hasFailed: boolean) => void}} lab
+   *   mayCommand: boolean, ran?: (line: string, hasFailed: boolean) => void,
+   *   listener?: {typed: Function, printed: Function, ended: Function, cleared: Function}}} lab
    */
   constructor(place, lab) {
     this.lab = lab;
@@ -33,7 +34,7 @@ export class Terminal {
     this.begun = "";
     /** The container in which lines are typed: {argv, prompt}, or null; with a session that ends with `exit`. */
     this.inside = null;
-    /** What runs now: {session, since}, or null. What an interrupted one still says is not heard. */
+    /** What runs now: {line, prompt, session, since}, or null. What an interrupted one still says is not heard. */
     this.running = null;
     /** Sessions of port-forward, which leave the prompt free. */
     this.forwards = [];
@@ -69,6 +70,18 @@ export class Terminal {
     if (!this.running) this.screen.prompt(this.line);
   }
 
+  /** Show the line that is being typed, unless a command is running. */
+  prompt() {
+    if (this.running) return;
+    this.screen.prompt(this.line);
+    this.lab.listener?.typed(this.begun ? `${this.begun}\n${this.line.text}` : this.line.text, this.inside?.prompt ?? "");
+  }
+
+  clear() {
+    this.screen.clear();
+    this.lab.listener?.cleared();
+  }
+
   localize(content, messages) {
     const isOurs = messages?.some((message) => content.includes(message.text));
     return isOurs ? wrapped(this.translate(content, messages), this.screen.seen) : content;
@@ -82,25 +95,25 @@ export class Terminal {
     for (const key of keysOf(sent)) {
       if (key.name === "enter") this.enter(this.line.text);
       else if (key.name === "interrupt") this.interrupt();
-      else if (key.name === "clear") this.screen.clear();
+      else if (key.name === "clear") this.clear();
       else if (key.name === "complete") this.complete();
       else this.line = afresh(press(this.line, key), this.offered);
     }
-    if (!this.running) this.screen.prompt(this.line);
+    this.prompt();
   }
 
   pasted(text) {
     const [line, whole] = paste(this.line, text);
     this.line = afresh(line, this.offered);
     this.keep(whole);
-    if (!this.running) this.screen.prompt(this.line);
+    this.prompt();
   }
 
   /** Let a line stand there as if it had been typed. */
   put(text) {
     this.offered = text;
     this.line = write(empty(this.line.history), text);
-    if (!this.running) this.screen.prompt(this.line);
+    this.prompt();
   }
 
   enter(text) {
@@ -125,12 +138,17 @@ export class Terminal {
     while (!this.running && this.waitingLines.length) {
       const text = this.waitingLines.shift();
       this.screen.commit({ ...this.line, text });
-      const running = { session: null, since: performance.now() };
+      const line = this.begun ? `${this.begun}\n${text}` : text.trim();
+      const running = { line, prompt: this.inside?.prompt ?? "", session: null, since: performance.now() };
       this.running = running;
-      const say = (content, tone, messages) => this.running === running && this.screen.print(this.localize(content, messages), tone);
+      const say = (content, tone, messages) => {
+        if (this.running !== running) return;
+        this.screen.print(this.localize(content, messages), tone);
+        this.lab.listener?.printed(running, this.translate(content, messages ?? []));
+      };
       let status = 1;
       try {
-        status = await this.execute(this.begun ? `${this.begun}\n${text}` : text.trim(), running, say);
+        status = await this.execute(line, running, say);
       } catch (problem) {
         say(problem.reason ? because(problem.reason) : String(problem.message ?? problem), "r");
       }
@@ -138,8 +156,9 @@ export class Terminal {
       this.running = null;
       this.stop.hidden = true;
       if (text.trim()) this.lab.ran?.(text.trim(), Boolean(status));
+      if (line && line !== "clear" && !this.begun) this.lab.listener?.ended(running, Boolean(status));
     }
-    this.screen.prompt(this.line);
+    this.prompt();
   }
 
   interrupt() {
@@ -156,10 +175,11 @@ export class Terminal {
     }
     if (running) this.screen.print("^C", "m");
     else this.screen.commit(this.line, "^C");
+    if (running) this.lab.listener?.ended(running, false, "^C");
     this.running = null;
     this.stop.hidden = true;
     this.line = { ...empty(this.line.history), cut: this.line.cut };
-    this.screen.prompt(this.line);
+    this.prompt();
     if (running?.session) this.lab.order({ do: "cancel", session: running.session }).catch(() => {});
   }
 
@@ -206,7 +226,7 @@ export class Terminal {
   async execute(line, running, say) {
     if (!line || (!this.begun && line.startsWith("#"))) return;
     if (line === "clear") {
-      this.screen.clear();
+      this.clear();
       return;
     }
     if (this.inside && /^(exit|logout)\b/.test(line)) {
@@ -227,6 +247,8 @@ export class Terminal {
       this.screen.ask(MORE);
       return;
     }
+    running.isReadOnly = !(this.inside || body.waits || body.records || body.orders || body.edit || body.enters);
+    this.lab.listener?.printed(running, "");
     if (body.enters) {
       // A chroot is a shell within the shell: `exit` leads back into the outer one.
       const outer = /^chroot\b/.test(line) ? this.inside : this.inside?.outer;

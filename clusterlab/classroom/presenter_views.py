@@ -1,0 +1,22 @@
+"""View for the shared lab inside the instructor's console."""
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.views.decorators.clickjacking import xframe_options_sameorigin
+from django.views.decorators.http import require_safe
+
+from clusterlab.classroom import pages, state
+from clusterlab.classroom.instructor_views import find_class
+from clusterlab.classroom.permissions import INSTRUCTOR
+
+
+@require_safe
+@xframe_options_sameorigin
+def show_lab(request: HttpRequest, id: str) -> HttpResponse:
+    """Show the shared lab to the instructor, in a page that reports what they do to the console."""
+    link = find_class(request, id, INSTRUCTOR, "lab").link
+    lab = state.link_of(link)
+    if link is None or lab is None:
+        raise Http404
+    context = {"lab_id": lab["id"], "ws_path": lab["ws"], "role": link.role, "presenter": True}
+    return pages.disable_caching(render(request, "classroom/lab.html", context))

@@ -1,0 +1,79 @@
+// The lab page inside the instructor's console. It reports what the instructor does (mirror-relay.js), and follows
+// what the class sees. Only the instructor's own actions are reported, so opening the page never changes a screen.
+
+import { actions, dock, lab, switcher } from "../main.js";
+import { storage } from "../storage.js";
+import { Highlighter, isObject } from "./highlighter.js";
+import { Reporter } from "./reporter.js";
+
+const DRAFT = `clusterlab.draft.${location.pathname}`;
+const { store } = lab;
+const $ = (id) => document.getElementById(id);
+const report = (mirror) => parent.postMessage({ mirror }, location.origin);
+const reporter = new Reporter(report, () => dock.editor);
+const highlighter = new Highlighter($("highlighter"), store, (highlight) => report({ highlight }));
+
+// --- what the instructor does
+
+dock.tools.listener = reporter;
+actions.onView = (view) => report({ view });
+actions.onVisit = (url) => {
+  reporter.visited(url);
+  if (store.beside.has("app")) reporter.opened("browser");
+};
+(store.selectionListeners ??= []).push(() => report({ selection: isObject(store.selection) ? store.selection : null }));
+
+// Capturing comes first, so a key that opens another panel has the last word.
+for (const type of ["keydown", "pointerdown", "paste", "input"]) {
+  for (const panel of ["terminal", "editor"]) $(`pane-${panel}`).addEventListener(type, () => reporter.opened(panel), true);
+}
+$("browser").addEventListener("click", () => store.beside.has("app") && reporter.opened("browser"));
+
+let wasOpen = store.beside.names;
+store.onChange(() => {
+  const before = wasOpen;
+  wasOpen = store.beside.names;
+  for (const [name, panels] of [["terminal", ["terminal", "editor"]], ["app", ["browser"]]]) {
+    if (before.includes(name) === wasOpen.includes(name)) continue;
+    if (before.includes(name)) reporter.closed(...panels);
+    else reporter.opened(name === "app" ? "browser" : dock.shown);
+  }
+});
+
+// --- what the class sees, which a cue or another console may change
+
+addEventListener("message", ({ source, data }) => {
+  if (source !== parent || !data?.screens) return;
+  const { view, panel, highlight, cueHighlight } = data.screens;
+  reporter.panel = panel;
+  highlighter.follow(highlight, cueHighlight);
+  switcher.choose(view === "apps" ? "apps" : "nodes");
+});
+
+const consoleRoot = parent.document.documentElement;
+const followTheme = () => (document.documentElement.dataset.theme = consoleRoot.dataset.theme);
+if (parent !== window) new MutationObserver(followTheme).observe(consoleRoot, { attributeFilter: ["data-theme"] });
+followTheme();
+
+// --- the page reloads whenever the class switches labs, and the editor keeps its text
+
+addEventListener("pagehide", () => {
+  reporter.left();
+  const { name, isFile, argv, kind, folded, view } = dock.editor ?? {};
+  if (view) storage.setItem(DRAFT, JSON.stringify({ name, isFile, argv, kind, folded, text: view.read(), tab: dock.shown }));
+});
+
+async function restoreDraft({ name, text, isFile, argv, kind, folded, tab }) {
+  dock.shown = tab;
+  dock.draw();
+  await dock.openEditor();
+  if (!dock.editor) return;
+  // Another console may be showing its own editor to the class.
+  dock.tools.listener = null;
+  dock.editor.fill(name, text, isFile, argv);
+  dock.tools.listener = reporter;
+  Object.assign(dock.editor, { kind, folded });
+}
+
+const draft = storage.getItem(DRAFT);
+if (draft) restoreDraft(JSON.parse(draft));

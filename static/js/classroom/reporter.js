@@ -1,0 +1,96 @@
+// Turns what happens in the instructor's terminal, editor and Open app panel into reports for the class's mirror.
+
+import { identity } from "../net/requests.js";
+
+/** The server shows even less of a long text. These only keep a report within the socket's size limit. */
+const TEXT_MAX = 16_000;
+const EDITOR_MAX = 100_000;
+
+/** Remove what the socket would reject. */
+const sendable = (text) => text.replaceAll("\0", "").toWellFormed();
+const withoutMiddle = (text) => (text.length > TEXT_MAX ? text.slice(0, TEXT_MAX / 2) + text.slice(-TEXT_MAX / 2) : text);
+/** Masking needs the start of a command to recognize its secrets, so a long one loses its end instead. */
+const commandText = (text) => sendable(text.slice(0, TEXT_MAX));
+
+export class Reporter {
+  /** The panel that the class sees. */
+  panel = "";
+  #typing = "";
+  #browser = null;
+  /** The commands that are running, by the terminal's own record of them. */
+  #commands = new Map();
+
+  /**
+   * @param {(fields: object) => void} report
+   * @param {() => import("../panels/editor.js").Editor | null} editor
+   */
+  constructor(report, editor) {
+    Object.assign(this, { report, editor });
+  }
+
+  /** Show a panel to the class, because the instructor is using it. */
+  opened(panel) {
+    const content = { terminal: {}, editor: this.#editorFields(), browser: this.#browser && { browser: this.#browser } }[panel];
+    if (!content) return;
+    this.panel = panel;
+    this.report({ panel, ...content });
+  }
+
+  closed(...panels) {
+    if (!panels.includes(this.panel)) return;
+    this.panel = "";
+    this.report({ panel: "" });
+  }
+
+  typed(text, prompt) {
+    if (this.#typing === prompt + text) return;
+    this.#typing = prompt + text;
+    this.report({ typing: commandText(text), prompt });
+  }
+
+  printed(running, text) {
+    this.#reportCommand(running, text, { running: true });
+  }
+
+  ended(running, failed, text = "") {
+    this.#reportCommand(running, text, { running: false, failed, is_read_only: Boolean(running.isReadOnly) });
+    this.#commands.delete(running);
+  }
+
+  cleared() {
+    this.report({ clear: true });
+  }
+
+  /** The page is going away, and takes its half-typed line and its running commands with it. */
+  left() {
+    this.typed("", "");
+    for (const running of this.#commands.keys()) this.ended(running, false);
+  }
+
+  edited() {
+    // The editor lists its errors right after it sets its status.
+    queueMicrotask(() => this.panel === "editor" && this.report(this.#editorFields() ?? {}));
+  }
+
+  visited(url) {
+    this.#browser = url ? { url, n: Date.now() } : null;
+  }
+
+  #reportCommand(running, text, status) {
+    const isNew = !this.#commands.has(running);
+    const command = this.#commands.get(running) ?? { id: identity(), line: commandText(running.line), prompt: running.prompt, output: "" };
+    this.#commands.set(running, command);
+    if (text) command.output = withoutMiddle(`${command.output}${text.replace(/\n$/, "")}\n`);
+    const commands = [{ ...command, ...status, output: sendable(command.output), ...(isNew && { is_new: true }) }];
+    if (isNew) this.#typing = running.prompt;
+    this.report({ commands, ...(isNew && { typing: "" }) });
+  }
+
+  #editorFields() {
+    const editor = this.editor();
+    if (!editor) return null;
+    const text = sendable((editor.view?.read() ?? editor.text).slice(0, EDITOR_MAX));
+    const status = editor.error || editor.said.textContent;
+    return { editor: { name: editor.name, text, line: editor.view?.cursorLine() ?? 1, status, failed: Boolean(editor.error) } };
+  }
+}
