@@ -4,13 +4,12 @@ import re
 import shlex
 from typing import Any
 
-from clusterlab.classroom import sheets
+from clusterlab.classroom.sheet_writer import here_document, quote_name, write_command, write_file
 from simulation.kernel.reasons import Refused
 from simulation.lab import commands
 from simulation.lab.commands.base import Fault
 from simulation.lab.commands.browser import Visit
 from simulation.lab.commands.terminal import Kubectl
-from simulation.scenarios.script import ScriptError
 from simulation.shell.command_line import BASH_C
 
 OPERATORS = ("|", ">")
@@ -33,18 +32,6 @@ def command_lines(journaled: dict[str, Any]) -> list[str]:
     return _terminal_lines(command) if isinstance(command, Kubectl) else []
 
 
-def typed_line(line: str) -> str:
-    """Return the cue sheet line that types a line into the terminal."""
-    for written in (line, f"type {line}"):
-        try:
-            (cue,) = sheets.parse_sheet(f"cue\n{written}\n").cues
-        except (ScriptError, ValueError):
-            continue
-        if [each for part in cue.parts for each in part.scene.lines] == [line]:
-            return written
-    return _with_input("bash", line)
-
-
 def _terminal_lines(command: Kubectl) -> list[str]:
     argv, files = command.argv, dict(command.files)
     if argv[:2] == BASH_C:
@@ -55,10 +42,10 @@ def _terminal_lines(command: Kubectl) -> list[str]:
     else:
         line = " ".join(word if word in OPERATORS else shlex.quote(word) for word in argv)
     stdin = files.pop("-", None)
-    lines = [_with_input(f"file {name}", text) for name, text in files.items()]
-    lines += [f"display {name}" for name in list(files)[:1]]
+    lines = [write_file(name, text) for name, text in files.items()]
+    lines += [f"display {quote_name(name)}" for name in list(files)[:1]]
     if stdin is None:
-        return [*lines, typed_line(line)]
+        return [*lines, write_command(line)]
     if saved := SAVED_FILE.fullmatch(line):
         path = f"~/{saved[1]}" if line.startswith("(") else saved[1]
         applied = [f"kubectl apply -f {path}"] if saved[2] else []
@@ -67,9 +54,5 @@ def _terminal_lines(command: Kubectl) -> list[str]:
 
 
 def _with_input(line: str, text: str) -> str:
-    """Return a line with a here-document, whose end marker isn't in the text."""
-    taken, end = {each.strip() for each in text.splitlines()}, "END"
-    while end in taken:
-        end += "_"
-    marker = end if line.startswith("file ") else f"'{end}'"
-    return "\n".join([f"{line} <<{marker}", *text.splitlines(), end])
+    marker, body = here_document(text)
+    return write_command(f"{line} <<'{marker}'\n{body}")

@@ -14,7 +14,7 @@ from django.db import transaction
 from clusterlab.classroom.cues import CuePart, Sheet
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.classroom.values import fill_values
-from clusterlab.lessons import class_control, run_labs
+from clusterlab.lessons import class_control
 from clusterlab.lessons.loader import lesson_scenario
 from clusterlab.lessons.registry import all_lessons
 from clusterlab.lessons.scenes import HURRIED_PACE, REAL_TIME_PACE, SKIP_SPEED
@@ -146,12 +146,10 @@ def _body(room: Classroom, sheet: Sheet, part: CuePart, number: int) -> dict[str
     if scene.watch is not None:
         body["watch"] = {"id": watch_id(room, number), **scene.watch}
         body |= SKIP_SCENE if room.is_skipping else {}
-    lesson = all_lessons().get(sheet.lesson) if part.step else None
-    if lesson is None:
-        return body | {"lines": scene.lines, "files": part.files}
-    lines = [fill_values(line, room.values, part.step) for line in scene.lines]
-    files = run_labs.build_lines_payload(lesson, lines).get("files", {})
-    return body | {"lines": lines, "files": files | part.files}
+    lines = scene.lines
+    if part.step:
+        lines = [fill_values(line, room.values, part.step) for line in lines]
+    return body | {"lines": lines, "files": part.files}
 
 
 def watch_id(room: Classroom, number: int) -> str:

@@ -15,10 +15,10 @@ from django.utils.translation import gettext
 from clusterlab.classroom import journal_lines, limits, recording
 from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom
+from clusterlab.classroom.sheet_writer import write_command, write_highlight
 from clusterlab.runtime import actors, pacer
 from clusterlab.runtime.models import JournalEntry, Pin
 from simulation.kernel.units import SECOND
-from simulation.kube.objects.kinds import KINDS
 
 LAST_WAIT_MAX_S = 15 * 60
 """The longest that a saved demo runs after its last step, because the lab may have been left running."""
@@ -151,11 +151,11 @@ class SheetWriter:
             case "command":
                 return journal_lines.command_lines(fields)
             case "line":
-                return [] if fields.get("failed") else [journal_lines.typed_line(fields["line"])]
+                return [] if fields.get("failed") else [write_command(fields["line"])]
             case "view":
                 return [f"view {fields['view']}"]
             case "highlight":
-                return _highlight(fields["kind_"], fields["key"])
+                return [*filter(None, [write_highlight(fields["kind_"], fields["key"])])]
             case "open":
                 return [f"open {fields['url']}"]
             case "ask":
@@ -210,14 +210,6 @@ def _start_time(room: Classroom) -> int | None:
     at = Pin.objects.filter(lab=lab, name=name).values_list("at", flat=True).first()
     # The sheet's first cue waits for a second, which pauses the lab.
     return None if at is None else at // SECOND + 1
-
-
-def _highlight(kind: str, key: str) -> list[str]:
-    if kind not in KINDS:
-        return []
-    namespace, _, name = key.rpartition("/")
-    flag = f" -n {namespace}" if namespace not in ("", "default") else ""
-    return [f"highlight {KINDS[kind].singular}/{name}{flag}"]
 
 
 def _waits(seconds: int) -> list[str]:

@@ -35,10 +35,16 @@ def _parses_as_typed(command: str) -> bool:
 
 def write_file(name: str, text: str) -> str:
     """Return the statement that defines a file. The file always ends with a line break."""
+    marker, body = here_document(text)
+    return f"file {quote_name(name)} <<{marker}\n{body}"
+
+
+def here_document(text: str) -> tuple[str, str]:
+    """Return an end marker that isn't in a text, and the text followed by that marker."""
     rows = {row.strip() for row in text.splitlines()}
     marker = next(each for n in count() if (each := f"END{n or ''}") not in rows)
     ending = "\n" if text and not text.endswith("\n") else ""
-    return f"file {quote_name(name)} <<{marker}\n{text}{ending}{marker}"
+    return marker, f"{text}{ending}{marker}"
 
 
 def quote_name(name: str) -> str:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from clusterlab.classroom import journal_lines, library, recording, sheets
+from clusterlab.classroom import library, recording, sheets
 from clusterlab.classroom.models import LibraryFile
 from clusterlab.runtime import mailbox
 from simulation.lab.terminal_input import handle_line
@@ -100,18 +100,3 @@ def test_a_demo_that_does_not_fit_in_the_library_is_shown_instead(monkeypatch):
 
     assert page.status_code == 400
     assert "reboot worker-2" in page.text
-
-
-@pytest.mark.parametrize(
-    "line",
-    [
-        "wait",
-        "note=1; echo $note",
-        "for n in 1 2; do echo $n; done",
-        "kubectl apply -f - <<EOF\nkind: Pod\nEOF",
-    ],
-)
-def test_a_typed_line_stays_a_command_in_a_cue_sheet(line):
-    (cue,) = sheets.parse_sheet(f"cue\n{journal_lines.typed_line(line)}\n").cues
-
-    assert [part.scene.lines for part in cue.parts] == [[line]]
