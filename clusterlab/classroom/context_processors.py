@@ -27,12 +27,16 @@ def _of(request: HttpRequest) -> dict[str, Any] | None:
     open_ones = Member.objects.filter(
         person=person, removed=False, room__ended_at=None, room__begun_at__gt=since
     )
-    member = open_ones.select_related("room").order_by("-joined_at").first()
+    member = open_ones.select_related("room", "link").order_by("-joined_at").first()
     if member is None:
         return None
     room = member.room
     lesson = load_sheet(room).lesson
+    is_copy = member.link is not None and request.GET.get("k") == member.link.secret
     return {
+        "is_copy": is_copy,
+        # The page leaves for the class as soon as there is a newer copy than this one.
+        "copies": member.copy if is_copy else room.copies,
         "id": room.id,
         "title": pages.summarize_class(room, get_language())["title"],
         "name": member.name,

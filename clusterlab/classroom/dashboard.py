@@ -1,8 +1,8 @@
 """Instructor's dashboard: one row per learner, built from the class, their lesson and their lab's status.
 
 Learners who need help come first, in this order: raised hands (longest wait first), learners who can no
-longer reach the goal, learners who have been stuck much longer than the others, and learners who are offline.
-This module decides the reason, and the page does the sorting.
+longer reach the goal, and learners who have been stuck much longer than the others. A learner who is offline has
+usually just locked their phone, and doesn't need help. This module decides the reason, and the page does the sorting.
 """
 
 from statistics import median
@@ -14,14 +14,13 @@ from django.utils import timezone
 from clusterlab.classroom import lab_control, learner_screen, limits, presence
 from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom, Member, Question
-from clusterlab.lessons import progress
+from clusterlab.lessons import class_control, progress
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.registry import Lesson, all_lessons
-from clusterlab.lessons.scenes import LATE, RETRY
 from clusterlab.runtime import status_reports
 from clusterlab.runtime.models import Link
 
-HAND, FAILED, STUCK, OFFLINE = "hand", "failed", "stuck", "offline"
+HAND, FAILED, STUCK = "hand", "failed", "stuck"
 READ_OF_RUNS = (
     "person", "step", "phase", "stop", "read", "waits", "changed_at", "link__lab"
 )  # fmt: skip
@@ -33,7 +32,9 @@ class DashboardData(msgspec.Struct):
 
     lesson: Lesson | None
     runs: dict[int, Run]
-    """By person."""
+    """By person, except for learners who are in a copy of the shared lab."""
+    disrupted: set[int]
+    """The IDs of the runs that failed after a fault from the instructor."""
     here: dict[int, float]
     reports: dict[str, Row]
     votes: dict[int, str]
@@ -53,7 +54,7 @@ def build_rows(
 def _look(
     room: Classroom, sheet: Sheet, members: list[Member], votes: dict[int, str]
 ) -> DashboardData:
-    persons = [each.person_id for each in members]
+    persons = [each.person_id for each in members if each.link is None]
     found = Run.objects.filter(lesson=sheet.lesson, person__in=persons).select_related("link")
     # What was answered and read on the way is much, and the wall shows none of it.
     found = found.only(*READ_OF_RUNS)
@@ -65,8 +66,9 @@ def _look(
     times = limits.STUCK_TIMES * median(idle) if idle else 0
     slow = min(max(limits.STUCK_AFTER_S, times), limits.STUCK_AT_LATEST_S)
     lesson = all_lessons().get(sheet.lesson)
+    disrupted = class_control.disrupted_runs(runs.values())
     return DashboardData(
-        lesson, runs, here, status_reports.load_reports(room.id), votes, knows, slow
+        lesson, runs, disrupted, here, status_reports.load_reports(room.id), votes, knows, slow
     )
 
 
@@ -89,6 +91,7 @@ def _row(room: Classroom, sheet: Sheet, member: Member, seen: DashboardData) -> 
     # Who has just come in was not heard of yet.
     last = max(seen.here.get(member.pk, 0.0), member.seen_at.timestamp())
     is_here = presence.is_present(last)
+    is_disrupted = run is not None and run.pk in seen.disrupted
     return {
         "id": member.pk,
         "name": member.name,
@@ -97,7 +100,8 @@ def _row(room: Classroom, sheet: Sheet, member: Member, seen: DashboardData) -> 
         "left": None if is_here else int(last),
         "hand": member.hand_at.timestamp() if member.hand_at else None,
         "asks": member.asks,
-        "need": _need(room, member, run, is_here, seen.slow_s),
+        "need": _need(room, member, run if is_here and not is_disrupted else None, seen.slow_s),
+        "disrupted": is_disrupted,
         **_place(run, seen.lesson),
         "answered": member.pk in seen.votes,
         "choice": seen.votes.get(member.pk, "") if seen.knows_votes else "",
@@ -110,20 +114,15 @@ def _row(room: Classroom, sheet: Sheet, member: Member, seen: DashboardData) -> 
     }
 
 
-def _need(room: Classroom, member: Member, run: Run | None, is_here: bool, slow_s: float) -> str:
+def _need(room: Classroom, member: Member, run: Run | None, slow_s: float) -> str:
     if member.hand_at is not None:
         return HAND
-    if not is_here:
-        return OFFLINE
-    if run is not None and _has_failed(run):
+    if run is None:
+        return ""
+    if class_control.has_failed(run):
         return FAILED
-    is_working = room.mode == Classroom.OWN and run is not None and run.step and not run.waits
-    return STUCK if is_working and run is not None and _idle_s(run) > slow_s else ""
-
-
-def _has_failed(run: Run) -> bool:
-    """Tell whether somebody can only try again: waiting leads nowhere."""
-    return (run.phase == "do" and RETRY in run.read) or run.stop == LATE
+    is_working = room.mode == Classroom.OWN and run.step and not run.waits
+    return STUCK if is_working and _idle_s(run) > slow_s else ""
 
 
 def _place(run: Run | None, lesson: Lesson | None) -> Row:

@@ -1,4 +1,4 @@
-"""Instructor actions on learners and their labs, such as freeze, inject a fault, send a hint and take over.
+"""Instructor actions on learners and their labs, such as freeze, inject a fault and send a hint.
 
 Learners can always see what the instructor does to their lab.
 """
@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 from django.utils import timezone
 
-from clusterlab.classroom import lab_control, limits
+from clusterlab.classroom import lab_control, limits, recording, returns, student_work, visits
 from clusterlab.classroom.commands import Command
 from clusterlab.classroom.models import Member
 from clusterlab.lessons import class_control
@@ -38,7 +38,8 @@ def _fault(command: Command) -> None:
     if len(statements) != 1 or statements[0].verb in ("wait", "settle", "request"):
         raise Refused("command-malformed", detail=line)
     if command.fields.get("to") == "shared":
-        lab_control.send_scene(command.room.link, {"lines": [line]})
+        lab_control.send_scene(command.room.link, {"lines": [line], "echo": command.room.id})
+        recording.record(command.room, "line", line=line)
         return
     members = command.targets()
     for link in lab_control.learner_labs(command.sheet.lesson, members).values():
@@ -57,39 +58,15 @@ def _hand_over(command: Command) -> None:
     lab_control.hand_over(command.room, None if is_back else command.target())
 
 
-def _take(command: Command) -> None:
-    _help(command, command.target(), Member.TAKEN)
-
-
-def _give_back(command: Command) -> None:
-    _help(command, command.target(), "")
-
-
-def _help(command: Command, member: Member, how: str) -> None:
-    link = lab_control.learner_labs(command.sheet.lesson, [member]).get(member.pk)
-    if how and link is None:
-        raise Refused("no-own-lab")
-    member.help = how
-    member.save(update_fields=["help"])
-    class_control.take_over(member.person_id, link if how == Member.TAKEN else None)
-    lab_control.update_learner_access(command.room, link, member)
-    if not how:
-        lab_control.demote_instructor_link(link)
-
-
 def visit_learner_lab(command: Command, takes: bool) -> str:
     """Let the instructor view or take over a learner's lab, and return its URL."""
     member = command.target()
-    if takes:
-        _help(command, member, Member.TAKEN)
-    link = lab_control.learner_labs(command.sheet.lesson, [member]).get(member.pk)
-    if link is None:
-        raise Refused("no-own-lab")
-    if not member.help:
-        member.help = Member.LOOKING
-        member.save(update_fields=["help"])
+    how = Member.TAKEN if takes else member.help or Member.LOOKING
+    link = visits.set_help(command.room, command.sheet.lesson, member, how)
+    assert link is not None
+    visits.start_lease(member)
     way_in = lab_control.instructor_link(
-        link, Link.OPERATOR if member.help == Member.TAKEN else Link.VIEWER
+        link, Link.OPERATOR if how == Member.TAKEN else Link.VIEWER
     )
     return f"/lab/{link.lab_id}?k={way_in.secret}&class={command.room.id}&learner={member.pk}"
 
@@ -106,6 +83,7 @@ def _remove(command: Command) -> None:
     if command.room.lead_id == member.pk:
         lab_control.hand_over(command.room, None)
     _let_go(command, [member])
+    command.room.returns.filter(person=member.person_id).update(expires_at=0)
     member.removed = True
     member.save()
 
@@ -134,6 +112,7 @@ def _end(command: Command) -> None:
     _let_go(command, members)
     persons = [each.person_id for each in members]
     class_control.mark_left_open(command.sheet.lesson, persons, room.started_at or timezone.now())
+    student_work.save_work(room, command.sheet.lesson)
     lab_control.hand_over(room, None)
     room.ended_at, room.frozen = timezone.now(), False
     room.ended_code, room.code = room.code, None
@@ -145,10 +124,10 @@ ACTIONS: dict[str, Callable[[Command], None]] = {
     "fault": _fault,
     "hint": _hint,
     "lead": _hand_over,
-    "take": _take,
-    "give-back": _give_back,
     "lower": _lower,
     "remove": _remove,
     "lock": _lock,
     "end": _end,
+    **visits.ACTIONS,
+    **returns.ACTIONS,
 }

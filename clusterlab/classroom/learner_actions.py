@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+from django.db.models import F
 from django.utils import timezone
 
 from clusterlab.classroom import limits
@@ -19,4 +20,11 @@ def _hand(command: Command) -> None:
     member.save(update_fields=["hand_at", "asks"])
 
 
-ACTIONS: dict[str, Callable[[Command], None]] = {"hand": _hand}
+def _count_command(command: Command) -> None:
+    """Count a command in the learner's copy. The lab's journal can't, because it omits read-only commands."""
+    assert command.member is not None
+    in_copy = command.members().filter(pk=command.member.pk).exclude(link=None)
+    in_copy.update(commands=F("commands") + 1)
+
+
+ACTIONS: dict[str, Callable[[Command], None]] = {"hand": _hand, "ran": _count_command}

@@ -5,7 +5,7 @@ from typing import Any
 from django.http import HttpRequest
 from django.utils.functional import SimpleLazyObject
 
-from clusterlab.classroom import permissions
+from clusterlab.classroom import permissions, visits
 from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.classroom.permissions import INSTRUCTOR, Visitor
@@ -35,6 +35,7 @@ def _of(request: HttpRequest) -> dict[str, Any] | None:
         "room": room.id,
         "id": member.pk,
         "name": member.name,
+        "page": visits.start_lease(member),
         "ws": f"/ws/class/{room.id}?as={INSTRUCTOR}",
     }
 
@@ -42,7 +43,7 @@ def _of(request: HttpRequest) -> dict[str, Any] | None:
 def describe_screen(sheet: Sheet, member: Member) -> dict[str, Any]:
     """Return the lab that a learner is in, and the lesson text that they see next to it."""
     latest = class_control.class_runs(sheet.lesson, [member.person_id]).select_related("link")
-    run = latest.order_by("changed_at").last() if sheet.lesson else None
+    run = latest.order_by("changed_at").last() if sheet.lesson and member.link is None else None
     link = run.link if run else member.link
     lab = link.lab_id if link else ""
     if run is None:

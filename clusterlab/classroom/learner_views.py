@@ -10,7 +10,7 @@ from django.utils.translation import get_language
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from clusterlab import clock
-from clusterlab.classroom import codes, limits, pages, permissions, self_paced
+from clusterlab.classroom import codes, limits, pages, permissions, return_views, self_paced
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.classroom.permissions import LEARNER, Visitor
 from clusterlab.classroom.sheet_loader import load_sheet
@@ -51,20 +51,29 @@ def _ask(request: HttpRequest, code: str, status: int = 200, **more: Any) -> Htt
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def enter_name(request: HttpRequest, code: str) -> HttpResponse:
-    """Ask for a name and add the learner to the class. Redirect a learner who has already joined."""
+    """Ask for a name and add the learner to the class. Redirect a learner who has already joined.
+
+    The parameters `returning` and `waiting` lead to the pages for a learner who joined in another browser.
+    """
     room = _find_class(request, code)
     if not isinstance(room, Classroom):
         return room
+    wanted = sanitize_name(request.POST.get("name", ""))[: limits.NAME_LETTERS_MAX]
+    seat = sanitize_name(request.POST.get("seat", ""))[: limits.SEAT_LETTERS_MAX]
+    if "waiting" in request.GET:
+        return return_views.show_status(request, room)
+    if "returning" in request.GET and request.method == "POST":
+        return return_views.send_request(request, room, wanted, seat)
+    if "returning" in request.GET:
+        return return_views.show_form(request, room)
     person = identity.get_person(request)
     known = Member.objects.filter(room=room, person=person).first() if person else None
     if known is not None and not known.removed:
         return redirect("class", room.id)
     if room.locked or known is not None:
-        return _name(request, room, 403, is_locked=True)
+        return _name(request, room, 403, is_locked=True, is_removed=known is not None)
     if request.method != "POST":
         return _name(request, room)
-    wanted = sanitize_name(request.POST.get("name", ""))[: limits.NAME_LETTERS_MAX]
-    seat = sanitize_name(request.POST.get("seat", ""))[: limits.SEAT_LETTERS_MAX]
     if not wanted:
         return _name(request, room, 400, is_missing=True)
     if room.members.count() >= limits.MEMBERS_MAX:
@@ -122,8 +131,21 @@ def _in(request: HttpRequest, id: str, act: str) -> tuple[Classroom, Member]:
 @require_safe
 def show_class(request: HttpRequest, id: str) -> HttpResponse:
     """Show the class to a learner."""
-    room, member = _in(request, id, "class")
+    try:
+        room, member = _in(request, id, "class")
+    except Http404:
+        return _offer_return(request, id)
     return pages.render_screen(request, room, LEARNER, member)
+
+
+def _offer_return(request: HttpRequest, id: str) -> HttpResponse:
+    """Redirect a browser whose learner has moved to another one. Anyone else gets a 404."""
+    person = identity.get_person(request)
+    rooms = Classroom.objects.filter(id=id, ended_at=None, returns__previous=person)
+    room = rooms.first() if person else None
+    if room is None:
+        raise Http404
+    return redirect(return_views.form_url(room))
 
 
 @require_POST

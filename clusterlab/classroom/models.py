@@ -131,6 +131,14 @@ class Member(models.Model):
     """The learner's individual lab, unless they're working on the class's lesson."""
     copy = models.IntegerField(default=0, db_default=0)
     """Which of the class's copies that lab is."""
+    commands = models.IntegerField(default=0, db_default=0)
+    """How many commands the learner ran in their copies, with the terminal, the editor or a button."""
+    visit_ends = models.FloatField(null=True)
+    """The Unix time at which the instructor's visit ends, unless their tab renews it (visits.py)."""
+    visit_page = models.CharField(max_length=16, default="", db_default="", blank=True)
+    """The ID of the page that the instructor opened last for that visit."""
+    work: Any = models.JSONField(null=True)
+    """What the learner had done when the class ended (student_work.py)."""
 
     class Meta:
         """Each person and each name once; who was removed gives the name free."""
@@ -144,6 +152,35 @@ class Member(models.Model):
 
     def __str__(self) -> str:
         return f"{self.name} in {self.room_id}"
+
+
+class ReturnRequest(models.Model):
+    """A browser's request to continue as a learner who joined in another browser (returns.py)."""
+
+    WAITING, APPROVED, DECLINED = "waiting", "approved", "declined"
+
+    room = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="returns")
+    person = models.ForeignKey(Person, on_delete=models.CASCADE, related_name="+")
+    name = models.CharField(max_length=40)
+    """The name as the learner remembers it."""
+    seat = models.CharField(max_length=10, default="", blank=True)
+    match = models.ForeignKey(Member, on_delete=models.SET_NULL, null=True, related_name="+")
+    """The member whom the name and seat fit best. After approval, the member that the browser became."""
+    previous = models.ForeignKey(Person, on_delete=models.SET_NULL, null=True, related_name="+")
+    """After approval, the browser that the learner used before."""
+    number = models.IntegerField()
+    """Shown to both the learner and the instructor."""
+    status = models.CharField(max_length=10, default=WAITING)
+    expires_at = models.FloatField()
+    """A Unix time."""
+
+    class Meta:
+        """The oldest comes first."""
+
+        ordering = ("id",)
+
+    def __str__(self) -> str:
+        return f"{self.name} to {self.room_id}"
 
 
 class Question(models.Model):

@@ -1,15 +1,18 @@
-"""Class results: attendance, lesson progress, questions and answers."""
+"""Class results: attendance, answers, lesson progress and scores.
 
-import csv
-import io
+A learner gets a point for each question whose last vote they got right, and for each task that they solved
+themselves. A task that the instructor's fault disrupted doesn't count against them.
+"""
+
 from typing import Any
 
 from django.utils import timezone
 from django.utils.translation import gettext
 
-from clusterlab.classroom import pages, polls
+from clusterlab.classroom import pages, polls, results_csv, student_work
 from clusterlab.classroom.models import Classroom, Member, Question, Vote
 from clusterlab.classroom.sheet_loader import load_sheet
+from clusterlab.classroom.student_work import DISRUPTED, HELPED, SOLUTION, SOLVED, Work
 from clusterlab.lessons.actions import UNSURE
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.registry import all_lessons
@@ -17,49 +20,53 @@ from clusterlab.lessons.structure import Step
 from clusterlab.lessons.texts import Text, to_plain_text
 
 Fields = dict[str, Any]
-FORMULA = ("=", "+", "-", "@", "\t", "\r")
-"""What a spreadsheet takes for the beginning of a formula."""
+LATE_AFTER_MINUTES = 5
 
 
 def build_results(room: Classroom, language: str) -> Fields:
     """Return a class's results. `missed` is the index of the question that the most learners got wrong."""
-    questions = list(Question.objects.filter(room=room).exclude(stage=Question.EARLY))
-    told = [_question(each, language) for each in questions]
+    stored = Question.objects.filter(room=room).exclude(stage=Question.EARLY)
+    questions = [_question(each, language) for each in stored]
     shares = [
-        (each["votes"][-1]["share"], place) for place, each in enumerate(told) if each["votes"]
+        (each["votes"][-1]["share"], place) for place, each in enumerate(questions) if each["votes"]
     ]
+    lowest, missed = min(shares, default=(1, None))
     ended = room.ended_at or timezone.now()
     return {
         "minutes": round((ended - (room.started_at or room.begun_at)).total_seconds() / 60),
-        "members": _members(room, questions),
-        "questions": told,
-        "missed": min(shares)[1] if shares else None,
+        "questions": questions,
+        "missed": missed if lowest < 1 else None,
+        **_members(room, questions),
     }
 
 
+def render_csv(room: Classroom, language: str) -> str:
+    """Return a class's results as CSV."""
+    return results_csv.render_table(build_results(room, language))
+
+
 def _question(question: Question, language: str) -> Fields:
-    said = pages.localize(question.words, language)
-    answers = dict(said["answers"])
+    words = pages.localize(question.words, language)
+    answers = {letter: to_plain_text(text) for letter, text in words["answers"]}
     right = question.came or question.right
-    votes = []
-    for round in range(1, question.round + 1):
-        spread = polls.tally_votes(question, round)
-        if total := sum(spread.values()):
-            count = spread.get(right, 0)
-            votes.append({"right": count, "of": total, "share": count / total})
+    tallies = {round: polls.tally_votes(question, round) for round in range(1, question.round + 1)}
+    # Going back in a class opens a new round, in which nobody may have voted.
+    tallies = {round: tally for round, tally in tallies.items() if tally}
+    counts = [(tally.get(right, 0), sum(tally.values())) for tally in tallies.values() if right]
     return {
-        "text": " ".join(_filled(each, question) for each in said["text"]),
-        "key": [f"{letter}: {to_plain_text(text)}" for letter, text in answers.items()],
+        "id": question.pk,
+        "text": " ".join(_filled(each, question) for each in words["text"]),
+        "key": [f"{letter}: {text}" for letter, text in answers.items()],
         "letter": right,
-        "right": to_plain_text(answers[right]) if right in answers else "",
-        "votes": votes if right else [],
-        # Nothing was right or wrong: how many gave each answer is all that there is to say.
-        "spread": [] if right else _spread(question, answers),
+        "right": answers.get(right, ""),
+        "rounds": list(tallies),
+        "votes": [{"right": count, "of": of, "share": count / of} for count, of in counts],
+        "spreads": [] if right else [_spread(tally, answers) for tally in tallies.values()],
     }
 
 
 def _filled(text: Text, question: Question) -> str:
-    """Return a text with the names that stood in it when it was asked."""
+    """Return a text with the values that it had when the question was asked."""
     step, seen = question.key.partition("/")[0], question.room.values
     values = {f"{of}.{name}": value for of, read in seen.items() for name, value in read.items()}
     values |= seen.get(step, {})
@@ -68,112 +75,124 @@ def _filled(text: Text, question: Question) -> str:
     )
 
 
-def _spread(question: Question, answers: dict[str, Any]) -> list[Fields]:
-    spread = polls.tally_votes(question, question.round)
-    said = {letter: to_plain_text(text) for letter, text in answers.items()}
-    said |= {UNSURE: gettext("I don’t know")} if spread.get(UNSURE) else {}
-    total = sum(spread.values())
+def _spread(tally: dict[str, int], answers: dict[str, str]) -> list[Fields]:
+    """Return how many learners chose each answer to a question that has no right answer."""
+    listed = answers | ({UNSURE: gettext("I don’t know")} if UNSURE in tally else {})
     return [
-        {"text": text, "count": spread.get(letter, 0), "of": total} for letter, text in said.items()
+        {"letter": letter, "text": text, "count": tally.get(letter, 0), "of": sum(tally.values())}
+        for letter, text in listed.items()
     ]
 
 
-def _members(room: Classroom, questions: list[Question]) -> list[Fields]:
+def _members(room: Classroom, questions: list[Fields]) -> Fields:
     sheet = load_sheet(room)
     lesson = all_lessons().get(sheet.lesson)
     steps = lesson.structure.steps if lesson else []
     members = list(room.members.order_by("name"))
-    persons = [each.person_id for each in members]
-    runs = {
-        run.person_id: run for run in Run.objects.filter(lesson=sheet.lesson, person__in=persons)
+    found = Run.objects.filter(lesson=sheet.lesson, person__in=[each.person_id for each in members])
+    runs = {run.person_id: run for run in found}
+    work = student_work.load_work(room, sheet.lesson, members)
+    votes: dict[tuple[int, int], dict[int, str]] = {}
+    for vote in Vote.objects.filter(question__room=room).order_by("round"):
+        votes.setdefault((vote.member_id, vote.question_id), {})[vote.round] = vote.choice
+
+    graded = sum(bool(each["votes"]) for each in questions)
+    tasks = {number for each in members if not each.removed for number in work[each.pk].tasks}
+    rows = []
+    for member in members:
+        own = work[member.pk]
+        row = {
+            **_attendance(room, member),
+            **_position(runs.get(member.person_id), steps, own),
+            **_answers(questions, [votes.get((member.pk, each["id"]), {}) for each in questions]),
+            **_tasks(own, tasks),
+            "work": own,
+            "commands": member.commands if member.copy or member.commands else None,
+        }
+        row["score"] = row["correct"] + row["tasks_solved"]
+        row["possible"] = graded + row["tasks_given"]
+        rows.append(row)
+    return {
+        "members": rows,
+        "has_scores": bool(graded or tasks),
+        "has_tasks": bool(tasks),
+        "has_copies": any(each["commands"] is not None for each in rows),
+        "has_lesson_work": any(each["step"] for each in rows),
+        "has_repeats": any(len(each["rounds"]) > 1 for each in questions),
+        "has_interventions": any(each.faults or each.instructor_commands for each in work.values()),
     }
-    votes: dict[tuple[int, int], str] = {}
-    for vote in Vote.objects.filter(question__in=questions).order_by("round"):
-        votes[vote.member_id, vote.question_id] = vote.choice
-    return [
-        _member(each, runs.get(each.person_id), steps)
-        | {"answers": [votes.get((each.pk, question.pk), "") for question in questions]}
-        for each in members
+
+
+def _attendance(room: Classroom, member: Member) -> Fields:
+    late = int((member.joined_at - (room.started_at or member.joined_at)).total_seconds() // 60)
+    return {
+        "name": member.name,
+        "seat": member.seat,
+        "removed": member.removed,
+        "joined": member.joined_at,
+        "left": member.seen_at,
+        "late": late if late >= LATE_AFTER_MINUTES else 0,
+        "minutes": round(member.present_s / 60),
+    }
+
+
+def _position(run: Run | None, steps: list[Step], work: Work) -> Fields:
+    """Return where a learner is in the lesson now, which includes what they did after the class."""
+    if run is None or not steps:
+        return {"step": 0, "of": len(steps), "solved": False, "tasks": ""}
+    number = student_work.step_number(run, steps)
+    step = steps[number - 1]
+    is_solved = run.step != step.id or _is_past_task(run, step)
+    solved = [
+        place
+        for place, each in enumerate(steps, 1)
+        if student_work.has_reached_goal(run, each) and work.tasks.get(place) != HELPED
     ]
+    return {
+        "step": number,
+        "of": len(steps),
+        "solved": is_solved and work.tasks.get(number) != HELPED,
+        "tasks": _listed(solved),
+    }
 
 
-def _is_solved(run: Run, step: Step) -> bool:
-    """Tell whether somebody has done what a step asks them to do."""
+def _is_past_task(run: Run, step: Step) -> bool:
     phases = step.phases()
     tasks = [place for place, phase in enumerate(phases) if phase in ("do", "run")]
     return bool(tasks) and run.phase in phases and phases.index(run.phase) > tasks[-1]
 
 
-def _member(member: Member, run: Run | None, steps: list[Step]) -> Fields:
-    step, is_solved, solved = 0, False, []
-    if run is not None:
-        # The lab noted when each goal was reached: a class takes everybody on, whether they had or not.
-        goals = [each.do is not None and bool(each.do.goal) for each in steps]
-        solved = [
-            place
-            for place, (each, has_goal) in enumerate(zip(steps, goals, strict=True), 1)
-            if has_goal and each.id in run.marks
-        ]
-        ids = [each.id for each in steps]
-        step = ids.index(run.step) + 1 if run.step in ids else len(ids)
-        is_solved = run.step not in ids or _is_solved(run, steps[step - 1])
+def _answers(questions: list[Fields], choices: list[dict[int, str]]) -> Fields:
+    """Return a learner's votes. `choices` holds their choice by round, for each question."""
+    last = [next(reversed(each.values()), "") for each in choices]
+    votes = [
+        {
+            "rounds": [chosen.get(round, "") for round in question["rounds"]],
+            "is_graded": bool(question["votes"] and answer),
+            "is_correct": bool(question["votes"]) and answer == question["letter"],
+        }
+        for question, chosen, answer in zip(questions, choices, last, strict=True)
+    ]
     return {
-        "name": member.name,
-        "seat": member.seat,
-        "joined": member.joined_at,
-        "left": member.seen_at,
-        "minutes": round(member.present_s / 60),
-        "step": step,
-        "of": len(steps),
-        "solved": is_solved,
-        "tasks": ", ".join(map(str, solved)),
-        "done": run is not None and run.done_at is not None,
+        "answers": last,
+        "votes": votes,
+        "answered": sum(map(bool, last)),
+        "correct": sum(each["is_correct"] for each in votes),
     }
 
 
-def render_csv(room: Classroom, language: str) -> str:
-    """Render the results as CSV, escaping user input so that spreadsheets treat it as text."""
-    found, out = build_results(room, language), io.StringIO()
-    # Excel takes a file for UTF-8 only if it begins so.
-    out.write("\ufeff")
-    writer = csv.writer(out)
-    heads = [
-        gettext("name"),
-        gettext("seat"),
-        gettext("joined at") + " (UTC)",
-        gettext("last seen") + " (UTC)",
-        gettext("minutes"),
-        gettext("step"),
-        gettext("total steps"),
-        gettext("current task"),
-    ]
-    writer.writerow(
-        [
-            escape_formula(each)
-            for each in [
-                *heads,
-                *map(_head, found["questions"]),
-                gettext("steps solved"),
-            ]
-        ]
-    )
-    for each in found["members"]:
-        times = [f"{timezone.localtime(each[name]):%Y-%m-%d %H:%M}" for name in ("joined", "left")]
-        solved = gettext("solved") if each["solved"] else gettext("open")
-        place = [each["step"], each["of"], solved if each["step"] else ""]
-        cells = [each["name"], each["seat"], *times, each["minutes"], *place]
-        writer.writerow(
-            [escape_formula(str(cell)) for cell in [*cells, *each["answers"], each["tasks"]]]
-        )
-    return out.getvalue()
+def _tasks(work: Work, class_tasks: set[int]) -> Fields:
+    """Return a learner's tasks by outcome. `class_tasks` holds the tasks that anyone in the class got to."""
+
+    def ended(outcome: str) -> list[int]:
+        return sorted(number for number, each in work.tasks.items() if each == outcome)
+
+    return {
+        "tasks_solved": len(ended(SOLVED)),
+        "tasks_given": len((class_tasks | work.tasks.keys()) - set(ended(DISRUPTED))),
+        **{outcome: _listed(ended(outcome)) for outcome in (SOLUTION, HELPED, DISRUPTED)},
+    }
 
 
-def _head(question: Fields) -> str:
-    """Return a question with what its letters stand for, and which was right."""
-    right = [f"{gettext('Right:')} {question['letter']}"] if question["letter"] else []
-    return f"{question['text']} ({' · '.join([*question['key'], *right])})"
-
-
-def escape_formula(cell: str) -> str:
-    """Escape a cell that a spreadsheet would otherwise evaluate as a formula."""
-    return f"'{cell}" if cell.startswith(FORMULA) else cell
+def _listed(numbers: list[int]) -> str:
+    return ", ".join(map(str, numbers))

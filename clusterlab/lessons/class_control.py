@@ -8,13 +8,28 @@ import msgspec
 from django.db.models import Q, QuerySet
 
 from clusterlab.labs.models import OwnedLab, Person
-from clusterlab.lessons import progress, run_labs
+from clusterlab.lessons import learner_work, progress, run_labs
 from clusterlab.lessons.loader import INCIDENT_PREFIX
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.registry import Lesson
+from clusterlab.lessons.registry import Lesson, all_lessons
+from clusterlab.lessons.scenes import LATE, RETRY
 from clusterlab.lessons.structure import FIRST, NEW
 from clusterlab.runtime import forks
-from clusterlab.runtime.models import Lab, Link
+from clusterlab.runtime.actors import CLASS_ACTOR
+from clusterlab.runtime.models import JournalEntry, Lab, Link
+
+MERGED_FIELDS = (
+    "answers",
+    "values",
+    "outcomes",
+    "ways",
+    "missed",
+    "hints",
+    "files",
+    "marks",
+    "pins",
+)
+"""The dictionaries in which a run records progress."""
 
 
 class ClassPosition(msgspec.Struct):
@@ -66,6 +81,46 @@ def take_over(person: int, link: Link | None) -> None:
 def end_takeover(persons: Iterable[int]) -> None:
     """Release learners whose labs an instructor has taken over."""
     Run.objects.filter(person__in=persons, taken=True).update(taken=False)
+
+
+def has_failed(run: Run) -> bool:
+    """Return whether a learner has to try their step again, because its goal is out of reach."""
+    return (run.phase == "do" and RETRY in run.read) or run.stop == LATE
+
+
+def disrupted_runs(runs: Iterable[Run]) -> set[int]:
+    """Return the IDs of the runs that have failed in a lab into which the instructor injected a fault."""
+    failed = {run.link.lab_id: run.pk for run in runs if has_failed(run) and run.link is not None}
+    faults = JournalEntry.objects.filter(lab__in=failed, actor=CLASS_ACTOR)
+    return {failed[lab] for lab in faults.values_list("lab", flat=True)}
+
+
+def transfer_run(run: Run, person: Person) -> None:
+    """Give a run to another person. If they have started the lesson too, merge the two runs.
+
+    The merged run continues from the position that is further along. Someone who has finished the lesson
+    continues with the class, and has still finished it.
+    """
+    own = Run.objects.select_for_update().filter(person=person, lesson=run.lesson).first()
+    if own is not None:
+        own.until, own.frozen = run.until, run.frozen
+        run, other = (own, run) if _progress(own) > _progress(run) >= 0 else (run, own)
+        for name in MERGED_FIELDS:
+            setattr(run, name, getattr(other, name) | getattr(run, name))
+        run.solved = list(dict.fromkeys([*other.solved, *run.solved]))
+        for line in other.commands:
+            learner_work.record_command(run, line)
+        run.done_at = run.done_at or other.done_at
+        other.delete()
+    run.person = person
+    run.save()
+
+
+def _progress(run: Run) -> int:
+    """Return the index of a run's position in its lesson, or -1 if it's finished or the position is unknown."""
+    lesson, place = all_lessons().get(run.lesson), f"{run.step}/{run.phase}"
+    positions = progress.lesson_positions(lesson) if lesson else []
+    return positions.index(place) if place in positions else -1
 
 
 def join_lesson(person: Person, lesson: Lesson, moment: ClassPosition, until: str) -> Run:

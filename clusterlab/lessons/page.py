@@ -8,8 +8,10 @@ from typing import Any
 
 import msgspec
 from django.urls import reverse
+from django.utils.translation import gettext
 
 from clusterlab.lessons import (
+    class_control,
     home,
     missed_questions,
     progress,
@@ -196,6 +198,7 @@ def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
         "wrong": bool(run.answers.get(current_position(run), {}).get("wrong"))
         and run.phase == "see",
         "retry": RETRY in run.read and run.phase == "do",
+        "fault": _fault_notice(run),
         "recall": _recall(run, lesson, language),
         "verdicts": verdicts.current_verdicts(run, lesson, language),
         "debrief": verdicts.scorecard(run, lesson, language) if run.phase == "debrief" else [],
@@ -206,6 +209,14 @@ def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
         "waits": run.waits and progress.has_to_wait(run, lesson),
         "until": run.until,
     }
+
+
+def _fault_notice(run: Run) -> str:
+    if not class_control.disrupted_runs([run]):
+        return ""
+    return gettext(
+        "Your instructor injected a fault into your lab, so this attempt doesn’t count against you."
+    )
 
 
 def _recall(run: Run, lesson: Lesson, language: str) -> dict[str, Any] | None:

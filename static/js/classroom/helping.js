@@ -3,18 +3,27 @@
 
 import { h, render } from "preact";
 import { paragraphs } from "../lesson/parts.js";
+import { identity } from "../net/requests.js";
 import { t } from "../words.js";
 import { keepDrawn } from "./drawing.js";
 import { lookIn } from "./lookin.js";
 import { Room } from "./room.js";
 import { said, whyNot } from "./shown.js";
 
+/** The server ends the visit soon after the heartbeats stop (classroom/visits.py). */
+const HEARTBEAT_MS = 2_000;
+
 const place = document.getElementById("class-bar");
-const { ws, room: id, member, name } = place.dataset;
+const { ws, room: id, member, name, page } = place.dataset;
 const token = document.querySelector("[name=csrfmiddlewaretoken]").value;
 const changed = keepDrawn(draw);
 const room = new Room({ ws }, changed);
 let isLeaving = false;
+
+// A heartbeat that is lost must not be sent again later, so these bypass `room.act`.
+const report = (more) => room.push({ do: "visiting", id: identity(), member: Number(member), ...more });
+setInterval(report, HEARTBEAT_MS);
+addEventListener("pagehide", () => report({ closed: page }));
 
 function draw() {
   const row = room.rows.get(Number(member));
@@ -36,12 +45,13 @@ function draw() {
 const notice = (look, text) => h("p", { class: `notice ${look}`, role: "status" }, text);
 
 /** What the learner reads: their task, and what went wrong with it. */
-function onTheirScreen({ screen, near, need }) {
+function onTheirScreen({ screen, near, need, disrupted }) {
   const words = (text, values, step) => paragraphs({ run: { told: { values, step } } }, text ?? []);
   const wrong = near ? words(said(near.text), near.values, near.step) : need === "failed" && t("You can’t reach the goal from here. Try the step again.");
   const task = said(screen.text) ?? said(room.state.task);
   return [
     task?.length > 0 && h("div", { class: "notice theirs" }, h("b", null, t("On their screen:")), words(task, screen.values, screen.step)),
+    disrupted && notice("is-held", t("Their step failed after your fault.")),
     wrong && h("div", { class: "notice theirs is-held" }, wrong),
   ];
 }

@@ -12,3 +12,14 @@ document.getElementById("another-name")?.addEventListener("click", async ({ curr
   const name = page.getElementById("name")?.value;
   if (name) currentTarget.form.elements.name.value = name;
 });
+
+const POLL_MS = 2_000;
+const STILL_WAITING = 202;
+
+/** Reload the waiting page as soon as the request has an answer. Network and server errors aren't answers. */
+async function waitForApproval() {
+  const response = await fetch(location.href, { method: "HEAD", redirect: "manual" }).catch(() => null);
+  if (response && response.status !== STILL_WAITING && response.status < 500) location.reload();
+  else setTimeout(waitForApproval, POLL_MS);
+}
+if (document.getElementById("request-number")) setTimeout(waitForApproval, POLL_MS);

@@ -1,15 +1,17 @@
 // The class above a lesson or a lab: who is led sees there what the instructor does, and the way back.
 
 import { h, render } from "preact";
+import { written } from "../lesson/texts.js";
 import { storage } from "../storage.js";
 import { t } from "../words.js";
 import { keepDrawn } from "./drawing.js";
 import { hand, notices } from "./notices.js";
 import { Room } from "./room.js";
-import { LED, spread } from "./shown.js";
+import { LED, said, spread } from "./shown.js";
 
 /** So long it can be read why the page changes. */
 const READ_S = 5;
+const NEW_COPY_READ_S = 2;
 
 const place = document.getElementById("class-bar");
 const changed = keepDrawn(draw);
@@ -24,6 +26,10 @@ let leavesAt = null;
 const isElsewhere = location.pathname !== place.dataset.lesson;
 const LEFT_AT = `clusterlab.left-at ${place.dataset.url}`;
 let hasGoneOn = false;
+const isCopy = place.classList.contains("in-copy");
+let isTaskExpanded = false;
+
+if (isCopy) document.addEventListener("command-sent", () => room.act("ran"));
 
 function draw() {
   const { state, you } = room;
@@ -35,16 +41,38 @@ function draw() {
   }
   if (!state || !you) return;
   follow(state);
+  const text = taskText(state);
+  place.classList.toggle("has-task", Boolean(text));
   render([
     h("b", { class: "who" }, you.name),
+    text && task(state, text),
     h("span", { class: "told" }, notices(room), calls(state, you)),
     hand(room),
-    h("a", { class: "small to-class", href: place.dataset.url }, t("Back to class")),
+    // The class page would send a student in their copy straight back.
+    !(isCopy && state.mode === "own") && h("a", { class: "small to-class", href: place.dataset.url }, t("Back to class")),
   ], place);
+}
+
+const hasNewCopy = (state) => state.mode === "own" && state.copies > Number(place.dataset.copies);
+
+/** A lesson shows its steps' tasks itself, so its bar only adds what the cue says. */
+function taskText(state) {
+  const text = said(state.task);
+  if (!text?.length || hasNewCopy(state)) return null;
+  return isCopy || (!isElsewhere && JSON.stringify(state.task) === JSON.stringify(state.cue.show)) ? text : null;
+}
+
+/** A phone shows the first three lines, and the rest on a tap. */
+function task(state, text) {
+  return h("p", { class: `task ${isTaskExpanded ? "expanded" : ""}`, role: "status", onclick: () => {
+    isTaskExpanded = !isTaskExpanded;
+    changed();
+  } }, h("b", { class: "label" }, t("Your task")), text.map((paragraph) => [" ", written(paragraph, state.values, state.cue.step, {})]));
 }
 
 /** Say what the class does now, if it is something else than what is done here. */
 function calls(state, you) {
+  if (hasNewCopy(state)) return h("p", { class: "notice is-seen", role: "status" }, t("Your instructor shared a new copy of the lab. Taking you there…"));
   if (leavesAt !== null) return h("p", { class: "notice is-seen", role: "status" }, t("The class is regrouping. Taking you there…"));
   if (state.question?.stage === "asking" && !you.choice) {
     return h("p", { class: "notice is-hint", role: "status" }, h("span", null, t("There’s a question for the class")), h("a", { class: "small", href: place.dataset.url }, t("Answer")));
@@ -61,9 +89,13 @@ function follow(state) {
   if (before && before.until !== state.until) wentOn();
   const until = String(state.until);
   if (!isElsewhere || storage.getItem(LEFT_AT) === null) storage.setItem(LEFT_AT, until);
-  hasGoneOn = state.mode === "own" && storage.getItem(LEFT_AT) !== until;
+  hasGoneOn = state.mode === "own" && !isCopy && storage.getItem(LEFT_AT) !== until;
   if ((before ? before.mode === "own" : wasLed) && state.mode === "together") leavesAt = room.now() + READ_S + (Math.random() * spread(state.people)) / 1000;
-  if (state.mode === "own") leavesAt = null;
+  // The class page spreads out the requests for copies.
+  if (state.mode === "own") leavesAt = hasNewCopy(state) ? (leavesAt ?? room.now() + NEW_COPY_READ_S) : null;
   before = state;
-  if (leavesAt !== null && room.now() >= leavesAt) location.assign(place.dataset.url);
+  if (leavesAt === null || room.now() < leavesAt) return;
+  // Give the navigation time to finish, because trying again restarts it.
+  leavesAt = room.now() + READ_S;
+  location.assign(place.dataset.url);
 }

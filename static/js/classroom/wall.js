@@ -5,6 +5,7 @@ import { pressed, written } from "../lesson/texts.js";
 import { lasting, many, number, span, t } from "../words.js";
 import { lookIn } from "./lookin.js";
 import { palm } from "./notices.js";
+import { returnRequests } from "./returns.js";
 import { answersOf, byNeed, signOf, steady } from "./shown.js";
 
 /** Up to here each learner has a tile; above, a square in the shape of the class. */
@@ -12,7 +13,9 @@ const TILES_MAX = 40;
 const NEEDY_MAX = 9;
 
 /** Draw the wall as the class is at present. */
-export function wall(page) {
+export const wall = (page) => [returnRequests(page), students(page)];
+
+function students(page) {
   const rows = inOrder(page);
   const { question: asked } = page.room.state;
   if (!rows.length) return h("p", { class: "aside" }, t("No one has joined yet. Share the code above."));
@@ -44,11 +47,18 @@ function needs(page, rows) {
     needy.length ? h("div", { class: "needs" }, shown.map((row) => tile(page, row)))
       : h("p", { class: "aside" }, t("No raised hands, and no one is stuck.")),
     needy.length > NEEDY_MAX && h("button", { type: "button", class: "quiet", onclick: () => page.turn("isAllShown") }, page.isAllShown ? t("Show fewer") : t("Show all {n}", { n: number(needy.length) })),
+    disruptedNote(rows),
     hasShape
       ? [title(t("Everyone"), rows.length, t("one square per student; amber means stuck")), shape(rows), h("details", { class: "by-name" }, h("summary", null, t("List by name")), chips(page, rest))]
       : [title(t("Everyone else"), rest.length), chips(page, rest)],
     h("p", { class: "aside" }, state.mode === "together" ? t("Together: the blue button moves everyone forward.") : t("Self-paced: students move forward on their own."), rows.some(hasSeat) && [" ", t("Numbers indicate seats.")]),
   ];
+}
+
+/** A step that failed after the instructor's own fault isn't a call for help. */
+function disruptedNote(rows) {
+  const n = rows.filter((row) => row.disrupted).length;
+  return n > 0 && h("p", { class: "aside" }, many("{n} student has to retry a step after your fault.", "{n} students have to retry a step after your fault.", n));
 }
 
 /** Raised hands come first, whatever else the wall shows. */
@@ -65,7 +75,7 @@ function asking(page, rows) {
   const [open, done] = [rows.filter((row) => !row.answered), rows.filter((row) => row.answered)];
   return [
     title(t("Not answered yet"), open.length),
-    h("div", { class: "needs" }, open.filter((row) => !isUp(row)).slice(0, TILES_MAX).map((row) => tile(page, row, row.need ? "" : t("reading")))),
+    h("div", { class: "needs" }, open.filter((row) => !isUp(row)).slice(0, TILES_MAX).map((row) => tile(page, row, row.need ? "" : row.here ? t("reading") : t("away")))),
     chips(page, open.filter(isUp)),
     title(t("Responded"), done.length, t("answers stay hidden until you close the question")),
     chips(page, done),
@@ -88,7 +98,7 @@ function whoSaidWhat(page, rows, asked) {
 function tile(page, row, otherwise = "") {
   const isOpen = page.opened === row.id;
   const now = page.room.now();
-  return h("div", { class: `who ${row.need} ${isOpen ? "opened" : ""}`, key: row.id },
+  return h("div", { class: `who ${row.need} ${row.here ? "" : "away"} ${isOpen ? "opened" : ""}`, key: row.id },
     h("button", { type: "button", class: "name", "aria-expanded": String(isOpen), onclick: () => page.open(row.id) },
       h("b", null, row.name), row.seat && h("span", null, t("seat {n}", { n: row.seat }))),
     row.need && h("em", null, row.need === "hand" ? palm() : null, needOf(row, now)),
@@ -99,7 +109,6 @@ function tile(page, row, otherwise = "") {
 function needOf(row, now) {
   const since = (at) => passed(now - at);
   if (row.need === "hand") return t("hand raised for {span}", { span: since(row.hand) });
-  if (row.need === "offline") return t("offline for {span}", { span: since(row.left) });
   if (row.need === "failed") return t("needs to retry");
   return t("{span} on step {n}", { span: since(row.since), n: row.step });
 }
@@ -136,9 +145,10 @@ function chips(page, rows) {
   return h("ul", { class: "chips" }, rows.map((row) => {
     // Whose hand is up has a tile above, which opens.
     const isOpen = page.opened === row.id && !isUp(row);
-    return h("li", { key: row.id, class: isOpen ? "opened" : "" },
+    return h("li", { key: row.id, class: `${row.here ? "" : "away"} ${isOpen ? "opened" : ""}` },
       h("button", { type: "button", "aria-expanded": String(isOpen), onclick: () => page.open(row.id) },
-        (page.isAsking ? row.answered : row.waits || row.done) && tick(), h("b", null, row.name), h("span", null, row.seat)),
+        (page.isAsking ? row.answered : row.waits || row.done) && tick(), h("b", null, row.name), !row.here && h("small", null, t("away")), h("span", null, row.seat)),
+      isOpen && !row.here && h("p", null, t("offline for {span}", { span: passed(page.room.now() - row.left) })),
       isOpen && acts(page, row));
   }));
 }

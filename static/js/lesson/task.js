@@ -53,5 +53,5 @@ const nearMiss = (key, content) => h("p", { class: "near", key, ref: reveal }, c
 /** The goal is out of reach: the step can begin anew. */
 function retry(page) {
   const said = near(page) || nearMiss("retry", t("You can’t reach the goal from here. Try the step again."));
-  return [said, mainButton(t("Try again"), () => page.act("reset"))];
+  return [page.run.told.fault ? nearMiss("fault", page.run.told.fault) : said, mainButton(t("Try again"), () => page.act("reset"))];
 }

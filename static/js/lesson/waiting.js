@@ -120,5 +120,5 @@ function past(page) {
 
 /** It took longer than the lesson thought: no learner has to wait for ever. */
 function late(page) {
-  return [paragraphs(page, page.run.phase.late), mainButton(t("Try again"), () => page.act("reset"))];
+  return [paragraphs(page, page.run.phase.late), page.run.told.fault && h("p", { class: "more" }, page.run.told.fault), mainButton(t("Try again"), () => page.act("reset"))];
 }

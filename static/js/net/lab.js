@@ -81,11 +81,14 @@ export class Lab {
 
   ask(question) {
     const [, answered] = this.requests.send(question);
+    if (question.line) announceCommand();
     if (question.ask === "line") answered.then(({ request }) => request && this.store.noteRequest(request), () => {});
     return answered;
   }
 
   order(command) {
+    // The terminal's orders come from a line that was already announced. These come from the editor.
+    if (command.do === "apply" || command.files?.["-"]) announceCommand();
     return this.requests.send(command)[1];
   }
 
@@ -95,6 +98,7 @@ export class Lab {
    */
   press(body, place, label = "") {
     const [id, answered] = this.requests.send(body);
+    announceCommand();
     this.store.noteAsked(id, place, label, body);
     answered.catch(() => {});
     return [id, answered];
@@ -116,3 +120,6 @@ export class Lab {
     this.store.changed();
   }
 }
+
+/** A class counts the commands that students run in their copies. */
+const announceCommand = () => globalThis.document?.dispatchEvent(new Event("command-sent"));

@@ -1,0 +1,166 @@
+"""What each learner did in their own labs during a class, and what the instructor did there.
+
+A lab's journal names the link that sent each command. The instructor takes control through a private link, and
+faults are sent on behalf of the class. When a class ends, the work is saved with each member, so that grades
+don't change when learners continue at home or their labs are deleted.
+"""
+
+from collections import defaultdict
+from typing import NamedTuple
+
+import msgspec
+from django.db.models import F, Q
+
+from clusterlab.classroom.models import Classroom, Member
+from clusterlab.labs.models import OwnedLab
+from clusterlab.lessons import run_labs
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.registry import all_lessons
+from clusterlab.lessons.structure import Step
+from clusterlab.lessons.text_validation import HINT_COUNT
+from clusterlab.runtime.actors import CLASS_ACTOR
+from clusterlab.runtime.models import JournalEntry, Link, Pin
+
+SOLVED, SOLUTION, HELPED, DISRUPTED, OPEN = "solved", "solution", "helped", "disrupted", "open"
+"""A task's outcomes: solved by the learner, by the lesson's solution or by the instructor, or unsolved with or
+without a fault from the instructor."""
+LEARNER, INSTRUCTOR, FAULT = "learner", "instructor", "fault"
+
+
+class Work(msgspec.Struct):
+    """One learner's work in a class."""
+
+    step: int = 0
+    """The lesson step that they reached, or 0 if they did nothing in the lesson."""
+    is_done: bool = False
+    tasks: dict[int, str] = {}
+    """The outcome of each task that they were given, by step number."""
+    instructor_commands: int = 0
+    faults: int = 0
+
+
+class Entry(NamedTuple):
+    """A command in a lab's journal."""
+
+    seq: int
+    at: int
+    sender: str
+    id: str
+
+
+class Journals:
+    """The journals and pins of some labs, loaded in bulk."""
+
+    def __init__(self, labs: set[str]) -> None:
+        senders = {
+            each.actor: INSTRUCTOR for each in Link.objects.filter(lab__in=labs, is_private=True)
+        }
+        senders[CLASS_ACTOR] = FAULT
+        # Loading the app's page or pressing Ctrl-C isn't work on the cluster.
+        rows = JournalEntry.objects.filter(lab__in=labs).exclude(
+            command__do__in=("visit", "cancel")
+        )
+        self.entries: dict[str, list[Entry]] = defaultdict(list)
+        for lab, seq, at, actor, id in rows.values_list("lab", "seq", "at", "actor", "command_id"):
+            self.entries[lab].append(Entry(seq, at, senders.get(actor, LEARNER), id))
+        pins = Pin.objects.filter(lab__in=labs).values_list("lab", "name", "seq")
+        self.pins: dict[tuple[str, str], int] = {(lab, name): seq for lab, name, seq in pins}
+
+    def count(self, labs: set[str], sender: str) -> int:
+        """Count a sender's commands. A line that became several commands counts once."""
+        sent = (each for lab in labs for each in self.entries[lab] if each.sender == sender)
+        return len({each.id.partition(".")[0] for each in sent})
+
+    def senders(self, run: Run, step: Step) -> set[str]:
+        """Return who sent commands between the start of a step and its goal."""
+        solved_pin = run_labs.solved_pin(step)
+        lab = run.pins.get(solved_pin) or run.pins.get(step.id, "")
+        first, last = self.pins.get((lab, step.id), 0), self.pins.get((lab, solved_pin))
+        return {
+            each.sender
+            for each in self.entries[lab]
+            if first < each.seq <= (each.seq if last is None else last)
+            and each.at <= run.marks.get(step.id, each.at)
+        }
+
+
+def load_work(room: Classroom, lesson_name: str, members: list[Member]) -> dict[int, Work]:
+    """Return each member's work, by member: as saved when the class ended, or else as it is now."""
+    saved = {
+        each.pk: msgspec.convert(each.work, Work, strict=False) for each in members if each.work
+    }
+    return saved | _collect(room, lesson_name, [each for each in members if not each.work])
+
+
+def save_work(room: Classroom, lesson_name: str) -> None:
+    """Save every member's work, because the class is ending."""
+    members = list(room.members.all())
+    work = _collect(room, lesson_name, members)
+    for each in members:
+        each.work = msgspec.to_builtins(work[each.pk], str_keys=True)
+    Member.objects.bulk_update(members, ["work"])
+
+
+def _collect(room: Classroom, lesson_name: str, members: list[Member]) -> dict[int, Work]:
+    lesson, persons = all_lessons().get(lesson_name), [each.person_id for each in members]
+    runs = {
+        run.person_id: run for run in Run.objects.filter(lesson=lesson_name, person__in=persons)
+    }
+    in_class = Q(opened_at__gte=F("person__classes__joined_at"))
+    if lesson is not None:
+        in_class |= Q(lesson=lesson_name)
+    owned = OwnedLab.objects.filter(in_class, person__in=persons, person__classes__room=room)
+    if room.ended_at is not None:
+        owned = owned.filter(opened_at__lte=room.ended_at)
+    labs: dict[int, set[str]] = defaultdict(set)
+    for person, lab in owned.values_list("person", "link__lab"):
+        labs[person].add(lab)
+    journals = Journals(set().union(*labs.values()))
+
+    found = {}
+    for member in members:
+        run, own = runs.get(member.person_id), labs[member.person_id]
+        work = _lesson_work(run, lesson.structure.steps, journals) if run and lesson else Work()
+        work.instructor_commands = journals.count(own, INSTRUCTOR)
+        work.faults = journals.count(own, FAULT)
+        found[member.pk] = work
+    return found
+
+
+def step_number(run: Run, steps: list[Step]) -> int:
+    """Return the number of a run's step. A finished run is at the last one."""
+    ids = [each.id for each in steps]
+    return ids.index(run.step) + 1 if run.step in ids else len(ids)
+
+
+def has_reached_goal(run: Run, step: Step) -> bool:
+    """Return whether a step's goal was reached in the learner's own lab.
+
+    The mark alone doesn't show that, because a fork of the shared lab inherits the marks of earlier steps.
+    """
+    return bool(step.do and step.do.goal) and step.id in run.marks and step.id in run.values
+
+
+def _lesson_work(run: Run, steps: list[Step], journals: Journals) -> Work:
+    tasks = {
+        number: _outcome(run, step, journals)
+        for number, step in enumerate(steps, 1)
+        if step.do and step.do.goal
+        if step.id in run.pins or has_reached_goal(run, step)
+    }
+    # The class puts learners at its own step, so their position alone says nothing about their work.
+    has_worked = (
+        any((run.values, run.hints, run.commands, not run.step))
+        or len(run.pins) > 1
+        or journals.count(set(run.pins.values()), LEARNER) > 0
+    )
+    return Work(step_number(run, steps) if has_worked else 0, not run.step, tasks)
+
+
+def _outcome(run: Run, step: Step, journals: Journals) -> str:
+    if not has_reached_goal(run, step):
+        return DISRUPTED if journals.count({run.pins[step.id]}, FAULT) else OPEN
+    senders = journals.senders(run, step)
+    if INSTRUCTOR in senders or senders == {FAULT}:
+        return HELPED
+    return SOLUTION if run.hints.get(f"{step.id}/do") == HINT_COUNT else SOLVED
