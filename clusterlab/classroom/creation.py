@@ -3,8 +3,7 @@
 from django.contrib.auth.models import AbstractBaseUser
 from django.db import transaction
 
-from clusterlab.classroom import actions, codes, headers, lab_control, limits, retention, sheets
-from clusterlab.classroom.commands import Command
+from clusterlab.classroom import codes, cue_actions, headers, lab_control, limits, retention, sheets
 from clusterlab.classroom.models import Classroom
 from simulation.kernel.reasons import Refused
 
@@ -36,6 +35,8 @@ def _open(room: Classroom, text: str, is_started: bool) -> Classroom:
         room.save()
         lab_control.create_shared_lab(room, sheet)
         if is_started:
-            actions.ACTIONS["next"](Command(room, sheet, {"n": room.number}))
+            cue_actions.start_class(room, sheet)
+            # There was no waiting room, so the projector shows the join code first.
+            room.poster = not room.is_rehearsal
         room.save()
     return room

@@ -1,22 +1,18 @@
-"""Views for instructors: the class list, console, projector, notes and results."""
-
-from typing import Any
+"""Views for instructors: the console, projector, notes and results of a class."""
 
 from django.conf import settings
 from django.contrib.auth.decorators import login_required
 from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
-from django.utils.translation import get_language
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django.utils.translation import get_language, gettext
+from django.views.decorators.http import require_POST, require_safe
 
 from clusterlab.classroom import (
     actions,
     bundled_sheets,
-    creation,
-    demos,
     instructor_actions,
-    join_url,
+    limits,
     pages,
     permissions,
     results,
@@ -30,97 +26,9 @@ from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom
 from clusterlab.classroom.permissions import INSTRUCTOR, PROJECTOR, Visitor
 from clusterlab.classroom.sheet_loader import load_sheet
-from clusterlab.lessons import registry
+from clusterlab.classroom.teach_views import render_home
 from clusterlab.lessons.registry import all_lessons
 from simulation.kernel.reasons import Refused
-from simulation.scenarios import catalogue
-from simulation.scenarios.encodings import UnsupportedEncoding, decode_text
-from simulation.scenarios.script import ScriptError
-
-
-@login_required
-@require_http_methods(["GET", "HEAD", "POST"])
-def teach(request: HttpRequest) -> HttpResponse:
-    """List the instructor's classes, or open a new one."""
-    _extend_session(request)
-    if request.method != "POST":
-        return _teach(request)
-    names = Classroom.REAL if request.POST.get("names") == Classroom.REAL else Classroom.MADE_UP
-    try:
-        is_demo = _chosen(request).startswith("demo:")
-        room = creation.open_class(request.user, _sheet(request), names, is_started=is_demo)
-    except ScriptError as mistake:
-        return _teach(request, 400, problem=str(mistake))
-    except Refused as refused:
-        return _teach(request, 400, refused=refused.reason.key)
-    return redirect("class-console", room.id)
-
-
-def _extend_session(request: HttpRequest) -> None:
-    """Restart the session's two weeks. Otherwise, it would expire just as a weekly class begins."""
-    request.session.modified = True
-
-
-def _sheet(request: HttpRequest) -> str:
-    """Return the cue sheet that was chosen, or brought along."""
-    kind, _, name = _chosen(request).partition(":")
-    if kind == "sheet" and name in bundled_sheets.read_sources():
-        return bundled_sheets.read_sources()[name]
-    if kind == "lesson" and name in all_lessons():
-        return sheet_generator.generate_for_lesson(all_lessons()[name])
-    if kind in ("demo", "scenario") and name in catalogue.names():
-        return demos.demo_sheet(name)
-    file, text = request.FILES.get("cues"), request.POST.get("text", "")
-    if kind != "file" or (file is None and not text.strip()):
-        raise Refused("nothing-chosen")
-    if file is None:
-        return text
-    try:
-        brought = decode_text(file.read())
-    except UnsupportedEncoding as problem:
-        raise ScriptError(problem.line, str(problem)) from None
-    if not brought.strip():
-        raise ScriptError(1, "The file is empty.")
-    return brought
-
-
-def _chosen(request: HttpRequest) -> str:
-    """Return what a class is to be about; who has chosen a file means that one."""
-    if request.FILES.get("cues") is not None:
-        return "file"
-    return request.POST.get("what", "") or next(
-        (f"sheet:{name}" for name in bundled_sheets.read_sources()), ""
-    )
-
-
-def _teach(request: HttpRequest, status: int = 200, **more: Any) -> HttpResponse:
-    language = get_language()
-    rooms = Classroom.objects.filter(owner=request.user.pk)
-    context = {
-        "classes": [pages.summarize_class(room, language) for room in rooms],
-        "sheets": [
-            {**each, "title": pages.localize(each["title"], language)}
-            for each in bundled_sheets.list_sheets()
-        ],
-        "lessons": [
-            {"name": name, "number": lesson.number, "title": lesson.words[language].title}
-            for name, lesson in registry.course_lessons().items()
-            if lesson.number
-        ],
-        "school": [
-            {"name": name, "title": lesson.words[language].title, "only": lesson.only_in}
-            for name, lesson in registry.school_lessons().items()
-        ],
-        "mistakes": registry.school_problems(),
-        "scenarios": catalogue.names(),
-        "address": join_url.site_url(request),
-        "how": join_url.lan_setup_hint(),
-        "has_one_writer": settings.DATABASES["default"]["ENGINE"].endswith("sqlite3"),
-        "chosen": _chosen(request),
-        "names": request.POST.get("names", Classroom.MADE_UP),
-        **more,
-    }
-    return pages.disable_caching(render(request, "classroom/teach.html", context, status=status))
 
 
 @login_required
@@ -129,10 +37,21 @@ def show_bundled_notes(request: HttpRequest, name: str) -> HttpResponse:
     """Show the notes of a bundled cue sheet, to read before opening the class."""
     if name not in bundled_sheets.read_sources():
         raise Http404
-    return _notes(request, sheets.parse_sheet(bundled_sheets.read_sources()[name]))
+    return render_notes(request, sheets.parse_sheet(bundled_sheets.read_sources()[name]))
 
 
-def _notes(request: HttpRequest, sheet: Sheet) -> HttpResponse:
+@login_required
+@require_safe
+def show_lesson_notes(request: HttpRequest, name: str) -> HttpResponse:
+    """Show the notes for teaching a lesson as a class."""
+    if name not in all_lessons():
+        raise Http404
+    text = sheet_generator.generate_for_lesson(all_lessons()[name])
+    return render_notes(request, sheets.parse_sheet(text))
+
+
+def render_notes(request: HttpRequest, sheet: Sheet) -> HttpResponse:
+    """Render a cue sheet's speaker notes."""
     context = sheet_notes.build_notes(sheet, get_language())
     return pages.disable_caching(render(request, "classroom/notes.html", context))
 
@@ -158,7 +77,7 @@ def find_class(request: HttpRequest, id: str, role: str, act: str) -> Classroom:
 def show_console(request: HttpRequest, id: str) -> HttpResponse:
     """Show the class to its instructor."""
     room = find_class(request, id, INSTRUCTOR, "console")
-    _extend_session(request)
+    pages.extend_session(request)
     if room.ended_at is not None:
         return redirect("class-results", id)
     return pages.render_screen(request, room, INSTRUCTOR)
@@ -167,7 +86,7 @@ def show_console(request: HttpRequest, id: str) -> HttpResponse:
 @require_safe
 def show_class_notes(request: HttpRequest, id: str) -> HttpResponse:
     """Show the notes of a class's cue sheet."""
-    return _notes(request, load_sheet(find_class(request, id, INSTRUCTOR, "notes")))
+    return render_notes(request, load_sheet(find_class(request, id, INSTRUCTOR, "notes")))
 
 
 @require_safe
@@ -191,8 +110,11 @@ def open_learner_lab(request: HttpRequest, id: str, member: int) -> HttpResponse
 
 @require_safe
 def show_results(request: HttpRequest, id: str) -> HttpResponse:
-    """Show a class's attendance, progress and answers."""
+    """Show a class's attendance, progress and answers. A rehearsal has none, and is deleted once it ends."""
     room = find_class(request, id, INSTRUCTOR, "results")
+    if room.is_rehearsal and room.ended_at is not None:
+        retention.delete_class(room)
+        return pages.redirect_to_library()
     context = {
         "room": pages.summarize_class(room, get_language()),
         "kept_days": settings.CLASSES_KEPT_DAYS,
@@ -210,6 +132,19 @@ def download_results(request: HttpRequest, id: str) -> HttpResponse:
     )
     response["Content-Disposition"] = f'attachment; filename="class-{room.begun_at:%Y-%m-%d}.csv"'
     return pages.disable_caching(response)
+
+
+@require_POST
+def rename_class(request: HttpRequest, id: str) -> HttpResponse:
+    """Rename a class. An empty name brings back the cue sheet's title."""
+    find_class(request, id, INSTRUCTOR, "rename")
+    title = " ".join(request.POST.get("title", "").replace("\0", "").split())
+    if len(title) > limits.TITLE_LETTERS_MAX:
+        problem = gettext("Enter a name of up to %(n)s characters.")
+        return render_home(request, 400, problem % {"n": limits.TITLE_LETTERS_MAX})
+    Classroom.objects.filter(id=id).update(title=title)
+    is_on_results = request.POST.get("back") == "results"
+    return redirect("class-results", id) if is_on_results else redirect("teach")
 
 
 @require_POST

@@ -16,9 +16,15 @@ from simulation.scenarios.encodings import UnsupportedEncoding, decode_text
 LIBRARY_FILES_MAX = 200
 """Files in an instructor's library. That's a cue sheet and five manifests for each week of two semesters."""
 
-LIBRARY_FILE_LETTERS_MAX = 100_000
-"""Characters in a library file. It's more than a cue sheet may have, so that a long one can be shortened in
-the editor."""
+LIBRARY_FILE_LETTERS_MAX = 600_000
+"""Characters in a library file. It's more than a cue sheet and its files may have, so that a long sheet can be
+shortened in the editor."""
+
+UPLOAD_FILES_MAX = 30
+"""Files in one upload."""
+
+UPLOAD_BYTES_MAX = 2_000_000
+"""Total size of the files in one upload. The longest library file fits, even in Korean."""
 
 FILE_NAME_LETTERS_MAX = 100
 """Length of a library file's name."""

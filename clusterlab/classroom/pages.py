@@ -3,12 +3,13 @@
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
+from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.html import json_script
 from django.utils.translation import get_language, gettext
 
-from clusterlab.classroom import join_url, state
-from clusterlab.classroom.models import Classroom, Member
+from clusterlab.classroom import flash, join_url, state
+from clusterlab.classroom.models import Classroom, LibraryFile, Member
 from clusterlab.classroom.permissions import INSTRUCTOR, LEARNER, PROJECTOR
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.classroom.snapshots import with_timestamp
@@ -64,6 +65,22 @@ def render_screen(
         "class_data": json_script(data, "class", encoder=UnicodeJSONEncoder),
     }
     return disable_caching(render(request, TEMPLATES[role], context))
+
+
+def redirect_to_library() -> HttpResponse:
+    """Redirect to the library on the instructor's home page."""
+    return redirect(reverse("teach") + "#library")
+
+
+def redirect_to_errors(request: HttpRequest, file: LibraryFile) -> HttpResponse:
+    """Redirect to the editor for a cue sheet that doesn't parse. The editor checks it on arrival."""
+    flash.add(request, gettext("Fix the errors in this cue sheet, then try again."), is_error=True)
+    return redirect(reverse("library-file", args=[file.id]) + "#check")
+
+
+def extend_session(request: HttpRequest) -> None:
+    """Restart the session's two weeks. Otherwise, it would expire just as a weekly class begins."""
+    request.session.modified = True
 
 
 def disable_caching(response: HttpResponse) -> HttpResponse:

@@ -8,14 +8,32 @@ from clusterlab.classroom import (
     learner_views,
     library_views,
     saved_demo_views,
+    teach_views,
 )
 
 urlpatterns = [
-    path("teach", instructor_views.teach, name="teach"),
+    path("teach", teach_views.teach, name="teach"),
+    path("teach/rehearse", teach_views.rehearse, name="teach-rehearse"),
     path("teach/notes/<str:name>", instructor_views.show_bundled_notes, name="teach-notes"),
+    path(
+        "teach/notes/lesson/<str:name>",
+        instructor_views.show_lesson_notes,
+        name="teach-lesson-notes",
+    ),
+    path("teach/library/new", library_views.create_file, name="library-new"),
+    path("teach/library/copy", library_views.copy_sheet, name="library-copy"),
+    path("teach/library/upload", library_views.upload_files, name="library-upload"),
     path("teach/library/manifests", library_views.list_manifests, name="library-manifests"),
-    path("teach/library/<str:id>", library_views.edit_file, name="library-file"),
-    path("teach/library/<str:id>/text", library_views.read_file, name="library-text"),
+    path("teach/library/<slug:id>", library_views.edit_file, name="library-file"),
+    path("teach/library/<slug:id>/text", library_views.read_file, name="library-text"),
+    path("teach/library/<slug:id>/check", library_views.check_file, name="library-check"),
+    path("teach/library/<slug:id>/notes", library_views.show_notes, name="library-notes"),
+    path("teach/library/<slug:id>/download", library_views.download_file, name="library-download"),
+    path("teach/library/<slug:id>/rename", library_views.rename_file, name="library-rename"),
+    path(
+        "teach/library/<slug:id>/duplicate", library_views.duplicate_file, name="library-duplicate"
+    ),
+    path("teach/library/<slug:id>/delete", library_views.delete_file, name="library-delete"),
     path("teach/enter", accounts.SignInView.as_view(), name="teach-enter"),
     path("teach/first", accounts.create_first_account, name="teach-first"),
     path("teach/leave", accounts.SignOutView.as_view(), name="teach-leave"),
@@ -38,5 +56,6 @@ urlpatterns = [
     path("class/<str:id>/results", instructor_views.show_results, name="class-results"),
     path("class/<str:id>/results.csv", instructor_views.download_results, name="class-csv"),
     path("class/<str:id>/save", saved_demo_views.save_demo, name="class-save"),
+    path("class/<str:id>/rename", instructor_views.rename_class, name="class-rename"),
     path("class/<str:id>/delete", instructor_views.delete_class, name="class-delete"),
 ]

@@ -23,8 +23,7 @@ def limit_body_size(application: Application) -> Application:
     """Wrap an application so that it never receives a body over the limit."""
 
     async def bounds(scope: dict[str, Any], receive: Receive, send: Send) -> None:
-        is_sheet = scope["path"] == "/teach"
-        limit = limits.CUE_SHEET_BODY_BYTES_MAX if is_sheet else limits.BODY_BYTES_MAX
+        limit = _limit_for(scope["path"])
         if _is_too_large(dict(scope["headers"]).get(b"content-length", b"0"), limit):
             await _refuse(send)
             return
@@ -39,6 +38,12 @@ def limit_body_size(application: Application) -> Application:
             await application(scope, _again(body, receive), send)
 
     return bounds
+
+
+def _limit_for(path: str) -> int:
+    if path.startswith("/teach/library/"):
+        return limits.LIBRARY_BODY_BYTES_MAX
+    return limits.CUE_SHEET_BODY_BYTES_MAX if path == "/teach" else limits.BODY_BYTES_MAX
 
 
 def _is_too_large(length: bytes, limit: int) -> bool:

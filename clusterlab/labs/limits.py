@@ -12,6 +12,9 @@ BODY_BYTES_MAX = 64 * 1024
 CUE_SHEET_BODY_BYTES_MAX = 256 * 1024
 """The size of a request to /teach, which can carry a cue sheet: 40,000 characters of up to four bytes each."""
 
+LIBRARY_BODY_BYTES_MAX = 2 * 1024 * 1024
+"""The size of a request to an instructor's library, which can carry several uploaded files."""
+
 REQUESTS_AT_ONCE = 16
 """Concurrent HTTP requests per process. More would only compete for the interpreter and for
 SQLite's single write lock."""

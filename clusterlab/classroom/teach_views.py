@@ -1,0 +1,136 @@
+"""The instructor's home page, and the forms on it that open a class or a rehearsal."""
+
+from typing import Any
+
+from django.conf import settings
+from django.contrib.auth.decorators import login_required
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.translation import get_language, gettext
+from django.views.decorators.http import require_http_methods, require_POST
+
+from clusterlab.classroom import (
+    bundled_sheets,
+    creation,
+    demos,
+    flash,
+    headers,
+    join_url,
+    library,
+    pages,
+    sheet_choices,
+    sheet_files,
+)
+from clusterlab.classroom.models import Classroom, LibraryFile
+from clusterlab.classroom.sheet_loader import load_sheet
+from clusterlab.labs import rate_limits
+from clusterlab.lessons import home, registry
+from clusterlab.lessons.registry import Lesson
+from simulation.kernel.reasons import Refused
+from simulation.scenarios import catalogue
+from simulation.scenarios.script import ScriptError
+
+CLASSES_PER_HOUR = 120
+"""Classes and rehearsals that an instructor can open in an hour from one address. That's a rehearsal every
+30 seconds while they write a cue sheet."""
+
+
+@login_required
+@require_http_methods(["GET", "HEAD", "POST"])
+def teach(request: HttpRequest) -> HttpResponse:
+    """Show the instructor's home page, or open a class."""
+    pages.extend_session(request)
+    return _open(request, is_rehearsal=False) if request.method == "POST" else render_home(request)
+
+
+@login_required
+@require_POST
+def rehearse(request: HttpRequest) -> HttpResponse:
+    """Open a rehearsal."""
+    return _open(request, is_rehearsal=True)
+
+
+def _open(request: HttpRequest, is_rehearsal: bool) -> HttpResponse:
+    if not rate_limits.try_consume(request, f"class-{request.user.pk}", CLASSES_PER_HOUR):
+        problem = gettext("You’ve opened too many classes in the past hour. Try again later.")
+        return render_home(request, rate_limits.TOO_MANY, problem)
+    choice = None
+    try:
+        choice = sheet_choices.read_choice(request)
+        text = choice.text
+        if choice.is_own:
+            text = sheet_files.attach(headers.normalize(text), library.read_manifests(request.user))
+        if is_rehearsal:
+            room = creation.open_rehearsal(request.user, text)
+        else:
+            is_real = request.POST.get("names") == Classroom.REAL
+            names = Classroom.REAL if is_real else Classroom.MADE_UP
+            room = creation.open_class(request.user, text, names, choice.kind == "demo")
+    except ScriptError as mistake:
+        if choice is not None and choice.file is not None:
+            return pages.redirect_to_errors(request, choice.file)
+        problem = gettext("There’s a problem with this cue sheet:")
+        return render_home(request, 400, f"{problem} {mistake}")
+    except Refused as refused:
+        return render_home(request, 400, _explain(refused))
+    if choice.file is not None and not load_sheet(room).title:
+        Classroom.objects.filter(id=room.id).update(title=choice.file.name)
+    return redirect("class-console", room.id)
+
+
+def _explain(refused: Refused) -> str:
+    if refused.reason.key != "too-many-classes":
+        return gettext("Choose what to teach.")
+    return gettext("You’ve reached the limit for saved classes. Delete one that you no longer need.")  # fmt: skip
+
+
+def render_home(request: HttpRequest, status: int = 200, problem: str = "") -> HttpResponse:
+    """Render the instructor's home page, with an error message if a form was refused."""
+    language = get_language()
+    rooms = list(Classroom.objects.filter(owner=request.user.pk, is_rehearsal=False))
+    classes = [pages.summarize_class(room, language) for room in rooms]
+    files = list(LibraryFile.objects.filter(owner=request.user.pk).defer("text"))
+    context = {
+        "problem": problem,
+        "flash": flash.take(request),
+        "open_classes": [each for each in classes if each["is_open"]],
+        "past_classes": [each for each in classes if not each["is_open"]],
+        "names": request.POST.get("names") or (rooms[0].names if rooms else Classroom.MADE_UP),
+        "starting_points": {
+            name: demos.title_of(name) for name in catalogue.names() if name != catalogue.DEFAULT
+        },
+        "sheets": [
+            {
+                **each,
+                "what": f"sheet:{each['name']}",
+                "title": pages.localize(each["title"], language) or each["name"],
+                "notes": reverse("teach-notes", args=[each["name"]]),
+            }
+            for each in bundled_sheets.list_sheets()
+        ],
+        "lessons": [
+            _lesson_row(each, language)
+            for each in registry.course_lessons().values()
+            if each.number
+        ],
+        "school": [_lesson_row(each, language) for each in registry.school_lessons().values()],
+        "mistakes": registry.school_problems(),
+        "own_sheets": [each for each in files if each.kind == LibraryFile.SHEET],
+        "manifests": [each for each in files if each.kind == LibraryFile.MANIFEST],
+        "upload_bytes": library.UPLOAD_BYTES_MAX,
+        "upload_files": library.UPLOAD_FILES_MAX,
+        "address": join_url.site_url(request),
+        "how": join_url.lan_setup_hint(),
+        "has_one_writer": settings.DATABASES["default"]["ENGINE"].endswith("sqlite3"),
+    }
+    return pages.disable_caching(render(request, "classroom/teach.html", context, status=status))
+
+
+def _lesson_row(lesson: Lesson, language: str) -> dict[str, Any]:
+    return {
+        **home.lesson_card(lesson, None, language),
+        "what": f"lesson:{lesson.name}",
+        "minutes": lesson.structure.minutes * 3,
+        "notes": reverse("teach-lesson-notes", args=[lesson.name]),
+    }

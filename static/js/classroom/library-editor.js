@@ -1,0 +1,66 @@
+// The text editor for library files: CodeMirror, or the page's textarea if CodeMirror can't be loaded.
+
+import { openSheet } from "../panels/sheet.js";
+import { element } from "./page-controls.js";
+
+/**
+ * Return an editor for a textarea's text.
+ * @param {HTMLTextAreaElement} textarea
+ * @param {{isYaml: boolean, onChange: () => void, onCheck: () => void}} options
+ */
+export async function openEditor(textarea, { isYaml, onChange, onCheck }) {
+  const place = element("div", { className: "editor" });
+  let sheet;
+  try {
+    sheet = await openSheet(place, "", onCheck, !isYaml);
+  } catch {
+    return plainEditor(textarea, onChange, onCheck);
+  }
+  sheet.write(textarea.value, isYaml);
+  textarea.hidden = true;
+  textarea.after(place);
+  const content = place.querySelector(".cm-content");
+  content.setAttribute("aria-labelledby", textarea.getAttribute("aria-labelledby"));
+  const changed = () => {
+    if (!isYaml) colorKeywords(content);
+    onChange();
+  };
+  // CodeMirror applies undo, paste and many keys without an input event.
+  new MutationObserver(changed).observe(content, { childList: true, characterData: true, subtree: true });
+  if (!isYaml) colorKeywords(content);
+  return { ...sheet, write: (text) => sheet.write(text, isYaml), jump: (line) => sheet.jump(line, 1) };
+}
+
+function plainEditor(textarea, onChange, onCheck) {
+  textarea.addEventListener("input", onChange);
+  textarea.addEventListener("keydown", (event) => event.key === "Enter" && (event.ctrlKey || event.metaKey) && onCheck());
+  return {
+    read: () => textarea.value,
+    write: (text) => (textarea.value = text),
+    mark() {},
+    jump(line) {
+      const lines = textarea.value.split("\n");
+      const start = lines.slice(0, line - 1).reduce((length, each) => length + each.length + 1, 0);
+      textarea.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
+      textarea.focus();
+    },
+  };
+}
+
+const TOKENS = { comment: /^\s*#.*/, cue: /^\s*cue\b.*/, keyword: /^[a-z][a-z.-]*(?=\s|$)/ };
+
+/** Color the start of each visible line of a cue sheet, in browsers that support custom highlights. */
+function colorKeywords(content) {
+  if (!CSS.highlights) return;
+  const ranges = { comment: [], cue: [], keyword: [] };
+  for (const line of content.querySelectorAll(".cm-line")) {
+    const node = document.createTreeWalker(line, NodeFilter.SHOW_TEXT).nextNode();
+    const token = node && Object.keys(TOKENS).find((name) => TOKENS[name].test(node.data));
+    if (!token) continue;
+    const range = new Range();
+    range.setStart(node, 0);
+    range.setEnd(node, TOKENS[token].exec(node.data)[0].length);
+    ranges[token].push(range);
+  }
+  for (const [name, found] of Object.entries(ranges)) CSS.highlights.set(`sheet-${name}`, new window.Highlight(...found));
+}
