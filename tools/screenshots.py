@@ -130,7 +130,7 @@ def capture_class(browser: Browser, url: str, language: str) -> Image.Image:
     for field in console.locator("[type=password]").all():
         field.fill(PASSWORD)
     console.locator("main .primary").click()
-    console.locator("main .main").click()
+    console.locator('[data-teach][value="sheet:a-node-dies"]').click()
     code = "".join(console.locator(".poster .code").inner_text().split())
     students = [open_page(browser, url, language) for _ in STUDENTS[language]]
     for student, name in zip(students, STUDENTS[language], strict=True):

@@ -7,6 +7,7 @@ from clusterlab.classroom import (
     instructor_views,
     learner_views,
     library_views,
+    presenter_views,
     saved_demo_views,
     teach_views,
 )
@@ -50,6 +51,7 @@ urlpatterns = [
     path("class/<str:id>", learner_views.show_class, name="class"),
     path("class/<str:id>/own", learner_views.open_own_lab, name="class-own"),
     path("class/<str:id>/console", instructor_views.show_console, name="class-console"),
+    path("class/<str:id>/lab", presenter_views.show_lab, name="class-lab"),
     path("class/<str:id>/projector", instructor_views.show_projector, name="class-projector"),
     path("class/<str:id>/notes", instructor_views.show_class_notes, name="class-notes"),
     path("class/<str:id>/look/<int:member>", instructor_views.open_learner_lab, name="class-look"),
