@@ -2,9 +2,12 @@
 
 from typing import Any
 
+from django.utils.html import format_html, format_html_join
+
 from clusterlab.classroom import pages, stops
-from clusterlab.classroom.cues import Cue, LocalizedText, Sheet, SheetQuestion
-from clusterlab.lessons.texts import to_plain_text
+from clusterlab.classroom.cues import Cue, Display, LocalizedText, Sheet, SheetQuestion
+from clusterlab.lessons.registry import all_lessons
+from clusterlab.lessons.texts import Piece, Text
 
 Fields = dict[str, Any]
 
@@ -20,15 +23,24 @@ def build_notes(sheet: Sheet, language: str) -> Fields:
 
 def _cue(cue: Cue, sheet: Sheet, language: str) -> Fields:
     question = cue.question or sheet.asked(cue.recall)
+    displayed = cue.display.name if cue.display else ""
+    files = {name: text for part in cue.parts for name, text in part.files.items()}
     return {
         "minute": cue.minute,
         "kind": cue.kind,
+        "is_copy": cue.is_copy,
+        "is_together": cue.together,
         "is_anew": cue.anew is not None,
+        "revisit": cue.revisit,
+        "bookmark": cue.bookmark,
         "before": _lines(cue.note, language),
         "after": _lines(cue.after, language),
-        "shown": _lines(cue.show, language),
-        "happens": [line for part in cue.parts for line in part.scene.lines],
-        "typed": cue.terminal,
+        "shown": _lines(cue.show or _task(cue, sheet), language),
+        "display": _display(cue.display) if cue.display else None,
+        "files": [(name, text) for name, text in files.items() if name != displayed],
+        "highlight": " ".join(cue.highlight).replace(" default/", " ") if cue.highlight else "",
+        "url": cue.url,
+        "commands": [line for part in cue.parts for line in part.scene.lines],
         "stops": [
             _lines(words, language)
             for part in cue.parts
@@ -38,8 +50,34 @@ def _cue(cue: Cue, sheet: Sheet, language: str) -> Fields:
     }
 
 
+def _task(cue: Cue, sheet: Sheet) -> LocalizedText:
+    """Return the lesson's task, if the cue starts self-paced work at one."""
+    lesson = all_lessons().get(sheet.lesson)
+    return lesson.said(cue.own.step, "do") if lesson and cue.own and cue.own.step else {}
+
+
+def _display(display: Display) -> Fields:
+    rows = enumerate(display.text.splitlines(), 1)
+    return {
+        "name": display.name,
+        "rows": [{"text": text, "is_marked": number in display.lines} for number, text in rows],
+    }
+
+
 def _lines(words: LocalizedText, language: str) -> list[str]:
-    return [to_plain_text(text) for text in pages.localize(words, language)]
+    return [_html(text) for text in pages.localize(words, language)]
+
+
+def _html(text: Text) -> str:
+    return str(format_html_join("", "{}", ((_piece(piece),) for piece in text)))
+
+
+def _piece(piece: Piece) -> str:
+    kind, content, *_ = piece
+    if kind == "value":
+        # The lab only fills in the value during the class.
+        return "…"
+    return str(format_html("<code>{}</code>", content)) if kind == "code" else content
 
 
 def _question(question: SheetQuestion, language: str) -> Fields:
@@ -47,11 +85,7 @@ def _question(question: SheetQuestion, language: str) -> Fields:
     return {
         "text": _lines(question.text, language),
         "answers": [
-            {
-                "letter": letter.upper(),
-                "text": to_plain_text(text),
-                "is_right": letter == question.right,
-            }
+            {"letter": letter.upper(), "text": _html(text), "is_right": letter == question.right}
             for letter, text in answers.items()
         ],
     }

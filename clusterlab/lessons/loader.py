@@ -1,6 +1,7 @@
 """Lesson loader.
 
 A lesson is a folder with lesson.yaml, en.md and ko.md. A school's lesson may have only one language.
+Speaker notes are optional (speaker_notes.py).
 `load_lesson` returns a lesson or raises InvalidLesson, which lists every problem with its file and line. The
 style checks and the playthrough are separate (prove.py).
 """
@@ -12,7 +13,13 @@ from pathlib import Path
 import msgspec
 from django.conf import settings
 
-from clusterlab.lessons import lab_setup, limits, structure_validation, text_validation
+from clusterlab.lessons import (
+    lab_setup,
+    limits,
+    speaker_notes,
+    structure_validation,
+    text_validation,
+)
 from clusterlab.lessons.files import UnreadableFile, find_manifests, read_text_file
 from clusterlab.lessons.problems import InvalidLesson, Problem
 from clusterlab.lessons.structure import LabSetup, Structure
@@ -60,6 +67,8 @@ class Lesson(msgspec.Struct, eq=False):
     source: str = COURSE
     languages: tuple[str, ...] = LANGUAGES
     """Those that it is written in."""
+    notes: dict[str, speaker_notes.CueNotes] = {}
+    """How to teach it as a class, by STEP/PHASE."""
 
     @property
     def number(self) -> int:
@@ -98,7 +107,12 @@ def load_lesson(folder: Path, source: str, try_labs: bool = True) -> Lesson:
         for path in find_manifests(folder)
         if path.name != FILE
     }
+    notes: dict[str, speaker_notes.CueNotes] = {}
     if structure is not None:
+        if (path := folder / speaker_notes.FILE).exists():
+            parser = speaker_notes.NotesParser(f"{folder.name}/{path.name}", structure, beside)
+            notes = parser.read(_content(path, problems) or "", is_bilingual=len(read_in) > 1)
+            problems += parser.problems
         if source == COURSE and structure.number != number:
             text = f"number is {structure.number}. Set it to {number} to match the folder name."
             written.wrong(text, "number")
@@ -130,6 +144,7 @@ def load_lesson(folder: Path, source: str, try_labs: bool = True) -> Lesson:
         beside,
         source=source,
         languages=tuple(words),
+        notes=notes,
     )
 
 

@@ -150,7 +150,8 @@ class Playthrough:
             self._wrong("The solution does not reach the goal. Fix it or the goal.", *path)
         ways, near = len(task.also) + 1, len(task.half)
         misses = "near miss" if near == 1 else "near misses"
-        self._tell(step, f"tested {ways} solutions and {near} {misses}")
+        solutions = "solution" if ways == 1 else "solutions"
+        self._tell(step, f"tested {ways} {solutions} and {near} {misses}")
         self._end(stage, step, observer, GOAL)
 
     def _tried(

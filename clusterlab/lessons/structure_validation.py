@@ -239,16 +239,12 @@ def _task(written: YamlReader, task: Task, files: dict[str, str], path: Place) -
     if not _is_speed(task.speed):
         written.wrong(f"Set speed to a number {RANGE}.", *path, "speed")
     _control(written, task, files, path)
-    if task.goal:
-        for name, example in (
-            ("solution", "[power-off worker-3]"),
-            ("also", "[[shut-down worker-3, wait 60s]]"),
-            ("half", "{other: [power-off worker-2]}"),
-        ):
-            if not getattr(task, name):
-                text = f'do needs {name} to test its goal. For example, add "{name}: {example}".'
-                written.wrong(text, *path)
-    _near(written, task, path)
+    if task.goal and not task.solution:
+        text = (
+            'do needs solution to test its goal. For example, add "solution: [power-off worker-3]".'
+        )
+        written.wrong(text, *path)
+    _slips(written, task, path)
     scripts: list[tuple[Place, list[str]]] = [((*path, "solution"), task.solution)]
     scripts += [((*path, "also", n), lines) for n, lines in enumerate(task.also)]
     scripts += [((*path, "half", name), lines) for name, lines in task.half.items()]
@@ -279,15 +275,15 @@ def _script(written: YamlReader, lines: list[str], path: Place) -> None:
             written.wrong(f'Cannot run "{line}": {mistake.text}', *path, place)
 
 
-def _near(written: YamlReader, task: Task, path: Place) -> None:
-    """Each near miss has lines that lead to it, and one that a slip's pattern finds."""
-    for kind, names in (("near", task.near), ("slips", task.slips)):
-        for name in names:
-            if name not in task.half:
-                text = f'Near miss "{name}" has no test. Add commands that cause it under half.'
-                written.wrong(text, *path, kind, name)
+def _slips(written: YamlReader, task: Task, path: Place) -> None:
+    """Check that each slip's pattern is valid, and matches one of the commands that test it."""
     for name, pattern in task.slips.items():
-        if not any(re.match(pattern, line) for line in task.half.get(name, ())):
+        try:
+            compiled = re.compile(pattern)
+        except re.error as problem:
+            written.wrong(f"Invalid regular expression: {problem}.", *path, "slips", name)
+            continue
+        if name in task.half and not any(map(compiled.match, task.half[name])):
             text = f"This pattern matches no command in half.{name}. Change one or the other."
             written.wrong(text, *path, "slips", name)
 

@@ -4,14 +4,15 @@ import re
 import shutil
 from pathlib import Path
 
-from clusterlab.lessons import registry
+from clusterlab.lessons import registry, speaker_notes
 
 MODEL = registry.COURSE_DIR / "07-a-node-dies"
 
 
 def copied(to: Path) -> Path:
     """Copy lesson 7 into a folder, without its last step: that has a lab which takes long to play."""
-    folder = Path(shutil.copytree(MODEL, to / MODEL.name))
+    without_notes = shutil.ignore_patterns(speaker_notes.FILE)
+    folder = Path(shutil.copytree(MODEL, to / MODEL.name, ignore=without_notes))
     for file, last, kept in (
         ("lesson.yaml", r"\n  # The same failure .*", "    simplified: {}\n"),
         ("en.md", r"## hundreds\n.*?(?=### simplified)", ""),
