@@ -1,10 +1,14 @@
-"""Class benchmarks: two hundred learners with a lab each and an open dashboard, and failover with thirty."""
+"""Class benchmarks: two hundred learners with a lab each, an open dashboard and a mirrored terminal, and
+failover with thirty.
+"""
 
 import asyncio
+import itertools
 import tempfile
 import time
 import uuid
 from collections.abc import Callable, Iterator
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -27,6 +31,9 @@ ACTS_EVERY_S = 10
 """Each learner does something so often."""
 SETTLED_S = 5.0
 MEASURED_S = 20.0
+KEYSTROKE_S = 0.15
+"""The instructor types 80 words a minute, and never takes a break."""
+LINES = ("kubectl get pods", "kubectl get nodes", "kubectl get all")
 Row = dict[str, Any]
 MakeRow = Callable[..., Row]
 
@@ -49,6 +56,7 @@ def _class(row: MakeRow, base: str, people: int, url: str = "") -> Iterator[Row]
         yield row(f"{of}: all labs open", took, "s", None)
         found = asyncio.run(_measure(house, teacher, learners))
     yield row(f"{of}: extra CPU for the dashboard", found["used"], "cores", 0.34)
+    yield row(f"{of}: command output on all screens, p95", percentile(found["shown"], 95), "s", 0.5)
     yield row(f"{of}: action to dashboard, p95", percentile(found["rows"], 95), "s", 1.0)
     count = len(found["votes"])
     yield row(f"{of}: {count} answer together, p95", percentile(found["votes"], 95), "ms", 250)
@@ -67,7 +75,12 @@ async def _measure(house: Any, teacher: Instructor, learners: list[Learner]) -> 
     for each in (*screens, console):
         await each.until(lambda each=each: each.state)
     await console.until(lambda: len(console.rows) == len(learners))
+    shared = LabScreen(teacher, console.state["lab"]["ws"])
+    await shared.until(lambda: shared.epoch >= 0)
+    shown: list[float] = []
+    typing = asyncio.create_task(_keep_typing(console, shared, screens, shown))
     await asyncio.sleep(SETTLED_S)
+    shown.clear()
     used, rows = await _wall(house, console, learners)
 
     some = slice(min(AT_ONCE, len(learners)))
@@ -83,15 +96,40 @@ async def _measure(house: Any, teacher: Instructor, learners: list[Learner]) -> 
         await lab.until(lambda lab=lab: lab.epoch >= 0)
     await asyncio.sleep(1)
     clicks = await asyncio.gather(*map(_click, labs))
-    for each in (*screens, console, *labs):
+    assert not typing.done(), typing.exception()
+    typing.cancel()
+    for each in (*screens, console, shared, *labs):
         each.leave()
     thousand = 1_000
     return {
         "used": used,
         "rows": rows,
+        "shown": shown,
         "votes": [each * thousand for each in votes],
         "clicks": [each * thousand for each in clicks],
     }
+
+
+async def _keep_typing(
+    console: ClassScreen, shared: LabScreen, screens: list[ClassScreen], shown: list[float]
+) -> None:
+    """Type and run commands as the console does. `shown` gets the seconds from each Enter to the last screen."""
+    for line in itertools.cycle(LINES):
+        for length in range(1, len(line) + 1):
+            report = console.say(do="mirror", panel="terminal", typing=line[:length])
+            await asyncio.gather(report, asyncio.sleep(KEYSTROKE_S))
+        id, begun = uuid.uuid4().hex, time.perf_counter()
+        await shared.say(ask="line", line=line)
+        command = {"id": id, "line": line, "output": shared.answer["stdout"]}
+        flags = {"is_new": True, "is_read_only": True}
+        await console.say(do="mirror", typing="", commands=[command | flags])
+        for screen in screens:
+            await screen.until(partial(_shows, screen, id))
+        shown.append(time.perf_counter() - begun)
+
+
+def _shows(screen: ClassScreen, id: str) -> bool:
+    return any(each["id"] == id and each["output"] for each in screen.mirror.get("terminal", ()))
 
 
 def _lab(learner: Learner) -> str:

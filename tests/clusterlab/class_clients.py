@@ -135,7 +135,7 @@ class Screen:
 
     async def take(self, message: Fields) -> None:
         """Keep what is needed of a message."""
-        if message.get("t") in ("done", "refused", "applied"):
+        if message.get("t") in ("done", "refused", "applied", "answer"):
             self.waiting.pop(message.get("id", ""), None)
 
     async def until(self, what: Callable[[], Any], seconds: float = PATIENCE_S) -> float:
@@ -160,6 +160,7 @@ class ClassScreen(Screen):
 
     def __init__(self, browser: Browser, address: str) -> None:
         self.state: Fields = {}
+        self.mirror: Fields = {}
         self.rows: dict[int, Fields] = {}
         self.heard_row: Callable[[Fields], None] = lambda row: None
         self.refused: Fields | None = None
@@ -169,6 +170,8 @@ class ClassScreen(Screen):
         await super().take(message)
         if message["t"] == "state":
             self.state = message
+        elif message["t"] == "mirror":
+            self.mirror |= message
         elif message["t"] == "refused":
             self.refused = message["reason"]
         elif message["t"] == "rows":
@@ -183,10 +186,14 @@ class LabScreen(Screen):
     def __init__(self, browser: Browser, address: str) -> None:
         self.epoch = self.seq = self.at = -1
         self.routes: Fields = {}
+        self.answer: Fields = {}
+        """The answer to the latest query."""
         super().__init__(browser, address)
 
     async def take(self, message: Fields) -> None:
         await super().take(message)
+        if message.get("t") == "answer":
+            self.answer = message["body"]
         if message.get("t") not in ("snapshot", "delta"):
             return
         self.epoch, self.seq, self.at = message["epoch"], message["seq"], message["at"]
