@@ -1,13 +1,17 @@
-"""The view that a class shows at a cue: the lesson step's view, with the cue sheet's changes."""
+"""What a class shows at a cue: the lesson step's view with the cue sheet's changes, and a file or command."""
 
+from functools import lru_cache
 from typing import Any
 
 import msgspec
 
-from clusterlab.classroom.cues import Sheet
+from clusterlab.classroom.cues import Cue, Sheet
 from clusterlab.classroom.self_paced import step_at_cue
+from clusterlab.classroom.values import fill_values
 from clusterlab.lessons.registry import all_lessons
 from clusterlab.lessons.structure import ALWAYS, AUTO, View
+from clusterlab.runtime import mirror_store
+from clusterlab.runtime.secret_masking import mask_command
 
 
 def describe_view(sheet: Sheet, place: int, is_asking: bool) -> dict[str, Any]:
@@ -29,6 +33,26 @@ def describe_view(sheet: Sheet, place: int, is_asking: bool) -> dict[str, Any]:
         "columns": list(view.columns),
         "explains": view.explanations == ALWAYS or (view.explanations == AUTO and is_settled),
     }
+
+
+def describe_display(cue: Cue, values: dict[str, Any]) -> dict[str, Any] | None:
+    """Return the file or command that a cue shows, without the values of Secrets."""
+    if cue.display is None:
+        return None
+    name, text = cue.display.name, cue.display.text
+    text = text if name else fill_values(text, values, cue.step)
+    return _prepare_display(name, text, tuple(cue.display.lines))
+
+
+@lru_cache(maxsize=32)
+def _prepare_display(name: str, text: str, lines: tuple[int, ...]) -> dict[str, Any]:
+    if not name:
+        return {"name": "", "text": mirror_store.shorten(mask_command(text)), "lines": list(lines)}
+    first = min(lines, default=1)
+    # A long file is cut around the first line that's pointed out, which moves that line.
+    shown = mirror_store.prepare_editor(mirror_store.Editor(name, text, first))
+    moved = [line - first + shown.line for line in lines]
+    return {"name": shown.name, "text": shown.text, "lines": moved}
 
 
 def _changes(sheet: Sheet, place: int) -> dict[str, Any]:

@@ -19,7 +19,7 @@ from clusterlab.lessons.loader import lesson_scenario
 from clusterlab.lessons.registry import all_lessons
 from clusterlab.lessons.scenes import HURRIED_PACE, REAL_TIME_PACE, SKIP_SPEED
 from clusterlab.lessons.structure import LabSetup
-from clusterlab.runtime import actors, forks, keys, lifecycle, mailbox, publisher
+from clusterlab.runtime import actors, forks, keys, lifecycle, mailbox, mirror_store, publisher
 from clusterlab.runtime.models import Lab, Link
 from simulation.kernel.reasons import Refused
 
@@ -105,6 +105,7 @@ def switch_shared_lab(room: Classroom, lab: Lab) -> None:
     old = room.link.lab_id
     Link.objects.filter(lab_id=old).update(lab=lab)
     room.link.lab = lab
+    mirror_store.reset(room.id)
     update_shared_access(room)
     transaction.on_commit(lambda: _moved(old, lab.id))
 
@@ -120,6 +121,8 @@ def play_cue(room: Classroom, sheet: Sheet, place: int) -> None:
     room.scene, room.stop, room.read = -1, "", []
     if place == 0:
         stop_skipping(room)
+        if cue.output != "keep":
+            mirror_store.reset(room.id)
     if not cue.parts and cue.question is not None and room.mode == Classroom.TOGETHER:
         # Pause the lab while the class answers the question.
         send_scene(room.link, {"pace": {"paused": True}, "watch": None})

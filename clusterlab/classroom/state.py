@@ -12,7 +12,6 @@ from clusterlab.classroom.cues import Cue, LocalizedText, Sheet
 from clusterlab.classroom.models import Classroom, Member, Question
 from clusterlab.classroom.permissions import INSTRUCTOR, ROLES
 from clusterlab.classroom.sheets import parse_inline
-from clusterlab.classroom.values import fill_values
 from clusterlab.lessons.registry import LANGUAGES, all_lessons
 from clusterlab.runtime.models import Link
 
@@ -92,19 +91,11 @@ def _cue(room: Classroom, sheet: Sheet) -> Fields:
         "show": cue.show,
         "terminal": cue.terminal,
         "mark": cue.mark,
-        "display": _display(room, cue),
+        "display": cue_views.describe_display(cue, room.values),
         "highlight": cue.highlight and dict(zip(("kind", "key"), cue.highlight, strict=True)),
         "url": cue.url,
         "step": self_paced.step_at_cue(sheet, room.cue),
     }
-
-
-def _display(room: Classroom, cue: Cue) -> Fields | None:
-    if cue.display is None:
-        return None
-    name, text = cue.display.name, cue.display.text
-    text = text if name else fill_values(text, room.values, cue.step)
-    return {"name": name, "text": text, "lines": cue.display.lines}
 
 
 def _picture(room: Classroom, sheet: Sheet, is_asking: bool) -> Fields:

@@ -12,7 +12,7 @@ from django.test import Client
 from django.utils import timezone
 
 from clusterlab.asgi import application
-from clusterlab.classroom import actions, vote_batches
+from clusterlab.classroom import actions, mirror, vote_batches
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.classroom.permissions import PERMISSIONS, ROLES, Visitor
 from clusterlab.classroom.retention import forget_classes
@@ -25,7 +25,7 @@ from tests.clusterlab.sockets import Socket
 
 pytestmark = pytest.mark.django_db(transaction=True)
 LEARNERS = {"vote", "hand", "class", "own"}
-REMOTE = {"next", "go", "projector"}
+REMOTE = {"next", "go", "skip", "projector"}
 PAGES = {
     "console": ("get", "console"),
     "projector": ("get", "projector"),
@@ -35,6 +35,9 @@ PAGES = {
     "class": ("get", ""),
     "own": ("post", "own"),
     "delete": ("post", "delete"),
+    "lab": ("get", "lab"),
+    "rename": ("post", "rename"),
+    "save": ("post", "save"),
 }
 ANYBODY = "anybody"
 
@@ -73,10 +76,9 @@ def cast() -> Iterator[Cast]:
 
 
 def why_not(cast: Cast, who: str, claimed: str, act: str) -> str:
+    perform = mirror.update if act == mirror.ACTION else actions.perform_action
     try:
-        actions.perform_action(
-            cast.room.id, cast.visitor(who), claimed, {"do": act, "id": f"{who}{claimed}{act}"}
-        )
+        perform(cast.room.id, cast.visitor(who), claimed, {"do": act, "id": f"{who}{claimed}{act}"})
     except Refused as refused:
         return refused.reason.key
     return ""
@@ -84,7 +86,7 @@ def why_not(cast: Cast, who: str, claimed: str, act: str) -> str:
 
 @pytest.mark.slow
 def test_the_table_names_every_act_and_whoever_claims_a_role_has_to_have_it(cast: Cast) -> None:
-    known = {*actions.ACTIONS, vote_batches.VOTE_ACTION}
+    known = {*actions.ACTIONS, vote_batches.VOTE_ACTION, mirror.ACTION}
     assert known | set(PAGES) | {"state"} == set(PERMISSIONS)
 
     for who, claimed, act in itertools.product(cast.browsers, ROLES, known):

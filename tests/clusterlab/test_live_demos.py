@@ -154,3 +154,12 @@ def test_students_see_a_task_that_was_shown_before_self_paced_work():
 
     assert hall.state(LEARNER)["task"] == {"en": [[["text", "Scale web to 8"]]]}
     assert not copy_of(hall, student).pace.paused
+
+
+def test_a_displayed_secret_is_masked():
+    secret = "kind: Secret\nmetadata: {name: db}\nstringData:\n  password: hunter2\n"
+    hall = Hall(f"file db.yaml <<END\n{secret}END\ncue\ndisplay db.yaml at password\n")
+
+    shown = hall.state(LEARNER)["cue"]["display"]
+    assert "password" in shown["text"].splitlines()[shown["lines"][0] - 1]
+    assert "hunter2" not in str(hall.picture().states)
