@@ -10,7 +10,7 @@ from django.db.models import F
 from django.utils import timezone
 
 from clusterlab import clock
-from clusterlab.classroom import dashboard, lab_sync, permissions, state
+from clusterlab.classroom import dashboard, lab_sync, permissions, state, visits
 from clusterlab.classroom.models import Classroom, Member, Vote
 from clusterlab.classroom.permissions import Visitor
 from clusterlab.classroom.sheet_loader import load_sheet
@@ -40,6 +40,7 @@ def take_snapshot(room_id: str, has_wall: bool) -> ClassSnapshot | None:
         return None
     sheet = load_sheet(room)
     members = list(room.members.filter(removed=False).select_related("link"))
+    visits.end_expired_visits(room, sheet.lesson, members)
     votes = _votes(room)
     yous = {
         each.pk: state.build_learner_state(room, each, votes.get(each.pk, "")) for each in members

@@ -167,7 +167,8 @@ class HostedLab(Playback):
         self.replay_s += jobs.cpu_time() - begun
         self.pace.seen_at = clock.monotonic()
         self.pace.current = 1.0
-        self.reporter.acted(row.command, isinstance(outcome, RefusedCommand))
+        if row.actor != actors.CLASS_ACTOR:
+            self.reporter.acted(row.command, isinstance(outcome, RefusedCommand))
         if isinstance(outcome, RefusedCommand):
             return build_refusal(row.id, outcome.reason)
         return {"t": "applied", "id": row.id, "at": outcome.at}
