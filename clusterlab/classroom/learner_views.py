@@ -10,7 +10,16 @@ from django.utils.translation import get_language
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from clusterlab import clock
-from clusterlab.classroom import codes, limits, pages, permissions, return_views, self_paced
+from clusterlab.classroom import (
+    codes,
+    cue_views,
+    limits,
+    mirror,
+    pages,
+    permissions,
+    return_views,
+    self_paced,
+)
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.classroom.permissions import LEARNER, Visitor
 from clusterlab.classroom.sheet_loader import load_sheet
@@ -158,7 +167,8 @@ def open_own_lab(request: HttpRequest, id: str) -> HttpResponse:
     while True:
         try:
             with transaction.atomic():
-                return redirect(self_paced.enter_own_lab(room, load_sheet(room), member))
+                url = self_paced.enter_own_lab(room, load_sheet(room), member)
+            return redirect(url if member.link is None else url + _view_parameter(room))
         except Refused as refused:
             if refused.reason.key != "moment-unknown":
                 raise Http404 from None
@@ -166,3 +176,9 @@ def open_own_lab(request: HttpRequest, id: str) -> HttpResponse:
                 # Its host is busy. The class's page says that the lab is being opened, and asks again.
                 return redirect("class", id)
         clock.sleep(limits.PIN_LOOK_S)
+
+
+def _view_parameter(room: Classroom) -> str:
+    """Return the URL parameter that opens a copy in the projector's view. Labs open in the Nodes view by default."""
+    cued = cue_views.describe_view(load_sheet(room), room.cue, is_asking=False)["view"]
+    return "&picture=apps" if (mirror.read(room.id)["view"] or cued) == "apps" else ""
