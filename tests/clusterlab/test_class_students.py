@@ -3,7 +3,7 @@
 import csv
 import io
 import re
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import pytest
@@ -202,8 +202,7 @@ def test_returning_keeps_the_lesson_progress_of_both_browsers() -> None:
 def test_a_student_with_a_locked_phone_is_away_and_needs_no_help() -> None:
     hall = Hall()
     hall.join("gold tern")
-    Member.objects.update(seen_at=timezone.now() - timedelta(hours=1))
-    clock.sleep(max(0, timezone.now().timestamp() - clock.time()))
+    Member.objects.update(seen_at=datetime.fromtimestamp(clock.time() - 60, UTC))
 
     (row,) = hall.picture().rows.values()
 
