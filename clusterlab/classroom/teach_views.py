@@ -21,6 +21,7 @@ from clusterlab.classroom import (
     pages,
     sheet_choices,
     sheet_files,
+    sheet_generator,
 )
 from clusterlab.classroom.models import Classroom, LibraryFile
 from clusterlab.classroom.sheet_loader import load_sheet
@@ -109,11 +110,7 @@ def render_home(request: HttpRequest, status: int = 200, problem: str = "") -> H
             }
             for each in bundled_sheets.list_sheets()
         ],
-        "lessons": [
-            _lesson_row(each, language)
-            for each in registry.course_lessons().values()
-            if each.number
-        ],
+        "lessons": [_lesson_row(each, language) for each in registry.course_lessons().values()],
         "school": [_lesson_row(each, language) for each in registry.school_lessons().values()],
         "mistakes": registry.school_problems(),
         "own_sheets": [each for each in files if each.kind == LibraryFile.SHEET],
@@ -131,6 +128,6 @@ def _lesson_row(lesson: Lesson, language: str) -> dict[str, Any]:
     return {
         **home.lesson_card(lesson, None, language),
         "what": f"lesson:{lesson.name}",
-        "minutes": lesson.structure.minutes * 3,
+        "minutes": sheet_generator.class_minutes(lesson),
         "notes": reverse("teach-lesson-notes", args=[lesson.name]),
     }
