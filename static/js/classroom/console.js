@@ -1,18 +1,25 @@
-// The instructor's page: the class at the left, what to say and to do at the right, and never in the way.
+// The instructor's console. The Lab tab has the shared lab, and the Class tab has the students and the cue sheet.
 
 import { h, render } from "preact";
 import { startTooltips } from "../panels/tooltip.js";
+import { lasting } from "../storage.js";
 import { because, many, t } from "../words.js";
 import { banner, wrong } from "./banner.js";
 import { Board, poster } from "./board.js";
+import { head, name, tabs } from "./console-head.js";
+import { toolbar } from "./console-toolbar.js";
 import { keepDrawn } from "./drawing.js";
-import { beside, later, modes, now, toSay } from "./lead.js";
+import { mountLab } from "./lab-frame.js";
+import { beside, later, modes, notes, now } from "./lead.js";
+import { prompter } from "./prompter.js";
 import { Room } from "./room.js";
-import { sheet } from "./sheets.js";
-import { spaced, typed, whyNot } from "./shown.js";
+import { sheet, unreachable } from "./sheets.js";
+import { said, typed, whyNot } from "./shown.js";
 import { wall } from "./wall.js";
 
 const AIMING_MS = 4_000;
+const TOAST_MS = 4_000;
+const PREVIEW_KEY = "clusterlab.preview";
 
 const $ = (id) => document.getElementById(id);
 const data = JSON.parse($("class").textContent);
@@ -24,6 +31,8 @@ const board = new Board($("board"), room, { join: data.join, changed });
 let aimedAt = -Infinity;
 $("wall").addEventListener("pointermove", () => (aimedAt = performance.now()));
 
+let toastTimer = 0;
+
 /** What the parts of this page share. */
 const page = {
   data, room, board,
@@ -34,6 +43,19 @@ const page = {
   opened: 0,
   isAllShown: false,
   sheet: null,
+  /** "lab" or "class". The URL's fragment keeps it across reloads. */
+  tab: { "#lab": "lab", "#class": "class" }[location.hash] ?? (room.state.demo ? "lab" : "class"),
+  /** Whether the Lab tab shows the projector preview. */
+  hasPreview: room.state.rehearsal || lasting.getItem(PREVIEW_KEY) === "on",
+  get title() {
+    return said(room.state.title) || data.title;
+  },
+  get isAtDoor() {
+    return this.tab === "class" && !room.state.started;
+  },
+  get isPaused() {
+    return Boolean(board.picture.store?.pace?.paused);
+  },
   get isAsking() {
     return room.state.question?.stage === "asking";
   },
@@ -48,8 +70,25 @@ const page = {
     this[what] = !this[what];
     changed();
   },
+  showTab(tab) {
+    this.tab = tab;
+    history.replaceState(null, "", `#${tab}`);
+    draw();
+    $(`${tab}-tab`).focus();
+  },
+  togglePreview() {
+    this.turn("hasPreview");
+    lasting.setItem(PREVIEW_KEY, this.hasPreview ? "on" : "off");
+  },
+  /** Briefly confirm an action that has no other visible effect. */
+  notify(text) {
+    $("toast").textContent = text;
+    clearTimeout(toastTimer);
+    toastTimer = setTimeout(() => ($("toast").textContent = ""), TOAST_MS);
+  },
   ask(name, to = []) {
-    this.sheet = { name, to };
+    this.sheet = { name, to, isSending: false };
+    room.refused = null;
     draw();
     $("sheet").showModal();
   },
@@ -78,15 +117,19 @@ function draw() {
     // The socket also reports "gone" to an instructor who is signed out. In that case, this page redirects to sign-in.
     fetch(location.href, { method: "HEAD" }).then((response) => response.redirected && location.replace(response.url), () => {});
   }
-  document.body.classList.toggle("at-door", !state.started);
-  render(head(state), $("class-head"));
-  if (state.started) {
-    render(wall(page), $("wall"));
-    render(now(page), $("now"));
-    render(beside(page), $("beside"));
+  drawFrame(state);
+  const isLab = page.tab === "lab";
+  if (isLab) mountLab($("lab-place"), data.id, room);
+  // Only the visible tab has the blue button.
+  render(isLab ? prompter(page) : null, $("prompter"));
+  if (page.isAtDoor) door(state);
+  else {
+    render(isLab || state.rehearsal ? null : wall(page), $("wall"));
+    render(isLab ? null : now(page), $("now"));
+    render(isLab ? null : beside(page), $("beside"));
     render(later(page), $("later"));
     board.draw();
-  } else door(state);
+  }
   if (page.sheet) render(sheet(page, page.sheet), $("sheet"));
   // What is old must not look as if it were so now.
   document.body.classList.toggle("is-lost", room.connection === "lost");
@@ -94,36 +137,43 @@ function draw() {
     : wrong(room, board.picture) || (room.refused && !page.sheet ? page.refusal() : ""));
 }
 
-/** The code stays in sight: somebody always comes late. */
-function head(state) {
-  return [
-    state.started && h("p", { class: "joining" }, data.join && h("span", null, t("Join at"), " ", h("b", null, typed(data.join))), h("b", { class: "code" }, spaced(state.code)),
-      h("button", { type: "button", class: "small", "aria-pressed": String(state.poster), onclick: () => room.act("poster", { on: !state.poster }) }, state.poster ? t("Hide code") : t("Enlarge code"))),
-    h("a", { class: "pill", href: state.projector, target: "_blank", rel: "noopener" }, t("Projector")),
-    h("button", { type: "button", class: "pill", "aria-pressed": String(state.locked), onclick: () => room.act("lock", { on: !state.locked }) }, state.locked ? t("Unlock class") : t("Lock class")),
-    h("button", { type: "button", class: "pill", onclick: () => page.ask("end") }, t("End class")),
-  ];
+/** Draw everything around the tabs' content, and move the projector preview to the visible tab. */
+function drawFrame({ rehearsal }) {
+  const isLab = page.tab === "lab";
+  document.body.classList.toggle("at-door", page.isAtDoor);
+  document.body.classList.toggle("in-lab", isLab);
+  document.body.classList.toggle("is-rehearsal", rehearsal);
+  if ($("class-title").textContent !== page.title) {
+    $("class-title").textContent = page.title;
+    document.title = `${page.title} · ClusterLab`;
+  }
+  render(name(page), $("class-name"));
+  render(tabs(page), $("class-tabs"));
+  render(head(page), $("class-head"));
+  render(page.isAtDoor ? null : toolbar(page), $("class-toolbar"));
+  $("lab-panel").hidden = !isLab;
+  $("class-panel").hidden = isLab;
+  const home = $(isLab ? "lab-panel" : rehearsal ? "rehearsal-stage" : "duo");
+  if ($("preview").parentElement !== home) home.prepend($("preview"));
+  $("preview").hidden = isLab && !page.hasPreview;
 }
 
 /** Before it begins: how to join, who has come, and how the class works. */
 function door(state) {
   const rows = [...room.rows.values()];
   render([
-    h("p", { class: "title", "aria-hidden": true }, data.title),
+    h("p", { class: "title", "aria-hidden": true }, page.title),
     h("h2", null, t("Class pacing")),
     modes(page),
     h("p", { class: "more" }, state.mode === "together" ? t("Everyone stays on the same step, and you open each question.") : t("Students work at their own pace, and you see who’s stuck.")),
     h("h2", null, t("Join link")),
-    data.join ? h("p", { class: "more" }, h("b", null, typed(data.join))) : [
-      h("p", { class: "more" }, t("This server only accepts connections from this computer, so students can’t join. Stop it and restart it with this command:")),
-      h("p", null, h("code", { class: "how" }, data.how)),
-    ],
+    data.join ? h("p", { class: "more" }, h("b", null, typed(data.join))) : unreachable(data),
     h("h2", null, t("Projector setup")),
     h("p", { class: "more" }, t("Open the projector view and drag it to the classroom screen. It works with a presentation remote.")),
     h("p", { class: "links" },
       h("a", { class: "small", href: state.projector, target: "_blank", rel: "noopener" }, t("Open projector")),
       h("a", { class: "small", href: `/class/${data.id}/notes`, target: "_blank", rel: "noopener" }, t("All speaker notes"))),
-    toSay(t("What to say before you continue"), state.next.note),
+    notes(state),
     h("p", { class: "go" }, h("button", { type: "button", class: "main", id: "next", onclick: () => room.next() }, room.isAsked("next") ? t("Sending…") : t("Start class")), h("span", null, t("Students can still join after you start."))),
   ], $("wall"));
   render([

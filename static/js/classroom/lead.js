@@ -3,9 +3,11 @@
 import { h } from "preact";
 import { pressed } from "../lesson/texts.js";
 import { number, t } from "../words.js";
-import { answered } from "./board.js";
+import { isRevealed } from "./audience.js";
+import { icon } from "./console-icons.js";
 import { briefOf, firstOf, nextOf } from "./next.js";
-import { answersOf, said, signOf } from "./shown.js";
+import { questionPanel } from "./question-panel.js";
+import { said } from "./shown.js";
 
 const AHEAD = 3;
 
@@ -15,18 +17,22 @@ export function now(page) {
   const { state } = room;
   return [
     h("div", { class: "when" }, minute(room), minutes(state, passedOf(room)), modes(page)),
-    toSay(t("What to say now"), state.note),
-    toSay(t("What to say before you continue"), state.next.note),
-    next(page),
+    notes(state),
+    nextButton(page),
   ];
 }
 
-/** Draw what the instructor says, if there is anything. */
-export function toSay(title, words) {
-  return said(words)?.length > 0 && h("section", { class: "say-it" }, h("h2", null, title), said(words).map((text) => h("p", null, pressed(text))));
+/** Draw the speaker notes. The next cue's note may be many minutes away, so it has its own look and names its minute. */
+export function notes({ note, next, cue }, props = {}) {
+  const draw = (look, title, words) => said(words)?.length > 0 && h("section", { class: look, key: `${look} ${cue.n}`, "aria-label": title, ...props },
+    h("h2", null, title), said(words).map((text) => h("p", null, pressed(text))));
+  return [
+    draw("say-it", t("What to say now"), note),
+    draw("say-later", next.minute ? t("At minute {n}, before you continue", { n: next.minute }) : t("What to say before you continue"), next.note),
+  ];
 }
 
-const passedOf = (room) => Math.max(0, room.now() - room.state.begun) / 60;
+const passedOf = (room) => (room.state.started ? Math.max(0, room.now() - room.state.begun) / 60 : 0);
 
 function minute(room) {
   const { minutes: all } = room.state;
@@ -49,92 +55,75 @@ export function modes({ room }) {
   return h("div", { class: "modes", role: "group", "aria-label": t("Class pacing") }, one("together", t("Together")), one("own", t("Self-paced")));
 }
 
-function next(page) {
+/** For each kind of press, the class action that it sends and that action's fields. */
+const PRESSES = {
+  poster: ["poster", { on: false }],
+  run: ["run", { on: true }],
+  dismiss: ["dismiss", {}],
+  together: ["mode", { mode: "together" }],
+};
+
+/** Draw the blue button and what it will do. While a cue runs, the button fast-forwards it. */
+export function nextButton(page) {
   const { room } = page;
-  const { when, about, label, act } = nextOf(room.state);
-  const isAsked = room.isAsked("next");
-  const press = () => (act === "end" ? page.ask("end") : room.next());
+  const { cue, n, skipping } = room.state;
+  const { when, about, label, act } = nextOf(room.state, page.isPaused);
+  const isBusy = room.isAsked(PRESSES[act]?.[0] ?? act) || (act === "skip" && skipping);
+  const press = () => {
+    if (isBusy) return;
+    if (act === "end") page.ask("end");
+    else if (act === "lab") page.showTab("lab");
+    else if (act === "next") room.next();
+    else room.act(...(PRESSES[act] ?? ["skip", { n }]));
+  };
+  const common = { type: "button", key: "next", "aria-disabled": isBusy ? "true" : undefined, onclick: press };
   return h("div", { class: "next" },
     h("p", null, h("small", null, when), h("span", null, typeof about === "string" ? about : pressed(about))),
-    label ? h("button", { type: "button", class: "main", id: "next", "aria-disabled": isAsked ? "true" : undefined, onclick: () => isAsked || press() }, isAsked ? t("Sending…") : label)
-      : h("button", { type: "button", class: "small", onclick: () => room.state.cue.n + 1 < room.state.cue.of && room.go(room.state.cue.n + 1) }, t("Skip")));
+    h("div", { class: "presses" },
+      // This has its own place, so that a double click on Fast-forward can't start the next cue.
+      act === "skip" && skipping && cue.n + 1 < cue.of && h("button", { type: "button", key: "leave", class: "quiet", onclick: () => room.go(cue.n + 1) }, t("Go to next cue")),
+      act === "skip" ? h("button", { ...common, class: "second" }, icon("forward"), t("Fast-forward"))
+        : h("button", { ...common, class: "main", id: "next" }, isBusy ? t("Sending…") : label)));
 }
 
-/** Draw what stands beside the copy of the projector: the open question, its answers, or tools. */
+/** Draw what goes beside the projector preview: the current question, and the tools unless students are voting. */
 export function beside(page) {
-  const { state } = page.room;
-  const { question: asked, recalled } = state;
-  if (recalled) return tools(page);
-  if (asked?.stage === "asking") return open(page, asked);
-  if (asked?.stage === "closed" || asked?.stage === "talking") return spread(page, asked);
-  if (asked?.stage === "shown" && asked.key.startsWith("own-")) return [outcome(page, asked), tools(page)];
-  return tools(page);
-}
-
-function open({ room }, asked) {
-  const share = Math.min(1, asked.answered / Math.max(1, asked.of));
-  return h("section", { class: "open-question" },
-    h("h3", null, t("The question is open")),
-    h("p", { class: "tally" }, answered(asked)),
-    h("div", { class: "bar", "aria-hidden": true }, h("u", { style: `width:${share * 100}%` })),
-    h("p", null, t("Students can change their answers until you close the question.")),
-    h("button", { type: "button", class: "small", onclick: () => room.act("withdraw") }, t("Cancel question")));
-}
-
-function spread({ room }, asked) {
-  const { right, next: { do: coming } } = room.state;
-  return h("section", { class: "spread" },
-    h("h3", null, asked.round > 1 ? t("Second vote (only you see this)") : t("First vote (only you see this)")),
-    h("ol", null, answersOf(asked).map(({ letter, text, count, share }) => h("li", { class: letter === right ? "so" : "" },
-      h("i", null, signOf(letter)), h("span", null, pressed(text)), h("div", { "aria-hidden": true }, h("u", { style: `width:${share * 100}%` })), h("b", { class: "num" }, number(count ?? 0))))),
-    coming === "talk" && h("p", null, t("Between 35% and 70% got it right, so this is a good time to discuss.")),
-    coming === "talk" && h("button", { type: "button", class: "small", onclick: () => room.act("show") }, t("Skip discussion and show answers")));
-}
-
-/** What was asked on the spot no condition can decide: the instructor says what came. */
-function outcome({ room }, asked) {
-  return h("section", { class: "outcome" },
-    h("h3", null, t("What happened?")),
-    answersOf(asked).filter(({ letter }) => letter !== "?").map(({ letter, text }) =>
-      h("button", { type: "button", class: "small", onclick: () => room.act("decide", { choice: letter }) }, signOf(letter), " ", pressed(text))));
+  const { question } = page.room.state;
+  return [questionPanel(page), (!question || isRevealed(question)) && tools(page)];
 }
 
 function tools(page) {
-  const { room, board } = page;
-  const { frozen, lead, lab, mode, until } = room.state;
-  const isPaused = board.picture.store?.pace?.paused;
+  const { room, isPaused } = page;
+  const { frozen, lead, mode, until, rehearsal } = room.state;
   const tool = (text, more, press, isOn) => h("button", { type: "button", class: "tool-button", "aria-pressed": isOn === undefined ? undefined : String(isOn), onclick: press }, h("b", null, text), h("small", null, more));
   return h("div", { class: "tools" },
     tool(frozen ? t("Resume") : t("Freeze"), t("all labs"), () => room.act("freeze", { on: !frozen }), frozen),
     tool(t("Inject a fault"), t("in one, some, or all labs"), () => page.ask("fault")),
-    tool(t("Send a hint"), t("to one, some, or all"), () => page.ask("hint")),
-    tool(t("Ask a question"), t("about what happens next"), () => page.ask("question")),
-    tool(isPaused ? t("Start the clock") : t("Stop the clock"), t("in the shared lab"), () => room.act("run", { on: Boolean(isPaused) })),
-    lead
-      ? tool(t("Take back the shared lab"), t("{name} has control", { name: lead.name }), () => room.act("lead", { member: null }), true)
-      : h("a", { class: "tool-button", href: lab?.page, target: "_blank", rel: "noopener" }, h("b", null, t("Open the shared lab")), h("small", null, t("select a student to give them control"))),
+    !rehearsal && tool(t("Send a hint"), t("to one, some, or all"), () => page.ask("hint")),
+    tool(isPaused ? t("Start the clock") : t("Stop the clock"), t("in the shared lab"), () => room.act("run", { on: isPaused })),
+    lead && tool(t("Take back the shared lab"), t("{name} has control", { name: lead.name }), () => room.act("lead", { member: null }), true),
     mode === "own" && until && tool(t("Let students finish"), t("students will stop at the next group step"), () => room.act("until", { place: "" })));
 }
 
 /** Draw what comes later, and the ways back: each cue begins as it did. */
 export function later(page) {
   const { room, data } = page;
-  const { cues, cue: { n: at }, left, visited, told, recalled, question: asked, next: { do: press } } = room.state;
-  const isOpen = asked && !["shown", "decided"].includes(asked.stage);
+  const { demo, cues, cue: { n: at }, left, visited, told, recalled, question: asked, next: { do: press } } = room.state;
+  const isOpen = asked && !isRevealed(asked);
   // What the blue button does next stands above it.
   const after = at + (press === "go" ? 2 : 1);
   const coming = cues.slice(after, after + AHEAD);
   const line = (cue, more) => h("li", { key: cue.cue }, h("time", { class: "num" }, cue.minute === null ? "" : t("{n} min", { n: cue.minute })), h("span", null, pressed(briefOf(cue))), more);
   return [
-    left && h("section", { class: "cues left" }, h("h3", null, t("Where you left off")), h("ol", null,
+    !demo && left && h("section", { class: "cues left" }, h("h2", null, t("Where you left off")), h("ol", null,
       line(left, h("button", { type: "button", class: "small", onclick: () => room.goOn() }, room.isAsked("return") ? t("Sending…") : t("Resume here"))))),
-    coming.length > 0 && h("section", { class: "cues" }, h("h3", null, t("Coming up")), h("ol", null, coming.map((cue) => line(cue)))),
-    visited.length > 0 && h("details", { class: "cues back" }, h("summary", null, t("Go back or replay")),
+    coming.length > 0 && h("section", { class: "cues" }, h("h2", null, t("Coming up")), h("ol", null, coming.map((cue) => line(cue)))),
+    !demo && visited.length > 0 && h("details", { class: "cues back" }, h("summary", null, t("Go back or replay")),
       h("ol", null, cues.filter((cue) => cue.cue <= at && visited.includes(cue.cue)).reverse().map((cue) =>
         line(cue, h("button", { type: "button", class: "small", onclick: () => room.go(cue.cue) }, cue.cue === at ? t("Try again") : t("Go back to this point")))))),
     told.length > 0 && !isOpen && h("details", { class: "cues back" }, h("summary", null, t("Review earlier answers")),
       h("ol", null, told.map(({ key, text }) => h("li", { key }, h("span", null, pressed(firstOf({ about: text }))),
         h("button", { type: "button", class: "small", "aria-pressed": String(recalled === key), onclick: () => room.act("recall", { question: recalled === key ? null : key }) }, recalled === key ? t("Hide") : t("Show")))))),
-    h("p", { class: "aside" }, h("a", { href: `/class/${data.id}/notes`, target: "_blank", rel: "noopener" }, t("All speaker notes"))),
+    !demo && h("p", { class: "aside" }, h("a", { href: `/class/${data.id}/notes`, target: "_blank", rel: "noopener" }, t("All speaker notes"))),
   ];
 }

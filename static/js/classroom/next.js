@@ -1,6 +1,7 @@
 // The one blue button of the instructor: what it does next, in a word, and what will happen then. Pure.
 
-import { number, t } from "../words.js";
+import { t } from "../words.js";
+import { isRevealed } from "./audience.js";
 import { said } from "./shown.js";
 
 /**
@@ -8,24 +9,54 @@ import { said } from "./shown.js";
  * @property {string} when above it, small
  * @property {any} about a text of the class, or a sentence
  * @property {string} label of the button; empty while there is nothing to press
- * @property {string} act
+ * @property {"next" | "end" | "skip" | "poster" | "run" | "dismiss" | "together" | "lab"} act what a press does
  */
 
-/** @returns {Next} */
-export function nextOf(state) {
-  const { next, question: asked } = state;
-  return { act: next.do === "end" ? "end" : "next", ...(STEPS[next.do] ?? CUES[next.kind])(next, asked) };
+/**
+ * @param {any} state
+ * @param {boolean} [isPaused] whether the shared lab is paused
+ * @returns {Next}
+ */
+export function nextOf(state, isPaused = false) {
+  const { next } = state;
+  if (state.demo && next.do === "end") return inDemo(state, isPaused);
+  if (next.do !== "go") return { act: "next", ...STEPS[next.do](state) };
+  const cue = CUES[kindOf(next)](next);
+  const label = next.kind === "ask" ? t("Bring everyone back and ask") : t("Bring everyone back and continue");
+  return { act: "next", ...cue, ...(next.together && { label }) };
 }
+
+/** A demo has no cues, so the button finishes whatever the instructor has started. */
+function inDemo({ poster, question, recalled, mode }, isPaused) {
+  if (poster) return { act: "poster", when: t("The projector shows the join code"), about: t("Latecomers can still join."), label: t("Show the lab") };
+  if (isRevealed(question) && !recalled) {
+    return isPaused && question.stage === "shown"
+      ? { act: "run", when: t("The lab is paused"), about: t("Run the lab to see what happens."), label: t("Run the lab") }
+      : { act: "dismiss", when: t("Next"), about: t("Take the question off every screen."), label: t("Dismiss question") };
+  }
+  if (mode === "own") return { act: "together", when: t("Next"), about: t("Students keep their copies."), label: t("Bring everyone back") };
+  return { act: "lab", when: t("Live demo"), about: t("The projector follows what you do in the lab."), label: t("Open lab") };
+}
+
+const kindOf = ({ kind, copy, revisit, bookmark }) => {
+  if (copy) return "copy";
+  if (revisit && kind === "act") return "revisit";
+  return bookmark && kind === "say" ? "bookmark" : kind;
+};
 
 const STEPS = {
   start: () => ({ when: t("Next"), about: t("Start when everyone’s here. Latecomers can still join."), label: t("Start class") }),
   "go-on": () => ({ when: t("The lab paused automatically"), about: t("Read the screen with the class, then continue."), label: t("Continue") }),
-  close: (_, { answered, of }) => ({ when: t("{n} of {of} answered", { n: number(answered), of: number(of) }), about: t("Close the question. Only you will see the answers."), label: t("Close question") }),
+  close: () => ({ when: t("The question is open"), about: t("Close the question. Only you will see the answers."), label: t("Close question") }),
   talk: () => ({ when: t("Next: discuss for two minutes, then vote again"), about: t("Ask neighbors who disagree to convince each other."), label: t("Discuss and revote") }),
   show: () => ({ when: t("Next"), about: t("Show everyone how the class answered."), label: t("Show answers") }),
   "ask-again": () => ({ when: t("Students are discussing"), about: t("Give them two minutes, then ask the same question again."), label: t("Ask again") }),
-  wait: () => ({ when: t("The lab is running"), about: t("It pauses automatically when there’s something to see."), label: "" }),
-  end: () => ({ when: t("That was the last cue"), about: t("End the class. Students keep their labs."), label: t("End class") }),
+  wait: ({ skipping }) => (skipping
+    ? { act: "skip", when: t("Fast-forwarding"), about: t("The lab pauses at the end of this cue."), label: "" }
+    : { act: "skip", when: t("The lab is running"), about: t("It pauses automatically when there’s something to see."), label: "" }),
+  end: ({ rehearsal }) => (rehearsal
+    ? { act: "end", when: t("That was the last cue"), about: t("End the rehearsal, or go back to any cue."), label: t("End rehearsal") }
+    : { act: "end", when: t("That was the last cue"), about: t("End the class. Students keep their labs."), label: t("End class") }),
 };
 
 const CUES = {
@@ -33,6 +64,9 @@ const CUES = {
   run: (next) => ({ when: t("Next: run the lab"), about: firstOf(next), label: t("Run it") }),
   recall: (next) => ({ when: t("Next: review earlier answers"), about: firstOf(next), label: t("Show again") }),
   own: (next) => ({ when: t("Next: self-paced work"), about: firstOf(next), label: t("Start self-paced work") }),
+  copy: (next) => ({ when: t("Next: students work in their own copies"), about: firstOf(next), label: t("Hand out copies") }),
+  bookmark: (next) => ({ when: t("Next: add the bookmark “{name}”", { name: next.bookmark }), about: firstOf(next), label: t("Continue") }),
+  revisit: (next) => ({ when: t("Next: return to “{name}”", { name: next.revisit }), about: firstOf(next), label: t("Return to bookmark") }),
   say: (next) => ({ when: t("Next"), about: firstOf(next), label: t("Continue") }),
   act: (next) => ({
     when: next.lines.length ? t("Next, in the shared lab: {line}", { line: next.lines[0] }) : t("Next"),
@@ -44,7 +78,13 @@ const CUES = {
 /** Return the first paragraph of what a cue is about. */
 export const firstOf = ({ about }) => said(about)?.[0] ?? [];
 
-const KINDS = { own: () => t("Self-paced"), run: () => t("Run the lab") };
+const KINDS = {
+  own: () => t("Self-paced"),
+  run: () => t("Run the lab"),
+  copy: () => t("Give everyone a copy"),
+  bookmark: (cue) => t("Add the bookmark “{name}”", { name: cue.bookmark }),
+  revisit: (cue) => t("Return to “{name}”", { name: cue.revisit }),
+};
 
 /** Return what a cue of the list is about; one without words says what happens. */
-export const briefOf = (cue) => (firstOf(cue).length ? firstOf(cue) : [["text", KINDS[cue.kind]?.() ?? cue.lines[0] ?? ""]]);
+export const briefOf = (cue) => (firstOf(cue).length ? firstOf(cue) : [["text", KINDS[kindOf(cue)]?.(cue) ?? cue.lines[0] ?? ""]]);

@@ -1,7 +1,8 @@
-// What the instructor is asked before something happens: which fault, which hint, for whom; and whether to end.
+// The console's dialogs, such as injecting a fault, asking a question and ending the class.
 
 import { h } from "preact";
 import { t } from "../words.js";
+import { addBookmark, bookmarkList } from "./bookmarks.js";
 import { cause } from "./fault.js";
 
 /**
@@ -9,16 +10,26 @@ import { cause } from "./fault.js";
  * @param {any} page
  * @param {{name: string, to: number[]}} sheet `to`: who was chosen on the wall
  */
-export function sheet(page, { name, to }) {
+export function sheet(page, opened) {
+  const { name, to, isSending } = opened;
   const { title, body, go, label, look = "" } = SHEETS[name](page, to);
   return h("form", { method: "dialog", key: name, onsubmit: async (event) => {
     event.preventDefault();
+    if (opened.isSending) return;
+    opened.isSending = true;
     if (await go(new FormData(event.target))) page.close();
+    opened.isSending = false;
   } },
-    h("h2", null, title), body,
+    h("h2", { id: "sheet-title" }, title), body,
     page.room.refused && h("p", { class: "refusal", role: "alert" }, page.refusal()),
-    h("p", { class: "go" }, h("button", { class: `main ${look}` }, label), h("button", { type: "button", class: "quiet", onclick: () => page.close() }, t("Cancel"))));
+    h("p", { class: "go" },
+      go && h("button", { class: `main ${look}`, "aria-disabled": isSending ? "true" : undefined }, isSending ? t("Sending…") : label),
+      h("button", { type: "button", class: "quiet", onclick: () => page.close() }, go ? t("Cancel") : t("Close"))));
 }
+
+/** Explain why students can't reach this server, and how to fix that. */
+export const unreachable = ({ how }) => h("p", { class: "more" },
+  t("This server only accepts connections from this computer, so students can’t join. Stop it and restart it with this command:"), " ", h("code", { class: "how" }, how));
 
 const field = (label, name, props = {}) => h("label", { class: "field" }, h("span", null, label), h("input", { name, autocomplete: "off", ...props }));
 
@@ -52,6 +63,30 @@ const SHEETS = {
     ],
     go: (said) => page.room.act("ask", { text: said.get("text"), answers: said.getAll("answer").filter((each) => each.trim()) }),
   }),
+  bookmarks: (page) => ({
+    title: t("Bookmarks"),
+    label: t("Add bookmark"),
+    body: [bookmarkList(page), field(t("Name for a new bookmark (optional)"), "name", { maxlength: 60, autofocus: true })],
+    go: (said) => addBookmark(page, said.get("name")),
+  }),
+  copy: ({ room, close }) => ({
+    title: t("Give everyone a copy"),
+    label: t("Hand out copies"),
+    body: [
+      h("p", { class: "more" }, t("Each student gets their own copy of the lab as it is now. The task stays on their screen while they work.")),
+      field(t("Task (optional)"), "task", { maxlength: 200, placeholder: t("Scale web to five pods, then delete one.") }),
+      room.state.copies > 0 && room.state.mode === "together" && h("p", null,
+        h("button", { type: "button", class: "small", onclick: async () => (await room.act("mode", { mode: "own" })) && close() }, t("Send students back to their earlier copies"))),
+    ],
+    go: (said) => room.act("copy", { task: said.get("task") }),
+  }),
+  rename: ({ room, title }) => ({
+    title: t("Rename class"),
+    label: t("Save"),
+    body: field(t("Class name"), "title", { required: true, maxlength: 100, defaultValue: title, onfocus: (event) => event.target.select() }),
+    go: (said) => room.act("rename", { title: said.get("title") }),
+  }),
+  unreachable: ({ data }) => ({ title: t("Students can’t join"), body: unreachable(data) }),
   remove: (page, [id]) => ({
     title: t("Remove {name} from the class?", { name: page.room.rows.get(id)?.name ?? "" }),
     label: t("Remove student"),
@@ -59,11 +94,13 @@ const SHEETS = {
     body: h("p", { class: "more" }, t("They won’t be able to rejoin with this code, but they’ll keep their lab.")),
     go: () => page.room.act("remove", { member: id }),
   }),
-  end: (page) => ({
-    title: t("End the class?"),
-    label: t("End class"),
-    body: h("p", { class: "more" }, t("The class code will stop working, and you’ll see the results. Students keep their labs.")),
-    go: () => page.room.act("end"),
+  end: ({ room }) => ({
+    ...(room.state.rehearsal ? { title: t("End the rehearsal?"), label: t("End rehearsal") } : {
+      title: t("End the class?"),
+      label: t("End class"),
+      body: h("p", { class: "more" }, t("The class code will stop working, and you’ll see the results. Students keep their labs.")),
+    }),
+    go: () => room.act("end"),
   }),
 };
 

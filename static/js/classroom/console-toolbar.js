@@ -1,0 +1,52 @@
+// The console's toolbar: what the class sees, and the tools for a live demo.
+
+import { h } from "preact";
+import { number, t } from "../words.js";
+import { describeScreens, isRevealed } from "./audience.js";
+import { addBookmark } from "./bookmarks.js";
+import { icon } from "./console-icons.js";
+
+const button = (key, content, onclick, more = {}) => h("button", { type: "button", class: "small", key, onclick, ...more }, content);
+
+/** Draw the toolbar. */
+export function toolbar(page) {
+  const { room } = page;
+  const { text, hide } = describeScreens(room.state, room.mirror);
+  return [
+    h("div", { class: "on-air" },
+      page.tab === "lab" && button("preview", [icon("screen"), t("Preview")], () => page.togglePreview(), { "aria-pressed": String(page.hasPreview) }),
+      h("p", { key: "text", title: text }, h("small", null, room.state.mode === "own" ? t("The projector shows") : t("The class sees")), h("b", null, text)),
+      hide && button("hide", hide, () => room.act("mirror", { panel: "" })),
+      wayOut(page)),
+    tools(page),
+  ];
+}
+
+/** Offer to undo whatever is holding up the class, unless the blue button or the Class tab already does. */
+function wayOut(page) {
+  const { room } = page;
+  const { demo, frozen, lead, mode, next, question, recalled, started } = room.state;
+  const offer = (content, what, fields) => button(what, content, () => room.act(what, fields), { class: "small attention" });
+  if (page.tab !== "lab" || !started) return null;
+  if (frozen) return offer(t("Resume all labs"), "freeze", { on: false });
+  if (lead) return offer(t("Take back the shared lab"), "lead", { member: null });
+  if (recalled && demo) return offer(t("Hide answers"), "recall", { question: null });
+  if (mode === "own") return !demo && !next.together && offer(t("Bring everyone back"), "mode", { mode: "together" });
+  return page.isPaused && !question && (demo || next.do === "wait") && offer([icon("play"), t("Run the lab")], "run", { on: true });
+}
+
+function tools(page) {
+  const { room, data, token } = page;
+  const { moments, question, started } = room.state;
+  const isVoting = Boolean(question) && !isRevealed(question);
+  const unless = (isOff, press) => [() => isOff || press(), { "aria-disabled": isOff ? "true" : undefined }];
+  return h("div", { class: "demo-tools" },
+    button("ask", t("Ask a question"), ...unless(!started || isVoting, () => page.ask("question"))),
+    h("span", { class: "split", key: "bookmarks" },
+      button("add", [icon("bookmark"), t("Bookmark")], ...unless(room.isAsked("bookmark"), () => addBookmark(page, ""))),
+      button("list", [h("span", { class: "num" }, number(moments.length)), icon("down")], () => page.ask("bookmarks"), { "aria-label": t("Bookmarks ({n})", { n: moments.length }), "aria-haspopup": "dialog" })),
+    button("copy", t("Give everyone a copy"), ...unless(!started, () => page.ask("copy"))),
+    h("form", { key: "save", method: "post", action: `/class/${data.id}/save`, target: "_blank" },
+      h("input", { type: "hidden", name: "csrfmiddlewaretoken", value: token }),
+      h("button", { class: "small" }, t("Save this demo"))));
+}

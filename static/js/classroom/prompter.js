@@ -1,0 +1,40 @@
+// The strip above the lab: the speaker notes, the current question or task, and the blue button.
+
+import { h } from "preact";
+import { pressed } from "../lesson/texts.js";
+import { t } from "../words.js";
+import { nextButton, notes } from "./lead.js";
+import { nextOf } from "./next.js";
+import { isImprovised, questionPanel } from "./question-panel.js";
+import { unreachable } from "./sheets.js";
+import { said } from "./shown.js";
+
+/** Draw the strip. A demo has none until there is something to do, which leaves the room to the lab. */
+export function prompter(page) {
+  const { state } = page.room;
+  const { act } = nextOf(state, page.isPaused);
+  if (act === "lab") return null;
+  return [h("div", { class: "prompts" }, prompts(page, act)), nextButton(page)];
+}
+
+function prompts(page, act) {
+  const { state } = page.room;
+  if (act === "poster" || !state.started) return setup(page);
+  const question = questionPanel(page);
+  if (question && isImprovised(state.question)) return question;
+  if (act === "together") {
+    return h("section", { class: "setup" }, h("h2", null, t("Students are working in their own copies")),
+      said(state.task)?.map((text) => h("p", { class: "task" }, pressed(text))));
+  }
+  return [question, notes(state, { tabindex: 0 })];
+}
+
+function setup({ room, data }) {
+  return [
+    h("section", { class: "setup" },
+      h("h2", null, t("Projector setup")),
+      h("p", null, t("Open the projector window and drag it to the classroom screen. It follows what you do here.")),
+      h("a", { class: "small", href: room.state.projector, target: "_blank", rel: "noopener" }, t("Open projector"))),
+    !data.join && h("section", { class: "setup is-warning" }, h("h2", null, t("Students can’t join")), unreachable(data)),
+  ];
+}
