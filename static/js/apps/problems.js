@@ -16,7 +16,7 @@ export function explanation(problem, now) {
 export const nameOf = ({ kind, key }) => `${kind} ${key.replace(/^default\//, "")}`;
 
 /** Return the problems of the selected object. A pod that isn't ready shares its workload's. */
-function problemsOf(store, { kind, key }) {
+export function problemsOf(store, { kind, key }) {
   const pod = kind === "Pod" ? store.table("pod")[key] : null;
   const app = key.replace("/", `/${kind}/`);
   return Object.values(store.table("problem")).filter((each) => (each.object.kind === kind && each.object.key === key) || each.app === app

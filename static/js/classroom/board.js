@@ -1,20 +1,22 @@
-// The projector's screen: the cluster, and beside it one thing. It is 1,920 pixels wide wherever it stands, and
-// made to fit: on the wall, and as a small copy on the instructor's page.
+// The projector's screen: the cluster, with the class's text and the instructor's terminal, file or web page beside it.
+// It has the same size in its own pixels everywhere, and is scaled to fit the projector or the console's preview.
 
 import { h, render } from "preact";
 import { paragraphs } from "../lesson/parts.js";
 import { pressed } from "../lesson/texts.js";
 import { language, clock, lasting, many, number, t } from "../words.js";
+import { boardLayout, boardSize } from "./board-layout.js";
+import { follow } from "./following.js";
+import { essentials, objectCard } from "./object-card.js";
+import { PanelView } from "./panel.js";
 import { Picture } from "./picture.js";
 import { answersOf, said, shownOf, signOf, spaced, typed } from "./shown.js";
-import { Typed, sizeOf } from "./typed.js";
+import { Typed } from "./typed.js";
 
-const WIDTH = 1_920;
-const HEIGHT = 1_080;
 /** From so many seconds a second on the wall says that time is sped up. */
 const FAST = 1.5;
-/** At 21.5 px, the Apps view's smallest text has 18 px. */
-const APPS_FONT_PX = { min: 21.5, max: 36 };
+/** Text shrinks through these font sizes until it fits. Its large sentence is a third larger, and board.css keeps all of it at 24 px or more. */
+const TEXT_SIZES = [44, 40, 36, 33, 30, 28, 26, 24];
 
 /** Draw what a lesson or a cue sheet says, with the values of the class's own lab. */
 export function spoken(state, words, which = "first") {
@@ -31,45 +33,73 @@ export class Board {
     this.element = element;
     this.room = room;
     this.join = join;
-    this.picture = new Picture(element.querySelector(".board-picture"), changed, APPS_FONT_PX);
+    this.picture = new Picture(element.querySelector(".board-picture"), changed, true);
+    this.panel = new PanelView(element.querySelector(".shown-panel"), changed, true);
     this.typed = new Typed(changed);
-    new ResizeObserver(([{ contentRect }]) => this.fit(contentRect)).observe(element.parentElement);
-  }
-
-  fit({ width, height }) {
-    const scale = Math.min(width / WIDTH, height / HEIGHT) || 1;
-    Object.assign(this.element.style, { width: `${width / scale}px`, height: `${height / scale}px`, transform: `scale(${scale})` });
+    this.size = boardSize({ width: 1_920, height: 1_080 });
+    this.layout = null;
+    this.arranged = this.fitted = "";
+    new ResizeObserver(([{ contentRect }]) => {
+      const { width, height, scale } = (this.size = boardSize(contentRect));
+      Object.assign(element.style, { width: `${width}px`, height: `${height}px`, transform: `scale(${scale})` });
+      changed();
+    }).observe(element.parentElement);
   }
 
   draw() {
-    const { state } = this.room;
-    const find = (name) => this.element.querySelector(name);
-    this.element.classList.toggle("has-poster", state.poster);
-    this.picture.follow(state.lab);
-    this.picture.draw(state.picture, { isCompact: true });
-    this.typed.follow(state, this.picture.lab);
-    const { text } = this.typed;
-    this.element.classList.toggle("has-terminal", Boolean(text));
-    render(text ? h("pre", { style: `font-size:${sizeOf(text)}px` }, linesOf(text, state.cue.mark)) : null, find(".board-terminal"));
+    const { element, picture, room: { state, mirror } } = this;
+    const find = (name) => element.querySelector(name);
+    picture.follow(state.lab);
+    const { lab, store } = picture;
+    this.typed.follow(state, lab, mirror);
+    const shown = follow(state, mirror, this.typed.command);
+    const { panel, selection, picture: { view, figures, explains } } = shown;
+    const card = selection && store?.loaded && essentials(store, selection, explains);
+    const words = state.ended ? "text" : { lab: "", door: "", question: "question" }[shownOf(state)] ?? "text";
+    const { hasCard } = this.arrange({ words, panel, hasSelection: Boolean(card), isApps: view === "apps" && !figures.length });
+    element.classList.toggle("has-poster", state.poster);
     render(state.poster ? poster(state, this.join) : null, find(".poster"));
     render(state.poster ? null : beside(state), find(".poll"));
-    // A picture that nobody speaks about has the whole wall.
-    this.element.classList.toggle("is-bare", !state.ended && shownOf(state) === "lab");
-    find(".poll").classList.toggle("alone", state.ended || shownOf(state) !== "question");
+    render(hasCard && objectCard(card), find(".board-card"));
+    this.panel.element.hidden = !panel;
+    this.fitText(find(".poll"));
+    this.panel.draw(panel, lab, explains);
+    picture.draw(shown, { hasCard });
     find(".under").classList.toggle("held", state.frozen);
-    find(".under").classList.toggle("fast", !state.frozen && isFast(this.picture.store));
-    render(under(state, this.join, this.picture.store), find(".under"));
+    find(".under").classList.toggle("fast", !state.frozen && isFast(store));
+    render(under(state, this.join, store), find(".under"));
+  }
+
+  arrange(content) {
+    const { element, size } = this;
+    const arranged = JSON.stringify([content, size]);
+    if (arranged === this.arranged) return this.layout;
+    const { arrangement, side, bottom } = (this.layout = boardLayout(size, content, this.layout));
+    this.arranged = arranged;
+    Object.assign(element.dataset, { arrangement, words: content.words, panel: content.panel?.kind ?? "" });
+    element.style.setProperty("--side", `${side}px`);
+    element.style.setProperty("--bottom", `${bottom}px`);
+    return this.layout;
+  }
+
+  /** Use the largest font size at which the text or the question fits. */
+  fitText(text) {
+    const fitted = JSON.stringify([text.textContent, text.offsetWidth, this.element.dataset, this.layout, document.fonts.status]);
+    if (fitted === this.fitted) return;
+    this.fitted = fitted;
+    for (const size of TEXT_SIZES) {
+      text.style.setProperty("--size", `${size}px`);
+      if (text.scrollHeight <= text.clientHeight) return;
+    }
   }
 }
-
-/** The line that somebody is to read aloud stands out. */
-const linesOf = (text, mark) => text.split("\n").map((line) => [mark && line.startsWith(mark) ? h("mark", null, line) : line, "\n"]);
 
 /** Who sees five minutes pass in seconds has to know it. */
 const isFast = (store) => Boolean(store?.loaded) && store.pace?.running_at > FAST;
 
 /** Draw how to join, for all who can see it. */
-export function poster({ code, locked, people }, join) {
+export function poster({ code, locked, people, rehearsal }, join) {
+  if (rehearsal) return h("div", { class: "way-in" }, h("p", { class: "addr" }, t("Rehearsal")), h("p", null, t("In a real class, students see the join code here.")));
   return [
     h("div", { class: "way-in" },
       locked ? h("p", { class: "addr" }, t("This class is locked")) : [
@@ -131,7 +161,7 @@ export function answered({ answered: count, of }) {
 function under(state, join, store) {
   const { question: asked, code } = state;
   return [
-    code && !state.locked && !state.poster && h("p", null, join ? [t("Join at"), " ", h("b", null, typed(join)), " "] : null, h("span", { class: "code" }, spaced(code))),
+    state.rehearsal ? h("p", null, t("Rehearsal")) : code && !state.locked && !state.poster && h("p", null, join ? [t("Join at"), " ", h("b", null, typed(join)), " "] : null, h("span", { class: "code" }, spaced(code))),
     h("p", { class: "right" }, underRight(state, asked, store)),
   ];
 }
@@ -142,5 +172,5 @@ function underRight(state, asked, store) {
   if (state.lead) return t("{name} is controlling the shared lab", { name: state.lead.name });
   if (asked?.stage === "asking") return t("Answer on your own screen");
   if (!store?.loaded) return null;
-  return [many("{n} student", "{n} students", state.people), " · ", t("lab"), " ", h("b", { class: "num" }, clock(store.now()))];
+  return [!state.rehearsal && [many("{n} student", "{n} students", state.people), " · "], t("lab"), " ", h("b", { class: "num" }, clock(store.now()))];
 }

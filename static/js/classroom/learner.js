@@ -9,10 +9,14 @@ import { language, lasting, many, number, t } from "../words.js";
 import { banner, wrong } from "./banner.js";
 import { answered, besides, spoken } from "./board.js";
 import { keepDrawn } from "./drawing.js";
+import { follow } from "./following.js";
 import { hand, notices } from "./notices.js";
+import { essentials, objectCard } from "./object-card.js";
+import { PanelView } from "./panel.js";
 import { Picture } from "./picture.js";
 import { Room } from "./room.js";
 import { LED, answersOf, shownOf, signOf, spread } from "./shown.js";
+import { Typed } from "./typed.js";
 
 /** As many squares as a phone has room for; the number counts all. */
 const SQUARES_MAX = 60;
@@ -22,6 +26,8 @@ const data = JSON.parse($("class").textContent);
 const changed = keepDrawn(draw);
 const room = new Room(data, changed);
 const picture = new Picture($("place"), changed);
+const panel = new PanelView($("panel"), changed, false);
+const typed = new Typed(changed, () => Math.random() * spread(room.state.people));
 const phone = matchMedia("(max-width: 700px)");
 let shown = "";
 let isLeaving = false;
@@ -34,17 +40,30 @@ function draw() {
   const at = state.ended ? "ended" : shownOf(state);
   document.body.classList.toggle("loading", !picture.store?.loaded);
   document.body.classList.toggle("at-door", at === "door" || at === "ended");
+  document.body.classList.toggle("no-text", at === "lab");
   document.body.classList.toggle("put-aside", isAside);
   render([grip(), h("div", { class: "phase", key: momentOf(state, at) }, SCREENS[at](state, you))], $("column"));
   render(notices(room), $("notices"));
   render(state.ended ? null : [hand(room), state.started && lookAround(state)], $("foot"));
-  if (!state.ended) {
-    picture.follow(state.lab);
-    picture.draw(state.picture, { isTall: phone.matches });
-  }
+  if (!state.ended) drawLab(state, at);
   banner(room.connection === "gone" ? t("You’re no longer in this class.") : wrong(room, picture));
   tell(momentOf(state, at));
   if (isOnTheirOwn(state) && !isLeaving && room.connection === "open") goOn();
+}
+
+/** Draw what the projector shows of the lab. On a phone, text leaves no room for the selected object's card. */
+function drawLab(state, at) {
+  picture.follow(state.lab);
+  const { lab, store } = picture;
+  if (lab) lab.classSize = state.people;
+  typed.follow(state, lab, room.mirror);
+  const followed = follow(state, room.mirror, typed.command);
+  const { selection, picture: { explains } } = followed;
+  const card = selection && store?.loaded && (at === "lab" || !phone.matches) && essentials(store, selection, explains);
+  document.body.classList.toggle("has-panel", Boolean(followed.panel));
+  render(card && objectCard(card), $("card"));
+  panel.draw(followed.panel, lab, explains);
+  picture.draw(followed, { hasCard: Boolean(card), isTall: phone.matches });
 }
 
 /** The words lie over the picture on a phone: they can be put aside to look at it, and come back with the next ones. */
@@ -73,7 +92,7 @@ const SCREENS = {
   stop: (state) => spoken(state, state.stop),
   words: (state) => spoken(state, state.cue.show),
   own: () => [sentence(t("Continue at your own pace.")), h("p", { class: "more" }, t("Opening your lab…"))],
-  lab: () => [sentence(t("Watch the projector.")), h("p", { class: "more" }, t("This is the lab that the whole class sees."))],
+  lab: () => null,
 };
 
 function door({ people }, you) {

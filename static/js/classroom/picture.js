@@ -1,30 +1,42 @@
 // The picture of a class's shared lab. It follows the class into another lab when that one is gone back to.
 
-import { drawCalm } from "../diagram/calm.js";
+import { calmPlaces, drawCalm } from "../diagram/calm.js";
 import { DEFINITIONS } from "../diagram/scene.js";
+import { drawServers } from "../diagram/servers.js";
 import { onInk } from "../ink.js";
+import { later } from "../later.js";
 import { ViewPicker } from "../lesson/picture.js";
 import { Lab } from "../net/lab.js";
+import { loadStylesheet } from "../stylesheet.js";
+import { isMany } from "../tiles/reading.js";
+import { hasWaitingPods, labParts } from "./lab-parts.js";
+import { Pointer, standIns } from "./pointer.js";
+
+/** At 21.5 px, the smallest text has 18 px. A figure can't leave anything out, so it may shrink a little further. */
+const PROJECTED_FONT_PX = { min: 21.5, max: 36, figures: { min: 17, max: 36, widthEm: 32 } };
+/** At this scale, the smallest text of the Nodes view has 18 px. */
+const PROJECTED_SCALE = 18 / 11;
+/** A smaller pod has no room for the end of its name. */
+const NAMED_POD_MIN = 47;
 
 export class Picture {
   /**
    * @param {HTMLElement} place with an empty SVG
    * @param {() => void} changed
-   * @param {{min: number, max: number}} [fontPx] the range of font sizes for the Apps view
+   * @param {boolean} [isProjected] whether it has to be large enough for the back row
    */
-  constructor(place, changed, fontPx) {
-    this.views = new ViewPicker(place, changed, fontPx);
+  constructor(place, changed, isProjected = false) {
+    Object.assign(this, { place, changed, isProjected, lab: null, tiles: null, hasQueue: false });
+    this.views = new ViewPicker(place, changed, isProjected ? PROJECTED_FONT_PX : undefined);
+    this.pointer = new Pointer(place, isProjected);
+    this.tilesModule = later(() => import("../tiles/tiles.js"), changed);
     this.svg = place.querySelector("svg");
     this.scene = this.svg.querySelector("#scene");
-    this.changed = changed;
-    this.lab = null;
-    this.size = { width: 0, height: 0 };
     this.svg.querySelector("defs").innerHTML = DEFINITIONS;
+    loadStylesheet("class-panels").then(changed);
     onInk(changed);
-    new ResizeObserver(([{ contentRect: { width, height } }]) => {
-      this.size = { width, height };
-      changed();
-    }).observe(place);
+    new ResizeObserver(changed).observe(place);
+    place.addEventListener("scroll", changed, { passive: true, capture: true });
   }
 
   get store() {
@@ -36,23 +48,64 @@ export class Picture {
     if (lab?.ws === this.lab?.address) return;
     this.lab?.leave();
     const { changed } = this;
-    this.lab = lab && new Lab(lab.ws, { changed, moved: changed, gone: changed });
+    this.lab = lab && new Lab(lab.ws, { role: "viewer", changed, moved: changed, gone: changed });
+    this.hasQueue = false;
   }
 
   /**
    * Draw it.
-   * @param {{shows: string[], names: string[], light: string[], view: string}} what of the class's state
-   * @param {{isCompact?: boolean, isTall?: boolean}} [how] large enough for the last row; as high as it likes
+   * @param {ReturnType<import("./following.js").follow>} shown
+   * @param {{hasCard: boolean, isTall?: boolean}} how `isTall` lets the Nodes view scroll
    */
-  draw(what, { isCompact = false, isTall = false } = {}) {
-    const { store, size } = this;
+  draw({ picture, selection, highlight }, { hasCard, isTall = false }) {
+    const { store, place, views } = this;
+    const size = { width: place.clientWidth, height: place.clientHeight };
     if (!store?.loaded || !size.width) return;
-    const height = isTall ? Infinity : size.height;
-    const { shows, names, light } = what;
-    this.views.draw(this.lab, what, () => {
-      const places = drawCalm(this.scene, store, store.now(), { shows, names, light, ...size, height, isCompact, actions: null });
-      const box = `0 0 ${places.width} ${places.height}`;
-      if (this.svg.getAttribute("viewBox") !== box) this.svg.setAttribute("viewBox", box);
+    const hasMany = isMany(store);
+    document.body.classList.toggle("many", hasMany);
+    views.draw(this.lab, picture, () => {
+      const places = hasMany ? this.drawMany(selection, highlight) : this.drawNodes(picture, size, isTall);
+      const box = places && `0 0 ${places.width} ${places.height}`;
+      if (box && this.svg.getAttribute("viewBox") !== box) this.svg.setAttribute("viewBox", box);
     });
+    this.pointer.draw(store, views.showsApps ? views.switcher.host : place, { selection, highlight, hasCard, explains: picture.explains });
+  }
+
+  drawNodes({ shows, names, light, isWholeLab }, size, isTall) {
+    const { store, scene, isProjected } = this;
+    const now = store.now();
+    const view = { shows, names, light, width: size.width, height: isTall ? Infinity : size.height, isCompact: isProjected, actions: null };
+    if (store.settings.kind === "servers") {
+      const scale = isProjected ? PROJECTED_SCALE : 1;
+      return drawServers(scene, store, now, { ...view, ...(isWholeLab && { shows: ["users", "disk"], names: ["all"] }), width: view.width / scale, height: view.height / scale });
+    }
+    if (!isWholeLab) return drawCalm(scene, store, now, view);
+    // Once the queue is there it stays, so that the workers don't jump up and down.
+    this.hasQueue ||= hasWaitingPods(store, now);
+    const fits = (parts) => {
+      const { scale, height, isNarrow, workers } = calmPlaces(store, { ...view, ...parts });
+      if (isProjected) return scale >= PROJECTED_SCALE;
+      return isNarrow ? scale >= 1 && height * scale <= size.height : !parts.names.length || Object.values(workers).every(({ tile }) => tile >= NAMED_POD_MIN);
+    };
+    return drawCalm(scene, store, now, { ...view, ...labParts(store, this.hasQueue, fits) });
+  }
+
+  /** Only the projector looks inside the selected worker, because that takes a query every few seconds. */
+  drawMany(selection, highlight) {
+    const { store } = this;
+    const { Tiles } = this.tilesModule() ?? {};
+    if (!Tiles) return null;
+    if (this.tiles?.store !== store) {
+      this.tiles?.host.remove();
+      this.tiles = new Tiles(this.place, store, { select() {} });
+      this.tiles.host.inert = true;
+    }
+    const target = highlight ?? selection;
+    this.tiles.pointAt((target && standIns(store, target).flat().find(({ kind }) => kind === "Node")?.key) ?? "");
+    if (this.isProjected) {
+      store.selection = selection;
+      store.opened.follow();
+    }
+    return this.tiles.draw(this.scene, store.now());
   }
 }

@@ -11,6 +11,7 @@ import { SPARE, calmLayout } from "./calmlayout.js";
 import { podIn } from "./calmpods.js";
 import { room } from "./calmroom.js";
 import { calmLines, calmSources } from "./calmtraffic.js";
+import { faultyCables, faultyLines } from "./links.js";
 import { chosen, circle, colour, cross, dotted, path, rect, ring, text } from "./pen.js";
 import { glyph } from "./pods.js";
 import { laneFinder, namesOf, slotsOf } from "./scene.js";
@@ -39,7 +40,7 @@ const COVERED_FROM = 2;
  */
 export function drawCalm(svg, state, now, view) {
   const slots = slotsOf(state);
-  const places = placesOf(state, view, slots);
+  const places = calmPlaces(state, view, slots);
   const lights = lightsOf(view, state, slots);
   const draws = { state, now, view, places, slots, lights, laneOf: laneFinder(state), rates: demandOf(state) };
   render([
@@ -49,11 +50,13 @@ export function drawCalm(svg, state, now, view) {
     places.hasLines && h("g", { key: "lines", class: `lines ${lights.any ? "aside" : ""}`, "stroke-linecap": "round", "stroke-linejoin": "round" },
       calmLines(draws)),
     h("g", { key: "sources" }, calmSources(draws)),
+    view.shows.includes("faults") && h("g", { key: "cables" }, cables(draws)),
   ], svg);
   return { ...places, slots };
 }
 
-function placesOf(state, view, slots) {
+/** Return where everything would be, without drawing it. */
+export function calmPlaces(state, view, slots = slotsOf(state)) {
   const members = state.table("member");
   const most = Math.max(0, ...Object.values(slots).map((slot) => slot.place + 1));
   const names = namesOf(state);
@@ -86,6 +89,12 @@ function isNew(state, pod) {
   return since !== undefined && pod.created > since && pod.deleting === null;
 }
 
+/** Draw the faults on cables between any two machines. */
+function cables({ state, places }) {
+  const ends = { ...places, workers: { ...places.workers, ...places.machines } };
+  return [faultyLines(ends, state), faultyCables(null, ends, state)];
+}
+
 function worker(draws, name, place) {
   const { state, view, slots, lights, places } = draws;
   if (name === SPARE) return h("g", { key: "spare" }, spare(place, place.radius), lights.isLit(SPARE) && ring(place, place.radius));
@@ -98,7 +107,7 @@ function worker(draws, name, place) {
   const pods = Object.entries(state.table("pod"))
     .filter(([key]) => slots[key]?.node === name && slots[key].place < place.slots)
     .sort((a, b) => slots[a[0]].place - slots[b[0]].place);
-  const status = statusOf(node, machine, look);
+  const status = statusOf(node, machine, look, view.shows);
   const held = pods.map(([, pod]) => pod.app).join(", ");
   const label = [name, status.word || look.word, `${many("{n} pod", "{n} pods", pods.length)}${held && `: ${held}`}`].join(", ");
   const hasLit = pods.some(([, pod]) => lights.isPod(pod));
@@ -117,13 +126,15 @@ function worker(draws, name, place) {
 }
 
 /** Say of a worker what is not as it should be: what the cluster believes, or else what is so. */
-function statusOf(node, machine, look) {
+function statusOf(node, machine, look, shows) {
   if (look.isBad) return { word: "NotReady", ink: "bad", term: "notready" };
   if (look.isOff) return { word: t("powered off"), ink: "text" };
   if (look.booting) return { word: t("starting"), ink: "muted" };
   if (machine.cut) return { word: t("network cut"), ink: "bad", term: "cut" };
   if (node?.unschedulable) return { word: t("cordoned"), ink: "warn-text", term: "cordon" };
-  return { word: node ? "" : t("not registered"), ink: "muted" };
+  if (shows.includes("faults") && machine.stopped.length) return { word: t("{n} stopped", { n: machine.stopped.length }), ink: "bad", term: "process" };
+  if (!node) return { word: t("not registered"), ink: "muted" };
+  return shows.includes("zones") ? { word: t("zone {zone}", { zone: machine.zone }), ink: "muted", term: "zone" } : { word: "", ink: "muted" };
 }
 
 function head(name, place, look, status, small) {

@@ -20,7 +20,7 @@ export function control(draws) {
   return [
     bar(draws),
     Object.entries(places.machines).map(([name, place]) => machine(draws, name, place)),
-    cuts(draws),
+    !draws.view.shows.includes("faults") && cuts(draws),
     lights.isLit("control-plane") && ring(places.control, 14),
   ];
 }
@@ -59,7 +59,7 @@ function members({ state, now, places, lights, view }) {
     controlPlane(view.actions, drawn, state, now, membersSentence(state)),
     view.actions && rect({ x: zone.x, y: zone.y, w: zone.w, h: 36 }, {
       key: "all", fill: "transparent", rx: 14, ...chosen(view.actions, "Cluster", "", t("Control plane")) }),
-    faultyLines(drawn, state), faultyCables(null, drawn, state),
+    !view.shows.includes("faults") && [faultyLines(drawn, state), faultyCables(null, drawn, state)],
     Object.entries(places.members).map(([name, box]) => [
       name === SPARE && spare(box, 14), lights.isLit(name) && ring(box, 14, 4)]),
   ];

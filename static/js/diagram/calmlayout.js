@@ -55,7 +55,8 @@ const NARROW = {
  */
 export function calmLayout(wanted) {
   const least = wanted.shows.includes("ingress") ? NARROW_PX.ingress : NARROW_PX.plain;
-  return wanted.isCompact || wanted.width < least ? narrow(wanted) : wide(wanted);
+  if (wanted.isCompact) return compact(wanted);
+  return wanted.width < least ? narrow(wanted) : wide(wanted);
 }
 
 /** A projector shows the picture of a desk, larger. */
@@ -149,10 +150,10 @@ function podSizes(frame, { shows, names = [] }, isWide) {
   return isRead && !isWide ? { tile: 51, least: 6 } : { tile: frame.tile, least: SLOTS_MIN };
 }
 
-function workerBoxes(frame, wanted, room) {
+function workerBoxes(frame, wanted, room, fixedColumns) {
   const { workers, most } = wanted;
   const shown = workers.slice(0, WORKERS_MAX);
-  const columns = columnsFor(shown.length, room);
+  const columns = fixedColumns ?? columnsFor(shown.length, room);
   const rows = Math.max(1, Math.ceil(shown.length / columns));
   const w = (room.w - frame.gap * (columns - 1)) / columns;
   const height = room.h && (room.h - frame.rowGap * (rows - 1)) / rows;
@@ -205,10 +206,26 @@ function serviceBoxes({ x, w, bend, middle, room, isShown, high }, keys) {
 
 const PHONE_WIDTH = 390;
 
-function narrow(wanted) {
+/** The widths, in units, that a projector's picture can have. */
+const COMPACT_WIDTHS = [PHONE_WIDTH, 440, 500, 580, 670, 770, 860, 960];
+const COMPACT_WORKER_MIN = 180;
+/** A nearly empty cluster doesn't need letters of the size of a headline. */
+const COMPACT_SCALE_MAX = 2.8;
+
+/** Stretch a phone's picture to the shape of its place, with as many columns of workers as make it largest. */
+function compact(wanted) {
+  const count = Math.max(1, Math.min(wanted.workers.length, WORKERS_MAX));
+  const columnCounts = [...new Set([4, 3, 2, 1].map((rows) => Math.ceil(count / rows)))];
+  const sizeOf = ({ scale }) => Math.min(scale, COMPACT_SCALE_MAX);
+  return COMPACT_WIDTHS
+    .flatMap((width) => columnCounts.filter((columns) => width >= columns * (COMPACT_WORKER_MIN + NARROW.gap) + NARROW.side).map((columns) => narrow(wanted, width, columns)))
+    .reduce((best, each) => (sizeOf(each) >= sizeOf(best) ? each : best));
+}
+
+function narrow(wanted, width = PHONE_WIDTH, columns = undefined) {
   const { side, top, gap } = NARROW;
   const has = (part) => wanted.shows.includes(part);
-  const w = PHONE_WIDTH - 2 * side;
+  const w = width - 2 * side;
   const control = narrowControl(has, { x: side, y: top, w }, wanted.members.length);
   const queue = has("queue") ? { x: side, y: control ? control.y + control.h + gap : top, w, h: 52 } : null;
   const under = (boxes, y) => Math.max(y, ...boxes.map((box) => box.y + box.h + gap));
@@ -219,12 +236,12 @@ function narrow(wanted) {
   const services = has("services") ? chips(wanted.services, { x: side, y: second, w }) : {};
   const y = under(Object.values(services), second);
   const frame = { ...NARROW, head: NARROW.head + (has("resources") ? 32 : 0) };
-  const workers = workerBoxes(frame, wanted, { x: side, y, w });
+  const workers = workerBoxes(frame, wanted, { x: side, y, w }, columns);
   const height = under(Object.values(workers), y) - gap + NARROW.bottom;
-  const scale = Math.min(wanted.width / PHONE_WIDTH, wanted.height / height);
+  const scale = Math.min(wanted.width / width, wanted.height / height);
   const besides = (all, mine) => (Number.isFinite(all) ? (all - mine * scale) / 2 : 0);
   return {
-    isNarrow: true, scale, width: PHONE_WIDTH, height, left: besides(wanted.width, PHONE_WIDTH), top: besides(wanted.height, height), control, queue, entry, workers, services,
+    isNarrow: true, scale, width, height, left: besides(wanted.width, width), top: besides(wanted.height, height), control, queue, entry, workers, services,
     machines: control?.hasNodes ? machineBoxes(control, wanted.members, has("queue") || has("resources") ? 44 : 0) : {},
     members: control?.cards ? memberBoxes(control.cards, wanted.members, wanted.leader) : {},
     arc: (control?.y ?? 0) + 50, users: null, ingress: null, hasIngress: false,
@@ -233,8 +250,9 @@ function narrow(wanted) {
 
 function narrowControl(has, { x, y, w }, members) {
   if (has("members")) {
-    const rows = Math.max(1, Math.ceil(members / 3));
-    return { x, y, w, h: 64 + rows * 102, cards: { x: x + 8, y: y + 64, w: w - 16, card: 130, gap: 7, perRow: 3 } };
+    const perRow = Math.floor(w / 120);
+    const rows = Math.max(1, Math.ceil(members / perRow));
+    return { x, y, w, h: 64 + rows * 102, cards: { x: x + 8, y: y + 64, w: w - 16, card: w > PHONE_WIDTH ? 190 : 130, gap: 7, perRow } };
   }
   const room = has("queue") || has("resources") ? 48 : 0;
   if (has("nodes-of-control-plane")) return { x, y, w, h: 80 + room, hasNodes: true };
@@ -244,7 +262,7 @@ function narrowControl(has, { x, y, w }, members) {
 /** Return a row of services, or two. */
 function chips(keys, { x, y, w }) {
   const shown = keys.slice(0, SERVICES_MAX);
-  const perRow = shown.length > 3 ? Math.ceil(shown.length / 2) : Math.max(1, shown.length);
+  const perRow = shown.length > Math.floor(w / 110) ? Math.ceil(shown.length / 2) : Math.max(1, shown.length);
   const [gap, h] = [5, 36];
   const each = (w - gap * (perRow - 1)) / perRow;
   return Object.fromEntries(shown.map((key, index) => [key, {

@@ -187,7 +187,7 @@ function entryBar({ state, places, rates, view, lights }) {
       const ink = `l-${state.table("service")[key].lane % 6}`;
       return path(rounded(points), { key, "stroke-width": 4, ...(healthOf(rates[key]).isDown ? { stroke: colour("bad"), "stroke-dasharray": "2 3" } : { stroke: colour(ink) }) });
     }),
-    rect(box, { rx: 11, fill: colour("surface"), stroke: colour(isBad ? "bad" : "line2") }),
+    rect(box, { rx: 11, fill: colour("surface"), stroke: colour(isBad ? "bad" : "line2"), "data-kind": "Ingress", "data-key": hasIngress ? Object.keys(state.table("ingress"))[0] : null }),
     text(box.x + 12, baseline, `${t("Customers")} · ${t("{n}/s", { n: number(asked) })}`, { size: 12.5, weight: 650 }),
     status && text(box.x + box.w - 12, baseline, status, { size: 12.5, weight: 650, anchor: "end", fill: colour(isBad ? "bad" : "text2") }),
     (lights.isLit("users") || lights.isLit("ingress")) && ring(box, 11, 3));

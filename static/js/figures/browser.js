@@ -10,7 +10,7 @@ import { because, t } from "../words.js";
 import { named, state } from "./parts.js";
 
 /** How long a page may be out of date while the lab runs. A whole class shares one lab, so its viewers ask less often. */
-const REFRESH_MS = { own: 1_000, shared: 2_000 };
+const REFRESH_MS = { own: 1_000, shared: 2_000, perStudent: 100 };
 /** The font size that pages are written for. */
 const PAGE_FONT_PX = 16;
 const RELOAD_ICON = "M13 8a5 5 0 1 1-1.6-3.7M13 2v3h-3";
@@ -56,8 +56,9 @@ class LiveBrowser extends Component {
   shown = null;
 
   componentDidMount() {
-    const { store } = this.props.view;
-    this.timer = setInterval(() => document.hidden || this.tab.refresh(), store.mayEver ? REFRESH_MS.own : REFRESH_MS.shared);
+    const { store, lab: { classSize = 0 } } = this.props.view;
+    const interval = store.mayEver ? REFRESH_MS.own : Math.max(REFRESH_MS.shared, classSize * REFRESH_MS.perStudent);
+    this.timer = setInterval(() => document.hidden || this.tab.refresh(), interval);
     this.resizes = new ResizeObserver(([{ target }]) =>
       target.style.setProperty("--scale", parseFloat(getComputedStyle(target).fontSize) / PAGE_FONT_PX));
     this.resizes.observe(this.pageBox);

@@ -19,7 +19,7 @@ export class ViewPicker {
   /**
    * @param {HTMLElement} place holds the Nodes view
    * @param {() => void} changed asks for a redraw
-   * @param {{min: number, max: number}} [fontPx] the range of font sizes for the Apps view
+   * @param {{min: number, max: number, figures?: object}} [fontPx] the range of font sizes. `figures` overrides it, and `widthEm`, for figures
    */
   constructor(place, changed, fontPx = FONT_PX) {
     this.switcher = new Switcher(place, changed);
@@ -60,7 +60,7 @@ export class ViewPicker {
     }, (appsView) => {
       const shown = columns.filter((each) => each !== "uses" || hasUses(store, rows));
       // The ref runs before the pods take off, so they fly to their final places.
-      return h("div", { class: `apps-frame ${shown.length ? "" : "only-workloads"}`, ref: (frame) => frame && this.fit(frame, rows, appsWidth(shown)) },
+      return h("div", { class: `apps-frame ${shown.length ? "" : "only-workloads"}`, ref: (frame) => frame && this.fit(frame, rows, { ...this.fontPx, widthEm: appsWidth(shown) }) },
         appsView(store, store.now(), { actions, only: rows, columns: shown, explains, namesOf: (kind, key) => namesInApps(store, kind, key),
           isLit: (kind, key) => namesInApps(store, kind, key).some((name) => light.includes(name)) }));
     });
@@ -76,12 +76,12 @@ export class ViewPicker {
     this.switcher.place.ariaBusy = String(!isLoaded);
     if (!isLoaded) return;
     this.switcher.show(figures.join("\n"), () =>
-      h("div", { ref: (frame) => frame && this.fit(frame, figures, FIGURES_EM) }, this.figures.draw(view, figures)));
+      h("div", { ref: (frame) => frame && this.fit(frame, figures, { widthEm: FIGURES_EM, ...this.fontPx, ...this.fontPx.figures }) }, this.figures.draw(view, figures)));
   }
 
   /** Use the largest font size that fits. It doesn't grow back when pods go away, so the picture holds still. */
-  fit(frame, content, widthEm) {
-    const { fitted, fontPx: { min, max }, switcher: { host } } = this;
+  fit(frame, content, { min, max, widthEm }) {
+    const { fitted, switcher: { host } } = this;
     const layout = [host.offsetWidth, host.offsetHeight, content, widthEm].join(" ");
     if (layout !== fitted.layout) Object.assign(fitted, { layout, px: Math.max(min, Math.min(max, Math.floor(host.offsetWidth / widthEm))) });
     host.style.fontSize = `${fitted.px}px`;

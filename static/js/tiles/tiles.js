@@ -134,6 +134,12 @@ export class Tiles {
     this.store.changed();
   }
 
+  /** Point at a worker's tile, or at none. */
+  pointAt(name) {
+    const at = name && found(groupsOf(this.store, this.by), name);
+    Object.assign(this, { at: at || this.at, isPointed: Boolean(at) });
+  }
+
   queue() {
     const waiting = waitingPods(this.store);
     return h("button", { class: `tool queue ${waiting ? "warn" : ""}`, key: "queue", onclick: () => this.actions.select("Queue", "pods") },

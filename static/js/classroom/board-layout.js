@@ -1,0 +1,79 @@
+// How the projector divides its screen, and how large the text of its terminal or file is. Pure.
+//
+// Sizes are in the board's own pixels. It's 1,080 of them high on any projector, so text keeps its share of the height.
+
+import { fileRows, terminalRows } from "./code-rows.js";
+
+const HEIGHT = 1_080;
+/** The width of a 4:3 screen. */
+const WIDTH_MIN = 1_440;
+const WIDE_FROM = 1_700;
+const FOOTER = 84;
+/** The font sizes of terminals and files. Text that doesn't fit at the last one is cut instead. */
+export const CODE_SIZES = [36, 32, 28, 24];
+/** These match class-panels.css. */
+const CELL = { width: 0.6, height: 1.34 };
+const PADDING = { x: 48, y: 32 };
+/** About how much of a column the text, a question or an object's card takes when a panel is below it. */
+const ABOVE_PANEL = { text: 330, question: 500, card: 230 };
+/** Another arrangement has to show this many more lines to be worth moving the picture. */
+const GAIN_MIN = 2;
+
+/** Return the board's size for a screen, and the scale that makes it fill that screen. */
+export function boardSize({ width, height }) {
+  const scale = Math.min(width / WIDTH_MIN, height / HEIGHT) || 1;
+  return { width: width / scale, height: height / scale, scale };
+}
+
+const rowsIn = (panel, { width, height }, size) => (panel.kind === "file" ? fileRows : terminalRows)(panel, {
+  columns: Math.floor((width - PADDING.x) / (size * CELL.width)), rows: Math.floor((height - PADDING.y) / (size * CELL.height)),
+});
+
+/** Return the rows of a terminal or file at the largest font size that loses nothing, or else at the smallest. */
+export function fitCode(panel, box) {
+  // The size doesn't change with each keystroke.
+  const settled = panel.typing ? { ...panel, typing: "" } : panel;
+  const size = CODE_SIZES.find((each) => rowsIn(settled, box, each).loss === 0) ?? CODE_SIZES.at(-1);
+  return { size, ...rowsIn(panel, box, size) };
+}
+
+/**
+ * @typedef {object} Layout
+ * @property {"beside" | "below" | "banner"} arrangement "beside" has one column beside the picture for everything else,
+ *   "below" moves the panel under both, and "banner" puts the text or the card across the top
+ * @property {number} side the width of that column
+ * @property {number} bottom the height of a panel that's below
+ * @property {boolean} hasCard whether there's room for the selected object's card
+ */
+
+/**
+ * @param {{width: number, height: number}} board
+ * @param {object} content
+ * @param {"" | "text" | "question"} content.words
+ * @param {import("./following.js").Panel | null} content.panel
+ * @param {boolean} content.hasSelection
+ * @param {boolean} content.isApps the Apps view needs width more than height
+ * @param {Layout | null} [previous] stays while it's nearly as good as any other
+ * @returns {Layout}
+ */
+export function boardLayout({ width, height }, { words, panel, hasSelection, isApps }, previous = null) {
+  const isWide = width >= WIDE_FROM;
+  const hasCard = hasSelection && (!words || (words === "text" && !panel && isWide));
+  const beside = (side) => ({ arrangement: "beside", side, bottom: 0, hasCard });
+  const column = isWide ? (isApps ? 680 : 780) : 660;
+  if (!panel) {
+    if (!isWide && (words === "text" || hasCard)) return { ...beside(0), arrangement: "banner" };
+    return beside(words ? column : hasCard ? 560 : 0);
+  }
+  const narrow = beside(isWide ? (words ? 780 : 860) : 720);
+  if (panel.kind !== "terminal") return narrow;
+  const below = { arrangement: "below", side: words ? column : hasCard ? 440 : 0, bottom: isWide ? 440 : 490, hasCard };
+  const broad = beside(isWide ? width - 740 : 790);
+  const choices = words ? [narrow, broad, below] : isWide && !isApps ? [broad, below] : [below, broad];
+  const lossIn = ({ arrangement, side, bottom }) => rowsIn({ ...panel, typing: panel.typing && "" }, arrangement === "below"
+    ? { width, height: bottom }
+    : { width: side, height: height - FOOTER - (ABOVE_PANEL[words || (hasCard && "card")] ?? 0) }, CODE_SIZES.at(-1)).loss;
+  const current = choices.find((each) => each.arrangement === previous?.arrangement && each.side === previous.side) ?? choices[0];
+  const best = choices.reduce((a, b) => (lossIn(b) < lossIn(a) ? b : a));
+  return lossIn(current) - lossIn(best) >= GAIN_MIN ? best : current;
+}

@@ -1,0 +1,177 @@
+// Fits a terminal or a file into a number of rows and columns, for a screen that nobody can scroll. Pure.
+//
+// Long lines wrap. A table that's too wide loses its least useful columns first. Text that's too long keeps its marked
+// lines, or else its start and end. A note row says what was left out.
+
+import { many, t } from "../words.js";
+
+/** Hangul, CJK and emoji take two cells. */
+const DOUBLE_WIDTH = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uff00-\uff60\u{1f300}-\u{1faff}]/u;
+const TABLE_HEADER = /^[A-Z][A-Z\d()%/ -]* {2,}[A-Z][A-Z\d()%/ -]*$/;
+const KEPT_COLUMNS = ["NAME", "READY", "STATUS"];
+const COLUMN_GAP = 2;
+/** The cells that a file's line numbers take. */
+export const GUTTER = 4;
+
+/**
+ * @typedef {object} Row
+ * @property {"command" | "output" | "error" | "typing" | "code" | "note"} kind
+ * @property {string} text
+ * @property {boolean} [isMarked]
+ * @property {boolean} [isOld] it belongs to an earlier command
+ * @property {number} [number] a file's line number
+ * @property {number} [offset] where the row starts in its line
+ * @property {string} [line] the whole line
+ *
+ * @typedef {{columns: number, rows: number}} Room either may be Infinity
+ * @typedef {{rows: Row[], loss: number}} Fit `loss` is 0 if the text is shown as it is, and grows with what's wrapped or cut
+ */
+
+const linesOf = (text) => (text.trim() ? text.trimEnd().replaceAll("\t", "    ").split(/\r?\n/) : []);
+
+/** Split a line into rows, after a space if there's one nearby. */
+function wrap(row, columns) {
+  const rows = [];
+  const line = row.text;
+  let [offset, end, cells] = [0, 0, 0];
+  const push = (to) => rows.push({ ...row, text: line.slice(offset, to), offset, line });
+  while (end < line.length) {
+    const character = String.fromCodePoint(line.codePointAt(end));
+    cells += DOUBLE_WIDTH.test(character) ? 2 : 1;
+    if (cells > columns && end > offset) {
+      const space = line.lastIndexOf(" ", end - 1) + 1;
+      if (space > (offset + end) / 2) end = space;
+      push(end);
+      [offset, cells] = [end, 0];
+    } else end += character.length;
+  }
+  push(end);
+  return rows;
+}
+
+/** Return a table's columns, each a list that starts with its heading, or null if the lines aren't one table. */
+function parseTable(lines) {
+  if (lines.length < 2 || !TABLE_HEADER.test(lines[0])) return null;
+  const starts = [...lines[0].matchAll(/\S+(?: \S+)*/g)].map(({ index }) => index);
+  if (!lines.every((line) => line && starts.slice(1).every((start) => (line[start - 1] ?? " ") === " "))) return null;
+  return starts.map((start, i) => lines.map((line) => line.slice(start, starts[i + 1]).trim()));
+}
+
+const widthOf = (column) => Math.max(...column.map((cell) => cell.length));
+const isBlank = ([, ...cells]) => cells.every((cell) => cell === "<none>" || !cell);
+const isUniform = ([heading, ...cells]) => cells.length > 1 && !KEPT_COLUMNS.includes(heading) && new Set(cells).size === 1;
+
+/** Narrow a table until it fits. Return its lines, and the columns that it lost. */
+function narrowTable(table, columns) {
+  const fromRight = table.slice(1).reverse();
+  const spare = [...new Set([...fromRight.filter(isBlank), ...fromRight.filter(([heading]) => heading === "AGE"), ...fromRight.filter(isUniform)])];
+  let kept = table;
+  const isTooWide = () => kept.reduce((total, column) => total + widthOf(column) + COLUMN_GAP, -COLUMN_GAP) > columns;
+  for (const column of spare) {
+    if (isTooWide()) kept = kept.filter((each) => each !== column);
+  }
+  const widths = kept.map((column) => widthOf(column) + COLUMN_GAP);
+  return {
+    lines: table[0].map((_, i) => kept.map((column, j) => column[i].padEnd(widths[j])).join("").trimEnd()),
+    dropped: table.filter((column) => !kept.includes(column)),
+  };
+}
+
+const gapNote = (n) => ({ kind: "note", text: `⋯ ${many("{n} line not shown", "{n} lines not shown", n)}` });
+
+/**
+ * Keep the lines that are closest to some others, and replace each gap with a note.
+ * @param {Row[][]} lines the rows of each line
+ * @param {number[]} focus indexes of lines
+ */
+function fold(lines, focus, capacity) {
+  if (lines.flat().length <= capacity) return { rows: lines.flat(), hidden: 0 };
+  const distances = lines.map((_, i) => Math.min(...focus.map((each) => Math.abs(i - each))));
+  const kept = new Map();
+  const isGap = (i) => i >= 0 && i < lines.length && !kept.has(i);
+  let used = 1;
+  for (const i of [...lines.keys()].sort((a, b) => distances[a] - distances[b] || a - b)) {
+    const notes = isGap(i - 1) + isGap(i + 1) - 1;
+    const free = capacity - used - notes;
+    if (free < 1) break;
+    const isCut = lines[i].length > free;
+    kept.set(i, isCut ? [...lines[i].slice(0, free - 1), { ...lines[i][free - 1], text: `${lines[i][free - 1].text.slice(0, -1)}…` }] : lines[i]);
+    used += kept.get(i).length + notes;
+  }
+  const rows = [];
+  let next = 0;
+  for (const i of [...kept.keys(), lines.length].sort((a, b) => a - b)) {
+    if (i > next) rows.push(gapNote(i - next));
+    rows.push(...kept.get(i) ?? []);
+    next = i + 1;
+  }
+  return { rows, hidden: lines.length - kept.size };
+}
+
+const promptLines = (text, kind) => text.split("\n").map((line, i) => ({ kind, text: `${i ? " " : "$"} ${line}` }));
+
+/** @returns {Fit} */
+function fitCommand({ line, output, failed }, mark, { columns, rows: capacity }) {
+  const printed = linesOf(output);
+  const table = parseTable(printed);
+  const { lines: texts, dropped } = table ? narrowTable(table, columns) : { lines: printed, dropped: [] };
+  const command = promptLines(line, "command");
+  const all = [...command, ...texts.map((text) => ({ kind: failed ? "error" : "output", text, isMarked: Boolean(mark) && text.startsWith(mark) }))];
+  const lines = all.map((row) => wrap(row, columns));
+  const note = dropped.length ? wrap({ kind: "note", text: t("Not shown: {columns}", { columns: dropped.map(([heading]) => heading).join(", ") }) }, columns) : [];
+  const marked = [...all.keys()].filter((i) => all[i].isMarked);
+  // A table starts with its headings. Other output, such as `describe` or `logs`, ends with the latest news.
+  const focus = [0, ...(table ? [command.length] : []), ...(marked.length || table ? marked : [all.length - 1])];
+  const { rows, hidden } = fold(lines, focus, capacity - note.length);
+  const wrapped = lines.slice(command.length).filter((each) => each.length > 1).length;
+  return { rows: [...rows, ...note], loss: hidden + wrapped * (table ? 4 : 0.5) + dropped.filter((each) => !isBlank(each)).length };
+}
+
+/**
+ * Fit a terminal. The latest command and the prompt come first, and earlier commands get the rows that are left.
+ * @param {import("./following.js").TerminalPanel} panel
+ * @param {Room} room
+ * @returns {Fit}
+ */
+export function terminalRows({ commands, typing, mark }, { columns, rows: capacity }) {
+  const prompt = typing === null ? [] : promptLines(typing, "typing").flatMap((row) => wrap(row, columns - 1)).slice(-Math.ceil(capacity / 2));
+  const latest = commands.length ? fitCommand(commands.at(-1), mark, { columns, rows: capacity - prompt.length }) : { rows: [], loss: 0 };
+  const rows = [...latest.rows, ...prompt];
+  for (const command of commands.slice(0, -1).reverse()) {
+    const free = capacity - rows.length;
+    const earlier = fitCommand(command, "", { columns, rows: free }).rows;
+    if (earlier.length > free || earlier[0]?.kind !== "command") break;
+    rows.unshift(...earlier.map((row) => ({ ...row, isOld: true })));
+  }
+  return { rows, loss: latest.loss };
+}
+
+/**
+ * Fit a file around its marked lines.
+ * @param {import("./following.js").FilePanel} panel
+ * @param {Room} room
+ * @returns {Fit}
+ */
+export function fileRows({ text, lines: marked }, { columns, rows: capacity }) {
+  const texts = linesOf(text);
+  // The cursor can be on a blank line at the end.
+  while (texts.length < Math.min(Math.max(1, ...marked), text.split("\n").length)) texts.push("");
+  const lines = texts.map((line, i) => wrap({ kind: "code", text: line, number: i + 1, isMarked: marked.includes(i + 1) }, columns - GUTTER));
+  const { rows, hidden } = fold(lines, marked.length ? marked.map((number) => number - 1) : [0], capacity);
+  return { rows, loss: hidden + lines.filter((each) => each.length > 1).length / 2 };
+}
+
+const YAML_LINE = /^(\s*(?:- +)*)(?:([^\s#"'{[][^\s]*|"[^"]*")(:)(?=\s|$))?((?:"[^"]*"|'[^']*'|\S#|[^#])*)(.*)$/s;
+const YAML_LITERAL = /^\s*(?:-?\d+(?:\.\d+)?|true|false|null)\s*$/;
+
+/** Split a row of YAML into [kind, text] pairs for syntax colors. */
+export function yamlTokens({ line, offset, text }) {
+  const [, indent, key = "", colon = "", value, comment] = YAML_LINE.exec(line);
+  const tokens = [["plain", indent], ["key", key], ["plain", colon], [YAML_LITERAL.test(value) ? "literal" : "value", value], ["comment", comment]];
+  let start = -offset;
+  return tokens.map(([kind, token]) => {
+    const part = text.slice(Math.max(0, start), Math.max(0, start + token.length));
+    start += token.length;
+    return [kind, part];
+  }).filter(([, part]) => part);
+}

@@ -1,0 +1,48 @@
+// What the projector and the students' screens show: what the instructor is doing, or else what the cue asks for. Pure.
+
+const ALL_COLUMNS = ["sources", "services", "uses"];
+
+/**
+ * @typedef {{kind: string, key: string}} Target
+ * @typedef {{line: string, output: string, failed: boolean}} Command
+ * @typedef {{kind: "terminal", commands: Command[], typing: string | null, mark: string}} TerminalPanel `typing` is null if there's no prompt
+ * @typedef {{kind: "file", name: string, text: string, lines: number[], status: string, failed: boolean}} FilePanel
+ * @typedef {{kind: "browser", url: string, n: number}} BrowserPanel
+ * @typedef {TerminalPanel | FilePanel | BrowserPanel} Panel
+ */
+
+/**
+ * Combine the class's state with the mirror of the instructor's lab.
+ * @param {Command | null} typed the result of the cue's own terminal command
+ * @returns {{picture: any, selection: Target | null, highlight: Target | null, panel: Panel | null}}
+ */
+export function follow(state, mirror, typed) {
+  const picture = { ...state.picture, isWholeLab: !state.lesson };
+  if (!state.started || state.ended) return { picture, selection: null, highlight: null, panel: null };
+  const { view, selection = null, highlight } = mirror ?? {};
+  return {
+    picture: view ? { ...picture, view, figures: [], rows: [], columns: ALL_COLUMNS, isWholeLab: true } : picture,
+    selection,
+    highlight: highlight ?? state.cue.highlight ?? null,
+    panel: mirroredPanel(mirror ?? {}, state.cue) ?? cuePanel(state.cue, typed),
+  };
+}
+
+function mirroredPanel({ panel, terminal: commands, typing, editor, browser }, cue) {
+  if (panel === "editor" && editor) return { kind: "file", name: editor.name, text: editor.text, lines: [editor.line], status: editor.status, failed: false };
+  if (panel === "browser" && browser) return { kind: "browser", ...browser };
+  if (panel !== "terminal") return null;
+  const last = commands.at(-1);
+  // Applying the file that a cue shows doesn't take it off the screen.
+  if (cue.display?.name && !typing && last?.line.split(/\s+/).includes(cue.display.name)) {
+    return { kind: "file", ...cue.display, status: last.output.trim(), failed: last.failed };
+  }
+  return { kind: "terminal", commands, typing, mark: cue.mark };
+}
+
+function cuePanel({ display, url, mark }, typed) {
+  if (typed) return { kind: "terminal", commands: [typed], typing: null, mark };
+  if (display?.name) return { kind: "file", ...display, status: "", failed: false };
+  if (display) return { kind: "terminal", commands: [{ line: display.text.trimEnd(), output: "", failed: false }], typing: null, mark: "" };
+  return url ? { kind: "browser", url, n: 0 } : null;
+}

@@ -1,0 +1,31 @@
+// Which parts the Nodes view has when it shows the whole lab, as opposed to what a lesson has taught so far. Pure.
+
+/** A pod that has waited this long for a node isn't only passing through the queue. */
+const WAITING_MS = 3_000;
+
+/** The ways to draw the control plane and the pods, from the most detailed to the smallest. */
+const DETAILS = [
+  { shows: ["members"], names: ["all"] },
+  { shows: ["nodes-of-control-plane", "leader"], names: ["all"] },
+  { shows: ["nodes-of-control-plane", "leader"], names: [] },
+  { shows: ["control-plane"], names: [] },
+];
+
+/** Return whether a pod is stuck in the scheduling queue. */
+export const hasWaitingPods = (store, now) =>
+  Object.values(store.table("pod")).some((pod) => !pod.node && pod.deleting === null && pod.phase === "Pending" && (pod.unfit || now - pod.created > WAITING_MS));
+
+/**
+ * Return the most detailed choice of parts that fits.
+ * @param {(parts: {shows: string[], names: string[]}) => boolean} fits
+ */
+export function labParts(store, hasQueue, fits) {
+  const has = (table, test = Boolean) => Object.values(store.table(table)).some(test);
+  const zones = new Set(Object.values(store.table("machine")).filter((each) => each.role === "worker").map((each) => each.zone));
+  const common = [
+    "faults", zones.size > 1 && "zones", hasQueue && "queue", has("route") && "users", has("ingress") && "ingress",
+    has("service", (each) => !each.system) && "services",
+  ].filter(Boolean);
+  const choices = DETAILS.map(({ shows, names }) => ({ shows: [...common, ...shows], names }));
+  return choices.find(fits) ?? choices.at(-1);
+}

@@ -1,0 +1,188 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import "./preact.mjs";
+import { CODE_SIZES, boardLayout, boardSize, fitCode } from "../../static/js/classroom/board-layout.js";
+import { fileRows, terminalRows, yamlTokens } from "../../static/js/classroom/code-rows.js";
+import { follow } from "../../static/js/classroom/following.js";
+import { hasWaitingPods, labParts } from "../../static/js/classroom/lab-parts.js";
+import { Typed } from "../../static/js/classroom/typed.js";
+import { calmLayout } from "../../static/js/diagram/calmlayout.js";
+
+const { essentials } = await import("../../static/js/classroom/object-card.js");
+const { standIns } = await import("../../static/js/classroom/pointer.js");
+
+const WIDE_PODS = `NAME                    READY   STATUS    RESTARTS      AGE   IP           NODE       NOMINATED NODE   READINESS GATES
+cart-6b7f9c5d84-x2k9p   1/1     Running   0             12m   10.244.1.4   worker-1   <none>           <none>
+pay-5d8c7b6f49-m4q7z    1/1     Running   2 (40s ago)   12m   10.244.3.2   worker-3   <none>           <none>
+`;
+const numbered = (count, prefix = "line") => Array.from({ length: count }, (_, i) => `${prefix} ${i + 1}`).join("\n");
+const command = (line, output = "") => ({ line, output, failed: false });
+const terminal = (commands, more = {}) => ({ kind: "terminal", commands, typing: "", mark: "", ...more });
+const texts = ({ rows }) => rows.map(({ text }) => text);
+const storeOf = (tables) => ({ table: (name) => tables[name] ?? {}, now: () => 0, settings: {} });
+
+const MIRROR = { view: "", selection: null, highlight: null, panel: "", terminal: [], typing: "", editor: null, browser: null };
+const FILE = { name: "cart.yaml", text: "image: cart:1.5\n", lines: [1] };
+const stateWith = (cue) => ({ started: true, lesson: "a-lesson", picture: { view: "nodes", figures: ["deployment cart"] }, cue: { mark: "", ...cue } });
+
+test("the cue decides until the instructor chooses something else", () => {
+  const state = stateWith({ display: FILE, highlight: { kind: "Node", key: "cp-1" } });
+  const highlight = { kind: "Node", key: "cp-2" };
+
+  const cued = follow(state, MIRROR, null);
+  const led = follow(state, { ...MIRROR, view: "apps", highlight, panel: "browser", browser: { url: "http://shop.local/", n: 1 } }, null);
+
+  assert.deepEqual([cued.picture.figures, cued.highlight.key, cued.panel.name], [["deployment cart"], "cp-1", "cart.yaml"]);
+  assert.deepEqual([led.picture.view, led.picture.figures, led.highlight, led.panel.kind], ["apps", [], highlight, "browser"]);
+});
+
+test("a cue's file stays on the screen while it's applied, and gives way to any other command", () => {
+  const after = (line) => follow(stateWith({ display: FILE }), { ...MIRROR, panel: "terminal", terminal: [command(line, "configured\n")] }, null).panel;
+
+  assert.deepEqual(after("kubectl apply -f cart.yaml"), { kind: "file", ...FILE, status: "configured", failed: false });
+  assert.equal(after("kubectl get pods").kind, "terminal");
+});
+
+test("a cue's command is asked once for each lab, and not at all if the mirror has its output", async () => {
+  const asked = [];
+  const lab = (address) => ({ address, store: { loaded: true }, ask: async ({ line }) => ({ stdout: `answer ${asked.push(line)}` }) });
+  const typed = new Typed(() => {});
+  const outputOf = async (address, started = true, mirror = MIRROR) => {
+    typed.follow({ started, cue: { n: 3, terminal: "kubectl get pods" } }, lab(address), mirror);
+    await new Promise(setImmediate);
+    return typed.command?.output;
+  };
+
+  assert.equal(await outputOf("/ws/1", false), undefined);
+  assert.equal(await outputOf("/ws/1"), "answer 1");
+  assert.equal(await outputOf("/ws/1"), "answer 1");
+  assert.equal(await outputOf("/ws/2"), "answer 2");
+  assert.equal(await outputOf("/ws/3", true, { terminal: [command("kubectl get pods")] }), undefined);
+});
+
+test("a table that's too wide loses its empty columns, keeps the node, and says what it lost", () => {
+  const rows = texts(terminalRows(terminal([command("kubectl get pods -o wide", WIDE_PODS)]), { columns: 78, rows: 10 }));
+
+  assert.deepEqual(rows.slice(1), [
+    "NAME                   READY  STATUS   RESTARTS     AGE  IP          NODE",
+    "cart-6b7f9c5d84-x2k9p  1/1    Running  0            12m  10.244.1.4  worker-1",
+    "pay-5d8c7b6f49-m4q7z   1/1    Running  2 (40s ago)  12m  10.244.3.2  worker-3",
+    "Not shown: NOMINATED NODE, READINESS GATES",
+    "$ ",
+  ]);
+});
+
+test("long output keeps its start and its end, or else its marked line", () => {
+  const shown = (mark) => texts(terminalRows(terminal([command("describe", numbered(60))], { mark, typing: null }), { columns: 40, rows: 7 }));
+
+  assert.deepEqual(shown(""), ["$ describe", "line 1", "line 2", "⋯ 55 lines not shown", "line 58", "line 59", "line 60"]);
+  assert.ok(shown("line 30").includes("line 30"));
+});
+
+test("earlier commands fill the rows that are left, and what's being typed comes last", () => {
+  const panel = terminal([command("one", numbered(9)), command("two", "ok"), command("three", "ok")], { typing: "kubectl g" });
+
+  const { rows } = terminalRows(panel, { columns: 40, rows: 6 });
+
+  assert.deepEqual(rows.map(({ text, isOld }) => [text, Boolean(isOld)]), [["$ two", true], ["ok", true], ["$ three", false], ["ok", false], ["$ kubectl g", false]]);
+});
+
+test("no text ever needs more rows or columns than there are", () => {
+  const outputs = [WIDE_PODS, numbered(200), "x".repeat(3_000), `${"가".repeat(90)}\n\tend`, ""];
+  const cells = (text) => text.length + (text.match(/가/g)?.length ?? 0);
+  for (const room of [{ columns: 40, rows: 8 }, { columns: 96, rows: 14 }, { columns: 78, rows: 29 }]) {
+    for (const output of outputs) {
+      const fits = [terminalRows(terminal([command("a", output), command("b", output)], { typing: output }), room), fileRows({ text: output, lines: [2, 150] }, room)];
+      for (const { rows } of fits) assert.ok(rows.length <= room.rows && rows.every(({ text }) => cells(text) <= room.columns), JSON.stringify(rows));
+    }
+  }
+});
+
+test("a long file shows every marked line, with its number", () => {
+  const { rows } = fileRows({ text: numbered(80), lines: [5, 70] }, { columns: 40, rows: 9 });
+
+  assert.deepEqual(rows.map((row) => row.number ?? row.kind), ["note", 4, 5, 6, "note", 69, 70, 71, "note"]);
+  assert.deepEqual(rows.filter((row) => row.isMarked).map((row) => row.number), [5, 70]);
+});
+
+test("YAML's colors survive a line break", () => {
+  const { rows } = fileRows({ text: "  - image: a.io/web:1.5#x # the newest\n    replicas: 3", lines: [] }, { columns: 30, rows: 9 });
+
+  assert.deepEqual(rows.map(yamlTokens), [
+    [["plain", "  - "], ["key", "image"], ["plain", ":"], ["value", " a.io/web:1.5#x "]],
+    [["comment", "# the newest"]],
+    [["plain", "    "], ["key", "replicas"], ["plain", ":"], ["literal", " 3"]],
+  ]);
+});
+
+const [HD, XGA] = [{ width: 1_920, height: 1_080 }, { width: 1_024, height: 768 }].map(boardSize);
+const layoutOf = (board, content, previous) => boardLayout(board, { words: "", panel: null, hasSelection: false, isApps: false, ...content }, previous);
+
+test("text keeps its share of the height on a 4:3 projector, which stacks what a wide one puts side by side", () => {
+  const panel = terminal([command("kubectl get pods -o wide", WIDE_PODS)]);
+
+  assert.deepEqual([XGA.width, XGA.height], [1_440, 1_080]);
+  assert.deepEqual([HD, XGA].map((board) => layoutOf(board, { panel }).arrangement), ["beside", "below"]);
+  assert.deepEqual([HD, XGA].map((board) => layoutOf(board, { words: "text" }).arrangement), ["beside", "banner"]);
+});
+
+test("the picture moves only for output that needs the room, and doesn't move back for a short one", () => {
+  const after = (output, previous) => layoutOf(HD, { panel: terminal([command("kubectl", output)]) }, previous);
+
+  const short = after("ok");
+  const wide = after(numbered(8, "x".repeat(110)), short);
+
+  assert.deepEqual([short.arrangement, wide.arrangement], ["beside", "below"]);
+  assert.deepEqual(after("ok", wide), wide);
+  assert.deepEqual(after(numbered(25), wide), short);
+});
+
+test("short output is large, long output stops shrinking at the minimum, and typing changes neither", () => {
+  const sizeOf = (output, typing) => fitCode(terminal([command("kubectl", output)], { typing }), { width: 1_180, height: 996 }).size;
+
+  assert.deepEqual([sizeOf("ok", ""), sizeOf(numbered(300), "")], [CODE_SIZES[0], 24]);
+  assert.equal(sizeOf(numbered(17), "x".repeat(200)), sizeOf(numbered(17), ""));
+});
+
+test("a projector's Nodes view takes the shape of its place", () => {
+  const workers = ["worker-1", "worker-2", "worker-3", "worker-4"];
+  const rowsIn = (width, height) => calmLayout({ width, height, isCompact: true, shows: ["control-plane"], workers, services: [], members: [], most: 4 }).workers["worker-1"].rows;
+
+  assert.deepEqual([rowsIn(1_440, 400), rowsIn(900, 800)], [1, 2]);
+});
+
+test("the Nodes view has only the parts that the lab has, in as much detail as fits", () => {
+  const machine = { a: { role: "worker", zone: "a" }, b: { role: "worker", zone: "b" } };
+  const waiting = (created) => storeOf({ pod: { p: { node: "", deleting: null, phase: "Pending", created } } });
+
+  assert.deepEqual(labParts(storeOf({ machine }), false, () => true), { shows: ["faults", "zones", "members"], names: ["all"] });
+  assert.deepEqual(labParts(storeOf({ service: { web: {} } }), true, () => false).shows, ["faults", "queue", "services", "control-plane"]);
+  assert.deepEqual([hasWaitingPods(waiting(9_900), 10_000), hasWaitingPods(waiting(0), 10_000)], [false, true]);
+});
+
+const POD = {
+  ns: "default", node: "worker-2", owner: "ReplicaSet/web-5d", workload: "default/Deployment/web", services: [],
+  deleting: null, ready: false, status: "ImagePullBackOff", image: "shop.io/web:2.O", ip: "", restarts: 0,
+};
+
+test("an object that isn't drawn is pointed at through its owners or its pods", () => {
+  const store = storeOf({ pod: { "default/web-5d-abcde": POD } });
+  const keys = (kind, key) => standIns(store, { kind, key }).flat().map((each) => `${each.kind} ${each.key}`);
+
+  assert.deepEqual(keys("Pod", "default/web-5d-abcde"), ["Pod default/web-5d-abcde", "ReplicaSet default/web-5d", "Deployment default/web", "Node worker-2"]);
+  assert.deepEqual(keys("Deployment", "default/web"), ["Deployment default/web", "Pod default/web-5d-abcde"]);
+  assert.deepEqual(keys("Deployment", "other/web"), ["Deployment other/web"]);
+});
+
+test("a card says what's wrong, but not why while that would give an answer away", () => {
+  const target = { kind: "Pod", key: "default/web-5d-abcde" };
+  const store = storeOf({ pod: { [target.key]: POD }, problem: { p: { object: target, level: "bad", reason: { key: "cause" }, symptom: { key: "symptom" } } } });
+
+  const card = essentials(store, target, true);
+
+  assert.deepEqual([card.name, card.status, card.facts], ["web-5d-abcde", "Failing · ImagePullBackOff", [["Node", "worker-2"], ["Image", "web:2.O"]]]);
+  assert.deepEqual([card.problem, essentials(store, target, false).problem], ["cause", "symptom"]);
+  assert.equal(essentials(store, { kind: "Pod", key: "default/gone" }, true).status, "Not in the cluster");
+  assert.equal(essentials(store, { kind: "NewApp", key: "form" }, true), null);
+});
