@@ -108,14 +108,14 @@ function fold(lines, focus, capacity) {
   return { rows, hidden: lines.length - kept.size };
 }
 
-const promptLines = (text, kind) => text.split("\n").map((line, i) => ({ kind, text: `${i ? " " : "$"} ${line}` }));
+const promptLines = (prompt, text, kind) => text.split("\n").map((line, i) => ({ kind, text: `${i ? " " : prompt?.trim() || "$"} ${line}` }));
 
 /** @returns {Fit} */
-function fitCommand({ line, output, failed }, mark, { columns, rows: capacity }) {
+function fitCommand({ prompt, line, output, failed }, mark, { columns, rows: capacity }) {
   const printed = linesOf(output);
   const table = parseTable(printed);
   const { lines: texts, dropped } = table ? narrowTable(table, columns) : { lines: printed, dropped: [] };
-  const command = promptLines(line, "command");
+  const command = promptLines(prompt, line, "command");
   const all = [...command, ...texts.map((text) => ({ kind: failed ? "error" : "output", text, isMarked: Boolean(mark) && text.startsWith(mark) }))];
   const lines = all.map((row) => wrap(row, columns));
   const note = dropped.length ? wrap({ kind: "note", text: t("Not shown: {columns}", { columns: dropped.map(([heading]) => heading).join(", ") }) }, columns) : [];
@@ -133,10 +133,10 @@ function fitCommand({ line, output, failed }, mark, { columns, rows: capacity })
  * @param {Room} room
  * @returns {Fit}
  */
-export function terminalRows({ commands, typing, mark }, { columns, rows: capacity }) {
-  const prompt = typing === null ? [] : promptLines(typing, "typing").flatMap((row) => wrap(row, columns - 1)).slice(-Math.ceil(capacity / 2));
-  const latest = commands.length ? fitCommand(commands.at(-1), mark, { columns, rows: capacity - prompt.length }) : { rows: [], loss: 0 };
-  const rows = [...latest.rows, ...prompt];
+export function terminalRows({ commands, typing, prompt, mark }, { columns, rows: capacity }) {
+  const input = typing === null ? [] : promptLines(prompt, typing, "typing").flatMap((row) => wrap(row, columns - 1)).slice(-Math.ceil(capacity / 2));
+  const latest = commands.length ? fitCommand(commands.at(-1), mark, { columns, rows: capacity - input.length }) : { rows: [], loss: 0 };
+  const rows = [...latest.rows, ...input];
   for (const command of commands.slice(0, -1).reverse()) {
     const free = capacity - rows.length;
     const earlier = fitCommand(command, "", { columns, rows: free }).rows;

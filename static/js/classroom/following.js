@@ -4,8 +4,8 @@ const ALL_COLUMNS = ["sources", "services", "uses"];
 
 /**
  * @typedef {{kind: string, key: string}} Target
- * @typedef {{line: string, output: string, failed: boolean}} Command
- * @typedef {{kind: "terminal", commands: Command[], typing: string | null, mark: string}} TerminalPanel `typing` is null if there's no prompt
+ * @typedef {{line: string, output: string, failed: boolean, running?: boolean, prompt?: string}} Command
+ * @typedef {{kind: "terminal", commands: Command[], typing: string | null, prompt?: string, mark: string}} TerminalPanel `typing` is null if there's no prompt
  * @typedef {{kind: "file", name: string, text: string, lines: number[], status: string, failed: boolean}} FilePanel
  * @typedef {{kind: "browser", url: string, n: number}} BrowserPanel
  * @typedef {TerminalPanel | FilePanel | BrowserPanel} Panel
@@ -28,8 +28,8 @@ export function follow(state, mirror, typed) {
   };
 }
 
-function mirroredPanel({ panel, terminal: commands, typing, editor, browser }, cue) {
-  if (panel === "editor" && editor) return { kind: "file", name: editor.name, text: editor.text, lines: [editor.line], status: editor.status, failed: false };
+function mirroredPanel({ panel, terminal: commands, typing, prompt, editor, browser }, cue) {
+  if (panel === "editor" && editor) return { kind: "file", ...editor, lines: [editor.line] };
   if (panel === "browser" && browser) return { kind: "browser", ...browser };
   if (panel !== "terminal") return null;
   const last = commands.at(-1);
@@ -37,7 +37,7 @@ function mirroredPanel({ panel, terminal: commands, typing, editor, browser }, c
   if (cue.display?.name && !typing && last?.line.split(/\s+/).includes(cue.display.name)) {
     return { kind: "file", ...cue.display, status: last.output.trim(), failed: last.failed };
   }
-  return { kind: "terminal", commands, typing, mark: cue.mark };
+  return { kind: "terminal", commands, typing: last?.running && !typing ? null : typing, prompt, mark: cue.mark };
 }
 
 function cuePanel({ display, url, mark }, typed) {
