@@ -15,7 +15,7 @@ export const CODE_SIZES = [36, 32, 28, 24];
 const CELL = { width: 0.6, height: 1.34 };
 const PADDING = { x: 48, y: 32 };
 /** About how much of a column the text, a question or an object's card takes when a panel is below it. */
-const ABOVE_PANEL = { text: 330, question: 500, card: 230 };
+const ABOVE_PANEL = { text: 330, question: 500, card: 130 };
 /** Another arrangement has to show this many more lines to be worth moving the picture. */
 const GAIN_MIN = 2;
 
@@ -32,9 +32,10 @@ const rowsIn = (panel, { width, height }, size) => (panel.kind === "file" ? file
 /** Return the rows of a terminal or file at the largest font size that loses nothing, or else at the smallest. */
 export function fitCode(panel, box) {
   // The size doesn't change with each keystroke.
-  const settled = panel.typing ? { ...panel, typing: "" } : panel;
-  const size = CODE_SIZES.find((each) => rowsIn(settled, box, each).loss === 0) ?? CODE_SIZES.at(-1);
-  return { size, ...rowsIn(panel, box, size) };
+  const size = CODE_SIZES.find((each) => rowsIn({ ...panel, typing: panel.typing && "" }, box, each).loss === 0);
+  if (size) return { size, ...rowsIn(panel, box, size) };
+  // An empty prompt isn't worth a line of output.
+  return { size: CODE_SIZES.at(-1), ...rowsIn({ ...panel, typing: panel.typing || null }, box, CODE_SIZES.at(-1)) };
 }
 
 /**
@@ -67,10 +68,10 @@ export function boardLayout({ width, height }, { words, panel, hasSelection, isA
   }
   const narrow = beside(isWide ? (words ? 780 : 860) : 720);
   if (panel.kind !== "terminal") return narrow;
-  const below = { arrangement: "below", side: words ? column : hasCard ? 440 : 0, bottom: isWide ? 440 : 490, hasCard };
+  const below = { arrangement: "below", side: words ? column : 0, bottom: hasCard || words === "question" ? 420 : 520, hasCard };
   const broad = beside(isWide ? width - 740 : 790);
-  const choices = words ? [narrow, broad, below] : isWide && !isApps ? [broad, below] : [below, broad];
-  const lossIn = ({ arrangement, side, bottom }) => rowsIn({ ...panel, typing: panel.typing && "" }, arrangement === "below"
+  const choices = words ? [narrow, broad, below] : isWide ? [broad, below] : [below, broad];
+  const lossIn = ({ arrangement, side, bottom }) => rowsIn({ ...panel, typing: null }, arrangement === "below"
     ? { width, height: bottom }
     : { width: side, height: height - FOOTER - (ABOVE_PANEL[words || (hasCard && "card")] ?? 0) }, CODE_SIZES.at(-1)).loss;
   const current = choices.find((each) => each.arrangement === previous?.arrangement && each.side === previous.side) ?? choices[0];

@@ -64,11 +64,11 @@ const isUniform = ([heading, ...cells]) => cells.length > 1 && !KEPT_COLUMNS.inc
 /** Narrow a table until it fits. Return its lines, and the columns that it lost. */
 function narrowTable(table, columns) {
   const fromRight = table.slice(1).reverse();
-  const spare = [...new Set([...fromRight.filter(isBlank), ...fromRight.filter(([heading]) => heading === "AGE"), ...fromRight.filter(isUniform)])];
+  const spare = [fromRight.filter(isBlank), fromRight.filter(([heading]) => heading === "AGE"), ...fromRight.filter(isUniform).map((column) => [column])];
   let kept = table;
   const isTooWide = () => kept.reduce((total, column) => total + widthOf(column) + COLUMN_GAP, -COLUMN_GAP) > columns;
-  for (const column of spare) {
-    if (isTooWide()) kept = kept.filter((each) => each !== column);
+  for (const group of spare) {
+    if (isTooWide()) kept = kept.filter((each) => !group.includes(each));
   }
   const widths = kept.map((column) => widthOf(column) + COLUMN_GAP);
   return {

@@ -95,7 +95,7 @@ const SCREENS = {
   lab: () => null,
 };
 
-function door({ people }, you) {
+function door({ people, code }, you) {
   const others = Math.min(people, SQUARES_MAX) - 1;
   return [
     sentence(you ? t("You’re in, {name}.", { name: you.name }) : t("You’re in.")),
@@ -103,6 +103,7 @@ function door({ people }, you) {
     h("p", { class: "so-far" }, h("b", { class: "num" }, number(people)), language === "ko" ? "" : " ", many("student has joined", "students have joined", people)),
     h("p", { class: "squares", "aria-hidden": true }, Array.from({ length: Math.max(0, others) }, () => h("i")), h("i", { class: "me" })),
     h("p", { class: "more" }, t("You’ll stay in the class even if you lock your phone.")),
+    h("a", { class: "quiet returning", href: `/join/${code}?returning` }, t("I already joined on another device or browser")),
   ];
 }
 

@@ -72,7 +72,7 @@ function code(panel, rows, size) {
   const isFile = panel.kind === "file";
   return [
     isFile && h("p", { class: "shown-name", key: "name" }, panel.name),
-    h("pre", { key: "code", role: "group", "aria-label": isFile ? panel.name : t("Terminal"), tabindex: size ? undefined : 0, style: { fontSize: size, "--gutter": `${GUTTER}ch` } },
+    h("pre", { key: "code", role: "group", "aria-label": isFile ? panel.name : t("Terminal"), tabindex: size ? undefined : 0, style: { fontSize: size && `${size}px`, "--gutter": `${GUTTER}ch` } },
       rows.map(drawRow)),
     isFile && panel.status && h("p", { class: `shown-status ${panel.failed ? "bad" : ""}`, key: "status" }, h("span", null, panel.status)),
   ];

@@ -18,6 +18,10 @@ const PROJECTED_FONT_PX = { min: 21.5, max: 36, figures: { min: 17, max: 36, wid
 const PROJECTED_SCALE = 18 / 11;
 /** A smaller pod has no room for the end of its name. */
 const NAMED_POD_MIN = 47;
+const TRAFFIC_LINES_HEIGHT_MIN = 520;
+/** In less than this width, the projector's Apps view has room for Services and workloads only. */
+const ALL_COLUMNS_WIDTH_MIN = 1_190;
+const IN_OUTER_COLUMNS = ["ConfigMap", "Gateway", "HTTPRoute", "Ingress", "PersistentVolumeClaim", "Secret", "ServiceAccount"];
 
 export class Picture {
   /**
@@ -63,7 +67,8 @@ export class Picture {
     if (!store?.loaded || !size.width) return;
     const hasMany = isMany(store);
     document.body.classList.toggle("many", hasMany);
-    views.draw(this.lab, picture, () => {
+    const isSlim = this.isProjected && picture.isWholeLab && size.width < ALL_COLUMNS_WIDTH_MIN && !IN_OUTER_COLUMNS.includes((highlight ?? selection)?.kind);
+    views.draw(this.lab, isSlim ? { ...picture, columns: picture.columns.filter((each) => each === "services") } : picture, () => {
       const places = hasMany ? this.drawMany(selection, highlight) : this.drawNodes(picture, size, isTall);
       const box = places && `0 0 ${places.width} ${places.height}`;
       if (box && this.svg.getAttribute("viewBox") !== box) this.svg.setAttribute("viewBox", box);
@@ -74,7 +79,8 @@ export class Picture {
   drawNodes({ shows, names, light, isWholeLab }, size, isTall) {
     const { store, scene, isProjected } = this;
     const now = store.now();
-    const view = { shows, names, light, width: size.width, height: isTall ? Infinity : size.height, isCompact: isProjected, actions: null };
+    const isCompact = isProjected || (!isTall && size.height < TRAFFIC_LINES_HEIGHT_MIN);
+    const view = { shows, names, light, width: size.width, height: isTall ? Infinity : size.height, isCompact, actions: null };
     if (store.settings.kind === "servers") {
       const scale = isProjected ? PROJECTED_SCALE : 1;
       return drawServers(scene, store, now, { ...view, ...(isWholeLab && { shows: ["users", "disk"], names: ["all"] }), width: view.width / scale, height: view.height / scale });

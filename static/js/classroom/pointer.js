@@ -132,6 +132,6 @@ function label({ label: kind, name }, box, frame, isHighlight) {
   return h("p", {
     key: "label", role: "status", class: `pointer-label ${isBelow ? "below" : ""} ${isHighlight ? "" : "selected"}`,
     // Shifting the label by the arrow's share of the width keeps it inside the picture.
-    style: { left: x, top: isBelow ? box.y + box.height : box.y, "--along": `${(100 * x) / frame.width}%`, maxWidth: frame.width },
+    style: { left: `${x}px`, top: `${isBelow ? box.y + box.height : box.y}px`, "--along": `${(100 * x) / frame.width}%` },
   }, h("span", null, h("small", null, kind), " ", name));
 }

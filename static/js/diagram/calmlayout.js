@@ -227,9 +227,11 @@ function narrow(wanted, width = PHONE_WIDTH, columns = undefined) {
   const has = (part) => wanted.shows.includes(part);
   const w = width - 2 * side;
   const control = narrowControl(has, { x: side, y: top, w }, wanted.members.length);
-  const queue = has("queue") ? { x: side, y: control ? control.y + control.h + gap : top, w, h: 52 } : null;
+  // The API's label hangs below the members.
+  const belowControl = control ? control.y + control.h + gap + (control.cards ? 6 : 0) : top;
+  const queue = has("queue") ? { x: side, y: belowControl, w, h: 52 } : null;
   const under = (boxes, y) => Math.max(y, ...boxes.map((box) => box.y + box.h + gap));
-  const first = under([queue, control].filter(Boolean), top);
+  const first = under(queue ? [queue] : [], belowControl);
   // What users feel stands above the workers: words may come over the lower part.
   const entry = has("users") || has("ingress") ? { x: side, y: first, w, h: 24 } : null;
   const second = entry ? first + entry.h + 12 : first;
