@@ -103,7 +103,7 @@ class LabManager:
         """How long the latest turns took, on average."""
 
     def _look(self) -> bool:
-        """Renew leases and take labs; return whether none is left for the next look."""
+        """Renew leases and take labs; return False if the next look should follow immediately."""
         self._renew()
         self._check_leases()
         self.is_late = False
@@ -118,6 +118,8 @@ class LabManager:
             if not self.storage.answers:
                 self._say_away(orphans[number:])
                 return True
+            if number and self._has_backlog():
+                return True
             if number and clock.monotonic() - begun > limits.TAKE_S:
                 return False
             try:
@@ -127,6 +129,14 @@ class LabManager:
                 # It may be this lab's alone: the next one is tried.
                 log.warning("Could not take over lab %s: %s", lab, problem)
         return True
+
+    def _has_backlog(self) -> bool:
+        """Return whether so much ordinary work is waiting that more labs would only pile up in memory.
+
+        Long jobs don't count, or a few costly lines would keep everyone else's labs from opening.
+        """
+        short = sum(job.cpu_s < limits.LONG_JOB_S for job in self.suspended.values())
+        return short >= limits.BACKLOG_JOBS
 
     def _update_watchdog(self) -> None:
         labs = [*self.labs.values(), *(job.hosted for job in self.suspended.values())]

@@ -125,6 +125,10 @@ GOING_S = 60
 TAKE_S = 0.2
 """Time that a host spends taking over labs in one pass. Its current labs have to keep running."""
 
+BACKLOG_JOBS = 8
+"""With this many short jobs suspended, a host takes over only one lab per pass until it catches up. Each
+of those jobs keeps a lab in memory, while a lab that waits for a host costs nothing."""
+
 TURN_MS_MAX = 1_000
 """Turn duration at which a host stops accepting new labs. At that point, its labs update only once
 a second."""

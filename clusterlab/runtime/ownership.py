@@ -227,7 +227,11 @@ def release_lab(lab: str, host: str, epoch: int) -> None:
 
 
 def find_orphans() -> list[str]:
-    """Return the labs that should be running but have no host, starting with the ones that have viewers."""
+    """Return the labs that should be running but have no host.
+
+    Labs with viewers come first. Within each group, the least recently requested lab comes first, so a host
+    that can't take them all doesn't skip the same labs every time.
+    """
     client = keys.connection()
     client.zremrangebyscore(keys.WANTED_LABS, 0, clock.time() - limits.ACTIVE_S)
     wanted = [lab.decode() for lab in client.zrange(keys.WANTED_LABS, 0, -1)]
@@ -243,4 +247,4 @@ def find_orphans() -> list[str]:
         for lab, held, watched in zip(wanted, found[::2], found[1::2], strict=True)
         if not held
     ]
-    return [lab for _, lab in sorted(free)]
+    return [lab for _, lab in sorted(free, key=lambda each: each[0])]

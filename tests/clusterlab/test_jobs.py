@@ -209,6 +209,32 @@ def test_a_long_job_waits_until_an_older_one_ends(
     assert rig.replies("answer") == [("older", "s"), ("newer", "s")]
 
 
+@pytest.mark.parametrize(
+    ("busy", "long_job_s", "taken"),
+    [(2, 60.0, 1), (1, 60.0, 3), (2, 0.0, 3)],
+    ids=["backlog", "no backlog", "long jobs only"],
+)
+def test_a_host_with_a_backlog_takes_one_lab_at_a_time(
+    rig: Rig, monkeypatch: pytest.MonkeyPatch, busy: int, long_job_s: float, taken: int
+) -> None:
+    for lab in [rig.open() for _ in range(busy)]:
+        post(lab, query(lab))
+    rig.turn()
+    monkeypatch.setattr(limits, "BACKLOG_JOBS", 2)
+    monkeypatch.setattr(limits, "LONG_JOB_S", long_job_s)
+    monkeypatch.setattr(limits, "JOB_SLICE_S", 60.0)
+    monkeypatch.setattr(limits, "TAKE_S", 60.0)
+    rig.host.slices_left_s = 60.0
+    waiting = {open_lab().lab_id for _ in range(3)}
+
+    assert rig.host._look(), "the next look can wait"
+
+    assert len(waiting & rig.host.labs.keys()) == taken
+    rig.settle()
+    rig.host._look()
+    assert waiting <= rig.host.labs.keys()
+
+
 def test_a_suspended_lab_that_another_host_took_is_dropped_without_a_reply(rig: Rig) -> None:
     lab = rig.open()
     post(lab, command("slow"))

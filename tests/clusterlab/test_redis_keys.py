@@ -129,3 +129,11 @@ def test_a_redis_that_another_installation_uses_is_noticed() -> None:
     assert site_lock.try_acquire("one")
     assert site_lock.try_acquire("one")
     assert not site_lock.try_acquire("another")
+
+
+def test_labs_with_viewers_get_a_host_first_and_then_the_least_recently_requested() -> None:
+    client, now = keys.connection(), clock.time()
+    client.zadd(keys.WANTED_LABS, {"c": now - 3, "a": now - 2, "b": now - 1})
+    client.set(keys.watched("b"), b"1", ex=600)
+
+    assert ownership.find_orphans() == ["b", "c", "a"]
