@@ -63,11 +63,6 @@ def read(room_id: str) -> dict[str, Any]:
     return fields
 
 
-def reset(room_id: str) -> None:
-    """Leave the screens to the cue. Call this before sending the scenes whose output should appear."""
-    mirror_store.reset(room_id)
-
-
 def update(room_id: str, visitor: permissions.Visitor, role: str, fields: dict[str, Any]) -> None:
     """Apply a report from the console, or raise Refused."""
     room = Classroom.objects.select_related("link__lab").filter(id=room_id).first()

@@ -145,6 +145,11 @@ def class_mirror(room: str) -> str:
     return f"{_OURS}class:{room}:mirror"
 
 
+def sheet_check(owner: int, job: str) -> str:
+    """The state or result of an instructor's cue sheet check."""
+    return f"{_OURS}sheet-check:{owner}:{job}"
+
+
 WANTED_LABS = f"{_OURS}wanted"
 """The labs that should be running, as a sorted set scored by when each was last requested."""
 

@@ -113,9 +113,10 @@ def change(room_id: str, edit: Callable[[Mirror], Result]) -> Result:
     return result
 
 
-def reset(room_id: str) -> None:
+def reset(room_id: str, keeps_view: bool = False) -> None:
     """Empty a class's mirror, and ignore further output from the scenes that hosts already have."""
-    empty = msgspec.json.encode(Mirror(generation=secrets.token_hex(4)))
+    view = load(room_id).view if keeps_view else ""
+    empty = msgspec.json.encode(Mirror(view=view, generation=secrets.token_hex(4)))
     keys.connection().set(keys.class_mirror(room_id), empty, ex=limits.MIRROR_KEPT_S)
 
 

@@ -19,6 +19,8 @@ FIELD = re.compile(r"""((?:[ \t]|[#-] )*)(#?["']?([\w./-]+)["']?[ \t]*:(?:[ \t]+
 """A line's indentation, its key with and without punctuation, and the rest."""
 LAST_APPLIED = "last-applied-configuration"
 INLINE_DATA = re.compile(rf"""(?:\b(?:data|stringData)|{LAST_APPLIED})["'\\]*[ \t]*:[ \t]*""")
+DATA_FIELD = re.compile(r"""^[ \t-]*"?data"?[ \t]*:(?!/)|\bdata["'\\]*[ \t]*:[ \t]*\{""", re.M)
+"""Tells a manifest that has no kind yet from other files, such as source code."""
 PUNCTUATION = re.compile(r"[|>][+-]?\s*|[\s{}\[\],…]*")
 PUBLIC_MAPS = ("labels", "annotations", "finalizers", "managedFields")
 PUBLIC_FIELDS = (
@@ -37,7 +39,8 @@ def _mask_document(text: str) -> str:
     kinds = set(KIND.findall(text))
     others = {kind for kind in kinds if kind.lower() not in ("secret", "secrets")}
     is_secret = kinds != others
-    if not is_secret and any(kind in KINDS for kind in kinds) and "stringData" not in text:
+    may_be_secret = not any(kind in KINDS for kind in kinds) and DATA_FIELD.search(text)
+    if not (is_secret or may_be_secret or "stringData" in text):
         return text
     return "\n".join(_mask_lines(text.split("\n"), is_strict=is_secret and not others))
 
@@ -99,6 +102,9 @@ TOKEN = re.compile(r"""[^\s'"\\,:={}\[\]]{3,}""")
 
 def mask_command(text: str) -> str:
     """Mask the Secret values in shell commands, including their here-documents."""
+    if "\n" not in text and (field := FIELD.match(text)) and field[3] and "#" not in field[1]:
+        # The history recalls a here-document one line at a time.
+        return field[1] + field[2] + _mask_value(field[4])
     parts: list[str] = []
     command: list[str] = []
     lines = iter(text.split("\n"))

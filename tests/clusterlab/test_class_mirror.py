@@ -10,7 +10,7 @@ from clusterlab.asgi import application
 from clusterlab.classroom import lab_control, mirror
 from clusterlab.classroom.models import Classroom
 from clusterlab.classroom.permissions import INSTRUCTOR, LEARNER, PROJECTOR, Visitor
-from clusterlab.runtime import keys, limits
+from clusterlab.runtime import keys, limits, mirror_store
 from clusterlab.runtime.mirror_store import OMITTED
 from simulation.kernel.reasons import Refused
 from tests.clusterlab.classroom import Hall, a_browser, heard
@@ -62,9 +62,9 @@ def test_reports_change_the_mirror_and_are_recorded_once() -> None:
 
     # A command that is still streaming doesn't come back after a reset.
     report(hall, commands=[command("c", running=True)])
-    mirror.reset(hall.id)
-    assert report(hall, commands=[command("c", is_new=False)])["terminal"] == []
-    report(hall, view="apps")
+    mirror_store.reset(hall.id, keeps_view=True)
+    shown = report(hall, commands=[command("c", is_new=False)])
+    assert (shown["view"], shown["highlight"], shown["terminal"]) == ("apps", None, [])
     keys.connection().delete(keys.class_mirror(hall.id))
     assert report(hall, typing="k")["view"] == ""
 
@@ -128,7 +128,7 @@ def test_a_watch_streams_until_the_next_command_and_a_reset_silences_it() -> Non
     assert background["running"] and "late" in background["output"]
     assert watch["output"].endswith("^C") and not (watch["running"] or watch["failed"])
     assert created["output"] == "configmap/late created"
-    mirror.reset(hall.id)
+    mirror_store.reset(hall.id)
     assert len(play(hall, "kubectl create cm later")["terminal"]) == 1
 
 

@@ -58,6 +58,7 @@ COMMANDS = [
     f"kubectl apply -f - <<EOF\n{SECRET}EOF",
     f"cat <<'END' | kubectl apply -f -\n{CONFIG_MAP}---\n{SECRET}END\n{CREATE} --from-literal=a={VALUE}",
     f"{CREATE} --from-env-file=/dev/stdin <<EOF\nPASSWORD={VALUE}\nEOF",
+    f"  password: {VALUE}",
     f"cat > setup.sh <<EOF\n{CREATE} --from-literal=a={VALUE}\nEOF",
 ]
 
@@ -98,6 +99,8 @@ def test_everything_but_the_values_stays_readable() -> None:
         """kubectl patch deployment web -p '{"spec":{"replicas":2}}'""",
         "kubectl get secret db -o jsonpath='{.data.password}' | base64 -d",
         "kubectl label secret db app=web",
+        "# Next: scale web",
+        "cat > shop.py <<EOF\nif data:\n    print(data)\nEOF",
         "docker run -p 80:80 -v data:/data shop",
         f"kubectl apply -f - <<EOF\n{CONFIG_MAP}EOF",
     ],

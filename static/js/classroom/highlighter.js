@@ -62,7 +62,7 @@ export class Highlighter {
   #draw() {
     const [highlight, isChoosing, { selection }] = [this.#highlight, this.#isChoosing, this.store];
     const ringed = highlight ?? this.#cueHighlight;
-    this.#ring.replaceSync(ringed ? `#main [data-kind="${CSS.escape(ringed.kind)}"][data-key="${CSS.escape(ringed.key)}"] { outline: var(--highlight-ring); outline-offset: 3px; }` : "");
+    this.#ring.replaceSync(ringed ? `#main [data-kind="${CSS.escape(ringed.kind)}"][data-key="${CSS.escape(ringed.key)}"] { outline: var(--ring-width) solid var(--accent); outline-offset: 3px; }` : "");
     const next = isObject(selection) && !isSame(selection, highlight) ? selection : null;
     const label = isChoosing ? t("Click an object") : next ? t("Highlight {name}", { name: nameOf(next) }) : t("Highlight");
     render([

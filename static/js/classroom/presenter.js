@@ -4,6 +4,7 @@
 import { actions, dock, lab, switcher } from "../main.js";
 import { storage } from "../storage.js";
 import { Highlighter, isObject } from "./highlighter.js";
+import { startManifestMenu } from "./manifest-menu.js";
 import { Reporter } from "./reporter.js";
 
 const DRAFT = `clusterlab.draft.${location.pathname}`;
@@ -63,11 +64,9 @@ addEventListener("pagehide", () => {
   if (view) storage.setItem(DRAFT, JSON.stringify({ name, isFile, argv, kind, folded, text: view.read(), tab: dock.shown }));
 });
 
-async function restoreDraft({ name, text, isFile, argv, kind, folded, tab }) {
+function restoreDraft({ name, text, isFile, argv, kind, folded, tab }) {
   dock.shown = tab;
   dock.draw();
-  await dock.openEditor();
-  if (!dock.editor) return;
   // Another console may be showing its own editor to the class.
   dock.tools.listener = null;
   dock.editor.fill(name, text, isFile, argv);
@@ -75,5 +74,11 @@ async function restoreDraft({ name, text, isFile, argv, kind, folded, tab }) {
   Object.assign(dock.editor, { kind, folded });
 }
 
-const draft = storage.getItem(DRAFT);
-if (draft) restoreDraft(JSON.parse(draft));
+dock.openEditor().then(() => {
+  if (!dock.editor) return;
+  const draft = storage.getItem(DRAFT);
+  if (draft) restoreDraft(JSON.parse(draft));
+  const place = document.createElement("div");
+  dock.editor.apply.before(place);
+  startManifestMenu(place, actions.write);
+});
