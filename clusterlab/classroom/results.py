@@ -35,7 +35,7 @@ def build_results(room: Classroom, language: str) -> Fields:
     return {
         "minutes": round((ended - (room.started_at or room.begun_at)).total_seconds() / 60),
         "questions": questions,
-        "missed": missed if lowest < 1 else None,
+        "missed": missed if lowest < 1 and len(shares) > 1 else None,
         **_members(room, questions),
     }
 
@@ -168,6 +168,7 @@ def _answers(questions: list[Fields], choices: list[dict[int, str]]) -> Fields:
     votes = [
         {
             "rounds": [chosen.get(round, "") for round in question["rounds"]],
+            "shown": _up_to_last_vote(question["rounds"], chosen),
             "is_graded": bool(question["votes"] and answer),
             "is_correct": bool(question["votes"]) and answer == question["letter"],
         }
@@ -179,6 +180,10 @@ def _answers(questions: list[Fields], choices: list[dict[int, str]]) -> Fields:
         "answered": sum(map(bool, last)),
         "correct": sum(each["is_correct"] for each in votes),
     }
+
+
+def _up_to_last_vote(rounds: list[int], chosen: dict[int, str]) -> list[str]:
+    return [chosen.get(round, "") for round in rounds if round <= max(chosen, default=0)]
 
 
 def _tasks(work: Work, class_tasks: set[int]) -> Fields:

@@ -28,6 +28,7 @@ const LEFT_AT = `clusterlab.left-at ${place.dataset.url}`;
 let hasGoneOn = false;
 const isCopy = place.classList.contains("in-copy");
 let isTaskExpanded = false;
+let hasArrived = false;
 
 if (isCopy) document.addEventListener("command-sent", () => room.act("ran"));
 
@@ -51,6 +52,15 @@ function draw() {
     // The class page would send a student in their copy straight back.
     !(isCopy && state.mode === "own") && h("a", { class: "small to-class", href: place.dataset.url }, t("Back to class")),
   ], place);
+  if (isCopy && !hasArrived && !document.body.classList.contains("loading")) arrive();
+}
+
+/** On a phone, the Nodes view starts with the control plane. Scroll to the Services and workers that the class saw. */
+function arrive() {
+  hasArrived = true;
+  const tops = [...document.querySelectorAll("#diagram [data-kind=Service]")].map((each) => each.getBoundingClientRect().top);
+  if (!tops.length || document.body.classList.contains("in-apps") || scrollY > 0 || !matchMedia("(max-width: 700px)").matches) return;
+  scrollTo({ top: Math.min(...tops) - place.offsetHeight - 16, behavior: matchMedia("(prefers-reduced-motion)").matches ? "auto" : "smooth" });
 }
 
 const hasNewCopy = (state) => state.mode === "own" && state.copies > Number(place.dataset.copies);
