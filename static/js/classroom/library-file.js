@@ -67,11 +67,12 @@ function update(text = editor.read()) {
 /** Resolve to a response's status and JSON. The status is 401 if the session has expired, and 0 without a response. */
 async function send(url, fields) {
   const body = fields && new FormData();
+  body?.append("csrfmiddlewaretoken", form.elements.csrfmiddlewaretoken.value);
   for (const [key, value] of Object.entries(fields ?? {})) body.append(key, value);
   try {
     const response = await fetch(url, {
       method: fields ? "POST" : "GET", body, redirect: "manual", signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
-      headers: { Accept: "application/json", "X-CSRFToken": form.elements.csrfmiddlewaretoken.value },
+      headers: { Accept: "application/json" },
     });
     return { ...(await response.json().catch(() => ({}))), status: response.type === "opaqueredirect" ? 401 : response.status };
   } catch {
