@@ -2,6 +2,7 @@
 
 import csv
 import io
+import json
 
 import pytest
 from playwright.sync_api import Page, Route, expect
@@ -23,7 +24,9 @@ class Classroom:
         lang: str = "en",
         scheme: str = "light",
         sheet: str = "",
+        start: str = "",
     ) -> None:
+        """`start` selects the button on /teach that opens the class, if it isn't Teach."""
         self.visit, self.site = visit, site
         self.instructor = visit(lang, scheme=scheme, bypass_csp=True)
         self.page = self.instructor.page
@@ -34,14 +37,12 @@ class Classroom:
             self.page.locator(f"[name={name}]").fill("a long enough one")
         self.page.locator("main .primary").click()
         if sheet:
-            self.page.locator("summary").last.click()
             file = {"name": "own.txt", "mimeType": "text/plain", "buffer": sheet.encode()}
-            self.page.locator("[name=cues]").set_input_files(file)  # type: ignore[arg-type]
-        self.page.locator("main .main").click()
+            self.page.locator("#upload").set_input_files(file)  # type: ignore[arg-type]
+        what = "library:" if sheet else "sheet:a-node-dies"
+        self.page.locator(start or f'[data-teach][value^="{what}"]').first.click()
         self.page.wait_for_url("**/console")
-        self.code = (
-            self.page.locator(".poster .code").inner_text().replace("\n", "").replace(" ", "")
-        )
+        self.code = json.loads(self.page.locator("#class").text_content() or "")["state"]["code"]
 
     def press(self, name: str) -> None:
         """Click a button in the console."""
@@ -151,12 +152,12 @@ def test_the_instructor_can_inject_faults_help_learners_and_export_results(room:
         room.tile("gold tern").get_by_role("button", name="View lab").click()
     expect(bar).to_contain_text("Your instructor is viewing your lab")
     popup.value.close()
+    expect(bar).not_to_contain_text("Your instructor is viewing")
     with room.page.expect_popup() as popup:
         room.tile("gold tern").get_by_role("button", name="Take control").click()
     expect(bar).to_contain_text("Your instructor is controlling your lab")
     expect(popup.value.locator("body.lab:not(.loading)")).to_be_attached()
     popup.value.close()
-    room.tile("gold tern").get_by_role("button", name="Return control").click()
     expect(bar).not_to_contain_text("Your instructor is controlling")
 
     room.press("Freeze all labs")
@@ -167,9 +168,9 @@ def test_the_instructor_can_inject_faults_help_learners_and_export_results(room:
 
     # A learner who closed the page rejoins under the same name.
     hare.page.goto("about:blank")
-    expect(room.page.locator("#wall .who.offline")).to_contain_text("회색 토끼")
+    expect(room.page.locator("#wall .away")).to_contain_text("회색 토끼")
     hare.page.goto(f"{room.site.url}/join/{room.code}")
-    expect(room.page.locator("#wall .who.offline")).to_have_count(0)
+    expect(room.page.locator("#wall .away")).to_have_count(0)
     room.press("Together")
     tern.page.wait_for_url("**/class/*")
 
@@ -277,7 +278,7 @@ def test_a_learner_who_is_ahead_waits_and_then_follows_the_class(visit: Visit, s
 
     tern.page.locator("#column .main").click()
     expect(tern.page.locator("#column")).to_contain_text("You’ve caught up with the class")
-    room.next("Ask")
+    room.next("Bring everyone back and ask")
 
     tern.page.wait_for_url("**/class/*")
     expect(tern.page.locator("#column .answer")).to_have_count(5)
@@ -332,7 +333,7 @@ def test_a_learner_whose_lab_is_still_loading_follows_the_class(visit: Visit, si
     tern.page.wait_for_url("**/lesson/a-node-dies", wait_until="commit")
     tern.wait_until(lambda: bool(held), lambda: "the page never asked for its script")
 
-    room.next("Continue")
+    room.next("Bring everyone back and continue")
     expect(room.page.get_by_role("button", name="Together")).to_have_attribute(
         "aria-pressed", "true"
     )

@@ -3,7 +3,6 @@ import { test } from "node:test";
 
 import { briefOf, nextOf } from "../../static/js/classroom/next.js";
 import { answersOf, byNeed, shownOf, steady } from "../../static/js/classroom/shown.js";
-import { Typed, sizeOf } from "../../static/js/classroom/typed.js";
 
 const words = (text) => ({ en: [[["text", text]]] });
 const question = { text: words("When?"), answers: { en: [["a", [["text", "Soon"]]], ["b", [["text", "Never"]]]] }, stage: "asking", of: 4 };
@@ -55,27 +54,4 @@ test("a cue that has no words is listed by what happens in it", () => {
   assert.equal(brief({ kind: "own" }), "Self-paced");
   assert.equal(brief({ kind: "act", lines: ["power-off worker-3"] }), "power-off worker-3");
   assert.equal(brief({ kind: "own", about: words("Now you") }), "Now you");
-});
-
-test("what a terminal answers is asked once for each time that a cue begins", async () => {
-  const asked = [];
-  const lab = (address) => ({ address, store: { loaded: true }, ask: async ({ line }) => ({ stdout: `pay Running ${asked.push(line)}\n` }) });
-  const typed = new Typed(() => {});
-  const first = lab("/ws/1");
-  const follow = async (terminal, where, started = true) => {
-    typed.follow({ started, cue: { n: 3, terminal } }, where);
-    await new Promise(setImmediate);
-    return typed.text;
-  };
-
-  assert.equal(await follow("kubectl get pods", first, false), "");
-  assert.equal(await follow("kubectl get pods", first), "$ kubectl get pods\npay Running 1");
-  assert.equal(await follow("kubectl get pods", first), "$ kubectl get pods\npay Running 1");
-  assert.equal(await follow("kubectl get pods", lab("/ws/2")), "$ kubectl get pods\npay Running 2");
-  assert.equal(await follow("", first), "");
-});
-
-test("a terminal on the wall is as large as its longest line allows", () => {
-  assert.equal(sizeOf("short"), 36);
-  assert.equal(sizeOf("x".repeat(60)), 31);
 });

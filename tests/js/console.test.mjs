@@ -35,6 +35,6 @@ test("cues that copy, bookmark or revisit say what they do", () => {
 
 test("the console says what the class sees, and offers to hide the instructor's panel", () => {
   assert.deepEqual(describeScreens(demo, null), { text: "Nodes view", hide: "" });
-  assert.deepEqual(describeScreens(demo, { view: "apps", panel: "terminal" }), { text: "Apps view + your terminal", hide: "Hide terminal" });
-  assert.deepEqual(describeScreens({ ...demo, poster: true }, { panel: "editor" }), { text: "The join code", hide: "" });
+  assert.deepEqual(describeScreens(demo, { view: "apps", panel: "terminal", terminal: [] }), { text: "Apps view + Terminal", hide: "Hide terminal" });
+  assert.deepEqual(describeScreens({ ...demo, poster: true }, { panel: "editor" }), { text: "Join code", hide: "" });
 });

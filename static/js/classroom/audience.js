@@ -1,36 +1,32 @@
 // Describes what the class sees right now, for the console's toolbar. Pure.
 
 import { t } from "../words.js";
+import { follow } from "./following.js";
 import { shownOf } from "./shown.js";
 
-const PANELS = {
-  terminal: () => ({ name: t("your terminal"), hide: t("Hide terminal") }),
-  editor: () => ({ name: t("your YAML"), hide: t("Hide YAML") }),
-  browser: () => ({ name: t("the app"), hide: t("Hide app") }),
-};
+const PANEL_NAMES = { terminal: () => t("Terminal"), file: () => "YAML", browser: () => t("App") };
+const HIDE_LABELS = { terminal: () => t("Hide terminal"), editor: () => t("Hide YAML"), browser: () => t("Hide app") };
 
 /**
  * Return what is on the class's screens, and the label of the button that hides the instructor's panel, if one is shown.
+ * The arguments are those of `follow`.
  * @returns {{text: string, hide: string}}
  */
-export function describeScreens(state, mirror) {
-  if (state.poster) return { text: t("The join code"), hide: "" };
-  const view = (mirror?.view || state.picture.view) === "apps" ? t("Apps view") : t("Nodes view");
-  const panel = PANELS[mirror?.panel]?.();
-  return { text: [view, panel?.name ?? cuePanel(state.cue), sidebar(state)].filter(Boolean).join(" + "), hide: panel?.hide ?? "" };
-}
-
-function cuePanel({ display, url, terminal }) {
-  if (display) return display.name || t("a command");
-  if (url) return t("the app");
-  return terminal ? t("a command") : "";
+export function describeScreens(state, mirror, typed) {
+  if (state.poster) return { text: t("Join code"), hide: "" };
+  const { picture: { view, figures }, panel } = follow(state, mirror, typed);
+  const picture = figures?.length ? t("Diagram") : view === "apps" ? t("Apps view") : t("Nodes view");
+  return {
+    text: [picture, panel && PANEL_NAMES[panel.kind](), sidebar(state)].filter(Boolean).join(" + "),
+    hide: HIDE_LABELS[mirror?.panel]?.() ?? "",
+  };
 }
 
 function sidebar(state) {
   const shown = shownOf(state);
-  if (shown === "question") return isRevealed(state.question) ? t("the answers") : t("the question");
-  if (shown === "own") return t("the task");
-  return shown === "lab" ? "" : t("the cue’s text");
+  if (shown === "question") return isRevealed(state.question) ? t("Votes") : t("Question");
+  if (shown === "own") return t("Task");
+  return shown === "lab" ? "" : t("Cue text");
 }
 
 /** Return whether the class can see a question's votes. */

@@ -1,7 +1,7 @@
 // The console's toolbar: what the class sees, and the tools for a live demo.
 
 import { h } from "preact";
-import { number, t } from "../words.js";
+import { many, number, t } from "../words.js";
 import { describeScreens, isRevealed } from "./audience.js";
 import { addBookmark } from "./bookmarks.js";
 import { icon } from "./console-icons.js";
@@ -11,10 +11,10 @@ const button = (key, content, onclick, more = {}) => h("button", { type: "button
 /** Draw the toolbar. */
 export function toolbar(page) {
   const { room } = page;
-  const { text, hide } = describeScreens(room.state, room.mirror);
+  const { text, hide } = describeScreens(room.state, room.mirror, page.board.typed.command);
   return [
     h("div", { class: "on-air" },
-      page.tab === "lab" && button("preview", [icon("screen"), t("Preview")], () => page.togglePreview(), { "aria-pressed": String(page.hasPreview) }),
+      page.tab === "lab" && button("preview", [icon("screen"), h("span", null, t("Preview"))], () => page.togglePreview(), { id: "preview-toggle", title: t("Preview the projector"), "aria-label": t("Preview the projector"), "aria-pressed": String(page.hasPreview) }),
       h("p", { key: "text", title: text }, h("small", null, room.state.mode === "own" ? t("The projector shows") : t("The class sees")), h("b", null, text)),
       hide && button("hide", hide, () => room.act("mirror", { panel: "" })),
       wayOut(page)),
@@ -22,12 +22,14 @@ export function toolbar(page) {
   ];
 }
 
-/** Offer to undo whatever is holding up the class, unless the blue button or the Class tab already does. */
+/** On the Lab tab, offer a way to resolve whatever is holding up the class, unless the blue button already does. */
 function wayOut(page) {
   const { room } = page;
-  const { demo, frozen, lead, mode, next, question, recalled, started } = room.state;
+  const { demo, frozen, lead, mode, next, question, recalled, returns = [], started } = room.state;
   const offer = (content, what, fields) => button(what, content, () => room.act(what, fields), { class: "small attention" });
-  if (page.tab !== "lab" || !started) return null;
+  if (page.tab !== "lab") return null;
+  if (returns.length) return button("returns", many("{n} student wants to rejoin", "{n} students want to rejoin", returns.length), () => page.showTab("class"), { class: "small attention is-urgent" });
+  if (!started) return null;
   if (frozen) return offer(t("Resume all labs"), "freeze", { on: false });
   if (lead) return offer(t("Take back the shared lab"), "lead", { member: null });
   if (recalled && demo) return offer(t("Hide answers"), "recall", { question: null });

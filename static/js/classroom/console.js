@@ -12,6 +12,7 @@ import { keepDrawn } from "./drawing.js";
 import { mountLab } from "./lab-frame.js";
 import { beside, later, modes, notes, now } from "./lead.js";
 import { prompter } from "./prompter.js";
+import { returnRequests } from "./returns.js";
 import { Room } from "./room.js";
 import { sheet, unreachable } from "./sheets.js";
 import { said, typed, whyNot } from "./shown.js";
@@ -162,6 +163,7 @@ function drawFrame({ rehearsal }) {
 function door(state) {
   const rows = [...room.rows.values()];
   render([
+    returnRequests(page),
     h("p", { class: "title", "aria-hidden": true }, page.title),
     h("h2", null, t("Class pacing")),
     modes(page),

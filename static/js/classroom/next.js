@@ -34,7 +34,7 @@ function inDemo({ poster, question, recalled, mode }, isPaused) {
       ? { act: "run", when: t("The lab is paused"), about: t("Run the lab to see what happens."), label: t("Run the lab") }
       : { act: "dismiss", when: t("Next"), about: t("Take the question off every screen."), label: t("Dismiss question") };
   }
-  if (mode === "own") return { act: "together", when: t("Next"), about: t("Students keep their copies."), label: t("Bring everyone back") };
+  if (mode === "own") return { act: "together", when: t("When they’re done"), about: t("Students return to the shared lab and keep their copies."), label: t("Bring everyone back") };
   return { act: "lab", when: t("Live demo"), about: t("The projector follows what you do in the lab."), label: t("Open lab") };
 }
 

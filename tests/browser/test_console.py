@@ -1,0 +1,67 @@
+"""The instructor's console: the Lab tab, the demo tools, fast-forwarding and rehearsals."""
+
+from playwright.sync_api import expect
+
+from tests.browser.test_classroom import Classroom
+from tests.browser.visitor import Visit
+from tests.clusterlab.running import Site
+
+
+def test_a_demo_opens_in_the_lab_and_asks_a_question_there(visit: Visit, site: Site) -> None:
+    room = Classroom(visit, site, start="main .main")
+    page, lab = room.page, room.page.frame_locator("#lab-frame")
+    expect(page.get_by_role("link", name="Open projector")).to_be_visible()
+    room.next("Show the lab")
+    expect(lab.locator("body.lab:not(.loading)")).to_be_attached()
+    lab.locator("[data-tab=terminal]").click()
+    lab.locator("#terminal textarea").focus()
+    page.keyboard.insert_text("kubectl get nodes")
+    page.keyboard.press("Enter")
+    expect(lab.get_by_role("log")).to_contain_text("worker-4")
+    room.press("Hide terminal")
+    expect(page.locator(".on-air b")).to_have_text("Nodes view")
+
+    room.press("Ask a question")
+    page.get_by_label("Question", exact=True).fill("Will it <b>break</b>?")
+    page.get_by_label("A", exact=True).fill("Yes")
+    page.get_by_label("B", exact=True).fill("No")
+    page.keyboard.press("Enter")
+    expect(page.locator("#prompter")).to_contain_text("Will it <b>break</b>?")
+    for label in ("Close question", "Show answers", "Run the lab"):
+        room.next(label)
+    room.press("B No")
+    expect(page.get_by_role("button", name="B No")).to_have_attribute("aria-pressed", "true")
+    room.next("Dismiss question")
+    expect(page.locator("#prompter")).to_be_hidden()
+
+    # The Class tab leads back to the lab, whose terminal still has its text.
+    page.get_by_role("tab", name="Lab").press("ArrowRight")
+    expect(page.get_by_role("tab", name="Class")).to_be_focused()
+    room.next("Open lab")
+    expect(lab.get_by_role("log")).to_contain_text("worker-4")
+
+    page.get_by_role("button", name="Rename class").click()
+    page.get_by_label("Class name").fill("Week <3>")
+    page.keyboard.press("Enter")
+    expect(page).to_have_title("Week <3> · ClusterLab")
+
+
+def test_a_rehearsal_fast_forwards_a_cue_without_starting_the_next(
+    visit: Visit, site: Site
+) -> None:
+    sheet = "cue 0\nwait 20m at 1\nnote Watch the clock.\ncue 30\nnote Much later.\nshow Done.\n"
+    room = Classroom(visit, site, sheet=sheet, start='[data-rehearse][value^="library:"]')
+    page = room.page
+    expect(page.locator(".rehearsal-tag")).to_be_visible()
+    expect(page.locator(".joining, #lab-frame")).to_have_count(0)
+
+    room.press("Fast-forward")
+
+    expect(page.locator("#next")).to_have_text("Continue")
+    expect(page.get_by_label("What to say now")).to_contain_text("Watch the clock.")
+    expect(page.get_by_label("At minute 30, before you continue")).to_contain_text("Much later.")
+    assert room.instructor.axe_violations() == []
+    room.next("Continue")
+    room.next("End rehearsal")
+    page.locator("dialog .main").click()
+    page.wait_for_url(lambda url: "/teach" in url)
