@@ -12,8 +12,9 @@ USAGE = """usage: clusterlab up                                    start the ser
        clusterlab createsuperuser                       create an instructor account
        clusterlab lesson new FOLDER                     create a lesson from a template
        clusterlab lesson try FOLDER                     preview a lesson in the browser as you write
-       clusterlab lesson prove FOLDER                   play through a lesson and report any problems"""
-DJANGO_COMMANDS = ("up", "createsuperuser", "lesson")
+       clusterlab lesson prove FOLDER                   play through a lesson and report any problems
+       clusterlab check-sheet FILE                      play a cue sheet and report any problems"""
+DJANGO_COMMANDS = ("up", "createsuperuser", "lesson", "check-sheet")
 
 
 def main() -> int:
@@ -28,7 +29,7 @@ def main() -> int:
         print(USAGE, file=sys.stderr)
         return 2
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clusterlab.settings")
-    execute_from_command_line(sys.argv)
+    execute_from_command_line([sys.argv[0], verb.replace("-", "_"), *sys.argv[2:]])
     return 0
 
 

@@ -30,10 +30,12 @@ class TooManyAttempts(Exception):
 
 def try_consume(request: HttpRequest, what: str, per_hour: int) -> bool:
     """Count an action; return whether the visitor's address is still within its hourly limit."""
-    return (
-        _add(keys.rate_counter(client_address(request), int(clock.time() // HOUR_S), what), 1)
-        <= per_hour
-    )
+    return try_consume_as(client_address(request), what, per_hour)
+
+
+def try_consume_as(who: str, what: str, per_hour: int) -> bool:
+    """Count an action; return whether an address or an account is still within its hourly limit."""
+    return _add(keys.rate_counter(who, int(clock.time() // HOUR_S), what), 1) <= per_hour
 
 
 def attempt(request: HttpRequest, what: str, per_hour: int, check: Callable[[], Result]) -> Result:

@@ -11,6 +11,7 @@ from clusterlab.classroom.sheet_language.mistakes import mistake, suggest
 from clusterlab.lessons.registry import Lesson
 from clusterlab.lessons.structure import Step
 from clusterlab.lessons.texts import Section
+from simulation.scenarios import catalogue
 from simulation.scenarios.script import ScriptError
 
 
@@ -27,6 +28,7 @@ class CueSource(msgspec.Struct):
     """The statement behind each line of the cue's scenes, in order."""
     waits: list[Line] = []
     """The statement behind each scene that has a watch, in order."""
+    has_errors: bool = False
 
     def find(self, *words: str) -> list[Line]:
         """Return the statements that start with one of these keywords."""
@@ -48,6 +50,12 @@ class Draft(msgspec.Struct):
     file_count: int = 0
     has_new_files: bool = False
     """Whether a file was defined after the latest command."""
+
+    @property
+    def has_lab(self) -> bool:
+        """Whether the headers name a lesson or a scenario that exists."""
+        sheet = self.sheet
+        return self.lesson is not None if sheet.lesson else sheet.scenario in catalogue.names()
 
     @property
     def cue(self) -> Cue:

@@ -138,7 +138,7 @@ def _through_marker(line: Line, rows: list[str]) -> Line:
                 last=index + 1, body=body if line.word == "file" else body + marker
             )
     # As in a shell, the body takes the rest of the text.
-    return line._replace(last=len(rows), missing_marker=marker)
+    return line._replace(last=len(rows), body="".join(rows[line.number :]), missing_marker=marker)
 
 
 def _indent(row: str) -> int:

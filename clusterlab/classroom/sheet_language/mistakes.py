@@ -15,9 +15,10 @@ STRAIGHT_QUOTED = re.compile(r""""[^"]*"|'[^']*'""")
 CURLY_QUOTE = re.compile("[“”„‘’]")
 
 
-def suggest(name: str, known: Collection[str]) -> str:
+def suggest(name: str, known: Collection[str], lists_all: bool = False) -> str:
     """Return a sentence that suggests the closest valid name, or lists the valid names."""
-    if close := get_close_matches(name.lower(), known, n=1):
+    close = get_close_matches(name.lower(), known, n=1)
+    if close and not (lists_all and len(known) <= LISTED):
         return gettext('Did you mean "{name}"?').format(name=close[0])
     if len(known) > LISTED:
         return gettext("Check the spelling.")

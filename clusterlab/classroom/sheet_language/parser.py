@@ -78,6 +78,8 @@ def _collecting(draft: Draft) -> Iterator[None]:
         yield
     except ScriptError as error:
         draft.errors.append(error)
+        if draft.sources and error.line >= draft.cue.line:
+            draft.sources[-1].has_errors = True
     except UnknownLesson:
         pass
 
@@ -93,11 +95,8 @@ def _read_within_limits(text: str) -> list[Line]:
                 "The files in this cue sheet are too long. Use at most {limit:,} characters in all."
             )
             raise mistake(line.number, message.format(limit=file_limit))
-        if len(lines) > own_limit // 2 or line.missing_marker:
+        if len(lines) > own_limit:
             break
-    if lines and lines[-1].missing_marker:
-        message = gettext('This text never ends. Add a line with only "{marker}" below it.')
-        raise mistake(lines[-1].number, message.format(marker=lines[-1].missing_marker))
     # A browser sends each line break as two characters.
     if len(text) - text.count("\r\n") - in_files > own_limit:
         message = gettext("The cue sheet is too long. Use at most {limit:,} characters.")
@@ -137,6 +136,9 @@ def _read_line(draft: Draft, line: Line) -> None:
     if line.language not in LANGUAGES:
         text = gettext('Unknown language "{name}".').format(name=line.language)
         raise mistake(line.number, text, suggest(line.language, LANGUAGES))
+    if line.missing_marker:
+        text = gettext('This text never ends. Add a line with only "{marker}" below it.')
+        raise mistake(line.number, text.format(marker=line.missing_marker))
     if line.word == "cue":
         _start_cue(draft, line)
     elif line.word == "file":

@@ -1,0 +1,1 @@
+"""Cue sheet checks. Their entry point is `clusterlab.classroom.sheet_checker`."""
