@@ -169,7 +169,7 @@ ask wait <- Nothing decides this question"""
     [
         ("PLAYED_HOURS_MAX", 0, "wait 5s"),
         ("PLAYED_COMMANDS_MAX", 0, "ls"),
-        ("CHECK_WORK_MAX", 200_000, "wait 20h"),
+        ("CHECK_WORK_MAX", 100_000, "until failed('web') > 0"),
     ],
 )
 def test_a_check_says_where_it_stopped(

@@ -134,6 +134,13 @@ def test_a_task_can_be_done_with_another_command() -> None:
     assert list((cue.parts[0].scene.watch or {})["stops"]) == ["goal", "late"]
 
 
+def test_a_displayed_file_does_not_replace_the_one_that_a_lesson_edits() -> None:
+    cue = last_cue("# lesson: build-once-run-anywhere\nfile shop.py <<END\nEND\ncue\nrun same\n")
+
+    assert "shop.py" in cue.parts[0].scene.lines[0]
+    assert cue.parts[0].files == {}
+
+
 def test_displays_add_up() -> None:
     file = "file a.yaml <<END\nimage: a\nport: 1\nimage: b\nname: c\nEND\ncue\n"
 

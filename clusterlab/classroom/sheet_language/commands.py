@@ -149,7 +149,10 @@ def run_experiment(draft: Draft, line: Line) -> None:
 
 
 def _add_lesson_part(draft: Draft, line: Line, scene: Scene, step: Step, phase: str) -> None:
-    draft.cue.parts.append(CuePart(scene, step.id, phase, files_for(scene.lines, draft.files)))
+    assert draft.lesson is not None
+    # The lesson's own commands expect its own files, whatever the sheet has defined under their names.
+    files = draft.files if " with " in line.rest else draft.lesson.files
+    draft.cue.parts.append(CuePart(scene, step.id, phase, files_for(scene.lines, files)))
     draft.cue.step = step.id
     draft.sources[-1].commands += [line] * len(scene.lines)
     draft.sources[-1].waits.append(line)
