@@ -116,11 +116,11 @@ def describe_missing_row(name: str, workloads: list[str]) -> str:
     return f"{text} {suggest(name, workloads)}"
 
 
-def check_mark(mark: str, outputs: list[str]) -> str:
+def check_mark(mark: str, output: str) -> str:
     """Check that `mark` matches a line of the output on the screen."""
-    if any(row.startswith(mark) for output in outputs for row in output.split("\n")):
+    if any(row.startswith(mark) for row in output.split("\n")):
         return ""
     text = gettext(
-        'No line of this cue’s output starts with "{text}". Copy the start of the line that you want to mark.'
+        'No line that this cue’s last command prints starts with "{text}". Copy the start of the line that you want to mark.'
     )
     return text.format(text=mark)

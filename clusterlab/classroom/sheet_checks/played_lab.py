@@ -2,13 +2,14 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import lru_cache
 from typing import Any
 
 from clusterlab import clock
 from clusterlab.classroom.sheet_checks import limits
 from clusterlab.classroom.sheet_language.draft import Draft
 from clusterlab.lessons.loader import lesson_scenario
-from clusterlab.lessons.playthrough import MarkedLab, initial_checkpoint
+from clusterlab.lessons.playthrough import MarkedLab
 from clusterlab.runtime import actors
 from clusterlab.runtime.image_files import school_images
 from clusterlab.runtime.lifecycle import DEFAULT_SEED
@@ -78,6 +79,12 @@ def scenario_of(draft: Draft, step: str) -> tuple[str, str]:
     return setup.scenario, lesson_scenario(draft.lesson, setup)
 
 
+@lru_cache(maxsize=16)
+def _first_checkpoint(genesis: Genesis) -> bytes:
+    """The hosts' cache of new labs needs Redis, which the command line doesn't have."""
+    return Lab.create(genesis).freeze()
+
+
 class PlayedLab(MarkedLab):
     """A lab that runs scenes within a check's allowance."""
 
@@ -100,7 +107,7 @@ class PlayedLab(MarkedLab):
         name, content = scenario_of(draft, step)
         content = with_school_images(content, school_images())
         genesis = Genesis(DEFAULT_SEED, name, content, CREATED_AT)
-        return cls(genesis, initial_checkpoint(genesis), {}, allowance)
+        return cls(genesis, _first_checkpoint(genesis), {}, allowance)
 
     def fork(self) -> "PlayedLab":
         """Return an independent copy, without the lines that are still waiting."""

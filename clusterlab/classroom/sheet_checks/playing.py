@@ -39,8 +39,8 @@ class SheetPlayer:
         self.values: dict[str, dict[str, Any]] = {}
         self.typed: dict[str, Line] = {}
         """The statement behind each line whose result hasn't been checked yet, by ID."""
-        self.on_screen: list[str] = []
-        """The IDs of the lines whose output the class sees."""
+        self.on_screen = ""
+        """The ID of the latest line on the screens, whose output `mark` applies to."""
         self.undecided: dict[str, tuple[SheetQuestion, CueSource]] = {}
         """The questions that wait for the lab, by key."""
         self.missing_rows: dict[str, int] = {}
@@ -83,7 +83,7 @@ class SheetPlayer:
                 key: each for key, each in self.undecided.items() if not each[0].is_of_run
             }
         if cue.output != "keep":
-            self.on_screen = []
+            self.on_screen = ""
         was_there = not findings.check_highlight(self.stage.lab, cue)
         commands, waits = iter(source.commands), iter(source.waits)
         for place, part in enumerate(cue.parts):
@@ -98,9 +98,8 @@ class SheetPlayer:
             )
         self._check_rows(cue, source)
         for line in source.find("mark")[-1:]:
-            results = self.stage.results
-            outputs = [results[id].output for id in self.on_screen if id in results]
-            self._warn(line.number, findings.check_mark(cue.mark, outputs))
+            result = self.stage.results.get(self.on_screen)
+            self._warn(line.number, findings.check_mark(cue.mark, result.output if result else ""))
 
     def _switch_lab(self, number: int, cue: Cue) -> None:
         if cue.revisit:
@@ -120,7 +119,7 @@ class SheetPlayer:
         self.line = lines[0].number if lines else self.line
         ids = stage.send(id, texts, part.files)
         self.typed |= zip(ids, lines, strict=True)
-        self.on_screen += ids
+        self.on_screen = ids[-1] if ids else self.on_screen
         self.is_running = not scene.pace["paused"]
         if wait is None or observer is None:
             return
