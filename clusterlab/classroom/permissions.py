@@ -64,6 +64,7 @@ PERMISSIONS: dict[str, frozenset[str]] = {
     "visiting": _INSTRUCTOR_ONLY,
     "vote": _LEARNER_ONLY,
     "hand": _LEARNER_ONLY,
+    "ran": _LEARNER_ONLY,
     # Pages.
     "console": _INSTRUCTOR_ONLY,
     "projector": _REMOTE,

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from clusterlab.classroom import lab_control, polls
+from clusterlab.classroom import lab_control, polls, visits
 from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom, Member, Question, Vote
 from clusterlab.labs.models import OwnedLab
@@ -58,7 +58,7 @@ def enter_own_lab(room: Classroom, sheet: Sheet, member: Member) -> str:
     if lesson is not None and is_in_lesson(room, sheet):
         link, address = _enter_lesson(room, sheet, member, lesson), f"/lesson/{lesson.name}"
     else:
-        link = _enter_copy(room, member)
+        link = _enter_copy(room, sheet, member)
         address = f"/lab/{link.lab_id}?k={link.secret}"
     if room.frozen:
         lab_control.update_learner_access(room, link, member)
@@ -77,27 +77,33 @@ def _enter_lesson(room: Classroom, sheet: Sheet, member: Member, lesson: Lesson)
     if room.frozen:
         class_control.set_frozen(lesson.name, [member.person_id], True)
     if member.link is not None:
-        # They keep their copy, but the dashboard now follows their lesson.
+        _leave_lab(room, sheet, member)
         member.link = None
         member.save(update_fields=["link"])
     return run.link
 
 
-def _enter_copy(room: Classroom, member: Member) -> Link:
+def _enter_copy(room: Classroom, sheet: Sheet, member: Member) -> Link:
     if member.link is not None and member.copy == room.copies:
         return member.link
     lab_id, pin = room.pins[lab_control.SELF_PACED_PIN]
     lab = Lab.objects.filter(id=lab_id).first()
     if lab is None:
         raise Refused("moment-unknown")
-    # The learner keeps an earlier copy, so it must not stay frozen or taken over.
-    lab_control.release_lab(member.link)
+    _leave_lab(room, sheet, member)
     link = forks.fork_lab(lab, pin)
-    member.link, member.copy, member.help = link, room.copies, ""
+    member.link, member.copy = link, room.copies
     OwnedLab.objects.create(person=member.person, link=link)
-    member.save(update_fields=["link", "copy", "help"])
+    member.save(update_fields=["link", "copy"])
     lab_control.send_scene(link, {"pace": lab_control.AUTO_PACE})
     return link
+
+
+def _leave_lab(room: Classroom, sheet: Sheet, member: Member) -> None:
+    """The learner keeps the lab that they're leaving, so it must not stay frozen or taken over."""
+    if member.help:
+        visits.give_back(room, sheet.lesson, member)
+    lab_control.release_lab(member.link)
 
 
 def _beginning(room: Classroom, sheet: Sheet) -> list[str]:

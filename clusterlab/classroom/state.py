@@ -7,7 +7,7 @@ different ones.
 
 from typing import Any
 
-from clusterlab.classroom import cue_actions, cue_views, moments, polls, self_paced, stops
+from clusterlab.classroom import cue_actions, cue_views, moments, polls, returns, self_paced, stops
 from clusterlab.classroom.cues import Cue, LocalizedText, Sheet
 from clusterlab.classroom.models import Classroom, Member, Question
 from clusterlab.classroom.permissions import INSTRUCTOR, ROLES
@@ -177,6 +177,7 @@ def _for_instructor(
     return {
         "note": sheet.cues[room.cue].after if room.started_at else {},
         "next": {"do": do, **({} if place is None else _coming(room, place, sheet))},
+        "returns": returns.describe_requests(room),
         "skipping": room.is_skipping,
         "moments": moments.describe_moments(room),
         "right": question.right if question else "",

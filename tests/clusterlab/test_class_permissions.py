@@ -24,7 +24,7 @@ from tests.clusterlab.classroom import DEMO, a_browser, an_instructor, heard
 from tests.clusterlab.sockets import Socket
 
 pytestmark = pytest.mark.django_db(transaction=True)
-LEARNERS = {"vote", "hand", "class", "own"}
+LEARNERS = {"vote", "hand", "ran", "class", "own"}
 REMOTE = {"next", "go", "skip", "projector"}
 PAGES = {
     "console": ("get", "console"),

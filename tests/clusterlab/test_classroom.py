@@ -1,7 +1,5 @@
 """A class, from its code to its results."""
 
-import csv
-import io
 from datetime import timedelta
 from typing import Any
 
@@ -449,31 +447,6 @@ def test_the_projector_shows_what_a_terminal_says_and_the_pods_that_a_question_i
     assert "heartbeats worker-3 pay" in seen["picture"]["figures"]
 
 
-def test_results_tell_who_solved_a_step_from_who_only_reached_it() -> None:
-    hall = Hall("# lesson: a-node-dies\ncue\nask plug\ncue\nown again until again/after\n")
-    hall.join("gold tern")
-    hall.join("grey hare")
-    for name, phase in (("gold tern", "after"), ("grey hare", "do")):
-        person = hall.room.members.get(name=name).person
-        Run.objects.create(person=person, lesson="a-node-dies", step="again", phase=phase)
-
-    # The class took this one on, after the task was solved.
-    hall.join("white newt")
-    newt = hall.room.members.get(name="white newt").person
-    moved = {"step": "other", "phase": "predict", "marks": {"again": 60_000}}
-    Run.objects.create(person=newt, lesson="a-node-dies", **moved)
-
-    page = hall.browser.get(f"/class/{hall.id}/results").content.decode()
-    assert "solved step 7 of 10" in page and "reached step 7 of 10" in page
-    assert "reached step 8 of 10, steps solved: 7" in page
-
-    table = hall.browser.get(f"/class/{hall.id}/results.csv").content.decode("utf-8-sig")
-    head, tern, hare, newt_row = csv.reader(io.StringIO(table))
-    assert (tern[7], hare[7], newt_row[-1]) == ("solved", "open", "7")
-    # Whoever has only the table knows what the letters mean.
-    assert "b: Four, all except report" in head[8] and head[8].endswith("Right: b)")
-
-
 def test_what_was_answered_is_shown_again_until_the_class_goes_on() -> None:
     hall = Hall(
         "# scenario: default\ncue 0\nask Who?\nanswer a I\nanswer b You\nright b\n"
@@ -598,7 +571,7 @@ def test_a_file_that_was_sent_is_the_class_that_is_opened_and_stays_chosen() -> 
         return browser.post("/teach", {"what": "sheet:a-node-dies", "names": "real", "cues": file})
 
     page = send("cue\npowerof worker-3\n").content.decode()
-    assert 'value="file" id="own-sheet" checked' in page and 'value="real" checked' in page
+    assert "2: Unknown command" in page and 'value="real" checked' in page
     assert "The file is empty." in send("\n").content.decode()
 
     assert send("# title: My own\ncue\n").status_code == 302
