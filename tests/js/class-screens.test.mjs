@@ -156,8 +156,9 @@ test("the Nodes view has only the parts that the lab has, in as much detail as f
   const machine = { a: { role: "worker", zone: "a" }, b: { role: "worker", zone: "b" } };
   const waiting = (created) => storeOf({ pod: { p: { node: "", deleting: null, phase: "Pending", created } } });
 
-  assert.deepEqual(labParts(storeOf({ machine }), false, () => true), { shows: ["faults", "zones", "members"], names: ["all"] });
-  assert.deepEqual(labParts(storeOf({ service: { web: {} } }), true, () => false).shows, ["faults", "queue", "services", "control-plane"]);
+  assert.deepEqual(labParts(storeOf({ machine }), {}, () => true), { shows: ["faults", "zones", "members"], names: ["all"] });
+  assert.deepEqual(labParts(storeOf({ service: { web: {} } }), { hasQueue: true }, () => false).shows, ["faults", "queue", "services", "control-plane"]);
+  assert.ok(labParts(storeOf({ link: { "cp-1|a": { cut: true } } }), {}, () => false).shows.includes("nodes-of-control-plane"));
   assert.deepEqual([hasWaitingPods(waiting(9_900), 10_000), hasWaitingPods(waiting(0), 10_000)], [false, true]);
 });
 
@@ -177,7 +178,7 @@ test("an object that isn't drawn is pointed at through its owners or its pods", 
 
 test("a card says what's wrong, but not why while that would give an answer away", () => {
   const target = { kind: "Pod", key: "default/web-5d-abcde" };
-  const store = storeOf({ pod: { [target.key]: POD }, problem: { p: { object: target, level: "bad", reason: { key: "cause" }, symptom: { key: "symptom" } } } });
+  const store = storeOf({ pod: { [target.key]: POD }, problem: { p: { object: { kind: "Pod", key: "default/another" }, at: "workload", app: POD.workload, level: "bad", reason: { key: "cause" }, symptom: { key: "symptom" } } } });
 
   const card = essentials(store, target, true);
 

@@ -35,7 +35,8 @@ export function fitCode(panel, box) {
   const size = CODE_SIZES.find((each) => rowsIn({ ...panel, typing: panel.typing && "" }, box, each).loss === 0);
   if (size) return { size, ...rowsIn(panel, box, size) };
   // An empty prompt isn't worth a line of output.
-  return { size: CODE_SIZES.at(-1), ...rowsIn({ ...panel, typing: panel.typing || null }, box, CODE_SIZES.at(-1)) };
+  const [whole, promptless] = [panel, { ...panel, typing: panel.typing || null }].map((each) => rowsIn(each, box, CODE_SIZES.at(-1)));
+  return { size: CODE_SIZES.at(-1), ...(promptless.loss < whole.loss ? promptless : whole) };
 }
 
 /**

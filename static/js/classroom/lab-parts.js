@@ -17,15 +17,18 @@ export const hasWaitingPods = (store, now) =>
 
 /**
  * Return the most detailed choice of parts that fits.
+ * @param {{hasQueue: boolean, node: string}} needs `node` is the name of a node that's being pointed at
  * @param {(parts: {shows: string[], names: string[]}) => boolean} fits
  */
-export function labParts(store, hasQueue, fits) {
+export function labParts(store, { hasQueue, node }, fits) {
   const has = (table, test = Boolean) => Object.values(store.table(table)).some(test);
   const zones = new Set(Object.values(store.table("machine")).filter((each) => each.role === "worker").map((each) => each.zone));
   const common = [
     "faults", zones.size > 1 && "zones", hasQueue && "queue", has("route") && "users", has("ingress") && "ingress",
     has("service", (each) => !each.system) && "services",
   ].filter(Boolean);
-  const choices = DETAILS.map(({ shows, names }) => ({ shows: [...common, ...shows], names }));
+  // The last choice has no control plane nodes for a cable or a pointer to lead to.
+  const needsMachines = has("link") || node in store.table("member");
+  const choices = DETAILS.slice(0, needsMachines ? -1 : undefined).map(({ shows, names }) => ({ shows: [...common, ...shows], names }));
   return choices.find(fits) ?? choices.at(-1);
 }

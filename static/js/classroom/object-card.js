@@ -122,7 +122,10 @@ export function essentials(store, target, explains) {
   const [ns, name] = splitKey(key);
   const found = read(store, target, store.now());
   const isMissing = !found && LISTED.includes(kind) && !(kind === "Pod" && store.table("census").pods);
-  const problems = problemsOf(store, target);
+  const row = kind === "Pod" && store.table("pod")[key];
+  // A problem that several pods have is listed once, for their workload.
+  const shared = row && ["bad", "pend"].includes(phaseOf(row)) ? Object.values(store.table("problem")).filter((each) => each.at === "workload" && each.app === row.workload) : [];
+  const problems = [...problemsOf(store, target), ...shared];
   const problem = problems.find((each) => each.level === "bad") ?? problems[0];
   return {
     label: kind, name, status: isMissing ? t("Not in the cluster") : "", tone: "", ...found,

@@ -67,16 +67,18 @@ export class Picture {
     if (!store?.loaded || !size.width) return;
     const hasMany = isMany(store);
     document.body.classList.toggle("many", hasMany);
-    const isSlim = this.isProjected && picture.isWholeLab && size.width < ALL_COLUMNS_WIDTH_MIN && !IN_OUTER_COLUMNS.includes((highlight ?? selection)?.kind);
+    const target = highlight ?? selection;
+    const node = (target && standIns(store, target).flat().find(({ kind }) => kind === "Node")?.key) ?? "";
+    const isSlim = this.isProjected && picture.isWholeLab && size.width < ALL_COLUMNS_WIDTH_MIN && !IN_OUTER_COLUMNS.includes(target?.kind);
     views.draw(this.lab, isSlim ? { ...picture, columns: picture.columns.filter((each) => each === "services") } : picture, () => {
-      const places = hasMany ? this.drawMany(selection, highlight) : this.drawNodes(picture, size, isTall);
+      const places = hasMany ? this.drawMany(selection, node) : this.drawNodes(picture, node, size, isTall);
       const box = places && `0 0 ${places.width} ${places.height}`;
       if (box && this.svg.getAttribute("viewBox") !== box) this.svg.setAttribute("viewBox", box);
     });
     this.pointer.draw(store, views.showsApps ? views.switcher.host : place, { selection, highlight, hasCard, explains: picture.explains });
   }
 
-  drawNodes({ shows, names, light, isWholeLab }, size, isTall) {
+  drawNodes({ shows, names, light, isWholeLab }, node, size, isTall) {
     const { store, scene, isProjected } = this;
     const now = store.now();
     const isCompact = isProjected || (!isTall && size.height < TRAFFIC_LINES_HEIGHT_MIN);
@@ -93,11 +95,11 @@ export class Picture {
       if (isProjected) return scale >= PROJECTED_SCALE;
       return isNarrow ? scale >= 1 && height * scale <= size.height : !parts.names.length || Object.values(workers).every(({ tile }) => tile >= NAMED_POD_MIN);
     };
-    return drawCalm(scene, store, now, { ...view, ...labParts(store, this.hasQueue, fits) });
+    return drawCalm(scene, store, now, { ...view, ...labParts(store, { hasQueue: this.hasQueue, node }, fits) });
   }
 
   /** Only the projector looks inside the selected worker, because that takes a query every few seconds. */
-  drawMany(selection, highlight) {
+  drawMany(selection, node) {
     const { store } = this;
     const { Tiles } = this.tilesModule() ?? {};
     if (!Tiles) return null;
@@ -106,8 +108,7 @@ export class Picture {
       this.tiles = new Tiles(this.place, store, { select() {} });
       this.tiles.host.inert = true;
     }
-    const target = highlight ?? selection;
-    this.tiles.pointAt((target && standIns(store, target).flat().find(({ kind }) => kind === "Node")?.key) ?? "");
+    this.tiles.pointAt(node);
     if (this.isProjected) {
       store.selection = selection;
       store.opened.follow();

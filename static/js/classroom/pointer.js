@@ -10,6 +10,8 @@ const RINGS_MAX = 40;
 /** These are in em of the overlay's font size. */
 const RING_GAP = 0.24;
 const LABEL_HEIGHT = 2.3;
+/** The share of the picture's height that stays in view around the subject. */
+const SCROLL_MARGIN = 0.15;
 
 /**
  * Return what can stand for an object in a picture, best first: itself, then its owners or its pods. Pure.
@@ -99,8 +101,11 @@ export class Pointer {
     const scrolled = [reason, scroller.clientHeight, scroller.scrollHeight, Math.round(top / 20)].join();
     if (scrolled === this.scrolled || !(box || this.isProjected)) return;
     this.scrolled = scrolled;
-    if (!box) scroller.scrollTo(0, 0);
-    else if (box.top < room.top || box.bottom > room.bottom) scroller.scrollTo(0, top - Math.max(0, scroller.clientHeight - box.height / scale) / 2);
+    const { clientHeight, scrollTop } = scroller;
+    const [height, margin] = [box ? box.height / scale : 0, clientHeight * SCROLL_MARGIN];
+    const isInView = top - margin >= scrollTop && top + height + margin <= scrollTop + clientHeight;
+    // As little as possible scrolls out at the top.
+    if (this.isProjected || !isInView) scroller.scrollTo(0, Math.min(top - margin / 2, top + height + margin - clientHeight));
   }
 
   /** The projector is scaled, so boxes on the screen have to be converted to the overlay's own pixels. */
