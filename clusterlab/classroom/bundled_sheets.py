@@ -19,9 +19,11 @@ def read_sources() -> dict[str, str]:
 
 
 def list_sheets() -> list[dict[str, Any]]:
-    """Return the name, title and length of each bundled cue sheet."""
+    """Return the name, title, length and lesson of each bundled cue sheet."""
     found = []
     for name, text in read_sources().items():
         sheet = sheets.parse_sheet(text)
-        found.append({"name": name, "title": sheet.title, "minutes": sheet.minutes})
+        found.append(
+            {"name": name, "title": sheet.title, "minutes": sheet.minutes, "lesson": sheet.lesson}
+        )
     return found

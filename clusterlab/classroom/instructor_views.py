@@ -13,6 +13,7 @@ from clusterlab.classroom import (
     bundled_sheets,
     instructor_actions,
     limits,
+    opening_checks,
     pages,
     permissions,
     results,
@@ -80,7 +81,8 @@ def show_console(request: HttpRequest, id: str) -> HttpResponse:
     pages.extend_session(request)
     if room.ended_at is not None:
         return redirect("class-results", id)
-    return pages.render_screen(request, room, INSTRUCTOR)
+    warnings = opening_checks.take_warnings(request, room)
+    return pages.render_screen(request, room, INSTRUCTOR, sheet_warnings=warnings)
 
 
 @require_safe

@@ -19,6 +19,7 @@ from clusterlab.classroom import (
     library,
     manifest_checker,
     pages,
+    sheet_check_jobs,
     sheet_choices,
     sheet_files,
     sheets,
@@ -26,6 +27,7 @@ from clusterlab.classroom import (
 from clusterlab.classroom.instructor_views import render_notes
 from clusterlab.classroom.library import ChangedElsewhere, LibraryError
 from clusterlab.classroom.models import Classroom, LibraryFile
+from clusterlab.classroom.sheet_checks.problems import Problem
 from simulation.kernel.reasons import Refused
 from simulation.scenarios.script import ScriptError
 
@@ -162,21 +164,27 @@ def read_file(request: HttpRequest, id: str) -> HttpResponse:
 @login_required
 @require_POST
 def check_file(request: HttpRequest, id: str) -> HttpResponse:
-    """Check a file as it was last saved."""
+    """Check a file as it was last saved. A cue sheet takes a while, so the response is 202 and a URL to poll."""
     file = _file(request, id)
     if file.kind == LibraryFile.MANIFEST:
         return _problems(manifest_checker.check_manifest(file.name, file.text))
     try:
-        sheets.parse_sheet(headers.normalize(file.text))
-    except ScriptError as mistake:
-        return _problems([(mistake.line, mistake.text, "error")])
-    return _problems([])
+        job = sheet_check_jobs.start(file.owner_id, file.text, library.read_manifests(request.user))
+    except Refused:
+        return _json({"error": gettext("Too many checks right now. Try again later.")}, 429)
+    return _json({"url": reverse("library-check-result", args=[job])}, 202)
 
 
-def _problems(found: list[tuple[int, str, str]]) -> HttpResponse:
-    return _json(
-        {"problems": [dict(zip(("line", "text", "severity"), each, strict=True)) for each in found]}
-    )
+@login_required
+@require_safe
+def read_check(request: HttpRequest, job: str) -> HttpResponse:
+    """Return the problems that a check found, or 202 while it's running."""
+    found = sheet_check_jobs.poll(request.user.pk, job)
+    return _json({}, 202) if found is None else _problems(found)
+
+
+def _problems(found: list[Problem]) -> HttpResponse:
+    return _json({"problems": [each._asdict() for each in found]})
 
 
 @login_required

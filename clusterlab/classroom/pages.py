@@ -41,9 +41,9 @@ def summarize_class(room: Classroom, language: str) -> dict[str, Any]:
 
 
 def render_screen(
-    request: HttpRequest, room: Classroom, role: str, member: Member | None = None
+    request: HttpRequest, room: Classroom, role: str, member: Member | None = None, **more: Any
 ) -> HttpResponse:
-    """Render a role's live page, with the class's current state embedded in it."""
+    """Render a role's live page, with the class's current state embedded in it. `more` is extra template context."""
     sheet = load_sheet(room)
     address = join_url.site_url(request)
     join = f"{address}/join" if address else ""
@@ -64,7 +64,7 @@ def render_screen(
         "qr": join_url.render_qr_code(f"{join}/{room.code}") if join and role != LEARNER else "",
         "class_data": json_script(data, "class", encoder=UnicodeJSONEncoder),
     }
-    return disable_caching(render(request, TEMPLATES[role], context))
+    return disable_caching(render(request, TEMPLATES[role], context | more))
 
 
 def redirect_to_library() -> HttpResponse:

@@ -18,12 +18,14 @@ from clusterlab.classroom import (
     headers,
     join_url,
     library,
+    opening_checks,
     pages,
     sheet_choices,
     sheet_files,
     sheet_generator,
 )
 from clusterlab.classroom.models import Classroom, LibraryFile
+from clusterlab.classroom.sheet_choices import Choice
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.labs import rate_limits
 from clusterlab.lessons import home, registry
@@ -33,8 +35,7 @@ from simulation.scenarios import catalogue
 from simulation.scenarios.script import ScriptError
 
 CLASSES_PER_HOUR = 120
-"""Classes and rehearsals that an instructor can open in an hour from one address. That's a rehearsal every
-30 seconds while they write a cue sheet."""
+"""Classes and rehearsals that an instructor can open in an hour. That's one every 30 seconds."""
 
 
 @login_required
@@ -53,21 +54,16 @@ def rehearse(request: HttpRequest) -> HttpResponse:
 
 
 def _open(request: HttpRequest, is_rehearsal: bool) -> HttpResponse:
-    if not rate_limits.try_consume(request, f"class-{request.user.pk}", CLASSES_PER_HOUR):
+    if not rate_limits.try_consume_as(f"account-{request.user.pk}", "class", CLASSES_PER_HOUR):
         problem = gettext("You’ve opened too many classes in the past hour. Try again later.")
         return render_home(request, rate_limits.TOO_MANY, problem)
     choice = None
     try:
         choice = sheet_choices.read_choice(request)
-        text = choice.text
         if choice.is_own:
-            text = sheet_files.attach(headers.normalize(text), library.read_manifests(request.user))
-        if is_rehearsal:
-            room = creation.open_rehearsal(request.user, text)
+            room = _open_own_sheet(request, choice, is_rehearsal)
         else:
-            is_real = request.POST.get("names") == Classroom.REAL
-            names = Classroom.REAL if is_real else Classroom.MADE_UP
-            room = creation.open_class(request.user, text, names, choice.kind == "demo")
+            room = _open_sheet(request, choice.text, is_rehearsal, choice.kind == "demo")
     except ScriptError as mistake:
         if choice is not None and choice.file is not None:
             return pages.redirect_to_errors(request, choice.file)
@@ -75,15 +71,35 @@ def _open(request: HttpRequest, is_rehearsal: bool) -> HttpResponse:
         return render_home(request, 400, f"{problem} {mistake}")
     except Refused as refused:
         return render_home(request, 400, _explain(refused))
+    return redirect("class-console", room.id)
+
+
+def _open_own_sheet(request: HttpRequest, choice: Choice, is_rehearsal: bool) -> Classroom:
+    manifests = library.read_manifests(request.user)
+    warnings = opening_checks.find_warnings(choice.text, manifests)
+    text = sheet_files.attach(headers.normalize(choice.text), manifests)
+    room = _open_sheet(request, text, is_rehearsal)
     if choice.file is not None and not load_sheet(room).title:
         Classroom.objects.filter(id=room.id).update(title=choice.file.name)
-    return redirect("class-console", room.id)
+    opening_checks.leave_for_console(request, room, choice, manifests, warnings)
+    return room
+
+
+def _open_sheet(
+    request: HttpRequest, text: str, is_rehearsal: bool, is_demo: bool = False
+) -> Classroom:
+    if is_rehearsal:
+        return creation.open_rehearsal(request.user, text)
+    names = Classroom.REAL if request.POST.get("names") == Classroom.REAL else Classroom.MADE_UP
+    return creation.open_class(request.user, text, names, is_started=is_demo)
 
 
 def _explain(refused: Refused) -> str:
     if refused.reason.key != "too-many-classes":
         return gettext("Choose what to teach.")
-    return gettext("You’ve reached the limit for saved classes. Delete one that you no longer need.")  # fmt: skip
+    return gettext(
+        "You’ve reached the limit for saved classes. Delete one that you no longer need."
+    )
 
 
 def render_home(request: HttpRequest, status: int = 200, problem: str = "") -> HttpResponse:
@@ -101,15 +117,7 @@ def render_home(request: HttpRequest, status: int = 200, problem: str = "") -> H
         "starting_points": {
             name: demos.title_of(name) for name in catalogue.names() if name != catalogue.DEFAULT
         },
-        "sheets": [
-            {
-                **each,
-                "what": f"sheet:{each['name']}",
-                "title": pages.localize(each["title"], language) or each["name"],
-                "notes": reverse("teach-notes", args=[each["name"]]),
-            }
-            for each in bundled_sheets.list_sheets()
-        ],
+        "sheets": [_sheet_row(each, language) for each in bundled_sheets.list_sheets()],
         "lessons": [_lesson_row(each, language) for each in registry.course_lessons().values()],
         "school": [_lesson_row(each, language) for each in registry.school_lessons().values()],
         "mistakes": registry.school_problems(),
@@ -130,4 +138,15 @@ def _lesson_row(lesson: Lesson, language: str) -> dict[str, Any]:
         "what": f"lesson:{lesson.name}",
         "minutes": sheet_generator.class_minutes(lesson),
         "notes": reverse("teach-lesson-notes", args=[lesson.name]),
+    }
+
+
+def _sheet_row(sheet: dict[str, Any], language: str) -> dict[str, Any]:
+    lesson = registry.all_lessons().get(sheet["lesson"])
+    return {
+        "what": f"sheet:{sheet['name']}",
+        "title": pages.localize(sheet["title"], language) or sheet["name"],
+        "minutes": sheet["minutes"],
+        "notes": reverse("teach-notes", args=[sheet["name"]]),
+        "drawing": home.lesson_card(lesson, None, language)["drawing"] if lesson else None,
     }

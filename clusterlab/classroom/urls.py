@@ -25,6 +25,7 @@ urlpatterns = [
     path("teach/library/copy", library_views.copy_sheet, name="library-copy"),
     path("teach/library/upload", library_views.upload_files, name="library-upload"),
     path("teach/library/manifests", library_views.list_manifests, name="library-manifests"),
+    path("teach/checks/<slug:job>", library_views.read_check, name="library-check-result"),
     path("teach/library/<slug:id>", library_views.edit_file, name="library-file"),
     path("teach/library/<slug:id>/text", library_views.read_file, name="library-text"),
     path("teach/library/<slug:id>/check", library_views.check_file, name="library-check"),

@@ -144,6 +144,27 @@ def test_teaching_a_broken_sheet_leads_to_its_errors(browser: Client, user: Any)
     assert not Classroom.objects.exists()
 
 
+def test_a_sheet_with_warnings_opens_and_the_console_reports_them_once(browser: Client) -> None:
+    text = "cue\nask Who?\nanswer a Me\nanswer b You\nright c\n"
+
+    console = browser.post("/teach", {"what": "file", "text": text}).url
+
+    report = browser.get(console).context["sheet_warnings"]
+    assert [(each["line"], each["severity"]) for each in report["problems"]] == [(5, "warning")]
+    assert browser.get(console).context["sheet_warnings"] is None
+
+
+def test_an_error_keeps_its_line_number_when_manifests_are_attached(
+    browser: Client, user: Any
+) -> None:
+    library.add_file(user, MANIFEST, "greeting.yaml", CONFIG)
+    text = "cue\nkubectl apply -f greeting.yaml\npowerof worker-3\n"
+
+    answer = browser.post("/teach", {"what": "file", "text": text})
+
+    assert answer.status_code == 400 and "3: Unknown command" in answer.content.decode()
+
+
 # --- files
 
 

@@ -8,8 +8,9 @@ const POLL_MS = 600;
 const REQUEST_TIMEOUT_MS = 20_000;
 
 const form = document.getElementById("file");
-const [notices, status, problems, checkButton] = ["notices", "status", "problems", "check"].map((id) => document.getElementById(id));
+const [notices, status, problems, checkButton] = ["notices", "status", "problems", "run-check"].map((id) => document.getElementById(id));
 const { id, kind, name } = form.dataset;
+const checkHint = problems.firstElementChild;
 const DRAFT = `library-draft-${id}`;
 
 /** The text and version that the server has, as far as this page knows. */
@@ -52,7 +53,9 @@ function restoreDraft() {
 
 function onChange() {
   const text = editor.read();
-  if (text !== lastText) update(text);
+  if (text === lastText) return;
+  update(text);
+  if (problems.querySelector(".passed")) problems.replaceChildren(checkHint);
 }
 
 function update(text = editor.read()) {
