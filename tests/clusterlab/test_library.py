@@ -7,7 +7,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from clusterlab.classroom import creation, library, limits, teach_views
+from clusterlab.classroom import creation, library, limits, sheet_check_jobs, teach_views
 from clusterlab.classroom.models import Classroom, LibraryFile
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.labs import limits as web_limits
@@ -17,6 +17,16 @@ pytestmark = pytest.mark.django_db
 SHEET, MANIFEST = LibraryFile.SHEET, LibraryFile.MANIFEST
 JSON = {"Accept": "application/json"}
 CONFIG = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: greeting\n"
+
+
+@pytest.fixture(autouse=True)
+def queued_checks(monkeypatch: pytest.MonkeyPatch) -> list[Any]:
+    """Collect the checks that are queued, so that a test can run one itself."""
+    queued: list[Any] = []
+    monkeypatch.setattr(
+        sheet_check_jobs.run_check, "apply_async", lambda args, **_: queued.append(args)
+    )
+    return queued
 
 
 @pytest.fixture
@@ -300,3 +310,18 @@ def test_checking_a_manifest_names_the_line(
     LibraryFile.objects.update(text=file.text.replace(old, new))
 
     assert check(browser, file) == problems
+
+
+@pytest.mark.slow
+def test_checking_the_starter_sheet_finds_only_an_added_mistake(
+    browser: Client, queued_checks: list[Any]
+) -> None:
+    editor = browser.post("/teach/library/new", {"kind": "sheet"}).url
+    text = LibraryFile.objects.get().text + "power-off worker-9\n"
+    LibraryFile.objects.update(text=text)
+
+    url = browser.post(f"{editor}/check").json()["url"]
+    assert browser.get(url).status_code == 202
+    sheet_check_jobs.run_check(*queued_checks[0])
+
+    assert [each["line"] for each in browser.get(url).json()["problems"]] == [text.count("\n")]

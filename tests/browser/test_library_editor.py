@@ -1,0 +1,69 @@
+"""The library's editor never loses text."""
+
+import re
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.browser.visitor import Visit
+from tests.clusterlab.running import Site
+
+
+def sign_in(page: Page) -> None:
+    page.locator("[name=username]").fill("kim")
+    for field in page.locator("[type=password]").all():
+        field.fill("a long enough one")
+    page.locator("main .primary").click()
+    page.wait_for_url("**/teach")
+
+
+def append(page: Page, line: str) -> None:
+    page.locator(".cm-content").click()
+    page.keyboard.press("Control+End")
+    page.keyboard.insert_text(f"{line}\n")
+    expect(page.locator("#status")).to_have_text("Unsaved changes")
+
+
+def press(page: Page, name: str) -> None:
+    page.get_by_role("button", name=name, exact=True).click()
+
+
+@pytest.mark.soak
+def test_text_survives_a_reload_a_second_tab_and_an_expired_session(
+    visit: Visit, site: Site
+) -> None:
+    visitor = visit(bypass_csp=True)
+    page = visitor.page
+    page.on("dialog", lambda dialog: dialog.accept())
+    page.goto(f"{site.url}/teach")
+    sign_in(page)
+    press(page, "+ New manifest")
+    append(page, "# first")
+    assert visitor.axe_violations() == []
+
+    page.reload()
+    expect(page.locator(".cm-content")).to_contain_text("# first")
+
+    other = page.context.new_page()
+    other.goto(page.url)
+    append(other, "# second")
+    press(other, "Save")
+    expect(other.locator("#status")).to_have_text("Saved")
+    press(page, "Save")
+    press(page, "Overwrite with my version")
+    expect(page.locator("#status")).to_have_text("Saved")
+
+    append(page, "typo: 1")
+    page.context.clear_cookies(name="sessionid")
+    press(page, "Check")
+    expect(page.locator("#notices")).to_contain_text("Your session has expired")
+    other.goto(f"{site.url}/teach")
+    sign_in(other)
+    press(page, "Check")
+    page.locator("#problems button").click()
+    assert page.evaluate("getSelection().toString()") == "typo: 1"
+
+    text = page.request.get(f"{page.url}/download").text()
+    assert text.endswith("# first\ntypo: 1\n")
+    # The browser logs the conflict and the outdated CSRF token.
+    visitor.errors[:] = [each for each in visitor.errors if not re.search("status of 40[39]", each)]
