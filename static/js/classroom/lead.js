@@ -1,4 +1,4 @@
-// The right half of the instructor's page: the minute, what to say now, one blue button, and what the class sees.
+// The controls of the console's Class tab: the minute, the speaker notes, the blue button and the cues.
 
 import { h } from "preact";
 import { pressed } from "../lesson/texts.js";
@@ -34,7 +34,8 @@ export function notes({ note, next, cue }, props = {}) {
 
 const passedOf = (room) => (room.state.started ? Math.max(0, room.now() - room.state.begun) / 60 : 0);
 
-function minute(room) {
+/** Draw how many minutes the class has run. */
+export function minute(room) {
   const { minutes: all } = room.state;
   return h("p", { class: "minute" }, h("b", { class: "num" }, number(Math.floor(passedOf(room)))), " ", all ? t("of {n} min", { n: all }) : t("min"));
 }
@@ -97,7 +98,7 @@ function tools(page) {
   const { frozen, lead, mode, until, rehearsal } = room.state;
   const tool = (text, more, press, isOn) => h("button", { type: "button", class: "tool-button", "aria-pressed": isOn === undefined ? undefined : String(isOn), onclick: press }, h("b", null, text), h("small", null, more));
   return h("div", { class: "tools" },
-    tool(frozen ? t("Resume") : t("Freeze"), t("all labs"), () => room.act("freeze", { on: !frozen }), frozen),
+    !rehearsal && tool(frozen ? t("Resume") : t("Freeze"), t("all labs"), () => room.act("freeze", { on: !frozen }), frozen),
     tool(t("Inject a fault"), t("in one, some, or all labs"), () => page.ask("fault")),
     !rehearsal && tool(t("Send a hint"), t("to one, some, or all"), () => page.ask("hint")),
     tool(isPaused ? t("Start the clock") : t("Stop the clock"), t("in the shared lab"), () => room.act("run", { on: isPaused })),

@@ -3,18 +3,19 @@
 import { h } from "preact";
 import { pressed } from "../lesson/texts.js";
 import { t } from "../words.js";
-import { nextButton, notes } from "./lead.js";
+import { spoken } from "./board.js";
+import { minute, nextButton, notes } from "./lead.js";
 import { nextOf } from "./next.js";
 import { isImprovised, questionPanel } from "./question-panel.js";
 import { unreachable } from "./sheets.js";
-import { said } from "./shown.js";
+import { said, shownOf } from "./shown.js";
 
 /** Draw the strip. A demo has none until there is something to do, which leaves the room to the lab. */
 export function prompter(page) {
   const { state } = page.room;
   const { act } = nextOf(state, page.isPaused);
   if (act === "lab") return null;
-  return [h("div", { class: "prompts" }, prompts(page, act)), nextButton(page)];
+  return [h("div", { class: "prompts" }, state.started && !state.demo && minute(page.room), prompts(page, act)), nextButton(page)];
 }
 
 function prompts(page, act) {
@@ -26,7 +27,15 @@ function prompts(page, act) {
     return h("section", { class: "setup" }, h("h2", null, t("Students are working in their own copies")),
       said(state.task)?.map((text) => h("p", { class: "task" }, pressed(text))));
   }
-  return [question, notes(state, { tabindex: 0 })];
+  const [now, later] = notes(state, { tabindex: 0 });
+  // The text at a stop is meant to be read with the class, so it goes before the notes.
+  return [question, state.stop || !(question || now) ? onScreen(state) : now, later];
+}
+
+function onScreen(state) {
+  const words = { stop: state.stop, words: state.cue.show, own: state.task }[shownOf(state)];
+  return words && h("section", { class: "on-screen", key: "on-screen", tabindex: 0, "aria-label": t("On screen") },
+    h("h2", null, t("On screen")), spoken(state, words));
 }
 
 function setup({ room, data }) {
