@@ -6,6 +6,9 @@ import { describeScreens, isRevealed } from "./audience.js";
 import { addBookmark } from "./bookmarks.js";
 import { icon } from "./console-icons.js";
 
+/** A cue pauses the lab shortly before the class hears why, so only a longer pause is the instructor's. */
+const STALLED_MS = 3_000;
+
 const button = (key, content, onclick, more = {}) => h("button", { type: "button", class: "small", key, onclick, ...more }, content);
 
 /** Draw the toolbar. */
@@ -25,7 +28,7 @@ export function toolbar(page) {
 /** On the Lab tab, offer a way to resolve whatever is holding up the class, unless the blue button already does. */
 function wayOut(page) {
   const { room } = page;
-  const { demo, frozen, lead, mode, next, question, recalled, returns = [], started } = room.state;
+  const { demo, frozen, lead, mode, next, question, recalled, returns, started } = room.state;
   const offer = (content, what, fields) => button(what, content, () => room.act(what, fields), { class: "small attention" });
   if (page.tab !== "lab") return null;
   if (returns.length) return button("returns", many("{n} student wants to rejoin", "{n} students want to rejoin", returns.length), () => page.showTab("class"), { class: "small attention is-urgent" });
@@ -34,7 +37,8 @@ function wayOut(page) {
   if (lead) return offer(t("Take back the shared lab"), "lead", { member: null });
   if (recalled && demo) return offer(t("Hide answers"), "recall", { question: null });
   if (mode === "own") return !demo && !next.together && offer(t("Bring everyone back"), "mode", { mode: "together" });
-  return page.isPaused && !question && (demo || next.do === "wait") && offer([icon("play"), t("Run the lab")], "run", { on: true });
+  const isStalled = next.do === "wait" && performance.now() - page.ranAt > STALLED_MS;
+  return page.isPaused && !question && (demo || isStalled) && offer([icon("play"), t("Run the lab")], "run", { on: true });
 }
 
 function tools(page) {

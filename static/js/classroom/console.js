@@ -48,6 +48,8 @@ const page = {
   tab: { "#lab": "lab", "#class": "class" }[location.hash] ?? (room.state.demo ? "lab" : "class"),
   /** Whether the Lab tab shows the projector preview. */
   hasPreview: room.state.rehearsal || lasting.getItem(PREVIEW_KEY) === "on",
+  /** When the shared lab was last seen running, or the cue waiting for a press. */
+  ranAt: 0,
   get title() {
     return said(room.state.title) || data.title;
   },
@@ -118,6 +120,7 @@ function draw() {
     // The socket also reports "gone" to an instructor who is signed out. In that case, this page redirects to sign-in.
     fetch(location.href, { method: "HEAD" }).then((response) => response.redirected && location.replace(response.url), () => {});
   }
+  if (!page.isPaused || state.next.do !== "wait") page.ranAt = performance.now();
   drawFrame(state);
   const isLab = page.tab === "lab";
   if (isLab) mountLab($("lab-place"), data.id, room);

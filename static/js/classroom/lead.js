@@ -75,7 +75,7 @@ export function nextButton(page) {
     if (act === "end") page.ask("end");
     else if (act === "lab") page.showTab("lab");
     else if (act === "next") room.next();
-    else room.act(...(PRESSES[act] ?? ["skip", { n }]));
+    else room.act(...(PRESSES[act] ?? ["skip", { n, cue: cue.n }]));
   };
   const common = { type: "button", key: "next", "aria-disabled": isBusy ? "true" : undefined, onclick: press };
   return h("div", { class: "next" },
