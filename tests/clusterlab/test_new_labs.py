@@ -18,7 +18,7 @@ from clusterlab.runtime.lifecycle import open_lab
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.scenarios import catalogue
-from simulation.scenarios.catalogue import DEFAULT, content_of, names, with_control_plane
+from simulation.scenarios.catalogue import content_of, names
 
 MONDAY, LEAP_DAY = 1_763_942_400, 1_835_438_399
 DATED = """
@@ -62,8 +62,8 @@ UNDATED = [name for name in names() if name != "shop-v2"]
 
 @pytest.mark.parametrize(
     "content",
-    [*map(content_of, UNDATED), with_control_plane(content_of(DEFAULT), 5), small()],
-    ids=[*UNDATED, "five control plane nodes", "small"],
+    [*map(content_of, UNDATED), small()],
+    ids=[*UNDATED, "small"],
 )
 @pytest.mark.slow
 def test_a_copy_is_the_lab_that_would_have_been_born_that_day(

@@ -1,0 +1,4 @@
+# The default cluster without the shop. DNS and the ingress controller are running.
+extends: default
+empty: true
+title: An empty cluster
