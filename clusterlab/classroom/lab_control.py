@@ -105,7 +105,7 @@ def switch_shared_lab(room: Classroom, lab: Lab) -> None:
     old = room.link.lab_id
     Link.objects.filter(lab_id=old).update(lab=lab)
     room.link.lab = lab
-    mirror_store.reset(room.id)
+    mirror_store.reset(room.id, keeps_view=True)
     update_shared_access(room)
     transaction.on_commit(lambda: _moved(old, lab.id))
 

@@ -100,6 +100,7 @@ def test_the_table_names_every_act_and_whoever_claims_a_role_has_to_have_it(cast
 def test_pages_are_there_only_for_who_may_see_them(cast: Cast, act: str) -> None:
     method, path = PAGES[act]
     Member.objects.update(link=open_lab())
+    Classroom.objects.update(link=open_lab())
 
     def status(who: str) -> int:
         page = f"/class/{cast.room.id}/{path.format(cast.member.pk)}".rstrip("/")
