@@ -12,7 +12,7 @@ export async function openEditor(textarea, { isYaml, onChange, onCheck }) {
   const place = element("div", { className: "editor" });
   let sheet;
   try {
-    sheet = await openSheet(place, "", onCheck, !isYaml);
+    sheet = await openSheet(place, "", onCheck, !isYaml, onChange);
   } catch {
     return plainEditor(textarea, onChange, onCheck);
   }
@@ -21,13 +21,10 @@ export async function openEditor(textarea, { isYaml, onChange, onCheck }) {
   textarea.after(place);
   const content = place.querySelector(".cm-content");
   content.setAttribute("aria-labelledby", textarea.getAttribute("aria-labelledby"));
-  const changed = () => {
-    if (!isYaml) colorKeywords(content);
-    onChange();
-  };
-  // CodeMirror applies undo, paste and many keys without an input event.
-  new MutationObserver(changed).observe(content, { childList: true, characterData: true, subtree: true });
-  if (!isYaml) colorKeywords(content);
+  if (!isYaml && CSS.highlights) {
+    new MutationObserver(() => colorKeywords(content)).observe(content, { childList: true, characterData: true, subtree: true });
+    colorKeywords(content);
+  }
   return { ...sheet, write: (text) => sheet.write(text, isYaml), jump: (line) => sheet.jump(line, 1) };
 }
 
@@ -51,7 +48,6 @@ const TOKENS = { comment: /^\s*#.*/, cue: /^\s*cue\b.*/, keyword: /^[a-z][a-z.-]
 
 /** Color the start of each visible line of a cue sheet, in browsers that support custom highlights. */
 function colorKeywords(content) {
-  if (!CSS.highlights) return;
   const ranges = { comment: [], cue: [], keyword: [] };
   for (const line of content.querySelectorAll(".cm-line")) {
     const node = document.createTreeWalker(line, NodeFilter.SHOW_TEXT).nextNode();
