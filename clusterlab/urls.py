@@ -19,6 +19,7 @@ urlpatterns = [
     path("course/enter", lessons.enter, name="course-enter"),
     path("course/leave", lessons.leave, name="course-leave"),
     path("course/forget", lessons.forget, name="course-forget"),
+    path("gallery", views.gallery, name="gallery"),
     path("lab/<str:lab_id>", lessons.lab, name="lab"),
     path("lab/<str:lab_id>/start-over", lessons.start_over, name="start-over"),
     path("lab/<str:lab_id>/shop.zip", project_download.download, name="project-download"),

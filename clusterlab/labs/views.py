@@ -12,6 +12,7 @@ from django.views.decorators.http import require_POST, require_safe
 
 from clusterlab import clock
 from clusterlab.labs import identity
+from clusterlab.labs.gallery import STARTING_POINTS
 from clusterlab.labs.rate_limits import admit_lab
 from clusterlab.labs.terminal_messages import translate_terminal_messages
 from clusterlab.labs.translations import UnicodeJSONEncoder, translate_glossary, translate_strings
@@ -21,6 +22,13 @@ from simulation.scenarios import catalogue
 
 NEW_S = 15
 """A lab that was created so recently is being started, not woken."""
+
+
+@require_safe
+def gallery(request: HttpRequest) -> HttpResponse:
+    """Show the starting points for a free lab."""
+    context = {"starting_points": STARTING_POINTS.values(), "sizes": sizes.available_sizes()}
+    return _unkept(render(request, "starting_points.html", context))
 
 
 @require_POST
@@ -42,7 +50,14 @@ def new_lab(request: HttpRequest) -> HttpResponse:
         )
         person, token = identity.get_or_create_person(request)
         identity.record_owner(person, link)
-    return identity.set_person_cookie(redirect(f"/lab/{link.lab_id}?k={link.secret}"), token)
+    return identity.set_person_cookie(_redirect_to_new_lab(link), token)
+
+
+def _redirect_to_new_lab(link: Link) -> HttpResponse:
+    """Redirect to a new lab, in the view that its starting point opens in."""
+    point = STARTING_POINTS.get(link.lab.scenario)
+    view = "&picture=apps" if point and point.view == "apps" else ""
+    return redirect(f"/lab/{link.lab_id}?k={link.secret}{view}")
 
 
 def _is_offered(workers: str) -> bool:
@@ -74,6 +89,9 @@ def lab(request: HttpRequest, lab_id: str, **more: object) -> HttpResponse:
         "is_new": clock.time() - link.lab.born_at < NEW_S,
         "tab": secrets.token_hex(4),
     }
+    # A lab that belongs to a lesson or a class has its own task, and a fork has moved on from the start.
+    if link.role == Link.OWNER and not more and link.lab.begins_at == 0:
+        context["starting_point"] = STARTING_POINTS.get(link.lab.scenario)
     return _unkept(render(request, "lab.html", context | more))
 
 
@@ -88,7 +106,7 @@ def start_over(request: HttpRequest, lab_id: str) -> HttpResponse:
             return HttpResponse(status=status)
         lifecycle.start_over(lab_id)
         link.refresh_from_db()
-    return _unkept(redirect(f"/lab/{link.lab_id}?k={link.secret}"))
+    return _unkept(_redirect_to_new_lab(link))
 
 
 @require_safe

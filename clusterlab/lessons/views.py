@@ -37,7 +37,6 @@ from clusterlab.lessons import (
 )
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.registry import Lesson
-from clusterlab.runtime import sizes
 from simulation.kernel.reasons import Reason, Refused
 
 PIN_WAIT_S = 3.0
@@ -72,7 +71,6 @@ def _or_home(request: HttpRequest, response: HttpResponse) -> HttpResponse:
 def _home(request: HttpRequest, status: int = 200, **more: Any) -> HttpResponse:
     context = home.build_context(identity.get_person(request), get_language())
     context["written"] = preview.preview_context(preview.HOME)
-    context["sizes"] = sizes.available_sizes()
     return _unkept(render(request, "landing.html", {**context, **more}, status=status))
 
 

@@ -1,4 +1,4 @@
-"""Cluster sizes that the home page offers.
+"""Cluster sizes that the gallery offers.
 
 A host can create a cluster of up to a thousand workers while the visitor waits. A larger cluster takes longer
 than the host's leases last, so it's only offered once it's in the disk cache.
@@ -25,6 +25,6 @@ def available_sizes() -> dict[int, bool]:
 
 @cache
 def genesis_for_size(workers: int) -> Genesis:
-    """Return the genesis of the home page's cluster with this many workers."""
+    """Return the genesis of the large cluster with this many workers."""
     content = catalogue.with_workers(catalogue.content_of(catalogue.LARGE), workers)
     return Genesis(DEFAULT_SEED, catalogue.LARGE, content, 0)

@@ -23,13 +23,13 @@ def wait_for_tiles(page: Page) -> Page:
     return page
 
 
-def test_the_home_page_opens_a_cluster_of_the_chosen_size(visit: Visit, site: Site) -> None:
+def test_the_gallery_opens_a_cluster_of_the_chosen_size(visit: Visit, site: Site) -> None:
     page = visit().page
     page.goto(site.url)
-    card = page.locator("form.way").filter(has=page.locator("[name=scenario][value=large]"))
+    page.locator("a.choose").click()
 
-    card.locator("select").select_option("100")
-    card.locator("h2 button").click()
+    page.locator("#workers").select_option("100")
+    page.locator("[name=scenario][value=large]").click()
 
     expect(wait_for_tiles(page).locator(".tiles-field h2").first).to_contain_text("34")
 

@@ -168,9 +168,9 @@ def test_the_language_is_changed_on_a_page_that_can_be_asked_for_again() -> None
     assert 'name="next" value="/"' in page
 
 
-def test_the_large_cluster_opens_in_each_size_that_home_offers() -> None:
+def test_the_large_cluster_opens_in_each_size_that_the_gallery_offers() -> None:
     browser = a_browser()
-    page = browser.get("/").content.decode()
+    page = browser.get("/gallery").content.decode()
     select = page.partition('name="workers"')[2].partition("</select>")[0]
     offered = re.findall(r'<option value="(\d+)">', select)
 
@@ -189,10 +189,10 @@ def test_a_cluster_of_thousands_is_offered_where_it_is_wanted_and_once_it_is_pre
     settings.WORKERS_MAX, settings.STATE_DIR = catalogue.LARGEST, tmp_path
     browser, asked = a_browser(), {"scenario": "large", "workers": str(catalogue.LARGEST)}
 
-    before, refused = browser.get("/").content.decode(), browser.post("/", asked).status_code
+    before, refused = browser.get("/gallery").content.decode(), browser.post("/", asked).status_code
     name = lab_cache.cache_key(sizes.genesis_for_size(catalogue.LARGEST))
     disk_cache.write_entry(name, b"a copy" * COPY_FILE_BYTES_MIN)
-    after, opened = browser.get("/").content.decode(), browser.post("/", asked).status_code
+    after, opened = browser.get("/gallery").content.decode(), browser.post("/", asked).status_code
 
     assert ('value="5000" disabled' in before, refused) == (True, 404)
     assert ('value="5000">5000</option>' in after, opened) == (True, 302)

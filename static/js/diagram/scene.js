@@ -11,6 +11,7 @@ import { legend, queue } from "./pods.js";
 import { restrictions } from "./restrictions.js";
 import { lines, ratesOf, sources } from "./traffic.js";
 import { lookOf, notes, workers } from "./workers.js";
+import { zoneLabels } from "./zones.js";
 
 const byNumber = new Intl.Collator("en", { numeric: true }).compare;
 
@@ -111,6 +112,7 @@ export function draw(svg, state, now, actions, tall, hasPower) {
       lines(places, state, rates, placeOf)),
     h("g", { key: "sources" }, sources(actions, places, state, rates)),
     h("g", { key: "faulty cables" }, faultyCables(actions, places, state)),
+    h("g", { key: "zones" }, zoneLabels(places, state)),
     h("g", { key: "notes" }, notes(places, state, now)),
     restrictions(places, state, now),
     legend(places.legend, Object.keys(slots).map((key) => pods[key])),
