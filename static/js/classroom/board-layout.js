@@ -12,10 +12,12 @@ const FOOTER = 84;
 /** The font sizes of terminals and files. Text that doesn't fit at the last one is cut instead. */
 export const CODE_SIZES = [36, 32, 28, 24];
 /** These match class-panels.css. */
-const CELL = { width: 0.6, height: 1.34 };
+export const CELL = { width: 0.6, height: 1.34 };
 const PADDING = { x: 48, y: 32 };
-/** About how much of a column the text, a question or an object's card takes when a panel is below it. */
-const ABOVE_PANEL = { text: 330, question: 500, card: 130 };
+/** How much of a column the text, a question or an object's card can take when a full panel is below it. */
+const ABOVE_PANEL = { text: 370, question: 520, card: 130 };
+/** The height that a command and a short answer need. */
+const SHORT_PANEL = 270;
 /** Another arrangement has to show this many more lines to be worth moving the picture. */
 const GAIN_MIN = 2;
 
@@ -29,14 +31,15 @@ const rowsIn = (panel, { width, height }, size) => (panel.kind === "file" ? file
   columns: Math.floor((width - PADDING.x) / (size * CELL.width)), rows: Math.floor((height - PADDING.y) / (size * CELL.height)),
 });
 
-/** Return the rows of a terminal or file at the largest font size that loses nothing, or else at the smallest. */
+/** Return the rows of a terminal or file at the largest font size that shows about as much as the smallest does. */
 export function fitCode(panel, box) {
   // The size doesn't change with each keystroke.
-  const size = CODE_SIZES.find((each) => rowsIn({ ...panel, typing: panel.typing && "" }, box, each).loss === 0);
-  if (size) return { size, ...rowsIn(panel, box, size) };
+  const lossAt = (size) => rowsIn({ ...panel, typing: null }, box, size).loss;
+  const least = lossAt(CODE_SIZES.at(-1));
+  const size = CODE_SIZES.slice(0, -1).find((each) => rowsIn({ ...panel, typing: panel.typing && "" }, box, each).loss < least + 1) ?? CODE_SIZES.at(-1);
+  const fit = rowsIn(panel, box, size);
   // An empty prompt isn't worth a line of output.
-  const [whole, promptless] = [panel, { ...panel, typing: panel.typing || null }].map((each) => rowsIn(each, box, CODE_SIZES.at(-1)));
-  return { size: CODE_SIZES.at(-1), ...(promptless.loss < whole.loss ? promptless : whole) };
+  return { size, ...(panel.typing === "" && fit.loss > lossAt(size) ? rowsIn({ ...panel, typing: null }, box, size) : fit) };
 }
 
 /**
@@ -45,6 +48,7 @@ export function fitCode(panel, box) {
  *   "below" moves the panel under both, and "banner" puts the text or the card across the top
  * @property {number} side the width of that column
  * @property {number} bottom the height of a panel that's below
+ * @property {number} [text] the most height that text can take above a panel
  * @property {boolean} hasCard whether there's room for the selected object's card
  */
 
@@ -67,10 +71,12 @@ export function boardLayout({ width, height }, { words, panel, hasSelection, isA
     if (!isWide && (words === "text" || hasCard)) return { ...beside(0), arrangement: "banner" };
     return beside(words ? column : hasCard ? 560 : 0);
   }
-  const narrow = beside(isWide ? (words ? 780 : 860) : 720);
+  const narrow = { ...beside(isWide ? (words ? 780 : 860) : 720), text: ABOVE_PANEL[words] };
   if (panel.kind !== "terminal") return narrow;
   const below = { arrangement: "below", side: words ? column : 0, bottom: hasCard || words === "question" ? 420 : 520, hasCard };
-  const broad = beside(isWide ? width - 740 : 790);
+  const broad = { ...narrow, side: isWide ? width - 740 : 790 };
+  const isShort = rowsIn({ ...panel, typing: "" }, { width: narrow.side, height: SHORT_PANEL }, CODE_SIZES[2]).loss < 1;
+  if (isShort) narrow.text = height - FOOTER - SHORT_PANEL;
   const choices = words ? [narrow, broad, below] : isWide ? [broad, below] : [below, broad];
   const lossIn = ({ arrangement, side, bottom }) => rowsIn({ ...panel, typing: null }, arrangement === "below"
     ? { width, height: bottom }

@@ -71,14 +71,13 @@ export class Board {
   }
 
   arrange(content) {
-    const { element, size } = this;
-    const arranged = JSON.stringify([content, size]);
+    const { element } = this;
+    const arranged = JSON.stringify([content, this.size]);
     if (arranged === this.arranged) return this.layout;
-    const { arrangement, side, bottom } = (this.layout = boardLayout(size, content, this.layout));
+    const { arrangement, side, bottom, text } = (this.layout = boardLayout(this.size, content, this.layout));
     this.arranged = arranged;
     Object.assign(element.dataset, { arrangement, words: content.words, panel: content.panel?.kind ?? "" });
-    element.style.setProperty("--side", `${side}px`);
-    element.style.setProperty("--bottom", `${bottom}px`);
+    for (const [name, size] of Object.entries({ side, bottom, text })) element.style.setProperty(`--${name}-size`, `${size ?? 0}px`);
     return this.layout;
   }
 

@@ -10,6 +10,7 @@ const DOUBLE_WIDTH = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uff00-\uff60\u{1f
 const TABLE_HEADER = /^[A-Z][A-Z\d()%/ -]* {2,}[A-Z][A-Z\d()%/ -]*$/;
 const KEPT_COLUMNS = ["NAME", "READY", "STATUS"];
 const COLUMN_GAP = 2;
+const HANGING_INDENT = "    ";
 /** The cells that a file's line numbers take. */
 export const GUTTER = 4;
 
@@ -23,18 +24,19 @@ export const GUTTER = 4;
  * @property {number} [offset] where the row starts in its line
  * @property {string} [line] the whole line
  *
- * @typedef {{columns: number, rows: number}} Room either may be Infinity
+ * @typedef {{columns: number, rows: number}} Room infinite rows mean that it scrolls, so tables stay whole
  * @typedef {{rows: Row[], loss: number}} Fit `loss` is 0 if the text is shown as it is, and grows with what's wrapped or cut
  */
 
 const linesOf = (text) => (text.trim() ? text.trimEnd().replaceAll("\t", "    ").split(/\r?\n/) : []);
 
-/** Split a line into rows, after a space if there's one nearby. */
+/** Split a line into rows, after a space if there's one nearby. A terminal indents the rows after the first. */
 function wrap(row, columns) {
   const rows = [];
   const line = row.text;
   let [offset, end, cells] = [0, 0, 0];
-  const push = (to) => rows.push({ ...row, text: line.slice(offset, to), offset, line });
+  const indent = row.kind === "code" ? "" : HANGING_INDENT;
+  const push = (to) => rows.push({ ...row, text: (offset ? indent : "") + line.slice(offset, to), offset, line });
   while (end < line.length) {
     const character = String.fromCodePoint(line.codePointAt(end));
     cells += DOUBLE_WIDTH.test(character) ? 2 : 1;
@@ -42,7 +44,7 @@ function wrap(row, columns) {
       const space = line.lastIndexOf(" ", end - 1) + 1;
       if (space > (offset + end) / 2) end = space;
       push(end);
-      [offset, cells] = [end, 0];
+      [offset, cells] = [end, indent.length];
     } else end += character.length;
   }
   push(end);
@@ -76,6 +78,9 @@ function narrowTable(table, columns) {
     dropped: table.filter((column) => !kept.includes(column)),
   };
 }
+
+/** A line that has to wrap can't stay aligned with its neighbors, so its padding is of no use. */
+const squeeze = (line, columns) => (line.length > columns ? line.replace(/(?<=\S) {3,}/g, "  ") : line);
 
 const gapNote = (n) => ({ kind: "note", text: `⋯ ${many("{n} line not shown", "{n} lines not shown", n)}` });
 
@@ -114,10 +119,11 @@ const promptLines = (prompt, text, kind) => text.split("\n").map((line, i) => ({
 function fitCommand({ prompt, line, output, failed }, mark, { columns, rows: capacity }) {
   const printed = linesOf(output);
   const table = parseTable(printed);
-  const { lines: texts, dropped } = table ? narrowTable(table, columns) : { lines: printed, dropped: [] };
+  const outputColumns = table && capacity === Infinity ? Infinity : columns;
+  const { lines: texts, dropped } = table ? narrowTable(table, outputColumns) : { lines: printed.map((text) => squeeze(text, columns)), dropped: [] };
   const command = promptLines(prompt, line, "command");
   const all = [...command, ...texts.map((text) => ({ kind: failed ? "error" : "output", text, isMarked: Boolean(mark) && text.startsWith(mark) }))];
-  const lines = all.map((row) => wrap(row, columns));
+  const lines = all.map((row) => wrap(row, row.kind === "command" ? columns : outputColumns));
   const note = dropped.length ? wrap({ kind: "note", text: t("Not shown: {columns}", { columns: dropped.map(([heading]) => heading).join(", ") }) }, columns) : [];
   const marked = [...all.keys()].filter((i) => all[i].isMarked);
   // A table starts with its headings. Other output, such as `describe` or `logs`, ends with the latest news.
@@ -158,7 +164,7 @@ export function fileRows({ text, lines: marked }, { columns, rows: capacity }) {
   while (texts.length < Math.min(Math.max(1, ...marked), text.split("\n").length)) texts.push("");
   const lines = texts.map((line, i) => wrap({ kind: "code", text: line, number: i + 1, isMarked: marked.includes(i + 1) }, columns - GUTTER));
   const { rows, hidden } = fold(lines, marked.length ? marked.map((number) => number - 1) : [0], capacity);
-  return { rows, loss: hidden + lines.filter((each) => each.length > 1).length / 2 };
+  return { rows, loss: hidden + lines.filter((each) => each.length > 1).length };
 }
 
 const YAML_LINE = /^(\s*(?:- +)*)(?:([^\s#"'{[][^\s]*|"[^"]*")(:)(?=\s|$))?((?:"[^"]*"|'[^']*'|\S#|[^#])*)(.*)$/s;

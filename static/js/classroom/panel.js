@@ -3,10 +3,11 @@
 import { h, render } from "preact";
 import { Figures } from "../figures/catalog.js";
 import { t } from "../words.js";
-import { fitCode } from "./board-layout.js";
+import { CELL, fitCode } from "./board-layout.js";
 import { GUTTER, fileRows, terminalRows, yamlTokens } from "./code-rows.js";
 
-const UNLIMITED = { columns: Infinity, rows: Infinity };
+/** The padding and the scroll bar of a panel that scrolls. */
+const SIDES_PX = 30;
 
 export class PanelView {
   /**
@@ -32,7 +33,7 @@ export class PanelView {
       return;
     }
     const drawn = JSON.stringify([panel, element.offsetWidth, element.offsetHeight]);
-    if (drawn === this.drawn) return;
+    if (drawn === this.drawn || !element.offsetWidth) return;
     this.drawn = drawn;
     if (this.isProjected) this.drawFitted(panel);
     else this.drawScrolling(panel);
@@ -49,7 +50,8 @@ export class PanelView {
   /** Scroll when there's something new to see. In between, the student can scroll freely. */
   drawScrolling(panel) {
     const isFile = panel.kind === "file";
-    render(code(panel, (isFile ? fileRows : terminalRows)(panel, UNLIMITED).rows), this.element);
+    const columns = Math.floor((this.element.offsetWidth - SIDES_PX) / (parseFloat(getComputedStyle(this.element).fontSize) * CELL.width));
+    render(code(panel, (isFile ? fileRows : terminalRows)(panel, { columns, rows: Infinity }).rows), this.element);
     const subject = JSON.stringify(isFile ? [panel.name, panel.lines] : [panel.commands.at(-1), panel.typing]);
     if (subject === this.scrolled) return;
     this.scrolled = subject;

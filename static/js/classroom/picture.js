@@ -13,7 +13,7 @@ import { hasWaitingPods, labParts } from "./lab-parts.js";
 import { Pointer, standIns } from "./pointer.js";
 
 /** At 21.5 px, the smallest text has 18 px. A figure can't leave anything out, so it may shrink a little further. */
-const PROJECTED_FONT_PX = { min: 21.5, max: 36, figures: { min: 17, max: 36, widthEm: 32 } };
+const PROJECTED_FONT_PX = { min: 21.5, max: 36, figures: { min: 17, max: 36, widthEm: 30 } };
 /** At this scale, the smallest text of the Nodes view has 18 px. */
 const PROJECTED_SCALE = 18 / 11;
 /** A smaller pod has no room for the end of its name. */
