@@ -97,7 +97,7 @@ def _members(room: Classroom, questions: list[Fields]) -> Fields:
         votes.setdefault((vote.member_id, vote.question_id), {})[vote.round] = vote.choice
 
     graded = sum(bool(each["votes"]) for each in questions)
-    tasks = {number for each in members if not each.removed for number in work[each.pk].tasks}
+    tasks = {n for each in work.values() for n in each.tasks if n not in each.earlier_tasks}
     rows = []
     for member in members:
         own = work[member.pk]
@@ -187,14 +187,14 @@ def _up_to_last_vote(rounds: list[int], chosen: dict[int, str]) -> list[str]:
 
 
 def _tasks(work: Work, class_tasks: set[int]) -> Fields:
-    """Return a learner's tasks by outcome. `class_tasks` holds the tasks that anyone in the class got to."""
+    """Return a learner's tasks by outcome. `class_tasks` holds the tasks that anyone worked on in class."""
 
     def ended(outcome: str) -> list[int]:
-        return sorted(number for number, each in work.tasks.items() if each == outcome)
+        return sorted(number for number in class_tasks if work.tasks.get(number) == outcome)
 
     return {
         "tasks_solved": len(ended(SOLVED)),
-        "tasks_given": len((class_tasks | work.tasks.keys()) - set(ended(DISRUPTED))),
+        "tasks_given": len(class_tasks) - len(ended(DISRUPTED)),
         **{outcome: _listed(ended(outcome)) for outcome in (SOLUTION, HELPED, DISRUPTED)},
     }
 

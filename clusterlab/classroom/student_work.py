@@ -6,10 +6,11 @@ don't change when learners continue at home or their labs are deleted.
 """
 
 from collections import defaultdict
+from datetime import datetime
 from typing import NamedTuple
 
 import msgspec
-from django.db.models import F, Q
+from django.db.models import Q
 
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.labs.models import OwnedLab
@@ -35,6 +36,8 @@ class Work(msgspec.Struct):
     is_done: bool = False
     tasks: dict[int, str] = {}
     """The outcome of each task that they were given, by step number."""
+    earlier_tasks: list[int] = []
+    """The tasks that they worked on before they joined the class."""
     instructor_commands: int = 0
     faults: int = 0
 
@@ -106,23 +109,30 @@ def _collect(room: Classroom, lesson_name: str, members: list[Member]) -> dict[i
     runs = {
         run.person_id: run for run in Run.objects.filter(lesson=lesson_name, person__in=persons)
     }
-    in_class = Q(opened_at__gte=F("person__classes__joined_at"))
-    if lesson is not None:
-        in_class |= Q(lesson=lesson_name)
-    owned = OwnedLab.objects.filter(in_class, person__in=persons, person__classes__room=room)
+    owned = OwnedLab.objects.filter(Q(lesson=lesson_name) | Q(opened_at__gte=room.begun_at))
     if room.ended_at is not None:
         owned = owned.filter(opened_at__lte=room.ended_at)
-    labs: dict[int, set[str]] = defaultdict(set)
-    for person, lab in owned.values_list("person", "link__lab"):
-        labs[person].add(lab)
-    journals = Journals(set().union(*labs.values()))
+    labs: dict[int, dict[str, datetime]] = defaultdict(dict)
+    rows = owned.filter(person__in=persons).values_list("person", "link__lab", "opened_at")
+    for person, lab, opened_at in rows:
+        labs[person][lab] = opened_at
+    journals = Journals({lab for each in labs.values() for lab in each})
 
     found = {}
     for member in members:
-        run, own = runs.get(member.person_id), labs[member.person_id]
-        work = _lesson_work(run, lesson.structure.steps, journals) if run and lesson else Work()
-        work.instructor_commands = journals.count(own, INSTRUCTOR)
-        work.faults = journals.count(own, FAULT)
+        run, work = runs.get(member.person_id), Work()
+        in_class = {lab for lab, at in labs[member.person_id].items() if at >= member.joined_at}
+        if run is not None and lesson is not None:
+            steps = lesson.structure.steps
+            work = _lesson_work(run, steps, journals)
+            if run.begun_at < member.joined_at:
+                work.earlier_tasks = [
+                    each for each in work.tasks if run.pins.get(steps[each - 1].id) not in in_class
+                ]
+                # They may have continued in the lab that they had before.
+                in_class |= set(run.pins.values())
+        work.instructor_commands = journals.count(in_class, INSTRUCTOR)
+        work.faults = journals.count(in_class, FAULT)
         found[member.pk] = work
     return found
 

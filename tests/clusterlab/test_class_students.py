@@ -298,6 +298,21 @@ def test_results_separate_a_students_work_from_the_instructors() -> None:
     assert "No work in the lesson" in idle_row and "reached step" not in idle_row
 
 
+def test_only_tasks_from_the_class_are_scored() -> None:
+    hall, at_home = Hall(LESSON), Learner()
+    at_home.client.post(f"{at_home.lesson}/start")
+    Run.objects.update(step="", phase="", marks={"plug": 1_000}, values={"plug": {}})
+    at_home.client.post(f"/join/{hall.room.code}", {"name": "early"})
+    start_lesson(hall, "late")
+    # A fork of the shared lab has the marks of the steps that the instructor played.
+    Run.objects.filter(step="again").update(marks={"plug": 1_000})
+
+    rows = table(hall)
+
+    assert [(row["score"], row["possible score"]) for row in rows.values()] == [("0", "1")] * 2
+    assert [row["steps solved"] for row in rows.values()] == ["2", ""]
+
+
 def test_results_have_every_vote_after_the_released_columns() -> None:
     hall = Hall(QUESTION)
     tern, hare = hall.join("gold tern"), hall.join("grey hare")
