@@ -18,7 +18,7 @@ def render_table(results: Fields) -> str:
     # Excel only reads a file as UTF-8 if it starts with a byte order mark.
     out.write("\ufeff")
     questions = results["questions"]
-    rows = [_headings(questions), *(_cells(each) for each in results["members"])]
+    rows: list[list[Any]] = [_headings(questions), *(_cells(each) for each in results["members"])]
     csv.writer(out).writerows([_escape_formula(str(cell)) for cell in row] for row in rows)
     return out.getvalue()
 
