@@ -2,7 +2,7 @@
 #
 # The Deployment adopts the ReplicaSet of version 1.4 as revision 1, and replaces its pods one at a time. The new
 # version's readiness probe waits 90 seconds, so one new pod is ready when the lab opens, and the rest take about
-# eight minutes. The old version has no such delay, so `kubectl rollout undo` is quick.
+# seven minutes. The old version has no such delay, so `kubectl rollout undo` is quick.
 extends: default
 title: A rollout in progress
 placement:

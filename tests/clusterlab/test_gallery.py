@@ -72,7 +72,7 @@ def test_an_order_survives_the_database_pod() -> None:
 def test_the_rollout_stays_in_progress_for_minutes_and_can_be_undone() -> None:
     terminal = Terminal("rollout")
     assert terminal.ready_images("app=web") == {"web:1.4": 5, "web:1.5": 1}
-    terminal.run("wait 6m")
+    terminal.run("wait 5m")
     assert terminal.ready_images("app=web") == {"web:1.4": 2, "web:1.5": 4}
 
     terminal.run(terminal.suggested, "wait 1m")
@@ -114,11 +114,11 @@ def test_a_third_of_the_large_cluster_turns_not_ready() -> None:
 
 def test_nothing_brings_the_shop_back_on_docker_servers() -> None:
     terminal = Terminal("servers")
-    assert terminal.run("request http://shop.local/").startswith("200")
+    assert "served by" in terminal.run("curl -s http://shop.local/")
 
     terminal.run(terminal.suggested, "wait 10m")
 
-    assert not terminal.run("request http://shop.local/").startswith("200")
+    assert "served by" not in terminal.run("curl -s http://shop.local/")
     assert "web" not in terminal.run("docker -c server-b ps")
 
 
