@@ -31,6 +31,7 @@ def test_a_demo_opens_in_the_lab_and_asks_a_question_there(visit: Visit, site: S
         room.next(label)
     room.press("B No")
     expect(page.get_by_role("button", name="B No")).to_have_attribute("aria-pressed", "true")
+    assert room.instructor.axe_violations() == []
     room.next("Dismiss question")
     expect(page.locator("#prompter")).to_be_hidden()
 
@@ -49,7 +50,7 @@ def test_a_demo_opens_in_the_lab_and_asks_a_question_there(visit: Visit, site: S
 def test_a_rehearsal_fast_forwards_a_cue_without_starting_the_next(
     visit: Visit, site: Site
 ) -> None:
-    sheet = "cue 0\nwait 20m at 1\nnote Watch the clock.\ncue 30\nnote Much later.\nshow Done.\n"
+    sheet = "cue 0\nwait 6m at 1\nnote Watch the clock.\ncue 30\nnote Much later.\nshow Done.\n"
     room = Classroom(visit, site, sheet=sheet, start='[data-rehearse][value^="library:"]')
     page = room.page
     expect(page.locator(".rehearsal-tag")).to_be_visible()
