@@ -94,7 +94,9 @@ def _check_number(command: Command) -> None:
 def _skip(command: Command) -> None:
     """Fast-forward to the end of the current cue."""
     room = command.room
-    _check_number(command)
+    # The step number rises between a cue's parts, which doesn't make this press stale.
+    if command.fields.get("cue") != room.cue:
+        _check_number(command)
     if room.scene < 0 or room.stop:
         return
     room.is_skipping = True

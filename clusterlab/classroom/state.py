@@ -175,7 +175,7 @@ def _for_instructor(
     do = cue_actions.next_action(room, sheet, question)
     place = {"start": room.cue, "go": room.cue + 1}.get(do)
     return {
-        "note": sheet.cues[room.cue].after if room.started_at else {},
+        "note": _note(room, sheet.cues[room.cue]) if room.started_at else {},
         "next": {"do": do, **({} if place is None else _coming(room, place, sheet))},
         "returns": returns.describe_requests(room),
         "skipping": room.is_skipping,
@@ -191,6 +191,13 @@ def _for_instructor(
         "visited": sorted(int(each) for each in room.pins if each.isdigit()),
         "projector": f"/class/{room.id}/projector?k={room.secret}",
     }
+
+
+def _note(room: Classroom, cue: Cue) -> LocalizedText:
+    """Return what to say now. A rehearsal opens at its first cue, so it has no time before that cue's note."""
+    if not room.is_rehearsal or room.cue:
+        return cue.after
+    return {name: cue.note.get(name, []) + cue.after.get(name, []) for name in cue.note | cue.after}
 
 
 def _coming(room: Classroom, number: int, sheet: Sheet) -> Fields:
