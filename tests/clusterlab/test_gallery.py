@@ -114,11 +114,11 @@ def test_a_third_of_the_large_cluster_turns_not_ready() -> None:
 
 def test_nothing_brings_the_shop_back_on_docker_servers() -> None:
     terminal = Terminal("servers")
-    assert "served by" in terminal.run("curl -s http://shop.local/")
+    assert "answered" in terminal.run("curl -s http://shop.local/")
 
     terminal.run(terminal.suggested, "wait 10m")
 
-    assert "served by" not in terminal.run("curl -s http://shop.local/")
+    assert "answered" not in terminal.run("curl -s http://shop.local/")
     assert "web" not in terminal.run("docker -c server-b ps")
 
 
