@@ -308,19 +308,15 @@ def test_a_learner_who_finishes_early_gets_an_incident_until_the_class_moves_on(
     expect(tern.page.locator("#column")).not_to_contain_text("caught up with the class")
 
 
-def test_the_projector_shows_terminal_output_in_place_of_the_diagram(
-    visit: Visit, site: Site
-) -> None:
+def test_the_projector_shows_a_cues_terminal_output_with_its_text(visit: Visit, site: Site) -> None:
     sheet = "# lesson: a-node-dies\ncue\nshow Which line is about pay?\ndo ask\n"
     room = Classroom(visit, site, sheet=sheet)
     projector = room.project("en")
     room.next("Start class")
 
-    expect(projector.locator(".board-terminal pre")).to_be_visible()
-
-    # The question stays next to the output.
-    places = [projector.locator(name).bounding_box() for name in (".board-terminal", ".poll")]
-    assert [each and each["y"] for each in places] == [0, 0]
+    expect(projector.locator(".shown-panel")).to_contain_text("pay-")
+    for part in (".shown-panel", ".poll .sentence"):
+        expect(projector.locator(part)).to_be_in_viewport(ratio=0.99)
 
 
 def test_a_learner_whose_lab_is_still_loading_follows_the_class(visit: Visit, site: Site) -> None:

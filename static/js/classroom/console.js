@@ -48,7 +48,7 @@ const page = {
   tab: { "#lab": "lab", "#class": "class" }[location.hash] ?? (room.state.demo ? "lab" : "class"),
   /** Whether the Lab tab shows the projector preview. */
   hasPreview: room.state.rehearsal || lasting.getItem(PREVIEW_KEY) === "on",
-  /** When the shared lab was last seen running, or the cue waiting for a press. */
+  /** The last time that the lab wasn't paused in the middle of a cue. */
   ranAt: 0,
   get title() {
     return said(room.state.title) || data.title;
