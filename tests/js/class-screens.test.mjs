@@ -9,6 +9,7 @@ import { hasWaitingPods, labParts } from "../../static/js/classroom/lab-parts.js
 import { Typed } from "../../static/js/classroom/typed.js";
 import { calmLayout } from "../../static/js/diagram/calmlayout.js";
 
+const { poster } = await import("../../static/js/classroom/board.js");
 const { essentials } = await import("../../static/js/classroom/object-card.js");
 const { standIns } = await import("../../static/js/classroom/pointer.js");
 
@@ -61,6 +62,14 @@ test("a cue's command is asked once for each lab, and not at all if the mirror h
   assert.equal(await outputOf("/ws/3", true, { terminal: [command("kubectl get pods")] }), undefined);
 });
 
+test("a rehearsal has no join code", () => {
+  const textOf = (node) => (node?.props ? textOf(node.props.children) : Array.isArray(node) ? node.map(textOf).join("") : node || "");
+  const [real, rehearsed] = [false, true].map((rehearsal) => textOf(poster({ code: "ABCDEF", people: 0, rehearsal }, "")));
+
+  assert.match(real, /ABC DEF/);
+  assert.doesNotMatch(rehearsed, /ABC/);
+});
+
 test("a table that's too wide loses its empty columns, keeps the node, and says what it lost", () => {
   const rows = texts(terminalRows(terminal([command("kubectl get pods -o wide", WIDE_PODS)]), { columns: 78, rows: 10 }));
 
@@ -110,14 +119,14 @@ test("YAML's colors survive a line break", () => {
   const { rows } = fileRows({ text: "  - image: a.io/web:1.5#x # the newest\n    replicas: 3", lines: [] }, { columns: 30, rows: 9 });
 
   assert.deepEqual(rows.map(yamlTokens), [
-    [["plain", "  - "], ["key", "image"], ["plain", ":"], ["value", " a.io/web:1.5#x "]],
+    [["plain", "  - "], ["key", "image"], ["plain", ":"], ["value", " a.io/web:1.5#x"]],
     [["comment", "# the newest"]],
     [["plain", "    "], ["key", "replicas"], ["plain", ":"], ["literal", " 3"]],
   ]);
 });
 
 const [HD, XGA] = [{ width: 1_920, height: 1_080 }, { width: 1_024, height: 768 }].map(boardSize);
-const layoutOf = (board, content, previous) => boardLayout(board, { words: "", panel: null, hasSelection: false, isApps: false, ...content }, previous);
+const layoutOf = (board, content, previous) => boardLayout(board, { words: "", panel: null, hasSelection: false, picture: "nodes", ...content }, previous);
 
 test("text keeps its share of the height on a 4:3 projector, which stacks what a wide one puts side by side", () => {
   const panel = terminal([command("kubectl get pods -o wide", WIDE_PODS)]);
@@ -136,6 +145,12 @@ test("the picture moves only for output that needs the room, and doesn't move ba
   assert.deepEqual([short.arrangement, wide.arrangement], ["beside", "below"]);
   assert.deepEqual(after("ok", wide), wide);
   assert.deepEqual(after(numbered(25), wide), short);
+});
+
+test("a figure keeps its height beside wide output", () => {
+  const content = { words: "text", panel: terminal([command("kubectl", numbered(8, "x".repeat(80)))]) };
+
+  assert.deepEqual(["nodes", "figures"].map((picture) => layoutOf(XGA, { ...content, picture }).arrangement), ["below", "beside"]);
 });
 
 test("short output is large, long output stops shrinking at the minimum, and typing changes neither", () => {

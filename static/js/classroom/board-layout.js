@@ -16,6 +16,9 @@ export const CELL = { width: 0.6, height: 1.34 };
 const PADDING = { x: 48, y: 32 };
 /** How much of a column the text, a question or an object's card can take when a full panel is below it. */
 const ABOVE_PANEL = { text: 370, question: 520, card: 130 };
+/** Text gives up some of that for a file of more lines than this. */
+const LONG_FILE_LINES = 17;
+const ABOVE_LONG_FILE = 300;
 /** The height that a command and a short answer need. */
 const SHORT_PANEL = 270;
 /** Another arrangement has to show this many more lines to be worth moving the picture. */
@@ -58,26 +61,27 @@ export function fitCode(panel, box) {
  * @param {"" | "text" | "question"} content.words
  * @param {import("./following.js").Panel | null} content.panel
  * @param {boolean} content.hasSelection
- * @param {boolean} content.isApps the Apps view needs width more than height
+ * @param {"nodes" | "apps" | "figures"} content.picture the Apps view needs width, and figures need height
  * @param {Layout | null} [previous] stays while it's nearly as good as any other
  * @returns {Layout}
  */
-export function boardLayout({ width, height }, { words, panel, hasSelection, isApps }, previous = null) {
+export function boardLayout({ width, height }, { words, panel, hasSelection, picture }, previous = null) {
   const isWide = width >= WIDE_FROM;
   const hasCard = hasSelection && (!words || (words === "text" && !panel && isWide));
   const beside = (side) => ({ arrangement: "beside", side, bottom: 0, hasCard });
-  const column = isWide ? (isApps ? 680 : 780) : 660;
+  const column = isWide ? (picture === "apps" ? 680 : 780) : 660;
   if (!panel) {
     if (!isWide && (words === "text" || hasCard)) return { ...beside(0), arrangement: "banner" };
     return beside(words ? column : hasCard ? 560 : 0);
   }
   const narrow = { ...beside(isWide ? (words ? 780 : 860) : 720), text: ABOVE_PANEL[words] };
+  if (panel.kind === "file" && words === "text" && panel.text.split("\n").length > LONG_FILE_LINES) narrow.text = ABOVE_LONG_FILE;
   if (panel.kind !== "terminal") return narrow;
   const below = { arrangement: "below", side: words ? column : 0, bottom: hasCard || words === "question" ? 420 : 520, hasCard };
   const broad = { ...narrow, side: isWide ? width - 740 : 790 };
   const isShort = rowsIn({ ...panel, typing: "" }, { width: narrow.side, height: SHORT_PANEL }, CODE_SIZES[2]).loss < 1;
   if (isShort) narrow.text = height - FOOTER - SHORT_PANEL;
-  const choices = words ? [narrow, broad, below] : isWide ? [broad, below] : [below, broad];
+  const choices = picture === "figures" ? [narrow, broad] : words ? [narrow, broad, below] : isWide ? [broad, below] : [below, broad];
   const lossIn = ({ arrangement, side, bottom }) => rowsIn({ ...panel, typing: null }, arrangement === "below"
     ? { width, height: bottom }
     : { width: side, height: height - FOOTER - (ABOVE_PANEL[words || (hasCard && "card")] ?? 0) }, CODE_SIZES.at(-1)).loss;

@@ -56,7 +56,7 @@ export class Board {
     const { panel, selection, picture: { view, figures, explains } } = shown;
     const card = selection && store?.loaded && essentials(store, selection, explains);
     const words = state.ended ? "text" : { lab: "", door: "", question: "question" }[shownOf(state)] ?? "text";
-    const { hasCard } = this.arrange({ words, panel, hasSelection: Boolean(card), isApps: view === "apps" && !figures.length });
+    const { hasCard } = this.arrange({ words, panel, hasSelection: Boolean(card), picture: figures.length ? "figures" : view });
     element.classList.toggle("has-poster", state.poster);
     render(state.poster ? poster(state, this.join) : null, find(".poster"));
     render(state.poster ? null : beside(state), find(".poll"));

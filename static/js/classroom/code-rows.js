@@ -9,6 +9,7 @@ import { many, t } from "../words.js";
 const DOUBLE_WIDTH = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uff00-\uff60\u{1f300}-\u{1faff}]/u;
 const TABLE_HEADER = /^[A-Z][A-Z\d()%/ -]* {2,}[A-Z][A-Z\d()%/ -]*$/;
 const KEPT_COLUMNS = ["NAME", "READY", "STATUS"];
+const SPARE_COLUMNS = ["AGE", "CREATED", "COMMAND"];
 const COLUMN_GAP = 2;
 const HANGING_INDENT = "    ";
 /** The cells that a file's line numbers take. */
@@ -41,13 +42,14 @@ function wrap(row, columns) {
     const character = String.fromCodePoint(line.codePointAt(end));
     cells += DOUBLE_WIDTH.test(character) ? 2 : 1;
     if (cells > columns && end > offset) {
-      const space = line.lastIndexOf(" ", end - 1) + 1;
-      if (space > (offset + end) / 2) end = space;
-      push(end);
+      const space = line.lastIndexOf(" ", end);
+      const isAtSpace = space > offset + (end - offset) / 4 && line.slice(offset, space).trim().length > 1;
+      push(isAtSpace ? space : end);
+      if (isAtSpace) end = space + 1;
       [offset, cells] = [end, indent.length];
     } else end += character.length;
   }
-  push(end);
+  if (end > offset || !rows.length) push(end);
   return rows;
 }
 
@@ -66,7 +68,11 @@ const isUniform = ([heading, ...cells]) => cells.length > 1 && !KEPT_COLUMNS.inc
 /** Narrow a table until it fits. Return its lines, and the columns that it lost. */
 function narrowTable(table, columns) {
   const fromRight = table.slice(1).reverse();
-  const spare = [fromRight.filter(isBlank), fromRight.filter(([heading]) => heading === "AGE"), ...fromRight.filter(isUniform).map((column) => [column])];
+  const spare = [
+    fromRight.filter(isBlank),
+    ...SPARE_COLUMNS.map((name) => fromRight.filter(([heading]) => heading === name)),
+    ...fromRight.filter(isUniform).map((column) => [column]),
+  ];
   let kept = table;
   const isTooWide = () => kept.reduce((total, column) => total + widthOf(column) + COLUMN_GAP, -COLUMN_GAP) > columns;
   for (const group of spare) {

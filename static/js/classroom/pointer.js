@@ -2,6 +2,7 @@
 
 import { h, render } from "preact";
 import { splitKey } from "../state/commands.js";
+import { namesOf } from "../state/names.js";
 import { many } from "../words.js";
 import { essentials, objectCard } from "./object-card.js";
 
@@ -83,7 +84,9 @@ export class Pointer {
       const found = drawn.filter((each) => wanted.has(`${each.dataset.kind} ${each.dataset.key}`) && each.getBoundingClientRect().width > 0);
       if (found.length) return found.slice(0, RINGS_MAX).map(shapeOf);
     }
-    return [];
+    // A figure may only know an object by the name that lessons use for it.
+    const names = target.kind === "Pod" ? [] : namesOf(store, target.kind, target.key);
+    return [...this.place.querySelectorAll(".figures [data-name]")].filter((each) => each.dataset.name.split(" ").some((name) => names.includes(name)));
   }
 
   /** The app with the newest pod is the one that the latest command changed. */
