@@ -115,6 +115,11 @@ def _apply(report: Report, mirror: Mirror) -> list[Step]:
     for name in Mirror.__struct_fields__:
         if (value := getattr(report, name, UNSET)) is not UNSET:
             setattr(mirror, name, value)
+    return steps + _update_terminal(report, mirror)
+
+
+def _update_terminal(report: Report, mirror: Mirror) -> list[Step]:
+    steps: list[Step] = []
     if report.clear:
         mirror.terminal = []
     for each in report.commands:
@@ -128,4 +133,8 @@ def _apply(report: Report, mirror: Mirror) -> list[Step]:
         is_short = len(each.line) <= limits.MIRROR_TEXT_CHARACTERS_MAX
         if each.is_read_only and is_short and not each.running:
             steps.append(("line", {"line": each.line, "failed": each.failed}))
+    if report.typing:
+        # The prompt is free. A console that was reloaded never reported the end of its command.
+        for command in mirror.terminal:
+            command.running = False
     return steps

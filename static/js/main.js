@@ -158,7 +158,7 @@ function keepInSight(kind, key) {
   const chosen = (switcher.shown === "apps" ? switcher.host : svg.parentElement).querySelector(`[data-kind="${kind}"][data-key="${CSS.escape(key)}"]`)?.getBoundingClientRect();
   if (!chosen || chosen.bottom <= innerHeight * FREE_PART) return;
   // In the Apps view, an object's workload is above it.
-  scrollBy({ top: switcher.shown === "apps" ? chosen.bottom - innerHeight * FREE_PART : chosen.top - 12 });
+  scrollBy({ top: switcher.shown === "apps" ? chosen.bottom - innerHeight * FREE_PART : chosen.top - 12 - (document.querySelector(".class-bar.in-copy")?.offsetHeight ?? 0) });
 }
 
 /** Whoever chose something by key goes on where they chose it. */

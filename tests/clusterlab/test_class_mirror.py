@@ -60,6 +60,10 @@ def test_reports_change_the_mirror_and_are_recorded_once() -> None:
     assert kinds == ["view", "highlight", "open", "line"]
     assert (hall.room.number, hall.room.poster) == (number, False)
 
+    # The console was reloaded during a watch, and the instructor types again.
+    report(hall, commands=[command("watch", running=True)])
+    assert not report(hall, typing="k")["terminal"][-1]["running"]
+
     # A command that is still streaming doesn't come back after a reset.
     report(hall, commands=[command("c", running=True)])
     mirror_store.reset(hall.id, keeps_view=True)

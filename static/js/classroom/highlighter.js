@@ -12,6 +12,13 @@ export const isObject = (selection) => Boolean(selection) && !PANEL_KINDS.includ
 const isSame = (a, b) => a?.kind === b?.kind && a?.key === b?.key;
 const nameOf = ({ key }) => key.split("/").pop();
 
+/** Return the CSS that draws a ring around an object. Unlike a class on its element, it survives redraws. */
+function ringRules({ kind, key }) {
+  const object = `[data-kind="${CSS.escape(kind)}"][data-key="${CSS.escape(key)}"]`;
+  return `#main ${object}:not(svg *) { outline: 3px solid var(--accent); outline-offset: 3px; }
+    #diagram ${object} > :is(rect, circle):first-of-type { stroke: var(--accent) !important; stroke-width: 5 !important; filter: drop-shadow(0 0 6px var(--accent)); }`;
+}
+
 export class Highlighter {
   #highlight = null;
   #cueHighlight = null;
@@ -62,7 +69,7 @@ export class Highlighter {
   #draw() {
     const [highlight, isChoosing, { selection }] = [this.#highlight, this.#isChoosing, this.store];
     const ringed = highlight ?? this.#cueHighlight;
-    this.#ring.replaceSync(ringed ? `#main [data-kind="${CSS.escape(ringed.kind)}"][data-key="${CSS.escape(ringed.key)}"] { outline: var(--ring-width) solid var(--accent); outline-offset: 3px; }` : "");
+    this.#ring.replaceSync(ringed ? ringRules(ringed) : "");
     const next = isObject(selection) && !isSame(selection, highlight) ? selection : null;
     const label = isChoosing ? t("Click an object") : next ? t("Highlight {name}", { name: nameOf(next) }) : t("Highlight");
     render([

@@ -43,9 +43,12 @@ store.onChange(() => {
 
 // --- what the class sees, which a cue or another console may change
 
+let hasJustLoaded = true;
 addEventListener("message", ({ source, data }) => {
   if (source !== parent || !data?.screens) return;
-  const { view, panel, highlight, cueHighlight } = data.screens;
+  const { view, panel, selection, highlight, cueHighlight } = data.screens;
+  if (hasJustLoaded) store.selection ??= selection;
+  hasJustLoaded = false;
   reporter.panel = panel;
   highlighter.follow(highlight, cueHighlight);
   switcher.choose(view === "apps" ? "apps" : "nodes");
