@@ -61,6 +61,12 @@ class Classroom:
         return projector
 
     def join(self, name: str, lang: str, typed: str = "", **more: object) -> "Visitor":
+        """Join a class that hasn't started, and wait for its welcome."""
+        learner = self.enter(name, lang, typed, **more)
+        expect(learner.page.locator("#column .sentence")).to_contain_text(name)
+        return learner
+
+    def enter(self, name: str, lang: str, typed: str = "", **more: object) -> "Visitor":
         """Join as a new learner by typing the class code."""
         learner = self.visit(lang, **more)
         learner.page.goto(f"{self.site.url}/join")
@@ -70,7 +76,7 @@ class Classroom:
             field.press("Enter")
         learner.page.locator("#name").fill(name)
         learner.page.locator("form .primary").click()
-        expect(learner.page.locator("#column .sentence")).to_contain_text(name)
+        learner.page.wait_for_url("**/class/*")
         return learner
 
     def tile(self, name: str) -> object:

@@ -1,0 +1,105 @@
+"""An unscripted demo from start to end, with an instructor, a projector and two students."""
+
+import re
+
+from playwright.sync_api import expect
+
+from tests.browser.test_classroom import Classroom
+
+TASK = "Bring <b>worker-2</b> back"
+MANIFEST = """apiVersion: v1
+kind: Secret
+metadata: {name: db}
+stringData: {password: hunter2}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: hello}
+spec: {containers: [{name: hello, image: nginx}]}
+"""
+PODS = "kubectl get pods -o jsonpath='pods={.items[*].metadata.name};'"
+
+
+class ConsoleLab:
+    """The lab on a console's Lab tab."""
+
+    def __init__(self, page):
+        self.page, self.frame = page, page.frame_locator("#lab-frame")
+        expect(self.frame.locator("body.lab:not(.loading)")).to_be_attached()
+
+    def run(self, line, until):
+        self.frame.locator("[data-tab=terminal]").click()
+        self.frame.locator("#terminal textarea").focus()
+        self.page.keyboard.insert_text(line)
+        self.page.keyboard.press("Enter")
+        expect(self.frame.get_by_role("log")).to_contain_text(re.compile(until))
+
+    def pod_names(self):
+        self.run(PODS, until=r"pods=[a-z][^;]*;")
+        text = self.frame.get_by_role("log").inner_text()
+        return re.findall(r"pods=([a-z][^;]*);", text)[-1].split()
+
+
+def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(visit, site):
+    room = Classroom(visit, site, start="main .main")
+    page, projector = room.page, room.project("en")
+    students = [room.enter("Mina", "ko", width=390, height=844).page, room.enter("Sam", "en").page]
+    screens = [projector, *students]
+    lab = ConsoleLab(page)
+
+    lab.run("kubectl scale deployment web --replicas=7", until="web scaled")
+    for screen in screens:
+        expect(screen.locator(".shown-panel")).to_contain_text("deployment.apps/web scaled")
+
+    lab.frame.locator("[data-tab=editor]").click()
+    lab.frame.locator("#editor .cm-content").fill(MANIFEST)
+    lab.frame.locator("#editor .apply").click()
+    expect(lab.frame.locator("#editor .said")).to_contain_text("pod/hello created")
+    for screen in screens:
+        expect(screen.locator(".shown-panel")).to_contain_text("image: nginx")
+        assert "hunter2" not in screen.content()
+
+    lab.run("power-off worker-2", until="done")
+    room.press("Bookmark")
+    expect(page.locator("#toast")).to_have_text("Bookmark added.")
+    lab.run("kubectl delete deployment cart", until="deleted")
+    page.get_by_role("button", name="Bookmarks").click()
+    with page.expect_event("framenavigated"):
+        room.press("Return here")
+    lab = ConsoleLab(page)
+    pods = lab.pod_names()
+    assert {name.partition("-")[0] for name in pods} >= {"cart", "hello"}
+
+    lab.frame.locator("[data-shows=apps]").click()
+    lab.frame.locator('.apps-place [data-key="default/hello"]').first.click(modifiers=["Alt"])
+    for screen in screens:
+        expect(screen.locator(".shows-apps")).to_be_visible()
+        expect(screen.locator(".spot").first).to_be_attached()
+
+    room.press("Give everyone a copy")
+    page.locator("[name=task]").fill(TASK)
+    page.locator("#sheet .main").click()
+    for student in students:
+        student.wait_for_url("**/lab/**")
+        expect(student.locator("#class-bar")).to_contain_text(TASK)
+        expect(student.locator('[data-kind=Pod][data-key="default/hello"]').first).to_be_attached()
+    expect(projector.locator(".poll")).to_contain_text(TASK)
+    assert students[0].url != students[1].url
+    for screen in screens:
+        screen.close()
+
+    with page.expect_popup() as saved:
+        room.press("Save this demo")
+    page.close()
+    room.page = page = saved.value
+    expect(page.locator(".cm-content")).to_contain_text("kubectl scale deployment web --replicas=7")
+    room.press("Rehearse")
+    page.wait_for_url("**/console")
+    # A press while a cue is running does nothing, so the remote can simply be pressed until the last cue.
+    main = page.locator("#next")
+    room.instructor.wait_until(
+        lambda: main.all_inner_texts() == ["End rehearsal"] or page.keyboard.press("PageDown"),
+        main.all_inner_texts,
+    )
+    page.get_by_role("tab", name="Lab").click()
+    assert ConsoleLab(page).pod_names() == pods
