@@ -8,15 +8,20 @@ from django.views.decorators.http import require_safe
 from clusterlab.classroom import pages, state
 from clusterlab.classroom.instructor_views import find_class
 from clusterlab.classroom.permissions import INSTRUCTOR
+from clusterlab.classroom.sheet_loader import load_sheet
+from clusterlab.labs.gallery import STARTING_POINTS
 
 
 @require_safe
 @xframe_options_sameorigin
 def show_lab(request: HttpRequest, id: str) -> HttpResponse:
     """Show the shared lab to the instructor, in a page that reports what they do to the console."""
-    link = find_class(request, id, INSTRUCTOR, "lab").link
+    room = find_class(request, id, INSTRUCTOR, "lab")
+    link, sheet = room.link, load_sheet(room)
     lab = state.link_of(link)
     if link is None or lab is None:
         raise Http404
     context = {"lab_id": lab["id"], "ws_path": lab["ws"], "role": link.role, "presenter": True}
+    if sheet.is_demo:
+        context["starting_point"] = STARTING_POINTS.get(sheet.scenario)
     return pages.disable_caching(render(request, "classroom/lab.html", context))

@@ -9,6 +9,7 @@ import { DETAIL_MS, learnDetail, learnVerdicts } from "./state/detail.js";
 import { neighbour } from "./state/past.js";
 import { Trials } from "./state/trials.js";
 import { lasting, storage } from "./storage.js";
+import { startSuggestion } from "./suggestion.js";
 import { because, clock, number, t, withWords } from "./words.js";
 import { rates } from "./state/history.js";
 import { DEFINITIONS, draw } from "./diagram/scene.js";
@@ -152,6 +153,8 @@ export const actions = {
   write: (name, text) => dock.write(name, text),
   ask: (question) => lab.ask(question),
 };
+
+if ($("suggestion")) startSuggestion($("suggestion"), dataset.lab, actions.run);
 
 /** What was chosen goes to the top: the sheet that tells of it comes over all that is lower. */
 function keepInSight(kind, key) {
