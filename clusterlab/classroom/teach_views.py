@@ -13,7 +13,6 @@ from django.views.decorators.http import require_http_methods, require_POST
 from clusterlab.classroom import (
     bundled_sheets,
     creation,
-    demos,
     flash,
     headers,
     join_url,
@@ -28,6 +27,7 @@ from clusterlab.classroom.models import Classroom, LibraryFile
 from clusterlab.classroom.sheet_choices import Choice
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.labs import rate_limits
+from clusterlab.labs.gallery import STARTING_POINTS
 from clusterlab.lessons import home, registry
 from clusterlab.lessons.registry import Lesson
 from simulation.kernel.reasons import Refused
@@ -114,9 +114,10 @@ def render_home(request: HttpRequest, status: int = 200, problem: str = "") -> H
         "open_classes": [each for each in classes if each["is_open"]],
         "past_classes": [each for each in classes if not each["is_open"]],
         "names": request.POST.get("names") or (rooms[0].names if rooms else Classroom.MADE_UP),
-        "starting_points": {
-            name: demos.title_of(name) for name in catalogue.names() if name != catalogue.DEFAULT
-        },
+        "shop": STARTING_POINTS[catalogue.DEFAULT],
+        "starting_points": [
+            each for each in STARTING_POINTS.values() if each.name != catalogue.DEFAULT
+        ],
         "sheets": [_sheet_row(each, language) for each in bundled_sheets.list_sheets()],
         "lessons": [_lesson_row(each, language) for each in registry.course_lessons().values()],
         "school": [_lesson_row(each, language) for each in registry.school_lessons().values()],
