@@ -85,6 +85,7 @@ def test_playing_finds_what_the_lab_contradicts() -> None:
 power-off worker-9 <- Choose from: cp-1, cp-2, cp-3, worker-1
 kubectl scale deployment wbe --replicas=1 <- "wbe" not found
 kubectl create configmap c --from-file=app.conf <- There is no file named "app.conf"
+rm old.txt <- There is no file named "old.txt"
 kubectl get pods
 mark nobody- <- starts with "nobody-"
 highlight deploy/wbe <- Did you mean "web"?
@@ -95,7 +96,7 @@ END
 display a.txt at txet <- No line of a.txt contains "txet"
 cue
 {QUESTION}
-right a <- answer b comes true when line 21 ends
+right a <- answer b comes true when line 22 ends
 when a pods("web").size() == 0
 when b pods("web").size() > 0
 cue

@@ -190,6 +190,7 @@ def test_bookmarks_copies_and_pages() -> None:
         ("open javascript://alert(1)", "not a valid URL"),
         ("$ wait forever", 'start a line with "wait 30s"'),
         (f"copy {'x' * (limits.TASK_LETTERS_MAX + 1)}", "too long"),
+        ('until pods("web"', "missing '\\)' at '<EOF>'$"),
         ("until pods(“web”).size() == 0", "curly quotes"),
         ('kubectl patch deploy web -p ‘{"a": (1)}’', "curly quotes"),
     ],
@@ -213,6 +214,14 @@ def test_files_have_their_own_limit() -> None:
         parse_sheet(sheet(file_limits.FILE_CHARACTERS_MAX + 1))
     with pytest.raises(ScriptError, match="line 1: The cue sheet is too long"):
         parse_sheet(f"cue\nnote {'x' * limits.SHEET_LETTERS_MAX}")
+
+
+@pytest.mark.parametrize("content", ["x\n" * 5_000, "x" * 100_000], ids=["lines", "characters"])
+def test_the_screens_get_only_the_start_of_a_huge_file(content: str) -> None:
+    shown = last_cue(f"cue\n{sheet_writer.write_file('a', content)}\ndisplay a\n").display
+
+    assert shown is not None and content.startswith(shown.text)
+    assert len(shown.text) < len(content) / 3
 
 
 def test_attaching_adds_only_the_manifests_that_a_sheet_lacks() -> None:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import lru_cache
-from typing import Any
+from typing import Any, NamedTuple
 
 from clusterlab import clock
 from clusterlab.classroom.sheet_checks import limits
@@ -85,14 +85,20 @@ def _first_checkpoint(genesis: Genesis) -> bytes:
     return Lab.create(genesis).freeze()
 
 
+class Moment(NamedTuple):
+    """A saved state that a lab can start from."""
+
+    genesis: Genesis
+    checkpoint: bytes
+    marks: dict[str, Any]
+
+
 class PlayedLab(MarkedLab):
     """A lab that runs scenes within a check's allowance."""
 
-    def __init__(
-        self, genesis: Genesis, checkpoint: bytes, marks: dict[str, Any], allowance: Allowance
-    ) -> None:
-        allowance.spend(len(checkpoint) * CHECKPOINT_BYTE_WORK)
-        super().__init__(Lab.thaw(genesis, checkpoint), dict(marks))
+    def __init__(self, moment: Moment, allowance: Allowance) -> None:
+        allowance.spend(len(moment.checkpoint) * CHECKPOINT_BYTE_WORK)
+        super().__init__(Lab.thaw(moment.genesis, moment.checkpoint), dict(moment.marks))
         self.allowance, self._queue = allowance, LineQueue()
         self.waiting: list[str] = []
         """The IDs of the lines that haven't been typed yet, in order."""
@@ -107,11 +113,13 @@ class PlayedLab(MarkedLab):
         name, content = scenario_of(draft, step)
         content = with_school_images(content, school_images())
         genesis = Genesis(DEFAULT_SEED, name, content, CREATED_AT)
-        return cls(genesis, _first_checkpoint(genesis), {}, allowance)
+        return cls(Moment(genesis, _first_checkpoint(genesis), {}), allowance)
 
-    def fork(self) -> "PlayedLab":
-        """Return an independent copy, without the lines that are still waiting."""
-        return PlayedLab(self.lab.genesis, self.lab.freeze(), self.marks, self.allowance)
+    def save(self) -> Moment:
+        """Return the lab's current state, without the lines that are still waiting."""
+        checkpoint = self.lab.freeze()
+        self.allowance.spend(len(checkpoint) * CHECKPOINT_BYTE_WORK)
+        return Moment(self.lab.genesis, checkpoint, dict(self.marks))
 
     def send(self, scene_id: str, lines: list[str], files: dict[str, str]) -> list[str]:
         """Queue a scene's lines, type those that can run now, and return their IDs."""

@@ -6,7 +6,7 @@ from django.utils.translation import gettext
 
 from clusterlab.classroom.cues import Cue, CuePart, SheetQuestion
 from clusterlab.classroom.sheet_checks import findings
-from clusterlab.classroom.sheet_checks.played_lab import Allowance, LimitReached, PlayedLab
+from clusterlab.classroom.sheet_checks.played_lab import Allowance, LimitReached, Moment, PlayedLab
 from clusterlab.classroom.sheet_checks.problems import Problem, warning
 from clusterlab.classroom.sheet_checks.reading import condition_of, describe_broken_condition
 from clusterlab.classroom.sheet_language.draft import CueSource, Draft
@@ -35,7 +35,7 @@ class SheetPlayer:
         """The number of the line that is being played."""
         self.stopped_at = 0
         """The line at which a limit was reached, if any."""
-        self.bookmarks: dict[str, PlayedLab] = {}
+        self.bookmarks: dict[str, Moment] = {}
         self.values: dict[str, dict[str, Any]] = {}
         self.typed: dict[str, Line] = {}
         """The statement behind each line whose result hasn't been checked yet, by ID."""
@@ -103,12 +103,13 @@ class SheetPlayer:
 
     def _switch_lab(self, number: int, cue: Cue) -> None:
         if cue.revisit:
-            self.stage, self.is_running = self.bookmarks[cue.revisit].fork(), False
+            self.stage = PlayedLab(self.bookmarks[cue.revisit], self.allowance)
+            self.is_running = False
         elif cue.anew is not None and number:
             self.stage = PlayedLab.open(self.draft, cue.anew, self.allowance)
             self.is_running = True
         if cue.bookmark:
-            self.bookmarks[cue.bookmark] = self.stage.fork()
+            self.bookmarks[cue.bookmark] = self.stage.save()
 
     def _play_part(self, id: str, part: CuePart, lines: list[Line], wait: Line | None) -> None:
         stage, scene = self.stage, part.scene

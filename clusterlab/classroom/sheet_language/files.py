@@ -1,8 +1,8 @@
 """The `file` keyword, and the lookup of the files that a command refers to."""
 
+import fnmatch
 import re
-from collections.abc import Iterable, Mapping
-from fnmatch import fnmatchcase
+from collections.abc import Mapping, Sequence
 from itertools import pairwise
 
 from django.utils.translation import gettext
@@ -61,21 +61,13 @@ def build_context(command: str, files: Mapping[str, str]) -> dict[str, str]:
     return {name: text for name, text in files.items() if not name.endswith(MANIFEST_SUFFIXES)}
 
 
-def files_for(commands: Iterable[str], files: Mapping[str, str]) -> dict[str, str]:
+def files_for(commands: Sequence[str], files: Mapping[str, str]) -> dict[str, str]:
     """Return the files that commands refer to by name, by directory or with a wildcard."""
     if not files:
         return {}
-    text = "\n".join(commands)
-    names = names_in(text)
-    patterns = {
-        home_relative(word) for before, word in pairwise(WORD.findall(text)) if before in FILE_FLAGS
-    }
-    wildcards = [each for each in patterns if "*" in each]
-    return {
-        name: content
-        for name, content in files.items()
-        if name in names
-        or "." in patterns
-        or any(name[:index] in names for index, char in enumerate(name) if char == "/")
-        or any(fnmatchcase(name, each) for each in wildcards)
-    }
+    names = names_in("\n".join(commands))
+    words = [word for each in commands for word in WORD.findall(each.partition("\n")[0])]
+    for path in {home_relative(word) for flag, word in pairwise(words) if flag in FILE_FLAGS}:
+        pattern = "*" if path == "." else path if "*" in path else f"{path}/*"
+        names.update(fnmatch.filter(files, pattern))
+    return {name: files[name] for name in sorted(names & files.keys())}

@@ -6,3 +6,7 @@ twenty copies of Online Boutique."""
 
 FILES_MAX = 500
 """File definitions in a cue sheet. A saved demo has one for each time that the editor applied a manifest."""
+
+DISPLAYED_CHARACTERS_MAX = 30_000
+DISPLAYED_LINES_MAX = 1_000
+"""How much of a file `display` sends to the screens. Every student receives it with each state update."""

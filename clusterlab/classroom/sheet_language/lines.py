@@ -121,7 +121,9 @@ def _with_body(line: Line, rows: list[str]) -> Line:
 def _is_continuation(row: str) -> bool:
     """Return whether a row continues a line that ends with a backslash. A row that is valid by itself doesn't."""
     word = split_word(row)[0]
-    is_known = word in COMMANDS or word in KEYWORDS or word.partition(".")[0] in TRANSLATED
+    is_known = (
+        word in COMMANDS or word in (*KEYWORDS, PROMPT) or word.partition(".")[0] in TRANSLATED
+    )
     return bool(word) and not is_known and not word.startswith("#")
 
 

@@ -8,7 +8,7 @@ from django.utils.translation import gettext
 
 from clusterlab.classroom.sheet_language.lines import Line
 from clusterlab.lessons.problems import LISTED
-from simulation.lab.conditions.expressions import compile_expression
+from simulation.lab.conditions.expressions import check_expression, compile_expression
 from simulation.scenarios.script import ScriptError
 
 STRAIGHT_QUOTED = re.compile(r""""[^"]*"|'[^']*'""")
@@ -45,7 +45,8 @@ def check_condition(line: Line, source: str) -> str:
     """Return a condition, or raise ScriptError if it doesn't compile."""
     try:
         compile_expression(source)
-    except ValueError as problem:
+    except ValueError:
+        problem = check_expression(source)[0].text
         text = gettext("Invalid condition {source!r}: {problem}")
         advice = curly_quote_advice(source) or text.format(source=source, problem=problem)
         raise mistake(line.number, advice) from None

@@ -5,6 +5,7 @@ import re
 from django.utils.translation import gettext
 
 from clusterlab.classroom.cues import Display, LocalizedText
+from clusterlab.classroom.sheet_language import limits
 from clusterlab.classroom.sheet_language.draft import Draft, UnknownLesson, parse_inline
 from clusterlab.classroom.sheet_language.files import NAME, plain_name
 from clusterlab.classroom.sheet_language.lines import PROMPT, Line, split_word
@@ -107,6 +108,8 @@ def display(draft: Draft, line: Line) -> None:
         old.text += f"\n{new.text}"
     else:
         old.text, old.lines = new.text, sorted({*old.lines, *new.lines})
+    shown = old or new
+    shown.text = shown.text[: limits.DISPLAYED_CHARACTERS_MAX]
 
 
 def displayed_file(line: Line) -> tuple[str, str]:
@@ -126,9 +129,10 @@ def _display_file(draft: Draft, line: Line) -> Display:
         if draft.lesson is None and draft.sheet.lesson:
             raise UnknownLesson
         raise mistake(line.number, describe_missing_file(name))
-    text = draft.files[name]
-    numbers = [n for n, row in enumerate(text.split("\n"), 1) if wanted and wanted in row]
-    return Display(text, name, numbers)
+    count = limits.DISPLAYED_LINES_MAX
+    rows = draft.files[name][: limits.DISPLAYED_CHARACTERS_MAX].split("\n", count)[:count]
+    numbers = [n for n, row in enumerate(rows, 1) if wanted and wanted in row]
+    return Display("\n".join(rows), name, numbers)
 
 
 def describe_missing_file(name: str) -> str:
