@@ -8,6 +8,7 @@ import msgspec
 from clusterlab.classroom.cues import Cue, Sheet
 from clusterlab.classroom.self_paced import step_at_cue
 from clusterlab.classroom.values import fill_values
+from clusterlab.labs.gallery import STARTING_POINTS
 from clusterlab.lessons.registry import all_lessons
 from clusterlab.lessons.structure import ALWAYS, AUTO, View
 from clusterlab.runtime import mirror_store
@@ -24,6 +25,8 @@ def describe_view(sheet: Sheet, place: int, is_asking: bool) -> dict[str, Any]:
         view = lesson.structure.view_of(step)
         phase = next((cue.phase for cue in reversed(sheet.cues[: place + 1]) if cue.step), "")
         is_settled = is_settled and step.is_settled(phase or "say")
+    elif sheet.scenario in STARTING_POINTS:
+        view = View(view=STARTING_POINTS[sheet.scenario].view)
     view = msgspec.structs.replace(view, **changes)
     return {
         "view": view.view,

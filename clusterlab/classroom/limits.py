@@ -62,6 +62,9 @@ BOOKMARK_LETTERS_MAX = 60
 RECORDED_STEPS_MAX = 5_000
 """Steps that a class records for "Save this demo", besides the commands that change its lab."""
 
+LAST_WAIT_MAX_S = 15 * 60
+"""The longest that a saved demo runs after its last step, because the lab may have been left running."""
+
 # --- its sockets
 
 PIN_WAIT_S = 3.0

@@ -20,8 +20,6 @@ from clusterlab.runtime import actors, pacer
 from clusterlab.runtime.models import JournalEntry, Pin
 from simulation.kernel.units import SECOND
 
-LAST_WAIT_MAX_S = 15 * 60
-"""The longest that a saved demo runs after its last step, because the lab may have been left running."""
 WATCH_S = 10
 """How long each of the two parts of a long wait takes in class."""
 DRAG_S = 2
@@ -103,7 +101,7 @@ class SheetWriter:
             self._move(event)
             return
         if event.kind == "end":
-            self._wait(min(event.at, (self.now or 0) + LAST_WAIT_MAX_S))
+            self._wait(min(event.at, (self.now or 0) + limits.LAST_WAIT_MAX_S))
             return
         lines = self._lines(event)
         if not lines:
