@@ -127,8 +127,11 @@ class ClassPlanner:
         output = ["output keep"] if step.do and step.do.terminal and not step.run else []
         if "see" in phases:
             self._add("see", self._notes(step, "see"), [f"ask {step.id}/see", *output])
+        # Some figures hold back the outcome until the step's explanation.
+        outcome = [f"picture {step.id}/after"] if step.after else []
         for each in decided:
-            self._add("verdict", self._notes(each, "verdict"), [f"recall {each.id}", *output])
+            actions = [f"recall {each.id}", *outcome, *output]
+            self._add("verdict", self._notes(each, "verdict"), actions)
         if "after" in phases:
             self._text(step, "after", output)
         if "rule" in phases:
@@ -216,6 +219,9 @@ class ClassPlanner:
             minutes += len(step.run.stops) / 2
             if step.run.speed != "auto":
                 minutes += step.run.lasts / SECOND / float(step.run.speed) // 60
+        elif step.do is not None and step.do.goal:
+            # The lab pauses at the goal, which can come before the command has printed its result.
+            actions.append("wait 1s")
         if notes.skip and self.cues and not self.next_actions:
             self.cues[-1].actions += actions + notes.screen
             return

@@ -13,6 +13,7 @@ from clusterlab.classroom.sheet_notes import build_notes
 from clusterlab.classroom.values import fill_values
 from clusterlab.lessons import registry, speaker_notes
 from clusterlab.lessons.management.commands.lesson import STARTER
+from clusterlab.lessons.models import Run
 from clusterlab.lessons.problems import InvalidLesson
 from clusterlab.lessons.prove import prove
 from clusterlab.lessons.registry import Lesson, all_lessons, course_lessons
@@ -106,9 +107,13 @@ def test_only_known_values_are_filled_into_a_command() -> None:
 @pytest.mark.django_db(transaction=True)
 def test_students_do_the_final_project_on_their_own() -> None:
     hall = Hall(sheet_generator.generate_for_lesson(all_lessons()["project"]))
+    student = hall.join("gold tern")
 
     hall.do("next")
-    assert (hall.room.mode, hall.room.until) == ("own", "")
+    student.post(f"/class/{hall.id}/own")
+    run = Run.objects.get(lesson="project")
+    assert (run.step, run.until) == ("publish", "")
+    assert student.get("/lesson/project").status_code == 200
     hall.do("next")
     assert (hall.room.mode, hall.state()["next"]["do"]) == ("together", "end")
 
