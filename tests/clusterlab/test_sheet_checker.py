@@ -43,6 +43,10 @@ ask Who?
 answer a Me
 answer b You
 right e <- a letter from a to d
+cue
+ask Why?
+answer a So
+answr b Because <- Did you mean "answer"?
 display my.yaml <- There is no file named "my.yaml"
 file a.txt <<END <- Add a line with only "END"
 not a command""",

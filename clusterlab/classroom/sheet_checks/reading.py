@@ -45,7 +45,7 @@ def _check_minutes(cues: list[Cue]) -> Iterator[Problem]:
 
 
 def _check_answers(cue: Cue, source: CueSource) -> Iterator[Problem]:
-    if cue.question is None or not cue.question.answers:
+    if cue.question is None or not cue.question.answers or source.has_errors:
         return
     letters = min(cue.question.answers.values(), key=len)
     for line in source.find("right", "when"):

@@ -63,9 +63,11 @@ def read_draft(text: str, manifests: Mapping[str, str] = {}) -> Draft:
             return draft
     if not draft.sheet.cues:
         draft.sheet.cues, draft.sources = [Cue(1)], [CueSource()]
-    for cue in draft.sheet.cues:
-        with _collecting(draft):
-            questions.check_answers(cue)
+    for cue, source in zip(draft.sheet.cues, draft.sources, strict=True):
+        # An invalid line may be the reason that answers are missing.
+        if not source.has_errors:
+            with _collecting(draft):
+                questions.check_answers(cue)
         if cue.is_empty:
             # Without an action, there is no "before".
             cue.note, cue.after = {}, cue.note
