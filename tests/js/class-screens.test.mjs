@@ -151,6 +151,7 @@ test("a figure keeps its height beside wide output", () => {
   const content = { words: "text", panel: terminal([command("kubectl", numbered(8, "x".repeat(80)))]) };
 
   assert.deepEqual(["nodes", "figures"].map((picture) => layoutOf(XGA, { ...content, picture }).arrangement), ["below", "beside"]);
+  assert.equal(layoutOf(HD, { panel: terminal([command("kubectl", numbered(5, "x".repeat(60)))]), picture: "figures" }).side, 860);
 });
 
 test("short output is large, long output stops shrinking at the minimum, and typing changes neither", () => {

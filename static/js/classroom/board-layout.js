@@ -81,10 +81,12 @@ export function boardLayout({ width, height }, { words, panel, hasSelection, pic
   const broad = { ...narrow, side: isWide ? width - 740 : 790 };
   const isShort = rowsIn({ ...panel, typing: "" }, { width: narrow.side, height: SHORT_PANEL }, CODE_SIZES[2]).loss < 1;
   if (isShort) narrow.text = height - FOOTER - SHORT_PANEL;
-  const choices = picture === "figures" ? [narrow, broad] : words ? [narrow, broad, below] : isWide ? [broad, below] : [below, broad];
+  const choices = words ? [narrow, broad, below] : isWide ? [broad, below] : [below, broad];
   const lossIn = ({ arrangement, side, bottom }) => rowsIn({ ...panel, typing: null }, arrangement === "below"
     ? { width, height: bottom }
     : { width: side, height: height - FOOTER - (ABOVE_PANEL[words || (hasCard && "card")] ?? 0) }, CODE_SIZES.at(-1)).loss;
+  // A figure is the subject of its step, so it gets its room back as soon as it can.
+  if (picture === "figures") return lossIn(narrow) - lossIn(broad) >= 2 * GAIN_MIN ? broad : narrow;
   const current = choices.find((each) => each.arrangement === previous?.arrangement && each.side === previous.side) ?? choices[0];
   const best = choices.reduce((a, b) => (lossIn(b) < lossIn(a) ? b : a));
   return lossIn(current) - lossIn(best) >= GAIN_MIN ? best : current;
