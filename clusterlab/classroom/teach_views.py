@@ -31,7 +31,6 @@ from clusterlab.labs.gallery import STARTING_POINTS
 from clusterlab.lessons import home, registry
 from clusterlab.lessons.registry import Lesson
 from simulation.kernel.reasons import Refused
-from simulation.scenarios import catalogue
 from simulation.scenarios.script import ScriptError
 
 CLASSES_PER_HOUR = 120
@@ -114,10 +113,7 @@ def render_home(request: HttpRequest, status: int = 200, problem: str = "") -> H
         "open_classes": [each for each in classes if each["is_open"]],
         "past_classes": [each for each in classes if not each["is_open"]],
         "names": request.POST.get("names") or (rooms[0].names if rooms else Classroom.MADE_UP),
-        "shop": STARTING_POINTS[catalogue.DEFAULT],
-        "starting_points": [
-            each for each in STARTING_POINTS.values() if each.name != catalogue.DEFAULT
-        ],
+        "starting_points": STARTING_POINTS.values(),
         "sheets": [_sheet_row(each, language) for each in bundled_sheets.list_sheets()],
         "lessons": [_lesson_row(each, language) for each in registry.course_lessons().values()],
         "school": [_lesson_row(each, language) for each in registry.school_lessons().values()],
