@@ -37,6 +37,7 @@ COMMON = {
         ("Length of a student's name", "classroom.NAME_LETTERS_MAX", "characters"),
         ("Length of a cue sheet", "classroom.SHEET_LETTERS_MAX", "characters"),
         ("Cues in a cue sheet", "classroom.CUES_MAX", ""),
+        ("Files in an instructor's library", "classroom.LIBRARY_FILES_MAX", ""),
     ),
     "Lessons": (
         ("Lessons that a school can add", "lessons.SCHOOL_LESSONS_MAX", ""),

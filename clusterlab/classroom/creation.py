@@ -7,9 +7,6 @@ from clusterlab.classroom import codes, cue_actions, headers, lab_control, limit
 from clusterlab.classroom.models import Classroom
 from simulation.kernel.reasons import Refused
 
-REHEARSALS_MAX = 3
-"""Rehearsals per instructor. Opening another one deletes the oldest."""
-
 
 def open_class(
     owner: AbstractBaseUser, text: str, names: str, is_started: bool = False
@@ -23,7 +20,7 @@ def open_class(
 def open_rehearsal(owner: AbstractBaseUser, text: str) -> Classroom:
     """Open and start a class that nobody can join. Raise ScriptError if the sheet is invalid."""
     room = _open(Classroom(owner=owner, is_rehearsal=True), text, is_started=True)
-    for old in Classroom.objects.filter(owner=owner, is_rehearsal=True)[REHEARSALS_MAX:]:
+    for old in Classroom.objects.filter(owner=owner, is_rehearsal=True)[limits.REHEARSALS_MAX :]:
         retention.delete_class(old)
     return room
 

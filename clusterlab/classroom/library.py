@@ -10,24 +10,9 @@ from django.db import IntegrityError, transaction
 from django.utils import timezone
 from django.utils.translation import gettext
 
+from clusterlab.classroom import limits
 from clusterlab.classroom.models import LibraryFile
 from simulation.scenarios.encodings import UnsupportedEncoding, decode_text
-
-LIBRARY_FILES_MAX = 200
-"""Files in an instructor's library. That's a cue sheet and five manifests for each week of two semesters."""
-
-LIBRARY_FILE_LETTERS_MAX = 600_000
-"""Characters in a library file. It's more than a cue sheet and its files may have, so that a long sheet can be
-shortened in the editor."""
-
-UPLOAD_FILES_MAX = 30
-"""Files in one upload."""
-
-UPLOAD_BYTES_MAX = 2_000_000
-"""Total size of the files in one upload. The longest library file fits, even in Korean."""
-
-FILE_NAME_LETTERS_MAX = 100
-"""Length of a library file's name."""
 
 MANIFEST_EXTENSION = re.compile(r"\.(ya?ml|json)$", re.IGNORECASE)
 SHEET_EXTENSION = re.compile(r"\.txt$", re.IGNORECASE)
@@ -47,7 +32,7 @@ def add_file(owner: Any, kind: str, name: str, text: str) -> LibraryFile:
     """Store a new file, and number its name if that's taken. Raise LibraryError if it doesn't fit."""
     text, files = _clean_text(text), LibraryFile.objects.filter(owner=owner)
     name = _clean_name(name) or gettext("Untitled")
-    while files.count() < LIBRARY_FILES_MAX:
+    while files.count() < limits.LIBRARY_FILES_MAX:
         free = _free_name(name, kind, set(files.filter(kind=kind).values_list("name", flat=True)))
         try:
             with transaction.atomic():
@@ -58,7 +43,7 @@ def add_file(owner: Any, kind: str, name: str, text: str) -> LibraryFile:
                 raise
     raise LibraryError(
         gettext("Your library is full (%(n)s files). Delete a file that you no longer need.")
-        % {"n": LIBRARY_FILES_MAX}
+        % {"n": limits.LIBRARY_FILES_MAX}
     )
 
 
@@ -94,9 +79,9 @@ def save_text(file: LibraryFile, text: str, version: str) -> None:
 
 def rename_file(file: LibraryFile, name: str) -> None:
     """Rename a file. Raise LibraryError if the name is empty, too long or taken."""
-    if len(name) > FILE_NAME_LETTERS_MAX or not (name := _clean_name(name)):
+    if len(name) > limits.FILE_NAME_LETTERS_MAX or not (name := _clean_name(name)):
         raise LibraryError(
-            gettext("Enter a name of up to %(n)s characters.") % {"n": FILE_NAME_LETTERS_MAX}
+            gettext("Enter a name of up to %(n)s characters.") % {"n": limits.FILE_NAME_LETTERS_MAX}
         )
     try:
         with transaction.atomic():
@@ -126,10 +111,10 @@ def _clean_text(text: str) -> str:
     if "\0" in text:
         raise _not_text()
     text = re.sub(r"\r\n?", "\n", text)
-    if len(text) > LIBRARY_FILE_LETTERS_MAX:
+    if len(text) > limits.LIBRARY_FILE_LETTERS_MAX:
         raise LibraryError(
             gettext("The file is too long. Use at most %(n)s characters.")
-            % {"n": f"{LIBRARY_FILE_LETTERS_MAX:,}"}
+            % {"n": f"{limits.LIBRARY_FILE_LETTERS_MAX:,}"}
         )
     return text
 
@@ -141,7 +126,7 @@ def _not_text() -> LibraryError:
 def _clean_name(name: str) -> str:
     # macOS sends Korean file names as separate jamo, which wouldn't match a name typed in a cue sheet.
     name = re.sub(r"[/\\]", "-", " ".join(unicodedata.normalize("NFC", name).split()))
-    return "".join(filter(str.isprintable, name))[:FILE_NAME_LETTERS_MAX].strip()
+    return "".join(filter(str.isprintable, name))[: limits.FILE_NAME_LETTERS_MAX].strip()
 
 
 def _free_name(name: str, kind: str, taken: set[str]) -> str:
@@ -152,5 +137,5 @@ def _free_name(name: str, kind: str, taken: set[str]) -> str:
     while name in taken:
         number = next(numbers)
         end = (f"-{number}" if kind == LibraryFile.MANIFEST else f" ({number})") + extension
-        name = stem[: FILE_NAME_LETTERS_MAX - len(end)] + end
+        name = stem[: limits.FILE_NAME_LETTERS_MAX - len(end)] + end
     return name

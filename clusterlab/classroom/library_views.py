@@ -17,6 +17,7 @@ from clusterlab.classroom import (
     flash,
     headers,
     library,
+    limits,
     manifest_checker,
     pages,
     sheet_check_jobs,
@@ -94,8 +95,8 @@ def duplicate_file(request: HttpRequest, id: str) -> HttpResponse:
 def upload_files(request: HttpRequest) -> HttpResponse:
     """Add the uploaded files, and report on each one."""
     uploads, added = request.FILES.getlist("files"), []
-    if not 0 < len(uploads) <= library.UPLOAD_FILES_MAX:
-        problem = gettext("Choose 1 to %(n)s files to upload.") % {"n": library.UPLOAD_FILES_MAX}
+    if not 0 < len(uploads) <= limits.UPLOAD_FILES_MAX:
+        problem = gettext("Choose 1 to %(n)s files to upload.") % {"n": limits.UPLOAD_FILES_MAX}
         flash.add(request, problem, is_error=True)
         return pages.redirect_to_library()
     for upload in uploads:
@@ -146,7 +147,7 @@ def _render_editor(
         "flash": flash.take(request),
         "names": latest.names if latest else Classroom.MADE_UP,
         "manifests": manifests.defer("text"),
-        "letters": library.LIBRARY_FILE_LETTERS_MAX,
+        "letters": limits.LIBRARY_FILE_LETTERS_MAX,
     }
     page = render(request, "classroom/library_file.html", context, status=status)
     return pages.disable_caching(page)

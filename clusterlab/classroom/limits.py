@@ -65,6 +65,30 @@ RECORDED_STEPS_MAX = 5_000
 LAST_WAIT_MAX_S = 15 * 60
 """The longest that a saved demo runs after its last step, because the lab may have been left running."""
 
+# --- the library and rehearsals
+
+LIBRARY_FILES_MAX = 200
+"""Files in an instructor's library. That's a cue sheet and five manifests for each week of two semesters."""
+
+LIBRARY_FILE_LETTERS_MAX = 600_000
+"""Characters in a library file. It's more than a cue sheet and its files may have, so that a long sheet can be
+shortened in the editor."""
+
+UPLOAD_FILES_MAX = 30
+"""Files in one upload."""
+
+UPLOAD_BYTES_MAX = 2_000_000
+"""Total size of the files in one upload. The longest library file fits, even in Korean."""
+
+FILE_NAME_LETTERS_MAX = 100
+"""Length of a library file's name."""
+
+REHEARSALS_MAX = 3
+"""Rehearsals per instructor. Opening another one deletes the oldest."""
+
+CLASSES_PER_HOUR = 120
+"""Classes and rehearsals that an instructor can open in an hour. That's one every 30 seconds."""
+
 # --- its sockets
 
 PIN_WAIT_S = 3.0

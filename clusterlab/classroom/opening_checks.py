@@ -16,12 +16,16 @@ from simulation.scenarios.script import ScriptError
 KEY = "sheet_warnings"
 
 
+class InvalidSheet(Exception):
+    """A cue sheet has errors. The message lists them, one per line."""
+
+
 def find_warnings(text: str, manifests: dict[str, str]) -> list[Problem]:
-    """Return the warnings that need no lab. Raise ScriptError for the first error."""
+    """Return the warnings that need no lab. Raise InvalidSheet if there are errors."""
     problems = sheet_checker.quick_check(text, manifests)
-    for each in problems:
-        if each.severity == "error":
-            raise ScriptError(max(each.line, 1), each.text)
+    if errors := [each for each in problems if each.severity == "error"]:
+        lines = (str(ScriptError(max(each.line, 1), each.text)) for each in errors)
+        raise InvalidSheet("\n".join(lines))
     return problems
 
 

@@ -17,6 +17,7 @@ from clusterlab.classroom import (
     headers,
     join_url,
     library,
+    limits,
     opening_checks,
     pages,
     sheet_choices,
@@ -32,9 +33,6 @@ from clusterlab.lessons import home, registry
 from clusterlab.lessons.registry import Lesson
 from simulation.kernel.reasons import Refused
 from simulation.scenarios.script import ScriptError
-
-CLASSES_PER_HOUR = 120
-"""Classes and rehearsals that an instructor can open in an hour. That's one every 30 seconds."""
 
 
 @login_required
@@ -53,7 +51,9 @@ def rehearse(request: HttpRequest) -> HttpResponse:
 
 
 def _open(request: HttpRequest, is_rehearsal: bool) -> HttpResponse:
-    if not rate_limits.try_consume_as(f"account-{request.user.pk}", "class", CLASSES_PER_HOUR):
+    if not rate_limits.try_consume_as(
+        f"account-{request.user.pk}", "class", limits.CLASSES_PER_HOUR
+    ):
         problem = gettext("You’ve opened too many classes in the past hour. Try again later.")
         return render_home(request, rate_limits.TOO_MANY, problem)
     choice = None
@@ -63,11 +63,11 @@ def _open(request: HttpRequest, is_rehearsal: bool) -> HttpResponse:
             room = _open_own_sheet(request, choice, is_rehearsal)
         else:
             room = _open_sheet(request, choice.text, is_rehearsal, choice.kind == "demo")
-    except ScriptError as mistake:
+    except (ScriptError, opening_checks.InvalidSheet) as mistake:
         if choice is not None and choice.file is not None:
             return pages.redirect_to_errors(request, choice.file)
         problem = gettext("There’s a problem with this cue sheet:")
-        return render_home(request, 400, f"{problem} {mistake}")
+        return render_home(request, 400, f"{problem}\n{mistake}")
     except Refused as refused:
         return render_home(request, 400, _explain(refused))
     return redirect("class-console", room.id)
@@ -120,8 +120,8 @@ def render_home(request: HttpRequest, status: int = 200, problem: str = "") -> H
         "mistakes": registry.school_problems(),
         "own_sheets": [each for each in files if each.kind == LibraryFile.SHEET],
         "manifests": [each for each in files if each.kind == LibraryFile.MANIFEST],
-        "upload_bytes": library.UPLOAD_BYTES_MAX,
-        "upload_files": library.UPLOAD_FILES_MAX,
+        "upload_bytes": limits.UPLOAD_BYTES_MAX,
+        "upload_files": limits.UPLOAD_FILES_MAX,
         "address": join_url.site_url(request),
         "how": join_url.lan_setup_hint(),
         "has_one_writer": settings.DATABASES["default"]["ENGINE"].endswith("sqlite3"),

@@ -7,7 +7,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from clusterlab.classroom import creation, library, limits, sheet_check_jobs, teach_views
+from clusterlab.classroom import creation, library, limits, sheet_check_jobs
 from clusterlab.classroom.models import Classroom, LibraryFile
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.labs import limits as web_limits
@@ -100,7 +100,7 @@ def test_rehearsals_are_private_and_only_the_latest_are_kept(
     browser: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(limits, "CLASSES_MAX", 1)
-    monkeypatch.setattr(creation, "REHEARSALS_MAX", 2)
+    monkeypatch.setattr(limits, "REHEARSALS_MAX", 2)
 
     consoles = [browser.post("/teach/rehearse", {"what": "sheet:a-node-dies"}).url for _ in "abc"]
 
@@ -124,7 +124,7 @@ def test_the_results_of_an_ended_rehearsal_delete_it(browser: Client, user: Any)
 def test_opening_classes_is_rate_limited_per_instructor(
     browser: Client, monkeypatch: pytest.MonkeyPatch, clock: object
 ) -> None:
-    monkeypatch.setattr(teach_views, "CLASSES_PER_HOUR", 1)
+    monkeypatch.setattr(limits, "CLASSES_PER_HOUR", 1)
     demo = {"what": "demo:default"}
 
     assert browser.post("/teach", demo).status_code == 302
@@ -189,7 +189,7 @@ def test_uploads_are_sorted_by_kind_and_each_failure_is_explained(browser: Clien
         "broken.yml": b"a: [",
         "slides.pptx": b"PK\x03\x04\x00\x00",
         "blank.txt": b"\n",
-        "long.txt": b"x" * (library.LIBRARY_FILE_LETTERS_MAX + 1),
+        "long.txt": b"x" * (limits.LIBRARY_FILE_LETTERS_MAX + 1),
     }
 
     home = upload(browser, files)
@@ -208,15 +208,15 @@ def test_uploads_are_sorted_by_kind_and_each_failure_is_explained(browser: Clien
 
 
 def test_the_largest_upload_and_the_longest_file_fit_into_a_request() -> None:
-    longest = len("가".encode()) * library.LIBRARY_FILE_LETTERS_MAX
+    longest = len("가".encode()) * limits.LIBRARY_FILE_LETTERS_MAX
 
-    assert longest < library.UPLOAD_BYTES_MAX < web_limits.LIBRARY_BODY_BYTES_MAX - 30_000
+    assert longest < limits.UPLOAD_BYTES_MAX < web_limits.LIBRARY_BODY_BYTES_MAX - 30_000
 
 
 def test_a_full_library_refuses_more_files(
     browser: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(library, "LIBRARY_FILES_MAX", 1)
+    monkeypatch.setattr(limits, "LIBRARY_FILES_MAX", 1)
 
     assert "b.txt: Your library is full" in upload(browser, {"a.txt": b"cue", "b.txt": b"cue"})
     assert list(stored()) == ["a"]
