@@ -3,6 +3,7 @@
 import csv
 import io
 import json
+import uuid
 
 import pytest
 from playwright.sync_api import Page, Route, expect
@@ -37,10 +38,14 @@ class Classroom:
             self.page.locator(f"[name={name}]").fill("a long enough one")
         self.page.locator("main .primary").click()
         if sheet:
-            file = {"name": "own.txt", "mimeType": "text/plain", "buffer": sheet.encode()}
+            # Tests share the account, so its library also has their sheets.
+            file_name = f"sheet-{uuid.uuid4().hex}"
+            file = {"name": f"{file_name}.txt", "mimeType": "text/plain", "buffer": sheet.encode()}
             self.page.locator("#upload").set_input_files(file)  # type: ignore[arg-type]
-        what = "library:" if sheet else "sheet:a-node-dies"
-        self.page.locator(start or f'[data-teach][value^="{what}"]').first.click()
+            row = self.page.locator("#library .rows > li").filter(has_text=file_name)
+            row.locator(start or "[data-teach]").click()
+        else:
+            self.page.locator(start or '[data-teach][value="sheet:a-node-dies"]').first.click()
         self.page.wait_for_url("**/console")
         self.code = json.loads(self.page.locator("#class").text_content() or "")["state"]["code"]
 

@@ -51,7 +51,7 @@ def test_a_rehearsal_fast_forwards_a_cue_without_starting_the_next(
     visit: Visit, site: Site
 ) -> None:
     sheet = "cue 0\nwait 6m at 1\nnote Watch the clock.\ncue 30\nnote Much later.\nshow Done.\n"
-    room = Classroom(visit, site, sheet=sheet, start='[data-rehearse][value^="library:"]')
+    room = Classroom(visit, site, sheet=sheet, start="[data-rehearse]")
     page = room.page
     expect(page.locator(".rehearsal-tag")).to_be_visible()
     expect(page.locator(".joining, #lab-frame")).to_have_count(0)
