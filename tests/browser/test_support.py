@@ -24,7 +24,7 @@ def test_an_open_console_leads_to_sign_in_after_the_session_ends(visit: Visit, s
     for field in page.locator("[type=password]").all():
         field.fill("a long enough one")
     page.locator("main .primary").click()
-    page.locator("main .main").click()
+    page.locator('[value="demo:default"]').click()
     page.wait_for_url("**/console")
     page.locator("#next").wait_for()
 
