@@ -41,7 +41,7 @@ class ConsoleLab:
 
 
 def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(visit, site):
-    room = Classroom(visit, site, start="main .main")
+    room = Classroom(visit, site, start='[value="demo:default"]')
     page, projector = room.page, room.project("en")
     students = [room.enter("Mina", "ko", width=390, height=844).page, room.enter("Sam", "en").page]
     screens = [projector, *students]
