@@ -31,7 +31,7 @@ def open_lab(
     with transaction.atomic():
         lab = _new_lab(scenario, content, seed, id)
         if paused:
-            Lab.objects.filter(id=lab.id).update(pace={"paused": True})
+            Lab.objects.filter(id=lab.id).update(pace=lab.pace | {"paused": True})
         owner = create_links(lab)
     request_host(lab)
     return owner
@@ -54,7 +54,8 @@ def start_over(lab_id: str) -> None:
             return
         old = Lab.objects.get(id=lab_id)
         lab = _new_lab(old.scenario, old.content, old.seed)
-        Lab.objects.filter(id=lab.id).update(pace=pacer.hold_state(pacer.load_pace(old.pace)))
+        hold = pacer.hold_state(pacer.load_pace(old.pace))
+        Lab.objects.filter(id=lab.id).update(pace=lab.pace | hold)
         Link.objects.filter(secret__in=[link.secret for link in links]).update(lab=lab)
     keys.connection().zrem(keys.WANTED_LABS, lab_id)
     request_host(lab)
@@ -70,6 +71,7 @@ def _new_lab(scenario: str, content: str, seed: int, id: str = "") -> Lab:
         born_at=int(clock.time()),
         engine=ENGINE,
         state=STATE,
+        pace={"mode": "manual"} if scenario in catalogue.REAL_TIME else {},
     )
 
 

@@ -10,6 +10,8 @@ import yaml
 FOLDER = Path(__file__).parent
 DEFAULT = "default"
 LARGE = "large"
+REAL_TIME = ("rollout",)
+"""Scenarios whose labs start at 1× instead of Auto, which would skip through what they are meant to show."""
 SIZES = (100, 300, 1_000)
 """Workers that the large cluster can be asked for with."""
 LARGEST = 5_000

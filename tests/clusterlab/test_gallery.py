@@ -6,13 +6,15 @@ from collections import Counter
 import pytest
 from django.utils.translation import override
 
+from clusterlab.classroom.demos import demo_sheet
 from clusterlab.labs.gallery import STARTING_POINTS
+from clusterlab.runtime import lifecycle, pacer
 from clusterlab.runtime.models import Link
 from simulation.lab.lab import Lab
 from simulation.scenarios import catalogue
 from simulation.scenarios.player import Player, genesis_of
 from simulation.scenarios.script import PROMPT, parse_script
-from tests.clusterlab.classroom import a_browser
+from tests.clusterlab.classroom import Hall, a_browser
 
 pytestmark = pytest.mark.slow
 
@@ -146,3 +148,24 @@ def test_a_free_lab_opens_in_its_view_and_shows_its_owner_the_suggestion() -> No
     assert url.endswith("&picture=apps")
     assert command in browser.get(url).content.decode()
     assert command not in browser.get(f"/lab/{viewer.lab_id}?k={viewer.secret}").content.decode()
+
+
+@pytest.mark.django_db
+def test_auto_speed_does_not_skip_the_rollout_even_after_starting_over() -> None:
+    link = lifecycle.open_lab("rollout")
+    lifecycle.start_over(link.lab_id)
+    link.refresh_from_db()
+
+    assert pacer.load_pace(link.lab.pace) == pacer.Pace(mode="manual", speed=1.0)
+    assert pacer.load_pace(lifecycle.open_lab().lab.pace).mode == "auto"
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_demo_of_the_rollout_opens_in_the_apps_view_at_normal_speed() -> None:
+    hall = Hall(demo_sheet("rollout"))
+
+    page = hall.browser.get(f"/class/{hall.id}/lab").content.decode()
+
+    assert hall.state()["picture"]["view"] == "apps"
+    assert (hall.hosted.pace.mode, hall.hosted.pace.speed) == ("manual", 1.0)
+    assert STARTING_POINTS["rollout"].command in page
