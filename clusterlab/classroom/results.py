@@ -71,8 +71,15 @@ def _filled(text: Text, question: Question) -> str:
     values = {f"{of}.{name}": value for of, read in seen.items() for name, value in read.items()}
     values |= seen.get(step, {})
     return "".join(
-        str(values.get(piece[1], "…")) if piece[0] == "value" else piece[1] for piece in text
+        _written(values.get(piece[1], "…")) if piece[0] == "value" else piece[1] for piece in text
     )
+
+
+def _written(value: Any) -> str:
+    if not isinstance(value, dict):
+        return str(value)
+    minutes, seconds = divmod(round(value["seconds"]), 60)
+    return gettext("{m} min {n} s").format(m=minutes, n=seconds)
 
 
 def _spread(tally: dict[str, int], answers: dict[str, str]) -> list[Fields]:

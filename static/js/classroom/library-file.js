@@ -1,5 +1,6 @@
 // The editor page for a library file: saving, checking, and keeping unsaved text safe.
 
+import { lasting } from "../storage.js";
 import { many, number, t } from "../words.js";
 import { openEditor } from "./library-editor.js";
 import { dismissMenus, element, showNotice, submitOnce } from "./page-controls.js";
@@ -24,22 +25,14 @@ const isDirty = () => editor.read() !== saved.text;
 // --- drafts
 
 function readDraft() {
-  try {
-    return JSON.parse(localStorage.getItem(DRAFT));
-  } catch {
-    return null;
-  }
+  return JSON.parse(lasting.getItem(DRAFT) ?? "null");
 }
 
 /** Keep unsaved text in the browser, so that it survives a crash or a reload. */
 function storeDraft(text) {
-  try {
-    if (text !== saved.text) localStorage.setItem(DRAFT, JSON.stringify({ text, version: saved.version }));
-    // Another tab's draft stays.
-    else if (readDraft()?.text === lastText) localStorage.removeItem(DRAFT);
-  } catch {
-    // Storage is full or turned off. The warning before leaving the page still works.
-  }
+  if (text !== saved.text) lasting.setItem(DRAFT, JSON.stringify({ text, version: saved.version }));
+  // Another tab's draft stays.
+  else if (readDraft()?.text === lastText) lasting.setItem(DRAFT, "null");
 }
 
 function restoreDraft() {
