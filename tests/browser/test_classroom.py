@@ -37,6 +37,8 @@ class Classroom:
         for name in ("password1", "password2") if is_first else ("password",):
             self.page.locator(f"[name={name}]").fill("a long enough one")
         self.page.locator("main .primary").click()
+        # Choosing a file only uploads it once the page's script has loaded.
+        self.page.wait_for_url(f"{site.url}/teach")
         if sheet:
             # Tests share the account, so its library also has their sheets.
             file_name = f"sheet-{uuid.uuid4().hex}"

@@ -8,7 +8,7 @@ from tests.clusterlab.running import Site
 
 
 def test_a_demo_opens_in_the_lab_and_asks_a_question_there(visit: Visit, site: Site) -> None:
-    room = Classroom(visit, site, start="main .main")
+    room = Classroom(visit, site, start='[value="demo:default"]')
     page, lab = room.page, room.page.frame_locator("#lab-frame")
     expect(page.get_by_role("link", name="Open projector")).to_be_visible()
     room.next("Show the lab")
