@@ -8,7 +8,7 @@ from django.utils import timezone
 from django.utils.functional import SimpleLazyObject
 from django.utils.translation import get_language
 
-from clusterlab.classroom import limits, pages
+from clusterlab.classroom import lab_files, limits, pages
 from clusterlab.classroom.models import Member
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.labs import identity
@@ -35,6 +35,7 @@ def _of(request: HttpRequest) -> dict[str, Any] | None:
     is_copy = member.link is not None and request.GET.get("k") == member.link.secret
     return {
         "is_copy": is_copy,
+        "file": lab_files.latest_file(member.link.lab) if member.link and is_copy else None,
         # The page leaves for the class as soon as there is a newer copy than this one.
         "copies": member.copy if is_copy else room.copies,
         "id": room.id,

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+from django.db.models import F
 from django.utils import timezone
 
 from clusterlab.classroom import bookmark, lab_control, moments, polls, recording, self_paced
@@ -92,7 +93,7 @@ def _check_number(command: Command) -> None:
 
 
 def _skip(command: Command) -> None:
-    """Fast-forward to the end of the current cue."""
+    """Fast-forward to the current cue's next stop, or to its end."""
     room = command.room
     # The step number rises between a cue's parts, which doesn't make this press stale.
     if command.fields.get("cue") != room.cue:
@@ -145,8 +146,8 @@ def _asked_before(sheet: Sheet, number: int) -> str:
         asked = cue.question
         if asked is not None:
             # A question that the lab hasn't decided yet reappears after any cues that show text.
-            return asked.key if asked.is_of_run or asked.outcomes or not has_shown else ""
-        if cue.kind in ("say", "own", "recall") or cue.anew is not None:
+            return asked.key if asked.is_decided_later or not has_shown else ""
+        if cue.kind in ("say", "own", "recall") or cue.anew is not None or cue.dismiss:
             break
         has_shown = has_shown or bool(cue.show)
     return ""
@@ -161,8 +162,17 @@ def arrive(room: Classroom, sheet: Sheet) -> None:
             # The class went back, so this question has been asked before.
             polls.ask_again(question)
         room.asked = question.key
-    elif cue.kind in ("say", "own", "recall") or (
-        (cue.show or cue.anew is not None) and not polls.is_pending(polls.current_question(room))
+    elif cue.reveal:
+        answered = room.questions.filter(key=cue.reveal)
+        if answered.update(stage=Question.DECIDED, came=F("right")):
+            room.asked = cue.reveal
+    elif (
+        cue.dismiss
+        or cue.kind in ("say", "own", "recall")
+        or (
+            (cue.show or cue.anew is not None)
+            and not polls.is_pending(polls.current_question(room))
+        )
     ):
         room.asked = ""
     room.recalled = (

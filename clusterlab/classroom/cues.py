@@ -47,6 +47,13 @@ class SheetQuestion(msgspec.Struct):
     """Letter to what is true if it came so."""
     is_of_run: bool = False
     """A run of the lesson decides it, later."""
+    is_revealed_later: bool = False
+    """A later cue reveals the right answer."""
+
+    @property
+    def is_decided_later(self) -> bool:
+        """Return whether the right answer stays hidden when the votes are shown."""
+        return self.is_of_run or self.is_revealed_later or bool(self.outcomes)
 
 
 class SelfPacedRange(msgspec.Struct):
@@ -83,6 +90,10 @@ class Cue(msgspec.Struct):
     question: SheetQuestion | None = None
     recall: str = ""
     """The key of an earlier question: what was answered is shown again, beside what came."""
+    reveal: str = ""
+    """The key of an earlier question whose right answer this cue shows."""
+    dismiss: bool = False
+    """Takes the question off the screens."""
     own: SelfPacedRange | None = None
     together: bool = False
     anew: str | None = None
@@ -105,7 +116,8 @@ class Cue(msgspec.Struct):
     def is_empty(self) -> bool:
         """Tell whether nothing happens in it, and nothing is shown."""
         is_visible = self.show or self.view or self.display or self.highlight or self.url
-        return self.kind == "say" and not (is_visible or self.together or self.bookmark)
+        is_active = self.together or self.bookmark or self.reveal or self.dismiss
+        return self.kind == "say" and not (is_visible or is_active)
 
     @property
     def kind(self) -> str:

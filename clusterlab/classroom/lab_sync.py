@@ -41,11 +41,9 @@ def sync_with_lab(room_id: str) -> None:
             lab_control.play_cue(room, sheet, room.scene + 1)
         elif name == RETRY:
             room.read = [*room.read, name]
-        elif room.is_skipping:
-            room.read = [*room.read, name]
-            lab_control.send_scene(room.link, lab_control.SKIP_SCENE)
         else:
             room.stop = name
+            lab_control.stop_skipping(room)
         room.number += 1
         room.save()
 

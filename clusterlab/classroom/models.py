@@ -81,7 +81,7 @@ class Classroom(models.Model):
     is_rehearsal = models.BooleanField(default=False, db_default=False)
     """The instructor is trying a cue sheet alone. Nobody can join."""
     is_skipping = models.BooleanField(default=False, db_default=False)
-    """The current cue is running at full speed, and doesn't pause at its stops."""
+    """The current cue is running at full speed until its next stop."""
     moments: Any = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))
     """The instructor's bookmarks in the shared lab (moments.py)."""
     copies = models.IntegerField(default=0, db_default=0)

@@ -86,7 +86,7 @@ def reveal_votes(question: Question | None, sheet: Sheet) -> None:
     assert question is not None
     asked = sheet.asked(question.key)
     question.stage = Question.SHOWN
-    if question.right and asked is not None and not (asked.is_of_run or asked.outcomes):
+    if question.right and asked is not None and not asked.is_decided_later:
         question.stage, question.came = Question.DECIDED, question.right
     question.save(update_fields=["stage", "came"])
 

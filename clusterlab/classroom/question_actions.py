@@ -52,6 +52,7 @@ def _dismiss(command: Command) -> None:
     """Take a closed question off the screens, and keep its votes."""
     _require_question(command, Question.CLOSED, *Question.TOLD)
     command.room.asked = command.room.recalled = ""
+    recording.record(command.room, "dismiss")
 
 
 def _recall(command: Command) -> None:
@@ -77,6 +78,8 @@ def _decide(command: Command) -> None:
     choice = command.fields.get("choice")
     if choice not in [letter for letter, _ in next(iter(question.words.values()))["answers"]]:
         raise Refused("message-malformed")
+    if question.stage != Question.DECIDED:
+        recording.record(command.room, "reveal", key=question.key)
     question.stage, question.came, question.right = Question.DECIDED, choice, choice
     question.save()
 

@@ -15,13 +15,18 @@ from django.utils.translation import gettext
 from clusterlab.classroom import journal_lines, limits, recording
 from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom
+from clusterlab.classroom.polls import AD_HOC_PREFIX
 from clusterlab.classroom.sheet_writer import write_command, write_highlight
 from clusterlab.runtime import actors, pacer
 from clusterlab.runtime.models import JournalEntry, Pin
 from simulation.kernel.units import SECOND
 
-WATCH_S = 10
-"""How long each of the two parts of a long wait takes in class."""
+WATCH_S = 5
+"""How long a saved command's effect runs at normal speed."""
+HURRY_S = 3
+"""How long the rest of a wait takes in class, at a higher speed."""
+EXACT = ("command", "line", "bookmark", "copy", "own")
+"""The events whose result depends on the lab's clock."""
 DRAG_S = 2
 """Changes to the same traffic within this time come from one drag of a slider."""
 
@@ -84,7 +89,7 @@ class SheetWriter:
     def __init__(self, room: Classroom, sheet: Sheet) -> None:
         self.room, self.sheet = room, sheet
         self.questions = {each.key: each for each in room.questions.all()}
-        self.cues: dict[int, list[list[str]]] = {0: []}
+        self.cues: dict[int, list[list[str]]] = {0: [["wait 1s"]] if sheet.is_demo else []}
         """The lines of each new cue, by the scripted cue that it follows."""
         self.left: dict[int, list[list[str]]] | None = None
         """The cues from before the class went back."""
@@ -92,8 +97,8 @@ class SheetWriter:
         """The lab's clock after the cues so far, or None if a scripted cue came last."""
         self.bookmarks: dict[int, tuple[str, int | None]] = {}
         """The name of each bookmark in the sheet and the lab's clock there, by ID."""
-        self.is_running = False
-        """Whether the last cue has a command, and so lets the lab run until it waits."""
+        self.last = ""
+        """The kind of the event behind the last cue."""
 
     def add(self, event: Event) -> None:
         """Add the cue for an event, after waiting for its time."""
@@ -106,9 +111,14 @@ class SheetWriter:
         lines = self._lines(event)
         if not lines:
             return
-        self._wait(event.at)
+        if event.kind in ("ask", "reveal", "highlight", "view", "bookmark"):
+            lines.append("output keep")
+        if event.kind == "ask" and self.last == "highlight":
+            # The question is probably about the highlighted object.
+            lines.append(self._added()[-1][0])
+        self._wait(event.at, is_exact=event.kind in EXACT)
         self._added().append(lines)
-        self.is_running = event.kind in ("command", "line")
+        self.last = event.kind
         if event.kind == "bookmark":
             self.bookmarks[event.fields["moment"]] = (self._name(event), self.now)
         elif event.kind == "revisit":
@@ -117,22 +127,24 @@ class SheetWriter:
     def _added(self) -> list[list[str]]:
         return self.cues[max(self.cues)]
 
-    def _wait(self, until: int) -> None:
-        seconds = max(until - self.now if self.now is not None else 0, int(self.is_running))
-        self.now = (until if self.now is None else self.now) + seconds
-        self.is_running = False
-        if not seconds:
+    def _wait(self, until: int, is_exact: bool = False) -> None:
+        """Make the last cue wait. A cue with a command has to, or the lab would keep running."""
+        if self.now is None:
+            self.now = until
+        seconds = max(until - self.now, int(self.last in ("command", "line")))
+        # The instructor decides when a question or self-paced work is over, so those cues can't wait.
+        needs_cue = self.last in ("ask", "copy", "own") or not self._added()
+        if not seconds or (needs_cue and not is_exact):
             return
-        added = self._added()
-        if not added or added[-1][0].startswith(("ask ", "copy ", "own")):
-            # The instructor decides when a question or self-paced work is over.
-            added.append([])
-        added[-1] += _waits(seconds)
+        if needs_cue:
+            self._added().append([])
+        self._added()[-1] += _waits(seconds, WATCH_S if self.last == "command" else 1)
+        self.now, self.last = self.now + seconds, ""
 
     def _move(self, event: Event) -> None:
         """Follow the class to a scripted cue. Going back drops what was improvised since then."""
         self._wait(event.at)
-        self.now = None
+        self.now, self.last = None, ""
         if event.kind == "resume":
             self.cues, self.left = self.left or self.cues, None
             return
@@ -158,11 +170,13 @@ class SheetWriter:
                 return [f"open {fields['url']}"]
             case "ask":
                 return self._question(fields)
+            case "reveal":
+                return ["reveal"] if fields["key"].startswith(AD_HOC_PREFIX) else []
             case "bookmark" | "revisit":
                 return [f"{event.kind} {self._name(event)}"]
             case "copy":
                 return [f"copy {fields['task'] or gettext('Try it yourself.')}"]
-        return [event.kind] if event.kind in ("own", "together") else []
+        return [event.kind] if event.kind in ("own", "together", "dismiss") else []
 
     def _name(self, event: Event) -> str:
         """Return a name that identifies a bookmark, although names are optional and can repeat."""
@@ -184,9 +198,12 @@ class SheetWriter:
     def finish(self, title: str) -> str:
         """Return the text of the sheet."""
         if self.sheet.is_demo:
-            welcome = gettext("Add your speaker notes with lines like this one.")
-            head = [f"# title: {title}", f"# scenario: {self.sheet.scenario}", "", "cue"]
-            blocks = [[*head, f"note {welcome}", "wait 1s"]]
+            advice = [
+                gettext("To add a speaker note to a cue, write “note” and then the text."),
+                gettext("Pod names change if you edit their template or the commands before them."),
+            ]
+            head = [f"# title: {title}", f"# scenario: {self.sheet.scenario}", ""]
+            blocks = [[*head, *(f"# {each}" for each in advice)]]
         else:
             lines = self.room.sheet.splitlines()
             starts = [0, *(cue.line - 1 for cue in self.sheet.cues[1:]), len(lines)]
@@ -210,13 +227,13 @@ def _start_time(room: Classroom) -> int | None:
     return None if at is None else at // SECOND + 1
 
 
-def _waits(seconds: int) -> list[str]:
-    """Return the lines that wait. A long wait starts at normal speed, which shows the effect, and then speeds up."""
-    if seconds <= 2 * WATCH_S:
+def _waits(seconds: int, watched: int) -> list[str]:
+    """Return the lines that wait: first at normal speed, and then as fast as it takes to be done soon."""
+    rest = seconds - watched
+    if rest <= HURRY_S:
         return [f"wait {seconds}s"]
-    rest = seconds - WATCH_S
-    speed = next((each for each in pacer.SPEEDS if each * WATCH_S >= rest), pacer.SPEEDS[-1])
-    return [f"wait {WATCH_S}s", f"wait {_duration(rest)} at {speed:g}"]
+    speed = next((each for each in pacer.SPEEDS if each * HURRY_S >= rest), pacer.SPEEDS[-1])
+    return [f"wait {watched}s", f"wait {_duration(rest)} at {speed:g}"]
 
 
 def _duration(seconds: int) -> str:

@@ -11,6 +11,7 @@ from clusterlab.classroom import cue_actions, cue_views, moments, polls, returns
 from clusterlab.classroom.cues import Cue, LocalizedText, Sheet
 from clusterlab.classroom.models import Classroom, Member, Question
 from clusterlab.classroom.permissions import INSTRUCTOR, ROLES
+from clusterlab.classroom.sheet_writer import write_highlight
 from clusterlab.classroom.sheets import parse_inline
 from clusterlab.lessons.registry import LANGUAGES, all_lessons
 from clusterlab.runtime.models import Link
@@ -178,6 +179,7 @@ def _for_instructor(
         "note": _note(room, sheet.cues[room.cue]) if room.started_at else {},
         "next": {"do": do, **({} if place is None else _coming(room, place, sheet))},
         "returns": returns.describe_requests(room),
+        "before": sheet.cues[room.cue].note if room.scene >= 0 else {},
         "skipping": room.is_skipping,
         "moments": moments.describe_moments(room),
         "right": question.right if question else "",
@@ -205,7 +207,7 @@ def _coming(room: Classroom, number: int, sheet: Sheet) -> Fields:
     cue = sheet.cues[number]
     return {
         **_brief(number, sheet),
-        "about": _asked(cue, sheet) or cue.show,
+        "about": _shown(cue, sheet),
         "note": cue.note,
         "together": cue.together and room.mode == Classroom.OWN,
     }
@@ -222,12 +224,30 @@ def _brief(number: int, sheet: Sheet) -> Fields:
         "cue": number,
         "minute": cue.minute,
         "kind": cue.kind,
-        "about": about,
+        "about": about or _shown(cue, sheet),
+        "shown": _shown(cue, sheet),
         "lines": lines,
         "copy": cue.is_copy,
+        "reveal": bool(cue.reveal),
+        "dismiss": cue.dismiss,
         "bookmark": cue.bookmark,
         "revisit": cue.revisit,
     }
+
+
+def _shown(cue: Cue, sheet: Sheet) -> LocalizedText:
+    """Return the text that a cue puts on the screens. For a cue without text, return the first thing that it does."""
+    if text := _asked(cue, sheet) or cue.show:
+        return text
+    lines = [
+        *(line.partition("\n")[0] for part in cue.parts for line in part.scene.lines),
+        cue.highlight and write_highlight(*cue.highlight),
+        cue.url and f"open {cue.url}",
+        cue.view and f"view {cue.view['view']}",
+        cue.display and cue.display.name and f"display {cue.display.name}",
+    ]
+    first = next(filter(None, lines), "")
+    return {LANGUAGES[0]: [[["code", str(first)]]]} if first else {}
 
 
 def _key_of(cue: Cue) -> str:
@@ -235,7 +255,7 @@ def _key_of(cue: Cue) -> str:
 
 
 def _asked(cue: Cue, sheet: Sheet) -> LocalizedText:
-    question = cue.question or sheet.asked(cue.recall)
+    question = cue.question or sheet.asked(cue.recall or cue.reveal)
     return question.text if question else {}
 
 

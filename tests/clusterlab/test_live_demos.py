@@ -163,3 +163,11 @@ def test_a_displayed_secret_is_masked():
     shown = hall.state(LEARNER)["cue"]["display"]
     assert "password" in shown["text"].splitlines()[shown["lines"][0] - 1]
     assert "hunter2" not in str(hall.picture().states)
+
+
+def test_fast_forwarding_pauses_where_the_lesson_has_something_to_show():
+    hall = Hall("# lesson: a-node-dies\ncue\ndo plug\nrun wait\n")
+    hall.do("skip", cue=0)
+
+    state = hall.wait()
+    assert (state["next"]["do"], state["skipping"]) == ("go-on", False)

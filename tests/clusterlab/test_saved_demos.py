@@ -1,8 +1,10 @@
 """Saving a class as a cue sheet, and running that sheet again."""
 
+import json
+
 import pytest
 
-from clusterlab.classroom import library, recording, sheets
+from clusterlab.classroom import limits, recording, sheets
 from clusterlab.classroom.models import LibraryFile
 from clusterlab.runtime import mailbox
 from simulation.lab.terminal_input import handle_line
@@ -33,9 +35,11 @@ def save(hall):
 
 def teach(text):
     hall = Hall(text, instructor="lee")
-    while hall.wait()["next"]["do"] != "end":
+    presses = []
+    while (state := hall.wait())["next"]["do"] != "end":
+        presses.append((str(state["next"].get("about")), (state["question"] or {}).get("came")))
         hall.do("next")
-    return hall
+    return hall, presses
 
 
 def test_a_saved_demo_leads_to_the_same_cluster():
@@ -52,14 +56,16 @@ def test_a_saved_demo_leads_to_the_same_cluster():
     press(hall, {"do": "delete-pod", "pod": f"default/{pod}"})
     hall.do("ask", text="What now?", answers=["Nothing", "A new pod"])
     hall.do("close")
-    hall.do("decide", choice="b")
+    hall.do("show")
     hall.do("run", on=True)
     press(hall, {"do": "kubectl", "argv": ["cat", ">", "a.txt"], "files": {"-": "$HOME\n"}})
     press(hall, {"do": "cut", "a": "worker-2", "b": ""}, seconds=60)
+    hall.do("decide", choice="b")
+    hall.do("dismiss")
     hall.do("copy", task="Fix worker-2")
 
     text = save(hall)
-    again = teach(text)
+    again, presses = teach(text)
 
     columns = "NAME:.metadata.name,NODE:.spec.nodeName,PHASE:.status.phase"
     for line in (
@@ -70,6 +76,8 @@ def test_a_saved_demo_leads_to_the_same_cluster():
     ):
         assert output(again, line) == output(hall, line) != "", text
     assert "kubectl get pods | grep web" in text and "kubctl" not in text
+    # The console names the next command, and the answer is still hidden before the experiment.
+    assert [came for about, came in presses if "cut worker-2" in about] == [""]
     assert again.room.questions.get().came == "b"
     assert again.state()["task"] == {"en": [[["text", "Fix worker-2"]]]}
 
@@ -94,9 +102,24 @@ def test_a_scripted_class_keeps_its_cues_and_drops_what_it_went_back_from():
 def test_a_demo_that_does_not_fit_in_the_library_is_shown_instead(monkeypatch):
     hall = Hall()
     press(hall, {"do": "reboot", "node": "worker-2"})
-    monkeypatch.setattr(library, "LIBRARY_FILES_MAX", 0)
+    monkeypatch.setattr(limits, "LIBRARY_FILES_MAX", 0)
 
     page = hall.browser.post(f"/class/{hall.id}/save")
 
     assert page.status_code == 400
     assert "reboot worker-2" in page.text
+
+
+def test_a_copy_opens_with_the_manifest_that_was_applied_before_the_bookmark():
+    hall = Hall()
+    student = hall.join("Mina")
+    press(hall, {"do": "apply", "files": {"note.yaml": NOTE}}, seconds=1)
+    hall.do("bookmark")
+    hall.serve(seconds=1)
+    press(hall, {"do": "apply", "files": {"later.yaml": NOTE}}, seconds=1)
+    hall.do("revisit", moment=1)
+    hall.do("copy", task="Apply it again")
+
+    page = student.post(f"/class/{hall.id}/own", follow=True).text
+
+    assert json.dumps({"name": "note.yaml", "text": NOTE}) in page

@@ -93,6 +93,10 @@ def check_highlight(lab: Lab, cue: Cue) -> str:
     if key in keys:
         return ""
     name, *names = (each.removeprefix("default/") for each in (key, *sorted(keys)))
+    if kind == "Pod":
+        # A pod's generated suffix depends on its template, so its siblings are the useful suggestions.
+        app = name.partition("-")[0]
+        names = [each for each in names if each.partition("-")[0] == app] or names
     text = gettext('The lab has no {kind} named "{name}" during this cue.')
     return f"{text.format(kind=kind, name=name)} {suggest(name, names)}"
 

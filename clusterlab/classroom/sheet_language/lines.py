@@ -15,7 +15,7 @@ KEYWORDS = (
     *("cue", "note", "show", "quote", "ask", "answer", "when", "right", "recall", "do", "mark"),
     *("run", "wait", "until", "own", "together", "start-over", "view", "rows", "columns"),
     *("explanations", "file", "display", "highlight", "open", "bookmark", "revisit", "copy"),
-    *("picture", "output"),
+    *("picture", "output", "reveal", "dismiss"),
 )
 TRANSLATED = ("note", "show", "ask", "answer", "copy")
 """Keywords that take a language suffix."""

@@ -35,6 +35,8 @@ HANDLERS: dict[str, Callable[[Draft, Line], None]] = {
     "when": questions.when,
     "right": questions.right,
     "recall": questions.recall,
+    "reveal": questions.reveal,
+    "dismiss": questions.dismiss,
     "do": commands.do_task,
     "run": commands.run_experiment,
     "wait": commands.wait,
@@ -46,7 +48,7 @@ HANDLERS: dict[str, Callable[[Draft, Line], None]] = {
     "bookmark": flow.bookmark,
     "revisit": flow.revisit,
 }
-NEEDS_ARGUMENT = {*HANDLERS, "$"} - {"own", "together", "start-over"}
+NEEDS_ARGUMENT = {*HANDLERS, "$"} - {"own", "together", "start-over", "reveal", "dismiss"}
 
 
 def read_draft(text: str, manifests: Mapping[str, str] = {}) -> Draft:

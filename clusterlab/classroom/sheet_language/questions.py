@@ -1,4 +1,4 @@
-"""Keywords for questions: `ask`, `answer`, `when`, `right` and `recall`."""
+"""Keywords for questions: `ask`, `answer`, `when`, `right`, `recall`, `reveal` and `dismiss`."""
 
 from django.utils.translation import gettext
 
@@ -82,6 +82,21 @@ def recall(draft: Draft, line: Line) -> None:
     else:
         text = gettext('No earlier question is named "{name}".').format(name=line.rest)
         raise mistake(line.number, text, suggest(line.rest, names))
+
+
+def reveal(draft: Draft, line: Line) -> None:
+    """Handle `reveal`, which shows the right answer to the latest question."""
+    earlier = [cue.question for cue in draft.sheet.cues[:-1] if cue.question]
+    if not earlier or not earlier[-1].right:
+        text = gettext('"reveal" needs a question with a "right" line in an earlier cue.')
+        raise mistake(line.number, text)
+    earlier[-1].is_revealed_later = True
+    draft.cue.reveal = earlier[-1].key
+
+
+def dismiss(draft: Draft, line: Line) -> None:
+    """Handle `dismiss`, which takes the question off the screens."""
+    draft.cue.dismiss = True
 
 
 def check_answers(cue: Cue) -> None:

@@ -1,0 +1,36 @@
+"""The manifest that was last applied in a lab. It lives in the browser's editor, so only the journal has it."""
+
+from typing import Any
+
+from clusterlab.classroom.journal_lines import SAVED_FILE
+from clusterlab.runtime.models import JournalEntry, Lab
+
+SEARCHED_COMMANDS = 200
+"""How far back to look in a lab's journal."""
+SEARCHED_LABS = 10
+"""How many labs to look in: a lab, and those that it was forked from."""
+
+
+def latest_file(lab: Lab) -> dict[str, str] | None:
+    """Return the name and text of the last file that was sent to a lab, even if it was rejected."""
+    entries = JournalEntry.objects.filter(lab=lab)
+    for _ in range(SEARCHED_LABS):
+        for command in entries.order_by("-seq").values_list("command", flat=True)[
+            :SEARCHED_COMMANDS
+        ]:
+            if found := _file_of(command):
+                return found
+        if lab.parent is None:
+            break
+        entries = JournalEntry.objects.filter(lab=lab.parent, at__lte=lab.begins_at)
+        lab = lab.parent
+    return None
+
+
+def _file_of(command: dict[str, Any]) -> dict[str, str] | None:
+    files, argv = command.get("files") or {}, command.get("argv", [])
+    if "-" in files:
+        # The editor saves a file that's in the lab by piping it to `cat`.
+        saved = SAVED_FILE.fullmatch(" ".join(argv[2:] if argv[:1] == ["bash"] else argv))
+        return {"name": saved[1].strip("'"), "text": files["-"]} if saved else None
+    return next(({"name": name, "text": text} for name, text in files.items()), None)
