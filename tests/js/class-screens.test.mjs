@@ -97,6 +97,30 @@ test("earlier commands fill the rows that are left, and what's being typed comes
   assert.deepEqual(rows.map(({ text, isOld }) => [text, Boolean(isOld)]), [["$ two", true], ["ok", true], ["$ three", false], ["ok", false], ["$ kubectl g", false]]);
 });
 
+test("a table never wraps, and keeps each pod's status and node longest", () => {
+  const rows = texts(terminalRows(terminal([command("get", WIDE_PODS)]), { columns: 50, rows: 10 }));
+
+  assert.deepEqual(rows.slice(1, 3), ["NAME                   READY  STATUS   NODE", "cart-6b7f9c5d84-x2k9p  1/1    Running  worker-1"]);
+});
+
+test("after a short command, an earlier table stays as it was or goes entirely", () => {
+  const [table, short] = [command("get", WIDE_PODS), command("delete", "ok")];
+  const before = fitCode(terminal([table], { typing: null }), { width: 1_180, height: 996 });
+  const after = (height) => texts(fitCode(terminal([table, short], { typing: null }), { width: 1_180, height }, before.size));
+
+  assert.deepEqual(after(996), [...texts(before), "$ delete", "ok"]);
+  assert.deepEqual(after(230), ["$ delete", "ok"]);
+});
+
+test("event messages stay whole, in their column or on the next row", () => {
+  const message = 'Back-off pulling image "shop.lcoal/web:1.5"';
+  const described = command("kubectl describe pod web-75f96fc4fc-md4v8 | tail -n 3", `  Normal   BackOff  4m30s (x7 over 14m)  kubelet  ${message}\n`.repeat(3));
+  const listed = command("get", `REASON    MESSAGE\nBackOff   ${message}`);
+
+  assert.equal(texts(fitCode(terminal([described]), { width: 780, height: 470 })).filter((text) => text.trim() === message).length, 3);
+  assert.deepEqual(texts(terminalRows(terminal([listed]), { columns: 45, rows: 9 })).slice(2, 4), ["BackOff  Back-off pulling image", '         "shop.lcoal/web:1.5"']);
+});
+
 test("no text ever needs more rows or columns than there are", () => {
   const outputs = [WIDE_PODS, numbered(200), "x".repeat(3_000), `${"가".repeat(90)}\n\tend`, ""];
   const cells = (text) => text.length + (text.match(/가/g)?.length ?? 0);
@@ -147,17 +171,26 @@ test("the picture moves only for output that needs the room, and doesn't move ba
   assert.deepEqual(after(numbered(25), wide), short);
 });
 
+test("on a 4:3 projector, a figure gets most of the width beside a question, a short command or a narrow file", () => {
+  const panel = terminal([command("kubectl scale deployment web --replicas=0", "deployment.apps/web scaled")]);
+
+  for (const content of [{ words: "question" }, { words: "question", panel }, { panel }, { words: "text", panel: { kind: "file", ...FILE } }]) {
+    const { side, bottom } = layoutOf(XGA, { ...content, picture: "figures" });
+    assert.ok(side < 600 && bottom < 200, JSON.stringify(content));
+  }
+});
+
 test("a figure keeps its height beside wide output", () => {
   const content = { words: "text", panel: terminal([command("kubectl", numbered(8, "x".repeat(80)))]) };
 
   assert.deepEqual(["nodes", "figures"].map((picture) => layoutOf(XGA, { ...content, picture }).arrangement), ["below", "beside"]);
-  assert.equal(layoutOf(HD, { panel: terminal([command("kubectl", numbered(5, "x".repeat(60)))]), picture: "figures" }).side, 860);
+  assert.equal(layoutOf(HD, { panel: terminal([command("kubectl", numbered(5, "word ".repeat(12)))]), picture: "figures" }).side, 860);
 });
 
 test("short output is large, long output stops shrinking at the minimum, and typing changes neither", () => {
   const sizeOf = (output, typing) => fitCode(terminal([command("kubectl", output)], { typing }), { width: 1_180, height: 996 }).size;
 
-  assert.deepEqual([sizeOf("ok", ""), sizeOf(numbered(300), "")], [CODE_SIZES[0], 24]);
+  assert.deepEqual([sizeOf("ok", ""), sizeOf(numbered(300), "")], [CODE_SIZES[1], 24]);
   assert.equal(sizeOf(numbered(17), "x".repeat(200)), sizeOf(numbered(17), ""));
 });
 
@@ -200,6 +233,6 @@ test("a card says what's wrong, but not why while that would give an answer away
 
   assert.deepEqual([card.name, card.status, card.facts], ["web-5d-abcde", "Failing · ImagePullBackOff", [["Node", "worker-2"], ["Image", "web:2.O"]]]);
   assert.deepEqual([card.problem, essentials(store, target, false).problem], ["cause", "symptom"]);
-  assert.equal(essentials(store, { kind: "Pod", key: "default/gone" }, true).status, "Not in the cluster");
+  assert.equal(essentials(store, { kind: "Pod", key: "default/gone" }, true), null);
   assert.equal(essentials(store, { kind: "NewApp", key: "form" }, true), null);
 });

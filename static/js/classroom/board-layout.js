@@ -21,6 +21,10 @@ const LONG_FILE_LINES = 17;
 const ABOVE_LONG_FILE = 300;
 /** The height that a command and a short answer need. */
 const SHORT_PANEL = 270;
+/** On a 4:3 screen, a column of this width leaves a figure large enough to read. */
+const SLIM_COLUMN = { words: 540, file: 590 };
+/** The heights of a strip across a 4:3 screen that holds one command and its output. */
+const STRIPS = [190, 270];
 /** Another arrangement has to show this many more lines to be worth moving the picture. */
 const GAIN_MIN = 2;
 
@@ -34,12 +38,16 @@ const rowsIn = (panel, { width, height }, size) => (panel.kind === "file" ? file
   columns: Math.floor((width - PADDING.x) / (size * CELL.width)), rows: Math.floor((height - PADDING.y) / (size * CELL.height)),
 });
 
-/** Return the rows of a terminal or file at the largest font size that shows about as much as the smallest does. */
-export function fitCode(panel, box) {
+/**
+ * Return the rows of a terminal or file at the largest font size that shows about as much as the smallest does.
+ * @param {number} [previous] the size so far. A terminal's text doesn't grow after its first command, so earlier output keeps its shape
+ */
+export function fitCode(panel, box, previous = Infinity) {
+  const largest = panel.kind === "file" ? Infinity : Math.min(CODE_SIZES[1], panel.commands.length > 1 ? previous : Infinity);
   // The size doesn't change with each keystroke.
   const lossAt = (size) => rowsIn({ ...panel, typing: null }, box, size).loss;
   const least = lossAt(CODE_SIZES.at(-1));
-  const size = CODE_SIZES.slice(0, -1).find((each) => rowsIn({ ...panel, typing: panel.typing && "" }, box, each).loss < least + 1) ?? CODE_SIZES.at(-1);
+  const size = CODE_SIZES.slice(0, -1).find((each) => each <= largest && rowsIn({ ...panel, typing: panel.typing && "" }, box, each).loss < least + 1) ?? CODE_SIZES.at(-1);
   const fit = rowsIn(panel, box, size);
   // An empty prompt isn't worth a line of output.
   return { size, ...(panel.typing === "" && fit.loss > lossAt(size) ? rowsIn({ ...panel, typing: null }, box, size) : fit) };
@@ -69,15 +77,18 @@ export function boardLayout({ width, height }, { words, panel, hasSelection, pic
   const isWide = width >= WIDE_FROM;
   const hasCard = hasSelection && (!words || (words === "text" && !panel && isWide));
   const beside = (side) => ({ arrangement: "beside", side, bottom: 0, hasCard });
-  const column = isWide ? (picture === "apps" ? 680 : 780) : 660;
+  const column = isWide ? (picture === "apps" ? 680 : 780) : SLIM_COLUMN.words;
   if (!panel) {
     if (!isWide && (words === "text" || hasCard)) return { ...beside(0), arrangement: "banner" };
     return beside(words ? column : hasCard ? 560 : 0);
   }
   const narrow = { ...beside(isWide ? (words ? 780 : 860) : 720), text: ABOVE_PANEL[words] };
   if (panel.kind === "file" && words === "text" && panel.text.split("\n").length > LONG_FILE_LINES) narrow.text = ABOVE_LONG_FILE;
+  if (panel.kind === "file" && !isWide && words !== "question" && rowsIn(panel, { width: SLIM_COLUMN.file, height: Infinity }, CODE_SIZES.at(-1)).loss === 0) narrow.side = SLIM_COLUMN.file;
   if (panel.kind !== "terminal") return narrow;
   const below = { arrangement: "below", side: words ? column : 0, bottom: hasCard || words === "question" ? 420 : 520, hasCard };
+  const strip = STRIPS.find((each) => rowsIn({ ...panel, typing: null }, { width, height: each }, CODE_SIZES[2]).loss < 1);
+  if (!isWide && strip && (picture === "figures" || (words && panel.commands.length === 1))) return { ...below, bottom: strip };
   const broad = { ...narrow, side: isWide ? width - 740 : 790 };
   const isShort = rowsIn({ ...panel, typing: "" }, { width: narrow.side, height: SHORT_PANEL }, CODE_SIZES[2]).loss < 1;
   if (isShort) narrow.text = height - FOOTER - SHORT_PANEL;

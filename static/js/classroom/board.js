@@ -86,10 +86,13 @@ export class Board {
     const fitted = JSON.stringify([text.textContent, text.offsetWidth, this.element.dataset, this.layout, document.fonts.status]);
     if (fitted === this.fitted) return;
     this.fitted = fitted;
+    text.style.maxHeight = "";
     for (const size of TEXT_SIZES) {
       text.style.setProperty("--size", `${size}px`);
       if (text.scrollHeight <= text.clientHeight) return;
     }
+    // A panel can leave lines out, and text can't.
+    text.style.maxHeight = "none";
   }
 }
 

@@ -1,7 +1,7 @@
 // Fits a terminal or a file into a number of rows and columns, for a screen that nobody can scroll. Pure.
 //
-// Long lines wrap. A table that's too wide loses its least useful columns first. Text that's too long keeps its marked
-// lines, or else its start and end. A note row says what was left out.
+// Long lines wrap. A table that's too wide loses its least useful columns instead, and only a long last column, such as a
+// message, wraps. Text that's too long keeps its marked lines, or else its start and end. A note row says what was left out.
 
 import { many, t } from "../words.js";
 
@@ -9,7 +9,13 @@ import { many, t } from "../words.js";
 const DOUBLE_WIDTH = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uff00-\uff60\u{1f300}-\u{1faff}]/u;
 const TABLE_HEADER = /^[A-Z][A-Z\d()%/ -]* {2,}[A-Z][A-Z\d()%/ -]*$/;
 const KEPT_COLUMNS = ["NAME", "READY", "STATUS"];
-const SPARE_COLUMNS = ["AGE", "CREATED", "COMMAND"];
+const SPARE_COLUMNS = ["AGE", "CREATED", "COMMAND", "LAST SEEN"];
+/** These go only if the table is still too wide without its spare and uniform columns. */
+const MINOR_COLUMNS = ["RESTARTS", "CONTAINER ID", "CLUSTER-IP", "IP"];
+/** A last column that's wider than this can wrap. It stays under its heading if it has this much room there. */
+const MESSAGE_WIDTH = 32;
+/** What comes before the message in an event of `kubectl describe`: the type, reason, age and source. */
+const EVENT_START = /^ *(?:Normal|Warning) {2,}(?:\S+(?: \S+)* {2,}){3}/;
 const COLUMN_GAP = 2;
 const HANGING_INDENT = "    ";
 /** The cells that a file's line numbers take. */
@@ -32,11 +38,10 @@ export const GUTTER = 4;
 const linesOf = (text) => (text.trim() ? text.trimEnd().replaceAll("\t", "    ").split(/\r?\n/) : []);
 
 /** Split a line into rows, after a space if there's one nearby. A terminal indents the rows after the first. */
-function wrap(row, columns) {
+function wrap(row, columns, indent = row.kind === "code" ? "" : HANGING_INDENT) {
   const rows = [];
   const line = row.text;
   let [offset, end, cells] = [0, 0, 0];
-  const indent = row.kind === "code" ? "" : HANGING_INDENT;
   const push = (to) => rows.push({ ...row, text: (offset ? indent : "") + line.slice(offset, to), offset, line });
   while (end < line.length) {
     const character = String.fromCodePoint(line.codePointAt(end));
@@ -53,6 +58,13 @@ function wrap(row, columns) {
   return rows;
 }
 
+/** Wrap a line whose message begins at `start`. The message stays in its column, or else moves to the next row. */
+function wrapMessage(row, start, columns) {
+  if (!start || row.text.length <= columns) return wrap(row, columns);
+  if (columns - start >= MESSAGE_WIDTH) return wrap(row, columns, " ".repeat(start));
+  return [row.text.slice(0, start).trimEnd(), HANGING_INDENT + row.text.slice(start)].flatMap((text) => wrap({ ...row, text }, columns));
+}
+
 /** Return a table's columns, each a list that starts with its heading, or null if the lines aren't one table. */
 function parseTable(lines) {
   if (lines.length < 2 || !TABLE_HEADER.test(lines[0])) return null;
@@ -65,23 +77,26 @@ const widthOf = (column) => Math.max(...column.map((cell) => cell.length));
 const isBlank = ([, ...cells]) => cells.every((cell) => cell === "<none>" || !cell);
 const isUniform = ([heading, ...cells]) => cells.length > 1 && !KEPT_COLUMNS.includes(heading) && new Set(cells).size === 1;
 
-/** Narrow a table until it fits. Return its lines, and the columns that it lost. */
+/** Narrow a table until it fits. Return its lines, the columns that it lost, and where its message starts if it has one. */
 function narrowTable(table, columns) {
-  const fromRight = table.slice(1).reverse();
-  const spare = [
-    fromRight.filter(isBlank),
-    ...SPARE_COLUMNS.map((name) => fromRight.filter(([heading]) => heading === name)),
-    ...fromRight.filter(isUniform).map((column) => [column]),
-  ];
+  const message = table.at(-1)[0] === "MESSAGE" || widthOf(table.at(-1)) > MESSAGE_WIDTH ? table.at(-1) : null;
+  const fromRight = table.slice(1).filter((column) => column !== message).reverse();
+  const named = (names) => names.map((name) => fromRight.filter(([heading]) => heading === name));
+  const oneByOne = (test) => fromRight.filter(test).map((column) => [column]);
   let kept = table;
-  const isTooWide = () => kept.reduce((total, column) => total + widthOf(column) + COLUMN_GAP, -COLUMN_GAP) > columns;
-  for (const group of spare) {
-    if (isTooWide()) kept = kept.filter((each) => !group.includes(each));
-  }
+  const dropUntilItFits = (groups, wrapping) => {
+    for (const group of groups) {
+      const width = kept.filter((column) => column !== wrapping).reduce((total, column) => total + widthOf(column) + COLUMN_GAP, -COLUMN_GAP);
+      if (width > columns) kept = kept.filter((each) => !group.includes(each));
+    }
+  };
+  dropUntilItFits([fromRight.filter(isBlank), ...named(SPARE_COLUMNS), ...oneByOne(isUniform)]);
+  dropUntilItFits([...named(MINOR_COLUMNS), ...oneByOne(([heading]) => !KEPT_COLUMNS.includes(heading)), ...named(["READY", "STATUS"])], message);
   const widths = kept.map((column) => widthOf(column) + COLUMN_GAP);
   return {
     lines: table[0].map((_, i) => kept.map((column, j) => column[i].padEnd(widths[j])).join("").trimEnd()),
     dropped: table.filter((column) => !kept.includes(column)),
+    messageStart: message && widths.slice(0, -1).reduce((a, b) => a + b, 0),
   };
 }
 
@@ -91,7 +106,7 @@ const squeeze = (line, columns) => (line.length > columns ? line.replace(/(?<=\S
 const gapNote = (n) => ({ kind: "note", text: `⋯ ${many("{n} line not shown", "{n} lines not shown", n)}` });
 
 /**
- * Keep the lines that are closest to some others, and replace each gap with a note.
+ * Keep the lines that are closest to some others, and replace each gap with a note. `hidden` counts missing and cut lines.
  * @param {Row[][]} lines the rows of each line
  * @param {number[]} focus indexes of lines
  */
@@ -100,12 +115,14 @@ function fold(lines, focus, capacity) {
   const distances = lines.map((_, i) => Math.min(...focus.map((each) => Math.abs(i - each))));
   const kept = new Map();
   const isGap = (i) => i >= 0 && i < lines.length && !kept.has(i);
-  let used = 1;
+  let [used, whole] = [1, 0];
   for (const i of [...lines.keys()].sort((a, b) => distances[a] - distances[b] || a - b)) {
     const notes = isGap(i - 1) + isGap(i + 1) - 1;
     const free = capacity - used - notes;
-    if (free < 1) break;
     const isCut = lines[i].length > free;
+    // Half a message misleads, so a line is only cut if it's in focus or could never fit.
+    if (free < 1 || (isCut && distances[i] > 0 && lines[i].length < capacity)) break;
+    if (!isCut) whole += 1;
     kept.set(i, isCut ? [...lines[i].slice(0, free - 1), { ...lines[i][free - 1], text: `${lines[i][free - 1].text.slice(0, -1)}…` }] : lines[i]);
     used += kept.get(i).length + notes;
   }
@@ -116,31 +133,33 @@ function fold(lines, focus, capacity) {
     rows.push(...kept.get(i) ?? []);
     next = i + 1;
   }
-  return { rows, hidden: lines.length - kept.size };
+  return { rows, hidden: lines.length - whole };
 }
 
 const promptLines = (prompt, text, kind) => text.split("\n").map((line, i) => ({ kind, text: `${i ? " " : prompt?.trim() || "$"} ${line}` }));
 
-/** @returns {Fit} */
+/** @returns {Fit & {hidden: number}} */
 function fitCommand({ prompt, line, output, failed }, mark, { columns, rows: capacity }) {
   const printed = linesOf(output);
   const table = parseTable(printed);
   const outputColumns = table && capacity === Infinity ? Infinity : columns;
-  const { lines: texts, dropped } = table ? narrowTable(table, outputColumns) : { lines: printed.map((text) => squeeze(text, columns)), dropped: [] };
+  const { lines: texts, dropped, messageStart } = table ? narrowTable(table, outputColumns) : { lines: printed.map((text) => squeeze(text, columns)), dropped: [] };
   const command = promptLines(prompt, line, "command");
   const all = [...command, ...texts.map((text) => ({ kind: failed ? "error" : "output", text, isMarked: Boolean(mark) && text.startsWith(mark) }))];
-  const lines = all.map((row) => wrap(row, row.kind === "command" ? columns : outputColumns));
+  const lines = all.map((row) => (row.kind === "command" ? wrap(row, columns) : wrapMessage(row, messageStart ?? EVENT_START.exec(row.text)?.[0].length, outputColumns)));
   const note = dropped.length ? wrap({ kind: "note", text: t("Not shown: {columns}", { columns: dropped.map(([heading]) => heading).join(", ") }) }, columns) : [];
   const marked = [...all.keys()].filter((i) => all[i].isMarked);
   // A table starts with its headings. Other output, such as `describe` or `logs`, ends with the latest news.
   const focus = [0, ...(table ? [command.length] : []), ...(marked.length || table ? marked : [all.length - 1])];
   const { rows, hidden } = fold(lines, focus, capacity - note.length);
   const wrapped = lines.slice(command.length).filter((each) => each.length > 1).length;
-  return { rows: [...rows, ...note], loss: hidden + wrapped * (table ? 4 : 0.5) + dropped.filter((each) => !isBlank(each)).length };
+  const splitWords = lines.filter((each) => each.some((row) => row.offset && row.line[row.offset - 1] !== " ")).length;
+  const lostColumns = dropped.filter((each) => !isBlank(each)).map((each) => (SPARE_COLUMNS.includes(each[0]) || isUniform(each) ? 1 : 4));
+  return { rows: [...rows, ...note], hidden, loss: hidden + (wrapped + splitWords) / 2 + lostColumns.reduce((a, b) => a + b, 0) };
 }
 
 /**
- * Fit a terminal. The latest command and the prompt come first, and earlier commands get the rows that are left.
+ * Fit a terminal. The latest command and the prompt come first, and earlier commands stay while all their lines fit.
  * @param {import("./following.js").TerminalPanel} panel
  * @param {Room} room
  * @returns {Fit}
@@ -151,9 +170,9 @@ export function terminalRows({ commands, typing, prompt, mark }, { columns, rows
   const rows = [...latest.rows, ...input];
   for (const command of commands.slice(0, -1).reverse()) {
     const free = capacity - rows.length;
-    const earlier = fitCommand(command, "", { columns, rows: free }).rows;
-    if (earlier.length > free || earlier[0]?.kind !== "command") break;
-    rows.unshift(...earlier.map((row) => ({ ...row, isOld: true })));
+    const earlier = fitCommand(command, "", { columns, rows: free });
+    if (earlier.hidden) break;
+    rows.unshift(...earlier.rows.map((row) => ({ ...row, isOld: true })));
   }
   return { rows, loss: latest.loss };
 }

@@ -3,6 +3,7 @@
 import { h, render } from "preact";
 import { sentence } from "../lesson/parts.js";
 import { pressed } from "../lesson/texts.js";
+import { verdictCard } from "../lesson/verdict.js";
 import { startTooltips } from "../panels/tooltip.js";
 import { storage } from "../storage.js";
 import { language, lasting, many, number, t } from "../words.js";
@@ -51,7 +52,7 @@ function draw() {
   if (isOnTheirOwn(state) && !isLeaving && room.connection === "open") goOn();
 }
 
-/** Draw what the projector shows of the lab. On a phone, text leaves no room for the selected object's card. */
+/** Draw what the projector shows of the lab. On a phone, text or a panel leaves no room for the selected object's card. */
 function drawLab(state, at) {
   picture.follow(state.lab);
   const { lab, store } = picture;
@@ -59,7 +60,7 @@ function drawLab(state, at) {
   typed.follow(state, lab, room.mirror);
   const followed = follow(state, room.mirror, typed.command);
   const { selection, picture: { explains } } = followed;
-  const card = selection && store?.loaded && (at === "lab" || !phone.matches) && essentials(store, selection, explains);
+  const card = selection && store?.loaded && (!phone.matches || (at === "lab" && !followed.panel)) && essentials(store, selection, explains);
   document.body.classList.toggle("has-panel", Boolean(followed.panel));
   render(card && objectCard(card), $("card"));
   panel.draw(followed.panel, lab, explains);
@@ -112,6 +113,7 @@ function question(state, you) {
   const isOpen = asked.stage === "asking";
   const mine = chosen.at === roundOf(asked) ? chosen.letter : (you?.choice ?? "");
   return [
+    verdict(asked, mine),
     asked.stage === "talking" && [sentence(t("Talk to your neighbor.")), h("p", { class: "more" }, t("Explain why you chose your answer. Then you’ll get the same question again."))],
     spoken(state, asked.text, "last"),
     h("div", { class: `answers ${isOpen ? "" : "closed"}`, role: "radiogroup", "aria-label": t("Answers") },
@@ -126,12 +128,20 @@ function question(state, you) {
   ];
 }
 
+/** Once a question is decided, say whether the student was right, and name the right answer. */
+function verdict(asked, mine) {
+  const right = answersOf(asked).find(({ look }) => look === "so");
+  if (!right) return null;
+  const answer = h("strong", null, `${signOf(right.letter)}. `, pressed(right.text));
+  if (!mine || mine === "?") return verdictCard("unsure", t("Correct answer"), h("p", null, answer));
+  return mine === right.letter
+    ? verdictCard("correct", t("Correct"), h("p", null, answer))
+    : verdictCard("wrong", t("Not quite"), h("p", null, t("Correct answer"), ": ", answer));
+}
+
 /** Say how it stands with one's own answer. */
 function standing(asked, mine) {
-  if (asked.stage === "decided" && asked.came) {
-    const took = asked.took === null ? "" : `${t("It took {span}.", { span: lasting(asked.took * 1000) })} `;
-    return took + (mine === asked.came ? t("Correct.") : mine && mine !== "?" ? t("Not quite.") : "");
-  }
+  if (asked.stage === "decided" && asked.came) return asked.took === null ? "" : t("It took {span}.", { span: lasting(asked.took * 1000) });
   if (asked.stage === "talking") return "";
   if (asked.stage !== "asking") return asked.stage === "shown" ? t("Voting is closed. Let’s see what happens.") : t("Voting is closed.");
   if (room.isAsked("vote")) return t("Sending…");
@@ -150,13 +160,14 @@ async function vote(asked, letter) {
 /** The lab that is on the wall can be looked at closely; a bar on its page leads back. */
 const lookAround = ({ lab }) => lab && h("a", { class: "quiet", href: lab.page }, t("Explore the lab"));
 
-const momentOf = ({ cue, question: asked, stop }, at) => [at, cue.n, at === "question" ? roundOf(asked) + (asked.stage === "talking" ? " talk" : "") : "", stop ? "stop" : ""].join(" ");
+const momentOf = ({ cue, question: asked, stop }, at) => [at, cue.n, at === "question" ? roundOf(asked) + (["talking", "decided"].includes(asked.stage) ? asked.stage : "") : "", stop ? "stop" : ""].join(" ");
 
 /** A new thing is read out, wherever the focus is. */
 function tell(moment) {
   if (moment === shown) return;
   shown = moment;
   isAside = false;
+  $("column").scrollTop = 0;
   $("told").textContent = $("column").querySelector(".sentence")?.textContent ?? "";
 }
 

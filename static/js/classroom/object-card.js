@@ -99,8 +99,9 @@ function cable(store, { key }) {
 /** A ConfigMap, a Secret, a claim or any other object that workloads refer to. */
 function used(store, { kind, key }) {
   const [ns, name] = splitKey(key);
-  const users = Object.values(store.table("app")).filter((row) => row.is_workload && row.ns === ns && row.uses.some((each) => each.kind === kind && each.name === name));
-  return { facts: [[t("Used by"), list(users.map((row) => row.name))]] };
+  const isUse = (each) => each.kind === kind && each.name === name;
+  const users = Object.values(store.table("app")).filter((row) => row.is_workload && row.ns === ns && row.uses.some(isUse));
+  return users.some((row) => !row.uses.find(isUse).exists) ? null : { facts: [[t("Used by"), list(users.map((row) => row.name))]] };
 }
 
 const READERS = {
@@ -111,7 +112,7 @@ const READERS = {
 const LISTED = ["Container", "DaemonSet", "Deployment", "Ingress", "Machine", "Node", "Pod", "Service", "StatefulSet"];
 
 /**
- * Return an object's essentials, or null for a selection that isn't an object, such as a form.
+ * Return an object's essentials, or null if it has been deleted or isn't an object, such as a form.
  * @param {import("./following.js").Target} target
  * @param {boolean} explains whether a problem's cause may be given away
  */
@@ -121,14 +122,14 @@ export function essentials(store, target, explains) {
   if (!read) return null;
   const [ns, name] = splitKey(key);
   const found = read(store, target, store.now());
-  const isMissing = !found && LISTED.includes(kind) && !(kind === "Pod" && store.table("census").pods);
+  if (!found && (read === used || LISTED.includes(kind)) && !(kind === "Pod" && store.table("census").pods)) return null;
   const row = kind === "Pod" && store.table("pod")[key];
   // A problem that several pods have is listed once, for their workload.
   const shared = row && ["bad", "pend"].includes(phaseOf(row)) ? Object.values(store.table("problem")).filter((each) => each.at === "workload" && each.app === row.workload) : [];
   const problems = [...problemsOf(store, target), ...shared];
   const problem = problems.find((each) => each.level === "bad") ?? problems[0];
   return {
-    label: kind, name, status: isMissing ? t("Not in the cluster") : "", tone: "", ...found,
+    label: kind, name, status: "", tone: "", ...found,
     facts: [[t("Namespace"), kind !== "Container" && ns !== "default" && ns], ...found?.facts ?? []].filter(([, value]) => value),
     problem: problem ? because(explains ? problem.reason : problem.symptom) : "",
   };

@@ -16,7 +16,7 @@ export class PanelView {
    * @param {boolean} isProjected a projector fits the text to its room, and other screens scroll
    */
   constructor(element, changed, isProjected) {
-    Object.assign(this, { element, isProjected, figures: new Figures(changed), drawn: "", scrolled: "" });
+    Object.assign(this, { element, isProjected, figures: new Figures(changed), drawn: "", scrolled: "", terminalSize: undefined });
   }
 
   /**
@@ -43,7 +43,8 @@ export class PanelView {
     // A file's name and status take some of the room, so they're drawn first.
     render(code(panel, []), this.element);
     const { offsetWidth: width, offsetHeight: height } = this.element.querySelector("pre");
-    const { rows, size } = fitCode(panel, { width, height });
+    const { rows, size } = fitCode(panel, { width, height }, this.terminalSize);
+    if (panel.kind === "terminal") this.terminalSize = size;
     render(code(panel, rows, size), this.element);
   }
 
@@ -52,13 +53,13 @@ export class PanelView {
     const isFile = panel.kind === "file";
     const columns = Math.floor((this.element.offsetWidth - SIDES_PX) / (parseFloat(getComputedStyle(this.element).fontSize) * CELL.width));
     render(code(panel, (isFile ? fileRows : terminalRows)(panel, { columns, rows: Infinity }).rows), this.element);
-    const subject = JSON.stringify(isFile ? [panel.name, panel.lines] : [panel.commands.at(-1), panel.typing]);
+    const subject = JSON.stringify(isFile ? [panel.name, panel.lines] : [panel.commands.at(-1), panel.typing, this.element.offsetHeight]);
     if (subject === this.scrolled) return;
     this.scrolled = subject;
     const pre = this.element.querySelector("pre");
     const marked = !panel.typing && pre.querySelector(".marked");
     const latest = pre.querySelector(panel.typing ? ".typing" : ".command:not(.old)");
-    pre.scrollTo(0, marked ? marked.offsetTop - pre.clientHeight / 2 : (latest?.offsetTop ?? 0));
+    pre.scrollTo(0, marked ? marked.offsetTop - pre.clientHeight / 5 : (latest?.offsetTop ?? 0));
   }
 
   page({ url, n }, lab, explains) {

@@ -9,6 +9,7 @@ import { ViewPicker } from "../lesson/picture.js";
 import { Lab } from "../net/lab.js";
 import { loadStylesheet } from "../stylesheet.js";
 import { isMany } from "../tiles/reading.js";
+import { t } from "../words.js";
 import { hasWaitingPods, labParts } from "./lab-parts.js";
 import { Pointer, standIns } from "./pointer.js";
 
@@ -37,6 +38,7 @@ export class Picture {
     this.svg = place.querySelector("svg");
     this.scene = this.svg.querySelector("#scene");
     this.svg.querySelector("defs").innerHTML = DEFINITIONS;
+    place.dataset.loading = t("Loading…");
     loadStylesheet("class-panels").then(changed);
     onInk(changed);
     new ResizeObserver(changed).observe(place);
@@ -64,7 +66,10 @@ export class Picture {
   draw({ picture, selection, highlight }, { hasCard, isTall = false }) {
     const { store, place, views } = this;
     const size = { width: place.clientWidth, height: place.clientHeight };
-    if (!store?.loaded || !size.width) return;
+    if (!store?.loaded || !size.width) {
+      place.classList.add("is-loading");
+      return;
+    }
     const hasMany = isMany(store);
     document.body.classList.toggle("many", hasMany);
     const target = highlight ?? selection;
@@ -75,6 +80,7 @@ export class Picture {
       const box = places && `0 0 ${places.width} ${places.height}`;
       if (box && this.svg.getAttribute("viewBox") !== box) this.svg.setAttribute("viewBox", box);
     });
+    place.classList.toggle("is-loading", picture.figures?.length > 0 && place.ariaBusy === "true");
     this.pointer.draw(store, views.showsApps ? views.switcher.host : place, { selection, highlight, hasCard, explains: picture.explains });
   }
 

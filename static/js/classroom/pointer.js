@@ -4,7 +4,7 @@ import { h, render } from "preact";
 import { splitKey } from "../state/commands.js";
 import { namesOf } from "../state/names.js";
 import { many } from "../words.js";
-import { essentials, objectCard } from "./object-card.js";
+import { essentials } from "./object-card.js";
 
 /** More rings than this are a pattern, not a pointer. */
 const RINGS_MAX = 40;
@@ -71,7 +71,7 @@ export class Pointer {
           rings.length > 0 && h("rect", { ...everything, class: "veil", mask: "url(#spotlight)" }),
         ],
         shapes(outlines, { class: "outline" }), shapes(rings, { class: "spot" })),
-      about && (anchor ? label(about, anchor, frame, Boolean(highlight)) : highlight && h("div", { class: "pointer-card", key: "card", role: "status" }, objectCard(about))),
+      about && (anchor ? label(about, anchor, frame, Boolean(highlight)) : highlight && caption(about)),
       this.isProjected && this.hiddenApps(scroller),
     ], this.overlay);
   }
@@ -132,6 +132,10 @@ export class Pointer {
     return hidden.length > 0 && h("p", { class: "pointer-more", key: "more" }, many("{n} more app not shown", "{n} more apps not shown", hidden.length));
   }
 }
+
+/** Name an object that the picture doesn't have. One line at the edge leaves the picture in view. */
+const caption = ({ label: kind, name, status }) =>
+  h("p", { key: "caption", role: "status", class: "pointer-caption" }, h("span", null, h("small", null, kind), " ", name, status && h("small", null, ` · ${status}`)));
 
 /** Draw an object's kind and name above its box, or below it if there's no room, with an arrow to it. */
 function label({ label: kind, name }, box, frame, isHighlight) {
