@@ -11,7 +11,7 @@ from typing import Any
 import msgspec
 from django.utils import timezone
 
-from clusterlab.classroom import lab_control, learner_screen, limits, presence
+from clusterlab.classroom import lab_control, learner_screen, limits, presence, self_paced
 from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom, Member, Question
 from clusterlab.lessons import class_control, progress
@@ -22,9 +22,19 @@ from clusterlab.runtime.models import Link
 
 HAND, FAILED, STUCK = "hand", "failed", "stuck"
 READ_OF_RUNS = (
-    "person", "step", "phase", "stop", "read", "waits", "changed_at", "link__lab"
+    "person", "step", "phase", "stop", "read", "waits", "solved", "changed_at", "link__lab"
 )  # fmt: skip
 Row = dict[str, Any]
+
+
+class Assignment(msgspec.Struct):
+    """The part of a lesson that learners were asked to do on their own."""
+
+    positions: dict[str, int] = {}
+    """The index of each step/phase position in the lesson."""
+    end: int = 0
+    tasks: list[str] = []
+    """The steps in it that have a task."""
 
 
 class DashboardData(msgspec.Struct):
@@ -41,6 +51,7 @@ class DashboardData(msgspec.Struct):
     knows_votes: bool
     slow_s: float
     """Without progress for longer is stuck."""
+    assignment: Assignment
 
 
 def build_rows(
@@ -67,9 +78,36 @@ def _look(
     slow = min(max(limits.STUCK_AFTER_S, times), limits.STUCK_AT_LATEST_S)
     lesson = all_lessons().get(sheet.lesson)
     disrupted = class_control.disrupted_runs(runs.values())
-    return DashboardData(
-        lesson, runs, disrupted, here, status_reports.load_reports(room.id), votes, knows, slow
-    )
+    reports, assignment = status_reports.load_reports(room.id), _assignment(room, sheet, lesson)
+    return DashboardData(lesson, runs, disrupted, here, reports, votes, knows, slow, assignment)
+
+
+def _assignment(room: Classroom, sheet: Sheet, lesson: Lesson | None) -> Assignment:
+    if lesson is None:
+        return Assignment()
+    places = progress.lesson_positions(lesson)
+    positions = {place: index for index, place in enumerate(places)}
+    first = f"{self_paced.step_at_cue(sheet, room.cue)}/"
+    start = next((index for place, index in positions.items() if place.startswith(first)), 0)
+    end = positions.get(room.until, len(places) - 1)
+    tasks = [each.removesuffix("/do") for each in places[start : end + 1] if each.endswith("/do")]
+    return Assignment(positions, end, tasks)
+
+
+def _completion(run: Run | None, assignment: Assignment) -> Row:
+    """Return whether a learner has solved the assignment's tasks, and whether they have finished it at all.
+
+    Someone who skips a task can finish without solving it.
+    """
+    if run is None:
+        return {"solved": False, "finished": False}
+    positions, tasks = assignment.positions, assignment.tasks
+    place = positions.get(f"{run.step}/{run.phase}", -1) if run.step else len(positions)
+    # A learner who waits for the class has completed the position that they're at.
+    completed = place if run.waits else place - 1
+    is_past = bool(tasks) and completed >= positions[f"{tasks[-1]}/do"]
+    is_solved = is_past and set(tasks) <= set(run.solved)
+    return {"solved": is_solved, "finished": is_solved or completed >= assignment.end}
 
 
 def request_reports(room: Classroom, sheet: Sheet, members: list[Member]) -> None:
@@ -103,10 +141,12 @@ def _row(room: Classroom, sheet: Sheet, member: Member, seen: DashboardData) -> 
         "need": _need(room, member, run if is_here and not is_disrupted else None, seen.slow_s),
         "disrupted": is_disrupted,
         **_place(run, seen.lesson),
+        **_completion(run, seen.assignment),
         "answered": member.pk in seen.votes,
         "choice": seen.votes.get(member.pk, "") if seen.knows_votes else "",
         "near": _near(run, seen.lesson, report.get("near", {})),
         "last": report.get("last"),
+        "error": report.get("error", ""),
         "failing": report.get("failing", 0),
         "help": member.help,
         "screen": learner_screen.describe_screen(sheet, member) if member.help else None,

@@ -24,18 +24,15 @@ LATE_AFTER_MINUTES = 5
 
 
 def build_results(room: Classroom, language: str) -> Fields:
-    """Return a class's results. `missed` is the index of the question that the most learners got wrong."""
+    """Return a class's results."""
     stored = Question.objects.filter(room=room).exclude(stage=Question.EARLY)
     questions = [_question(each, language) for each in stored]
-    shares = [
-        (each["votes"][-1]["share"], place) for place, each in enumerate(questions) if each["votes"]
-    ]
-    lowest, missed = min(shares, default=(1, None))
     ended = room.ended_at or timezone.now()
     return {
         "minutes": round((ended - (room.started_at or room.begun_at)).total_seconds() / 60),
         "questions": questions,
-        "missed": missed if lowest < 1 and len(shares) > 1 else None,
+        # Otherwise the class decided how far learners went, and their last step says nothing about them.
+        "is_open_ended": room.mode == Classroom.OWN and not room.until,
         **_members(room, questions),
     }
 
@@ -52,7 +49,7 @@ def _question(question: Question, language: str) -> Fields:
     tallies = {round: polls.tally_votes(question, round) for round in range(1, question.round + 1)}
     # Going back in a class opens a new round, in which nobody may have voted.
     tallies = {round: tally for round, tally in tallies.items() if tally}
-    counts = [(tally.get(right, 0), sum(tally.values())) for tally in tallies.values() if right]
+    last: dict[str, int] = next(reversed(tallies.values()), {})
     return {
         "id": question.pk,
         "text": " ".join(_filled(each, question) for each in words["text"]),
@@ -60,8 +57,9 @@ def _question(question: Question, language: str) -> Fields:
         "letter": right,
         "right": answers.get(right, ""),
         "rounds": list(tallies),
-        "votes": [{"right": count, "of": of, "share": count / of} for count, of in counts],
-        "spreads": [] if right else [_spread(tally, answers) for tally in tallies.values()],
+        "is_graded": bool(right and tallies),
+        "is_missed": bool(right) and 2 * last.get(right, 0) < sum(last.values()),
+        "spreads": [_spread(tally, answers) for tally in tallies.values()],
     }
 
 
@@ -83,7 +81,7 @@ def _written(value: Any) -> str:
 
 
 def _spread(tally: dict[str, int], answers: dict[str, str]) -> list[Fields]:
-    """Return how many learners chose each answer to a question that has no right answer."""
+    """Return how many learners chose each answer."""
     listed = answers | ({UNSURE: gettext("I don’t know")} if UNSURE in tally else {})
     return [
         {"letter": letter, "text": text, "count": tally.get(letter, 0), "of": sum(tally.values())}
@@ -103,7 +101,7 @@ def _members(room: Classroom, questions: list[Fields]) -> Fields:
     for vote in Vote.objects.filter(question__room=room).order_by("round"):
         votes.setdefault((vote.member_id, vote.question_id), {})[vote.round] = vote.choice
 
-    graded = sum(bool(each["votes"]) for each in questions)
+    graded = sum(each["is_graded"] for each in questions)
     tasks = {n for each in work.values() for n in each.tasks if n not in each.earlier_tasks}
     rows = []
     for member in members:
@@ -176,8 +174,8 @@ def _answers(questions: list[Fields], choices: list[dict[int, str]]) -> Fields:
         {
             "rounds": [chosen.get(round, "") for round in question["rounds"]],
             "shown": _up_to_last_vote(question["rounds"], chosen),
-            "is_graded": bool(question["votes"] and answer),
-            "is_correct": bool(question["votes"]) and answer == question["letter"],
+            "is_graded": question["is_graded"] and bool(answer),
+            "is_correct": question["is_graded"] and answer == question["letter"],
         }
         for question, chosen, answer in zip(questions, choices, last, strict=True)
     ]

@@ -71,6 +71,9 @@ REPORT_EVERY_S = 1.0
 REPORTED_LINE_MAX = 60
 """Characters of a terminal line in such a report."""
 
+REPORTED_ERROR_MAX = 160
+"""Characters of a command's error message in such a report."""
+
 # --- who hosts a lab
 
 ACTIVE_S = 900

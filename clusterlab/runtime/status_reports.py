@@ -22,6 +22,8 @@ class Reporter:
         """Under which name the rows are read; empty if nobody does."""
         self.row: dict[str, Any] = {}
         self._last: dict[str, Any] = {}
+        self._error = ""
+        """Why the latest command failed, if it did."""
         self._told: tuple[str, dict[str, Any]] = ("", {})
         self._told_at = 0.0
 
@@ -36,15 +38,25 @@ class Reporter:
         self._remember({"act": act, "refused": is_refused})
 
     def answered(self, question: dict[str, Any], answer: dict[str, Any]) -> None:
-        """Remember the latest line of the terminal, if it does not come back as a command."""
+        """Remember the latest line of the terminal, if it does not come back as a command, and any error."""
         comes_back = any(answer.get(key) for key in ("waits", "records", "orders"))
         if question.get("ask") == "line" and not comes_back:
             line = _short(str(question.get("line", "")))
             self._remember({"line": line, "failed": bool(answer.get("status"))})
+            if answer.get("status"):
+                self._note_error(f"{answer.get('before', '')}{answer['stderr']}".splitlines())
+        elif question.get("ask") == "session" and answer.get("exit_code"):
+            problems = [each["text"] for each in answer.get("problems") or ()]
+            lines = [each["text"] for each in answer["lines"] if each["stream"] == "stderr"]
+            self._note_error(problems or lines)
+
+    def _note_error(self, lines: list[str]) -> None:
+        errors = (each for each in lines if each and not each.startswith("Warning:"))
+        self._error = next(errors, self._error)[: limits.REPORTED_ERROR_MAX]
 
     def _remember(self, did: dict[str, Any]) -> None:
         times = self._last.get("n", 0) if self._last | {"n": 0} == did | {"n": 0} else 0
-        self._last = did | {"n": times + 1}
+        self._last, self._error = did | {"n": times + 1}, ""
 
     def is_due(self, clock: float) -> bool:
         """Tell whether anybody reads this who was told nothing within the last second."""
@@ -55,7 +67,12 @@ class Reporter:
 
         failing: requests a second. near: near misses of a lesson, each with what is read there.
         """
-        self.row = {"last": self._last or None, "failing": failing, "near": near}
+        self.row = {
+            "last": self._last or None,
+            "error": self._error,
+            "failing": failing,
+            "near": near,
+        }
         if (self.audience, self.row) == self._told:
             return False
         self._told, self._told_at = (self.audience, self.row), clock

@@ -282,6 +282,8 @@ def test_results_separate_a_students_work_from_the_instructors() -> None:
     assert disrupted.state["retry"] and "doesn’t count against you" in disrupted.state["fault"]
     row = hall.picture().rows[hall.member("disrupted")]
     assert (row["need"], row["disrupted"]) == ("", True)
+    solved = {each["name"] for each in hall.picture().rows.values() if each["solved"]}
+    assert solved == {"alone", "helped"} and not row["finished"]
 
     hall.do("end")
     # The grades outlast the labs.
@@ -295,7 +297,7 @@ def test_results_separate_a_students_work_from_the_instructors() -> None:
     }
     assert table(hall)["disrupted"]["faults from the instructor"] == "1"
     idle_row = results_page(hall).split(">idle<")[1].split("</tr>")[0]
-    assert "No work in the lesson" in idle_row and "reached step" not in idle_row
+    assert "No work in the lesson" in idle_row and "reached step" not in results_page(hall)
 
 
 def test_only_tasks_from_the_class_are_scored() -> None:
@@ -335,6 +337,8 @@ def test_results_have_every_vote_after_the_released_columns() -> None:
         ["b", ""],
     ]
     assert "A → <b>B</b>" in results_page(hall)
+    splits = re.findall(r'<b class="num">(.*?)</b>', results_page(hall))
+    assert splits == ["1 / 2", "1 / 2", "0 / 1", "1 / 1"]
 
 
 def test_results_count_the_commands_in_a_students_copies() -> None:

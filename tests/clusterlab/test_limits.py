@@ -482,10 +482,19 @@ def reported_letters() -> int:
     return len(reporter.row["last"]["line"])
 
 
+def reported_error_length() -> int:
+    """Report a failed command, and return the length of the reported error."""
+    reporter = Reporter("lab")
+    reporter.answered({"ask": "line", "line": "nope"}, {"status": 127, "stderr": "not found"})
+    reporter.has_news(0, failing=0, near={})
+    return len(reporter.row["error"])
+
+
 BOUNDS: dict[str, tuple[float, Callable[[], float], float]] = {
     "INBOX_MAX": (3, letters_that_wait, 3),
     "REPORT_EVERY_S": (5, reports_in_ten_seconds, 2),
     "REPORTED_LINE_MAX": (6, reported_letters, 6),
+    "REPORTED_ERROR_MAX": (6, reported_error_length, 6),
     "INBOX_BYTES_MAX": (5_500, bytes_that_wait, 5),
     "MESSAGES_PER_TURN_MAX": (2, messages_of_a_turn, 2),
     "TAKE_S": (0.0, labs_of_a_look, 1),

@@ -45,7 +45,7 @@ function draw() {
 const notice = (look, text) => h("p", { class: `notice ${look}`, role: "status" }, text);
 
 /** What the learner reads: their task, and what went wrong with it. */
-function onTheirScreen({ screen, near, need, disrupted }) {
+function onTheirScreen({ screen, near, need, disrupted, error }) {
   const words = (text, values, step) => paragraphs({ run: { told: { values, step } } }, text ?? []);
   const wrong = near ? words(said(near.text), near.values, near.step) : need === "failed" && t("You can’t reach the goal from here. Try the step again.");
   const task = said(screen.text) ?? said(room.state.task);
@@ -53,6 +53,7 @@ function onTheirScreen({ screen, near, need, disrupted }) {
     task?.length > 0 && h("div", { class: "notice theirs" }, h("b", null, t("On their screen:")), words(task, screen.values, screen.step)),
     disrupted && notice("is-held", t("Their step failed after your fault.")),
     wrong && h("div", { class: "notice theirs is-held" }, wrong),
+    error && h("div", { class: "notice theirs" }, h("b", null, t("Last error:")), h("code", { class: "is-bad" }, error)),
   ];
 }
 

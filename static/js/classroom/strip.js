@@ -34,6 +34,11 @@ if (isCopy) document.addEventListener("command-sent", () => room.act("ran"));
 
 function draw() {
   const { state, you } = room;
+  if (isCopy && state?.ended) {
+    place.classList.remove("has-task");
+    render(h("p", { class: "notice is-seen", role: "status" }, t("The class has ended. You can keep using this lab.")), place);
+    return;
+  }
   if (room.connection === "gone" || state?.ended) {
     if (!place.hidden) wentOn();
     render(null, place);

@@ -6,7 +6,7 @@ import { lasting, many, number, span, t } from "../words.js";
 import { lookIn } from "./lookin.js";
 import { palm } from "./notices.js";
 import { returnRequests } from "./returns.js";
-import { answersOf, byNeed, signOf, steady } from "./shown.js";
+import { answersOf, byNeed, said, signOf, steady } from "./shown.js";
 
 /** Up to here each learner has a tile; above, a square in the shape of the class. */
 const TILES_MAX = 40;
@@ -42,7 +42,10 @@ function needs(page, rows) {
   const rest = rows.filter((row) => !row.need);
   const shown = page.isAllShown ? needy : needy.slice(0, NEEDY_MAX);
   const hasShape = rows.length > TILES_MAX && rows.some((row) => row.of);
+  const isSelfPaced = state.mode === "own";
+  const everyoneElse = isSelfPaced && rows.length <= TILES_MAX ? h("div", { class: "needs" }, rest.map((row) => tile(page, row))) : chips(page, rest);
   return [
+    isSelfPaced && classProgress(rows),
     title(t("Need help"), needy.length),
     needy.length ? h("div", { class: "needs" }, shown.map((row) => tile(page, row)))
       : h("p", { class: "aside" }, t("No raised hands, and no one is stuck.")),
@@ -50,9 +53,19 @@ function needs(page, rows) {
     disruptedNote(rows),
     hasShape
       ? [title(t("Everyone"), rows.length, t("one square per student; amber means stuck")), shape(rows), h("details", { class: "by-name" }, h("summary", null, t("List by name")), chips(page, rest))]
-      : [title(t("Everyone else"), rest.length), chips(page, rest)],
-    h("p", { class: "aside" }, state.mode === "together" ? t("Together: the blue button moves everyone forward.") : t("Self-paced: students move forward on their own."), rows.some(hasSeat) && [" ", t("Numbers indicate seats.")]),
+      : rest.length > 0 && [title(t("Everyone else"), rest.length), everyoneElse],
+    !isSelfPaced && h("p", { class: "aside" }, t("Students are following your lab."), rows.some(hasSeat) && [" ", t("Numbers are seats.")]),
   ];
+}
+
+/** A copy of the shared lab has no goal to reach, so there we count who has started. */
+function classProgress(rows) {
+  const isLesson = rows.some((row) => row.of);
+  const count = rows.filter((row) => (isLesson ? row.finished : row.last)).length;
+  const counts = { n: number(count), of: number(rows.length) };
+  const text = isLesson ? t("{n} of {of} finished", counts) : t("{n} of {of} started", counts);
+  return h("div", { class: "class-progress" }, h("b", { class: "num" }, text),
+    h("span", { "aria-hidden": true }, h("i", { style: { width: `${(100 * count) / rows.length}%` } })));
 }
 
 /** A step that failed after the instructor's own fault isn't a call for help. */
@@ -102,7 +115,9 @@ function tile(page, row, otherwise = "") {
     h("button", { type: "button", class: "name", "aria-expanded": String(isOpen), onclick: () => page.open(row.id) },
       h("b", null, row.name), row.seat && h("span", null, t("seat {n}", { n: row.seat }))),
     row.need && h("em", null, row.need === "hand" ? palm() : null, needOf(row, now)),
-    h("p", null, row.need === "hand" ? row.asks || t("no question entered") : otherwise || trouble(row)),
+    isUp(row) && row.asks && h("p", { class: "asks" }, row.asks),
+    otherwise ? h("p", null, otherwise) : page.room.state.mode === "own" && status(row),
+    !row.here && !otherwise && h("p", null, t("offline for {span}", { span: passed(now - row.left) })),
     isOpen && acts(page, row));
 }
 
@@ -116,13 +131,20 @@ function needOf(row, now) {
 /** Whole minutes, once there is one. */
 const passed = (seconds) => (seconds < 60 ? span(Math.max(0, seconds) * 1000) : lasting(Math.floor(seconds / 60) * 60_000));
 
-/** Say in one line what went wrong, or what somebody did last. */
-function trouble({ near, last, failing, of }) {
-  if (near) return near.text[Object.keys(near.text)[0]] && written((near.text[document.documentElement.lang] ?? near.text.en)[0] ?? [], near.values, near.step);
+/** Say that a student is done, or else what went wrong, or else what they did last. */
+function status(row) {
+  const { near, error } = row;
+  if (row.finished) return h("p", { class: "finished" }, tick(), row.solved ? t("Solved the task") : t("Reached the end"));
+  if (error) return [h("p", null, activity(row)), h("p", { class: "last-error", title: error }, error)];
+  const explanation = near && said(near.text)?.[0];
+  return h("p", null, explanation ? written(explanation, near.values, near.step) : activity(row));
+}
+
+function activity({ last, failing }) {
   if (last?.line) return last.n > 1 ? t("ran {line} {n} times", { line: last.line, n: last.n }) : t("ran {line}", { line: last.line });
   if (last?.act) return Object.values(last.act).join(" ");
   if (failing) return many("{n} request failing per second", "{n} requests failing per second", failing);
-  return of ? t("no activity yet") : "";
+  return t("no activity yet");
 }
 
 /** What can be done for a learner; they see all of it. */
@@ -147,7 +169,7 @@ function chips(page, rows) {
     const isOpen = page.opened === row.id && !isUp(row);
     return h("li", { key: row.id, class: `${row.here ? "" : "away"} ${isOpen ? "opened" : ""}` },
       h("button", { type: "button", "aria-expanded": String(isOpen), onclick: () => page.open(row.id) },
-        (page.isAsking ? row.answered : row.waits || row.done) && tick(), h("b", null, row.name), !row.here && h("small", null, t("away")), h("span", null, row.seat)),
+        (page.isAsking ? row.answered : row.finished) && tick(), h("b", null, row.name), !row.here && h("small", null, t("away")), h("span", null, row.seat)),
       isOpen && !row.here && h("p", null, t("offline for {span}", { span: passed(page.room.now() - row.left) })),
       isOpen && acts(page, row));
   }));

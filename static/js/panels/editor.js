@@ -5,6 +5,7 @@ import { whenSeen } from "../seen.js";
 import { quote } from "../state/commands.js";
 import { isImmutable, plainly } from "../state/plain.js";
 import { FOLDED, addIngressRule, findField, fold, unfold } from "../state/yaml-lines.js";
+import { findYamlMistake } from "../state/yaml-mistakes.js";
 import { because, t } from "../words.js";
 import { here } from "./paths.js";
 import { LEAVE, openSheet } from "./sheet.js";
@@ -296,14 +297,16 @@ export class Editor {
 
   problem(content, line, column, tone = "") {
     const item = make("li", { class: tone });
-    const plain = plainly(content);
+    const mistake = findYamlMistake(content, line, this.run?.text ?? "");
+    const plain = mistake?.text ?? plainly(content);
     if (!tone) this.error ||= content;
     if (plain) item.append(make("b", {}, plain), " ");
-    if (line) {
-      const jump = make("button", { class: "link", type: "button" }, `${line}:${column}  ${content}`);
-      jump.onclick = () => this.view?.jump(line, column);
+    if (line || mistake) {
+      const place = mistake ? { line: mistake.line, column: 1, message: plain } : { line, column, message: content };
+      const jump = make("button", { class: "link", type: "button" }, mistake ? content : `${line}:${column}  ${content}`);
+      jump.onclick = () => this.view?.jump(place.line, place.column);
       item.append(jump);
-      this.wrong.push({ line, column, message: content });
+      this.wrong.push(place);
       this.view?.mark(this.wrong);
     } else item.append(content);
     this.list.append(item);
