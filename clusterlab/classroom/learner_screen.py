@@ -5,10 +5,11 @@ from typing import Any
 from django.http import HttpRequest
 from django.utils.functional import SimpleLazyObject
 
-from clusterlab.classroom import permissions, visits
+from clusterlab.classroom import lab_files, permissions, visits
 from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.classroom.permissions import INSTRUCTOR, Visitor
+from clusterlab.labs.models import OwnedLab
 from clusterlab.lessons import class_control, home
 from clusterlab.lessons.models import Run
 from simulation.kernel.reasons import Refused
@@ -31,7 +32,10 @@ def _of(request: HttpRequest) -> dict[str, Any] | None:
         permissions.authorize(room, Visitor.behind(request), INSTRUCTOR, "look")
     except Refused:
         return None
+    lab_id = request.resolver_match.kwargs.get("lab_id") if request.resolver_match else None
+    owned = OwnedLab.objects.filter(person=member.person_id, link__lab=lab_id).first()
     return {
+        "file": lab_files.latest_file(owned.link.lab) if owned else None,
         "room": room.id,
         "id": member.pk,
         "name": member.name,

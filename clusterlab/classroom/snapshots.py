@@ -10,7 +10,7 @@ from django.db.models import F
 from django.utils import timezone
 
 from clusterlab import clock
-from clusterlab.classroom import dashboard, lab_sync, permissions, state, visits
+from clusterlab.classroom import dashboard, lab_sync, permissions, results, state, visits
 from clusterlab.classroom.models import Classroom, Member, Vote
 from clusterlab.classroom.permissions import Visitor
 from clusterlab.classroom.sheet_loader import load_sheet
@@ -45,6 +45,10 @@ def take_snapshot(room_id: str, has_wall: bool) -> ClassSnapshot | None:
     yous = {
         each.pk: state.build_learner_state(room, each, votes.get(each.pk, "")) for each in members
     }
+    if room.ended_at is not None:
+        correct, scored = results.count_correct_answers(room)
+        for member, you in yous.items():
+            you["score"] = {"correct": correct.get(member, 0), "of": scored}
     found = ClassSnapshot(state.build_states(room, sheet), yous)
     if has_wall:
         rows = dashboard.build_rows(room, sheet, members, votes)

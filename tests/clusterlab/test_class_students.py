@@ -17,7 +17,7 @@ from clusterlab.labs.models import OwnedLab
 from clusterlab.lessons import retention
 from clusterlab.lessons.models import Run
 from clusterlab.runtime.mailbox import Message, post
-from clusterlab.runtime.models import Lab, Link
+from clusterlab.runtime.models import JournalEntry, Lab, Link
 from tests.clusterlab.classroom import Hall, a_browser
 from tests.clusterlab.learner import Learner
 
@@ -250,6 +250,18 @@ def test_the_dashboard_follows_a_student_from_their_lesson_into_a_copy() -> None
     assert row["screen"]["lab"] in url and row["step"] == 0
 
 
+def test_the_instructor_gets_the_file_that_a_student_failed_to_apply() -> None:
+    hall = Hall(LESSON)
+    lab = start_lesson(hall, "gold tern").state["lab"]["id"]
+    line = "kubectl apply -f web.yaml"
+    command = {"do": "kubectl", "argv": line.split(), "files": {"web.yaml": "replicas:4"}}
+    JournalEntry.objects.create(lab_id=lab, seq=1_000, at=0, command_id="apply", command=command)
+
+    url = hall.browser.post(f"/class/{hall.id}/look/{hall.member('gold tern')}").url
+
+    assert '{"name": "web.yaml", "text": "replicas:4"}' in hall.browser.get(url).content.decode()
+
+
 def test_a_copy_opens_in_the_projectors_view() -> None:
     hall = Hall("# scenario: default\ncue\ncue\nview apps\n")
     tern = hall.join("gold tern")
@@ -339,6 +351,8 @@ def test_results_have_every_vote_after_the_released_columns() -> None:
     assert "A → <b>B</b>" in results_page(hall)
     splits = re.findall(r'<b class="num">(.*?)</b>', results_page(hall))
     assert splits == ["1 / 2", "1 / 2", "0 / 1", "1 / 1"]
+    hall.do("end")
+    assert hall.picture().yous[hall.member("gold tern")]["score"] == {"correct": 1, "of": 1}
 
 
 def test_results_count_the_commands_in_a_students_copies() -> None:

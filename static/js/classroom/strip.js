@@ -12,6 +12,8 @@ import { LED, said, spread } from "./shown.js";
 /** So long it can be read why the page changes. */
 const READ_S = 5;
 const NEW_COPY_READ_S = 2;
+/** Room for a node's name and meters above its pods. */
+const NODE_HEADING_PX = 72;
 
 const place = document.getElementById("class-bar");
 const changed = keepDrawn(draw);
@@ -31,6 +33,7 @@ let isTaskExpanded = false;
 let hasArrived = false;
 
 if (isCopy) document.addEventListener("command-sent", () => room.act("ran"));
+if (isCopy) document.querySelector(".parts [data-opens=terminal]")?.addEventListener("click", () => requestAnimationFrame(showPods));
 
 function draw() {
   const { state, you } = room;
@@ -66,6 +69,13 @@ function arrive() {
   const tops = [...document.querySelectorAll("#diagram [data-kind=Service]")].map((each) => each.getBoundingClientRect().top);
   if (!tops.length || document.body.classList.contains("in-apps") || scrollY > 0 || !matchMedia("(max-width: 700px)").matches) return;
   scrollTo({ top: Math.min(...tops) - place.offsetHeight - 16, behavior: matchMedia("(prefers-reduced-motion)").matches ? "auto" : "smooth" });
+}
+
+/** A phone's terminal leaves little of the diagram in view, and commands mostly change pods. */
+function showPods() {
+  if (document.body.dataset.beside !== "terminal" || document.body.classList.contains("in-apps")) return;
+  const pods = [...document.querySelectorAll("#diagram [data-kind=Pod]")].map((each) => each.getBoundingClientRect()).filter((box) => box.height);
+  if (pods.length) scrollBy({ top: Math.min(...pods.map((box) => box.top)) - place.offsetHeight - NODE_HEADING_PX });
 }
 
 const hasNewCopy = (state) => state.mode === "own" && state.copies > Number(place.dataset.copies);

@@ -6,7 +6,7 @@ const SYNTAX_ERROR = /\byaml: /;
 const STRING_FOR_FIELDS = /cannot unmarshal string into Go struct field (?:\S+\.)?([^.\s]+) of type/;
 const INDENTATION_ERROR = /mapping values are not allowed|did not find expected (key|'-' indicator)/;
 const ROW = /^(\s*)((?:- +)*)(.*)$/;
-const FIELD = /^(?:"[^"]*"|'[^']*'|[^\s"'{[]\S*):(?:\s+(.*))?$/;
+const FIELD = /^(?:"[^"]*"|'[^']*'|[^\s"'{[]+):(?:\s+(.*))?$/;
 const NO_SPACE = /^[A-Za-z_][\w./-]*:(?!\/\/)[^\s:]/;
 const BLOCK_TEXT = /(?:^|:\s+)[|>][+\d-]*$/;
 
@@ -60,9 +60,8 @@ function misalignment(rows, nearby) {
     const isAligned = level?.column === row.indent;
     const opensLevel = !closed && (!level || /:(\s+&\S+)?$|^-$/.test(rows[i - 1].body));
     const fits = isAligned ? isItem || !level.isList : opensLevel;
-    if (!fits && nearby.includes(row)) return misaligned(row, (closed ?? level).row);
+    if (!fits && nearby.includes(row)) return misaligned(row, closed?.row ?? rows[i - 1]);
     if (!isAligned) levels.push({ column: row.indent, isList: isItem, row });
-    else level.row = row;
     if (isItem) levels.push({ column: row.depth, row });
   }
   return null;

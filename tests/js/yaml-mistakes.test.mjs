@@ -1,0 +1,28 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { findYamlMistake } from "../../static/js/state/yaml-mistakes.js";
+
+const MAPPING = "yaml: line 3: mapping values are not allowed in this context";
+const NO_KEY = "yaml: line 2: did not find expected key";
+
+for (const [name, error, line, text, sentence] of [
+  ["a missing space", MAPPING, 3, "spec:\n  replicas:4\n  paused: true", "Line 2 needs a space"],
+  ["a missing space that still parses", "json: cannot unmarshal string into Go struct field ObjectMeta.metadata.labels of type map[string]string", 0, "labels:\n  app:web", "Line 2 needs a space"],
+  ["a tab", "yaml: line 2: found character that cannot start any token", 2, "spec:\n\treplicas: 4", "Line 2 contains a tab"],
+  ["too much indentation", MAPPING, 3, "spec:\n  replicas: 4\n    paused: true", "Line 3 doesn’t line up with line 2"],
+  ["indentation that the parser notices later", NO_KEY, 3, "spec:\n   replicas: 4\n  paused: true", "Line 2 doesn’t line up with line 3"],
+  ["indentation, and not a colon in a list item", NO_KEY, 4, "spec:\n  args:\n  - localhost:80\n paused: true", "Line 4 doesn’t line up"],
+  ["indentation, and not a colon in block text", NO_KEY, 4, "data:\n  hosts: |\n    web:80\n more: text", "Line 4 doesn’t line up"],
+]) {
+  test(`finds ${name}`, () => {
+    const found = findYamlMistake(error, line, text);
+    assert.ok(found.text.startsWith(sentence), found.text);
+    assert.ok(sentence.startsWith(`Line ${found.line} `));
+  });
+}
+
+test("doesn't guess at other errors", () => {
+  assert.equal(findYamlMistake(MAPPING, 3, "spec:\n  replicas: 4\n  note: a: b"), null);
+  assert.equal(findYamlMistake("The Deployment is invalid", 2, "spec:\n  replicas:4"), null);
+});
