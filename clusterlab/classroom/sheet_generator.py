@@ -61,7 +61,7 @@ def generate_for_lesson(lesson: Lesson) -> str:
 
 def class_minutes(lesson: Lesson) -> int:
     """Return how long a lesson takes as a class, rounded up to five minutes."""
-    return min(5 * math.ceil(sum(cue.minutes for cue in _plan(lesson)) / 5), 999)
+    return min(5 * math.ceil(int(sum(cue.minutes for cue in _plan(lesson))) / 5), 999)
 
 
 @lru_cache(maxsize=2 * limits.SCHOOL_LESSONS_MAX)
@@ -80,7 +80,10 @@ class ClassPlanner:
         """The files as the sheet has them so far."""
         self.next_actions: list[str] = []
         """Lines that wait for the next cue, such as a reset of the lab."""
-        self.next_before: list[str] = []
+        self.places: dict[str, DraftCue] = {}
+        """The cues that show a phase's text, by STEP/PHASE."""
+        self.bookmarks: dict[str, str] = {}
+        """The bookmarks' names by step or by STEP/PHASE."""
         for step in lesson.structure.steps:
             self._step(step)
             if self._notes(step, "do").own == END:
@@ -88,16 +91,39 @@ class ClassPlanner:
         self._close()
 
     def _notes(self, step: Step, phase: str) -> CueNotes:
-        return self.notes.get(f"{step.id}/{phase}", CueNotes())
+        """Return a cue's notes, with `{a}` replaced by that answer to the step's prediction."""
+        notes = self.notes.get(f"{step.id}/{phase}", CueNotes())
+        texts = {
+            word: {
+                language: [self._name_answers(step, line, language) for line in lines]
+                for language, lines in paragraphs.items()
+            }
+            for word, paragraphs in notes.texts.items()
+        }
+        return msgspec.structs.replace(notes, texts=texts)
+
+    def _name_answers(self, step: Step, line: str, language: str) -> str:
+        question = self.lesson.words[language].steps[step.id].parts.get("predict")
+        for letter, text in question.answers.items() if question else ():
+            if f"{{{letter}}}" in line:
+                with override(language):
+                    name = gettext("“{answer}” ({letter})")
+                name = name.format(answer=_inline(text), letter=letter.upper())
+                line = line.replace(f"{{{letter}}}", name)
+        return line
+
+    def _bookmark(self, place: str) -> str:
+        """Return a bookmark's name. It's a number, because a name has no translations."""
+        return self.bookmarks.setdefault(place, str(len(self.bookmarks) + 1))
 
     def _step(self, step: Step) -> None:
         steps = self.lesson.structure.steps
         if step.start in (FIRST, NEW):
             self.next_actions.append(f"start-over {step.id}")
         elif step.start:
-            self.next_actions.append(f"revisit {step.start}")
+            self.next_actions.append(f"revisit {self._bookmark(step.start)}")
         if any(other.start == step.id for other in steps):
-            self.next_actions.append(f"bookmark {step.id}")
+            self.next_actions.append(f"bookmark {self._bookmark(step.id)}")
         phases = [phase for phase in class_phases(step) if not self._notes(step, phase).skip]
         if "say" in phases:
             self._text(step, "say")
@@ -117,12 +143,6 @@ class ClassPlanner:
         decided = [
             each for each in steps if each.predict and (each.predict.decided or each.id) == step.id
         ]
-        if step in decided and "do" not in phases:
-            # The question is still on the screen and shows the result, so it needs no cue of its own.
-            decided.remove(step)
-            self.next_before += _written(
-                "note", self._spoken("verdict", self._notes(step, "verdict"))
-            )
         # What follows a command is about its output, unless the lab has run since.
         output = ["output keep"] if step.do and step.do.terminal and not step.run else []
         if "see" in phases:
@@ -144,12 +164,12 @@ class ClassPlanner:
         self.cues.append(
             DraftCue(
                 notes.minutes or MINUTES.get(kind, minutes),
-                self.next_before + _written("note", notes.texts.get("before", {})),
+                _written("note", notes.texts.get("before", {})),
                 self.next_actions + actions + notes.screen,
                 _written("note", self._spoken(kind, notes)),
             )
         )
-        self.next_actions, self.next_before = [], []
+        self.next_actions = []
 
     def _spoken(self, kind: str, notes: CueNotes) -> Paragraphs:
         if self.lesson.notes:
@@ -166,6 +186,7 @@ class ClassPlanner:
         shown = _written("show", notes.texts.get("show", {}))
         actions = [f"picture {place}", *shown] if shown else [f"quote {place}"]
         self._add(phase, notes, actions + (more or []))
+        self.places[place] = self.cues[-1]
 
     def _close(self) -> None:
         """End with the lesson's rule, unless the class has just read it."""
@@ -175,7 +196,21 @@ class ClassPlanner:
             step is not None and self.cues and f"quote {step.id}/rule" in self.cues[-1].actions
         )
         rule = _markup(self.lesson.said(step.id, "rule")) if step and not is_read else {}
-        self._add(END, notes, _written("show", notes.texts.get("show", rule)))
+        picture = []
+        if step and step.rule and rule:
+            picture = self._return_to(step.rule.about or f"{step.id}/rule")
+        self._add(END, notes, picture + _written("show", notes.texts.get("show", rule)))
+
+    def _return_to(self, place: str) -> list[str]:
+        """Return the lines that bring back the lab and the picture of an earlier phase, if the class saw it."""
+        cue = self.places.get(place)
+        if cue is None:
+            return []
+        marks = [line.split()[1] for line in cue.actions if line.startswith("bookmark ")]
+        name = marks[0] if marks else self._bookmark(place)
+        if not marks:
+            cue.actions.append(f"bookmark {name}")
+        return [f"revisit {name}", f"picture {place}"]
 
     # --- tasks
 
@@ -184,7 +219,9 @@ class ClassPlanner:
         assert step.do is not None
         notes, name = self._notes(step, "do"), editor_file(step)
         text = self._editor_text(step)
-        display = self._display(name, text, [step.do.line]) if text else []
+        # In a self-paced task, finding the line to change is often part of the work.
+        marks = [step.do.line] if notes.own is None else []
+        display = self._display(name, text, marks) if text else []
         if notes.own is not None:
             until = "" if notes.own == END else self._position_after_task(step)
             own = f"own {step.id} until {until}" if until else f"own {step.id}"
@@ -225,6 +262,9 @@ class ClassPlanner:
         if notes.skip and self.cues and not self.next_actions:
             self.cues[-1].actions += actions + notes.screen
             return
+        if step.predict:
+            # The class watches the lab first. Every result has a cue of its own.
+            actions.append("dismiss")
         shown = notes.texts.get("show") or _markup(self.lesson.said(step.id, "run", "waiting"))
         self._add("run", notes, actions + _written("show", shown), minutes)
 
@@ -279,15 +319,11 @@ def _markup(said: dict[str, list[Text]]) -> Paragraphs:
     """Write a lesson's text the way a cue sheet does. Text with values from the lab is left out."""
     if any(piece[0] == "value" for texts in said.values() for text in texts for piece in text):
         return {}
-    return {
-        language: [
-            to_plain_text(
-                [["text", f"`{each[1]}`"] if each[0] == "code" else each for each in text]
-            )
-            for text in texts
-        ]
-        for language, texts in said.items()
-    }
+    return {language: [_inline(text) for text in texts] for language, texts in said.items()}
+
+
+def _inline(text: Text) -> str:
+    return to_plain_text([["text", f"`{each[1]}`"] if each[0] == "code" else each for each in text])
 
 
 def _written(keyword: str, paragraphs: Paragraphs) -> list[str]:

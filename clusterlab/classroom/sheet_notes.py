@@ -6,6 +6,7 @@ from django.utils.html import format_html, format_html_join
 
 from clusterlab.classroom import pages, stops
 from clusterlab.classroom.cues import Cue, Display, LocalizedText, Sheet, SheetQuestion
+from clusterlab.classroom.values import fill_values
 from clusterlab.lessons.registry import all_lessons
 from clusterlab.lessons.texts import Piece, Text
 
@@ -25,6 +26,11 @@ def _cue(cue: Cue, sheet: Sheet, language: str) -> Fields:
     question = cue.question or sheet.asked(cue.recall)
     displayed = cue.display.name if cue.display else ""
     files = {name: text for part in cue.parts for name, text in part.files.items()}
+    values = _placeholders(sheet)
+    # A generated sheet numbers its bookmarks, so the minute says more than the name.
+    rewinds_to = [
+        each.minute for each in sheet.cues if each.bookmark == cue.revisit and cue.revisit.isdigit()
+    ]
     return {
         "minute": cue.minute,
         "kind": cue.kind,
@@ -32,15 +38,18 @@ def _cue(cue: Cue, sheet: Sheet, language: str) -> Fields:
         "is_together": cue.together,
         "is_anew": cue.anew is not None,
         "revisit": cue.revisit,
-        "bookmark": cue.bookmark,
+        "revisit_minute": rewinds_to[0] if rewinds_to else None,
+        "bookmark": "" if sheet.lesson and cue.bookmark.isdigit() else cue.bookmark,
         "before": _lines(cue.note, language),
         "after": _lines(cue.after, language),
         "shown": _lines(cue.show or _task(cue, sheet), language),
-        "display": _display(cue.display) if cue.display else None,
+        "display": _display(cue.display, values, cue.step) if cue.display else None,
         "files": [(name, text) for name, text in files.items() if name != displayed],
         "highlight": " ".join(cue.highlight).replace(" default/", " ") if cue.highlight else "",
         "url": cue.url,
-        "commands": [line for part in cue.parts for line in part.scene.lines],
+        "commands": [
+            fill_values(line, values, part.step) for part in cue.parts for line in part.scene.lines
+        ],
         "stops": [
             _lines(words, language)
             for part in cue.parts
@@ -56,8 +65,20 @@ def _task(cue: Cue, sheet: Sheet) -> LocalizedText:
     return lesson.said(cue.own.step, "do") if lesson and cue.own and cue.own.step else {}
 
 
-def _display(display: Display) -> Fields:
-    rows = enumerate(display.text.splitlines(), 1)
+def _placeholders(sheet: Sheet) -> dict[str, Fields]:
+    """Return stand-ins such as `<pod>` for the values that the lab only has during the class."""
+    lesson = all_lessons().get(sheet.lesson)
+    return {
+        step.id: {
+            name: f"<{name}>" for phase in (step.do, step.run) if phase for name in phase.values
+        }
+        for step in (lesson.structure.steps if lesson else ())
+    }
+
+
+def _display(display: Display, values: dict[str, Fields], step: str) -> Fields:
+    content = display.text if display.name else fill_values(display.text, values, step)
+    rows = enumerate(content.splitlines(), 1)
     return {
         "name": display.name,
         "rows": [{"text": text, "is_marked": number in display.lines} for number, text in rows],

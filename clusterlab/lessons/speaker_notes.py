@@ -30,7 +30,18 @@ ONLY_IN = {
     "edit": ("do",),
 }
 """The phases in which a keyword has an effect. The other keywords work everywhere."""
-KEYWORDS = (*TEXTS, "minutes", "skip", "own", "with", "edit", "display", "mark", "output")
+KEYWORDS = (
+    *TEXTS,
+    "minutes",
+    "skip",
+    "own",
+    "with",
+    "edit",
+    "display",
+    "picture",
+    "mark",
+    "output",
+)
 
 
 class CueNotes(msgspec.Struct):
@@ -171,6 +182,14 @@ class NotesParser:
     def _check_screen(self, word: str, rest: str) -> None:
         if word == "output":
             _matching("keep|hide", rest, 'Write "output keep" or "output hide".')
+        elif word == "picture":
+            places = [
+                f"{step.id}/{each}" for step in self.structure.steps for each in step.phases()
+            ]
+            if rest not in places:
+                raise _InvalidLine(
+                    f'The lesson has no phase "{rest}". {suggest_name(rest, places)}'
+                )
         elif word == "display" and not rest.startswith("$ "):
             name, _, text = rest.partition(" at ")
             if name not in self.files:

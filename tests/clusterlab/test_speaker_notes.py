@@ -1,5 +1,6 @@
 """Speaker notes, and the classes that are generated from lessons."""
 
+import re
 import shutil
 from pathlib import Path
 from typing import Any
@@ -8,6 +9,7 @@ import pytest
 from django.urls import reverse
 
 from clusterlab.classroom import sheet_generator, sheets
+from clusterlab.classroom.cue_views import describe_view
 from clusterlab.classroom.cues import Cue, Sheet
 from clusterlab.classroom.sheet_notes import build_notes
 from clusterlab.classroom.values import fill_values
@@ -22,6 +24,7 @@ from tests.clusterlab.classroom import Hall, an_instructor
 from tests.clusterlab.lesson_copies import edit
 
 DEPLOYMENTS, INGRESS = "you-only-say-how-many", "the-way-in-from-outside"
+QUORUM = "why-three-not-four"
 
 
 def class_of(name: str) -> Sheet:
@@ -57,6 +60,8 @@ def test_every_lesson_is_a_class_with_notes_and_timing(lesson: Lesson) -> None:
     assert minutes == sorted(set(minutes)) and minutes[-1] < sheet.minutes <= 90
     assert len(with_notes) > len(sheet.cues) / 2
     assert predictions <= asked
+    assert predictions == {cue.recall for cue in sheet.cues if cue.recall}
+    assert not re.search(r"\{[a-d]\}", sheet_generator.generate_for_lesson(lesson))
     assert all(f"{id}/verdict" in lesson.notes for id in predictions)
     assert sum(cue.own is not None for cue in sheet.cues) == sum(cue.together for cue in sheet.cues)
 
@@ -82,12 +87,38 @@ def test_self_paced_work_is_followed_by_the_solution() -> None:
     task, solution, _ = cues_of(INGRESS, "own")
 
     assert task.own is not None and task.own.until == "own/after"
+    assert marked(task) == []
     assert solution.together and marked(solution) == ["- path: /", "port: {number: 80}"]
 
 
 def test_a_step_that_rewinds_the_lab_keeps_what_came_before() -> None:
-    assert cues_of(DEPLOYMENTS, "night")[0].bookmark == "night"
-    assert cues_of(DEPLOYMENTS, "record")[0].revisit == "night"
+    name = cues_of(DEPLOYMENTS, "night")[0].bookmark
+
+    assert name and cues_of(DEPLOYMENTS, "record")[0].revisit == name
+
+
+def test_the_closing_cue_returns_to_the_picture_that_the_rule_is_about() -> None:
+    *earlier, closing = class_of(QUORUM).cues
+    (table,) = [cue for cue in earlier if cue.step == "odd" and cue.phase == "say" and cue.show]
+
+    assert (closing.step, closing.phase) == ("odd", "say")
+    assert table.bookmark and closing.revisit == table.bookmark
+
+
+def test_a_result_gets_its_own_cue_with_a_note_that_quotes_the_wrong_answers() -> None:
+    _, run, result, _ = cues_of(QUORUM, "island")
+
+    assert run.dismiss and result.recall == "island"
+    assert "“Both sides, each with its own leader” (C)" in to_plain_text(result.after["en"][0])
+    assert "C(“각자 리더를 뽑아서 양쪽 모두”)" in to_plain_text(result.after["ko"][0])
+
+
+def test_notes_can_replace_a_picture_that_contradicts_the_question() -> None:
+    sheet = class_of(QUORUM)
+    asks = next(n for n, cue in enumerate(sheet.cues) if cue.question and cue.question.key == "tie")
+
+    assert "election" not in describe_view(sheet, asks, True)["figures"][0]
+    assert "election" in describe_view(sheet, asks + 1, True)["figures"][0]
 
 
 def test_class_wording_replaces_text_about_the_learners_own_screen() -> None:
@@ -138,6 +169,7 @@ def test_a_lesson_without_notes_gets_general_ones(school: Path) -> None:
         ("[delete/do]\nminutes soon", 2, "from 1 to 99"),
         ("[delete/do]\nedit a => b", 2, "doesn't open one of the lesson's manifests"),
         ("[delete/do]\ndisplay cart.yaml", 2, 'no file "cart.yaml"'),
+        ("[delete/do]\npicture delte/do", 2, 'Did you mean "delete/do"?'),
         ("[delete/do]\nwith kubctl get pods", 2, "Cannot run"),
     ],
 )
@@ -172,7 +204,8 @@ def test_the_notes_page_shows_a_lessons_notes_and_files() -> None:
 
     assert "It works like a thermostat" in page
     assert "<mark>        - image: shop.local/cart:1.5</mark>" in page
-    assert "The lab returns to the bookmark" in page
+    assert "The lab rewinds to how it was at minute" in page
+    assert "kubectl logs &lt;pod&gt;" in page and ".pod}" not in page
 
 
 def test_the_notes_page_escapes_a_sheets_text() -> None:
