@@ -4,7 +4,6 @@ A learner gets a point for each question whose last vote they got right, and for
 themselves. A task that the instructor's fault disrupted doesn't count against them.
 """
 
-from collections import Counter
 from typing import Any
 
 from django.utils import timezone
@@ -41,21 +40,6 @@ def build_results(room: Classroom, language: str) -> Fields:
 def render_csv(room: Classroom, language: str) -> str:
     """Return a class's results as CSV."""
     return results_csv.render_table(build_results(room, language))
-
-
-def count_correct_answers(room: Classroom) -> tuple[dict[int, int], int]:
-    """Return how many questions each member got right, and how many questions are scored."""
-    votes = Vote.objects.filter(question__room=room).exclude(question__stage=Question.EARLY)
-    rows = votes.order_by("round").values_list(
-        "member", "question", "choice", "question__came", "question__right"
-    )
-    last_votes = {
-        (member, question): choice == (came or right)
-        for member, question, choice, came, right in rows
-        if came or right
-    }
-    correct = Counter(member for (member, _), is_correct in last_votes.items() if is_correct)
-    return correct, len({question for _, question in last_votes})
 
 
 def _question(question: Question, language: str) -> Fields:

@@ -3,6 +3,7 @@
 Whenever a class may have changed, a web process reads it once on behalf of all its sockets.
 """
 
+from collections import Counter
 from typing import Any
 
 import msgspec
@@ -10,8 +11,8 @@ from django.db.models import F
 from django.utils import timezone
 
 from clusterlab import clock
-from clusterlab.classroom import dashboard, lab_sync, permissions, results, state, visits
-from clusterlab.classroom.models import Classroom, Member, Vote
+from clusterlab.classroom import dashboard, lab_sync, permissions, state, visits
+from clusterlab.classroom.models import Classroom, Member, Question, Vote
 from clusterlab.classroom.permissions import Visitor
 from clusterlab.classroom.sheet_loader import load_sheet
 from simulation.kernel.reasons import Refused
@@ -46,7 +47,7 @@ def take_snapshot(room_id: str, has_wall: bool) -> ClassSnapshot | None:
         each.pk: state.build_learner_state(room, each, votes.get(each.pk, "")) for each in members
     }
     if room.ended_at is not None:
-        correct, scored = results.count_correct_answers(room)
+        correct, scored = _count_correct_answers(room)
         for member, you in yous.items():
             you["score"] = {"correct": correct.get(member, 0), "of": scored}
     found = ClassSnapshot(state.build_states(room, sheet), yous)
@@ -67,6 +68,21 @@ def _votes(room: Classroom) -> dict[int, str]:
         question__room=room, question__key=room.on_screen, round=F("question__round")
     )
     return dict(votes.values_list("member", "choice")) if room.on_screen else {}
+
+
+def _count_correct_answers(room: Classroom) -> tuple[dict[int, int], int]:
+    """Return how many questions each member got right, and how many questions are scored."""
+    votes = Vote.objects.filter(question__room=room).exclude(question__stage=Question.EARLY)
+    rows = votes.order_by("round").values_list(
+        "member", "question", "choice", "question__came", "question__right"
+    )
+    last_votes = {
+        (member, question): choice == (came or right)
+        for member, question, choice, came, right in rows
+        if came or right
+    }
+    correct = Counter(member for (member, _), is_correct in last_votes.items() if is_correct)
+    return correct, len({question for _, question in last_votes})
 
 
 def request_lab_reports(room_id: str) -> None:

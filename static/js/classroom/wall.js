@@ -54,7 +54,7 @@ function needs(page, rows) {
     hasShape
       ? [title(t("Everyone"), rows.length, t("one square per student; amber means stuck")), shape(rows), h("details", { class: "by-name" }, h("summary", null, t("List by name")), chips(page, rest))]
       : rest.length > 0 && [title(t("Everyone else"), rest.length), everyoneElse],
-    !isSelfPaced && h("p", { class: "aside" }, t("Students are following your lab."), rows.some(hasSeat) && [" ", t("Numbers are seats.")]),
+    !isSelfPaced && h("p", { class: "aside" }, t("Students are following your lab."), rows.some(hasSeat) && [" ", t("Numbers indicate seats.")]),
   ];
 }
 
