@@ -121,6 +121,14 @@ test("event messages stay whole, in their column or on the next row", () => {
   assert.deepEqual(texts(terminalRows(terminal([listed]), { columns: 45, rows: 9 })).slice(2, 4), ["BackOff  Back-off pulling image", '         "shop.lcoal/web:1.5"']);
 });
 
+test("a list of events that the mirror shortened is still a table, and shows the latest ones", () => {
+  const output = `REASON   MESSAGE\n${numbered(20, "Pulled   image")}\n… (some lines are not shown) …\nFailed   the latest`;
+
+  const rows = texts(terminalRows(terminal([command("get", output)], { typing: null }), { columns: 45, rows: 9 }));
+
+  assert.deepEqual([rows[1], rows.at(-1)], ["REASON  MESSAGE", "Failed  the latest"]);
+});
+
 test("no text ever needs more rows or columns than there are", () => {
   const outputs = [WIDE_PODS, numbered(200), "x".repeat(3_000), `${"가".repeat(90)}\n\tend`, ""];
   const cells = (text) => text.length + (text.match(/가/g)?.length ?? 0);
@@ -176,7 +184,7 @@ test("on a 4:3 projector, a figure gets most of the width beside a question, a s
 
   for (const content of [{ words: "question" }, { words: "question", panel }, { panel }, { words: "text", panel: { kind: "file", ...FILE } }]) {
     const { side, bottom } = layoutOf(XGA, { ...content, picture: "figures" });
-    assert.ok(side < 600 && bottom < 200, JSON.stringify(content));
+    assert.ok(side < 640 && bottom < 200, JSON.stringify(content));
   }
 });
 

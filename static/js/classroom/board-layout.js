@@ -22,7 +22,7 @@ const ABOVE_LONG_FILE = 300;
 /** The height that a command and a short answer need. */
 const SHORT_PANEL = 270;
 /** On a 4:3 screen, a column of this width leaves a figure large enough to read. */
-const SLIM_COLUMN = { words: 540, file: 590 };
+const SLIM_COLUMN = { words: 540, file: 630 };
 /** The heights of a strip across a 4:3 screen that holds one command and its output. */
 const STRIPS = [190, 270];
 /** Another arrangement has to show this many more lines to be worth moving the picture. */

@@ -99,6 +99,9 @@ export class Board {
 /** Who sees five minutes pass in seconds has to know it. */
 const isFast = (store) => Boolean(store?.loaded) && store.pace?.running_at > FAST;
 
+/** A still picture could also mean that nothing happens, so say when the lab is paused. */
+export const pausedTag = (store) => Boolean(store?.loaded && store.pace?.paused) && h("span", { class: "paused-tag" }, t("Paused"));
+
 /** Draw how to join, for all who can see it. */
 export function poster({ code, locked, people, rehearsal }, join) {
   if (rehearsal) return h("div", { class: "way-in" }, h("p", { class: "addr" }, t("Rehearsal")), h("p", null, t("In a real class, students see the join code here.")));
@@ -174,5 +177,5 @@ function underRight(state, asked, store) {
   if (state.lead) return t("{name} is controlling the shared lab", { name: state.lead.name });
   if (asked?.stage === "asking") return t("Answer on your own screen");
   if (!store?.loaded) return null;
-  return [!state.rehearsal && [many("{n} student", "{n} students", state.people), " · "], t("lab"), " ", h("b", { class: "num" }, clock(store.now()))];
+  return [!state.rehearsal && [many("{n} student", "{n} students", state.people), " · "], pausedTag(store) || t("lab"), " ", h("b", { class: "num" }, clock(store.now()))];
 }

@@ -101,7 +101,7 @@ function narrowTable(table, columns) {
 }
 
 /** A line that has to wrap can't stay aligned with its neighbors, so its padding is of no use. */
-const squeeze = (line, columns) => (line.length > columns ? line.replace(/(?<=\S) {3,}/g, "  ") : line);
+const squeeze = (line, columns) => (line.length > columns ? line.replace(/(?<=\S) {3,}|^ {16,}/g, "  ") : line);
 
 const gapNote = (n) => ({ kind: "note", text: `⋯ ${many("{n} line not shown", "{n} lines not shown", n)}` });
 
@@ -141,16 +141,19 @@ const promptLines = (prompt, text, kind) => text.split("\n").map((line, i) => ({
 /** @returns {Fit & {hidden: number}} */
 function fitCommand({ prompt, line, output, failed }, mark, { columns, rows: capacity }) {
   const printed = linesOf(output);
-  const table = parseTable(printed);
+  // The mirror replaces the middle of very long output with a note, which isn't one of a table's rows.
+  const gap = printed.findIndex((text) => text.startsWith("… "));
+  const table = parseTable(printed.filter((_, i) => i !== gap));
   const outputColumns = table && capacity === Infinity ? Infinity : columns;
   const { lines: texts, dropped, messageStart } = table ? narrowTable(table, outputColumns) : { lines: printed.map((text) => squeeze(text, columns)), dropped: [] };
+  if (table && gap >= 0) texts.splice(gap, 0, printed[gap]);
   const command = promptLines(prompt, line, "command");
   const all = [...command, ...texts.map((text) => ({ kind: failed ? "error" : "output", text, isMarked: Boolean(mark) && text.startsWith(mark) }))];
   const lines = all.map((row) => (row.kind === "command" ? wrap(row, columns) : wrapMessage(row, messageStart ?? EVENT_START.exec(row.text)?.[0].length, outputColumns)));
   const note = dropped.length ? wrap({ kind: "note", text: t("Not shown: {columns}", { columns: dropped.map(([heading]) => heading).join(", ") }) }, columns) : [];
   const marked = [...all.keys()].filter((i) => all[i].isMarked);
-  // A table starts with its headings. Other output, such as `describe` or `logs`, ends with the latest news.
-  const focus = [0, ...(table ? [command.length] : []), ...(marked.length || table ? marked : [all.length - 1])];
+  // A table starts with its headings. Events and other output, such as `describe` or `logs`, end with the latest news.
+  const focus = [0, ...(table ? [command.length] : []), ...(marked.length || (table && table.at(-1)[0] !== "MESSAGE") ? marked : [all.length - 1])];
   const { rows, hidden } = fold(lines, focus, capacity - note.length);
   const wrapped = lines.slice(command.length).filter((each) => each.length > 1).length;
   const splitWords = lines.filter((each) => each.some((row) => row.offset && row.line[row.offset - 1] !== " ")).length;
