@@ -399,7 +399,7 @@ def test_a_class_that_went_back_by_mistake_can_resume(visit: Visit, site: Site) 
     room.next("Continue")
     expect(room.page.locator("#next")).to_have_text("End class")
 
-    room.page.get_by_text("Go back or replay").click()
+    room.press("Go back or replay")
     room.press("Go back to this point")
     expect(room.page.locator(".left")).to_contain_text("Three")
     room.press("Resume here")

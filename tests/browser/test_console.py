@@ -18,6 +18,8 @@ def test_a_demo_opens_in_the_lab_and_asks_a_question_there(visit: Visit, site: S
     page.keyboard.insert_text("kubectl get nodes")
     page.keyboard.press("Enter")
     expect(lab.get_by_role("log")).to_contain_text("worker-4")
+    diagram, terminal = (lab.locator(each).bounding_box() for each in ("#diagram", "#terminal"))
+    assert diagram and terminal and terminal["x"] >= diagram["x"] + diagram["width"]
     room.press("Hide terminal")
     expect(page.locator(".on-air b")).to_have_text("Nodes view")
 
@@ -27,8 +29,15 @@ def test_a_demo_opens_in_the_lab_and_asks_a_question_there(visit: Visit, site: S
     page.get_by_label("B", exact=True).fill("No")
     page.keyboard.press("Enter")
     expect(page.locator("#prompter")).to_contain_text("Will it <b>break</b>?")
-    for label in ("Close question", "Show answers", "Run the lab"):
-        room.next(label)
+    room.next("Close question")
+    room.next("Show answers")
+    # The question has paused the lab, so a write has to wait.
+    lab.locator("#terminal textarea").focus()
+    page.keyboard.insert_text("kubectl scale deployment/web --replicas=5")
+    page.keyboard.press("Enter")
+    expect(lab.locator("#terminal .waiting")).to_have_text("Ctrl-C to stop")
+    lab.get_by_role("button", name="The lab is paused").click()
+    expect(lab.get_by_role("log")).to_contain_text("deployment.apps/web scaled")
     room.press("B No")
     expect(page.get_by_role("button", name="B No")).to_have_attribute("aria-pressed", "true")
     assert room.instructor.axe_violations() == []
@@ -62,7 +71,10 @@ def test_a_rehearsal_fast_forwards_a_cue_without_starting_the_next(
     expect(page.get_by_label("What to say now")).to_contain_text("Watch the clock.")
     expect(page.get_by_label("At minute 30, before you continue")).to_contain_text("Much later.")
     assert room.instructor.axe_violations() == []
+    place = page.locator("#next").bounding_box()
     room.next("Continue")
+    expect(page.get_by_label("On screen")).to_contain_text("Done.")
+    assert page.locator("#next").bounding_box() == place
     room.next("End rehearsal")
     page.locator("dialog .main").click()
     page.wait_for_url(lambda url: "/teach" in url)

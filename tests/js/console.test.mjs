@@ -33,6 +33,14 @@ test("cues that copy, bookmark or revisit say what they do", () => {
   assert.deepEqual(briefOf({ ...cue, kind: "act", revisit: "calm" }), [["text", "Return to “calm”"]]);
 });
 
+test("a cue that runs a command names it once", () => {
+  const line = "kubectl delete secret db-pass";
+  const next = (piece) => nextOf(scripted({ kind: "run", lines: [line], about: { en: [[piece]] } }));
+
+  assert.equal(next(["text", "Watch the pods."]).when, `Next: ${line}`);
+  assert.equal(next(["code", line]).when, "Next, in the shared lab");
+});
+
 test("the console says what the class sees, and offers to hide the instructor's panel", () => {
   assert.deepEqual(describeScreens(demo, null), { text: "Nodes view", hide: "" });
   assert.deepEqual(describeScreens(demo, { view: "apps", panel: "terminal", terminal: [] }), { text: "Apps view + Terminal", hide: "Hide terminal" });

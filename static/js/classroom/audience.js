@@ -5,7 +5,7 @@ import { follow } from "./following.js";
 import { shownOf } from "./shown.js";
 
 const PANEL_NAMES = { terminal: () => t("Terminal"), file: () => "YAML", browser: () => t("App") };
-const HIDE_LABELS = { terminal: () => t("Hide terminal"), editor: () => t("Hide YAML"), browser: () => t("Hide app") };
+const HIDE_LABELS = { terminal: () => t("Hide terminal"), file: () => t("Hide YAML"), browser: () => t("Hide app") };
 
 /**
  * Return what is on the class's screens, and the label of the button that hides the instructor's panel, if one is shown.
@@ -18,7 +18,7 @@ export function describeScreens(state, mirror, typed) {
   const picture = figures?.length ? t("Diagram") : view === "apps" ? t("Apps view") : t("Nodes view");
   return {
     text: [picture, panel && PANEL_NAMES[panel.kind](), sidebar(state)].filter(Boolean).join(" + "),
-    hide: HIDE_LABELS[mirror?.panel]?.() ?? "",
+    hide: mirror?.panel && panel ? HIDE_LABELS[panel.kind]() : "",
   };
 }
 

@@ -10,7 +10,7 @@ import { head, name, tabs } from "./console-head.js";
 import { toolbar } from "./console-toolbar.js";
 import { keepDrawn } from "./drawing.js";
 import { mountLab } from "./lab-frame.js";
-import { beside, later, modes, notes, now } from "./lead.js";
+import { beside, later, modes, notes, now, onScreen, steps } from "./lead.js";
 import { prompter } from "./prompter.js";
 import { returnRequests } from "./returns.js";
 import { Room } from "./room.js";
@@ -131,7 +131,9 @@ function draw() {
     render(isLab || state.rehearsal ? null : wall(page), $("wall"));
     render(isLab ? null : now(page), $("now"));
     render(isLab ? null : beside(page), $("beside"));
-    render(later(page), $("later"));
+    render(isLab ? null : onScreen(state), $("reading"));
+    render(isLab ? null : later(page), $("later"));
+    render(isLab ? null : steps(page), $("steps"));
     board.draw();
   }
   if (page.sheet) render(sheet(page, page.sheet), $("sheet"));
@@ -142,11 +144,12 @@ function draw() {
 }
 
 /** Draw everything around the tabs' content, and move the projector preview to the visible tab. */
-function drawFrame({ rehearsal }) {
+function drawFrame({ rehearsal, mode }) {
   const isLab = page.tab === "lab";
   document.body.classList.toggle("at-door", page.isAtDoor);
   document.body.classList.toggle("in-lab", isLab);
   document.body.classList.toggle("is-rehearsal", rehearsal);
+  document.body.classList.toggle("is-together", mode === "together" && !page.isAtDoor);
   if ($("class-title").textContent !== page.title) {
     $("class-title").textContent = page.title;
     document.title = `${page.title} · ClusterLab`;
@@ -157,7 +160,7 @@ function drawFrame({ rehearsal }) {
   render(page.isAtDoor ? null : toolbar(page), $("class-toolbar"));
   $("lab-panel").hidden = !isLab;
   $("class-panel").hidden = isLab;
-  const home = $(isLab ? "lab-panel" : rehearsal ? "rehearsal-stage" : "duo");
+  const home = $(isLab ? "lab-panel" : "showing");
   if ($("preview").parentElement !== home) home.prepend($("preview"));
   $("preview").hidden = isLab && !page.hasPreview;
 }

@@ -4,32 +4,39 @@ import { h } from "preact";
 import { pressed } from "../lesson/texts.js";
 import { number, t } from "../words.js";
 import { isRevealed } from "./audience.js";
+import { spoken } from "./board.js";
 import { icon } from "./console-icons.js";
 import { briefOf, firstOf, nextOf } from "./next.js";
 import { questionPanel } from "./question-panel.js";
-import { said } from "./shown.js";
+import { said, shownOf } from "./shown.js";
 
 const AHEAD = 3;
 
-/** Draw what is to be said and done now. */
+/** Draw the class's progress and its pacing switch. */
 export function now(page) {
   const { room } = page;
-  const { state } = room;
-  return [
-    h("div", { class: "when" }, minute(room), minutes(state, passedOf(room)), modes(page)),
-    notes(state),
-    nextButton(page),
-  ];
+  return h("div", { class: "when" }, minute(room), minutes(room.state, passedOf(room)), modes(page));
 }
 
-/** Draw the speaker notes. The next cue's note may be many minutes away, so it has its own look and names its minute. */
-export function notes({ note, next, cue }, props = {}) {
-  const draw = (look, title, words) => said(words)?.length > 0 && h("section", { class: look, key: `${look} ${cue.n}`, "aria-label": title, ...props },
+/**
+ * Draw the speaker notes: the running cue's, the current one and the next cue's.
+ * The last may be many minutes away, so it names its minute and stands back while there is another.
+ */
+export function notes({ before, note, next, cue, rehearsal }, props = {}) {
+  const draw = (key, look, title, words) => said(words)?.length > 0 && h("section", { class: look, key: `${key} ${cue.n}`, "aria-label": title, ...props },
     h("h2", null, title), said(words).map((text) => h("p", null, pressed(text))));
-  return [
-    draw("say-it", t("What to say now"), note),
-    draw("say-later", next.minute ? t("At minute {n}, before you continue", { n: next.minute }) : t("What to say before you continue"), next.note),
-  ];
+  // A rehearsal's first note already includes the one before the cue.
+  const running = !(rehearsal && cue.n === 0) && draw("running", "say-it", t("While the lab runs"), before);
+  const current = draw("current", "say-it", t("What to say now"), note);
+  const title = next.minute ? t("At minute {n}, before you continue", { n: next.minute }) : t("What to say before you continue");
+  return [running, current, draw("next", running || current ? "say-later" : "say-it", title, next.note)];
+}
+
+/** Draw the text that the class is reading, unless it's a question. */
+export function onScreen(state, props = {}) {
+  const words = { stop: state.stop, words: state.cue.show, own: state.task }[shownOf(state)];
+  return words && h("section", { class: "on-screen", key: "on-screen", "aria-label": t("On screen"), ...props },
+    h("h2", null, t("On screen")), spoken(state, words));
 }
 
 const passedOf = (room) => (room.state.started ? Math.max(0, room.now() - room.state.begun) / 60 : 0);
@@ -87,10 +94,26 @@ export function nextButton(page) {
         : h("button", { ...common, class: "main", id: "next" }, isBusy ? t("Sending…") : label)));
 }
 
-/** Draw what goes beside the projector preview: the current question, and the tools unless students are voting. */
+/** Draw the Class tab's bottom bar, which keeps the blue button in one place. */
+export function steps(page) {
+  const { demo, visited } = page.room.state;
+  return [
+    !demo && h("button", { type: "button", key: "back", class: "small", "aria-haspopup": "dialog", disabled: !visited.length, onclick: () => page.ask("back") }, t("Go back or replay")),
+    nextButton(page),
+  ];
+}
+
+/** Draw what goes beside the projector preview: the current question, the notes, and the tools unless students are voting. */
 export function beside(page) {
-  const { question } = page.room.state;
-  return [questionPanel(page), (!question || isRevealed(question)) && tools(page)];
+  const { room } = page;
+  const { demo, left, question } = room.state;
+  return [
+    !demo && left && h("section", { class: "cues left" }, h("h2", null, t("Where you left off")), h("ol", null,
+      cueRow(left, h("button", { type: "button", class: "small", onclick: () => room.goOn() }, room.isAsked("return") ? t("Sending…") : t("Resume here"))))),
+    questionPanel(page),
+    notes(room.state),
+    (!question || isRevealed(question)) && tools(page),
+  ];
 }
 
 function tools(page) {
@@ -101,27 +124,36 @@ function tools(page) {
     !rehearsal && tool(frozen ? t("Resume") : t("Freeze"), t("all labs"), () => room.act("freeze", { on: !frozen }), frozen),
     tool(t("Inject a fault"), t("in one, some, or all labs"), () => page.ask("fault")),
     !rehearsal && tool(t("Send a hint"), t("to one, some, or all"), () => page.ask("hint")),
-    tool(isPaused ? t("Start the clock") : t("Stop the clock"), t("in the shared lab"), () => room.act("run", { on: isPaused })),
+    tool(isPaused ? t("Run the lab") : t("Pause the lab"), t("shared lab only"), () => room.act("run", { on: isPaused })),
     lead && tool(t("Take back the shared lab"), t("{name} has control", { name: lead.name }), () => room.act("lead", { member: null }), true),
-    mode === "own" && until && tool(t("Let students finish"), t("students will stop at the next group step"), () => room.act("until", { place: "" })));
+    mode === "own" && until && tool(t("Unlock the next steps"), t("students now stop after this task"), () => room.act("until", { place: "" })));
 }
 
-/** Draw what comes later, and the ways back: each cue begins as it did. */
+const cueRow = (cue, button) => h("li", { key: cue.cue },
+  h("time", { class: "num" }, cue.minute === null ? "" : t("{n} min", { n: cue.minute })), h("span", null, pressed(briefOf(cue))), button);
+
+/** Draw the cues that the class can go back to, latest first. */
+export function visitedCues(page) {
+  const { room } = page;
+  const { cues, cue: { n: at }, visited } = room.state;
+  const go = (number) => {
+    room.go(number);
+    page.close();
+  };
+  return h("div", { class: "cues visited" }, h("ol", null, cues.filter(({ cue }) => cue <= at && visited.includes(cue)).reverse().map((cue) =>
+    cueRow(cue, h("button", { type: "button", class: "small", onclick: () => go(cue.cue) }, cue.cue === at ? t("Replay this cue") : t("Go back to this point"))))));
+}
+
+/** Draw the coming cues and the earlier questions. */
 export function later(page) {
   const { room, data } = page;
-  const { demo, cues, cue: { n: at }, left, visited, told, recalled, question: asked, next: { do: press } } = room.state;
+  const { demo, cues, cue: { n: at }, told, recalled, question: asked, next: { do: press } } = room.state;
   const isOpen = asked && !isRevealed(asked);
   // What the blue button does next stands above it.
   const after = at + (press === "go" ? 2 : 1);
   const coming = cues.slice(after, after + AHEAD);
-  const line = (cue, more) => h("li", { key: cue.cue }, h("time", { class: "num" }, cue.minute === null ? "" : t("{n} min", { n: cue.minute })), h("span", null, pressed(briefOf(cue))), more);
   return [
-    !demo && left && h("section", { class: "cues left" }, h("h2", null, t("Where you left off")), h("ol", null,
-      line(left, h("button", { type: "button", class: "small", onclick: () => room.goOn() }, room.isAsked("return") ? t("Sending…") : t("Resume here"))))),
-    coming.length > 0 && h("section", { class: "cues" }, h("h2", null, t("Coming up")), h("ol", null, coming.map((cue) => line(cue)))),
-    !demo && visited.length > 0 && h("details", { class: "cues back" }, h("summary", null, t("Go back or replay")),
-      h("ol", null, cues.filter((cue) => cue.cue <= at && visited.includes(cue.cue)).reverse().map((cue) =>
-        line(cue, h("button", { type: "button", class: "small", onclick: () => room.go(cue.cue) }, cue.cue === at ? t("Try again") : t("Go back to this point")))))),
+    coming.length > 0 && h("section", { class: "cues" }, h("h2", null, t("Coming up")), h("ol", null, coming.map((cue) => cueRow(cue)))),
     told.length > 0 && !isOpen && h("details", { class: "cues back" }, h("summary", null, t("Review earlier answers")),
       h("ol", null, told.map(({ key, text }) => h("li", { key }, h("span", null, pressed(firstOf({ about: text }))),
         h("button", { type: "button", class: "small", "aria-pressed": String(recalled === key), onclick: () => room.act("recall", { question: recalled === key ? null : key }) }, recalled === key ? t("Hide") : t("Show")))))),

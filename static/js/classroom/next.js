@@ -38,22 +38,24 @@ function inDemo({ poster, question, recalled, mode }, isPaused) {
   return { act: "lab", when: t("Live demo"), about: t("The projector follows what you do in the lab."), label: t("Open lab") };
 }
 
-const kindOf = ({ kind, copy, revisit, bookmark }) => {
+const kindOf = ({ kind, copy, revisit, bookmark, reveal, dismiss, lines }) => {
   if (copy) return "copy";
-  if (revisit && kind === "act") return "revisit";
+  if (revisit && (kind === "act" || kind === "run")) return "revisit";
+  if (reveal && kind !== "run") return "reveal";
+  if (dismiss && kind === "say" && !lines.length) return "dismiss";
   return bookmark && kind === "say" ? "bookmark" : kind;
 };
 
 const STEPS = {
   start: () => ({ when: t("Next"), about: t("Start when everyone’s here. Latecomers can still join."), label: t("Start class") }),
   "go-on": () => ({ when: t("The lab paused automatically"), about: t("Read the screen with the class, then continue."), label: t("Continue") }),
-  close: () => ({ when: t("The question is open"), about: t("Close the question. Only you will see the answers."), label: t("Close question") }),
+  close: () => ({ when: t("The question is open"), about: t("Close voting. You’ll see the results before the class does."), label: t("Close question") }),
   talk: () => ({ when: t("Next: discuss for two minutes, then vote again"), about: t("Ask neighbors who disagree to convince each other."), label: t("Discuss and revote") }),
   show: () => ({ when: t("Next"), about: t("Show everyone how the class answered."), label: t("Show answers") }),
   "ask-again": () => ({ when: t("Students are discussing"), about: t("Give them two minutes, then ask the same question again."), label: t("Ask again") }),
   wait: ({ skipping }) => (skipping
-    ? { act: "skip", when: t("Fast-forwarding"), about: t("The lab pauses at the end of this cue."), label: "" }
-    : { act: "skip", when: t("The lab is running"), about: t("It pauses automatically when there’s something to see."), label: "" }),
+    ? { act: "skip", when: t("Fast-forwarding"), about: t("The lab stops at the next pause, or at the end of this cue."), label: "" }
+    : { act: "skip", when: t("The lab is running"), about: t("It pauses by itself. Fast-forward to get there sooner."), label: "" }),
   end: ({ rehearsal }) => (rehearsal
     ? { act: "end", when: t("That was the last cue"), about: t("End the rehearsal, or go back to any cue."), label: t("End rehearsal") }
     : { act: "end", when: t("That was the last cue"), about: t("End the class. Students keep their labs."), label: t("End class") }),
@@ -61,30 +63,47 @@ const STEPS = {
 
 const CUES = {
   ask: (next) => ({ when: t("Next: ask the class"), about: firstOf(next), label: t("Ask") }),
-  run: (next) => ({ when: t("Next: run the lab"), about: firstOf(next), label: t("Run it") }),
+  run: (next) => ({ ...commandOf(next, t("Next: run the lab"), t("Let time pass, and watch what changes.")), label: t("Run it") }),
   recall: (next) => ({ when: t("Next: review earlier answers"), about: firstOf(next), label: t("Show again") }),
   own: (next) => ({ when: t("Next: self-paced work"), about: firstOf(next), label: t("Start self-paced work") }),
   copy: (next) => ({ when: t("Next: students work in their own copies"), about: firstOf(next), label: t("Hand out copies") }),
-  bookmark: (next) => ({ when: t("Next: add the bookmark “{name}”", { name: next.bookmark }), about: firstOf(next), label: t("Continue") }),
+  bookmark: (next) => ({ when: firstOf(next).length ? t("Next") : t("Next: add the bookmark “{name}”", { name: next.bookmark }), about: firstOf(next), label: t("Continue") }),
   revisit: (next) => ({ when: t("Next: return to “{name}”", { name: next.revisit }), about: firstOf(next), label: t("Return to bookmark") }),
+  reveal: (next) => ({ when: t("Next: show the correct answer"), about: firstOf(next), label: t("Show the correct answer") }),
+  dismiss: (next) => ({ when: t("Take the question off every screen."), about: firstOf(next), label: t("Dismiss question") }),
   say: (next) => ({ when: t("Next"), about: firstOf(next), label: t("Continue") }),
   act: (next) => ({
-    when: next.lines.length ? t("Next, in the shared lab: {line}", { line: next.lines[0] }) : t("Next"),
-    about: firstOf(next),
+    ...commandOf(next, t("Next"), []),
     label: next.lines[0]?.startsWith("power-off ") ? t("Power off") : t("Continue"),
   }),
 };
+
+/** Describe a cue by its command and its text. `when` and `fallback` stand in for what it doesn't have. */
+function commandOf(next, when, fallback) {
+  const line = next.lines[0]?.split("\n")[0];
+  const about = firstOf(next).length ? firstOf(next) : fallback;
+  if (!line) return { when, about };
+  // The server describes a cue without text by its command.
+  return { when: about[0]?.[1] === line ? t("Next, in the shared lab") : t("Next: {line}", { line }), about };
+}
 
 /** Return the first paragraph of what a cue is about. */
 export const firstOf = ({ about }) => said(about)?.[0] ?? [];
 
 const KINDS = {
   own: () => t("Self-paced"),
-  run: () => t("Run the lab"),
+  reveal: () => t("Show the correct answer"),
+  dismiss: () => t("Dismiss question"),
   copy: () => t("Give everyone a copy"),
   bookmark: (cue) => t("Add the bookmark “{name}”", { name: cue.bookmark }),
   revisit: (cue) => t("Return to “{name}”", { name: cue.revisit }),
 };
 
-/** Return what a cue of the list is about; one without words says what happens. */
-export const briefOf = (cue) => (firstOf(cue).length ? firstOf(cue) : [["text", KINDS[kindOf(cue)]?.(cue) ?? cue.lines[0] ?? ""]]);
+/** Name a cue in a list: by what the class reads, or else by what happens, or else by its speaker note. */
+export function briefOf(cue) {
+  const shown = firstOf({ about: cue.shown });
+  if (shown.length && !cue.reveal) return shown;
+  const action = KINDS[kindOf(cue)]?.(cue);
+  if (action) return [["text", action]];
+  return firstOf(cue).length ? firstOf(cue) : [["text", cue.kind === "run" ? t("Run the lab") : t("Continue")]];
+}

@@ -22,7 +22,16 @@ actions.onVisit = (url) => {
   reporter.visited(url);
   if (store.beside.has("app")) reporter.opened("browser");
 };
-(store.selectionListeners ??= []).push(() => report({ selection: isObject(store.selection) ? store.selection : null }));
+(store.selectionListeners ??= []).push(() => {
+  report({ selection: isObject(store.selection) ? store.selection : null });
+  // An expanded terminal covers the inspector.
+  if (store.selection) dock.expand(false);
+});
+
+// "Try this" gives its room to the diagram once the demo is under way.
+const dismissSuggestion = () => document.querySelector("#suggestion .dismiss")?.click();
+dock.tools.ran = dismissSuggestion;
+for (const id of ["picture", "workloads", "pane-editor"]) $(id).addEventListener("click", dismissSuggestion, true);
 
 // Capturing comes first, so a key that opens another panel has the last word.
 for (const type of ["keydown", "pointerdown", "paste", "input"]) {
@@ -34,6 +43,8 @@ let wasOpen = store.beside.names;
 store.onChange(() => {
   const before = wasOpen;
   wasOpen = store.beside.names;
+  frameElement?.classList.toggle("has-terminal", wasOpen.includes("terminal"));
+  if (wasOpen.some((name) => !before.includes(name) && name !== "terminal")) dock.expand(false);
   for (const [name, panels] of [["terminal", ["terminal", "editor"]], ["app", ["browser"]]]) {
     if (before.includes(name) === wasOpen.includes(name)) continue;
     if (before.includes(name)) reporter.closed(...panels);

@@ -3,12 +3,11 @@
 import { h } from "preact";
 import { pressed } from "../lesson/texts.js";
 import { t } from "../words.js";
-import { spoken } from "./board.js";
-import { minute, nextButton, notes } from "./lead.js";
+import { minute, nextButton, notes, onScreen } from "./lead.js";
 import { nextOf } from "./next.js";
 import { isImprovised, questionPanel } from "./question-panel.js";
 import { unreachable } from "./sheets.js";
-import { said, shownOf } from "./shown.js";
+import { said } from "./shown.js";
 
 /** Draw the strip. A demo has none until there is something to do, which leaves the room to the lab. */
 export function prompter(page) {
@@ -27,15 +26,9 @@ function prompts(page, act) {
     return h("section", { class: "setup" }, h("h2", null, t("Students are working in their own copies")),
       said(state.task)?.map((text) => h("p", { class: "task" }, pressed(text))));
   }
-  const [now, later] = notes(state, { tabindex: 0 });
+  const [running, now, later] = notes(state, { tabindex: 0 });
   // The text at a stop is meant to be read with the class, so it goes before the notes.
-  return [question, state.stop || !(question || now) ? onScreen(state) : now, later];
-}
-
-function onScreen(state) {
-  const words = { stop: state.stop, words: state.cue.show, own: state.task }[shownOf(state)];
-  return words && h("section", { class: "on-screen", key: "on-screen", tabindex: 0, "aria-label": t("On screen") },
-    h("h2", null, t("On screen")), spoken(state, words));
+  return [question, state.stop || !(question || running || now) ? onScreen(state, { tabindex: 0 }) : now, running, later];
 }
 
 function setup({ room, data }) {

@@ -4,6 +4,7 @@ import { h } from "preact";
 import { t } from "../words.js";
 import { addBookmark, bookmarkList } from "./bookmarks.js";
 import { cause } from "./fault.js";
+import { visitedCues } from "./lead.js";
 
 /**
  * Draw the dialog that is open.
@@ -68,6 +69,10 @@ const SHEETS = {
     label: t("Add bookmark"),
     body: [bookmarkList(page), field(t("Name for a new bookmark (optional)"), "name", { maxlength: 60, autofocus: true })],
     go: (said) => addBookmark(page, said.get("name")),
+  }),
+  back: (page) => ({
+    title: t("Go back or replay"),
+    body: [h("p", { class: "more" }, t("The shared lab returns to the start of the cue, and the cue runs again right away.")), visitedCues(page)],
   }),
   copy: ({ room, close }) => ({
     title: t("Give everyone a copy"),

@@ -21,7 +21,7 @@ export class Terminal {
   /**
    * @param {HTMLElement} place
    * @param {{ask: Function, order: Function, table: Function, files: () => Object<string, string>,
-   *   mayCommand: boolean, ran?: (line: string, hasFailed: boolean) => void,
+   *   mayCommand: boolean, isPaused?: () => boolean, play?: Function, ran?: (line: string, hasFailed: boolean) => void,
    *   listener?: {typed: Function, printed: Function, ended: Function, cleared: Function}}} lab
    */
   constructor(place, lab) {
@@ -50,7 +50,15 @@ export class Terminal {
       this.interrupt();
       this.screen.focus();
     };
-    place.replaceChildren(this.place, this.stop);
+    this.resume = element("button", "resume");
+    this.resume.type = "button";
+    this.resume.hidden = true;
+    this.resume.textContent = t("The lab is paused. Click here to run it.");
+    this.resume.onclick = () => {
+      lab.play();
+      this.screen.focus();
+    };
+    place.replaceChildren(this.place, this.stop, this.resume);
     place.onclick = () => getSelection()?.isCollapsed && this.screen?.focus();
   }
 
@@ -330,7 +338,10 @@ export class Terminal {
     const seconds = Math.max(0, Math.round((this.lab.now() - started) / 1000));
     const isWatch = waiting?.key === "watching";
     const lasted = isWatch ? "" : `, ${t("{n} s", { n: seconds })}`;
-    const said = [waiting && `${because(waiting)}${lasted}`, t("Ctrl-C to stop")];
+    this.resume.hidden = !(this.lab.mayCommand && this.lab.isPaused?.());
+    // In a paused lab, a healthy etcd can't respond either.
+    const isOnlyPaused = this.lab.isPaused?.() && waiting?.key === "waiting-for-answer";
+    const said = [waiting && !isOnlyPaused && `${because(waiting)}${lasted}`, t("Ctrl-C to stop")];
     this.stop.textContent = said.filter(Boolean).join(" · ");
     this.stop.hidden = !waiting && performance.now() - since < SHORT_MS;
   }
