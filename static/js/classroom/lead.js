@@ -32,9 +32,9 @@ export function notes({ before, note, next, cue, rehearsal }, props = {}) {
   return [running, current, draw("next", running || current ? "say-later" : "say-it", title, next.note)];
 }
 
-/** Draw the text that the class is reading, unless it's a question. */
+/** Draw the text that the class is reading. */
 export function onScreen(state, props = {}) {
-  const words = { stop: state.stop, words: state.cue.show, own: state.task }[shownOf(state)];
+  const words = { stop: state.stop, question: state.question?.text, words: state.cue.show, own: state.task }[shownOf(state)];
   return words && h("section", { class: "on-screen", key: "on-screen", "aria-label": t("On screen"), ...props },
     h("h2", null, t("On screen")), spoken(state, words));
 }
@@ -124,7 +124,7 @@ function tools(page) {
     !rehearsal && tool(frozen ? t("Resume") : t("Freeze"), t("all labs"), () => room.act("freeze", { on: !frozen }), frozen),
     tool(t("Inject a fault"), t("in one, some, or all labs"), () => page.ask("fault")),
     !rehearsal && tool(t("Send a hint"), t("to one, some, or all"), () => page.ask("hint")),
-    tool(isPaused ? t("Run the lab") : t("Pause the lab"), t("shared lab only"), () => room.act("run", { on: isPaused })),
+    tool(isPaused ? t("Start the clock") : t("Stop the clock"), t("in the shared lab"), () => room.act("run", { on: isPaused })),
     lead && tool(t("Take back the shared lab"), t("{name} has control", { name: lead.name }), () => room.act("lead", { member: null }), true),
     mode === "own" && until && tool(t("Unlock the next steps"), t("students now stop after this task"), () => room.act("until", { place: "" })));
 }

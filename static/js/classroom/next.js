@@ -21,7 +21,8 @@ export function nextOf(state, isPaused = false) {
   const { next } = state;
   if (state.demo && next.do === "end") return inDemo(state, isPaused);
   if (next.do !== "go") return { act: "next", ...STEPS[next.do](state) };
-  const cue = CUES[kindOf(next)](next);
+  // A lesson brings a question back in order to reveal its answer.
+  const cue = CUES[state.lesson && next.kind === "recall" ? "reveal" : kindOf(next)](next);
   const label = next.kind === "ask" ? t("Bring everyone back and ask") : t("Bring everyone back and continue");
   return { act: "next", ...cue, ...(next.together && { label }) };
 }
@@ -38,12 +39,15 @@ function inDemo({ poster, question, recalled, mode }, isPaused) {
   return { act: "lab", when: t("Live demo"), about: t("The projector follows what you do in the lab."), label: t("Open lab") };
 }
 
+/** A lesson's bookmarks only have numbers, which mean nothing to the instructor. */
+const isNamed = (bookmark) => /\D/.test(bookmark ?? "");
+
 const kindOf = ({ kind, copy, revisit, bookmark, reveal, dismiss, lines }) => {
   if (copy) return "copy";
-  if (revisit && (kind === "act" || kind === "run")) return "revisit";
+  if (isNamed(revisit) && (kind === "act" || kind === "run")) return "revisit";
   if (reveal && kind !== "run") return "reveal";
   if (dismiss && kind === "say" && !lines.length) return "dismiss";
-  return bookmark && kind === "say" ? "bookmark" : kind;
+  return isNamed(bookmark) && kind === "say" ? "bookmark" : kind;
 };
 
 const STEPS = {
