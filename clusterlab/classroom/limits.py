@@ -109,6 +109,16 @@ LOOK_PERIOD_S = 0.5
 """How often a class is checked for changes from other processes, its lab or its students. The
 dashboard has to show them within a second."""
 
+MIRROR_PERIOD_S = 0.08
+"""Minimum time between two updates of the mirror."""
+
+MIRROR_POLL_S = 0.2
+"""How often a web process checks the mirror for changes from hosts and other web processes."""
+
+MIRROR_BYTES_PER_S = 6_000_000
+"""Mirror traffic from one web process to one class. Large updates to many phones are sent less often,
+because the whole room shares one Wi-Fi network."""
+
 PRESENT_S = 12
 """Silence after which a student counts as offline. Pages reconnect within five seconds."""
 

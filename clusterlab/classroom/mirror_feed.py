@@ -15,7 +15,6 @@ import redis
 from clusterlab import clock
 from clusterlab.classroom import limits, mirror
 from clusterlab.labs.wire import text_message
-from clusterlab.runtime import limits as runtime_limits
 
 log = logging.getLogger(__name__)
 Fields = dict[str, Any]
@@ -47,18 +46,18 @@ class MirrorFeed:
         """Send changes until canceled."""
         while True:
             with contextlib.suppress(TimeoutError):
-                quiet = runtime_limits.MIRROR_POLL_S - runtime_limits.MIRROR_PERIOD_S
+                quiet = limits.MIRROR_POLL_S - limits.MIRROR_PERIOD_S
                 await asyncio.wait_for(self.changed.wait(), quiet)
             self.changed.clear()
             pause = OUTAGE_RETRY_S
             try:
                 sent = await self._send(await asyncio.to_thread(mirror.read, self.room_id))
-                pause = min(pause, sent / runtime_limits.MIRROR_BYTES_PER_S)
+                pause = min(pause, sent / limits.MIRROR_BYTES_PER_S)
             except (redis.RedisError, OSError) as problem:
                 log.warning("Could not read the mirror of class %s: %s", self.room_id, problem)
             except Exception:
                 log.exception("Could not send the mirror of class %s", self.room_id)
-            await asyncio.sleep(max(pause, runtime_limits.MIRROR_PERIOD_S))
+            await asyncio.sleep(max(pause, limits.MIRROR_PERIOD_S))
 
     async def _send(self, fields: Fields) -> int:
         """Bring the screens up to date, and return the number of bytes sent."""

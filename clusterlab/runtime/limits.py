@@ -193,8 +193,11 @@ STORED_BYTES_PER_S = 5_000_000
 """The assumed speed of a slow disk, used for checkpoint timeouts. With too short a timeout, a large
 checkpoint would be rewritten over and over."""
 
+LABS_PER_BATCH = 25
+"""Labs that a host serves before it looks for new clicks again."""
+
 STORE_S = 0.020
-"""Time spent storing labs in one turn, about one checkpoint's worth, because clicks wait for it.
+"""Time spent storing labs after one batch, about one checkpoint's worth, because clicks wait for it.
 The remaining labs are stored in later turns."""
 
 LONGEST_STEP_S = 2.0
@@ -323,13 +326,3 @@ MIRROR_EDITOR_CHARACTERS_MAX = 16_000
 
 MIRROR_LABEL_CHARACTERS_MAX = 400
 """Length of a mirrored object key, file name, prompt or status. An object's key has up to 317."""
-
-MIRROR_PERIOD_S = 0.08
-"""Minimum time between two updates of the mirror."""
-
-MIRROR_POLL_S = 0.2
-"""How often a web process checks the mirror for changes from hosts and other web processes."""
-
-MIRROR_BYTES_PER_S = 6_000_000
-"""Mirror traffic from one web process to one class. Large updates to many phones are sent less often,
-because the whole room shares one Wi-Fi network."""

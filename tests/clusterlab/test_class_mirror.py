@@ -90,6 +90,23 @@ def test_long_text_is_shortened_and_bad_reports_are_refused() -> None:
             report(hall, **bad)
 
 
+def test_the_mirror_stays_small_and_expires() -> None:
+    hall = Hall()
+    ids = [str(number) for number in range(limits.MIRROR_COMMANDS_MAX + 1)]
+    for id in ids:
+        shown = report(hall, commands=[command(id)])
+    assert [each["id"] for each in shown["terminal"]] == ids[1:]
+
+    long = "x\n" * (limits.MIRROR_TERMINAL_CHARACTERS_MAX // 4)
+    editor = {"name": "n" * 1_000, "text": "a: b\n" * limits.MIRROR_EDITOR_CHARACTERS_MAX}
+    shown = report(hall, commands=[command(id, output=long) for id in "ab"], editor=editor)
+
+    assert [each["id"] for each in shown["terminal"]] == ["b"]
+    assert len(shown["editor"]["text"]) <= limits.MIRROR_EDITOR_CHARACTERS_MAX
+    assert len(shown["editor"]["name"]) == limits.MIRROR_LABEL_CHARACTERS_MAX
+    assert 0 < keys.connection().ttl(keys.class_mirror(hall.id)) <= limits.MIRROR_KEPT_S
+
+
 def test_secret_values_are_never_stored_unless_they_are_printed() -> None:
     hall = Hall()
     line = "kubectl create secret generic db --from-literal=password=hunter2"
