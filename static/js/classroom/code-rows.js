@@ -11,7 +11,7 @@ const TABLE_HEADER = /^[A-Z][A-Z\d()%/ -]* {2,}[A-Z][A-Z\d()%/ -]*$/;
 const KEPT_COLUMNS = ["NAME", "READY", "STATUS"];
 const SPARE_COLUMNS = ["AGE", "CREATED", "COMMAND", "LAST SEEN"];
 /** These go only if the table is still too wide without its spare and uniform columns. */
-const MINOR_COLUMNS = ["RESTARTS", "CONTAINER ID", "CLUSTER-IP", "IP"];
+const MINOR_COLUMNS = ["RESTARTS", "CONTAINER ID", "CLUSTER-IP", "IP", "TYPE"];
 /** A last column that's wider than this can wrap. It stays under its heading if it has this much room there. */
 const MESSAGE_WIDTH = 32;
 /** What comes before the message in an event of `kubectl describe`: the type, reason, age and source. */
@@ -80,7 +80,7 @@ const isUniform = ([heading, ...cells]) => cells.length > 1 && !KEPT_COLUMNS.inc
 /** Narrow a table until it fits. Return its lines, the columns that it lost, and where its message starts if it has one. */
 function narrowTable(table, columns) {
   const message = table.at(-1)[0] === "MESSAGE" || widthOf(table.at(-1)) > MESSAGE_WIDTH ? table.at(-1) : null;
-  const fromRight = table.slice(1).filter((column) => column !== message).reverse();
+  const fromRight = table.filter((column, i) => column !== message && (i > 0 || SPARE_COLUMNS.includes(column[0]))).reverse();
   const named = (names) => names.map((name) => fromRight.filter(([heading]) => heading === name));
   const oneByOne = (test) => fromRight.filter(test).map((column) => [column]);
   let kept = table;
