@@ -85,8 +85,9 @@ function goOn() {
 
 const SCREENS = {
   door, question,
-  ended: () => [
+  ended: (state, you) => [
     sentence(t("The class has ended")),
+    you?.score?.of > 0 && h("p", { class: "more" }, h("b", null, t("Correct answers: {n} of {of}", { n: number(you.score.correct), of: number(you.score.of) }))),
     h("p", { class: "more" }, t("Your lab and progress are saved.")),
     h("a", { class: "main", href: "/" }, t("Go to the course")),
   ],
