@@ -22,6 +22,8 @@ from simulation.scenarios.script import TERMINAL_COMMANDS
 
 MINUTES = {"predict": 3, "see": 2, "rule": 2, "own": 8, END: 3}
 """How long a cue takes, including what the instructor says. Any other cue takes a minute."""
+SHORT_RUN_MS = 3 * SECOND
+"""A run this short can end before its last command has taken effect, so it gets an extra second."""
 DEFAULT_NOTES = {
     "say": gettext_noop("Give students time to read, and point to what the text describes."),
     "predict": gettext_noop("Ask students to answer on their own. Don’t hint at the answer."),
@@ -253,6 +255,8 @@ class ClassPlanner:
         minutes = 1.0
         if step.run is not None:
             actions.append(f"run {step.id}")
+            if step.run.acts and not step.run.stops and 0 < step.run.lasts <= SHORT_RUN_MS:
+                actions.append("wait 1s")
             minutes += len(step.run.stops) / 2
             if step.run.speed != "auto":
                 minutes += step.run.lasts / SECOND / float(step.run.speed) // 60
