@@ -48,8 +48,8 @@ def _start_cue(room: Classroom, sheet: Sheet) -> None:
     moment = moments.find_moment(room, "name", cue.revisit) if cue.revisit else None
     if moment is not None:
         lab_control.return_to_pin(room, moment["lab"], moment["pin"])
-    elif cue.anew is not None:
-        lab_control.switch_shared_lab(room, lab_control.open_lab(sheet, cue.anew).lab)
+    elif cue.restart is not None:
+        lab_control.switch_shared_lab(room, lab_control.open_lab(sheet, cue.restart).lab)
     if cue.bookmark:
         moments.add_moment(room, cue.bookmark)
     lab_control.pin_shared_lab(room, str(room.cue))
@@ -147,7 +147,7 @@ def _asked_before(sheet: Sheet, number: int) -> str:
         if asked is not None:
             # A question that the lab hasn't decided yet reappears after any cues that show text.
             return asked.key if asked.is_decided_later or not has_shown else ""
-        if cue.kind in ("say", "own", "recall") or cue.anew is not None or cue.dismiss:
+        if cue.kind in ("say", "own", "recall") or cue.restart is not None or cue.dismiss:
             break
         has_shown = has_shown or bool(cue.show)
     return ""
@@ -170,7 +170,7 @@ def arrive(room: Classroom, sheet: Sheet) -> None:
         cue.dismiss
         or cue.kind in ("say", "own", "recall")
         or (
-            (cue.show or cue.anew is not None)
+            (cue.show or cue.restart is not None)
             and not polls.is_pending(polls.current_question(room))
         )
     ):

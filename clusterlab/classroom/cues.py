@@ -96,7 +96,7 @@ class Cue(msgspec.Struct):
     """Takes the question off the screens."""
     own: SelfPacedRange | None = None
     together: bool = False
-    anew: str | None = None
+    restart: str | None = None
     """Restarts the shared lab with this lesson step's setup, or with the class's initial setup if empty."""
     display: Display | None = None
     highlight: tuple[str, str] | None = None
@@ -130,7 +130,7 @@ class Cue(msgspec.Struct):
             return "recall"
         if any(part.scene.watch for part in self.parts):
             return "run"
-        return "act" if self.parts or self.revisit or self.anew is not None else "say"
+        return "act" if self.parts or self.revisit or self.restart is not None else "say"
 
 
 class Sheet(msgspec.Struct):

@@ -64,7 +64,7 @@ def open_lab(sheet: Sheet, step: str = "") -> Link:
 
 def create_shared_lab(room: Classroom, sheet: Sheet) -> None:
     """Create the shared lab, which exists before the class starts."""
-    room.link = open_lab(sheet, sheet.cues[0].anew or "")
+    room.link = open_lab(sheet, sheet.cues[0].restart or "")
     room.view = Link.objects.create(lab=room.link.lab, role=Link.VIEWER)
     # Its clock is on the wall while they come in.
     send_scene(room.link, {"pace": {"paused": True}})

@@ -36,7 +36,7 @@ def _cue(cue: Cue, sheet: Sheet, language: str) -> Fields:
         "kind": cue.kind,
         "is_copy": cue.is_copy,
         "is_together": cue.together,
-        "is_anew": cue.anew is not None,
+        "restarts": cue.restart is not None,
         "revisit": cue.revisit,
         "revisit_minute": rewinds_to[0] if rewinds_to else None,
         "bookmark": "" if sheet.lesson and cue.bookmark.isdigit() else cue.bookmark,

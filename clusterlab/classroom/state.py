@@ -13,6 +13,7 @@ from clusterlab.classroom.models import Classroom, Member, Question
 from clusterlab.classroom.permissions import INSTRUCTOR, ROLES
 from clusterlab.classroom.sheet_writer import write_highlight
 from clusterlab.classroom.sheets import parse_inline
+from clusterlab.classroom.values import fill_values
 from clusterlab.lessons.registry import LANGUAGES, all_lessons
 from clusterlab.runtime.models import Link
 
@@ -183,13 +184,13 @@ def _for_instructor(
         "skipping": room.is_skipping,
         "moments": moments.describe_moments(room),
         "right": question.right if question else "",
-        "cues": [_brief(number, sheet) for number in range(len(sheet.cues))],
+        "cues": [_brief(room, number, sheet) for number in range(len(sheet.cues))],
         "recalled": room.recalled,
         "told": [
             {"key": each.key, "text": {name: said["text"] for name, said in each.words.items()}}
             for each in told
         ],
-        "left": _brief(room.left["cue"], sheet) if room.left else None,
+        "left": _brief(room, room.left["cue"], sheet) if room.left else None,
         "visited": sorted(int(each) for each in room.pins if each.isdigit()),
         "projector": f"/class/{room.id}/projector?k={room.secret}",
     }
@@ -204,28 +205,32 @@ def _note(room: Classroom, cue: Cue) -> LocalizedText:
 
 def _coming(room: Classroom, number: int, sheet: Sheet) -> Fields:
     """Return what the next press does, and what is said before it."""
-    cue = sheet.cues[number]
+    cue, brief = sheet.cues[number], _brief(room, number, sheet)
     return {
-        **_brief(number, sheet),
-        "about": _shown(cue, sheet),
+        **brief,
+        "about": brief["shown"],
         "note": cue.note,
         "together": cue.together and room.mode == Classroom.OWN,
     }
 
 
-def _brief(number: int, sheet: Sheet) -> Fields:
+def _brief(room: Classroom, number: int, sheet: Sheet) -> Fields:
     """Return a cue as the list of cues shows it: in its question's words, or the first that it has."""
     cue = sheet.cues[number]
-    about = _asked(cue, sheet) or cue.note or cue.after or cue.show
-    lines = [line for part in cue.parts for line in part.scene.lines]
+    lines = [
+        fill_values(line, room.values, part.step) if part.step else line
+        for part in cue.parts
+        for line in part.scene.lines
+    ]
+    shown = _asked(cue, sheet) or cue.show or _first_action(cue, lines)
     if cue.view and cue.kind == "say":
         lines = [f"view {cue.view['view']}"]
     return {
         "cue": number,
         "minute": cue.minute,
         "kind": cue.kind,
-        "about": about or _shown(cue, sheet),
-        "shown": _shown(cue, sheet),
+        "about": _asked(cue, sheet) or cue.note or cue.after or shown,
+        "shown": shown,
         "lines": lines,
         "copy": cue.is_copy,
         "reveal": bool(cue.reveal),
@@ -235,18 +240,16 @@ def _brief(number: int, sheet: Sheet) -> Fields:
     }
 
 
-def _shown(cue: Cue, sheet: Sheet) -> LocalizedText:
-    """Return the text that a cue puts on the screens. For a cue without text, return the first thing that it does."""
-    if text := _asked(cue, sheet) or cue.show:
-        return text
-    lines = [
-        *(line.partition("\n")[0] for part in cue.parts for line in part.scene.lines),
+def _first_action(cue: Cue, lines: list[str]) -> LocalizedText:
+    """Describe a cue that has no text by the first thing that it does."""
+    actions = [
+        *(line.partition("\n")[0] for line in lines),
         cue.highlight and write_highlight(*cue.highlight),
         cue.url and f"open {cue.url}",
         cue.view and f"view {cue.view['view']}",
         cue.display and cue.display.name and f"display {cue.display.name}",
     ]
-    first = next(filter(None, lines), "")
+    first = next(filter(None, actions), "")
     return {LANGUAGES[0]: [[["code", str(first)]]]} if first else {}
 
 

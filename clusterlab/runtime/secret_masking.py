@@ -145,7 +145,7 @@ def _mask_arguments(command: re.Match[str]) -> str:
     def mask(found: re.Match[str]) -> str:
         nonlocal previous, is_patch
         word, flag, previous = found[0], previous, found[0]
-        # An unquoted patch goes on until the next flag.
+        # An unquoted patch continues until the next flag.
         is_patch = is_patch and not word.startswith("-")
         if is_patch or (PASSWORD_FLAG.fullmatch(flag) and not flag.endswith("=")):
             return MASK

@@ -29,7 +29,7 @@ class SheetPlayer:
     def __init__(self, draft: Draft) -> None:
         self.draft, self.allowance = draft, Allowance()
         self.problems: list[Problem] = []
-        self.stage = PlayedLab.open(draft, draft.sheet.cues[0].anew or "", self.allowance)
+        self.stage = PlayedLab.open(draft, draft.sheet.cues[0].restart or "", self.allowance)
         self.is_running = True
         self.line = 0
         """The number of the line that is being played."""
@@ -105,8 +105,8 @@ class SheetPlayer:
         if cue.revisit:
             self.stage = PlayedLab(self.bookmarks[cue.revisit], self.allowance)
             self.is_running = False
-        elif cue.anew is not None and number:
-            self.stage = PlayedLab.open(self.draft, cue.anew, self.allowance)
+        elif cue.restart is not None and number:
+            self.stage = PlayedLab.open(self.draft, cue.restart, self.allowance)
             self.is_running = True
         if cue.bookmark:
             self.bookmarks[cue.bookmark] = self.stage.save()

@@ -121,7 +121,7 @@ def describe_broken_condition(problem: str) -> str:
 def _check_files(draft: Draft) -> Iterator[Problem]:
     """Check kubectl's manifests. To be safe, assume that any other mention of a name creates that file."""
     mentioned: set[str] = set()
-    steps = {"", *(cue.anew or "" for cue in draft.sheet.cues)}
+    steps = {"", *(cue.restart or "" for cue in draft.sheet.cues)}
     scenarios = "".join(scenario_of(draft, step)[1] for step in steps)
     for cue, source in zip(draft.sheet.cues, draft.sources, strict=True):
         commands = ((text, part.files) for part in cue.parts for text in part.scene.lines)

@@ -26,7 +26,7 @@ def own(draft: Draft, line: Line) -> None:
     step, until = found[1], found[2] or ""
     if step and draft.step(line, step).start in (FIRST, NEW):
         # Students' labs restart at this step, so the shared lab on the projector does too.
-        cue.anew = step
+        cue.restart = step
     if until:
         draft.place(line, until)
     cue.own, cue.step = SelfPacedRange(step, until), step or cue.step
@@ -48,7 +48,7 @@ def start_over(draft: Draft, line: Line) -> None:
     """Handle `start-over [STEP]`."""
     if line.rest:
         draft.cue.step = draft.step(line, line.rest).id
-    draft.cue.anew = line.rest
+    draft.cue.restart = line.rest
 
 
 def bookmark(draft: Draft, line: Line) -> None:
