@@ -111,9 +111,7 @@ class Host(LabManager):
                 self.next_look = begun
         now = clock.monotonic()
         due = [lab for lab in self.labs.values() if lab.due <= now]
-        if len(due) > limits.LABS_PER_BATCH:
-            self._serve_in_batches(due, now)
-        elif due:
+        if due:
             self._serve(due)
         if self.suspended:
             self._resume()
@@ -122,16 +120,6 @@ class Host(LabManager):
         self._end_work()
         self.turn_s += (clock.monotonic() - begun - self.turn_s) / TURNS_AVERAGED
         self._sleep()
-
-    def _serve_in_batches(self, due: list[HostedLab], now: float) -> None:
-        """Serve many labs, and let the labs in which someone has just clicked go before each batch."""
-        for start in range(0, len(due), limits.LABS_PER_BATCH):
-            is_woken = keys.connection().delete(keys.wake_ups(self.name)) or not start
-            if is_woken and (clicked := [self.labs[lab] for lab in self._with_messages()]):
-                self._serve(clicked)
-            batch = due[start : start + limits.LABS_PER_BATCH]
-            if batch := [lab for lab in batch if self.labs.get(lab.id) is lab and lab.due <= now]:
-                self._serve(batch)
 
     def _tidy_up(self) -> None:
         """Make the copy that most new labs are made from, and give memory back, in an idle moment.

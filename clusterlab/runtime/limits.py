@@ -193,11 +193,8 @@ STORED_BYTES_PER_S = 5_000_000
 """The assumed speed of a slow disk, used for checkpoint timeouts. With too short a timeout, a large
 checkpoint would be rewritten over and over."""
 
-LABS_PER_BATCH = 25
-"""Labs that a host serves before it looks for new clicks again."""
-
 STORE_S = 0.020
-"""Time spent storing labs after one batch, about one checkpoint's worth, because clicks wait for it.
+"""Time spent storing labs in one turn, about one checkpoint's worth, because clicks wait for it.
 The remaining labs are stored in later turns."""
 
 LONGEST_STEP_S = 2.0

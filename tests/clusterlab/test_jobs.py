@@ -235,23 +235,6 @@ def test_a_host_with_a_backlog_takes_one_lab_at_a_time(
     assert waiting <= rig.host.labs.keys()
 
 
-def test_a_click_is_published_before_a_crowd_of_quiet_labs_is_served(
-    rig: Rig, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    labs = [rig.open() for _ in range(3)]
-    monkeypatch.setattr(limits, "LABS_PER_BATCH", 2)
-    monkeypatch.setattr(limits, "JOB_SLICE_S", 60.0)
-    monkeypatch.setattr(limits, "JOB_SLICES_PER_TURN_S", 60.0)
-    published, finish = [], rig.host._finish
-    monkeypatch.setattr(rig.host, "_finish", lambda labs: (published.append(labs), finish(labs)))
-    post(labs[-1], command("click"))
-
-    rig.turn()
-
-    assert published == [labs[-1:], labs[:2]]
-    assert rig.replies("applied") == [("click", "s")]
-
-
 def test_a_suspended_lab_that_another_host_took_is_dropped_without_a_reply(rig: Rig) -> None:
     lab = rig.open()
     post(lab, command("slow"))
