@@ -28,7 +28,7 @@ import { paceSentence, playButton, toolbar } from "./panels/toolbar.js";
 import { startShare } from "./panels/share.js";
 import { explained } from "./panels/terms.js";
 import { keepFocus } from "./panels/focus.js";
-import { isMany } from "./tiles/reading.js";
+import { isMany } from "./tiles/size.js";
 import { onInk } from "./ink.js";
 import { later } from "./later.js";
 import { startCableDrag } from "./diagram/drag.js";

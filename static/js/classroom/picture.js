@@ -8,7 +8,7 @@ import { later } from "../later.js";
 import { ViewPicker } from "../lesson/picture.js";
 import { Lab } from "../net/lab.js";
 import { loadStylesheet } from "../stylesheet.js";
-import { isMany } from "../tiles/reading.js";
+import { isMany } from "../tiles/size.js";
 import { t } from "../words.js";
 import { hasWaitingPods, labParts } from "./lab-parts.js";
 import { Pointer, standIns } from "./pointer.js";

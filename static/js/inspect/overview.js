@@ -5,7 +5,7 @@ import { because, t } from "../words.js";
 import { act, outcome } from "../panels/act.js";
 import { firstLooks } from "../panels/first.js";
 import { whyNotScheduled } from "../state/scheduling.js";
-import { isMany } from "../tiles/reading.js";
+import { isMany } from "../tiles/size.js";
 import { power, powerWord } from "./power.js";
 import { scaler } from "./scaler.js";
 import { addAppButton, scalableWorkloads } from "./strip.js";

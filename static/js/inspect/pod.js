@@ -8,7 +8,7 @@ import { laneFinder } from "../diagram/scene.js";
 import { act, outcome } from "../panels/act.js";
 import { learnDetail } from "../state/detail.js";
 import { whyNotScheduled } from "../state/scheduling.js";
-import { isMany } from "../tiles/reading.js";
+import { isMany } from "../tiles/size.js";
 import { namespaceFlag, splitKey } from "../state/commands.js";
 import { callList } from "./calls.js";
 import { kv, link } from "./parts.js";

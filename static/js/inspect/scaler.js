@@ -4,7 +4,7 @@ import { h } from "preact";
 import { short, t } from "../words.js";
 import { outcome, whyNot } from "../panels/act.js";
 import { namespaceFlag } from "../state/commands.js";
-import { isMany } from "../tiles/reading.js";
+import { isMany } from "../tiles/size.js";
 
 export const SCALABLE_KINDS = ["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"];
 

@@ -3,7 +3,7 @@
 import { h } from "preact";
 import { t } from "../words.js";
 import { namesOf } from "../diagram/scene.js";
-import { isMany } from "../tiles/reading.js";
+import { isMany } from "../tiles/size.js";
 import { SCALABLE_KINDS, scaler } from "./scaler.js";
 
 const wide = matchMedia("(min-width: 1400px)");

@@ -5,7 +5,7 @@ import { clock, number, t } from "../words.js";
 import { wholeWords } from "../panels/act.js";
 import { autoscaler } from "../panels/autoscaler.js";
 import { explained } from "../panels/terms.js";
-import { isMany } from "../tiles/reading.js";
+import { isMany } from "../tiles/size.js";
 import { splitKey } from "../state/commands.js";
 import { callList } from "./calls.js";
 import { kv, link, tiles } from "./parts.js";

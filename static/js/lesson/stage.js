@@ -6,7 +6,7 @@ import { startDiagramKeys } from "../diagram/keys.js";
 import { DEFINITIONS } from "../diagram/scene.js";
 import { later } from "../later.js";
 import { storage } from "../storage.js";
-import { isMany } from "../tiles/reading.js";
+import { isMany } from "../tiles/size.js";
 import { control, controlledThing } from "./control.js";
 import { ViewPicker } from "./picture.js";
 import { Scrolling } from "./scrolling.js";

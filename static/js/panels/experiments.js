@@ -3,7 +3,7 @@
 
 import { h } from "preact";
 import { rates } from "../state/history.js";
-import { isMany } from "../tiles/reading.js";
+import { isMany } from "../tiles/size.js";
 import { between, number, span, t } from "../words.js";
 import { DOUBLE_CLICK_MS, act, outcome } from "./act.js";
 import { choice } from "./choice.js";

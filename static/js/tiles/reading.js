@@ -6,26 +6,11 @@
 import { many, number, t } from "../words.js";
 import { phaseOf, phaseWord } from "../diagram/phases.js";
 import { MISSING_MS } from "../state/belief.js";
-
-/** The drawn picture has places for eight workers: their pods can still be told apart there. */
-export const DRAWN_WORKERS_MAX = 8;
+import { once, workersOf } from "./size.js";
 
 /** Letter to phase; a dot is a place that is free. */
 export const PHASES = { r: "ok", s: "start", f: "bad", t: "gone", g: "ghost", o: "orphan", c: "done" };
 const LETTER_OF = Object.fromEntries(Object.entries(PHASES).map(([letter, phase]) => [phase, letter]));
-
-const byNumber = new Intl.Collator("en", { numeric: true }).compare;
-
-/** Return a function that remembers its answer for each table. */
-function once(work) {
-  const known = new WeakMap();
-  return (table) => {
-    if (!known.has(table)) known.set(table, work(table));
-    return known.get(table);
-  };
-}
-
-const workersOf = once((machines) => Object.keys(machines).filter((name) => machines[name].role === "worker").sort(byNumber));
 
 const zonesIn = once((machines) => {
   const zones = {};
@@ -40,9 +25,6 @@ const lettersFrom = once((pods) => {
   }
   return Object.fromEntries(Object.entries(places).map(([name, letters]) => [name, { pods: Array.from(letters, (each) => each ?? ".").join("") }]));
 });
-
-/** Tell whether there are more workers than can be drawn. */
-export const isMany = (state) => workersOf(state.table("machine")).length > DRAWN_WORKERS_MAX;
 
 /** Return the workers of each zone, in their order. */
 export const zonesOf = (state) => zonesIn(state.table("machine"));
