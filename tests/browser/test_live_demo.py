@@ -91,7 +91,7 @@ def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(v
     with page.expect_popup() as saved:
         room.press("Save this demo")
     page.close()
-    room.page = page = saved.value
+    room.page = room.instructor.page = page = saved.value
     expect(page.locator(".cm-content")).to_contain_text("kubectl scale deployment web --replicas=7")
     room.press("Rehearse")
     page.wait_for_url("**/console")

@@ -31,9 +31,10 @@ export function nextOf(state, isPaused = false) {
 function inDemo({ poster, question, recalled, mode }, isPaused) {
   if (poster) return { act: "poster", when: t("The projector shows the join code"), about: t("Latecomers can still join."), label: t("Show the lab") };
   if (isRevealed(question) && !recalled) {
-    return isPaused && question.stage === "shown"
+    if (question.stage !== "shown") return { act: "dismiss", when: t("Next"), about: t("Take the question off every screen."), label: t("Dismiss question") };
+    return isPaused
       ? { act: "run", when: t("The lab is paused"), about: t("Run the lab to see what happens."), label: t("Run the lab") }
-      : { act: "dismiss", when: t("Next"), about: t("Take the question off every screen."), label: t("Dismiss question") };
+      : { act: "dismiss", when: t("No correct answer yet"), about: t("Choose what happened to score the question."), label: t("Dismiss without scoring") };
   }
   if (mode === "own") return { act: "together", when: t("When they’re done"), about: t("Students return to the shared lab and keep their copies."), label: t("Bring everyone back") };
   return { act: "lab", when: t("Live demo"), about: t("The projector follows what you do in the lab."), label: t("Open lab") };

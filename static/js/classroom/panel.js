@@ -53,7 +53,7 @@ export class PanelView {
     const isFile = panel.kind === "file";
     const columns = Math.floor((this.element.offsetWidth - SIDES_PX) / (parseFloat(getComputedStyle(this.element).fontSize) * CELL.width));
     render(code(panel, (isFile ? fileRows : terminalRows)(panel, { columns, rows: Infinity }).rows), this.element);
-    const subject = JSON.stringify(isFile ? [panel.name, panel.lines] : [panel.commands.at(-1), panel.typing, this.element.offsetHeight]);
+    const subject = JSON.stringify(isFile ? [panel.name, panel.lines] : [panel.commands.at(-1), panel.typing]) + this.element.offsetHeight;
     if (subject === this.scrolled) return;
     this.scrolled = subject;
     const pre = this.element.querySelector("pre");

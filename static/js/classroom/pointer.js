@@ -138,12 +138,12 @@ const caption = ({ label: kind, name, status }) =>
   h("p", { key: "caption", role: "status", class: "pointer-caption" }, h("span", null, h("small", null, kind), " ", name, status && h("small", null, ` · ${status}`)));
 
 /** Draw an object's kind and name above its box, or below it if there's no room, with an arrow to it. */
-function label({ label: kind, name }, box, frame, isHighlight) {
+function label({ label: kind, name, status, tone }, box, frame, isHighlight) {
   const isBelow = box.y - frame.top < frame.em * LABEL_HEIGHT;
   const x = box.x + box.width / 2;
   return h("p", {
     key: "label", role: "status", class: `pointer-label ${isBelow ? "below" : ""} ${isHighlight ? "" : "selected"}`,
     // Shifting the label by the arrow's share of the width keeps it inside the picture.
     style: { left: `${x}px`, top: `${isBelow ? box.y + box.height : box.y}px`, "--along": `${(100 * x) / frame.width}%` },
-  }, h("span", null, h("small", null, kind), " ", name));
+  }, h("span", null, h("small", null, kind), " ", name, tone === "bad" && status && ` · ${status}`));
 }
