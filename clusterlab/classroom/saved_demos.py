@@ -25,6 +25,7 @@ WATCH_S = 5
 """How long a saved command's effect runs at normal speed."""
 HURRY_S = 3
 """How long the rest of a wait takes in class, at a higher speed."""
+KEEP_OUTPUT = "output keep"
 EXACT = ("command", "line", "bookmark", "copy", "own")
 """The events whose result depends on the lab's clock."""
 DRAG_S = 2
@@ -97,6 +98,8 @@ class SheetWriter:
         """The lab's clock after the cues so far, or None if a scripted cue came last."""
         self.bookmarks: dict[int, tuple[str, int | None]] = {}
         """The name of each bookmark in the sheet and the lab's clock there, by ID."""
+        self.panel = KEEP_OUTPUT
+        """The line that keeps the last command's file or output on the screens."""
         self.last = ""
         """The kind of the event behind the last cue."""
 
@@ -112,7 +115,9 @@ class SheetWriter:
         if not lines:
             return
         if event.kind in ("ask", "reveal", "highlight", "view", "bookmark"):
-            lines.append("output keep")
+            lines.append(self.panel)
+        elif event.kind in ("command", "line"):
+            self.panel = next((each for each in lines if each.startswith("display ")), KEEP_OUTPUT)
         if event.kind == "ask" and self.last == "highlight":
             # The question is probably about the highlighted object.
             lines.append(self._added()[-1][0])
@@ -138,7 +143,7 @@ class SheetWriter:
             return
         if needs_cue:
             self._added().append([])
-        self._added()[-1] += _waits(seconds, WATCH_S if self.last == "command" else 1)
+        self._added()[-1] += _waits(seconds, {"command": WATCH_S, "line": 1}.get(self.last, 0))
         self.now, self.last = self.now + seconds, ""
 
     def _move(self, event: Event) -> None:
@@ -233,7 +238,7 @@ def _waits(seconds: int, watched: int) -> list[str]:
     if rest <= HURRY_S:
         return [f"wait {seconds}s"]
     speed = next((each for each in pacer.SPEEDS if each * HURRY_S >= rest), pacer.SPEEDS[-1])
-    return [f"wait {watched}s", f"wait {_duration(rest)} at {speed:g}"]
+    return [*[f"wait {watched}s"] * bool(watched), f"wait {_duration(rest)} at {speed:g}"]
 
 
 def _duration(seconds: int) -> str:

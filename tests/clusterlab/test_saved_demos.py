@@ -123,3 +123,13 @@ def test_a_copy_opens_with_the_manifest_that_was_applied_before_the_bookmark():
     page = student.post(f"/class/{hall.id}/own", follow=True).text
 
     assert json.dumps({"name": "note.yaml", "text": NOTE}) in page
+
+
+def test_a_saved_question_keeps_the_manifest_that_it_is_about():
+    hall = Hall()
+    press(hall, {"do": "apply", "files": {"note.yaml": NOTE}}, seconds=1)
+    hall.do("ask", text="What does line 3 do?", answers=["This", "That"])
+
+    asking = sheets.parse_sheet(save(hall)).cues[-1]
+
+    assert asking.question and asking.display.text == NOTE

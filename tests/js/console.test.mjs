@@ -46,3 +46,9 @@ test("the console says what the class sees, and offers to hide the instructor's 
   assert.deepEqual(describeScreens(demo, { view: "apps", panel: "terminal", terminal: [] }), { text: "Apps view + Terminal", hide: "Hide terminal" });
   assert.deepEqual(describeScreens({ ...demo, poster: true }, { panel: "editor" }), { text: "Join code", hide: "" });
 });
+
+test("a reveal isn't mistaken for its question, or for a plain wait", () => {
+  const shown = { en: [[["text", "Why?"]]] };
+  assert.notDeepEqual(briefOf({ ...cue, kind: "recall", shown }), briefOf({ ...cue, kind: "ask", shown }));
+  assert.equal(nextOf(scripted({ kind: "run", reveal: true })).label, "Show the correct answer");
+});

@@ -46,9 +46,11 @@ const isNamed = (bookmark) => /\D/.test(bookmark ?? "");
 const kindOf = ({ kind, copy, revisit, bookmark, reveal, dismiss, lines }) => {
   if (copy) return "copy";
   if (isNamed(revisit) && (kind === "act" || kind === "run")) return "revisit";
-  if (reveal && kind !== "run") return "reveal";
-  if (dismiss && kind === "say" && !lines.length) return "dismiss";
-  return isNamed(bookmark) && kind === "say" ? "bookmark" : kind;
+  // A cue without commands is named by what it does, even if it also lets time pass.
+  const isQuiet = (kind === "say" || kind === "run") && !lines.length;
+  if (reveal && (kind !== "run" || isQuiet)) return "reveal";
+  if (dismiss && isQuiet) return "dismiss";
+  return isNamed(bookmark) && isQuiet ? "bookmark" : kind;
 };
 
 const STEPS = {
@@ -107,7 +109,8 @@ const KINDS = {
 /** Name a cue in a list: by what the class reads, or else by what happens, or else by its speaker note. */
 export function briefOf(cue) {
   const shown = firstOf({ about: cue.shown });
-  if (shown.length && !cue.reveal) return shown;
+  if (shown.length && (cue.kind === "recall" || cue.reveal)) return [["text", `${t("Answer to:")} `], ...shown];
+  if (shown.length) return shown;
   const action = KINDS[kindOf(cue)]?.(cue);
   if (action) return [["text", action]];
   return firstOf(cue).length ? firstOf(cue) : [["text", cue.kind === "run" ? t("Run the lab") : t("Continue")]];
