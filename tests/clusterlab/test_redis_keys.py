@@ -7,7 +7,7 @@ import pytest
 from django.test import RequestFactory
 
 from clusterlab import clock
-from clusterlab.classroom import presence
+from clusterlab.classroom import presence, sheet_check_jobs
 from clusterlab.labs import identity, views
 from clusterlab.runtime import (
     crashes,
@@ -60,6 +60,7 @@ def a_short_life() -> None:
     site_lock.try_acquire(site_lock.get_site_id())
     # A class looks on.
     presence.mark_present("class", {1})
+    sheet_check_jobs.start(1, "cue", {})
     status_reports.subscribe("class", [lab], limits.FORGET_S)
     hosted.reporter.audience = "class"
     status_reports.save_reports([hosted.reporter])
