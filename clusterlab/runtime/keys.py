@@ -147,7 +147,7 @@ def class_mirror(room: str) -> str:
 
 def sheet_check(owner: int, job: str) -> str:
     """The state or result of an instructor's cue sheet check."""
-    return f"{_OURS}sheet-check:{owner}:{job}"
+    return f"{_OURS}check:{owner}:{job}"
 
 
 WANTED_LABS = f"{_OURS}wanted"
