@@ -6,6 +6,7 @@ choose the site's port.
 
 import io
 import os
+import re
 import sys
 import tempfile
 from pathlib import Path
@@ -139,10 +140,9 @@ def capture_class(browser: Browser, url: str, language: str) -> Image.Image:
         student.locator("#name").fill(name)
         student.locator("form .primary").click()
         expect(student.locator("#column .sentence")).to_contain_text(name)
-    for _ in range(2):
-        label = console.locator("#next").inner_text()
-        console.locator("#next").click(delay=SETTLE_MS)
-        expect(console.locator("#next")).not_to_have_text(label)
+    console.locator("#next").click()
+    expect(console.locator("body")).not_to_have_class(re.compile("at-door"))
+    console.locator("#next:not([aria-disabled])").click()
     for student, answer in zip(students, "aba", strict=True):
         student.locator(f'input[value="{answer}"]').check(force=True)
     return capture(console)

@@ -10,6 +10,12 @@ import pytest
 from tools import bench
 
 
+@pytest.fixture(autouse=True)
+def one_redis(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The tests already have a server. A second one would take over its socket and break later tests."""
+    monkeypatch.setattr(bench.bootstrap, "start_valkey", lambda: None)
+
+
 @pytest.fixture
 def today(monkeypatch: pytest.MonkeyPatch) -> date:
     """Pin the date, so that a test also passes across midnight."""
