@@ -62,7 +62,8 @@ def test_a_container_started_in_the_terminal_appears_in_the_diagram(visit: Visit
     visitor = visit("ko", panels="machines terminal")
     page = visitor.page
     page.goto(visitor.site.url)
-    page.get_by_role("button", name="도커 서버").click()
+    page.locator("a.choose").click()
+    page.locator("[name=scenario][value=servers]").click()
     web = page.locator('#scene [data-kind=Container][data-key="server-a/web"]')
     expect(web).to_be_visible()
     visitor.pause()
