@@ -28,7 +28,6 @@ SELF_PACED_PIN = "own"
 """The pin at which self-paced work starts."""
 SKIP_SCENE = {"pace": HURRIED_PACE, "final_speed": SKIP_SPEED}
 """Fast-forwards a lab as soon as its lines have been typed."""
-AUTO_PACE = {"paused": False, "mode": "auto"}
 
 
 def send_scene(link: Link | None, body: dict[str, Any]) -> None:

@@ -8,7 +8,7 @@ from clusterlab.classroom.models import Classroom, Member, Question, Vote
 from clusterlab.labs.models import OwnedLab
 from clusterlab.lessons import class_control
 from clusterlab.lessons.registry import Lesson, all_lessons
-from clusterlab.lessons.scenes import REAL_TIME_PACE
+from clusterlab.lessons.scenes import AUTO_PACE, REAL_TIME_PACE
 from clusterlab.runtime import forks
 from clusterlab.runtime.models import Lab, Link
 from simulation.kernel.reasons import Refused
@@ -97,7 +97,7 @@ def _enter_copy(room: Classroom, sheet: Sheet, member: Member) -> Link:
     member.link, member.copy = link, room.copies
     OwnedLab.objects.create(person=member.person, link=link)
     member.save(update_fields=["link", "copy"])
-    pace = REAL_TIME_PACE if lab.scenario in catalogue.REAL_TIME else lab_control.AUTO_PACE
+    pace = REAL_TIME_PACE if lab.scenario in catalogue.REAL_TIME else AUTO_PACE
     lab_control.send_scene(link, {"pace": pace})
     return link
 

@@ -267,7 +267,7 @@ class ClassPlanner:
             self.cues[-1].actions += actions + notes.screen
             return
         if step.predict:
-            # The class watches the lab first. Every result has a cue of its own.
+            # The class watches the lab first. Each result gets a separate cue.
             actions.append("dismiss")
         shown = notes.texts.get("show") or _markup(self.lesson.said(step.id, "run", "waiting"))
         self._add("run", notes, actions + _written("show", shown), minutes)

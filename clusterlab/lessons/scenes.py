@@ -19,6 +19,7 @@ ASKED = "asked"
 """Not a real stop. It records that the learner chose to play an optional run phase."""
 RESERVED_STOPS = (GOAL, END, LATE, RETRY, ASKED)
 REAL_TIME_PACE = {"paused": False, "speed": 1.0}
+AUTO_PACE = {"paused": False, "mode": "auto"}
 HURRIED_PACE = {"paused": False, "speed": 8.0}
 """The pace of a skipped task. Lines are typed between the host's turns, so a higher speed would spread them out."""
 SKIP_SPEED = 100.0

@@ -15,7 +15,7 @@ from clusterlab.classroom.sheet_language.mistakes import (
     mistake,
 )
 from clusterlab.lessons import scenes
-from clusterlab.lessons.scenes import END, LATE, REAL_TIME_PACE, Scene
+from clusterlab.lessons.scenes import AUTO_PACE, END, LATE, REAL_TIME_PACE, Scene
 from clusterlab.lessons.structure import Step
 from clusterlab.runtime import pacer
 from clusterlab.runtime.line_queue import is_wait
@@ -25,7 +25,6 @@ from simulation.scenarios.script import ScriptError, parse_duration
 from simulation.shell.errors import CommandError
 from simulation.terminal import pipelines
 
-AUTO: dict[str, Any] = {"paused": False, "mode": "auto"}
 SPEEDS = [f"{speed:g}" for speed in pacer.SPEEDS]
 LATE_AFTER_MS = 30 * 60 * 1000
 """Lab time after which `until` stops waiting for its condition."""
@@ -90,13 +89,13 @@ def wait(draft: Draft, line: Line) -> None:
     except CommandError:
         text = gettext('"{text}" is not a valid duration. Examples: 50s, 2m, 1m30s')
         raise mistake(line.number, text.format(text=duration)) from None
-    _pass_time(draft, line, stops, {"paused": False, "speed": float(speed)} if speed else AUTO)
+    _pass_time(draft, line, stops, {"paused": False, "speed": float(speed)} if speed else AUTO_PACE)
 
 
 def until(draft: Draft, line: Line) -> None:
     """Handle `until CONDITION`."""
     when = check_condition(line, line.rest)
-    _pass_time(draft, line, {END: {"when": when}, LATE: {"after": LATE_AFTER_MS}}, AUTO)
+    _pass_time(draft, line, {END: {"when": when}, LATE: {"after": LATE_AFTER_MS}}, AUTO_PACE)
 
 
 def _pass_time(draft: Draft, line: Line, stops: dict[str, Any], pace: dict[str, Any]) -> None:
@@ -133,7 +132,7 @@ def do_task(draft: Draft, line: Line) -> None:
         word, _, duration = text.partition(" ")
         if word == "wait":
             watch = {"stops": {END: {"after": parse_duration(duration)}}, "reads": {}}
-            _add_lesson_part(draft, line, Scene(AUTO, watch, scene.lines), step, phase)
+            _add_lesson_part(draft, line, Scene(AUTO_PACE, watch, scene.lines), step, phase)
             scene.lines = []
         else:
             scene.lines = [*scene.lines, text]
