@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 from django.db.models.signals import post_migrate
+from django.utils import translation
 
 import clusterlab.clock
 from clusterlab.classroom import limits as class_limits
@@ -44,6 +45,12 @@ def cheap_passwords(settings) -> None:
 def no_permissions(monkeypatch: pytest.MonkeyPatch) -> None:
     """Django would recreate its permission rows after each test, and ClusterLab doesn't use them."""
     monkeypatch.setattr(post_migrate, "receivers", [])
+
+
+@pytest.fixture(autouse=True)
+def default_language() -> None:
+    """Django's test client leaves a request's language active, where it would affect the next test."""
+    translation.deactivate()
 
 
 @pytest.fixture
