@@ -14,6 +14,7 @@ from django.db import connections  # noqa: E402  (Django must be set up first.)
 from django.urls import path, re_path  # noqa: E402
 
 from clusterlab.classroom.consumer import ClassConsumer  # noqa: E402
+from clusterlab.kubeapi.app import KubernetesApi  # noqa: E402
 from clusterlab.labs.body_limit import limit_body_size  # noqa: E402
 from clusterlab.labs.concurrency import limit_concurrency  # noqa: E402
 from clusterlab.labs.consumer import LabConsumer  # noqa: E402
@@ -33,7 +34,7 @@ async def reject_unknown_path(scope: Any, receive: Any, send: Any) -> None:
     await send({"type": "websocket.close"})
 
 
-application = ProtocolTypeRouter(
+site = ProtocolTypeRouter(
     {
         "http": StaticFilesMiddleware(limit_body_size(limit_concurrency(django_application))),
         "websocket": AllowedHostsOriginValidator(
@@ -47,3 +48,4 @@ application = ProtocolTypeRouter(
         ),
     }
 )
+application = KubernetesApi(site)

@@ -16,7 +16,7 @@ from clusterlab.classroom.screens import ScreenGroup, get_screen_group
 from clusterlab.labs.base_consumer import SequentialConsumer
 from clusterlab.labs.close_codes import BACKEND_UNAVAILABLE, NOT_FOUND, TOO_MANY_REFUSALS
 from clusterlab.labs.limits import REFUSALS_IN_A_ROW_MAX
-from clusterlab.labs.protocol import TokenBucket, parse_frame
+from clusterlab.labs.protocol import message_bucket, parse_frame
 from clusterlab.labs.threads import in_thread
 from clusterlab.labs.wire import DirectWriter, OutgoingMessage, text_message
 from simulation.kernel.reasons import Reason, Refused
@@ -38,7 +38,7 @@ class ClassConsumer(SequentialConsumer):
         self.role, self.member = "", 0
         self.visitor = _visitor(scope)
         self.heard_at, self.rows_at = clock.monotonic(), 0.0
-        self.bucket, self.refused = TokenBucket(self.heard_at), 0
+        self.bucket, self.refused = message_bucket(self.heard_at), 0
         self.known_state: Fields | None = None
         self.known_you: Fields | None = None
         self.known_rows: dict[int, Fields] | None = None

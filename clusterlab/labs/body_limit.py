@@ -16,7 +16,7 @@ Application = Callable[[Any, Receive, Send], Awaitable[None]]
 
 
 class TooLarge(Exception):
-    """More came in than any form of this site holds."""
+    """A request body is over its limit."""
 
 
 def limit_body_size(application: Application) -> Application:
@@ -30,7 +30,7 @@ def limit_body_size(application: Application) -> Application:
         # A form is small: it is here before Django begins, and Django's own handling of a body that
         # breaks off does not have to be right.
         try:
-            body = await _body(receive, limit)
+            body = await read_body(receive, limit)
         except TooLarge:
             await _refuse(send)
             return
@@ -50,8 +50,8 @@ def _is_too_large(length: bytes, limit: int) -> bool:
     return not length.isdigit() or len(length) > 9 or int(length) > limit
 
 
-async def _body(receive: Receive, limit: int) -> bytes | None:
-    """Return the whole body, or None if the client went away."""
+async def read_body(receive: Receive, limit: int) -> bytes | None:
+    """Return the whole body, or None if the client disconnected. Raise TooLarge if it's over the limit."""
     body = b""
     while True:
         message = await receive()

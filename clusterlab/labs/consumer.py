@@ -30,7 +30,7 @@ from clusterlab.labs.close_codes import (
     TOO_MANY_REFUSALS,
 )
 from clusterlab.labs.hub import LabFeed, get_hub
-from clusterlab.labs.protocol import TokenBucket, build_host_message, parse_frame
+from clusterlab.labs.protocol import build_host_message, message_bucket, parse_frame
 from clusterlab.labs.threads import in_thread
 from clusterlab.labs.wire import DirectWriter, OutgoingMessage, text_message
 from clusterlab.runtime import mailbox
@@ -79,7 +79,7 @@ class LabConsumer(SequentialConsumer):
         self.name = secrets.token_hex(6)
         self.heard_at = self.told_at = clock.monotonic()
         self.resumed_at = 0.0
-        self.bucket, self.answers = TokenBucket(self.heard_at), TokenBucket(self.heard_at)
+        self.bucket, self.answers = message_bucket(self.heard_at), message_bucket(self.heard_at)
         """For what comes in, and for the refusals that answer it: a flood gets no flood back."""
         self.epoch, self.sent, self.acked = -1, 0, 0
         self.owed: deque[tuple[int, int]] = deque()

@@ -7,6 +7,7 @@ import msgspec
 from clusterlab.labs import limits
 from clusterlab.runtime.mailbox import Message
 from clusterlab.runtime.models import Link
+from clusterlab.runtime.token_bucket import TokenBucket
 from simulation.kernel.reasons import Refused
 
 MAY_COMMAND = (Link.OWNER, Link.OPERATOR)
@@ -69,19 +70,6 @@ def build_host_message(message: dict[str, Any], role: str, actor: str, socket: s
     raise Refused("message-unknown")
 
 
-class TokenBucket:
-    """Token bucket rate limiter for messages."""
-
-    def __init__(self, now: float) -> None:
-        self.tokens, self.at = float(limits.MESSAGES_BURST), now
-
-    def take(self, now: float) -> bool:
-        """Take a token; False if there is none."""
-        self.tokens = min(
-            limits.MESSAGES_BURST, self.tokens + (now - self.at) * limits.MESSAGES_PER_SECOND
-        )
-        self.at = now
-        if self.tokens < 1:
-            return False
-        self.tokens -= 1
-        return True
+def message_bucket(now: float) -> TokenBucket:
+    """Return the rate limiter for one socket's messages."""
+    return TokenBucket(now, limits.MESSAGES_PER_SECOND, limits.MESSAGES_BURST)

@@ -210,8 +210,9 @@ class Host(LabManager):
         """Run a lab's share of a turn, and leave the results for `_finish`."""
         try:
             told = self._serve_one(hosted, rows, numbers)
-            self.out += [publisher.encode_message(*each) for each in told]
-            if told:
+            replies = hosted.api.take_replies()
+            self.out += [*replies, *(publisher.encode_message(*each) for each in told)]
+            if told or replies:
                 self.reached[hosted.id] = hosted.universe.now
         except Exception as problem:
             # Drop the lab immediately, because it may have applied only some of its commands.
@@ -306,6 +307,7 @@ class Host(LabManager):
                 out.append((lab, {**told, "socket": asker}))
         out += [(lab, told) for told in hosted.deal_with(messages)]
         hosted.advance()
+        hosted.serve_clients()
         hosted.type_lines()
         if hosted.watching.has_news and clock.monotonic() >= hosted.store_at:
             self._by_itself(hosted, partial(persistence.save_watch, self.storage))

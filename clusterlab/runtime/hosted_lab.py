@@ -1,6 +1,7 @@
 """A host's state for one lab: its messages, its viewers, and what needs to be saved."""
 
 import logging
+import weakref
 from typing import Any, NamedTuple
 
 import msgspec
@@ -9,7 +10,8 @@ from kombu.exceptions import OperationalError
 from msgspec.structs import replace
 
 from clusterlab import clock
-from clusterlab.runtime import actors, crashes, jobs, limits, lookback, pacer
+from clusterlab.runtime import actors, api_protocol, crashes, jobs, limits, lookback, pacer
+from clusterlab.runtime.api_queue import ApiQueue
 from clusterlab.runtime.archive import PendingEntry, RestoredLab
 from clusterlab.runtime.frames import FrameStream
 from clusterlab.runtime.line_queue import LineQueue
@@ -21,6 +23,7 @@ from simulation.kernel.reasons import Reason, Refused
 from simulation.kube.objects.kinds import KINDS
 from simulation.lab import commands, queries
 from simulation.lab.browser import Navigation
+from simulation.lab.commands.api import ApiCall
 from simulation.lab.lab import RefusedCommand
 from simulation.scenarios.examples import attach_examples
 
@@ -76,6 +79,8 @@ class HostedLab(Playback):
         """The journal holds a row that this lab has not taken: it must be replayed."""
         self.slow_answer: SlowAnswer | None = None
         self.bans = crashes.Bans(row.id)
+        # Hosts run without the garbage collector, so a reference cycle would leak the lab.
+        self.api = ApiQueue(weakref.proxy(self), self.bans)
         self.typed, self.reporter = LineQueue(), Reporter(row.id)
 
     @property
@@ -114,9 +119,13 @@ class HostedLab(Playback):
                 continue
             try:
                 self.check_hold(message)
-                body = commands.to_json(attach_examples(commands.parse(message.body)))
+                command = commands.parse(message.body)
+                if isinstance(command, ApiCall) and not self.api.is_expected(message.id):
+                    raise Refused("message-malformed")
+                body = commands.to_json(attach_examples(command))
                 self._check_bans(message.id, body)
             except Refused as refused:
+                self.api.on_refused(message.id)
                 self.refusals.append(refuse_message(message, refused.reason))
             except Exception:
                 log.exception("Lab %s could not parse a command", self.id)
@@ -162,9 +171,13 @@ class HostedLab(Playback):
         # Parsing needs the lab's custom kinds, which each job has to load into its own context.
         KINDS.are_also(self.universe.world.kinds)
         jobs.work_on(crashes.Suspect(crashes.COMMAND, row.id))
-        outcome = self.universe.submit(commands.parse(row.command), row.id, row.actor)
+        command = commands.parse(row.command)
+        outcome = self.universe.submit(command, row.id, row.actor)
         jobs.work_on(None)
-        self.replay_s += jobs.cpu_time() - begun
+        cpu_s = jobs.cpu_time() - begun
+        self.replay_s += cpu_s
+        if isinstance(command, ApiCall):
+            self.api.on_applied(row.id, cpu_s)
         self.pace.seen_at = clock.monotonic()
         self.pace.current = 1.0
         if row.actor != actors.CLASS_ACTOR:
@@ -235,7 +248,14 @@ class HostedLab(Playback):
                 self.snapshot_asked = True
             elif message.kind == "scene":
                 self._begin_scene(message)
+            elif message.kind == api_protocol.KIND:
+                self.see_viewers(clock.monotonic())
+                self.api.add(message)
         return told
+
+    def serve_clients(self) -> None:
+        """Respond to real clients, and queue the commands that carry their writes."""
+        self.messages += self.api.serve()
 
     def type_lines(self) -> None:
         """Queue the commands of the next lines that the server types into this lab."""
@@ -281,7 +301,7 @@ class HostedLab(Playback):
     def period(self, now_s: float) -> float:
         """Return how long the next turn can wait."""
         is_stepping = self.pace.stepping and not self.pace.frozen
-        if is_stepping or self.behind or self.messages or self.slow_answer:
+        if is_stepping or self.behind or self.messages or self.slow_answer or self.api.has_backlog:
             return 0.0
         return WATCHED_PERIOD_S if self.is_watched(now_s) else UNWATCHED_PERIOD_S
 
@@ -334,6 +354,11 @@ class HostedLab(Playback):
         self.idle_at = max(self.idle_at, now_s + seconds)
 
     # --- frames
+
+    def shown_pace(self) -> dict[str, Any]:
+        """Return the pace for pages, with the real clients that depend on it."""
+        clients = self.api.clients()
+        return super().shown_pace() | ({"clients": clients} if clients else {})
 
     def frames(self) -> list[dict[str, Any]]:
         """Return the frames of a turn: a delta if anything changed."""

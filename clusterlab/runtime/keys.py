@@ -120,6 +120,11 @@ def group_channel(lab: str) -> str:
     return f"{settings.REDIS_PREFIX}asgi__group__{group(lab)}"
 
 
+def api_channel(process: str) -> str:
+    """The Redis channel on which a web process receives the responses to real clients."""
+    return f"{settings.REDIS_PREFIX}api.{process}"
+
+
 def audience(lab: str) -> str:
     """The dashboard that reads a lab's status reports."""
     return f"{_OURS}audience:{lab}"

@@ -323,3 +323,39 @@ MIRROR_EDITOR_CHARACTERS_MAX = 16_000
 
 MIRROR_LABEL_CHARACTERS_MAX = 400
 """Length of a mirrored object key, file name, prompt or status. An object's key has up to 317."""
+
+
+# --- real clients
+
+API_WRITES_PER_SECOND = 5
+API_WRITES_BURST = 100
+"""Journaled writes with one key. The burst lets Helm install a large chart without waiting."""
+
+API_LAB_WRITES_PER_SECOND = 20
+API_LAB_WRITES_BURST = 200
+"""Journaled writes to one lab, with all of its keys together."""
+
+API_CPU_SHARE = 0.25
+API_CPU_BURST_S = 5.0
+"""The share of its host's time that one lab's clients may use, and how much of it they can save up."""
+
+API_WAITING_MAX = 100
+"""Requests that wait for one lab. The rest of its inbox stays free for clicks."""
+
+API_LAB_STREAMS_MAX = 500
+"""Open watches, log streams and exec sessions in one lab."""
+
+API_STREAM_HOLD_S = 5.0
+"""How long a host holds a stream that has nothing new. The web process then asks again."""
+
+API_GRACE_S = 3.0
+"""A host only starts a write if the client will wait at least this much longer for the result."""
+
+API_LENT_MS = 50
+"""Lab time that a write may use immediately, even in a paused lab. A healthy cluster needs about 12 ms."""
+
+API_CONNECTED_S = 10.0
+"""How long after its last request the page shows a client as connected."""
+
+API_CLIENTS_SHOWN_MAX = 8
+"""Connected clients that the page lists."""

@@ -15,7 +15,7 @@ class Message(msgspec.Struct):
     """A request to a lab, and the socket that it comes from."""
 
     kind: str
-    """command, query, pace, snapshot or wake; from the server alone also scene (watches.py)."""
+    """command, query, pace, snapshot or wake. The server also sends scene (watches.py) and api (api_queue.py)."""
     id: str = ""
     actor: str = ""
     socket: str = ""
@@ -47,11 +47,14 @@ return redis.call('EXPIRE', KEYS[1], ARGV[3])
 """Checks for room and appends in one script, so that concurrent posts can't exceed the limit."""
 
 
-def post(lab: str, message: Message) -> None:
-    """Add a message to a lab's inbox and wake its host. Raise InboxFull if there is no room."""
+def post(lab: str, message: Message, room: int = 0) -> None:
+    """Add a message to a lab's inbox and wake its host. Raise InboxFull if there is no room.
+
+    `room` is a lower limit on the inbox's length, for senders that must leave space for clicks.
+    """
     client = keys.connection()
     pipe = client.pipeline(transaction=False)
-    bounds = str(limits.INBOX_MAX), str(limits.FORGET_S), str(limits.INBOX_BYTES_MAX)
+    bounds = str(room or limits.INBOX_MAX), str(limits.FORGET_S), str(limits.INBOX_BYTES_MAX)
     pipe.eval(_POST, 1, keys.inbox(lab), _ENCODER.encode(message), *bounds)
     pipe.get(keys.lease(lab))
     mark_wanted(pipe, lab)

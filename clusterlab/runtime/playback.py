@@ -1,6 +1,7 @@
 """Lab playback: advances a lab's time at its pace, by one slice in each turn of the host."""
 
 from collections import deque
+from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from clusterlab import clock
@@ -55,6 +56,12 @@ class Playback:
             self.pace.seen_at, self.pace.current = now_s, 1.0
         self.owed = 0.0 if progress.notable else self.owed - int(self.owed)
         self.behind = not progress.done and not progress.notable
+
+    def lend_time(self, is_done: Callable[[], bool]) -> None:
+        """Advance by a few milliseconds regardless of the pace, until a real client's write has its result."""
+        ends = self.universe.now + limits.API_LENT_MS
+        while not is_done() and (due := self.universe.next_due()) is not None and due <= ends:
+            self._slice(due, "")
 
     def _slice(self, until: int, stop_at: str) -> Progress:
         """Let time pass until an instant, a notable happening, or the end of this turn's share.

@@ -320,3 +320,6 @@ Otherwise, the cost would be the number of nodes times the number of endpoints."
 
 OVERLOAD_PASSES_MAX = 3
 """Times that traffic is recomputed to share out the capacity of overloaded backends. Each pass settles one tier."""
+
+RESPONSES_KEPT_MAX = 200
+"""Responses to real clients that wait to be collected. During a replay, nobody collects them."""

@@ -10,7 +10,8 @@ import msgspec
 from simulation.containers.apps.web_servers import error_page
 from simulation.kernel.messages import phrase
 from simulation.kube.api.rbac.authorizer import check_access, request_attributes
-from simulation.kube.api.rest.handler import handle_get, parse_request_path
+from simulation.kube.api.rest.handler import handle_get
+from simulation.kube.api.rest.paths import parse_request_path
 from simulation.kube.api.rest.status import render_status
 from simulation.kube.network.hops import LOAD_BALANCER, REFUSED, Hop, Request, Trace
 from simulation.kube.network.proxy_cache import get_service_map

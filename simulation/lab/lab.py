@@ -17,6 +17,7 @@ from simulation.kernel.reasons import Reason, Refused
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant
 from simulation.kube.api.registry.migration import migrate_objects
+from simulation.kube.api.rest.outbox import REPLY_PURPOSE, Outbox
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.world_state import WorldState
 from simulation.kubectl.session import SessionsState
@@ -124,6 +125,8 @@ class Lab:
         self._awaited_at: tuple[int, Instant] | None = None
         self._awaited: Countdown | None = None
         world.fault_declarations = FAULTS
+        world.outbox = Outbox()
+        world.replies[REPLY_PURPOSE] = world.outbox.on_reply
         self.sessions = attach_terminal(world, terminals or SessionsState())
 
     @property

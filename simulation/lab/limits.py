@@ -102,3 +102,7 @@ RESULTS_KEPT_MAX = 16
 
 APP_CALLS_MAX = 300
 """Pairs of a workload and a dependency that the page shows. Online Boutique has 16."""
+
+CLIENT_WRITES_MAX = 50_000
+CLIENT_BYTES_MAX = 64 * 1024 * 1024
+"""How much real clients may add to one lab's journal. After that, the lab has to be started over."""

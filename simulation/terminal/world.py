@@ -5,6 +5,7 @@ from contextlib import AbstractContextManager
 from typing import Any, Protocol
 
 from simulation.kernel.units import Duration
+from simulation.kube.api.rest.outbox import Outbox
 from simulation.kubectl.session import Session
 from simulation.kubectl.terminal import KubectlWorld, Terminal
 from simulation.terminal.repeats import RepeatCounter
@@ -45,6 +46,7 @@ class Sessions(Terminal["TerminalWorld"], Protocol):
 
 
 class TerminalWorld(KubectlWorld):
-    """The world that a lab creates. `attach_terminal` sets its sessions."""
+    """The world that a lab creates. The lab sets its sessions and its outbox."""
 
     sessions: Sessions
+    outbox: Outbox

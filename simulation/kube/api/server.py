@@ -87,6 +87,10 @@ class ApiState(State):
     """Requests whose clients gave up, until it is certain what became of them."""
     untimed: int = 0
     """From this request on none has an event for the end of its time; 0 while a look at them is not due."""
+    client_writes: int = 0
+    """How many requests from real clients the lab has journaled."""
+    client_bytes: int = 0
+    """The total size of those requests."""
 
 
 class ServersCluster(CoreCluster, Protocol):

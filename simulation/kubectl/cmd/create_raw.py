@@ -5,7 +5,7 @@ import re
 import msgspec
 
 from simulation.formats.yaml_loader import LoadError
-from simulation.kube.api.rest.handler import RequestInfo, parse_request_path
+from simulation.kube.api.rest.paths import RequestInfo, parse_request_path
 from simulation.kube.api.serialization.loader import Document, load_documents
 from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
@@ -38,7 +38,7 @@ def post_raw(world: World, session: Session, call: ParsedCommand) -> None:
     if len(call.every("filename")) != 1:
         raise CommandError(ONE_FILE)
     place = parse_request_path(url.partition("?")[0])
-    if place is None:
+    if place is None or place.subresource:
         is_real = UNSTORED.search(url) is not None
         raise (
             not_simulated_error(f"kubectl create --raw {url}", APPLY)

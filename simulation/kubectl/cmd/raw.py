@@ -7,7 +7,8 @@ import json
 
 from simulation.formats.yaml_loader import load_value
 from simulation.kernel.messages import not_simulated
-from simulation.kube.api.rest.handler import handle_get, parse_request_path
+from simulation.kube.api.rest.handler import handle_get
+from simulation.kube.api.rest.paths import parse_request_path
 from simulation.kube.network.hops import Request
 from simulation.kube.store.writes import Refused
 from simulation.kube.world import World

@@ -9,16 +9,14 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qs
 
 import msgspec
-from msgspec.structs import replace
 
 from simulation.kernel.budget import charge_value
-from simulation.kernel.records import Record
 from simulation.kube.api.reads import VIRTUAL_KINDS, list_kind, lookup_object
 from simulation.kube.api.rest.discovery import discovery_document
+from simulation.kube.api.rest.paths import RequestInfo, parse_request_path
 from simulation.kube.api.serialization.codec import to_json
-from simulation.kube.api.serialization.conversion import READABLE_VERSIONS, convert_to_version
-from simulation.kube.objects.kind_info import KindInfo
-from simulation.kube.objects.kinds import KINDS, AnyObject
+from simulation.kube.api.serialization.conversion import convert_to_version
+from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Refused, not_found
 
@@ -66,42 +64,6 @@ LATER_CHECKS = (
 VERSION = '{\n  "major": "1",\n  "minor": "36",\n  "gitVersion": "v1.36.2"\n}'
 
 
-class RequestInfo(Record):
-    """The kind, namespace and name in a URL path."""
-
-    kind: KindInfo
-    namespace: str
-    """Empty for all."""
-    name: str
-    """Empty for a list."""
-
-
-def parse_request_path(path: str) -> RequestInfo | None:
-    """Parse a path such as /api/v1/namespaces/default/pods/web or /apis/apps/v1/deployments."""
-    root, *words = path.strip("/").split("/")
-    group = ""
-    if root == "apis" and words:
-        group, *words = words
-    version, *words = words or [""]
-    namespace = ""
-    if len(words) > 2 and words[0] == "namespaces":
-        _, namespace, *words = words
-    if root not in ("api", "apis") or len(words) not in (1, 2):
-        return None
-    for info in KINDS.values():
-        if (info.group, info.plural) == (group, words[0]) and _has(info, version):
-            shown = info if version == info.version else replace(info, version=version)
-            return RequestInfo(shown, namespace, words[1] if len(words) == 2 else "")
-    return None
-
-
-def _has(info: KindInfo, version: str) -> bool:
-    """Tell whether objects of a kind are shown in a version."""
-    return version == info.version or f"{info.group}/{version}" in READABLE_VERSIONS.get(
-        info.kind, ()
-    )
-
-
 def handle_get(cluster: "ApiCluster", server: str, url: str) -> str | Refused | None:
     """Return a server's response, or None if the request needs an etcd quorum and there is none."""
     path, _, query = url.partition("?")
@@ -112,7 +74,7 @@ def handle_get(cluster: "ApiCluster", server: str, url: str) -> str | Refused | 
     if path == "/version":
         return VERSION
     place = parse_request_path(path)
-    if place is None:
+    if place is None or place.subresource:
         found = cluster.serve_aggregated_api(path) or discovery_document(
             path, f"{cluster.machines[server].address}:6443"
         )

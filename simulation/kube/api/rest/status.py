@@ -1,9 +1,39 @@
 """Status responses: API errors as JSON, for clients other than kubectl."""
 
 import json
+from typing import TYPE_CHECKING
 
+from simulation.kube.api.rest.messages import ApiResponse
 from simulation.kube.rules.rbac import RequestAttributes
 from simulation.kube.store.writes import Refused
+
+if TYPE_CHECKING:
+    from simulation.kube.api.cluster import ApiCluster
+
+NO_SUCH_PATH = Refused(404, "NotFound", "the server could not find the requested resource")
+METHOD_NOT_ALLOWED = Refused(
+    405, "MethodNotAllowed", "the server does not allow this method on the requested resource"
+)
+NO_SERVER = Refused(503, "ServiceUnavailable", "none of the lab's API servers is reachable")
+NO_QUORUM = Refused(500, "InternalError", "etcdserver: request timed out")
+
+
+def unsupported(message: str) -> Refused:
+    """Return the error for something that a real API server does and ClusterLab doesn't."""
+    return Refused(400, "BadRequest", message)
+
+
+def check_available(cluster: "ApiCluster", server: str) -> Refused | None:
+    """Return the error that a consistent read gets if there is no API server or no etcd quorum."""
+    if not server:
+        return NO_SERVER
+    return None if cluster.api.can_write_from(server) else NO_QUORUM
+
+
+def error_response(refused: Refused, asked: RequestAttributes | None = None) -> ApiResponse:
+    """Return an error as a response."""
+    body = render_status(refused, asked or RequestAttributes(""))
+    return ApiResponse(refused.code, body.encode())
 
 
 def render_status(refused: Refused, asked: RequestAttributes) -> str:

@@ -1,0 +1,82 @@
+"""An authenticated client's connection to its lab: joins the parts of a response, or follows them as a stream."""
+
+import asyncio
+from collections.abc import AsyncGenerator
+from dataclasses import dataclass
+from urllib.parse import parse_qsl, urlencode
+
+import msgspec
+from msgspec.structs import replace
+
+from clusterlab.kubeapi import limits
+from clusterlab.kubeapi.access import Access
+from clusterlab.kubeapi.attendance import Attendance
+from clusterlab.kubeapi.errors import ApiError
+from clusterlab.kubeapi.host_client import READ_TIMED_OUT, HostClient
+from clusterlab.kubeapi.streams import Streams
+from simulation.kube.api.rest.messages import ApiRequest, ApiResponse
+
+FIRST_PART_ONLY = ("resourceVersion", "timeout", "timeoutSeconds")
+"""Parameters that a stream's cursor makes obsolete. Without them, equal watches can share their requests."""
+
+
+@dataclass(frozen=True)
+class Connection:
+    """A key's access to its lab."""
+
+    access: Access
+    hosts: HostClient
+    streams: Streams
+    attendance: Attendance
+
+    async def send(self, request: ApiRequest) -> ApiResponse:
+        """Return a whole response, or the first part of a stream. Raise ApiError if the lab doesn't respond."""
+        first = part = await self.hosts.send(self.access, request)
+        bodies, size = [first.body], len(first.body)
+        while part.cursor and not part.is_stream:
+            next_part = self.hosts.next_part(self.access, replace(request, cursor=part.cursor))
+            try:
+                part = await asyncio.wait_for(next_part, limits.RESPONSE_WAIT_S)
+            except TimeoutError:
+                raise ApiError(504, "Timeout", READ_TIMED_OUT) from None
+            if part.code != first.code:
+                return part
+            bodies.append(part.body)
+            size += len(part.body)
+            if size > limits.LIST_BYTES_MAX:
+                text = (
+                    "this list is too large to send at once. Set a limit, and continue from there."
+                )
+                raise ApiError(413, "RequestEntityTooLarge", text)
+        return replace(first, body=b"".join(bodies), cursor=part.cursor)
+
+    async def follow(
+        self, request: ApiRequest, first: ApiResponse, ended: asyncio.Future[ApiError]
+    ) -> AsyncGenerator[bytes, None]:
+        """Yield the bodies that follow a stream's first part. Raise ApiError if the stream fails.
+
+        `ended` comes from `streams.open`.
+        """
+        kept = [each for each in parse_qsl(request.query, True) if each[0] not in FIRST_PART_ONLY]
+        request = replace(request, query=urlencode(kept), body="", command="")
+        cursor, size = first.cursor, len(first.body)
+        while cursor and size <= limits.STREAM_BYTES_MAX:
+            next_part = asyncio.create_task(self._next_part(replace(request, cursor=cursor)))
+            try:
+                await asyncio.wait((next_part, ended), return_when=asyncio.FIRST_COMPLETED)
+            finally:
+                next_part.cancel()
+            if ended.done():
+                raise ended.result()
+            part = next_part.result()
+            if part.code != first.code:
+                status = msgspec.json.decode(part.body)
+                raise ApiError(part.code, status["reason"], status["message"])
+            cursor, size = part.cursor, size + len(part.body)
+            if part.body:
+                yield part.body
+
+    async def _next_part(self, request: ApiRequest) -> ApiResponse:
+        while await self.attendance.is_asleep(self.access.lab, request.client):
+            await asyncio.sleep(limits.KEY_CHECK_S)
+        return await self.hosts.next_part(self.access, request)

@@ -1,0 +1,38 @@
+"""Limits on real clients that each web process enforces. Hosts enforce the rest."""
+
+REQUESTS_PER_SECOND = 50
+REQUESTS_BURST = 300
+"""Requests with one key. The burst matches kubectl's own limit for discovery."""
+
+KEY_STREAMS_MAX = 50
+"""Open watches, log streams and exec sessions with one key. k9s uses about ten."""
+
+STREAM_BYTES_MAX = 16 * 1024 * 1024
+"""What one stream may send before it's closed. Daphne buffers everything that a client doesn't read."""
+
+LIST_BYTES_MAX = 32 * 1024 * 1024
+"""A list that a client didn't split into pages. The large cluster's pods take about 4 MB."""
+
+RESPONSE_WAIT_S = 30.0
+"""How long a client waits for the lab's host before it gets a 504."""
+
+RETRY_S = 7.0
+"""When a read is sent again, in case its host died. This is longer than a host holds a stream."""
+
+HEARTBEAT_S = 20.0
+"""How often a quiet watch sends a space. Proxies usually close a connection after 60 silent seconds."""
+
+KEY_CHECK_S = 1.0
+"""How often open streams check that their key is still valid and still opens the same lab."""
+
+UNATTENDED_S = 1_800.0
+"""How long a client can keep a lab running while nobody views or changes it."""
+
+CLIENT_FORGOTTEN_S = 600.0
+"""A client that was silent for this long counts as new."""
+
+CLIENT_NAME_MAX = 40
+"""Characters of a client's name or command in the lab's story."""
+
+URL_BYTES_MAX = 16 * 1024
+"""A request's path and query. exec passes its command there."""

@@ -1,0 +1,18 @@
+"""Handlers for subresources, such as scale, status and binding."""
+
+from typing import TYPE_CHECKING
+
+from simulation.kube.api.rest.messages import ApiRequest, ApiResponse, PendingWrites
+from simulation.kube.api.rest.paths import RequestInfo
+from simulation.kube.api.rest.status import METHOD_NOT_ALLOWED
+from simulation.kube.store.writes import Refused
+
+if TYPE_CHECKING:
+    from simulation.kube.api.cluster import ApiCluster
+
+
+def handle_subresource(
+    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
+) -> ApiResponse | PendingWrites | Refused:
+    """Handle any request for a subresource."""
+    return METHOD_NOT_ALLOWED

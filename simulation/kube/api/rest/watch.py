@@ -1,0 +1,18 @@
+"""Watch handler."""
+
+from typing import TYPE_CHECKING
+
+from simulation.kube.api.rest.messages import ApiRequest, ApiResponse
+from simulation.kube.api.rest.paths import RequestInfo
+from simulation.kube.api.rest.status import METHOD_NOT_ALLOWED
+from simulation.kube.store.writes import Refused
+
+if TYPE_CHECKING:
+    from simulation.kube.api.cluster import ApiCluster
+
+
+def handle_watch(
+    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
+) -> ApiResponse | Refused:
+    """Return the next part of a watch."""
+    return METHOD_NOT_ALLOWED
