@@ -16,9 +16,10 @@ from typing import Any
 GROUPS = {
     "tests/browser/": ("BROWSER_TESTS", "tests in a browser", "Chromium"),
     "tests/clusterlab/test_postgres.py": ("POSTGRES_TESTS", "tests on Postgres", "Postgres"),
+    "tests/clients/": ("CLIENT_TESTS", "tests with real clients", "kubectl with Helm"),
 }
 """Tests that need an optional program: path -> (variable that requires them, description, program)."""
-NEED_VALKEY = ("tests/clusterlab/", "tests/browser/")
+NEED_VALKEY = ("tests/clusterlab/", "tests/browser/", "tests/clients/")
 skipped: dict[str, int] = {}
 
 FOLDER = Path(tempfile.mkdtemp(prefix="clusterlab-tests-"))

@@ -1,7 +1,8 @@
-"""Installs the programs that tests need and pip can't provide: Chromium and Postgres.
+"""Installs the programs that tests need and pip can't provide: Chromium, Postgres, kubectl and Helm.
 
-`python -m tools.machine` uses apt if it runs as root or has passwordless sudo. It never fails: tests that
-need a missing program are skipped with a notice. Set NO_SETUP=1 to prevent any installation.
+`python -m tools.machine` uses apt for the first two, if it runs as root or has passwordless sudo, and micromamba
+for the others. It never fails: tests that need a missing program are skipped with a notice. Set NO_SETUP=1 to
+prevent any installation.
 """
 
 import os
@@ -14,8 +15,10 @@ from pathlib import Path
 
 TRIES = 3
 """Mirrors are sometimes busy; a second try mostly succeeds."""
-APT_TIMEOUT_S = 600
+INSTALL_TIMEOUT_S = 600
 BROWSERS = ("chromium", "chromium-browser", "google-chrome", "chrome")
+CLIENT_PACKAGES = ("kubernetes-client=1.34.3", "kubernetes-helm=4.2.0")
+CLIENTS_FOLDER = Path(__file__).resolve().parents[1] / ".venv" / "clients"
 
 
 def find_chromium() -> str | None:
@@ -38,6 +41,31 @@ def find_postgres() -> Path | None:
         return Path(on_path).resolve().parent
     found = sorted(Path("/usr/lib/postgresql").glob("*/bin/initdb"))
     return found[-1].parent if found else None
+
+
+def find_clients() -> Path | None:
+    """Return the folder with kubectl and helm: $CLIENTS_BIN, or the pinned ones."""
+    given = os.environ.get("CLIENTS_BIN")
+    folder = Path(given) if given else CLIENTS_FOLDER / "bin"
+    records = (f"conda-meta/{each.replace('=', '-')}-*.json" for each in CLIENT_PACKAGES)
+    is_current = given or all(any(CLIENTS_FOLDER.glob(each)) for each in records)
+    is_complete = all(shutil.which(name, path=folder) for name in ("kubectl", "helm"))
+    return folder if is_current and is_complete else None
+
+
+def install_clients() -> None:
+    """Install the pinned kubectl and Helm from conda-forge, with retries."""
+    micromamba = shutil.which("micromamba")
+    if os.environ.get("NO_SETUP") or micromamba is None:
+        return
+    create = [micromamba, "create", "-q", "-y", "-p", str(CLIENTS_FOLDER), "-c", "conda-forge"]
+    for number in range(TRIES):
+        time.sleep(5 * number)
+        try:
+            subprocess.run([*create, *CLIENT_PACKAGES], check=True, timeout=INSTALL_TIMEOUT_S)
+            return
+        except subprocess.SubprocessError as problem:
+            print(f"Failed to install kubectl and Helm: {problem}", file=sys.stderr)
 
 
 def _prefix() -> list[str] | None:
@@ -68,7 +96,7 @@ def install(package: str) -> bool:
                     check=True,
                     stdout=subprocess.DEVNULL,
                     stderr=subprocess.PIPE,
-                    timeout=APT_TIMEOUT_S,
+                    timeout=INSTALL_TIMEOUT_S,
                 )
             return True
         except subprocess.SubprocessError as problem:
@@ -89,6 +117,12 @@ def main() -> int:
             install(package)
             if find() is None:
                 print(f"Couldn't install {package}, so the tests that need it will be skipped.")
+    if find_clients() is None:
+        install_clients()
+        if find_clients() is None:
+            print(
+                "Couldn't install kubectl and Helm with micromamba, so their tests will be skipped."
+            )
     # Optional: without it, the browser tests use Chromium and take longer.
     if find_chromium() and not headless_shell() and not os.environ.get("CHROMIUM"):
         install("chromium-headless-shell")

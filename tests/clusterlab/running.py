@@ -77,6 +77,30 @@ def start(argv: list[str], environ: dict[str, str]) -> subprocess.Popen[bytes]:
     )
 
 
+class Visitor:
+    """A person with cookies, who submits the site's forms."""
+
+    def __init__(self, site: str) -> None:
+        self.site = site
+        self.opener = urllib.request.build_opener(urllib.request.HTTPCookieProcessor(CookieJar()))
+        page = self.opener.open(f"{site}/").read().decode()
+        token = re.search(r'csrfmiddlewaretoken" value="([^"]+)', page)
+        assert token is not None
+        self.token = token[1]
+
+    def post(self, path: str, **fields: str) -> Any:
+        form = urllib.parse.urlencode({"csrfmiddlewaretoken": self.token, **fields})
+        return self.opener.open(self.site + path, form.encode())
+
+    def open_lab(self, **fields: str) -> tuple[str, str]:
+        """Open a lab, and return its ID and the owner's secret."""
+        address = urllib.parse.urlparse(self.post("/", **fields).geturl())
+        return address.path.rpartition("/")[2], urllib.parse.parse_qs(address.query)["k"][0]
+
+    def kubeconfig(self, lab: str, secret: str) -> str:
+        return self.post(f"/lab/{lab}/kubeconfig?k={secret}").read().decode()
+
+
 class House:
     """All parts of a running ClusterLab, each of which can be killed and started again."""
 
@@ -141,15 +165,7 @@ class House:
 
     def open_lab(self) -> "Viewer":
         """Open a lab as a visitor does, and look at it."""
-        opener = urllib.request.build_opener(urllib.request.HTTPCookieProcessor(CookieJar()))
-        page = opener.open(self.url("/")).read().decode()
-        token = re.search(r'csrfmiddlewaretoken" value="([^"]+)', page)
-        assert token is not None
-        form = urllib.parse.urlencode({"csrfmiddlewaretoken": token[1]}).encode()
-        answer = opener.open(self.url("/"), form)
-        address = urllib.parse.urlparse(answer.geturl())
-        lab = address.path.rpartition("/")[2]
-        return Viewer(self, lab, urllib.parse.parse_qs(address.query)["k"][0])
+        return Viewer(self, *Visitor(self.url("")).open_lab())
 
     def open_many(self, count: int) -> list[str]:
         """Open many labs at once, past the limit of one visitor, and return their ids."""

@@ -5,6 +5,7 @@ They switch off the limits that measure how fast the machine is. Tests with a fa
 
 import sys
 
+from clusterlab.kubeapi import limits as api_limits
 from clusterlab.labs import limits as web_limits
 from clusterlab.runtime import limits
 from clusterlab.settings import *  # noqa: F403
@@ -17,5 +18,6 @@ if sys.argv[1:] == ["prepare"]:
 
 limits.TURN_MS_MAX = 1000 * HOUR_S
 limits.LEAVING_S = limits.WORK_S = HOUR_S
+limits.API_CPU_BURST_S = api_limits.RESPONSE_WAIT_S = HOUR_S
 web_limits.SILENCE_MAX_S = web_limits.LINGER_S = HOUR_S
 PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
