@@ -17,7 +17,7 @@ class Patch(Record):
     """A change as a client describes it; the API server merges it with what is there by then."""
 
     type: str
-    """"json", "merge", "strategic" or "apply"."""
+    """"json", "merge", "strategic", "apply", or "replace" for the body of a PUT."""
     body: Any
     strict: bool = False
     """Whether fields that the kind has not are refused instead of dropped (fieldValidation)."""
@@ -72,6 +72,14 @@ class Committed(Record, tag=True):
     """Its number in the ledger; 0 if nothing had to be changed."""
     warnings: tuple[str, ...] = ()
     """What the API server says beside its answer."""
+
+
+class DryRun(Record):
+    """What a write would do if it were applied now."""
+
+    object: AnyObject
+    is_change: bool = True
+    warnings: tuple[str, ...] = ()
 
 
 class Refused(Record, tag=True):

@@ -7,7 +7,7 @@ import msgspec
 from simulation.formats.jsonpath import compact_json
 from simulation.kube.api.patches.patcher import apply_patch
 from simulation.kube.api.reads import lookup_by_key
-from simulation.kube.api.registry.update import dry_run_update
+from simulation.kube.api.registry.dry_run import dry_run
 from simulation.kube.api.serialization.codec import from_json, to_json
 from simulation.kube.api.serialization.loader import Document
 from simulation.kube.controllers.deployment.revisions import LAST_APPLIED
@@ -155,7 +155,7 @@ def _replace_one(world: World, session: Session, call: ParsedCommand, given: Man
         return
     obj = admit_manifest(world, given.resource, _saved(call, given.document), context, live)
     if live is not None:
-        _, new = dry_run_update(world, Write("update", obj, USER_REQUEST_REASON))
+        new = dry_run(world, Write("update", obj, USER_REQUEST_REASON))
         if isinstance(new, Refused):
             raise rejection_error(new, context, given.document)
     plan_write(world, session, call, "update", given.resource, obj, "replaced", context)

@@ -5,7 +5,7 @@ from typing import Any
 
 from simulation.formats.yaml_emitter import to_yaml
 from simulation.kube.api.reads import lookup_by_key
-from simulation.kube.api.registry.create import dry_run_create
+from simulation.kube.api.registry.create import admit_new_object
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.api.serialization.conversion import convert_to_version
 from simulation.kube.store.writes import Refused
@@ -58,13 +58,15 @@ def _before_and_after(world: World, given: Manifest) -> tuple[str, str]:
     live, version = lookup_by_key(world, given.resource.kind, given.key), given.resource.api_version
     if live is None:
         # What a dry run of the creation on the server gives back.
-        made = dry_run_create(world, admit_manifest(world, given.resource, given.document, ""))
+        made = admit_new_object(world, admit_manifest(world, given.resource, given.document, ""))
         if isinstance(made, Refused):
             raise CommandError(refusal_text(made))
         return "", to_yaml(convert_to_version(to_json(made, world.calendar), version))
     before = to_json(live, world.calendar)
     patch = compute_apply_patch(world, given, live, is_noted=False)
-    after = to_json(dry_run_patch(world, live, patch, document=given.document), world.calendar)
+    after = to_json(
+        dry_run_patch(world, live, patch, document=given.document).object, world.calendar
+    )
     texts = (to_yaml(convert_to_version(_shown(each), version)) for each in (before, after))
     return next(texts), next(texts)
 

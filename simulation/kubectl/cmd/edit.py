@@ -118,7 +118,7 @@ def part_edited(
 ) -> None:
     """Plan the change of an object's status or scale to what a text says of it."""
     patch = subresource_replace_patch(call, document)
-    if dry_run_patch(world, live, patch) == live:
+    if not dry_run_patch(world, live, patch).is_change:
         session.say(world.now, UNCHANGED, STDERR)
         return
     plan_patch(world, session, call, live, patch, "edited", document=document)

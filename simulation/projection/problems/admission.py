@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 
 from simulation.kernel.units import Instant
-from simulation.kube.api.registry.create import dry_run_create
+from simulation.kube.api.registry.create import admit_new_object
 from simulation.kube.controllers.framework.controller_ref import new_controller_ref
 from simulation.kube.controllers.framework.job_status import finished_condition
 from simulation.kube.controllers.statefulset.claims import build_missing_claims
@@ -67,7 +67,7 @@ def find_admission_problems(scan: Scan) -> Iterator[Problem]:
         if not isinstance(owner, Owner) or not _lacks_pods(scan, owner):
             continue
         # The controller's last error may be minutes old, so admission is asked again.
-        results = (dry_run_create(scan.world, each) for each in _next_objects(scan, owner))
+        results = (admit_new_object(scan.world, each) for each in _next_objects(scan, owner))
         error = next((each.message for each in results if isinstance(each, Refused)), "")
         app = scan.app_of(owner)
         if error:

@@ -55,7 +55,7 @@ def lab():
 def sent(lab, kind, name, body):
     """Ask as the processes of the cluster do, an autoscaler for one."""
     live = lab.world.store.get(kind, f"default/{name}")
-    _, answer = dry_run_update(
+    answer = dry_run_update(
         lab.world, Write("patch", live, BECAUSE, patch=Patch("strategic", body))
     )
     return f"{answer.message}\n" if isinstance(answer, Refused) else ""

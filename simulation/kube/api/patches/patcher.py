@@ -22,6 +22,8 @@ from simulation.kube.store.writes import Patch, Refused
 def apply_patch(kind: str, live: Json, patch: Patch) -> Json | Refused:
     """Return an object's manifest with a patch applied, or the error."""
     body = patch.body
+    if patch.type == "replace":
+        return dict(body)
     wanted, given = (list, "object") if patch.type == "json" else (dict, _json_name(body))
     if not isinstance(body, wanted):
         into = "[]handlers.jsonPatchOp" if wanted is list else "map[string]interface {}"

@@ -44,7 +44,15 @@ from simulation.kube.objects.service import Ingress, Service
 from simulation.kube.objects.workload import DaemonSet, Job
 from simulation.kube.rules import names
 from simulation.kube.rules.pods import qos_class, set_condition
-from simulation.kube.store.writes import Committed, Refused, Result, Write, already_exists, invalid
+from simulation.kube.store.writes import (
+    Committed,
+    DryRun,
+    Refused,
+    Result,
+    Write,
+    already_exists,
+    invalid,
+)
 
 POD_ADMISSION_KINDS = ("LimitRange", "Namespace", "PriorityClass", "RuntimeClass", "ServiceAccount")
 """Kinds that affect how a pod template is admitted. Quotas are separate, because they count every pod."""
@@ -62,40 +70,58 @@ def create_object(
     cluster: RegistryCluster, write: Write, by: str, causes: tuple[int, ...]
 ) -> Result:
     """Check and store a new object, generating a name if it has none."""
-    obj = write.object
-    kind = kind_of(obj)
-    meta = obj.metadata
-    name = meta.name
-    if not name:
-        refused = check_namespace(cluster, obj)
-        if refused is not None:
-            return refused
-        parent = next((o.uid for o in meta.owner_references if o.controller), "")
-        parent = parent or f"{kind} {meta.namespace}/{meta.generate_name}"
-        count = cluster.store.next_child(parent)
-        name = meta.generate_name + names.generate_suffix(cluster.dice, parent, count)
-        obj = replace(obj, metadata=replace(meta, name=name))
-    made = _next_of_template(cluster, obj) or dry_run_create(cluster, obj)
+    obj = _named(cluster, write.object, is_dry_run=False)
+    if isinstance(obj, Refused):
+        return obj
+    made = _next_of_template(cluster, obj) or admit_new_object(cluster, obj)
     if isinstance(made, Refused):
         return made
-    if by == CLIENT:
-        # What the API server itself fills in belongs to nobody.
-        managed = run_within_budget(
-            lambda: update_managers(obj, None, write, cluster.calendar, cluster.now)
-        )
-        if isinstance(managed, Refused):
-            return managed
-        made = replace(made, metadata=replace(made.metadata, managers=managed.metadata.managers))
-    # Controllers make most of all objects, and none of them reads a warning.
-    told = collect_warnings(made, cluster.store, cluster.calendar) if by == CLIENT else ()
+    warnings: tuple[str, ...] = ()
+    # Controllers create most objects. They have no managedFields and don't read warnings.
+    if by == CLIENT or write.manager:
+        outcome = run_within_budget(lambda: _for_client(cluster, write, obj, made))
+        if isinstance(outcome, Refused):
+            return outcome
+        made, warnings = outcome.object, outcome.warnings
     charged = resource_quotas.charge_quotas(made, cluster.store, cluster.now)
-    change = put_object(cluster, key_of(made), kind, made, by, write.because, causes)
+    change = put_object(cluster, key_of(made), kind_of(made), made, by, write.because, causes)
     assert change.new is not None
     if isinstance(obj, Pod) and isinstance(change.new, Pod):
         cluster.store.siblings.made(obj, change.new)
     if charged:
         store_quota_usage(cluster, charged, made, by, change)
-    return Committed(change.version, change.new, change.id, told)
+    return Committed(change.version, change.new, change.id, warnings)
+
+
+def dry_run_create(cluster: RegistryCluster, write: Write) -> DryRun | Refused:
+    """Return what a client's create would store, or the error, without storing it."""
+    obj = _named(cluster, write.object, is_dry_run=True)
+    if isinstance(obj, Refused):
+        return obj
+    made = admit_new_object(cluster, obj)
+    return made if isinstance(made, Refused) else _for_client(cluster, write, obj, made)
+
+
+def _named(cluster: RegistryCluster, obj: AnyObject, is_dry_run: bool) -> AnyObject | Refused:
+    """Return an object with a name, generating one if necessary. A dry run doesn't use the name up."""
+    meta, store = obj.metadata, cluster.store
+    if meta.name:
+        return obj
+    refused = check_namespace(cluster, obj)
+    if refused is not None:
+        return refused
+    parent = next((o.uid for o in meta.owner_references if o.controller), "")
+    parent = parent or f"{kind_of(obj)} {meta.namespace}/{meta.generate_name}"
+    count = store.state.children.get(parent, 0) if is_dry_run else store.next_child(parent)
+    name = meta.generate_name + names.generate_suffix(cluster.dice, parent, count)
+    return replace(obj, metadata=replace(meta, name=name))
+
+
+def _for_client(cluster: RegistryCluster, write: Write, sent: AnyObject, made: AnyObject) -> DryRun:
+    """Add the field managers and warnings to a new object. Nobody manages what admission filled in."""
+    managers = update_managers(sent, None, write, cluster.calendar, cluster.now).metadata.managers
+    made = replace(made, metadata=replace(made.metadata, managers=managers))
+    return DryRun(made, warnings=collect_warnings(made, cluster.store, cluster.calendar))
 
 
 def _next_of_template(cluster: RegistryCluster, obj: AnyObject) -> Pod | None:
@@ -130,7 +156,7 @@ def _born(cluster: RegistryCluster, kind: str, meta: ObjectMeta) -> ObjectMeta:
     )
 
 
-def dry_run_create(cluster: RegistryCluster, obj: AnyObject) -> AnyObject | Refused:
+def admit_new_object(cluster: RegistryCluster, obj: AnyObject) -> AnyObject | Refused:
     """Return what creating a named object would store, or the error, without storing it."""
     # A request may have been on its way when the release changed.
     obj = migrate_object(obj, cluster.calendar)

@@ -19,7 +19,7 @@ from simulation.kube.objects.meta import Condition
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import PodDisruptionBudget
 from simulation.kube.rules.pods import set_condition
-from simulation.kube.store.writes import Committed, Refused, Result, Write, not_found
+from simulation.kube.store.writes import Committed, DryRun, Refused, Result, Write, not_found
 
 IMMORTAL = ("default", "kube-public", "kube-system")
 """The admission plugin NamespaceLifecycle keeps these."""
@@ -32,11 +32,39 @@ def delete_object(
     cluster: RegistryCluster, write: Write, by: str, causes: tuple[int, ...]
 ) -> Result:
     """Remove an object, or mark it for deletion until its finalizers and grace period are done."""
+    outcome = _marked(cluster, write)
+    if isinstance(outcome, Refused):
+        return outcome
+    current, marked = outcome
+    kind, key = kind_of(current), key_of(current)
+    if marked is current:
+        return Committed(current.metadata.resource_version, current)
+    if marked is None and cluster.store.get(kind, key) is None:
+        # A virtual object is stored first, so that it comes back with another UID.
+        put_object(cluster, key, kind, current, by, write.because, causes)
+    if marked is None:
+        change = remove_object(cluster, current, by, write.because, causes)
+    else:
+        change = put_object(cluster, key, kind, marked, by, write.because, causes)
+    return Committed(change.version, change.new or current, change.id)
+
+
+def dry_run_delete(cluster: RegistryCluster, write: Write) -> DryRun | Refused:
+    """Return the object as a deletion would leave it, or the error, without deleting it."""
+    outcome = _marked(cluster, write)
+    if isinstance(outcome, Refused):
+        return outcome
+    current, marked = outcome
+    return DryRun(marked or current, is_change=marked is not current)
+
+
+def _marked(cluster: RegistryCluster, write: Write) -> tuple[AnyObject, AnyObject | None] | Refused:
+    """Return the current object and its copy marked for deletion, or None if it's removed immediately."""
     current, refused = check_preconditions(cluster, write)
     if current is None or refused is not None:
         assert refused is not None
         return refused
-    kind, key = kind_of(current), key_of(current)
+    kind = kind_of(current)
     grace = _grace(current, write) if isinstance(current, Pod) else 0
     finalizers = current.metadata.finalizers
     refused = check_deletable(current)
@@ -49,15 +77,11 @@ def delete_object(
         if marker not in finalizers:
             finalizers = (*finalizers, marker)
     if grace == 0 and not finalizers and kind != "Namespace":
-        if cluster.store.get(kind, key) is None:
-            # What is there by itself comes back as another one.
-            put_object(cluster, key, kind, current, by, write.because, causes)
-        change = remove_object(cluster, current, by, write.because, causes)
-        return Committed(change.version, current, change.id)
+        return current, None
     if current.metadata.deletion_timestamp is not None:
         earlier = current.metadata.deletion_grace_period_seconds or 0
         if grace >= earlier:
-            return Committed(current.metadata.resource_version, current)
+            return current, current
     meta = replace(
         current.metadata,
         deletion_timestamp=cluster.now + min(grace, SECONDS_MAX) * SECOND,
@@ -73,9 +97,7 @@ def delete_object(
         meta = replace(meta, deletion_grace_period_seconds=None)
         status = NamespaceStatus("Terminating")
         leaving = replace(leaving, metadata=meta, spec=spec, status=status)
-    change = put_object(cluster, key, kind, leaving, by, write.because, causes)
-    assert change.new is not None
-    return Committed(change.version, change.new, change.id)
+    return current, leaving
 
 
 def check_deletable(obj: AnyObject) -> Refused | None:
@@ -103,15 +125,10 @@ def _grace(pod: Pod, write: Write) -> int:
 
 def evict_pod(cluster: RegistryCluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
     """Check an eviction against the pod's disruption budgets, then delete the pod."""
-    current, refused = check_preconditions(cluster, write)
-    if not isinstance(current, Pod) or refused is not None:
-        return refused or not_found(qualified_resource(write.object), write.object.metadata.name)
-    every = cluster.store.list(PodDisruptionBudget)
-    verdict = check_eviction(
-        [each for each in every if covers_pod(each, current)], current, cluster.now
-    )
-    if isinstance(verdict, Refused):
-        return verdict
+    outcome = _check_eviction(cluster, write)
+    if isinstance(outcome, Refused):
+        return outcome
+    current, verdict = outcome
     if verdict is not None:
         spent = Reason("budget-spent", {"budget": verdict.metadata.name, "pod": key_of(current)})
         put_object(cluster, key_of(verdict), "PodDisruptionBudget", verdict, by, spent, causes)
@@ -121,3 +138,23 @@ def evict_pod(cluster: RegistryCluster, write: Write, by: str, causes: tuple[int
         marked = replace(current, status=replace(current.status, conditions=conditions))
         put_object(cluster, key_of(current), "Pod", marked, by, write.because, causes)
     return delete_object(cluster, replace(write, require_version=None), by, causes)
+
+
+def dry_run_evict(cluster: RegistryCluster, write: Write) -> DryRun | Refused:
+    """Return the pod as an eviction would leave it, or the error, without evicting it."""
+    outcome = _check_eviction(cluster, write)
+    return outcome if isinstance(outcome, Refused) else dry_run_delete(cluster, write)
+
+
+def _check_eviction(
+    cluster: RegistryCluster, write: Write
+) -> tuple[Pod, PodDisruptionBudget | None] | Refused:
+    """Return the pod and the budget as the eviction leaves it, if one applies, or the error."""
+    current, refused = check_preconditions(cluster, write)
+    if not isinstance(current, Pod) or refused is not None:
+        return refused or not_found(qualified_resource(write.object), write.object.metadata.name)
+    every = cluster.store.list(PodDisruptionBudget)
+    verdict = check_eviction(
+        [each for each in every if covers_pod(each, current)], current, cluster.now
+    )
+    return verdict if isinstance(verdict, Refused) else (current, verdict)

@@ -37,6 +37,11 @@ from simulation.kube.store.writes import Patch, Refused
 
 CHANGEABLE = ("labels", "annotations", "finalizers", "owner_references")
 """What a client may change of an object's metadata."""
+SERVER_SET = (
+    *("creationTimestamp", "deletionGracePeriodSeconds", "deletionTimestamp", "generation"),
+    *("selfLink", "uid"),
+)
+"""Metadata that the server ignores in a new object."""
 
 
 def decode_manifest(
@@ -77,6 +82,17 @@ def decode_manifest(
     except DecodeError as malformed:
         text = f"{malformed.path}: {malformed.text}"
         return _bad_request(handled + text, [(malformed.path, malformed.text)])
+
+
+def decode_new_object(cluster: RegistryCluster, kind: str, content: Json) -> AnyObject | Refused:
+    """Return the object that a client wants to create, without the fields that only the server sets."""
+    # A Node registers itself with its status.
+    if kind != "Node" and not KINDS[kind].has_plain_status:
+        content = {key: value for key, value in content.items() if key != "status"}
+    meta = content.get("metadata")
+    if isinstance(meta, dict):
+        content = {**content, "metadata": {k: v for k, v in meta.items() if k not in SERVER_SET}}
+    return decode_manifest(cluster, kind, content)
 
 
 def patch_object(cluster: RegistryCluster, live: AnyObject, patch: Patch) -> AnyObject | Refused:

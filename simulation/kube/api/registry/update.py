@@ -7,10 +7,16 @@ from msgspec.structs import replace
 from simulation.kube.api.admission import chain, lab_quota, resource_quotas
 from simulation.kube.api.admission.mutation import mutate_object
 from simulation.kube.api.patches.managed_fields import check_conflicts, update_managers
+from simulation.kube.api.rbac.authorizer import check_write_access
 from simulation.kube.api.registry import custom_resources
 from simulation.kube.api.registry.cluster import RegistryCluster
-from simulation.kube.api.registry.create import check_service_allocation, with_server_fields
-from simulation.kube.api.registry.manifests import patch_object, replace_object
+from simulation.kube.api.registry.create import (
+    check_service_allocation,
+    create_object,
+    dry_run_create,
+    with_server_fields,
+)
+from simulation.kube.api.registry.manifests import decode_new_object, patch_object, replace_object
 from simulation.kube.api.registry.storage import (
     put_object,
     qualified_resource,
@@ -20,6 +26,7 @@ from simulation.kube.api.registry.storage import (
 from simulation.kube.api.registry.subresources import patch_subresource
 from simulation.kube.api.registry.warnings import collect_warnings
 from simulation.kube.api.registry.write_budget import run_within_budget
+from simulation.kube.api.schema.strict import prune_unknown_fields
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.limits import WRITTEN_FIELDS_MAX
 from simulation.kube.objects.config import Namespace
@@ -30,6 +37,7 @@ from simulation.kube.objects.service import EndpointSlice
 from simulation.kube.objects.workload import Deployment
 from simulation.kube.store.writes import (
     Committed,
+    DryRun,
     Refused,
     Result,
     Write,
@@ -44,6 +52,36 @@ SMALL_FIELDS = ("status", "spec.node_name", "endpoints", "ports")
 
 BOUND_TO = "spec.node_name"
 """What a binding sets, beside what a pod asks for (registry/core/pod/storage/storage.go)."""
+
+CREATED_BY_PUT = (
+    *("ClusterRole", "ClusterRoleBinding", "Endpoints", "Event", "Lease", "LimitRange", "Role"),
+    *("RoleBinding", "RuntimeClass", "Service"),
+)
+"""Kinds whose objects are created if a PUT doesn't find them."""
+
+
+def is_create(cluster: RegistryCluster, write: Write) -> bool:
+    """Return whether a write creates its object, which an apply or a PUT can do if it's missing."""
+    patch = write.patch
+    if write.verb == "create" or patch is None or patch.subresource or write.part:
+        return write.verb == "create"
+    kind, key = kind_of(write.object), key_of(write.object)
+    may_create = patch.type == "apply" or (patch.type == "replace" and kind in CREATED_BY_PUT)
+    return may_create and not (
+        cluster.store.get(kind, key) or cluster.lookup_virtual(kind, key, write.verb)
+    )
+
+
+def _as_create(cluster: RegistryCluster, write: Write) -> Write | Refused:
+    """Turn an apply or a PUT of a missing object into a create, which is authorized separately."""
+    kind, patch = kind_of(write.object), write.patch
+    assert patch is not None
+    content = patch.body if patch.strict else prune_unknown_fields(kind, patch.body)
+    obj = run_within_budget(lambda: decode_new_object(cluster, kind, content))
+    if isinstance(obj, Refused):
+        return obj
+    create = replace(write, verb="create", object=obj)
+    return check_write_access(cluster, create) or create
 
 
 def check_preconditions(
@@ -71,7 +109,10 @@ def update_object(
     cluster: RegistryCluster, write: Write, by: str, causes: tuple[int, ...]
 ) -> Result:
     """Check and apply an update or a patch. A no-op keeps the resourceVersion."""
-    outcome = run_within_budget(lambda: dry_run_update(cluster, write))
+    if is_create(cluster, write):
+        create = _as_create(cluster, write)
+        return create if isinstance(create, Refused) else create_object(cluster, create, by, causes)
+    outcome = run_within_budget(lambda: _updated(cluster, write))
     if isinstance(outcome, Refused):
         return outcome
     current, new = outcome
@@ -82,8 +123,7 @@ def update_object(
         return Committed(current.metadata.resource_version, current)
     done = new.metadata.deletion_timestamp is not None and not _lingers(new)
     kind, key = kind_of(new), key_of(new)
-    # Only clients are warned, and what their changes ask for is charged.
-    told = () if write.fields else collect_warnings(new, cluster.store, cluster.calendar, current)
+    told = _warnings(cluster, write, current, new)
     grows = kind in resource_quotas.KINDS_CHARGED_ON_UPDATE and not write.fields
     store, now = cluster.store, cluster.now
     charged = resource_quotas.charge_quotas(new, store, now, current) if grows else []
@@ -96,10 +136,31 @@ def update_object(
     return Committed(change.version, change.new or new, change.id, told)
 
 
-def dry_run_update(
+def dry_run_update(cluster: RegistryCluster, write: Write) -> DryRun | Refused:
+    """Return what an update or a patch would store, or the error, without storing it."""
+    if is_create(cluster, write):
+        create = _as_create(cluster, write)
+        return create if isinstance(create, Refused) else dry_run_create(cluster, create)
+    current, new = _updated(cluster, write)
+    if isinstance(new, Refused):
+        return new
+    assert current is not None
+    if new is current:
+        return DryRun(current, is_change=False)
+    return DryRun(new, warnings=_warnings(cluster, write, current, new))
+
+
+def _warnings(
+    cluster: RegistryCluster, write: Write, current: AnyObject, new: AnyObject
+) -> tuple[str, ...]:
+    """Return the warnings for a change. Only clients get any."""
+    return () if write.fields else collect_warnings(new, cluster.store, cluster.calendar, current)
+
+
+def _updated(
     cluster: RegistryCluster, write: Write
 ) -> tuple[AnyObject, AnyObject | Refused] | tuple[None, Refused]:
-    """Return the current object and what an update or a patch would store, without storing it.
+    """Return the current object and what an update or a patch would store.
 
     If nothing would change, both are the same object.
     """

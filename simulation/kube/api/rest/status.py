@@ -3,9 +3,9 @@
 import json
 from typing import TYPE_CHECKING
 
-from simulation.kube.api.rest.messages import ApiResponse
+from simulation.kube.api.rest.messages import ApiResponse, json_response
 from simulation.kube.rules.rbac import RequestAttributes
-from simulation.kube.store.writes import Refused
+from simulation.kube.store.writes import Refused, Result, Unknown, Unreachable
 
 if TYPE_CHECKING:
     from simulation.kube.api.cluster import ApiCluster
@@ -18,9 +18,14 @@ NO_SERVER = Refused(503, "ServiceUnavailable", "none of the lab's API servers is
 NO_QUORUM = Refused(500, "InternalError", "etcdserver: request timed out")
 
 
+def bad_request(message: str) -> Refused:
+    """Return the error for a malformed request."""
+    return Refused(400, "BadRequest", message)
+
+
 def unsupported(message: str) -> Refused:
     """Return the error for something that a real API server does and ClusterLab doesn't."""
-    return Refused(400, "BadRequest", message)
+    return bad_request(message)
 
 
 def check_available(cluster: "ApiCluster", server: str) -> Refused | None:
@@ -28,6 +33,26 @@ def check_available(cluster: "ApiCluster", server: str) -> Refused | None:
     if not server:
         return NO_SERVER
     return None if cluster.api.can_write_from(server) else NO_QUORUM
+
+
+def error_for(result: Result) -> Refused | None:
+    """Return the error that a client gets for a write's result, or None if it was committed."""
+    if isinstance(result, Unreachable):
+        return NO_SERVER
+    if isinstance(result, Unknown):
+        return NO_QUORUM
+    return result if isinstance(result, Refused) else None
+
+
+def success_response(details: dict[str, str], code: int = 200) -> ApiResponse:
+    """Return a Status that reports success. Empty details are left out."""
+    content: dict[str, object] = {"kind": "Status", "apiVersion": "v1", "metadata": {}}
+    content["status"] = "Success"
+    if any(details.values()):
+        content["details"] = {name: value for name, value in details.items() if value}
+    if code != 200:
+        content["code"] = code
+    return json_response(content, code)
 
 
 def error_response(refused: Refused, asked: RequestAttributes | None = None) -> ApiResponse:

@@ -13,14 +13,12 @@ from msgspec.structs import replace
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.patches.managed_fields import expose_managed_fields
 from simulation.kube.api.patches.patcher import apply_patch
-from simulation.kube.api.registry.create import dry_run_create
-from simulation.kube.api.registry.update import dry_run_update
-from simulation.kube.api.registry.warnings import collect_warnings
+from simulation.kube.api.registry.dry_run import dry_run
 from simulation.kube.api.serialization.codec import from_json, to_json
 from simulation.kube.api.serialization.loader import Document
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import PodTemplateSpec
-from simulation.kube.store.writes import Patch, Refused, Write
+from simulation.kube.store.writes import DryRun, Patch, Refused, Write
 from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand, parse
 from simulation.kubectl.cli.resources import RESOURCES, Resource
@@ -104,11 +102,11 @@ def plan_write(
         meta = obj.metadata
         annotations = {**meta.annotations, CHANGE_CAUSE: change_cause(session)}
         obj = replace(obj, metadata=replace(meta, annotations=annotations))
-    if call.dry_run == "server" and verb == "create" and obj.metadata.name:
-        made = dry_run_create(world, obj)
+    if call.dry_run == "server" and verb == "create":
+        made = dry_run(world, Write(verb, obj, USER_REQUEST_REASON, patch=patch))
         if isinstance(made, Refused):
             raise CommandError(refusal_text(made, context))
-        obj = made
+        obj = made.object
         _warn(world, session, made)
     said = format_write_result(world, session, call, resource, obj, word)
     if call.dry_run:
@@ -150,16 +148,16 @@ def plan_patch(
         return
     if call.on("record"):
         patch = _recorded(session, patch)
-    new = dry_run_patch(world, live, patch, context, document)
-    if new == live and unchanged is not None:
+    outcome = dry_run_patch(world, live, patch, context, document)
+    if not outcome.is_change and unchanged is not None:
         if unchanged:
             session.say(
                 world.now, format_write_result(world, session, call, resource, live, unchanged)
             )
         return
-    said = format_write_result(world, session, call, resource, new, word)
+    said = format_write_result(world, session, call, resource, outcome.object, word)
     if call.dry_run == "server":
-        _warn(world, session, new, live)
+        _warn(world, session, outcome)
     if call.dry_run:
         session.say(world.now, said)
     else:
@@ -184,9 +182,9 @@ def _as_written(session: Session, call: ParsedCommand, live: AnyObject) -> dict[
     return content
 
 
-def _warn(world: World, session: Session, new: AnyObject, before: AnyObject | None = None) -> None:
+def _warn(world: World, session: Session, outcome: DryRun) -> None:
     """Say what the API server warns of, also in a dry run."""
-    for text in collect_warnings(new, world.store, world.calendar, before):
+    for text in outcome.warnings:
         session.warn(world.now, text)
 
 
@@ -212,9 +210,9 @@ def dry_run_patch(
     patch: Patch,
     context: str = "",
     document: Document | None = None,
-) -> AnyObject:
-    """Return the object as the API server would store it after a patch. Raise RejectedError if it wouldn't."""
-    _, new = dry_run_update(world, Write("patch", live, USER_REQUEST_REASON, patch=patch))
+) -> DryRun:
+    """Return what a patch would do. Raise RejectedError if the API server would reject it."""
+    new = dry_run(world, Write("patch", live, USER_REQUEST_REASON, patch=patch))
     if isinstance(new, Refused):
         raise rejection_error(new, context, document)
     return new

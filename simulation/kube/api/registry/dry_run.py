@@ -1,0 +1,21 @@
+"""Dry runs: what `dispatch.commit` would do with a write now."""
+
+from simulation.kube.api.rbac.authorizer import check_write_access
+from simulation.kube.api.registry.cluster import RegistryCluster
+from simulation.kube.api.registry.create import dry_run_create
+from simulation.kube.api.registry.delete import dry_run_delete, dry_run_evict
+from simulation.kube.api.registry.update import dry_run_update
+from simulation.kube.store.writes import DryRun, Refused, Write
+
+DRY_RUNS = {
+    "create": dry_run_create,
+    "update": dry_run_update,
+    "patch": dry_run_update,
+    "delete": dry_run_delete,
+    "evict": dry_run_evict,
+}
+
+
+def dry_run(cluster: RegistryCluster, write: Write) -> DryRun | Refused:
+    """Check a write against the current store, without changing anything."""
+    return check_write_access(cluster, write) or DRY_RUNS[write.verb](cluster, write)
