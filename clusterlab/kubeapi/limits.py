@@ -36,3 +36,7 @@ CLIENT_NAME_MAX = 40
 
 URL_BYTES_MAX = 16 * 1024
 """A request's path and query. exec passes its command there."""
+
+BODY_WORK_MAX = 600_000
+"""Work to decode one request body, which is under a second of the web process's CPU. It covers a
+CustomResourceDefinition of the largest size in JSON or protobuf, or about 20,000 lines of YAML."""
