@@ -323,3 +323,12 @@ OVERLOAD_PASSES_MAX = 3
 
 RESPONSES_KEPT_MAX = 200
 """Responses to real clients that wait to be collected. During a replay, nobody collects them."""
+
+ENCODED_BYTES_KEPT = 16 * 1024 * 1024
+"""JSON of API objects that a process caches for real clients. The pods of the large lab take about 5 MB."""
+
+LIST_PART_WORK_MAX = 20_000
+"""Work for one part of a list, so that a long list doesn't hold up a host's other labs."""
+
+LIST_PART_BYTES_MAX = 256 * 1024
+"""Size at which a part of a list ends. The last object of a part can take it past this."""

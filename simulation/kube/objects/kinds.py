@@ -125,6 +125,11 @@ WORKING = (
     *("RoleBinding", "ServiceCIDR", "StorageClass"),
 )
 """Stored kinds that something comes of: no note says that they are not simulated."""
+SELECTABLE = {
+    "CertificateSigningRequest": ("spec.signerName",),
+    "ResourceSlice": ("spec.driver", "spec.nodeName"),
+}
+"""The fields of stored kinds that a field selector may name."""
 
 
 def _stored(line: str) -> KindInfo:
@@ -140,16 +145,18 @@ def _stored(line: str) -> KindInfo:
         ("all",) if scope == "all" else (),
         Unsimulated,
         name in WORKING,
+        selectable=SELECTABLE.get(name, ()),
     )
 
 
 OF_EVENTS = (
-    *("involvedObject.kind", "involvedObject.name", "involvedObject.namespace"),
-    *("involvedObject.uid", "reason", "reportingComponent", "type"),
+    *("involvedObject.apiVersion", "involvedObject.fieldPath", "involvedObject.kind"),
+    *("involvedObject.name", "involvedObject.namespace", "involvedObject.resourceVersion"),
+    *("involvedObject.uid", "reason", "reportingComponent", "source", "type"),
 )
 OF_PODS = (
-    *("spec.hostNetwork", "spec.nodeName", "spec.restartPolicy", "spec.serviceAccountName"),
-    *("status.nominatedNodeName", "status.phase", "status.podIP"),
+    *("spec.hostNetwork", "spec.nodeName", "spec.restartPolicy", "spec.schedulerName"),
+    *("spec.serviceAccountName", "status.nominatedNodeName", "status.phase", "status.podIP"),
 )
 """By which fields Events and Pods can be selected (pkg/apis/core/v1/conversion.go)."""
 

@@ -1,7 +1,9 @@
 """Label and field selector flags. Parsing and error messages come from the API server."""
 
+from msgspec.structs import replace
+
 from simulation.kube.api.rest import selectors
-from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.objects.kinds import KINDS, AnyObject
 from simulation.kube.objects.meta import LabelSelector
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.errors import refusal_text
@@ -20,9 +22,13 @@ def filter_by_selectors(
     call: ParsedCommand, kind: str, objects: list[AnyObject]
 ) -> list[AnyObject]:
     """Return the objects that match the call's -l and --field-selector."""
+    info, labels, fields = KINDS[kind], call.flag("selector"), call.flag("field-selector")
     try:
-        return selectors.select_objects(
-            objects, kind, call.flag("selector"), call.flag("field-selector")
-        )
+        selector = selectors.parse_selector(info, labels, fields)
     except selectors.SelectorError as bad:
-        raise CommandError(refusal_text(bad.refused)) from None
+        message = (
+            f'Unable to find "{info.located}" that match label selector "{labels}", field selector '
+            f'"{fields}": {bad}'
+        )
+        raise CommandError(refusal_text(replace(bad.refused, message=message))) from None
+    return [each for each in objects if selector.matches(each)]

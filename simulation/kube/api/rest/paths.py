@@ -37,18 +37,21 @@ def parse_request_path(path: str) -> RequestInfo | None:
     namespace = ""
     if len(words) > 2 and words[0] == "namespaces" and words[2] not in NAMESPACE_SUBRESOURCES:
         _, namespace, *words = words
-    if root not in ("api", "apis") or not words:
+    if root != ("apis" if group else "api") or not words:
         return None
     plural, name, subresource, *_ = (*words, "", "")
     if len(words) > 3 and subresource != "proxy":
         return None
     for info in KINDS.values():
-        if (info.group, info.plural) == (group, plural) and _is_served(info, version):
+        if (info.group, info.plural) == (group, plural) and version in served_versions(info):
+            if (name and not namespace) if info.namespaced else namespace:
+                return None
             shown = info if version == info.version else replace(info, version=version)
             return RequestInfo(shown, namespace, name, subresource)
     return None
 
 
-def _is_served(info: KindInfo, version: str) -> bool:
-    others = READABLE_VERSIONS.get(info.kind, ())
-    return version == info.version or f"{info.group}/{version}" in others
+def served_versions(info: KindInfo) -> list[str]:
+    """Return the versions in which the server has a kind, starting with the stored one."""
+    others = (*info.other_versions, *READABLE_VERSIONS.get(info.kind, ()))
+    return [info.version, *(each.rpartition("/")[2] for each in others)]

@@ -7,9 +7,17 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
+from msgspec import Struct
+from msgspec.structs import replace
+
+from simulation.kernel.budget import charge
+from simulation.kernel.records import Record
+from simulation.kube.api.rest.messages import ApiRequest
+from simulation.kube.api.rest.paths import RequestInfo
 from simulation.kube.api.serialization.codec import fields_of
 from simulation.kube.objects.field_errors import validate_label_key, validate_label_value
-from simulation.kube.objects.kinds import KINDS, AnyObject
+from simulation.kube.objects.kind_info import KindInfo
+from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.meta import LabelSelector, SelectorExpression
 from simulation.kube.rules.pods import matches_selector
 from simulation.kube.store.writes import Refused
@@ -20,8 +28,16 @@ OPERATORS = {
     **{"<": "Lt", ">": "Gt"},
 }
 SIGNS = frozenset(["=", "==", "!=", "!", "<", ">", "(", ")", ","])
+INTEGER = re.compile(r"[0-9]{1,18}")
 BINARY = "in, notin, =, ==, !=, gt, lt"
-FIELD = re.compile(r"([^=!]+)(!=|==?)\s*(.*)")
+FIELD_TERM = re.compile(r"(?:\\.|[^,])+", re.DOTALL)
+FIELD_OPERATOR = re.compile(r"!=|==?")
+FIELD_ESCAPE = re.compile(r"\\.?|=", re.DOTALL)
+FIELD_ALIASES = {
+    "Event": {"source": "source.component"},
+    "Job": {"status.successful": "status.succeeded"},
+}
+"""Selector fields whose names differ from the fields that they read."""
 OF_ALL_KINDS = ("metadata.name", "metadata.namespace")
 
 
@@ -84,6 +100,11 @@ class _Parser:
             raise SelectorError(f"found '{operator}', expected: {BINARY}")
         values = self.listed() if operator in ("in", "notin") else (self.exact(),)
         for number, value in enumerate(values):
+            if operator in ("<", ">") and not INTEGER.fullmatch(value):
+                raise SelectorError(
+                    f"values[{number}]: Invalid value: \"{value}\": for 'Gt', 'Lt' operators, the "
+                    "value must be an integer"
+                )
             for _, text in validate_label_value(f"values[{number}][{key}]", value):
                 raise SelectorError(text)
         return SelectorExpression(key, OPERATORS[operator], values)
@@ -114,40 +135,100 @@ class _Parser:
         return tuple(sorted({*values, value}))
 
 
-def select_objects(
-    objects: list[AnyObject], kind: str, labels: str = "", fields: str = ""
-) -> list[AnyObject]:
-    """Return the objects that match both selectors. Raise SelectorError."""
-    info = KINDS[kind]
-    asked = (
-        f'Unable to find "{info.located}" that match label selector "{labels}", field selector '
-        f'"{fields}": '
-    )
-    if labels:
-        try:
-            selector = parse_label_selector(labels)
-        except SelectorError as bad:
-            raise SelectorError(f"{asked}{bad}") from None
-        objects = [each for each in objects if matches_selector(selector, each.metadata.labels)]
-    for part in filter(None, fields.split(",")):
-        found = FIELD.fullmatch(part)
-        if found is None:
-            raise SelectorError(f"invalid field selector {part!r}; can't understand it")
-        name, operator, wanted = found[1].strip(), found[2], found[3]
-        if name not in (*OF_ALL_KINDS, *info.selectable):
-            text = f"field label not supported: {name}"
-            if not info.selectable:
-                text = f'"{name}" is not a known field selector: only "metadata.name", "metadata.namespace"'
-            raise SelectorError(f"{asked}{text}")
-        is_meant = operator != "!="
-        objects = [each for each in objects if (_text_at(each, name) == wanted) == is_meant]
-    return objects
+class FieldTerm(Record):
+    """One requirement of a field selector."""
+
+    path: str
+    value: str
+    is_equal: bool
 
 
-def _text_at(obj: AnyObject, path: str) -> str:
-    """Return what lies at a path of the API, as the API server compares it."""
+class Selector(Record):
+    """The objects that a list, a watch or a collection delete applies to."""
+
+    labels: LabelSelector | None = None
+    fields: tuple[FieldTerm, ...] = ()
+    namespace: str = ""
+    """Empty for all namespaces."""
+
+    def matches(self, obj: AnyObject) -> bool:
+        """Return whether an object is in the namespace and meets every requirement."""
+        if self.namespace not in ("", obj.metadata.namespace):
+            return False
+        labels = self.labels
+        charge(1 + 2 * len(self.fields) + (len(labels.match_expressions) if labels else 0))
+        return (labels is None or matches_selector(labels, obj.metadata.labels)) and all(
+            (_field_text(obj, term.path) == term.value) == term.is_equal for term in self.fields
+        )
+
+
+def selector_of(request: ApiRequest, target: RequestInfo) -> Selector | Refused:
+    """Return a request's namespace, labelSelector and fieldSelector, or the error if one is invalid."""
+    labels, fields = request.param("labelSelector"), request.param("fieldSelector")
+    try:
+        return parse_selector(target.kind, labels, fields, target.namespace)
+    except SelectorError as error:
+        return error.refused
+
+
+def parse_selector(info: KindInfo, labels: str, fields: str, namespace: str = "") -> Selector:
+    """Parse a label selector and a field selector for a kind. Raise SelectorError."""
+    charge(len(labels) + len(fields))
+    parsed = parse_label_selector(labels) if labels else None
+    terms = parse_field_selector(fields)
+    selectable = _selectable_fields(info)
+    for term in terms:
+        if term.path not in (*OF_ALL_KINDS, *selectable):
+            if selectable or info.custom:
+                raise SelectorError(f"field label not supported: {term.path}")
+            raise SelectorError(
+                f'"{term.path}" is not a known field selector: only "metadata.name", "metadata.namespace"'
+            )
+    aliases = FIELD_ALIASES.get(info.kind, {})
+    terms = [replace(term, path=aliases.get(term.path, term.path)) for term in terms]
+    return Selector(parsed, tuple(terms), namespace)
+
+
+def parse_field_selector(text: str) -> list[FieldTerm]:
+    """Parse a field selector. A backslash escapes a comma, an equals sign or another backslash."""
+    terms = []
+    for part in FIELD_TERM.findall(text):
+        operator = FIELD_OPERATOR.search(part)
+        if operator is None:
+            raise SelectorError(f"invalid selector: '{text}'; can't understand '{part}'")
+        value = FIELD_ESCAPE.sub(_unescape, part[operator.end() :])
+        terms.append(
+            FieldTerm(part[: operator.start()].strip(), value.strip(), operator[0] != "!=")
+        )
+    return terms
+
+
+def _unescape(found: re.Match[str]) -> str:
+    if found[0] == "=":
+        raise SelectorError(f"invalid field selector: unescaped character in value: {ord('=')}")
+    if found[0][1:] not in ("\\", ",", "="):
+        raise SelectorError(f"invalid field selector: invalid escape sequence: {found[0]}")
+    return found[0][1:]
+
+
+def _selectable_fields(info: KindInfo) -> tuple[str, ...]:
+    declared = info.definition.get("selectableFields")
+    if not isinstance(declared, list):
+        return info.selectable
+    paths = (each.get("jsonPath") for each in declared if isinstance(each, dict))
+    return tuple(path.removeprefix(".") for path in paths if isinstance(path, str))
+
+
+def _field_text(obj: AnyObject, path: str) -> str:
+    """Return a field's value as the string that a selector compares. A missing field is empty."""
     value: Any = obj
     for name in path.split("."):
-        struct: type = type(value)
-        value = getattr(value, fields_of(struct)[name][0])
+        if isinstance(value, Struct):
+            struct: type = type(value)
+            field = fields_of(struct).get(name)
+            value = getattr(value, field[0]) if field else getattr(value, "rest", {}).get(name)
+        else:
+            value = value.get(name) if isinstance(value, dict) else None
+    if value is None:
+        return ""
     return str(value).lower() if isinstance(value, bool) else str(value)

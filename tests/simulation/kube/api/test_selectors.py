@@ -2,7 +2,8 @@
 
 import pytest
 
-from simulation.kube.api.rest.selectors import SelectorError, select_objects
+from simulation.kube.api.rest.selectors import SelectorError, parse_selector
+from simulation.kube.objects.kinds import KINDS
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.node import Node, NodeSpec
 from simulation.kube.objects.pod import Pod, PodSpec, PodStatus
@@ -19,6 +20,10 @@ PODS = [
         ("c", "cart", "worker-1", "Failed"),
     )
 ]
+
+
+def select_objects(objects, kind, labels="", fields=""):
+    return list(filter(parse_selector(KINDS[kind], labels, fields).matches, objects))
 
 
 @pytest.mark.parametrize(
@@ -46,7 +51,5 @@ def test_a_field_belongs_to_its_kind():
         select_objects([], "Deployment", "a=b", "status.phase=Running")
 
     assert refused.value.refused.message == (
-        'Unable to find "apps/v1, Resource=deployments" that match label selector "a=b", field '
-        'selector "status.phase=Running": "status.phase" is not a known field '
-        'selector: only "metadata.name", "metadata.namespace"'
+        '"status.phase" is not a known field selector: only "metadata.name", "metadata.namespace"'
     )
