@@ -10,6 +10,7 @@ import msgspec
 from simulation.containers.apps.web_servers import error_page
 from simulation.kernel.messages import phrase
 from simulation.kube.api.rbac.authorizer import check_access, request_attributes
+from simulation.kube.api.rbac.users import service_account_user
 from simulation.kube.api.rest.handler import handle_get
 from simulation.kube.api.rest.paths import parse_request_path
 from simulation.kube.api.rest.status import render_status
@@ -22,7 +23,6 @@ from simulation.kube.store.writes import Refused, Requester, not_found
 from simulation.kube.world import World
 from simulation.kubectl.client import format_connection_error
 from simulation.kubectl.errors import API_ENDPOINT
-from simulation.kubectl.impersonation import service_account_user
 from simulation.shell.integers import is_unsigned_int
 
 ANONYMOUS = Requester("system:anonymous", ("system:unauthenticated",))

@@ -2,11 +2,9 @@
 
 import msgspec
 
-from simulation.kube.api.rbac.authorizer import (
-    SERVICE_ACCOUNT_PREFIX,
-    check_access,
-    request_attributes,
-)
+from simulation.kube.api.rbac.authorizer import check_access, request_attributes
+from simulation.kube.api.rbac.users import LEARNER as LEARNER
+from simulation.kube.api.rbac.users import user_named
 from simulation.kube.rules.rbac import RequestAttributes
 from simulation.kube.store.writes import Requester, Write
 from simulation.kube.world import World
@@ -14,10 +12,6 @@ from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Resource
 from simulation.kubectl.errors import refusal_text
 from simulation.shell.errors import CommandError
-
-LEARNER = Requester("learner", ("system:masters", "system:authenticated"))
-"""The learner's identity at the API server: a cluster administrator."""
-AUTHENTICATED, ANONYMOUS = "system:authenticated", "system:anonymous"
 
 
 class ForbiddenError(CommandError):
@@ -35,21 +29,6 @@ def impersonated_user(call: ParsedCommand) -> Requester | None:
             )
         return None
     return user_named(name, groups)
-
-
-def user_named(name: str, groups: tuple[str, ...]) -> Requester:
-    """Return a user with the given groups and those that the API server adds."""
-    if name == ANONYMOUS:
-        return Requester(name, groups or ("system:unauthenticated",))
-    if name.startswith(SERVICE_ACCOUNT_PREFIX) and not groups:
-        return service_account_user(*name.removeprefix(SERVICE_ACCOUNT_PREFIX).partition(":")[::2])
-    return Requester(name, tuple(dict.fromkeys((*groups, AUTHENTICATED))))
-
-
-def service_account_user(namespace: str, name: str) -> Requester:
-    """Return the user name and groups that a ServiceAccount authenticates as."""
-    groups = ("system:serviceaccounts", f"system:serviceaccounts:{namespace}", AUTHENTICATED)
-    return Requester(f"{SERVICE_ACCOUNT_PREFIX}{namespace}:{name}", groups)
 
 
 def authorize(

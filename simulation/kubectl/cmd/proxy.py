@@ -5,11 +5,12 @@ Clients need no token, because kubectl adds its credentials. Follows staging/src
 
 from collections.abc import Iterable
 
+from simulation.kube.api.rbac.users import LEARNER
 from simulation.kube.store.writes import Requester
 from simulation.kubectl.cli.parser import ParsedCommand, parse
 from simulation.kubectl.cmd.port_forward import LAST_PORT, RANDOM_FIRST, RANDOM_LAST
 from simulation.kubectl.errors import flag_error
-from simulation.kubectl.impersonation import LEARNER, impersonated_user
+from simulation.kubectl.impersonation import impersonated_user
 from simulation.kubectl.session import DONE, Session, WaitTarget
 from simulation.kubectl.terminal import KubectlWorld
 from simulation.shell.errors import CommandError, not_simulated_error

@@ -7,6 +7,7 @@ import json
 
 from simulation.formats.yaml_loader import load_value
 from simulation.kernel.messages import not_simulated
+from simulation.kube.api.rbac.users import LEARNER
 from simulation.kube.api.rest.handler import handle_get
 from simulation.kube.api.rest.paths import parse_request_path
 from simulation.kube.network.hops import Request
@@ -17,7 +18,7 @@ from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.client import not_found_error
 from simulation.kubectl.errors import refusal_text
-from simulation.kubectl.impersonation import LEARNER, authorize, authorize_url, impersonated_user
+from simulation.kubectl.impersonation import authorize, authorize_url, impersonated_user
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
 

@@ -6,11 +6,11 @@ from typing import Any
 from simulation.kernel.records import Json
 from simulation.kube.api.rbac.authorizer import bound_role, list_cluster_rbac, role_reference
 from simulation.kube.api.rbac.bootstrap_policy import BINDING, ROLE
+from simulation.kube.api.rbac.users import service_account_user
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.objects.policy import ResourceQuota
 from simulation.kube.rules.resource_list import parse_amounts
 from simulation.kube.world import World
-from simulation.kubectl.impersonation import service_account_user
 from simulation.lab.inspect.permissions import permissions_of, summarize_rules
 from simulation.lab.limits import SUBJECTS_SHOWN_MAX
 

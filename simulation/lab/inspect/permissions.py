@@ -13,11 +13,11 @@ from simulation.kube.api.rbac.authorizer import (
     role_reference,
 )
 from simulation.kube.api.rbac.bootstrap_policy import BINDING, BINDINGS, ROLE
+from simulation.kube.api.rbac.users import AUTHENTICATED, user_named
 from simulation.kube.objects.kinds import KINDS, AnyObject, key_of, kind_of
 from simulation.kube.rules.rbac import PolicyRule
 from simulation.kube.store.writes import Requester
 from simulation.kube.world import World
-from simulation.kubectl.impersonation import AUTHENTICATED, user_named
 from simulation.lab.lab import Lab
 from simulation.lab.limits import GRANTS_SHOWN_MAX, RULE_ITEMS_SHOWN_MAX, RULES_SHOWN_MAX
 

@@ -26,7 +26,7 @@ META_VERSION = "meta.k8s.io/v1"
 TABLE = "Table"
 METADATA = "PartialObjectMetadata"
 METADATA_LIST = "PartialObjectMetadataList"
-PACKED_BYTES_PER_WORK = 8
+PACKED_BYTES_PER_WORK = 5
 """Encoding an object takes about a microsecond for this many bytes of its MessagePack form."""
 ROW_WORK = 60
 DEPRECATIONS = {
