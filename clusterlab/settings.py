@@ -297,6 +297,9 @@ if BEHIND_TLS:
     SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https")
     CSRF_COOKIE_SECURE = LANGUAGE_COOKIE_SECURE = SESSION_COOKIE_SECURE = True
     SECURE_HSTS_SECONDS = 365 * 24 * 3_600
+KUBECTL_OVER_HTTP = _is_on("KUBECTL_OVER_HTTP")
+"""Allows kubeconfigs over plain HTTP at any address, not only on loopback. Their keys are then unencrypted and
+part of every URL."""
 
 
 def _log_level() -> str:

@@ -7,7 +7,15 @@ from collections.abc import Callable
 
 from django.utils import timezone
 
-from clusterlab.classroom import lab_control, limits, recording, returns, student_work, visits
+from clusterlab.classroom import (
+    class_keys,
+    lab_control,
+    limits,
+    recording,
+    returns,
+    student_work,
+    visits,
+)
 from clusterlab.classroom.commands import Command
 from clusterlab.classroom.models import Member
 from clusterlab.lessons import class_control
@@ -83,6 +91,7 @@ def _remove(command: Command) -> None:
     if command.room.lead_id == member.pk:
         lab_control.hand_over(command.room, None)
     _let_go(command, [member])
+    class_keys.revoke_in_shared_lab(command.room, member)
     command.room.returns.filter(person=member.person_id).update(expires_at=0)
     member.removed = True
     member.save()
@@ -96,6 +105,7 @@ def _let_go(command: Command, members: list[Member]) -> None:
     class_control.limit_progress(lesson, persons, "")
     class_control.set_frozen(lesson, persons, False)
     class_control.end_takeover(persons)
+    class_keys.revoke_visit_keys(members)
     for each in members:
         each.help = ""
         lab_control.release_lab(labs.get(each.pk))

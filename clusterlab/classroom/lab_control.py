@@ -11,6 +11,7 @@ from typing import Any
 import redis
 from django.db import transaction
 
+from clusterlab.classroom import class_keys
 from clusterlab.classroom.cues import CuePart, Sheet
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.classroom.values import fill_values
@@ -177,6 +178,7 @@ def hand_over(room: Classroom, member: Member | None) -> None:
         # The learner is about to act, and a paused lab would hide the effect.
         send_scene(room.link, {"pace": REAL_TIME_PACE})
     update_shared_access(room)
+    class_keys.hand_over(room, old)
     if old is not None:
         # Pages that still use the old link become read-only.
         old.role = Link.VIEWER

@@ -11,6 +11,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from clusterlab import clock
 from clusterlab.classroom import (
+    class_keys,
     codes,
     cue_views,
     limits,
@@ -144,6 +145,7 @@ def show_class(request: HttpRequest, id: str) -> HttpResponse:
         room, member = _in(request, id, "class")
     except Http404:
         return _offer_return(request, id)
+    class_keys.follow_to_shared_lab(room, member)
     return pages.render_screen(request, room, LEARNER, member)
 
 

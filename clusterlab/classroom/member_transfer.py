@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from clusterlab.classroom import lab_control, visits
 from clusterlab.classroom.models import Classroom, Member
-from clusterlab.labs.models import OwnedLab, Person
+from clusterlab.labs.models import ApiKey, OwnedLab, Person
 from clusterlab.lessons import class_control
 
 
@@ -23,6 +23,8 @@ def transfer_member(room: Classroom, lesson: str, old: Member, person: Person) -
         if each.help:
             visits.give_back(room, lesson, each)
     _move_work(lesson, old, person)
+    in_class = Q(link__in=(room.view_id, room.lead_link_id)) | Q(link__owned__person=person)
+    ApiKey.objects.filter(in_class, holder=old.person_id).update(holder=person)
 
     # Free the name, which is unique among the members who weren't removed.
     Member.objects.filter(pk=old.pk).update(removed=True)

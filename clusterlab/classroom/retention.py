@@ -8,8 +8,8 @@ from django.db import transaction
 from django.db.models import F
 from django.utils import timezone
 
-from clusterlab.classroom import limits
-from clusterlab.classroom.models import Classroom
+from clusterlab.classroom import class_keys, limits
+from clusterlab.classroom.models import Classroom, Member
 from clusterlab.runtime.models import Lab
 
 
@@ -22,6 +22,7 @@ def delete_class(room: Classroom) -> None:
     if room.link is not None:
         labs.add(room.link.lab_id)
     with transaction.atomic():
+        class_keys.revoke_visit_keys(room.members.exclude(help=""))
         room.delete()
         Lab.objects.filter(id__in=labs).delete()
 
@@ -32,6 +33,7 @@ def forget_classes() -> None:
     now = timezone.now()
     left = now - timedelta(hours=limits.CODE_LASTS_H)
     open_ones = Classroom.objects.filter(ended_at=None, begun_at__lt=left)
+    class_keys.revoke_visit_keys(Member.objects.filter(room__in=open_ones).exclude(help=""))
     open_ones.update(ended_at=now, ended_code=F("code"), code=None)
     if settings.CLASSES_KEPT_DAYS:
         old = now - timedelta(days=settings.CLASSES_KEPT_DAYS)

@@ -2,9 +2,12 @@
 
 from typing import Any
 
+from django.db.models import Q
+
 from clusterlab.classroom import lab_control, polls, visits
 from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom, Member, Question, Vote
+from clusterlab.labs import api_keys
 from clusterlab.labs.models import OwnedLab
 from clusterlab.lessons import class_control
 from clusterlab.lessons.registry import Lesson, all_lessons
@@ -62,6 +65,7 @@ def enter_own_lab(room: Classroom, sheet: Sheet, member: Member) -> str:
     else:
         link = _enter_copy(room, sheet, member)
         address = f"/lab/{link.lab_id}?k={link.secret}"
+    api_keys.follow_holder(member.person_id, link)
     if room.frozen:
         lab_control.update_learner_access(room, link, member)
     return address
@@ -94,6 +98,7 @@ def _enter_copy(room: Classroom, sheet: Sheet, member: Member) -> Link:
         raise Refused("moment-unknown")
     _leave_lab(room, sheet, member)
     link = forks.fork_lab(lab, pin)
+    api_keys.move_keys(Q(link=member.link), link)
     member.link, member.copy = link, room.copies
     OwnedLab.objects.create(person=member.person, link=link)
     member.save(update_fields=["link", "copy"])

@@ -10,9 +10,10 @@ from collections.abc import Callable
 from django.db import transaction
 
 from clusterlab import clock
-from clusterlab.classroom import lab_control
+from clusterlab.classroom import class_keys, lab_control
 from clusterlab.classroom.commands import Command
 from clusterlab.classroom.models import Classroom, Member
+from clusterlab.labs import api_keys
 from clusterlab.labs.threads import serialize_writes
 from clusterlab.lessons import class_control
 from clusterlab.runtime.models import Link
@@ -38,6 +39,7 @@ def start_lease(member: Member) -> str:
 def give_back(room: Classroom, lesson: str, member: Member) -> None:
     """End the instructor's visit to a learner's lab."""
     lab_control.demote_instructor_link(set_help(room, lesson, member, ""))
+    class_keys.revoke_visit_keys([member])
 
 
 def end_expired_visits(room: Classroom, lesson: str, members: list[Member]) -> None:
@@ -64,6 +66,8 @@ def set_help(room: Classroom, lesson: str, member: Member, how: str) -> Link | N
     member.save(update_fields=["help", "visit_ends"])
     class_control.take_over(member.person_id, link if how == Member.TAKEN else None)
     lab_control.update_learner_access(room, link, member)
+    if link is not None and how == Member.TAKEN:
+        api_keys.move_keys(class_keys.visit_keys([member]), lab_control.instructor_link(link))
     return link
 
 

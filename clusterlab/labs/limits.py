@@ -71,3 +71,15 @@ CODE_LASTS_S = 900
 
 WRITING_WAITS_S = 10.0
 """How long a request waits for its turn to write to a single-writer database such as SQLite."""
+
+HOLDER_KEYS_MAX = 20
+"""Kubeconfigs that one person can have for one link. Most people need one for each computer."""
+
+LINK_KEYS_MAX = 1_500
+"""Kubeconfigs for one link. A class of 300 shares a view-only link."""
+
+KEYS_PER_HOUR = 3_600
+"""New kubeconfigs per IP address and hour. Several classes can be behind one router."""
+
+KEY_USE_PRECISION_S = 300
+"""How old a kubeconfig's "last used" time can get before a request updates it."""

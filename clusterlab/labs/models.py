@@ -1,4 +1,4 @@
-"""Database models for anonymous visitors and the labs that they own."""
+"""Database models for anonymous visitors, the labs that they own, and their API keys."""
 
 import hashlib
 import secrets
@@ -35,7 +35,7 @@ class Person(models.Model):
         return cls.objects.filter(token=hash_token(token)).first() if token else None
 
     def forget(self) -> None:
-        """Delete a person with everything that is theirs: answers, progress, labs."""
+        """Delete a person with everything that is theirs: answers, progress, labs and API keys."""
         with transaction.atomic():
             Lab.objects.filter(links__owned__person=self).delete()
             self.delete()
@@ -64,5 +64,36 @@ class OwnedLab(models.Model):
         # Postgres takes no NUL, and what is no secret of ours need not be looked for.
         return cls.objects.filter(link=secret).first() if ID_PATTERN.fullmatch(secret) else None
 
+    @property
+    def is_from_course(self) -> bool:
+        """Whether the lab came from a lesson or a class. A student's copy is the only other kind of fork."""
+        return bool(self.lesson or self.link.lab.begins_at)
+
     def __str__(self) -> str:
         return f"{self.link_id} of {self.person_id}"
+
+
+def new_key_name() -> str:
+    """Return the public name of an API key."""
+    return secrets.token_hex(5)
+
+
+class ApiKey(models.Model):
+    """The credential in a kubeconfig. It has the role and the actor of its link."""
+
+    name = models.CharField(primary_key=True, max_length=16, default=new_key_name)
+    secret_hash = models.CharField(max_length=64)
+    link = models.ForeignKey(Link, on_delete=models.CASCADE, related_name="api_keys")
+    holder = models.ForeignKey(Person, on_delete=models.CASCADE, related_name="api_keys")
+    follows = models.BooleanField(default=False, db_default=False)
+    """It was created in a lesson or a class, so it moves with its holder (api_keys.py)."""
+    created_at = models.DateTimeField(auto_now_add=True)
+    used_at = models.DateTimeField(null=True)
+
+    class Meta:
+        """The newest comes first."""
+
+        ordering = ("-created_at",)
+
+    def __str__(self) -> str:
+        return self.name

@@ -7,7 +7,7 @@ from typing import Any
 import msgspec
 from django.db.models import Q, QuerySet
 
-from clusterlab.labs.models import OwnedLab, Person
+from clusterlab.labs.models import Person
 from clusterlab.lessons import learner_work, progress, run_labs
 from clusterlab.lessons.loader import INCIDENT_PREFIX
 from clusterlab.lessons.models import Run
@@ -140,8 +140,7 @@ def join_lesson(person: Person, lesson: Lesson, moment: ClassPosition, until: st
             run.link, run.pins = None, {}
             run_labs.prepare_lab(run, lesson, step)
         else:
-            run.link = forks.fork_lab(moment.lab, moment.pin)
-            OwnedLab.objects.create(person=person, link=run.link, lesson=lesson.name)
+            run_labs.switch_lab(run, forks.fork_lab(moment.lab, moment.pin))
         progress.start_step(run, lesson, step)
     run.save()
     return run

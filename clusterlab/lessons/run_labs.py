@@ -9,8 +9,9 @@ from typing import Any
 
 import redis
 from django.db import transaction
-from django.db.models import Subquery
+from django.db.models import Q, Subquery
 
+from clusterlab.labs import api_keys
 from clusterlab.labs.models import OwnedLab, hash_token
 from clusterlab.lessons import project
 from clusterlab.lessons.loader import Lesson, lesson_scenario
@@ -41,7 +42,7 @@ def prepare_lab(run: Run, lesson: Lesson, step: Step) -> None:
 
 def _open(run: Run, lesson: Lesson, setup: LabSetup) -> None:
     content = project.with_learner_files(run, lesson, lesson_scenario(lesson, setup))
-    _take(run, lifecycle.open_lab(setup.scenario, content=content))
+    switch_lab(run, lifecycle.open_lab(setup.scenario, content=content))
 
 
 def rewind(run: Run, pin: str) -> None:
@@ -49,7 +50,7 @@ def rewind(run: Run, pin: str) -> None:
     lab = Lab.objects.filter(id=run.pins.get(pin, "")).first()
     if lab is None:
         raise Refused("moment-unknown")
-    _take(run, forks.fork_lab(lab, pin))
+    switch_lab(run, forks.fork_lab(lab, pin))
 
 
 def solved_pin(step: Step) -> str:
@@ -70,9 +71,12 @@ def has_changed_since(run: Run, pin: str) -> bool:
     return JournalEntry.objects.filter(lab=lab, seq__gt=Subquery(seq)).exists()
 
 
-def _take(run: Run, link: Link) -> None:
+def switch_lab(run: Run, link: Link) -> None:
+    """Give a run a new lab. Keys move along, including any that a script created from an earlier lab's URL."""
     OwnedLab.objects.create(person=run.person, link=link, lesson=run.lesson)
     run.link = link
+    api_keys.move_keys(Q(link__owned__person=run.person, link__owned__lesson=run.lesson), link)
+    api_keys.follow_holder(run.person_id, link)
 
 
 def fork_free_lab(run: Run, pin: str) -> Link:

@@ -12,7 +12,7 @@ from django.utils.translation import get_language
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from clusterlab import clock
-from clusterlab.labs import identity, limits
+from clusterlab.labs import api_keys, identity, limits
 from clusterlab.labs import views as labs
 from clusterlab.labs.models import OwnedLab, Person
 from clusterlab.labs.rate_limits import (
@@ -121,6 +121,7 @@ def lesson(request: HttpRequest, name: str) -> HttpResponse:
             run = Run.objects.select_for_update(of=("self",)).get(pk=run.pk)
             progress.resume_run(run, found)
             run.save()
+    api_keys.follow_holder(run.person_id, run.link)
     context |= {
         "lesson_data": json_script(
             page.serialize_lesson(found, language), "lesson", encoder=UnicodeJSONEncoder
@@ -150,6 +151,8 @@ def learned(request: HttpRequest) -> HttpResponse:
 def lab(request: HttpRequest, lab_id: str) -> HttpResponse:
     """Show a lab. If it was forked from a lesson, its owner gets a link back to the lesson."""
     owned = OwnedLab.by(request.GET.get("k", ""))
+    if owned and owned.is_from_course and owned.person == identity.get_person(request):
+        api_keys.follow_holder(owned.person_id, owned.link)
     found = home.find_lesson(owned.lesson) if owned else None
     run = Run.objects.filter(person=owned.person_id, lesson=owned.lesson).first() if owned else None
     if found is None or run is None:
@@ -228,6 +231,7 @@ def _take_effect(request: HttpRequest, run: Run, lesson: Lesson, asked: actions.
                 if is_new and not try_consume(request, "lesson", limits.LESSON_LABS_PER_HOUR):
                     raise Refused("too-frequent")
                 run.save()
+                api_keys.follow_holder(run.person_id, run.link)
                 return run
         except Refused as refused:
             if refused.reason.key != "moment-unknown" or clock.monotonic() > ends:

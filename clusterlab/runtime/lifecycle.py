@@ -7,13 +7,18 @@ from clusterlab.runtime import keys, limits, mailbox, ownership, pacer, publishe
 from clusterlab.runtime.image_files import school_images
 from clusterlab.runtime.models import Lab, Link, new_lab_id
 from simulation.kernel.reasons import Refused
+from simulation.kernel.units import SECOND
 from simulation.lab.genesis import ENGINE, STATE
+from simulation.lab.setup.initial_world import OPENS_AT
 from simulation.lab.setup.school_images import with_school_images
 from simulation.scenarios import catalogue
 
 DEFAULT_SEED = 7
 """The default seed: etcd and the two elected processes have their leaders on three nodes, and the
 first kill of a worker has three kinds of outcome."""
+AGE_AT_OPENING_S = OPENS_AT // SECOND
+"""A new lab's calendar starts this much earlier, so that it matches the real date when the lab opens. Real clients
+compute ages from their own clock, and show `<invalid>` for dates in the future."""
 
 
 def open_lab(
@@ -68,7 +73,7 @@ def _new_lab(scenario: str, content: str, seed: int, id: str = "") -> Lab:
         seed=seed,
         scenario=scenario,
         content=content,
-        born_at=int(clock.time()),
+        born_at=int(clock.time()) - AGE_AT_OPENING_S,
         engine=ENGINE,
         state=STATE,
         pace={"mode": "manual"} if scenario in catalogue.REAL_TIME else {},

@@ -22,12 +22,13 @@ def record_visit(lab: str) -> None:
     earlier = Lab.objects.filter(id=lab, visited_on__lt=today)
     # An update locks the database even if it finds nothing, and most visits are not the day's first.
     if earlier.exists():
-        with _without_waiting():
+        with without_waiting():
             earlier.update(visited_on=today)
 
 
 @contextmanager
-def _without_waiting() -> Iterator[None]:
+def without_waiting() -> Iterator[None]:
+    """Make writes raise DatabaseError instead of waiting while SQLite is busy."""
     if connection.vendor != "sqlite":
         yield
         return
