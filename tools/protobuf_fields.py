@@ -141,7 +141,7 @@ class TableBuilder:
 
 
 def render_table(program: bytes) -> str:
-    """Return the table as JSON, with one message on each line."""
+    """Return the table as JSON, with one message on each line and its fields in declaration order."""
     types = GoTypes(program)
     builder = TableBuilder(types)
     for go_type in types.named_structs():
@@ -156,7 +156,7 @@ def render_table(program: bytes) -> str:
     if version is None:
         raise SystemExit("This program doesn't list k8s.io/api among its modules.")
     lines = ",\n".join(
-        f'"{name}":{json.dumps(fields, sort_keys=True, separators=(",", ":"))}'
+        f'"{name}":{json.dumps(fields, separators=(",", ":"))}'
         for name, fields in sorted(builder.messages.items())
     )
     return f'{{"version":"1.{version[1].decode()}","messages":{{\n{lines}\n}}}}\n'
