@@ -54,6 +54,7 @@ def decode_body(method: str, content_type: str, raw: bytes) -> Body:
         raise _unknown_format((JSON, YAML, PROTOBUF))
     try:
         with use_budget(Budget(limits.BODY_WORK_MAX)):
+            charge(len(raw) // 20)
             value = parse(raw)
             _check_value(value, ())
     except BudgetExceeded:

@@ -37,6 +37,13 @@ CLIENT_NAME_MAX = 40
 URL_BYTES_MAX = 16 * 1024
 """A request's path and query. exec passes its command there."""
 
-BODY_WORK_MAX = 600_000
-"""Work to decode one request body, which is under a second of the web process's CPU. It covers a
-CustomResourceDefinition of the largest size in JSON or protobuf, or about 20,000 lines of YAML."""
+BODY_WORK_MAX = 1_000_000
+"""Work to decode one request body, which is about a second of the web process's CPU. It covers a
+CustomResourceDefinition of the largest size in JSON or protobuf, or ordinary YAML of the largest size."""
+
+BODY_WORK_PER_SECOND = 100_000
+BODY_WORK_BURST = 5_000_000
+"""Work to decode one key's bodies: about a tenth of a core, after a burst that covers a large chart."""
+
+BODY_THREADS = 2
+"""Threads that decode bodies. Each key uses one at a time, so one client's large bodies don't hold up others."""

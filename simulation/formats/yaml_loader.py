@@ -238,7 +238,10 @@ class ValueBuilder:
 
     def _key(self, node: Any, path: str) -> str:
         """Return the JSON key of a YAML key: `yes` is "true", as sigs.k8s.io/yaml converts it."""
-        plain = isinstance(node, yaml.ScalarNode) and node.tag in (BOOLEAN, *NUMBERS)
+        if not isinstance(node, yaml.ScalarNode):
+            words = "yaml: invalid map key: a key can't be a map or a list"
+            raise LoadError(ManifestProblem(self.file, *node_position(node), path, words))
+        plain = node.tag in (BOOLEAN, *NUMBERS)
         value = self._scalar(node, path) if plain else self._text(node, str(node.value), path)
         return str(value).lower() if isinstance(value, bool) else str(value)
 
