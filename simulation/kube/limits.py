@@ -332,3 +332,10 @@ LIST_PART_WORK_MAX = 20_000
 
 LIST_PART_BYTES_MAX = 256 * 1024
 """Size at which a part of a list ends. The last object of a part can take it past this."""
+
+WATCH_PART_BYTES_MAX = 128 * 1024
+"""Events in one part of a watch, about 40 pods. A host serves its other labs between parts."""
+
+VIRTUAL_CHANGES_KEPT_MAX = 5_000
+"""Changes kept for watches of each kind that is computed on read. In the large lab, that's about a minute of
+Lease renewals."""
