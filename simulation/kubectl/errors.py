@@ -1,7 +1,7 @@
 """kubectl's errors and error messages."""
 
 from simulation.kernel.messages import message
-from simulation.kube.store.writes import Refused, Result, Unknown, Unreachable
+from simulation.kube.store.writes import Refused, Result, StatusDetails, Unknown, Unreachable
 from simulation.shell.errors import CommandError, UsageError
 
 API_ENDPOINT = "10.0.0.10:6443"
@@ -95,6 +95,17 @@ See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts"
 """What kubectl says below fields that somebody else manages."""
 
 
+def invalid_text(refused: Refused) -> str:
+    """Return kubectl's form of an Invalid error, which names the object instead of the file."""
+    details = refused.details or StatusDetails()
+    subject = f'{details.kind} "{details.name}"' if details.kind else "request"
+    problems = [
+        f"{each.field}: {each.message}" if each.field else each.message for each in details.causes
+    ] or [refused.message]
+    listed = problems[0] if len(problems) == 1 else "".join(f"\n* {each}" for each in problems)
+    return f"The {subject} is invalid: {listed}"
+
+
 def refusal_text(result: Result, context: str = "", unreachable: str = "") -> str:
     """Return the line that kubectl prints about a write that was not committed.
 
@@ -108,8 +119,7 @@ def refusal_text(result: Result, context: str = "", unreachable: str = "") -> st
         return f"Error from server: {before}{result.message}"
     assert isinstance(result, Refused), f"{result} is no refusal"
     if result.code == 422:
-        # kubectl prints what is wrong with an object by itself: it names the object, not the file.
-        return result.message
+        return invalid_text(result)
     if result.message.startswith("Apply failed with "):
         return f"error: {result.message}\n{CONFLICTS}"
     reason = f" ({result.reason})" if result.reason else ""

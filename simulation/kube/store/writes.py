@@ -4,13 +4,14 @@ A Write is plain data. It travels in a Raft log entry, is saved in checkpoints, 
 applied, never when it is proposed.
 """
 
+import re
 from typing import Any
 
 import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
-from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.objects.kinds import KINDS, AnyObject
 
 
 class Patch(Record):
@@ -27,6 +28,12 @@ class Patch(Record):
     """Of type "apply": whose fields these are …"""
     force: bool = False
     """… and whether they are taken from others."""
+    warn: bool = False
+    """Whether unknown fields that are dropped cause a warning."""
+    api_version: str = ""
+    """The version that it is written for. Empty means the stored one."""
+    migrate: bool = False
+    """Whether an apply first takes over from client-side apply. The real kubectl sends extra requests for that."""
 
 
 class Requester(Record):
@@ -82,6 +89,23 @@ class DryRun(Record):
     warnings: tuple[str, ...] = ()
 
 
+class StatusCause(Record):
+    """One cause of an error, as a Status reports it."""
+
+    reason: str
+    message: str
+    field: str = ""
+
+
+class StatusDetails(Record):
+    """The object that an error is about, and its causes."""
+
+    name: str = ""
+    group: str = ""
+    kind: str = ""
+    causes: tuple[StatusCause, ...] = ()
+
+
 class Refused(Record, tag=True):
     """The API server said no, in Kubernetes' own words."""
 
@@ -89,7 +113,8 @@ class Refused(Record, tag=True):
     reason: str
     message: str
     causes: tuple[tuple[str, str], ...] = ()
-    """Each field that is wrong, and what is wrong with it."""
+    """The path and the error of each wrong field in the manifest, for an editor to highlight."""
+    details: StatusDetails | None = None
 
 
 class Unknown(Record, tag=True):
@@ -107,30 +132,62 @@ class Unreachable(Record, tag=True):
 Result = Committed | Refused | Unknown | Unreachable
 
 
-def conflict(kind_plural: str, name: str) -> Refused:
-    """Return the answer to a write that was based on an older version."""
-    return Refused(
-        409,
-        "Conflict",
-        f'Operation cannot be fulfilled on {kind_plural} "{name}": the object has been modified; '
-        "please apply your changes to the latest version and try again",
-    )
+MODIFIED = (
+    "the object has been modified; please apply your changes to the latest version and try again"
+)
+CAUSE_REASONS = {
+    "Duplicate value": "FieldValueDuplicate",
+    "Forbidden": "FieldValueForbidden",
+    "Invalid value": "FieldValueInvalid",
+    "Not found": "FieldValueNotFound",
+    "Required value": "FieldValueRequired",
+    "Too long": "FieldValueTooLong",
+    "Too many": "FieldValueTooMany",
+    "Unsupported value": "FieldValueNotSupported",
+}
+FIELD_ERROR = re.compile(f": ({'|'.join(CAUSE_REASONS)})")
 
 
-def not_found(kind_plural: str, name: str) -> Refused:
-    """Return the answer to a write upon an object that does not exist."""
-    return Refused(404, "NotFound", f'{kind_plural} "{name}" not found')
+def conflict(resource: str, name: str, why: str = MODIFIED) -> Refused:
+    """Return the error for a write whose precondition failed. By default, it was based on an old version."""
+    message = f'Operation cannot be fulfilled on {resource} "{name}": {why}'
+    return Refused(409, "Conflict", message, details=_details(resource, name))
 
 
-def already_exists(kind_plural: str, name: str) -> Refused:
-    """Return the answer to the creation of an object whose name is taken."""
-    return Refused(409, "AlreadyExists", f'{kind_plural} "{name}" already exists')
+def not_found(resource: str, name: str) -> Refused:
+    """Return the error for an object that doesn't exist."""
+    message = f'{resource} "{name}" not found'
+    return Refused(404, "NotFound", message, details=_details(resource, name))
+
+
+def already_exists(resource: str, name: str) -> Refused:
+    """Return the error for a new object whose name is taken."""
+    message = f'{resource} "{name}" already exists'
+    return Refused(409, "AlreadyExists", message, details=_details(resource, name))
 
 
 def invalid(kind: str, name: str, *problems: str) -> Refused:
-    """Return the answer to an object that cannot be as it is written; a problem: the field and why."""
-    listed = problems[0] if len(problems) == 1 else "".join(f"\n* {each}" for each in problems)
-    return Refused(422, "Invalid", f'The {kind} "{name}" is invalid: {listed}')
+    """Return the error for an invalid object. Each problem is a field error: "spec.x: Required value".
+
+    A kind that isn't stored can name its group: "DeleteOptions.meta.k8s.io".
+    """
+    if kind in KINDS and KINDS[kind].group:
+        kind = f"{kind}.{KINDS[kind].group}"
+    listed = problems[0] if len(problems) == 1 else f"[{', '.join(problems)}]"
+    details = _details(kind, name, tuple(map(_cause, problems)))
+    return Refused(422, "Invalid", f'{kind} "{name}" is invalid: {listed}', details=details)
+
+
+def _details(qualified: str, name: str, causes: tuple[StatusCause, ...] = ()) -> StatusDetails:
+    kind, _, group = qualified.partition(".")
+    return StatusDetails(name, group, kind, causes)
+
+
+def _cause(problem: str) -> StatusCause:
+    found = FIELD_ERROR.search(problem)
+    if found is None:
+        return StatusCause("FieldValueInvalid", problem)
+    return StatusCause(CAUSE_REASONS[found[1]], problem[found.start(1) :], problem[: found.start()])
 
 
 def set_path(target: AnyObject, path: str, value: object) -> AnyObject:

@@ -8,6 +8,7 @@ conflict unless the apply is forced. Follows merge/update.go in sigs.k8s.io/stru
 from typing import TYPE_CHECKING, Any
 
 from msgspec import UNSET
+from msgspec.json import encode
 from msgspec.structs import replace
 
 from simulation.kernel.records import Json
@@ -58,6 +59,11 @@ def managers_of(obj: AnyObject | None) -> Managers:
     """Return who set something of an object, as far as that is noted."""
     found = UNSET if obj is None else obj.metadata.managers
     return () if found is UNSET else found
+
+
+def is_patched(patch: Patch) -> bool:
+    """Return whether a patch might read or change managedFields."""
+    return patch.type in ("json", "merge", "strategic") and b"managedFields" in encode(patch.body)
 
 
 def update_managers(

@@ -1,8 +1,9 @@
 """Patcher: applies a patch of any type to an object's manifest."""
 
 import re
-from collections.abc import Iterable
 from typing import Any
+
+from msgspec.structs import replace
 
 from simulation.kernel.records import Json
 from simulation.kube.api.patches.json_patch import apply_json_patch, apply_merge_patch
@@ -14,9 +15,13 @@ from simulation.kube.api.patches.strategic_merge import (
 from simulation.kube.api.schema.sizes import charge_for_size
 from simulation.kube.api.schema.strict import strict_errors
 from simulation.kube.api.serialization.conversion import is_served
-from simulation.kube.objects.field_errors import format_value
+from simulation.kube.api.serialization.field_validation import (
+    is_unknown_field,
+    strict_decoding_error,
+)
+from simulation.kube.objects.field_errors import ErrorList, format_value
 from simulation.kube.objects.kinds import KINDS
-from simulation.kube.store.writes import Patch, Refused
+from simulation.kube.store.writes import Patch, Refused, invalid
 
 
 def apply_patch(kind: str, live: Json, patch: Patch) -> Json | Refused:
@@ -24,6 +29,8 @@ def apply_patch(kind: str, live: Json, patch: Patch) -> Json | Refused:
     body = patch.body
     if patch.type == "replace":
         return dict(body)
+    if body is None:
+        return Refused(400, "BadRequest", "error decoding patch: unexpected end of JSON input")
     wanted, given = (list, "object") if patch.type == "json" else (dict, _json_name(body))
     if not isinstance(body, wanted):
         into = "[]handlers.jsonPatchOp" if wanted is list else "map[string]interface {}"
@@ -51,7 +58,7 @@ def apply_patch(kind: str, live: Json, patch: Patch) -> Json | Refused:
         return _invalid_patch(format_value(format_value(content)), f'{why} "{SCHEME}"')
     # A strategic merge patch is applied to a structure that knows by itself what it is.
     content = {**content, **is_typed}
-    return _wrong_type(kind, patch, content) or content
+    return content if patch.type == "apply" else _check_decoding(kind, patch, content) or content
 
 
 SCHEME = "pkg/api/legacyscheme/scheme.go:30"
@@ -61,12 +68,12 @@ def _is_same(kind: str, content: Json) -> bool:
     return content["kind"] == kind and is_served(kind, content["apiVersion"])
 
 
-def _invalid_patch(given: str, why: str, causes: Iterable[tuple[str, str]] = ()) -> Refused:
-    text = f"The request is invalid: patch: Invalid value: {given}: {why}"
-    return Refused(422, "Invalid", text, tuple(causes))
+def _invalid_patch(given: str, why: str, causes: ErrorList | None = None) -> Refused:
+    refused = invalid("", "", f"patch: Invalid value: {given}: {why}")
+    return replace(refused, causes=tuple(causes or ()))
 
 
-REJECTED = "The request is invalid: the server rejected our request due to an error in our request"
+REJECTED = "the server rejected our request due to an error in our request"
 UNSUPPORTED = (
     "the body of the request was in an unknown format - accepted media types include: "
     "application/json-patch+json, application/merge-patch+json, application/apply-patch+yaml"
@@ -94,24 +101,23 @@ SCALARS = ("bool", "int32", "int64", "string")
 GO_KINDS = {"array": "slice", "object": "map", "number": "int64"}
 
 
-def _wrong_type(kind: str, patch: Patch, content: Json) -> Refused | None:
-    """Return the API server's words about a patch that leaves a value of the wrong type, if any.
+def _check_decoding(kind: str, patch: Patch, content: Json) -> Refused | None:
+    """Return the error if a patch leaves a value of the wrong type, or a strict one an unknown field.
 
     A strategic merge patch is merged as maps and then converted (fromUnstructured of
     apimachinery/pkg/runtime/converter.go); the others are applied to JSON and decoded.
     """
-    wrong = [
-        each for each in strict_errors(kind, content) if not each[1].startswith("unknown field")
-    ]
+    errors = strict_errors(kind, content)
+    wrong = [each for each in errors if not is_unknown_field(each)]
     found = MISMATCH.fullmatch(wrong[0][1]) if wrong else None
-    if not wrong or patch.strict or (found is not None and found["number"]):
-        # Of a number that is too large the decoder tells, whatever the patch.
+    if not (wrong or (errors and patch.strict)) or (found is not None and found["number"]):
+        # The decoder reports a number that is too large, whatever the type of patch.
         return None
-    given, why = format_value(format_value(content)), wrong[0][1]
-    if patch.type == "strategic":
-        given = format_value(format_go_value(patch.body))
-        why = _converted(found["given"], found["wanted"]) if found else why
-    return _invalid_patch(given, why, wrong)
+    why = wrong[0][1] if wrong else strict_decoding_error(errors)
+    if patch.type != "strategic":
+        return _invalid_patch(format_value(format_value(content)), why, errors)
+    why = _converted(found["given"], found["wanted"]) if found else why
+    return _invalid_patch(format_value(format_go_value(patch.body)), why, errors)
 
 
 def _converted(given: str, wanted: str) -> str:

@@ -36,6 +36,9 @@ from simulation.kube.api.registry.storage import (
 )
 from simulation.kube.api.registry.warnings import collect_warnings
 from simulation.kube.api.registry.write_budget import run_within_budget
+from simulation.kube.limits import EVENTS_KEPT_MAX
+from simulation.kube.objects.config import Event
+from simulation.kube.objects.field_errors import LABEL_MAX
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.objects.meta import Condition, ObjectMeta
 from simulation.kube.objects.pod import Pod
@@ -90,7 +93,17 @@ def create_object(
         cluster.store.siblings.made(obj, change.new)
     if charged:
         store_quota_usage(cluster, charged, made, by, change)
+    if isinstance(made, Event):
+        _drop_oldest_event(cluster, write, by)
     return Committed(change.version, change.new, change.id, warnings)
+
+
+def _drop_oldest_event(cluster: RegistryCluster, write: Write, by: str) -> None:
+    """Make room for a client's Event, so that a talkative operator can't fill the store."""
+    stored = cluster.store.state.objects["Event"]
+    if len(stored) > EVENTS_KEPT_MAX:
+        oldest = min(stored, key=lambda key: stored[key].metadata.resource_version)
+        put_object(cluster, oldest, "Event", None, by, write.because, ())
 
 
 def dry_run_create(cluster: RegistryCluster, write: Write) -> DryRun | Refused:
@@ -112,9 +125,15 @@ def _named(cluster: RegistryCluster, obj: AnyObject, is_dry_run: bool) -> AnyObj
         return refused
     parent = next((o.uid for o in meta.owner_references if o.controller), "")
     parent = parent or f"{kind_of(obj)} {meta.namespace}/{meta.generate_name}"
-    count = store.state.children.get(parent, 0) if is_dry_run else store.next_child(parent)
-    name = meta.generate_name + names.generate_suffix(cluster.dice, parent, count)
-    return replace(obj, metadata=replace(meta, name=name))
+    count = store.state.children.get(parent, 0)
+    while True:
+        if not is_dry_run:
+            store.next_child(parent)
+        suffix = names.generate_suffix(cluster.dice, parent, count)
+        name = meta.generate_name[: LABEL_MAX - len(suffix)] + suffix
+        if store.get(kind_of(obj), f"{meta.namespace}/{name}".removeprefix("/")) is None:
+            return replace(obj, metadata=replace(meta, name=name))
+        count += 1
 
 
 def _for_client(cluster: RegistryCluster, write: Write, sent: AnyObject, made: AnyObject) -> DryRun:

@@ -18,7 +18,17 @@ from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.schema.sizes import charge_for_size
 from simulation.kube.api.schema.strict import prune_unknown_fields, strict_errors
 from simulation.kube.api.serialization.codec import DecodeError, from_json, to_json
-from simulation.kube.api.serialization.conversion import is_served, to_storage_version
+from simulation.kube.api.serialization.conversion import (
+    convert_to_version,
+    is_served,
+    restore_stored_fields,
+    to_storage_version,
+)
+from simulation.kube.api.serialization.field_validation import (
+    drop_unknown_fields,
+    is_unknown_field,
+    strict_decoding_error,
+)
 from simulation.kube.api.serialization.string_data import merge_string_data
 from simulation.kube.api.validation.ephemeral_containers import forbid_ephemeral_on_create
 from simulation.kube.api.validation.objects import validate_object
@@ -39,7 +49,7 @@ CHANGEABLE = ("labels", "annotations", "finalizers", "owner_references")
 """What a client may change of an object's metadata."""
 SERVER_SET = (
     *("creationTimestamp", "deletionGracePeriodSeconds", "deletionTimestamp", "generation"),
-    *("selfLink", "uid"),
+    *("resourceVersion", "selfLink", "uid"),
 )
 """Metadata that the server ignores in a new object."""
 
@@ -56,13 +66,9 @@ def decode_manifest(
     content = to_storage_version(content)
     handled = f'{kind} in version "{version}" cannot be handled as a {kind}: '
     wrong = strict_errors(kind, content)
-    unknown = [each for each in wrong if each[1].startswith("unknown field")]
-    typed = [each for each in wrong if not each[1].startswith("unknown field")]
-    if typed:
-        return _bad_request(handled + typed[0][1], wrong)
-    if unknown:
-        listed = ", ".join(text for _, text in unknown)
-        return _bad_request(f"{handled}strict decoding error: {listed}", wrong)
+    if wrong:
+        typed = (each[1] for each in wrong if not is_unknown_field(each))
+        return _bad_request(handled + next(typed, strict_decoding_error(wrong)), wrong)
     content = merge_string_data(kind, content)
     if KINDS[kind].definition:
         # Its schema may have defaults.
@@ -95,17 +101,38 @@ def decode_new_object(cluster: RegistryCluster, kind: str, content: Json) -> Any
     return decode_manifest(cluster, kind, content)
 
 
-def patch_object(cluster: RegistryCluster, live: AnyObject, patch: Patch) -> AnyObject | Refused:
-    """Return an object with a patch applied, or the error."""
-    kind, before = kind_of(live), to_json(live, cluster.calendar)
-    content = patcher.apply_patch(kind, before, patch)
+def merge_patch(
+    cluster: RegistryCluster, live: AnyObject, patch: Patch
+) -> tuple[Json, tuple[str, ...]] | Refused:
+    """Return the manifest that a patch or a PUT asks for and its warnings, or the error."""
+    kind = kind_of(live)
+    is_exposed = managed_fields.is_patched(patch)
+    shown = managed_fields.expose_managed_fields(live, cluster.calendar) if is_exposed else live
+    before = to_json(shown, cluster.calendar)
+    if patch.api_version:
+        content = _patch_in_version(kind, before, patch)
+    else:
+        content = patcher.apply_patch(kind, before, patch)
     if isinstance(content, Refused):
         return content
+    warnings: tuple[str, ...] = ()
     if not patch.strict:
-        content = prune_unknown_fields(kind, content)
+        content, warnings = drop_unknown_fields(kind, content, patch.warn)
     if patch.type == "apply" and patch.manager:
         content = managed_fields.prune_unapplied(live, content, patch)
-    return replace_object(cluster, live, content)
+    return _another(live, content) or (content, warnings)
+
+
+def _patch_in_version(kind: str, stored: Json, patch: Patch) -> Json | Refused:
+    """Apply a patch to another version of an object, and return the result in the stored version."""
+    shown = convert_to_version(stored, patch.api_version)
+    # The field tables only describe the stored version, so the caller checks for unknown fields.
+    content = patcher.apply_patch(kind, shown, replace(patch, strict=False))
+    if isinstance(content, Refused):
+        return content
+    return to_storage_version(
+        restore_stored_fields({**content, "apiVersion": patch.api_version}, stored)
+    )
 
 
 def replace_object(cluster: RegistryCluster, live: AnyObject, content: Json) -> AnyObject | Refused:
@@ -169,23 +196,44 @@ def _another(live: AnyObject, content: Json) -> Refused | None:
             f"({live.api_version})"
         )
         return _bad_request(text, [("apiVersion", text)])
-    given, meta = content.get("metadata"), live.metadata
-    given = given if isinstance(given, dict) else {}
-    name = given.get("name")
-    if name != meta.name:
-        text = f"the name of the object ({name or ''}) does not match the name on the URL ({meta.name})"
-        return _bad_request(text, [("metadata.name", text)])
-    if given.get("namespace") and given["namespace"] != meta.namespace:
-        text = (
-            "the namespace of the provided object does not match the namespace sent on the request"
-        )
-        return _bad_request(text, [("metadata.namespace", text)])
+    given, meta = metadata_of(content), live.metadata
+    refused = check_identity(given, meta.name, meta.namespace)
+    if refused is not None:
+        return refused
     if given.get("uid") and given["uid"] != meta.uid:
         return _invalid(
             kind, content, [invalid_value("metadata.uid", given["uid"], "field is immutable")]
         )
-    version = given.get("resourceVersion")
-    if version and str(version) != str(meta.resource_version):
+    return check_version(live, content)
+
+
+def metadata_of(content: Any) -> Json:
+    """Return the metadata of a body that hasn't been checked yet. It's empty if it's missing or malformed."""
+    given = content.get("metadata") if isinstance(content, dict) else None
+    return given if isinstance(given, dict) else {}
+
+
+def check_identity(given: Json, name: str, namespace: str) -> Refused | None:
+    """Return the error if metadata names another object than the URL. An empty name or namespace matches any."""
+    if name and given.get("name") != name:
+        text = (
+            f"the name of the object ({given['name']}) does not match the name on the URL ({name})"
+            if given.get("name")
+            else f"the name of the object ({name} based on URL) was undeterminable: name must be provided"
+        )
+        return _bad_request(text, [("metadata.name", text)])
+    if namespace and given.get("namespace") and given["namespace"] != namespace:
+        text = (
+            "the namespace of the provided object does not match the namespace sent on the request"
+        )
+        return _bad_request(text, [("metadata.namespace", text)])
+    return None
+
+
+def check_version(live: AnyObject, content: Any) -> Refused | None:
+    """Return a conflict if a body has a resourceVersion that isn't the live object's."""
+    version, meta = metadata_of(content).get("resourceVersion"), live.metadata
+    if version and str(version) not in ("0", str(meta.resource_version)):
         return writes.conflict(KINDS[kind_of(live)].full, meta.name)
     return None
 
@@ -195,7 +243,7 @@ def _bad_request(message: str, causes: ErrorList) -> Refused:
 
 
 def _invalid(kind: str, content: Json, found: ErrorList) -> Refused:
-    name = str((content.get("metadata") or {}).get("name") or "")
+    name = str(metadata_of(content).get("name") or "")
     refused = writes.invalid(kind, name, *(text for _, text in found))
     return replace(refused, causes=tuple(found))
 

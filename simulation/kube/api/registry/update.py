@@ -16,7 +16,13 @@ from simulation.kube.api.registry.create import (
     dry_run_create,
     with_server_fields,
 )
-from simulation.kube.api.registry.manifests import decode_new_object, patch_object, replace_object
+from simulation.kube.api.registry.manifests import (
+    check_version,
+    decode_new_object,
+    merge_patch,
+    metadata_of,
+    replace_object,
+)
 from simulation.kube.api.registry.storage import (
     put_object,
     qualified_resource,
@@ -26,11 +32,12 @@ from simulation.kube.api.registry.storage import (
 from simulation.kube.api.registry.subresources import patch_subresource
 from simulation.kube.api.registry.warnings import collect_warnings
 from simulation.kube.api.registry.write_budget import run_within_budget
-from simulation.kube.api.schema.strict import prune_unknown_fields
 from simulation.kube.api.serialization.codec import to_json
+from simulation.kube.api.serialization.field_validation import drop_unknown_fields
 from simulation.kube.limits import WRITTEN_FIELDS_MAX
 from simulation.kube.objects.config import Namespace
-from simulation.kube.objects.kinds import AnyObject, Unsimulated, key_of, kind_of
+from simulation.kube.objects.field_errors import invalid_value
+from simulation.kube.objects.kinds import KINDS, AnyObject, Unsimulated, key_of, kind_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import ResourceQuota
 from simulation.kube.objects.service import EndpointSlice
@@ -38,11 +45,13 @@ from simulation.kube.objects.workload import Deployment
 from simulation.kube.store.writes import (
     Committed,
     DryRun,
+    Patch,
     Refused,
     Result,
     Write,
     conflict,
     get_path,
+    invalid,
     not_found,
     set_path,
 )
@@ -58,6 +67,10 @@ CREATED_BY_PUT = (
     *("RoleBinding", "RuntimeClass", "Service"),
 )
 """Kinds whose objects are created if a PUT doesn't find them."""
+VERSION_REQUIRED = ("CustomResourceDefinition", "Lease", "PodDisruptionBudget", "RuntimeClass")
+"""Built-in kinds that a PUT can't replace without a resourceVersion. Custom kinds need one, too."""
+WHOLE_OBJECT = ("", "approval", "ephemeralcontainers", "finalize", "resize", "status")
+"""Subresources whose body is the object itself."""
 
 
 def is_create(cluster: RegistryCluster, write: Write) -> bool:
@@ -76,11 +89,18 @@ def _as_create(cluster: RegistryCluster, write: Write) -> Write | Refused:
     """Turn an apply or a PUT of a missing object into a create, which is authorized separately."""
     kind, patch = kind_of(write.object), write.patch
     assert patch is not None
-    content = patch.body if patch.strict else prune_unknown_fields(kind, patch.body)
-    obj = run_within_budget(lambda: decode_new_object(cluster, kind, content))
+    if uid := metadata_of(patch.body).get("uid"):
+        why = f"uid mismatch: the provided object specified uid {uid}, and no existing object was found"
+        return conflict(KINDS[kind].full, write.object.metadata.name, why)
+    obj = run_within_budget(
+        lambda: decode_new_object(
+            cluster, kind, patch.body if patch.strict else drop_unknown_fields(kind, patch.body)[0]
+        )
+    )
     if isinstance(obj, Refused):
         return obj
-    create = replace(write, verb="create", object=obj)
+    because = replace(write.because, params={**write.because.params, "verb": "create"})
+    create = replace(write, verb="create", object=obj, because=because)
     return check_write_access(cluster, create) or create
 
 
@@ -94,15 +114,33 @@ def check_preconditions(
     name = obj.metadata.name
     if current is None:
         return None, not_found(qualified_resource(obj), name)
-    if write.require_uid and current.metadata.uid != write.require_uid:
-        return None, conflict(qualified_resource(obj), name)
-    version = write.require_version
-    if version is not None and current.metadata.resource_version != version:
-        return None, conflict(qualified_resource(obj), name)
+    uid, version, meta = write.require_uid, write.require_version, current.metadata
+    if uid and meta.uid != uid:
+        why = _mismatch("UID", uid, meta.uid, "deleted and then recreated")
+        return None, _failed_precondition(write, why)
+    if version is not None and meta.resource_version != version:
+        why = _mismatch("ResourceVersion", version, meta.resource_version, "modified")
+        return None, _failed_precondition(write, why)
     for path, wanted in sorted(write.require.items()) if write.require else ():
         if str(get_path(current, path) or "") != wanted:
             return None, conflict(qualified_resource(obj), name)
     return current, None
+
+
+def _mismatch(field: str, wanted: object, actual: object, cause: str) -> str:
+    return (
+        f"the {field} in the precondition ({wanted}) does not match the {field} in record ({actual}). "
+        f"The object might have been {cause}"
+    )
+
+
+def _failed_precondition(write: Write, why: str) -> Refused:
+    """Return the conflict for a failed precondition. Only a deletion says which one failed."""
+    obj = write.object
+    if write.verb != "delete":
+        return conflict(qualified_resource(obj), obj.metadata.name)
+    info = KINDS[kind_of(obj)]
+    return conflict(f"{info.kind}.{info.group}".removesuffix("."), obj.metadata.name, why)
 
 
 def update_object(
@@ -112,18 +150,18 @@ def update_object(
     if is_create(cluster, write):
         create = _as_create(cluster, write)
         return create if isinstance(create, Refused) else create_object(cluster, create, by, causes)
-    outcome = run_within_budget(lambda: _updated(cluster, write))
+    current, refused = check_preconditions(cluster, write)
+    if current is None:
+        assert refused is not None
+        return refused
+    outcome = run_within_budget(lambda: _updated(cluster, current, write))
     if isinstance(outcome, Refused):
         return outcome
-    current, new = outcome
-    if current is None or isinstance(new, Refused):
-        assert isinstance(new, Refused), f"{key_of(write.object)} is missing from the store"
-        return new
-    if new is current:
-        return Committed(current.metadata.resource_version, current)
+    if not outcome.is_change:
+        return Committed(current.metadata.resource_version, current, warnings=outcome.warnings)
+    new = outcome.object
     done = new.metadata.deletion_timestamp is not None and not _lingers(new)
     kind, key = kind_of(new), key_of(new)
-    told = _warnings(cluster, write, current, new)
     grows = kind in resource_quotas.KINDS_CHARGED_ON_UPDATE and not write.fields
     store, now = cluster.store, cluster.now
     charged = resource_quotas.charge_quotas(new, store, now, current) if grows else []
@@ -133,7 +171,7 @@ def update_object(
         change = put_object(cluster, key, kind, new, by, write.because, causes)
     if charged:
         store_quota_usage(cluster, charged, new, by, change)
-    return Committed(change.version, change.new or new, change.id, told)
+    return Committed(change.version, change.new or new, change.id, outcome.warnings)
 
 
 def dry_run_update(cluster: RegistryCluster, write: Write) -> DryRun | Refused:
@@ -141,37 +179,19 @@ def dry_run_update(cluster: RegistryCluster, write: Write) -> DryRun | Refused:
     if is_create(cluster, write):
         create = _as_create(cluster, write)
         return create if isinstance(create, Refused) else dry_run_create(cluster, create)
-    current, new = _updated(cluster, write)
-    if isinstance(new, Refused):
-        return new
-    assert current is not None
-    if new is current:
-        return DryRun(current, is_change=False)
-    return DryRun(new, warnings=_warnings(cluster, write, current, new))
-
-
-def _warnings(
-    cluster: RegistryCluster, write: Write, current: AnyObject, new: AnyObject
-) -> tuple[str, ...]:
-    """Return the warnings for a change. Only clients get any."""
-    return () if write.fields else collect_warnings(new, cluster.store, cluster.calendar, current)
-
-
-def _updated(
-    cluster: RegistryCluster, write: Write
-) -> tuple[AnyObject, AnyObject | Refused] | tuple[None, Refused]:
-    """Return the current object and what an update or a patch would store.
-
-    If nothing would change, both are the same object.
-    """
     current, refused = check_preconditions(cluster, write)
-    if current is None or refused is not None:
+    if current is None:
         assert refused is not None
-        return None, refused
-    if write.patch is not None and write.patch.subresource:
-        new = patch_subresource(cluster, current, write.patch)
-    elif write.patch is not None:
-        new = patch_object(cluster, current, write.patch)
+        return refused
+    return _updated(cluster, current, write)
+
+
+def _updated(cluster: RegistryCluster, current: AnyObject, write: Write) -> DryRun | Refused:
+    """Return what an update or a patch would store in place of the current object, or the error."""
+    new: AnyObject | Refused
+    warnings: tuple[str, ...] = ()
+    if write.patch is not None:
+        new, warnings = _patched(cluster, current, write.patch)
     elif write.verb == "update":
         new = replace_object(cluster, current, to_json(write.object, cluster.calendar))
     else:
@@ -181,11 +201,50 @@ def _updated(
     if write.manager or write.patch is not None:
         new = _managed(cluster, current, new, write)
     if isinstance(new, Refused):
-        return current, new
+        return new
     if new == current:
-        return current, current
-    prepared = _prepared(cluster, current, new, write)
-    return current, current if prepared is not new and prepared == current else prepared
+        return DryRun(current, False, warnings)
+    # A patch's result can grant rights that the write's own object doesn't show.
+    refused = check_write_access(cluster, replace(write, object=new)) if write.requester else None
+    prepared = refused or _prepared(cluster, current, new, write)
+    if isinstance(prepared, Refused):
+        return prepared
+    if prepared is not new and prepared == current:
+        return DryRun(current, False, warnings)
+    if not write.fields:
+        warnings += collect_warnings(prepared, cluster.store, cluster.calendar, current)
+    return DryRun(prepared, True, warnings)
+
+
+def _patched(
+    cluster: RegistryCluster, current: AnyObject, patch: Patch
+) -> tuple[AnyObject | Refused, tuple[str, ...]]:
+    """Return an object with a client's patch or PUT applied, or the error, and the warnings."""
+    if patch.subresource not in WHOLE_OBJECT:
+        return check_version(current, patch.body) or patch_subresource(cluster, current, patch), ()
+    merged = _check_put(current, patch) or merge_patch(cluster, current, patch)
+    if isinstance(merged, Refused):
+        return merged, ()
+    content, warnings = merged
+    if patch.subresource:
+        whole = replace(patch, type="replace", body=content)
+        return patch_subresource(cluster, current, whole), warnings
+    return replace_object(cluster, current, content), warnings
+
+
+def _check_put(current: AnyObject, patch: Patch) -> Refused | None:
+    """Return the error if a PUT is for an object with another UID, or lacks a required resourceVersion."""
+    if patch.type != "replace":
+        return None
+    given, meta, info = metadata_of(patch.body), current.metadata, KINDS[kind_of(current)]
+    if given.get("uid") and given["uid"] != meta.uid:
+        why = f"Precondition failed: UID in precondition: {given['uid']}, UID in object meta: {meta.uid}"
+        return conflict(info.full, meta.name, why)
+    is_required = (info.custom or info.kind in VERSION_REQUIRED) and not patch.subresource
+    if is_required and not given.get("resourceVersion"):
+        _, text = invalid_value("metadata.resourceVersion", 0, "must be specified for an update")
+        return invalid(info.full, meta.name, text)
+    return None
 
 
 def _managed(

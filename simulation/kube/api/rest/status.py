@@ -1,11 +1,14 @@
-"""Status responses: API errors as JSON, for clients other than kubectl."""
+"""Status responses: API errors as JSON."""
 
 import json
 from typing import TYPE_CHECKING
 
+from msgspec.structs import asdict
+
+from simulation.kernel.records import Json
 from simulation.kube.api.rest.messages import ApiResponse, json_response
 from simulation.kube.rules.rbac import RequestAttributes
-from simulation.kube.store.writes import Refused, Result, Unknown, Unreachable
+from simulation.kube.store.writes import Refused, Result, StatusDetails, Unknown, Unreachable
 
 if TYPE_CHECKING:
     from simulation.kube.api.cluster import ApiCluster
@@ -46,10 +49,10 @@ def error_for(result: Result) -> Refused | None:
 
 def success_response(details: dict[str, str], code: int = 200) -> ApiResponse:
     """Return a Status that reports success. Empty details are left out."""
-    content: dict[str, object] = {"kind": "Status", "apiVersion": "v1", "metadata": {}}
+    content: Json = {"kind": "Status", "apiVersion": "v1", "metadata": {}}
     content["status"] = "Success"
     if any(details.values()):
-        content["details"] = {name: value for name, value in details.items() if value}
+        content["details"] = _without_empty(details)
     if code != 200:
         content["code"] = code
     return json_response(content, code)
@@ -63,20 +66,30 @@ def error_response(refused: Refused, asked: RequestAttributes | None = None) -> 
 
 def render_status(refused: Refused, asked: RequestAttributes) -> str:
     """Return an error as an indented metav1.Status."""
-    details = {
-        "name": asked.name,
-        "group": asked.group,
-        "kind": asked.resource.partition("/")[0],
-        "causes": [{"message": text, "field": path} for path, text in refused.causes],
-    }
     content = {
         "kind": "Status",
         "apiVersion": "v1",
         "metadata": {},
         "status": "Failure",
         "message": refused.message,
-        "reason": refused.reason,
-        "details": {name: value for name, value in details.items() if value},
+        **({"reason": refused.reason} if refused.reason else {}),
+        "details": _details_json(refused.details or _details_of(refused, asked)),
         "code": refused.code,
     }
     return json.dumps(content, indent=2, ensure_ascii=False)
+
+
+def _details_of(refused: Refused, asked: RequestAttributes) -> StatusDetails:
+    """Return the details of an error that doesn't have its own."""
+    if refused.code not in (403, 404, 409) or refused == NO_SUCH_PATH:
+        return StatusDetails()
+    return StatusDetails(asked.name, asked.group, asked.resource.partition("/")[0])
+
+
+def _details_json(details: StatusDetails) -> Json:
+    causes = [_without_empty(asdict(each)) for each in details.causes]
+    return _without_empty({**asdict(details), "causes": causes})
+
+
+def _without_empty(content: Json) -> Json:
+    return {name: value for name, value in content.items() if value}

@@ -10,6 +10,7 @@ from simulation.kernel.reasons import Reason
 from simulation.kube.api.rbac.authorizer import request_attributes
 from simulation.kube.api.registry.dry_run import dry_run
 from simulation.kube.api.rest.messages import ApiRequest, ApiResponse, PendingWrites
+from simulation.kube.api.rest.objects import object_response
 from simulation.kube.api.rest.paths import RequestInfo
 from simulation.kube.api.rest.status import check_available, error_for, error_response
 from simulation.kube.objects.config import Unsimulated
@@ -36,6 +37,17 @@ def build_write(
     because = Reason("written-as-asked", {"verb": verb, "kind": kind_of(obj), "name": name})
     manager = request.param("fieldManager") or request.client or "unknown"
     return Write(verb, obj, because, requester=request.user, manager=manager, **fields)
+
+
+def object_renderer(request: ApiRequest, target: RequestInfo, code: int = 200) -> Renderer:
+    """Return a renderer that responds with the object that was written."""
+    return partial(_render_object, replace(request, body=""), target, code)
+
+
+def _render_object(
+    request: ApiRequest, target: RequestInfo, code: int, cluster: "ApiCluster", obj: AnyObject
+) -> ApiResponse:
+    return object_response(cluster, request, target, obj, code)
 
 
 def submit(

@@ -44,6 +44,21 @@ def convert_to_v1(content: Json) -> Json:
     }
 
 
+def restore_from_v1(content: Json, stored: Json) -> Json:
+    """Replace the annotations that `convert_to_v1` added with the stored fields that they represent."""
+    meta, spec = content.get("metadata"), content.get("spec")
+    annotations = meta.get("annotations") if isinstance(meta, dict) else None
+    if not (isinstance(meta, dict) and isinstance(spec, dict) and isinstance(annotations, dict)):
+        return content
+    before, spec = stored.get("spec") or {}, dict(spec)
+    if f"{BEFORE}/behavior" in annotations:
+        spec["behavior"] = before.get("behavior")
+    if f"{BEFORE}/metrics" in annotations:
+        spec["metrics"] = [each for each in before.get("metrics") or () if not _is_cpu(each)]
+    kept = {key: value for key, value in annotations.items() if not key.startswith(f"{BEFORE}/")}
+    return {**content, "metadata": {**meta, "annotations": kept}, "spec": spec}
+
+
 def _is_cpu(metric: Json) -> bool:
     resource = metric.get("resource") or {}
     return resource.get("name") == "cpu" and "averageUtilization" in (resource.get("target") or {})

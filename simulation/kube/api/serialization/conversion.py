@@ -3,7 +3,7 @@
 from typing import Any
 
 from simulation.kernel.records import Json
-from simulation.kube.api.serialization.autoscaling_v1 import VERSION, convert_to_v1
+from simulation.kube.api.serialization.autoscaling_v1 import VERSION, convert_to_v1, restore_from_v1
 from simulation.kube.objects.kinds import KINDS
 
 OLDER: dict[str, tuple[str, ...]] = {
@@ -39,7 +39,10 @@ def to_storage_version(content: Json) -> Json:
     wanted = spec.pop("targetCPUUtilizationPercentage", None)
     if wanted is not None:
         target = {"type": "Utilization", "averageUtilization": wanted}
-        others = (each for each in spec.get("metrics") or () if not _is_cpu(each))
+        metrics = spec.get("metrics")
+        others = (
+            [each for each in metrics if not _is_cpu(each)] if isinstance(metrics, list) else []
+        )
         cpu = {"type": "Resource", "resource": {"name": "cpu", "target": target}}
         spec["metrics"] = [*others, cpu]
     return {**content, "apiVersion": "autoscaling/v2", "spec": spec}
@@ -49,6 +52,11 @@ def convert_to_version(content: Json, api_version: str) -> Json:
     """Convert a stored object to the version that a client requested."""
     is_autoscaler = content.get("kind") == "HorizontalPodAutoscaler"
     return convert_to_v1(content) if is_autoscaler and api_version == VERSION else content
+
+
+def restore_stored_fields(content: Json, stored: Json) -> Json:
+    """Return an update in another version with the stored fields that this version can't express."""
+    return restore_from_v1(content, stored) if content["apiVersion"] == VERSION else content
 
 
 def _is_cpu(metric: Any) -> bool:

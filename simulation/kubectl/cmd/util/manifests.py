@@ -397,9 +397,9 @@ def rejection_error(refused: Refused, context: str, document: Document | None) -
     """Return kubectl's error for a rejection, with the location of each cause in the manifest."""
     causes = refused.causes if document is not None else ()
     places = [document.problem(path, text) for path, text in causes] if document else []
-    if document is not None and OF_CLIENT in refused.message:
+    why = next((text for _, text in causes if OF_CLIENT in text), "")
+    if document is not None and why:
         # Names, labels and annotations are read by kubectl itself, which sends nothing then.
-        why = refused.message.partition("cannot be handled as a ")[2].partition(": ")[2]
         return RejectedError(f'error: unable to decode "{document.file}": {why}', places)
     return RejectedError(refusal_text(refused, context), places)
 
