@@ -31,6 +31,7 @@ from simulation.kernel.units import Duration, Instant
 from simulation.kube import controllers
 from simulation.kube.api import health, kubernetes_service, reads, server, watches
 from simulation.kube.api.health import ServerHealth
+from simulation.kube.api.history import VirtualHistory
 from simulation.kube.api.registry import custom_resources
 from simulation.kube.api.server import Api
 from simulation.kube.api.watches import Watch, Watches
@@ -123,6 +124,8 @@ class World(Cluster):
         self.api = Api(state.api, self.consensus, state.leadership)
         self.server_health = ServerHealth(state.server_health)
         self.watches = Watches(state.watches)
+        self.virtual_histories: dict[str, VirtualHistory] = {}
+        """For real clients' watches of virtual kinds. It isn't part of the state."""
         self.manager = ControllerManager(controllers.RECONCILERS, state.manager)
         self.scheduler = Scheduler(state.scheduler)
         restore_kubelet_state(state.kubelets, self.store)

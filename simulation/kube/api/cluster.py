@@ -3,17 +3,19 @@
 from typing import Any, Protocol
 
 from simulation.kube.api.health import ServerHealth
+from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.server import Api
-from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.store.writes import Refused
 
 
-class ApiCluster(CoreCluster, Protocol):
+class ApiCluster(RegistryCluster, Protocol):
     """What reads and the `kubernetes` Service use."""
 
     api: Api
     server_health: ServerHealth
+    virtual_histories: dict[str, Any]
+    """The `VirtualHistory` of each virtual kind that a client has read."""
 
     def compute_leases(self) -> list[AnyObject]:
         """Return the node and leader election Leases, whose renewals aren't stored."""

@@ -14,11 +14,13 @@ from simulation.kube.api.rbac import authorizer
 from simulation.kube.api.rbac.bootstrap_policy import BINDING, ROLE
 from simulation.kube.api.virtual import gateway_status, service_cidrs
 from simulation.kube.api.virtual.config_maps import built_in_config_maps
+from simulation.kube.api.virtual.versions import version_at
 from simulation.kube.objects.config import Event, Lease, Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.policy import ResourceQuota
 from simulation.kube.objects.service import EndpointPort, EndpointSlice, ObjectReference, Service
+from simulation.kube.rules.names import generate_uid
 from simulation.kube.store.events import EventRow
 from simulation.kube.store.indexes import SERVICE_NAME_LABEL
 from simulation.machines.links import INTERNET
@@ -45,7 +47,10 @@ def list_kind(cluster: "ApiCluster", kind: str) -> list[AnyObject]:
     if kind == "Event":
         rows = cluster.events.rows(cluster.now)
         names = _names_of(rows, cluster.calendar.unix_of(0))
-        said = [build_event(*each) for each in zip(rows, names, strict=True)]
+        said = [
+            build_event(row, name, generate_uid(cluster.dice, kind, row.namespace, name, 0))
+            for row, name in zip(rows, names, strict=True)
+        ]
         return [*said, *cluster.store.list(Event)]
     if kind in _MADE:
         return _MADE[kind](cluster)
@@ -107,14 +112,16 @@ def _names_of(rows: list[EventRow], born: int) -> list[str]:
     return found
 
 
-def build_event(row: EventRow, name: str = "") -> Event:
+def build_event(row: EventRow, name: str = "", uid: str = "") -> Event:
     """Return an entry of the event log as the API shows it."""
     namespace = row.namespace or "default"
     return Event(
         metadata=ObjectMeta(
             name=name,
             namespace=namespace,
+            uid=uid,
             creation_timestamp=row.first,
+            resource_version=version_at(row.last, row.count),
         ),
         involved_object=ObjectReference(row.kind, row.namespace, row.name, row.uid),
         type=row.type,
@@ -132,10 +139,12 @@ def _endpoints(cluster: "ApiCluster") -> list[AnyObject]:
     """Endpoints as Kubernetes keeps them beside the slices, and those that a user made."""
     found: dict[str, AnyObject] = {}
     subsets: dict[str, dict[str, Any]] = {}
+    versions: dict[str, int] = {}
     for each in cluster.store.list(EndpointSlice):
         assert isinstance(each, EndpointSlice)
-        name = each.metadata.labels.get(SERVICE_NAME_LABEL, "")
-        _add_slice(subsets.setdefault(f"{each.metadata.namespace}/{name}", {}), each)
+        key = f"{each.metadata.namespace}/{each.metadata.labels.get(SERVICE_NAME_LABEL, '')}"
+        _add_slice(subsets.setdefault(key, {}), each)
+        versions[key] = max(versions.get(key, 0), each.metadata.resource_version)
     for service in cluster.store.list(Service):
         key = key_of(service)
         if key in subsets:
@@ -144,8 +153,10 @@ def _endpoints(cluster: "ApiCluster") -> list[AnyObject]:
             born = ObjectMeta(
                 name=meta.name,
                 namespace=meta.namespace,
+                uid=generate_uid(cluster.dice, "Endpoints", meta.namespace, meta.uid, 0),
                 labels={**meta.labels, **headless, **ENDPOINTS_MANAGER},
                 creation_timestamp=meta.creation_timestamp,
+                resource_version=max(meta.resource_version, versions[key]),
             )
             # Pods that have none of its ports are no endpoints of a Service that has ports.
             some = [

@@ -6,6 +6,7 @@ Renewals aren't stored. This module computes the time of the latest renewal on r
 from typing import Any
 
 from simulation.kernel.units import SECOND, Instant
+from simulation.kube.api.virtual.versions import version_at
 from simulation.kube.cluster import CoreCluster
 from simulation.kube.controllers.framework.heartbeats import Heartbeats
 from simulation.kube.controllers.framework.leader_election import LeaderElection
@@ -16,13 +17,16 @@ from simulation.kube.objects.node import Node
 from simulation.kube.rules import names
 
 
-def _made(cluster: CoreCluster, namespace: str, name: str, first: Instant) -> dict[str, Any]:
-    """Return the identity and creation time of a lease. A deleted lease is created again."""
+def _made(
+    cluster: CoreCluster, namespace: str, name: str, first: Instant, renewed: Instant
+) -> dict[str, Any]:
+    """Return the identity, creation time and version of a lease. A deleted lease is created again."""
     key = f"{namespace}/{name}"
     incarnation = cluster.store.incarnation("Lease", key)
     return {
         "uid": names.generate_uid(cluster.dice, "Lease", namespace, name, incarnation),
         "creation_timestamp": cluster.store.deleted_at("Lease", key) or first,
+        "resource_version": version_at(renewed),
     }
 
 
@@ -37,15 +41,18 @@ def compute_leases(
         meta = ObjectMeta(
             name=name,
             namespace="kube-node-lease",
-            **_made(cluster, "kube-node-lease", name, node.metadata.creation_timestamp or 0),
+            **_made(
+                cluster, "kube-node-lease", name, node.metadata.creation_timestamp or 0, renewed
+            ),
         )
         found.append(Lease(meta, "coordination.k8s.io/v1", {}, LeaseSpec(name, 40, None, renewed)))
     for name in sorted(election.state.leases):
         held = election.state.leases[name]
-        made = _made(cluster, "kube-system", name, 0)
+        renewed = election.renewed_at(cluster, name)
+        made = _made(cluster, "kube-system", name, 0, renewed)
         meta = ObjectMeta(name=name, namespace="kube-system", **made)
         seconds = cluster.settings.leader_lease_duration // SECOND
         identity = election.identity(cluster, name)
-        spec = LeaseSpec(identity, seconds, held.since, election.renewed_at(cluster, name))
+        spec = LeaseSpec(identity, seconds, held.since, renewed)
         found.append(Lease(meta, "coordination.k8s.io/v1", {}, spec))
     return found

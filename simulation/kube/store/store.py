@@ -122,6 +122,11 @@ class Store:
         """The resourceVersion of the latest change."""
         return self.state.version
 
+    @property
+    def oldest_version(self) -> int:
+        """The oldest resourceVersion that a watch can start from."""
+        return self._changes[0].version - 1 if self._changes else self.version
+
     @overload
     def get(self, kind: type[K], key: str) -> K | None: ...
     @overload
@@ -224,7 +229,7 @@ class Store:
         """Return the changes after a version, oldest first; None if they are forgotten (410)."""
         if version >= self.version:
             return []
-        if not self._changes or self._changes[0].version > version + 1:
+        if version < self.oldest_version:
             return None
         count = self.version - version
         return [self._changes[i] for i in range(len(self._changes) - count, len(self._changes))]

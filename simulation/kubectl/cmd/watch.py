@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-from simulation.kernel.units import SECOND
+from simulation.kube.api.connections import CONNECTED, check_connection
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
@@ -15,9 +15,6 @@ from simulation.kubectl.printers.tables import column_headers, render_table, row
 from simulation.kubectl.session import Session
 from simulation.machines.links import INTERNET
 from simulation.shell.errors import CommandError
-
-PING_UNANSWERED = 45 * SECOND
-"""A connection is pinged after 30 s of silence and given up 15 s later (apimachinery, util/net)."""
 
 
 def watch(world: World, session: Session, call: ParsedCommand) -> None:
@@ -100,19 +97,12 @@ def look_watched(world: World, session: Session, call: ParsedCommand) -> bool:
 
 
 def _is_connected(world: World, session: Session) -> bool:
-    """Tell whether a watch still believes in its connection.
-
-    A process that ended resets it; a machine that is merely silent is believed in until an HTTP/2
-    ping has gone unanswered.
-    """
-    name = session.fed_by
-    machine = world.machines[name]
-    if machine.is_on and world.links.both_ways(INTERNET, name):
-        session.silent_since = -1
-        return world.api.state.servers[name].alive and machine.since <= session.started
-    if session.silent_since < 0:
-        session.silent_since = world.now
-    return world.now < session.silent_since + PING_UNANSWERED
+    """Return whether a watch's connection is still open. A reboot of the server's machine closes it."""
+    silent_since = check_connection(world, session.fed_by, session.silent_since)
+    if silent_since is None:
+        return False
+    session.silent_since = silent_since
+    return silent_since != CONNECTED or world.machines[session.fed_by].since <= session.started
 
 
 def watch_events(world: World, session: Session, call: ParsedCommand) -> None:

@@ -28,6 +28,7 @@ from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import ResourceQuota
+from simulation.kube.rules.names import generate_uid
 from simulation.kube.rules.pods import MIRROR_ANNOTATION
 from simulation.kube.store.writes import Refused, invalid
 
@@ -66,7 +67,11 @@ def list_quotas(cluster: CoreCluster) -> list[ResourceQuota]:
         used, limit = pod_usage(cluster, name)
         hard = {"pods": str(limit)}
         meta = ObjectMeta(
-            name=QUOTA_NAME, namespace=name, creation_timestamp=each.metadata.creation_timestamp
+            name=QUOTA_NAME,
+            namespace=name,
+            uid=generate_uid(cluster.dice, "ResourceQuota", name, each.metadata.uid, 0),
+            creation_timestamp=each.metadata.creation_timestamp,
+            resource_version=each.metadata.resource_version,
         )
         found.append(
             ResourceQuota(

@@ -6,6 +6,7 @@ cmd/kubeadm/app/phases/addons (manifests.go) and the ClusterConfiguration that `
 
 from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.config import ConfigMap, Namespace
+from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.rules import names
 from simulation.kube.rules.corefile import DEFAULT_COREFILE
@@ -130,20 +131,27 @@ SETTINGS: dict[str, dict[str, str]] = {
     "kube-system/kube-proxy": {"config.conf": _PROXY, "kubeconfig.conf": _KUBECONFIG},
     "kube-system/kubeadm-config": {"ClusterConfiguration": _CLUSTER},
 }
+NAMESPACES = sorted({key.partition("/")[0] for key in SETTINGS})
 LABELS = {"kube-system/kube-proxy": {"app": "kube-proxy"}}
 
 
 def built_in_config_maps(cluster: CoreCluster) -> dict[str, ConfigMap]:
     """Return the built-in ConfigMaps that haven't been deleted, by "namespace/name"."""
-    return {key: _made(cluster, key) for key in SETTINGS if _is_there(cluster, key)}
+    existing = [name for name in NAMESPACES if cluster.store.get(Namespace, name)]
+    return {key_of(each): each for name in existing for each in built_into(cluster, name)}
 
 
-def _is_there(cluster: CoreCluster, key: str) -> bool:
-    has_namespace = cluster.store.get(Namespace, key.partition("/")[0]) is not None
-    return has_namespace and cluster.store.deleted_at(KIND, key) is None
+def built_into(cluster: CoreCluster, namespace: str) -> list[ConfigMap]:
+    """Return the built-in ConfigMaps that a namespace has for as long as it exists."""
+    return [
+        build_config_map(cluster, key)
+        for key in SETTINGS
+        if key.startswith(f"{namespace}/") and cluster.store.deleted_at(KIND, key) is None
+    ]
 
 
-def _made(cluster: CoreCluster, key: str) -> ConfigMap:
+def build_config_map(cluster: CoreCluster, key: str) -> ConfigMap:
+    """Return a built-in ConfigMap as it is before any change."""
     namespace, _, name = key.partition("/")
     meta = ObjectMeta(
         name=name,

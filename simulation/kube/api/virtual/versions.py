@@ -1,0 +1,10 @@
+"""resourceVersions for Events and Leases, which change without a write to the store."""
+
+from simulation.kernel.units import Instant
+
+VERSIONS_PER_INSTANT = 1_000_000
+
+
+def version_at(instant: Instant, sequence: int = 1) -> int:
+    """Return a version that grows with the clock, and within an instant with a sequence number."""
+    return instant * VERSIONS_PER_INSTANT + sequence
