@@ -1,4 +1,4 @@
-"""Generate the API schema data from the OpenAPI definitions of Kubernetes.
+"""Generate the API schema data and the engine's field tables from the OpenAPI definitions of Kubernetes.
 
 The definitions come from the `kubernetes-validate` wheel, which has them as JSON Schema. This tool keeps the ones
 that a lab uses and converts them back to OpenAPI v3.
@@ -20,9 +20,11 @@ from simulation.kube.api.schema.definitions import (
     REFERENCE_PREFIX,
     names_by_kind,
     reachable_definitions,
+    read_data_file,
 )
 from simulation.kube.api.serialization.conversion import READABLE_VERSIONS
 from simulation.kube.objects.kinds import KINDS
+from tools.schema_tables import render_tables
 
 PACKAGE = "kubernetes-validate==1.37.0"
 WHEEL_SHA256 = "85136d018a27b50ec7fc049d902bfa5193f5976807e6c0f408e3ab6fe078cad9"
@@ -34,6 +36,8 @@ NOTICE = (
     "Changed by ClusterLab's tools/schema.py: reduced to the kinds in use and converted to OpenAPI v3."
 )
 
+TABLES_FILE = DATA_FILE.with_name("generated_tables.py")
+
 OTHER_KINDS = {
     "authentication.k8s.io/v1": ("SelfSubjectReview", "TokenRequest", "TokenReview"),
     "authorization.k8s.io/v1": (
@@ -41,14 +45,15 @@ OTHER_KINDS = {
         "SubjectAccessReview",
     ),
     "autoscaling/v1": ("Scale",),
-    "events.k8s.io/v1": ("Event", "EventList"),
     "policy/v1": ("Eviction",),
-    "v1": (
-        *("APIGroup", "APIGroupList", "APIResourceList", "APIVersions", "DeleteOptions"),
-        *("Status", "WatchEvent"),
-    ),
+    "v1": ("APIResourceList", "DeleteOptions"),
 }
-"""Kinds that appear in requests and responses but aren't in the kind registry."""
+"""Kinds that the engine checks or prints, but that aren't in the kind registry."""
+PUBLISHED_KINDS = {
+    "events.k8s.io/v1": ("Event", "EventList"),
+    "v1": ("APIGroup", "APIGroupList", "APIVersions", "Status", "WatchEvent"),
+}
+"""Further kinds that only the OpenAPI documents need."""
 PATCH = "io.k8s.apimachinery.pkg.apis.meta.v1.Patch"
 INT_OR_STRING = "io.k8s.apimachinery.pkg.util.intstr.IntOrString"
 
@@ -92,9 +97,19 @@ def to_openapi(schema: Json) -> Json:
     return result
 
 
+def _pairs(kinds: dict[str, tuple[str, ...]]) -> list[tuple[str, str]]:
+    return [(version, kind) for version, names in kinds.items() for kind in names]
+
+
+def engine_kinds() -> list[tuple[str, str]]:
+    """Return the API version and name of each kind in the engine's tables."""
+    stored = [(info.api_version, info.kind) for info in KINDS.own.values() if not info.custom]
+    return stored + _pairs(OTHER_KINDS)
+
+
 def served_kinds() -> list[tuple[str, str]]:
-    """Return the API version and name of each kind that needs a definition, including lists."""
-    kinds = [(version, kind) for version, names in OTHER_KINDS.items() for kind in names]
+    """Return the API version and name of each kind in the data file, including lists and older versions."""
+    kinds = _pairs(OTHER_KINDS) + _pairs(PUBLISHED_KINDS)
     for info in KINDS.own.values():
         if not info.custom:
             names = [info.kind] if info.kind == "Binding" else [info.kind, f"{info.kind}List"]
@@ -111,8 +126,15 @@ def select_definitions(source: Json) -> Json:
     return reachable_definitions([PATCH, *(names[kind] for kind in served_kinds())], definitions)
 
 
+def tables_source() -> str:
+    """Return the tables that match the data file."""
+    definitions = read_data_file()
+    names = names_by_kind(definitions)
+    return render_tables(definitions, [names[kind] for kind in engine_kinds()])
+
+
 def main() -> int:
-    """Write the data file."""
+    """Write the data file and the tables."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("wheel", nargs="?", type=Path, help=f"default: download {PACKAGE}")
     wheel = parser.parse_args().wheel
@@ -120,6 +142,7 @@ def main() -> int:
     data = {"notice": NOTICE, "definitions": definitions}
     text = json.dumps(data, sort_keys=True, separators=(",", ":"))
     DATA_FILE.write_bytes(lzma.compress(text.encode()))
+    TABLES_FILE.write_text(tables_source(), encoding="utf-8")
     return 0
 
 

@@ -34,8 +34,6 @@ class KindInfo(Record):
     """What that controller is called in Events; if empty, as in "replicaset-controller"."""
     templated: bool = False
     """Whether `spec.template` is a pod's: it gets a pod's defaults, checks and columns."""
-    fields: str = ""
-    """Its structures, a line each as in `kube/api/schema/known_fields.py`: any other field is refused."""
     defaults: Callable[[Any], Any] | None = None
     """Returns an object with what its manifest left out."""
     check: Callable[[dict[str, Any]], ErrorList] | None = None

@@ -71,13 +71,6 @@ def _cells(obj: ReplicationController) -> list[Any]:
     return [obj.spec.replicas, obj.status.replicas, obj.status.ready_replicas]
 
 
-FIELDS = """
-ReplicationController: apiVersion=s kind=s metadata=ObjectMeta spec=ReplicationControllerSpec
-  status=ReplicationControllerStatus
-ReplicationControllerSpec: replicas=i minReadySeconds=i selector={s} template=PodTemplateSpec
-ReplicationControllerStatus: *
-"""
-
 KIND = define_kind(
     ReplicationController,
     "",
@@ -88,7 +81,6 @@ KIND = define_kind(
     templated=True,
     owns=("Pod",),
     component="replication-controller",
-    fields=FIELDS,
     defaults=_defaults,
     check=_check,
     selectable=("status.replicas",),

@@ -63,19 +63,11 @@ def _cells(obj: RuntimeClass) -> list[Any]:
     return [obj.handler]
 
 
-FIELDS = """
-RuntimeClass: apiVersion=s kind=s metadata=ObjectMeta handler=s overhead=Overhead
-  scheduling=Scheduling
-Overhead: podFixed={q}
-Scheduling: nodeSelector={s} tolerations=*Toleration
-"""
-
 KIND = define_kind(
     RuntimeClass,
     "node.k8s.io",
     "runtimeclasses",
     namespaced=False,
-    fields=FIELDS,
     check=_check,
     fixed=("handler",),
     columns=("Handler",),

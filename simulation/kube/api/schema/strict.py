@@ -10,19 +10,33 @@ from typing import Any
 from simulation.formats import quantities
 from simulation.kube.api.schema import structural
 from simulation.kube.api.schema.go_types import go_type
-from simulation.kube.api.schema.known_fields import element_type, struct_fields
+from simulation.kube.api.schema.known_fields import element_type, struct_fields, unqualified
 from simulation.kube.objects.field_errors import ErrorList
 from simulation.kube.objects.kinds import KINDS
 
 DIGITS = frozenset(string.ascii_letters + string.digits + "+/")
 
 
-def strict_errors(kind: str, content: dict[str, Any]) -> ErrorList:
-    """Return errors for unknown fields and wrong types. Kinds that aren't in the table get metadata checks."""
+def strict_errors(
+    kind: str, content: dict[str, Any], stored: dict[str, Any] | None = None
+) -> ErrorList:
+    """Return errors for unknown fields and wrong types.
+
+    stored: the object that `content` replaces. Its own errors are left out, so that it can always be updated.
+    """
+    errors = _all_errors(kind, content)
+    if errors and stored is not None:
+        existing = set(_all_errors(kind, stored))
+        return [error for error in errors if error not in existing]
+    return errors
+
+
+def _all_errors(kind: str, content: dict[str, Any]) -> ErrorList:
+    """Kinds that have no schema and aren't in the field table only get metadata checks."""
     schema = _schema_of(kind)
     if schema:
         paths = structural.unknown_fields(schema, content)
-        return strict_errors("", content) + [(path, f'unknown field "{path}"') for path in paths]
+        return _all_errors("", content) + [(path, f'unknown field "{path}"') for path in paths]
     if kind not in struct_fields():
         return _strict(kind, "metadata", "ObjectMeta", content.get("metadata"), "metadata")
     return _strict(kind, "", kind, content, "") + _encoded(kind, content)
@@ -99,11 +113,12 @@ def _strict_map(owner: str, field: str, type: str, value: Any, path: str) -> Err
         return [(path, _wrong(value, owner, path, go_type(owner, field, type)))]
     # Go names the field that holds the map, not the key within it.
     plain = _unnumbered(path)
+    null = "" if type == "{q}" else None
     return [
         (where, text.replace(f"{plain}.{key} of type", f"{plain} of type"))
         for key, one in value.items()
         for where, text in _strict(
-            owner, field, element_type(type), "" if one is None else one, f"{path}.{key}"
+            owner, field, element_type(type), null if one is None else one, f"{path}.{key}"
         )
     ]
 
@@ -122,9 +137,7 @@ def _strict_scalar(owner: str, field: str, type: str, value: Any, path: str) -> 
 
 
 def _strict_structure(owner: str, field: str, type: str, value: Any, path: str) -> ErrorList:
-    fields = struct_fields().get(type, {})
-    if not fields:
-        return []
+    fields = struct_fields()[type]
     if not isinstance(value, dict):
         return [(path, _wrong(value, owner, path, go_type(owner, field, type)))]
     found: ErrorList = []
@@ -175,8 +188,8 @@ def _wrong(value: Any, owner: str, path: str, wanted: str) -> str:
     if wanted in RANGES and sort == "number":
         # Go says the number where one was expected that is whole and fits.
         sort = f"number {_as_go_prints(value)}"
-    field = _unnumbered(path)
-    return f"json: cannot unmarshal {sort} into Go struct field {owner}.{field} of type {wanted}"
+    field = f"{unqualified(owner)}.{_unnumbered(path)}"
+    return f"json: cannot unmarshal {sort} into Go struct field {field} of type {wanted}"
 
 
 SCALARS: dict[str, Any] = {"s": str, "i": int, "b": bool, "x": str | int, "t": str | int}

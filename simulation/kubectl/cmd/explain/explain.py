@@ -1,6 +1,6 @@
 """`kubectl explain`: describes a kind or a field, its subfields and their allowed values.
 
-The layout follows k8s.io/kubectl/pkg/explain/v2. The descriptions are ClusterLab's own.
+The layout follows k8s.io/kubectl/pkg/explain/v2. ClusterLab's short descriptions take precedence over the schema's.
 """
 
 import textwrap
@@ -11,7 +11,7 @@ from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Resource, resolve_resource
 from simulation.kubectl.cmd.explain.custom_resources import explain_custom_resource
 from simulation.kubectl.cmd.explain.descriptions import KIND_DESCRIPTIONS, field_description
-from simulation.kubectl.cmd.explain.schema import Field, load_schema, lookup_field
+from simulation.kubectl.cmd.explain.schema import Field, lookup_field
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
 
@@ -44,37 +44,41 @@ def explain(world: World, call: ParsedCommand) -> Output:
     head = [f"KIND:       {resource.kind}", f"VERSION:    {resource.version}", ""]
     if resource.group:
         head.insert(0, f"GROUP:      {resource.group}")
-    found = lookup_field(resource.kind, tuple(path))
+    found = lookup_field(resource.api_version, resource.kind, path)
     if found is None:
         trouble = f'error: field "{path[-1] if path else name}" does not exist'
         return Output("".join(f"{line}\n" for line in head), f"{trouble}\n", 1)
-    lines = [*head, *_told(resource, tuple(path), found)]
-    fields = load_schema().get(found.below, {})
-    if fields and call.on("recursive"):
-        lines += ["FIELDS:", *_below(found.below, 1, (found.below,)), ""]
-    elif fields:
-        lines += ["FIELDS:", *_fields(found.below), ""]
-    else:
-        lines.append("")
-    return Output("".join(f"{line}\n" for line in lines))
+    lines = [*head, *_summary(resource, path, found)]
+    if found.subfields() and call.on("recursive"):
+        lines += ["FIELDS:", *_below(found, 1, (found.struct,))]
+    elif found.subfields():
+        lines += ["FIELDS:", *_fields(found)]
+    return Output("".join(f"{line}\n" for line in (*lines, "")))
 
 
-def _told(resource: Resource, path: tuple[str, ...], found: Field) -> list[str]:
-    """Return what a kind or a field is for."""
+def _summary(resource: Resource, path: list[str], found: Field) -> list[str]:
+    """Return the heading and the description of a kind or a field."""
     lines: list[str] = []
     if path:
-        owner = lookup_field(resource.kind, path[:-1])
         lines = [f"FIELD: {path[-1]} <{found.shown}>"]
         lines += ["ENUM:", *(f"{MARGIN}{each}" for each in found.values)] if found.values else [""]
         lines.append("")
-        text = field_description(owner.below if owner else "", path[-1])
+        text = field_description(found.owner, path[-1])
     else:
         text = KIND_DESCRIPTIONS.get(resource.kind, "")
-    return [*lines, "DESCRIPTION:", *_wrapped(text or "<empty>"), MARGIN]
+    return [*lines, "DESCRIPTION:", *_wrapped(text or found.description or "<empty>"), MARGIN]
 
 
-def _wrapped(text: str) -> list[str]:
-    return textwrap.wrap(text, WIDTH, initial_indent=MARGIN, subsequent_indent=MARGIN)
+def _wrapped(text: str) -> Iterator[str]:
+    for paragraph in text.splitlines():
+        yield from textwrap.wrap(
+            paragraph,
+            WIDTH,
+            initial_indent=MARGIN,
+            subsequent_indent=MARGIN,
+            break_long_words=False,
+            break_on_hyphens=False,
+        ) or [MARGIN]
 
 
 def _line(name: str, field: Field, margin: str) -> Iterator[str]:
@@ -86,20 +90,21 @@ def _line(name: str, field: Field, margin: str) -> Iterator[str]:
         yield f"{margin}enum: {', '.join(values)}{more}"
 
 
-def _fields(structure: str) -> Iterator[str]:
-    """Yield the fields of a structure and what each is for."""
-    for name, field in sorted(load_schema()[structure].items()):
+def _fields(parent: Field) -> Iterator[str]:
+    """Yield a field's subfields with their descriptions."""
+    for name, field in parent.subfields().items():
         yield from _line(name, field, "  ")
-        yield from _wrapped(field_description(structure, name) or "<no description>")
+        text = field_description(field.owner, name) or field.description
+        yield from _wrapped(text or "<no description>")
         yield ""
 
 
-def _below(structure: str, depth: int, above: tuple[str, ...]) -> Iterator[str]:
-    """Yield the fields of a structure and all that lies below them.
+def _below(parent: Field, depth: int, above: tuple[str, ...]) -> Iterator[str]:
+    """Yield a field's subfields recursively.
 
-    above: the enclosing structures. A recursive structure isn't expanded a second time.
+    above: the enclosing structs. A recursive struct isn't expanded a second time.
     """
-    for name, field in sorted(load_schema()[structure].items()):
+    for name, field in parent.subfields().items():
         yield from _line(name, field, "  " * depth)
-        if field.below in load_schema() and field.below not in above:
-            yield from _below(field.below, depth + 1, (*above, field.below))
+        if field.struct not in above:
+            yield from _below(field, depth + 1, (*above, field.struct))

@@ -1,57 +1,70 @@
-"""API schema for `kubectl explain`: the shared field types, combined with the OpenAPI field data."""
+"""The fields of built-in kinds as `kubectl explain` sees them in the OpenAPI definitions."""
 
-import re
-from functools import cache
+from collections.abc import Sequence
 
-from simulation.kernel.records import Record
-from simulation.kube.api.schema.known_fields import element_type, format_type, struct_fields
-from simulation.kubectl.cmd.explain.openapi_fields import OPENAPI_FIELDS
-
-FIELD = re.compile(r"([^!=(]+)(!?)(?:=([^(]+))?(?:\((.*)\))?")
+from simulation.kernel.records import Json, Record
+from simulation.kube.api.schema.definitions import load_definitions, names_by_kind, referenced_name
+from simulation.kube.api.schema.known_fields import unqualified
 
 
 class Field(Record):
-    """A field of a structure."""
+    """A field of a struct, or a whole kind."""
 
-    type: str = "s"
+    schema: Json
+    owner: str = ""
+    """The short name of the struct that has this field."""
     is_required: bool = False
-    values: tuple[str, ...] = ()
 
     @property
-    def below(self) -> str:
-        """The structure that it holds, or that a list or map of it holds."""
-        return element_type(self.type.removeprefix("*"))
+    def struct(self) -> str:
+        """The name of the definition of its value, or of its elements. Empty for a plain type."""
+        schema = self.schema
+        while element := schema.get("items") or schema.get("additionalProperties"):
+            schema = element
+        return referenced_name(schema)
 
     @property
     def shown(self) -> str:
         """The type as `explain` prints it."""
-        return format_type(self.type).replace("<Time>", "string").replace("Time", "string")
+        return _format_type(self.schema)
+
+    @property
+    def values(self) -> list[str]:
+        """The allowed values, if the field is an enum."""
+        return list(self.schema.get("enum", ()))
+
+    @property
+    def description(self) -> str:
+        """The description from Kubernetes, if there is one."""
+        return str(self.schema.get("description", ""))
+
+    def subfields(self) -> dict[str, "Field"]:
+        """Return the fields of its struct, sorted by name."""
+        definition = load_definitions().get(self.struct, {})
+        owner, required = unqualified(self.struct), definition.get("required", ())
+        fields = sorted(definition.get("properties", {}).items())
+        return {name: Field(schema, owner, name in required) for name, schema in fields}
 
 
-@cache
-def load_schema() -> dict[str, dict[str, Field]]:
-    """Return the fields of each structure, by structure name."""
-    found = {
-        name: {field: Field(type) for field, type in fields.items()}
-        for name, fields in struct_fields().items()
-    }
-    for line in OPENAPI_FIELDS.replace("\n  ", " ").strip().splitlines():
-        name, *words = line.split(" ")
-        fields = found.setdefault(name.removesuffix(":"), {})
-        for part in filter(None, map(FIELD.fullmatch, words)):
-            field, mark, type, values = part.groups()
-            known = fields.get(field, Field())
-            told = tuple(values.split(",")) if values else ()
-            fields[field] = Field(type or known.type, bool(mark), told)
-    return found
+def _format_type(schema: Json) -> str:
+    if "items" in schema:
+        return f"[]{_format_type(schema['items'])}"
+    if "additionalProperties" in schema:
+        return f"map[string]{_format_type(schema['additionalProperties'])}"
+    name = referenced_name(schema)
+    type: str = (load_definitions()[name] if name else schema).get("type", "object")
+    return (unqualified(name) or "Object") if type == "object" else type
 
 
-def lookup_field(kind: str, path: tuple[str, ...]) -> Field | None:
+def lookup_field(api_version: str, kind: str, path: Sequence[str]) -> Field | None:
     """Return the field at a path under a kind, or None. An empty path returns the kind itself."""
-    found = Field(kind)
-    for name in path:
-        fields = load_schema().get(found.below, {})
-        if name not in fields:
-            return None
-        found = fields[name]
-    return found if found.below in load_schema() or path else None
+    definitions = load_definitions()
+    name = names_by_kind(definitions).get((api_version, kind))
+    if name is None:
+        return None
+    found: Field | None = Field(
+        {"$ref": name, "description": definitions[name].get("description", "")}
+    )
+    for step in path:
+        found = found.subfields().get(step) if found else None
+    return found
