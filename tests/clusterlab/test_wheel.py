@@ -86,11 +86,14 @@ def test_the_version_is_the_commit_time_in_utc(tmp_path: Path) -> None:
 
 def test_what_was_installed_plays_a_script(installed: tuple[Path, dict[str, str]]) -> None:
     folder, environ = installed
-    (folder / "script.txt").write_text("power-off worker-3\nwait 1m\nkubectl get nodes\n")
+    (folder / "script.txt").write_text(
+        "power-off worker-3\nwait 1m\nkubectl get nodes\nkubectl explain pod.spec\n"
+    )
 
     said = run(folder / "venv/bin/clusterlab", "play", "script.txt", cwd=folder, env=environ)
 
     assert "worker-3   NotReady" in said
+    assert "containers\t<[]Container> -required-" in said
 
 
 @pytest.mark.soak

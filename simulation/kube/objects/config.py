@@ -2,6 +2,8 @@
 
 from typing import Any
 
+from msgspec import UNSET, UnsetType
+
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
 from simulation.kube.objects.meta import Condition, KubeObject
@@ -56,6 +58,8 @@ class LeaseSpec(Record):
     acquire_time: Instant | None = None
     renew_time: Instant | None = None
     lease_transitions: int | None = None
+    strategy: str | UnsetType = UNSET
+    preferred_holder: str | UnsetType = UNSET
 
 
 class Lease(KubeObject, frozen=True, gc=False, tag="Lease"):

@@ -9,7 +9,12 @@ name, all but a kind get a prefix, as in `rbac.Subject`.
 from functools import cache
 
 from simulation.kube.api.schema.generated_tables import FIELDS
-from simulation.kube.api.schema.supplement import EXTRA_FIELDS, FIELD_ORDER, GATEWAY_FIELDS, UNCHECKED_FIELDS
+from simulation.kube.api.schema.supplement import (
+    EXTRA_FIELDS,
+    FIELD_ORDER,
+    GATEWAY_FIELDS,
+    UNCHECKED_FIELDS,
+)
 
 
 def parse_table(text: str) -> dict[str, dict[str, str]]:

@@ -15,6 +15,7 @@ from simulation.kube.objects.field_errors import ErrorList
 from simulation.kube.objects.kinds import KINDS
 
 DIGITS = frozenset(string.ascii_letters + string.digits + "+/")
+BASE64 = re.compile(r"[A-Za-z0-9+/]*={0,2}")
 
 
 def strict_errors(
@@ -65,6 +66,9 @@ def _encoded(kind: str, content: dict[str, Any]) -> ErrorList:
 
 def _not_base64(text: str) -> int | None:
     """Return where Go's decoder stops reading a text, None if it is base64."""
+    if len(text) % 4 == 0 and BASE64.fullmatch(text):
+        # A Helm release is up to a megabyte, so valid text skips the search below.
+        return None
     signs = [(place, sign) for place, sign in enumerate(text) if sign not in "\r\n"]
     digits = next((n for n, (_, sign) in enumerate(signs) if sign not in DIGITS), len(signs))
     left = digits % 4

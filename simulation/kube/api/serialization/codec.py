@@ -56,7 +56,7 @@ VERSION = re.compile(r"[0-9]{1,18}")
 TIMES = ("_timestamp", "_time")
 MICRO_TIMES = ("renew_time", "acquire_time", "event_time")
 """Times that the API prints with microseconds."""
-TIME_FIELDS = ("started_at", "finished_at", "time_added")
+TIME_FIELDS = ("started_at", "finished_at", "time_added", "disrupted_pods")
 KEPT_WHEN_EMPTY = {
     ("ReplicaSetStatus", "replicas"),
     ("DaemonSetStatus", "current_number_scheduled"),
@@ -164,7 +164,7 @@ def fields_of(struct: type) -> dict[str, tuple[str, Any]]:
 
 
 def is_time(attribute: str) -> bool:
-    """Tell whether an attribute is an instant."""
+    """Return whether an attribute is an instant or a map of instants."""
     return attribute.endswith(TIMES) or attribute in TIME_FIELDS
 
 
@@ -250,20 +250,24 @@ def _value(attribute: str, hint: Any, value: Any, path: str, calendar: Calendar)
             for number, each in enumerate(value)
         )
     if origin is dict:
-        return _mapping(hint, value, path, calendar)
+        return _mapping(attribute, hint, value, path, calendar)
     if isinstance(hint, type) and issubclass(hint, msgspec.Struct):
         return _struct(hint, value, path, calendar)
     return _scalar(hint, value, path)
 
 
-def _mapping(hint: Any, value: Any, path: str, calendar: Calendar) -> dict[str, Any]:
+def _mapping(
+    attribute: str, hint: Any, value: Any, path: str, calendar: Calendar
+) -> dict[str, Any]:
     if not isinstance(value, dict):
         raise DecodeError(path, f"expected an object, got {_named(value)}")
     inner = typing.get_args(hint)[1]
     if inner is Any:
         return value
     return {
-        str(key): _value("", inner, each if each is not None else "", f"{path}.{key}", calendar)
+        str(key): _value(
+            attribute, inner, each if each is not None else "", f"{path}.{key}", calendar
+        )
         for key, each in value.items()
     }
 
@@ -390,7 +394,7 @@ def _json(attribute: str, value: Any, calendar: Calendar) -> Any:
     if isinstance(value, tuple):
         return [_json("", each, calendar) for each in value]
     if isinstance(value, dict):
-        return {key: _json("", each, calendar) for key, each in value.items()}
+        return {key: _json(attribute, each, calendar) for key, each in value.items()}
     return value
 
 

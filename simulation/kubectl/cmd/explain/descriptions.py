@@ -1,4 +1,4 @@
-"""Descriptions for `kubectl explain`, in ClusterLab's own words.
+"""Short descriptions for `kubectl explain`, written for learners. Other fields get the schema's description.
 
 Each line is `field: description`, listed under its structure. Lines under * apply to any structure that
 has no line for that field.

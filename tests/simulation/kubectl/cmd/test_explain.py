@@ -7,20 +7,29 @@ from simulation.kubectl.cmd.explain import descriptions
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 
-@pytest.mark.parametrize(
-    "path",
-    [
-        "pod", "pod.metadata", "pod.spec.containers", "pod.spec.containers.livenessProbe",
-        "pod.spec.containers.resources", "pod.spec.containers.ports", "pod.spec.tolerations",
-        "deployment.spec", "deployment.spec.strategy", "deployment.spec.strategy.rollingUpdate",
-        "service.spec.ports", "ingress.spec", "ingress.spec.rules", "secret", "configmap",
-    ],
-)  # fmt: skip
-def test_what_people_look_up_is_described(path):
-    told = typed(a_lab(), f"kubectl explain {path}").stdout
+def test_short_descriptions_come_first_and_the_schema_describes_the_other_fields():
+    lab = a_lab()
 
-    lacking = [line for line in told.splitlines() if "<no description>" in line]
-    assert len(lacking) <= 3, told
+    assert (
+        "    The template for new pods. Changing it starts a rollout.\n"
+        in typed(lab, "kubectl explain deploy.spec").stdout
+    )
+    assert "    Total number of non-terminating pods targeted by this deployment that have a" in (
+        typed(lab, "kubectl explain deploy.status.readyReplicas").stdout
+    )
+
+
+@pytest.mark.parametrize(
+    ("path", "line"),
+    [
+        ("flowschema.spec.rules.subjects", "  serviceAccount\t<ServiceAccountSubject>\n"),
+        ("rolebinding.subjects", "  name\t<string> -required-\n"),
+        ("httproute.spec.rules", "  backendRefs\t<[]HTTPBackendRef>\n"),
+        ("crd.spec.versions.schema --recursive", "    allOf\t<[]JSONSchemaProps>\n"),
+    ],
+)
+def test_fields_are_listed_with_their_types(path, line):
+    assert line in typed(a_lab(), f"kubectl explain {path}").stdout
 
 
 def test_what_may_stand_in_a_field_is_listed():
