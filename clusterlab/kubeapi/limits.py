@@ -47,3 +47,6 @@ BODY_WORK_BURST = 5_000_000
 
 BODY_THREADS = 2
 """Threads that decode bodies. Each key uses one at a time, so one client's large bodies don't hold up others."""
+
+EXEC_INPUT_BYTES_MAX = 512 * 1024
+"""Input to one exec command. It's journaled if the command writes, and a lab's containers can't store more."""
