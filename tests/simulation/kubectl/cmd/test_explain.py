@@ -14,7 +14,7 @@ def test_short_descriptions_come_first_and_the_schema_describes_the_other_fields
         "    The template for new pods. Changing it starts a rollout.\n"
         in typed(lab, "kubectl explain deploy.spec").stdout
     )
-    assert "    Total number of non-terminating pods targeted by this deployment that have a" in (
+    assert "    Total number of non-terminating pods targeted by this Deployment with a" in (
         typed(lab, "kubectl explain deploy.status.readyReplicas").stdout
     )
 
