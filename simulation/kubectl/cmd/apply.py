@@ -243,9 +243,9 @@ def _planned(
     for write in (act.write for act in session.acts):
         if (kind_of(write.object), key_of(write.object)) != (given.resource.kind, given.key):
             continue
-        if write.verb == "create":
+        if write.verb == "create" or live is None:
             live = write.object
-        elif write.patch is not None and live is not None:
+        elif write.patch is not None:
             content = apply_patch(given.resource.kind, to_json(live, world.calendar), write.patch)
             live = live if isinstance(content, Refused) else from_json(content, world.calendar)
     return live
@@ -318,7 +318,9 @@ def _apply_on_the_server(
         live = live or get_by_name(world, call, given.resource, given.name)
     manager = call.flag("field-manager") or "kubectl"
     force = call.on("force-conflicts")
-    patch = Patch("apply", given.document.content, True, parse_subresource(call), manager, force)
+    patch = Patch(
+        "apply", given.document.content, True, parse_subresource(call), manager, force, migrate=True
+    )
     planned = _planned(world, session, given, live)
     if live is None and planned is not None:
         session.act(
@@ -329,8 +331,9 @@ def _apply_on_the_server(
         )
         return
     if live is None or live.metadata.uid == "":
+        # Its namespace may be created by an earlier manifest, so only the manifest is checked now.
         obj = admit_manifest(world, given.resource, given.document, "")
-        plan_write(world, session, call, "create", given.resource, obj, word, patch=patch)
+        plan_write(world, session, call, "patch", given.resource, obj, word, patch=patch)
         return
     plan_patch(world, session, call, live, patch, word, word, context, given.document)
 

@@ -2,16 +2,18 @@
 
 import re
 
-import msgspec
-
 from simulation.formats.yaml_loader import LoadError
-from simulation.kube.api.rest.paths import RequestInfo, parse_request_path
-from simulation.kube.api.serialization.loader import Document, load_documents
+from simulation.kernel.records import Json
+from simulation.kube.api.rest.mutations import decode_post
+from simulation.kube.api.rest.paths import parse_request_path
+from simulation.kube.api.serialization.loader import load_documents
+from simulation.kube.store.writes import Refused
 from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.cli.verbs import APPLY
-from simulation.kubectl.cmd.util.manifests import admit_manifest, read_files
+from simulation.kubectl.cmd.util.manifests import read_files
+from simulation.kubectl.errors import refusal_text
 from simulation.kubectl.impersonation import authorize
 from simulation.kubectl.paths import home_relative
 from simulation.kubectl.session import Session
@@ -47,14 +49,19 @@ def post_raw(world: World, session: Session, call: ParsedCommand) -> None:
         )
     if place.name:
         raise CommandError(NOT_ALLOWED)
-    document = _sent(session, call, place)
-    resource = RESOURCES[place.kind.kind]
-    authorize(world, call, "create", resource, place.namespace, "")
-    session.act("create", admit_manifest(world, resource, document, ""), "")
+    body = _read_body(session, call)
+    authorize(world, call, "create", RESOURCES[place.kind.kind], place.namespace, "")
+    decoded = decode_post(world, place, body, "Warn")
+    if isinstance(decoded, Refused):
+        raise CommandError(refusal_text(decoded))
+    obj, warnings = decoded
+    for text in warnings:
+        session.warn(world.now, text)
+    session.act("create", obj, "")
 
 
-def _sent(session: Session, call: ParsedCommand, place: RequestInfo) -> Document:
-    """Return the object of the file, in the namespace of the path; raise CommandError."""
+def _read_body(session: Session, call: ParsedCommand) -> Json:
+    """Return the first object in the file. Raise CommandError if it can't be read."""
     name = call.flag("filename")
     if name != "-" and home_relative(name) not in session.files:
         raise CommandError(f"error: open {name}: no such file or directory")
@@ -65,17 +72,4 @@ def _sent(session: Session, call: ParsedCommand, place: RequestInfo) -> Document
         found = load_documents(*texts[0])
     except LoadError as unreadable:
         raise CommandError(f"error: {unreadable.problem.text}") from None
-    kind, version = place.kind.kind, place.kind.api_version
-    # What a file does not say is clear from the path.
-    content = {"apiVersion": version, "kind": kind, **(found[0].content if found else {})}
-    given, own = content["kind"], content["apiVersion"]
-    if (given, own) != (kind, version):
-        groups = f"({str(own).rpartition('/')[2]}.{given}) to ({place.kind.group or 'core'}.{kind})"
-        raise CommandError(
-            f'Error from server (BadRequest): {given} in version "{own}" cannot be handled as a '
-            f"{kind}: converting {groups}: unknown conversion"
-        )
-    meta = content.get("metadata") if isinstance(content.get("metadata"), dict) else {}
-    if place.namespace:
-        meta = {**(meta or {}), "namespace": place.namespace}
-    return msgspec.structs.replace(found[0], content={**content, "metadata": meta})
+    return found[0].content if found else {}

@@ -1,17 +1,18 @@
 """`kubectl delete`: deletes objects, then waits until they are gone."""
 
 from simulation.kube.api.reads import lookup_by_key
-from simulation.kube.api.registry.delete import check_deletable
+from simulation.kube.api.registry.dry_run import dry_run
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.objects.meta import ObjectMeta
+from simulation.kube.store.writes import Refused, Write
 from simulation.kube.world import World
 from simulation.kubectl.cli.durations import parse_duration
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import parse_targets
 from simulation.kubectl.client import deletion_note, fetch_targets
 from simulation.kubectl.cmd.util.manifests import Manifest, load_manifests
-from simulation.kubectl.cmd.util.writes import dry_run_suffix
+from simulation.kubectl.cmd.util.writes import USER_REQUEST_REASON, dry_run_suffix
 from simulation.kubectl.errors import NO_RESOURCES, refusal_text
 from simulation.kubectl.printers.output import ResourceInfos
 from simulation.kubectl.session import Session, WaitTarget
@@ -145,15 +146,16 @@ def delete(world: World, session: Session, call: ParsedCommand) -> None:
         said = f'{resource.typed} "{meta.name}" {word}{where}{dry}'
         if call.flag("output") == "name":
             said = f"{resource.typed}/{meta.name}"
-        refused = check_deletable(obj)
-        if refused is not None and call.dry_run != "client":
-            session.complain(world.now, refusal_text(refused))
-            continue
-        if dry:
-            session.say(world.now, said)
-            continue
-        if resource.kind == "Endpoints" and world.store.get("Endpoints", key_of(obj)) is None:
-            # The controller that keeps Endpoints alongside EndpointSlices recreates them immediately.
+        # The controller that keeps Endpoints alongside EndpointSlices recreates them immediately.
+        is_recreated = resource.kind == "Endpoints" and not world.store.get(
+            "Endpoints", key_of(obj)
+        )
+        if call.dry_run != "client" and not is_recreated:
+            outcome = dry_run(world, Write("delete", obj, USER_REQUEST_REASON))
+            if isinstance(outcome, Refused):
+                session.complain(world.now, refusal_text(outcome))
+                continue
+        if dry or is_recreated:
             session.say(world.now, said)
             continue
         propagation = CASCADES[call.flag("cascade", "background")]

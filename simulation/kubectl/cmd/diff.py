@@ -5,10 +5,10 @@ from typing import Any
 
 from simulation.formats.yaml_emitter import to_yaml
 from simulation.kube.api.reads import lookup_by_key
-from simulation.kube.api.registry.create import admit_new_object
+from simulation.kube.api.registry.dry_run import dry_run
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.api.serialization.conversion import convert_to_version
-from simulation.kube.store.writes import Refused
+from simulation.kube.store.writes import Refused, Write
 from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cmd.apply import compute_apply_patch, require_files
@@ -18,7 +18,7 @@ from simulation.kubectl.cmd.util.manifests import (
     admit_manifest,
     load_manifests,
 )
-from simulation.kubectl.cmd.util.writes import dry_run_patch
+from simulation.kubectl.cmd.util.writes import USER_REQUEST_REASON, dry_run_patch
 from simulation.kubectl.errors import refusal_text
 from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
@@ -58,10 +58,11 @@ def _before_and_after(world: World, given: Manifest) -> tuple[str, str]:
     live, version = lookup_by_key(world, given.resource.kind, given.key), given.resource.api_version
     if live is None:
         # What a dry run of the creation on the server gives back.
-        made = admit_new_object(world, admit_manifest(world, given.resource, given.document, ""))
+        obj = admit_manifest(world, given.resource, given.document, "")
+        made = dry_run(world, Write("create", obj, USER_REQUEST_REASON))
         if isinstance(made, Refused):
             raise CommandError(refusal_text(made))
-        return "", to_yaml(convert_to_version(to_json(made, world.calendar), version))
+        return "", to_yaml(convert_to_version(to_json(made.object, world.calendar), version))
     before = to_json(live, world.calendar)
     patch = compute_apply_patch(world, given, live, is_noted=False)
     after = to_json(

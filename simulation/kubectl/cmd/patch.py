@@ -2,12 +2,10 @@
 
 from simulation.formats.json_stream import find_json_error
 from simulation.formats.yaml_loader import LoadError, load_value
-from simulation.kube.api.patches.patcher import apply_patch
-from simulation.kube.api.serialization.codec import to_json
-from simulation.kube.store.writes import Patch, Refused
+from simulation.kube.store.writes import Patch
 from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
-from simulation.kubectl.cmd.util.manifests import drop_unknown_fields, resolve_objects
+from simulation.kubectl.cmd.util.manifests import resolve_objects
 from simulation.kubectl.cmd.util.subresource import parse_subresource
 from simulation.kubectl.cmd.util.writes import try_plan_patch
 from simulation.kubectl.errors import NO_RESOURCES
@@ -41,16 +39,8 @@ def patch(world: World, session: Session, call: ParsedCommand) -> None:
         raise CommandError(
             f'error: unable to parse "{text[:200]}": {unreadable.problem.text}'
         ) from None
-    wanted = Patch(sort, body, subresource=parse_subresource(call))
-    for resource, live in resolve_objects(world, session, call, NO_RESOURCES):
-        if wanted.subresource:
-            try_plan_patch(
-                world, session, call, live, wanted, "patched", unchanged="patched (no change)"
-            )
-            continue
-        content = apply_patch(resource.kind, to_json(live, world.calendar), wanted)
-        if not isinstance(content, Refused):
-            drop_unknown_fields(session, world.now, resource.kind, content, True)
+    wanted = Patch(sort, body, subresource=parse_subresource(call), warn=True)
+    for _, live in resolve_objects(world, session, call, NO_RESOURCES):
         same = "patched (no change)"
         try_plan_patch(world, session, call, live, wanted, "patched", unchanged=same)
 

@@ -17,6 +17,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.unstructured import get_map, get_string
 from simulation.kube.store import writes
 from simulation.kube.world import World
+from simulation.kubectl.errors import invalid_text
 from simulation.lab.inspect.portable import BOUND_BY_CONTROLLER, JOB_LABELS
 from simulation.lab.lab import Lab
 
@@ -39,12 +40,16 @@ def replacement_manifest(lab: Lab, question: Json) -> Json:
                 raise ValueError("the object's kind is unknown")
             content = _detach(lab.world, content)
             decoded = decode_manifest(lab.world, content["kind"], content, None)
-            error = decoded.message if isinstance(decoded, writes.Refused) else ""
+            error = _error_text(decoded) if isinstance(decoded, writes.Refused) else ""
             return {"yaml": to_yaml(content), "error": error}
     except LoadError as unreadable:
         raise Refused("command-malformed", detail=unreadable.problem.text[:200]) from None
     except BudgetExceeded:
         raise Refused("command-malformed", detail="the text is too large") from None
+
+
+def _error_text(refused: writes.Refused) -> str:
+    return invalid_text(refused) if refused.code == 422 else refused.message
 
 
 def _detach(world: World, content: Json) -> Json:

@@ -14,6 +14,7 @@ from simulation.kube.api.registry.update import dry_run_update
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.kinds import KINDS, key_of
 from simulation.kube.store.writes import Patch, Refused, Write
+from simulation.kubectl.errors import refusal_text
 from simulation.lab import commands, queries
 from tests.simulation.kubectl.terminals import a_lab, typed
 
@@ -58,7 +59,7 @@ def sent(lab, kind, name, body):
     answer = dry_run_update(
         lab.world, Write("patch", live, BECAUSE, patch=Patch("strategic", body))
     )
-    return f"{answer.message}\n" if isinstance(answer, Refused) else ""
+    return f"{refusal_text(answer)}\n" if isinstance(answer, Refused) else ""
 
 
 def patched(lab, kind, name, body):

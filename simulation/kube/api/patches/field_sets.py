@@ -1,8 +1,6 @@
 """Field sets: the field paths in a manifest, as managedFields records them.
 
-A path's steps use the API's FieldsV1 notation: ("f:spec", "f:containers", 'k:{"name":"a"}', "f:image"). In some
-lists, each item is a separate field. All other lists, and some structs, are atomic (the listType, listMapKeys
-and structType markers in k8s.io/api).
+A path's steps use the API's FieldsV1 notation: ("f:spec", "f:containers", 'k:{"name":"a"}', "f:image").
 """
 
 import json
@@ -11,7 +9,8 @@ from typing import Any
 
 from simulation.kernel.budget import charge
 from simulation.kernel.records import Json
-from simulation.kube.api.patches.merge_keys import field_type
+from simulation.kube.api.patches.topology import Field, Shape, describe_field, root_shape
+from simulation.kube.objects.kinds import KINDS
 
 FieldPath = tuple[str, ...]
 
@@ -24,78 +23,53 @@ OF_SERVER = frozenset(
     )
 )
 """Metadata that nobody manages."""
-WHOLE_TYPES = frozenset(
-    (
-        *("ConfigMapKeySelector", "LabelSelector", "LocalObjectReference", "NodeSelector"),
-        *("NodeSelectorTerm", "ObjectFieldSelector", "ObjectReference", "ResourceFieldSelector"),
-        *("RoleRef", "SecretKeySelector"),
-    )
-)
-WHOLE_FIELDS = frozenset(("nodeSelector", "selector"))
-KEYS: dict[tuple[str, str], tuple[str, ...]] = {
-    ("Container", "env"): ("name",),
-    ("Container", "ports"): ("containerPort", "protocol"),
-    ("Container", "volumeDevices"): ("devicePath",),
-    ("Container", "volumeMounts"): ("mountPath",),
-    ("ObjectMeta", "ownerReferences"): ("uid",),
-    ("PodSpec", "containers"): ("name",),
-    ("PodSpec", "ephemeralContainers"): ("name",),
-    ("PodSpec", "hostAliases"): ("ip",),
-    ("PodSpec", "imagePullSecrets"): ("name",),
-    ("PodSpec", "initContainers"): ("name",),
-    ("PodSpec", "schedulingGates"): ("name",),
-    ("PodSpec", "topologySpreadConstraints"): ("topologyKey", "whenUnsatisfiable"),
-    ("PodSpec", "volumes"): ("name",),
-    ("ServiceAccount", "secrets"): ("name",),
-    ("ServiceSpec", "ports"): ("port", "protocol"),
-}
-"""Lists whose items are separate fields, and the keys that identify an item."""
-MISSING = {"protocol": "TCP"}
-"""What such a key is if an item does not say."""
+STATUS_SUBRESOURCES = ("approval", "status")
 
 
-def field_values(kind: str, content: Json) -> dict[FieldPath, Any]:
-    """Return a manifest's fields with their values. Fields that contain others map to NON_LEAF."""
-    meta = content.get("metadata") or {}
-    kept = {key: value for key, value in meta.items() if key not in OF_SERVER}
-    left_out = ("apiVersion", "kind", "metadata", "status")
+def field_values(kind: str, content: Json, subresource: str = "") -> dict[FieldPath, Any]:
+    """Return the fields of a manifest that a request can set, with their values.
+
+    Fields that contain others map to NON_LEAF.
+    """
+    if subresource in STATUS_SUBRESOURCES:
+        body = {key: value for key, value in content.items() if key == "status"}
+        return dict(_below(root_shape(kind), body, ()))
+    has_status = kind in KINDS and KINDS[kind].has_plain_status
+    left_out = ("apiVersion", "kind", "metadata", *(() if has_status else ("status",)))
     body = {key: value for key, value in content.items() if key not in left_out}
-    return dict(_below(kind, {**body, **({"metadata": kept} if kept else {})}, ()))
+    meta = content.get("metadata")
+    if isinstance(meta, dict) and meta.keys() - OF_SERVER:
+        body["metadata"] = {key: value for key, value in meta.items() if key not in OF_SERVER}
+    return dict(_below(root_shape(kind), body, ()))
 
 
-def _below(of: str, value: Json, path: FieldPath) -> Iterator[tuple[FieldPath, Any]]:
-    for name, each in value.items():
-        yield from _at(of, name, each, (*path, f"f:{name}"))
+def _below(shape: Shape, content: Json, path: FieldPath) -> Iterator[tuple[FieldPath, Any]]:
+    for name, value in content.items():
+        charge(3 + len(path) // 4)
+        field, place = describe_field(shape, name), (*path, f"f:{name}")
+        if not value or not field.is_granular(value):
+            yield place, value
+            continue
+        yield place, NON_LEAF
+        if isinstance(value, dict):
+            yield from _below(field.shape, value, place)
+        else:
+            yield from _items(field, value, place)
 
 
-def _at(of: str, name: str, value: Any, path: FieldPath) -> Iterator[tuple[FieldPath, Any]]:
-    charge(3 + len(path) // 4)
-    below = field_type(of, name)
-    if isinstance(value, dict) and value and below not in WHOLE_TYPES and name not in WHOLE_FIELDS:
-        yield path, NON_LEAF
-        yield from _below(below, value, path)
-    elif isinstance(value, list) and name == "finalizers":
-        yield path, NON_LEAF
-        yield from (((*path, f"v:{json.dumps(each)}"), each) for each in value)
-    elif isinstance(value, list) and (of, name) in KEYS:
-        yield path, NON_LEAF
-        for each in value:
-            item = (*path, _key(each, KEYS[of, name]))
-            yield item, NON_LEAF
-            yield from _below(below, each, item)
-    else:
-        yield path, value
+def _items(field: Field, items: list[Any], path: FieldPath) -> Iterator[tuple[FieldPath, Any]]:
+    for item in items:
+        place = (*path, field.item_step(item))
+        if field.has_fields(item) and not field.is_atomic:
+            yield place, NON_LEAF
+            yield from _below(field.shape, item, place)
+        else:
+            yield place, item
 
 
-def _key(item: Json, names: tuple[str, ...]) -> str:
-    charge(5)
-    found = {name: item.get(name, MISSING.get(name)) for name in names}
-    return f"k:{json.dumps(found, separators=(',', ':'))}"
-
-
-def specified_fields(kind: str, content: Json) -> set[FieldPath]:
+def specified_fields(kind: str, content: Json, subresource: str = "") -> set[FieldPath]:
     """Return the fields that a manifest sets explicitly: leaf values and list items."""
-    found = field_values(kind, content).items()
+    found = field_values(kind, content, subresource).items()
     return {path for path, value in found if value is not NON_LEAF or path[-1].startswith("k:")}
 
 
@@ -116,6 +90,15 @@ def _without_dots(given: Json) -> Json:
     if given == {".": {}}:
         return {}
     return {step: _without_dots(inner) for step, inner in given.items()}
+
+
+def is_fields_v1(value: Any) -> bool:
+    """Return whether a value that a client sent has the form of FieldsV1."""
+    charge(2)
+    return isinstance(value, dict) and all(
+        (step == "." or step.startswith(("f:", "k:", "v:"))) and is_fields_v1(inner)
+        for step, inner in value.items()
+    )
 
 
 def from_fields_v1(given: Json, path: FieldPath = ()) -> Iterator[FieldPath]:
@@ -148,20 +131,30 @@ def _printed(step: str) -> str:
 
 def remove_fields(kind: str, content: Json, gone: set[FieldPath]) -> Json:
     """Return a manifest without some of its fields."""
-    return {name: each for name, each in _left(kind, content, (), gone).items() if each is not None}
+    return _without(root_shape(kind), content, (), gone)
 
 
-def _left(of: str, value: Json, path: FieldPath, gone: set[FieldPath]) -> Json:
-    found: Json = {}
-    for name, each in value.items():
-        place, below = (*path, f"f:{name}"), field_type(of, name)
+def _without(shape: Shape, content: Json, path: FieldPath, gone: set[FieldPath]) -> Json:
+    kept: Json = {}
+    for name, value in content.items():
+        charge(3 + len(path) // 4)
+        field, place = describe_field(shape, name), (*path, f"f:{name}")
         if place in gone:
             continue
-        if isinstance(each, dict):
-            found[name] = _left(below, each, place, gone)
-        elif isinstance(each, list) and (of, name) in KEYS:
-            items = [(one, (*place, _key(one, KEYS[of, name]))) for one in each]
-            found[name] = [_left(below, one, item, gone) for one, item in items if item not in gone]
+        if not field.is_granular(value):
+            kept[name] = value
+        elif isinstance(value, dict):
+            kept[name] = _without(field.shape, value, place, gone)
         else:
-            found[name] = each
-    return found
+            kept[name] = list(_items_without(field, value, place, gone))
+    return kept
+
+
+def _items_without(
+    field: Field, items: list[Any], path: FieldPath, gone: set[FieldPath]
+) -> Iterator[Any]:
+    for item in items:
+        place = (*path, field.item_step(item))
+        if place not in gone:
+            is_granular = field.has_fields(item) and not field.is_atomic
+            yield _without(field.shape, item, place, gone) if is_granular else item

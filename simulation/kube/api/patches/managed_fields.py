@@ -7,10 +7,12 @@ conflict unless the apply is forced. Follows merge/update.go in sigs.k8s.io/stru
 
 from typing import TYPE_CHECKING, Any
 
-from msgspec import UNSET
-from msgspec.json import encode
+from msgspec import UNSET, DecodeError
+from msgspec.json import decode, encode
 from msgspec.structs import replace
 
+from simulation.formats.jsonpath import compact_json
+from simulation.formats.limits import MANIFEST_DEPTH_MAX
 from simulation.kernel.records import Json
 from simulation.kernel.units import SECOND
 from simulation.kube.api.patches.field_sets import (
@@ -19,14 +21,17 @@ from simulation.kube.api.patches.field_sets import (
     field_values,
     format_field_path,
     from_fields_v1,
+    is_fields_v1,
     remove_fields,
     specified_fields,
     to_fields_v1,
 )
+from simulation.kube.api.patches.json_patch import apply_merge_patch
+from simulation.kube.api.schema.sizes import charge_for_size
 from simulation.kube.api.serialization.codec import to_json
-from simulation.kube.objects.kinds import AnyObject, kind_of
+from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.meta import Manager
-from simulation.kube.store.writes import Patch, Refused, Write
+from simulation.kube.store.writes import Patch, Refused, StatusCause, StatusDetails, Write
 
 if TYPE_CHECKING:
     from simulation.kernel.calendar import Calendar
@@ -45,25 +50,58 @@ ALLOCATED = frozenset(
 ALWAYS_THERE = frozenset(
     (
         *("containers", "jobTemplate", "metadata", "resources", "scaleTargetRef", "spec"),
-        *("strategy", "template", "updateStrategy"),
+        *("status", "strategy", "template", "updateStrategy"),
     )
 )
 """Fields that are printed even if nothing is in them, so that nobody is the first to set them."""
 
-EARLIER, NOTE = "kubectl-client-side-apply", "kubectl-last-applied"
-"""`kubectl apply` before it was told --server-side, and who keeps its note from then on."""
-LAST_APPLIED = ("f:metadata", "f:annotations", "f:kubectl.kubernetes.io/last-applied-configuration")
+CLIENT_SIDE, ANNOTATION_OWNER = "kubectl-client-side-apply", "kubectl-last-applied"
+"""The manager of client-side `kubectl apply`, and the one that keeps its annotation after a migration."""
+LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+LAST_APPLIED_PATH = ("f:metadata", "f:annotations", f"f:{LAST_APPLIED}")
 
 
-def managers_of(obj: AnyObject | None) -> Managers:
-    """Return who set something of an object, as far as that is noted."""
-    found = UNSET if obj is None else obj.metadata.managers
+def managers_of(obj: AnyObject) -> Managers:
+    """Return an object's field managers."""
+    found = obj.metadata.managers
     return () if found is UNSET else found
+
+
+def _with_managers(obj: AnyObject, managers: Managers) -> AnyObject:
+    return replace(obj, metadata=replace(obj.metadata, managers=managers or UNSET))
 
 
 def is_patched(patch: Patch) -> bool:
     """Return whether a patch might read or change managedFields."""
     return patch.type in ("json", "merge", "strategic") and b"managedFields" in encode(patch.body)
+
+
+def with_sent_managers(obj: AnyObject, content: Json, calendar: "Calendar") -> AnyObject:
+    """Return an object with the managedFields of a client's update. Missing or malformed ones are ignored."""
+    entries = content["metadata"].get("managedFields")
+    if entries in ([], [{}]):
+        return _with_managers(obj, ())
+    if not isinstance(entries, list):
+        return obj
+    try:
+        sent = tuple(_parse_manager(each, calendar) for each in entries)
+    except ValueError:
+        return obj
+    # JSON only has whole seconds, so entries that come back unchanged keep their precise times.
+    rounded = [replace(each, at=each.at // SECOND * SECOND) for each in managers_of(obj)]
+    return obj if sorted(sent, key=_who) == sorted(rounded, key=_who) else _with_managers(obj, sent)
+
+
+def _parse_manager(entry: Any, calendar: "Calendar") -> Manager:
+    """Return an entry of managedFields. Raise ValueError if it's malformed."""
+    if not isinstance(entry, dict) or not is_fields_v1(entry.get("fieldsV1")):
+        raise ValueError("fieldsV1 is malformed")
+    names = ("manager", "operation", "apiVersion", "time", "subresource")
+    name, operation, version, time, subresource = (str(entry.get(each) or "") for each in names)
+    if operation not in (APPLY, UPDATE) or not version:
+        raise ValueError("operation or apiVersion is missing")
+    at = calendar.instant_of(time) if time else 0
+    return Manager(name, operation, version, at, entry["fieldsV1"], subresource)
 
 
 def update_managers(
@@ -72,46 +110,46 @@ def update_managers(
     write: Write,
     calendar: "Calendar",
     now: "Instant",
-) -> AnyObject:
-    """Return an object with its field managers updated for a client's write."""
+) -> AnyObject | Refused:
+    """Return an object with its field managers updated for a client's write, or an apply's conflicts."""
     patch = write.patch
-    is_apply = patch is not None and patch.type == "apply"
-    name = patch.manager if patch is not None and is_apply else write.manager
+    applied = patch if patch is not None and patch.type == "apply" else None
+    name = write.manager if applied is None else applied.manager
     if not name:
         return new
-    touched, gone = _changes(old, new, calendar)
-    part = (patch.subresource if patch is not None else "") or write.part
-    me = Manager(name, APPLY if is_apply else UPDATE, new.api_version, now, {}, part)
-    before = _taken_over(managers_of(old), name) if is_apply and not part else managers_of(old)
-    lost = set(touched) | gone
-    left = {_who(each): _losing(each, lost) for each in before}
-    mine = next((each for each in before if _who(each) == _who(me)), me)
+    kind, part = kind_of(new), (patch.subresource if patch is not None else "") or write.part
+    before = {} if old is None else field_values(kind, to_json(old, calendar), part)
+    after = field_values(kind, to_json(new, calendar), part)
+    touched = {path for path, value in after.items() if path not in before or before[path] != value}
+    gone = before.keys() - after.keys()
+    me = Manager(name, UPDATE if applied is None else APPLY, new.api_version, now, {}, part)
+    managers = managers_of(new)
+    if applied is not None and old is not None:
+        managers = _before_apply(old, applied, before, now)
+    mine = next((each for each in managers if _who(each) == _who(me)), me)
     had = set(from_fields_v1(mine.fields))
-    if patch is not None and is_apply:
-        wanted = specified_fields(kind_of(new), patch.body)
+    if applied is None:
+        wanted = (had | {path for path in touched if _is_set(kind, path, after[path])}) - gone
     else:
-        wanted = (had | {path for path, value in touched.items() if _is_set(path, value)}) - gone
-    left[_who(me)] = mine if wanted == had else replace(me, fields=to_fields_v1(wanted))
-    found = tuple(each for each in left.values() if each.fields)
-    return replace(new, metadata=replace(new.metadata, managers=found or UNSET))
+        wanted = specified_fields(kind, applied.body, part)
+        contested = (touched | gone) & wanted
+        if old is not None and _is_kubectl(applied):
+            touched.discard(LAST_APPLIED_PATH)
+            contested -= _last_applied_fields(old, before)
+        if not applied.force and (refused := _check_conflicts(managers, me, contested)):
+            return refused
+    left = {_who(each): _losing(each, touched | gone) for each in managers}
+    is_same = wanted == had and not touched & wanted
+    left[_who(me)] = mine if is_same else replace(me, fields=to_fields_v1(wanted))
+    return _with_managers(new, tuple(each for each in left.values() if each.fields))
 
 
-def _changes(
-    old: AnyObject | None, new: AnyObject, calendar: "Calendar"
-) -> tuple[dict[FieldPath, Any], set[FieldPath]]:
-    """Return the fields that are new or other ones, and those that are gone."""
-    kind = kind_of(new)
-    before = {} if old is None else field_values(kind, to_json(old, calendar))
-    after = field_values(kind, to_json(new, calendar))
-    touched = {
-        path: value for path, value in after.items() if path not in before or before[path] != value
-    }
-    return touched, before.keys() - after.keys()
-
-
-def _is_set(path: FieldPath, value: Any) -> bool:
+def _is_set(kind: str, path: FieldPath, value: Any) -> bool:
+    """Return whether a field that an update changed was set by its client, and not by the server."""
     name = path[-1].removeprefix("f:")
-    if (name, value) == ("serviceAccountName", "default"):
+    if KINDS[kind].definition and path[0] != "f:metadata":
+        return True
+    if (name, value) == ("serviceAccountName", "default") or path[:2] == ("f:spec", "f:finalizers"):
         return False
     return name not in ALLOCATED and (value is not NON_LEAF or name not in ALWAYS_THERE)
 
@@ -125,72 +163,114 @@ def _losing(each: Manager, lost: set[FieldPath]) -> Manager:
     return replace(each, fields=to_fields_v1(had - lost)) if had & lost else each
 
 
-def _taken_over(managers: Managers, name: str) -> Managers:
-    """Transfer the fields that client-side `kubectl apply` set to the server-side manager."""
-    earlier = next((each for each in managers if each.name == EARLIER), None)
-    if earlier is None:
+def _before_apply(
+    live: AnyObject, patch: Patch, values: dict[FieldPath, Any], now: "Instant"
+) -> Managers:
+    """Return the managers that an apply starts from. If there are none, a placeholder gets every field.
+
+    A lab's first objects have no managers. For kubectl, they behave as if it had applied them itself.
+    """
+    if managers_of(live) or patch.subresource or _is_kubectl(patch):
+        return _migrated(managers_of(live), patch)
+    paths = {path for path, value in values.items() if _is_set(kind_of(live), path, value)}
+    return (Manager("before-first-apply", UPDATE, live.api_version, now, to_fields_v1(paths)),)
+
+
+def _migrated(managers: Managers, patch: Patch) -> Managers:
+    """Transfer the fields of client-side `kubectl apply` to the server-side manager, if a patch asks for it."""
+    earlier = next((each for each in managers if each.name == CLIENT_SIDE), None)
+    if earlier is None or not patch.migrate or patch.subresource:
         return managers
     others = [each for each in managers if each is not earlier]
-    mine = next((each for each in others if _who(each) == (name, APPLY, "")), None)
-    had = set(from_fields_v1(earlier.fields)) | set(
-        from_fields_v1(mine.fields) if mine is not None else ()
+    mine = next((each for each in others if _who(each) == (patch.manager, APPLY, "")), None)
+    had = {*from_fields_v1(earlier.fields), *from_fields_v1(mine.fields if mine else {})}
+    annotation, fields = to_fields_v1({LAST_APPLIED_PATH}), to_fields_v1(had - {LAST_APPLIED_PATH})
+    return (
+        *(each for each in others if each is not mine),
+        replace(earlier, name=ANNOTATION_OWNER, operation=APPLY, fields=annotation),
+        replace(earlier, name=patch.manager, operation=APPLY, fields=fields),
     )
-    note = replace(earlier, name=NOTE, operation=APPLY, fields=to_fields_v1({LAST_APPLIED}))
-    taken = replace(earlier, name=name, operation=APPLY, fields=to_fields_v1(had - {LAST_APPLIED}))
-    return (*(each for each in others if each is not mine), note, taken)
 
 
-def prune_unapplied(live: AnyObject, content: Json, patch: Patch) -> Json:
-    """Return the content without the fields that this manager no longer applies and no other manager owns."""
-    managers, kind = _taken_over(managers_of(live), patch.manager), kind_of(live)
-    mine = {
-        path
-        for each in managers
-        if each.name == patch.manager
-        for path in from_fields_v1(each.fields)
+def _is_kubectl(patch: Patch) -> bool:
+    """Return whether an apply has kubectl's default manager, which may follow a client-side apply."""
+    return patch.manager == "kubectl" and not patch.subresource
+
+
+def _last_applied_fields(live: AnyObject, values: dict[FieldPath, Any]) -> set[FieldPath]:
+    """Return the fields that still have the values that client-side `kubectl apply` gave them."""
+    try:
+        last = decode(live.metadata.annotations.get(LAST_APPLIED, "{}"), type=dict)
+    except (DecodeError, RecursionError):
+        return set()
+    if charge_for_size(last) > MANIFEST_DEPTH_MAX:
+        return set()
+    applied = field_values(kind_of(live), last)
+    return {path for path, value in applied.items() if values.get(path) == value}
+
+
+def finish_apply(live: AnyObject, merged: Json, patch: Patch) -> Json:
+    """Return a merged manifest without the fields that its manager no longer applies and nobody else owns.
+
+    For kubectl, this also keeps the last-applied annotation current, so that users can go back to it.
+    """
+    kind, me = kind_of(live), (patch.manager, APPLY, patch.subresource)
+    mine: set[FieldPath] = set()
+    kept = specified_fields(kind, patch.body, patch.subresource)
+    for each in _migrated(managers_of(live), patch):
+        (mine if _who(each) == me else kept).update(from_fields_v1(each.fields))
+    gone = _with_parents(mine) - _with_parents(kept)
+    # Controllers aren't recorded as managers, so the parts in which they set fields have to stay.
+    gone = {path for path in gone if len(path) > 2 or not _is_shared(merged, path)}
+    merged = remove_fields(kind, merged, gone) if gone else merged
+    if not _is_kubectl(patch) or LAST_APPLIED not in live.metadata.annotations:
+        return merged
+    if LAST_APPLIED_PATH in specified_fields(kind, patch.body):
+        return merged
+    annotations = {LAST_APPLIED: f"{compact_json(patch.body)}\n"}
+    annotated: Json = apply_merge_patch(merged, {"metadata": {"annotations": annotations}})
+    return annotated
+
+
+def _with_parents(paths: set[FieldPath]) -> set[FieldPath]:
+    found = set(paths)
+    for path in paths:
+        while (path := path[:-1]) and path not in found:
+            found.add(path)
+    return found
+
+
+def _is_shared(content: Json, path: FieldPath) -> bool:
+    """Return whether a path is a whole section, such as the spec, or a collection in the metadata."""
+    if len(path) == 1:
+        return isinstance(content.get(path[0].removeprefix("f:")), dict)
+    return path[0] == "f:metadata" and path[1] != "f:generateName"
+
+
+def _check_conflicts(managers: Managers, me: Manager, changed: set[FieldPath]) -> Refused | None:
+    """Return the conflict error if other managers own any of the fields that an apply changes."""
+    found = {
+        _described(each): sorted(map(format_field_path, owned))
+        for each in sorted(managers, key=_who)
+        if _who(each) != _who(me) and (owned := changed & set(from_fields_v1(each.fields)))
     }
-    theirs = {
-        path
-        for each in managers
-        if each.name != patch.manager
-        for path in from_fields_v1(each.fields)
-    }
-    gone = mine - specified_fields(kind, patch.body) - theirs
-    # What is around a field that stays has to stay, too.
-    around: set[FieldPath] = set()
-    for path in theirs | specified_fields(kind, patch.body):
-        while path and (path := path[:-1]) not in around:
-            around.add(path)
-    return remove_fields(kind, content, gone - around) if gone else content
-
-
-def check_conflicts(
-    old: AnyObject, new: AnyObject, patch: Patch | None, calendar: "Calendar"
-) -> Refused | None:
-    """Return the conflict error if an apply would change another manager's fields, or None."""
-    if patch is None or patch.force or not patch.manager:
+    causes = tuple(
+        StatusCause("FieldManagerConflict", f"conflict with {who}", path)
+        for who, paths in found.items()
+        for path in paths
+    )
+    if not causes:
         return None
-    touched = _changes(old, new, calendar)[0].keys() & specified_fields(kind_of(new), patch.body)
-    found = []
-    had = managers_of(old)
-    # Only an apply of the whole object takes over from kubectl's earlier ones.
-    had = had if patch.subresource else _taken_over(had, patch.manager)
-    for each in sorted(had, key=_who):
-        if _who(each) != (patch.manager, APPLY, patch.subresource):
-            both = sorted(map(format_field_path, touched & set(from_fields_v1(each.fields))))
-            found += [(_told(each), both)] if both else []
-    count = sum(len(both) for _, both in found)
-    if not count:
-        return None
-    if count == 1:
-        text = f"1 conflict: conflict with {found[0][0]}: {found[0][1][0]}"
+    if len(causes) == 1:
+        text = f"1 conflict: {causes[0].message}: {causes[0].field}"
     else:
-        listed = "\n".join("\n- ".join([f"conflicts with {who}:", *both]) for who, both in found)
-        text = f"{count} conflicts: {listed}"
-    return Refused(409, "Conflict", f"Apply failed with {text}")
+        lists = ("\n- ".join([f"conflicts with {who}:", *paths]) for who, paths in found.items())
+        text = f"{len(causes)} conflicts: " + "\n".join(lists)
+    details = StatusDetails(causes=causes)
+    return Refused(409, "Conflict", f"Apply failed with {text}", details=details)
 
 
-def _told(each: Manager) -> str:
+def _described(each: Manager) -> str:
     part = f' with subresource "{each.subresource}"' if each.subresource else ""
     return f'"{each.name}"{part}' + (
         f" using {each.api_version}" if each.operation == UPDATE else ""

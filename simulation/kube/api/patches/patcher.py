@@ -6,12 +6,14 @@ from typing import Any
 from msgspec.structs import replace
 
 from simulation.kernel.records import Json
+from simulation.kube.api.patches.apply_merge import merge_applied
 from simulation.kube.api.patches.json_patch import apply_json_patch, apply_merge_patch
 from simulation.kube.api.patches.strategic_merge import (
     MergeError,
     apply_strategic_patch,
     format_go_value,
 )
+from simulation.kube.api.patches.topology import root_shape
 from simulation.kube.api.schema.sizes import charge_for_size
 from simulation.kube.api.schema.strict import strict_errors
 from simulation.kube.api.serialization.conversion import is_served
@@ -58,7 +60,9 @@ def apply_patch(kind: str, live: Json, patch: Patch) -> Json | Refused:
         return _invalid_patch(format_value(format_value(content)), f'{why} "{SCHEME}"')
     # A strategic merge patch is applied to a structure that knows by itself what it is.
     content = {**content, **is_typed}
-    return content if patch.type == "apply" else _check_decoding(kind, patch, content) or content
+    return (
+        content if patch.type == "apply" else _check_decoding(kind, patch, content, live) or content
+    )
 
 
 SCHEME = "pkg/api/legacyscheme/scheme.go:30"
@@ -90,6 +94,8 @@ def _applied(kind: str, live: Json, patch: Patch) -> Any:
         return apply_json_patch(live, patch.body)
     if patch.type == "merge":
         return apply_merge_patch(live, patch.body)
+    if patch.type == "apply":
+        return merge_applied(root_shape(kind), live, patch.body)
     return apply_strategic_patch(kind, live, patch.body)
 
 
@@ -101,13 +107,13 @@ SCALARS = ("bool", "int32", "int64", "string")
 GO_KINDS = {"array": "slice", "object": "map", "number": "int64"}
 
 
-def _check_decoding(kind: str, patch: Patch, content: Json) -> Refused | None:
+def _check_decoding(kind: str, patch: Patch, content: Json, live: Json) -> Refused | None:
     """Return the error if a patch leaves a value of the wrong type, or a strict one an unknown field.
 
     A strategic merge patch is merged as maps and then converted (fromUnstructured of
     apimachinery/pkg/runtime/converter.go); the others are applied to JSON and decoded.
     """
-    errors = strict_errors(kind, content)
+    errors = strict_errors(kind, content, live)
     wrong = [each for each in errors if not is_unknown_field(each)]
     found = MISMATCH.fullmatch(wrong[0][1]) if wrong else None
     if not (wrong or (errors and patch.strict)) or (found is not None and found["number"]):

@@ -136,10 +136,14 @@ def _named(cluster: RegistryCluster, obj: AnyObject, is_dry_run: bool) -> AnyObj
         count += 1
 
 
-def _for_client(cluster: RegistryCluster, write: Write, sent: AnyObject, made: AnyObject) -> DryRun:
+def _for_client(
+    cluster: RegistryCluster, write: Write, sent: AnyObject, made: AnyObject
+) -> DryRun | Refused:
     """Add the field managers and warnings to a new object. Nobody manages what admission filled in."""
-    managers = update_managers(sent, None, write, cluster.calendar, cluster.now).metadata.managers
-    made = replace(made, metadata=replace(made.metadata, managers=managers))
+    managed = update_managers(sent, None, write, cluster.calendar, cluster.now)
+    if isinstance(managed, Refused):
+        return managed
+    made = replace(made, metadata=replace(made.metadata, managers=managed.metadata.managers))
     return DryRun(made, warnings=collect_warnings(made, cluster.store, cluster.calendar))
 
 

@@ -67,7 +67,7 @@ def _marked(cluster: RegistryCluster, write: Write) -> tuple[AnyObject, AnyObjec
     kind = kind_of(current)
     grace = _grace(current, write) if isinstance(current, Pod) else 0
     finalizers = current.metadata.finalizers
-    refused = check_deletable(current)
+    refused = _check_deletable(current)
     if refused is not None:
         return refused
     # The garbage collector takes its marks away, and it looks after those that can own something.
@@ -100,7 +100,7 @@ def _marked(cluster: RegistryCluster, write: Write) -> tuple[AnyObject, AnyObjec
     return current, leaving
 
 
-def check_deletable(obj: AnyObject) -> Refused | None:
+def _check_deletable(obj: AnyObject) -> Refused | None:
     """Return the error if an object may not be deleted, or None."""
     name, kind = obj.metadata.name, kind_of(obj)
     if kind == "Namespace" and name in IMMORTAL:

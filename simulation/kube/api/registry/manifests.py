@@ -65,7 +65,8 @@ def decode_manifest(
     version = str(content.get("apiVersion") or KINDS[kind].version).rpartition("/")[2]
     content = to_storage_version(content)
     handled = f'{kind} in version "{version}" cannot be handled as a {kind}: '
-    wrong = strict_errors(kind, content)
+    stored = None if live is None else to_json(live, cluster.calendar)
+    wrong = strict_errors(kind, content, stored)
     if wrong:
         typed = (each[1] for each in wrong if not is_unknown_field(each))
         return _bad_request(handled + next(typed, strict_decoding_error(wrong)), wrong)
@@ -73,14 +74,14 @@ def decode_manifest(
     if KINDS[kind].definition:
         # Its schema may have defaults.
         content = prune_unknown_fields(kind, content)
-    if live is not None:
-        content = prepare_for_update(kind, to_json(live, cluster.calendar), content)
+    if stored is not None:
+        content = prepare_for_update(kind, stored, content)
     bad = validate_object(kind, content) + (
         forbid_ephemeral_on_create(kind, content) if live is None else []
     )
-    if bad and live is not None:
+    if bad and stored is not None:
         # Both are told, as there: that it does not match the template, and that it cannot be changed.
-        bad += validate_selector_update(kind, to_json(live, cluster.calendar), content)
+        bad += validate_selector_update(kind, stored, content)
     if bad:
         return _without_namespace(cluster, kind, content) or _invalid(kind, content, bad)
     try:
@@ -93,12 +94,19 @@ def decode_manifest(
 def decode_new_object(cluster: RegistryCluster, kind: str, content: Json) -> AnyObject | Refused:
     """Return the object that a client wants to create, without the fields that only the server sets."""
     # A Node registers itself with its status.
-    if kind != "Node" and not KINDS[kind].has_plain_status:
-        content = {key: value for key, value in content.items() if key != "status"}
+    if kind != "Node":
+        content = without_status(kind, content)
     meta = content.get("metadata")
     if isinstance(meta, dict):
         content = {**content, "metadata": {k: v for k, v in meta.items() if k not in SERVER_SET}}
     return decode_manifest(cluster, kind, content)
+
+
+def without_status(kind: str, content: Json) -> Json:
+    """Return a manifest without its status, unless that is an ordinary field of its kind."""
+    if kind in KINDS and KINDS[kind].has_plain_status:
+        return content
+    return {key: value for key, value in content.items() if key != "status"}
 
 
 def merge_patch(
@@ -119,7 +127,7 @@ def merge_patch(
     if not patch.strict:
         content, warnings = drop_unknown_fields(kind, content, patch.warn)
     if patch.type == "apply" and patch.manager:
-        content = managed_fields.prune_unapplied(live, content, patch)
+        content = managed_fields.finish_apply(live, content, patch)
     return _another(live, content) or (content, warnings)
 
 
@@ -145,10 +153,9 @@ def replace_object(cluster: RegistryCluster, live: AnyObject, content: Json) -> 
     refused = _another(live, content)
     if refused is not None:
         return refused
-    if kind not in KINDS or not KINDS[kind].has_plain_status:
-        content = {key: value for key, value in content.items() if key != "status"}
-        if "status" in before:
-            content["status"] = before["status"]
+    content = without_status(kind, content)
+    if "status" in before and "status" not in without_status(kind, before):
+        content["status"] = before["status"]
     wanted = decode_manifest(cluster, kind, content, live)
     if isinstance(wanted, Refused):
         return wanted

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from simulation.kube.api.admission import chain, lab_quota, resource_quotas
 from simulation.kube.api.admission.mutation import mutate_object
-from simulation.kube.api.patches.managed_fields import check_conflicts, update_managers
+from simulation.kube.api.patches.managed_fields import update_managers, with_sent_managers
 from simulation.kube.api.rbac.authorizer import check_write_access
 from simulation.kube.api.registry import custom_resources
 from simulation.kube.api.registry.cluster import RegistryCluster
@@ -198,8 +198,8 @@ def _updated(cluster: RegistryCluster, current: AnyObject, write: Write) -> DryR
         new = current
         for path in write.fields:
             new = set_path(new, path, get_path(write.object, path))
-    if write.manager or write.patch is not None:
-        new = _managed(cluster, current, new, write)
+    if (write.manager or write.patch is not None) and not isinstance(new, Refused):
+        new = update_managers(new, current, write, cluster.calendar, cluster.now)
     if isinstance(new, Refused):
         return new
     if new == current:
@@ -229,7 +229,10 @@ def _patched(
     if patch.subresource:
         whole = replace(patch, type="replace", body=content)
         return patch_subresource(cluster, current, whole), warnings
-    return replace_object(cluster, current, content), warnings
+    new = replace_object(cluster, current, content)
+    if not isinstance(new, Refused) and patch.type != "apply":
+        new = with_sent_managers(new, content, cluster.calendar)
+    return new, warnings
 
 
 def _check_put(current: AnyObject, patch: Patch) -> Refused | None:
@@ -245,17 +248,6 @@ def _check_put(current: AnyObject, patch: Patch) -> Refused | None:
         _, text = invalid_value("metadata.resourceVersion", 0, "must be specified for an update")
         return invalid(info.full, meta.name, text)
     return None
-
-
-def _managed(
-    cluster: RegistryCluster, current: AnyObject, new: AnyObject | Refused, write: Write
-) -> AnyObject | Refused:
-    """Return an object that says who manages what was changed, or whose fields that would be."""
-    if isinstance(new, Refused):
-        return new
-    is_apply = write.patch is not None and write.patch.type == "apply"
-    refused = check_conflicts(current, new, write.patch, cluster.calendar) if is_apply else None
-    return refused or update_managers(new, current, write, cluster.calendar, cluster.now)
 
 
 def _prepared(

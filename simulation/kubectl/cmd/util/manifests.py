@@ -14,11 +14,14 @@ from simulation.formats.yaml_loader import LoadError, ManifestProblem
 from simulation.kernel.globs import fnmatchcase
 from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
-from simulation.kernel.units import Instant
-from simulation.kube.api.registry.manifests import decode_manifest
-from simulation.kube.api.schema.strict import prune_unknown_fields, strict_errors
+from simulation.kube.api.registry.manifests import (
+    decode_manifest,
+    decode_new_object,
+    without_status,
+)
 from simulation.kube.api.serialization.codec import DecodeError, from_json
 from simulation.kube.api.serialization.conversion import READABLE_VERSIONS, to_storage_version
+from simulation.kube.api.serialization.field_validation import drop_unknown_fields
 from simulation.kube.api.serialization.loader import (
     NOT_AN_OBJECT_MESSAGE,
     Document,
@@ -254,12 +257,8 @@ def _given(session: Session, call: ParsedCommand, document: Document) -> Manifes
         return Manifest(resource, document)
     document = _with_namespace(call, resource, document, meta)
     content = to_storage_version(document.content)
-    if resource.simulated and resource.kind != "Node" and "subresource" not in call.flags:
-        # What a manifest says of a status is passed over, as by PrepareForCreate and PrepareForUpdate.
-        content = {key: value for key, value in content.items() if key != "status"}
     # What apply remembers is the manifest as it was written.
-    is_other = content.get("apiVersion") != version or "status" in document.content
-    typed = document.content if is_other else {}
+    typed = document.content if content.get("apiVersion") != version else {}
     return Manifest(resource, msgspec.structs.replace(document, content=content, typed=typed))
 
 
@@ -384,7 +383,12 @@ def admit_manifest(
     `context` describes what kubectl was doing, such as 'error when creating "web.yaml"'. `live` is the object
     that it replaces.
     """
-    answer = decode_manifest(world, resource.kind, document.content, live)
+    if live is None:
+        answer = decode_new_object(world, resource.kind, document.content)
+    else:
+        answer = decode_manifest(
+            world, resource.kind, without_status(resource.kind, document.content), live
+        )
     if isinstance(answer, Refused):
         raise rejection_error(answer, context, document)
     return answer
@@ -402,16 +406,6 @@ def rejection_error(refused: Refused, context: str, document: Document | None) -
         # Names, labels and annotations are read by kubectl itself, which sends nothing then.
         return RejectedError(f'error: unable to decode "{document.file}": {why}', places)
     return RejectedError(refusal_text(refused, context), places)
-
-
-def drop_unknown_fields(
-    session: Session, now: Instant, kind: str, content: dict[str, Any], warn: bool
-) -> dict[str, Any]:
-    """Return the content without unknown fields. With `warn`, print a warning for each."""
-    for _, text in strict_errors(kind, content) if warn else ():
-        if text.startswith("unknown field"):
-            session.say(now, f"Warning: {text}", STDERR)
-    return prune_unknown_fields(kind, content)
 
 
 STRICTNESS = {"true": "", "strict": "", "warn": "warn", "false": "drop", "ignore": "drop"}
@@ -437,9 +431,9 @@ def apply_validate_flag(
     if not STRICTNESS[mode]:
         return given
     warn = STRICTNESS[mode] == "warn"
-    content = drop_unknown_fields(
-        session, world.now, given.resource.kind, given.document.content, warn
-    )
+    content, warnings = drop_unknown_fields(given.resource.kind, given.document.content, warn)
+    for text in warnings:
+        session.say(world.now, f"Warning: {text}", STDERR)
     document = msgspec.structs.replace(given.document, content=content)
     return msgspec.structs.replace(given, document=document)
 

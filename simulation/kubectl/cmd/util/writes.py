@@ -97,12 +97,12 @@ def plan_write(
     context: str = "",
     patch: Patch | None = None,
 ) -> None:
-    """Plan to create or replace an object. In a dry run, only print the result."""
+    """Plan to create, replace or apply a whole object. In a dry run, only print the result."""
     if call.on("record"):
         meta = obj.metadata
         annotations = {**meta.annotations, CHANGE_CAUSE: change_cause(session)}
         obj = replace(obj, metadata=replace(meta, annotations=annotations))
-    if call.dry_run == "server" and verb == "create":
+    if call.dry_run == "server":
         made = dry_run(world, Write(verb, obj, USER_REQUEST_REASON, patch=patch))
         if isinstance(made, Refused):
             raise CommandError(refusal_text(made, context))
@@ -112,7 +112,7 @@ def plan_write(
     if call.dry_run:
         session.say(world.now, said)
     else:
-        session.act(verb, obj, said, context, word=word, note=verb == "create", patch=patch)
+        session.act(verb, obj, said, context, word=word, note=verb != "update", patch=patch)
 
 
 def plan_patch(
@@ -150,6 +150,7 @@ def plan_patch(
         patch = _recorded(session, patch)
     outcome = dry_run_patch(world, live, patch, context, document)
     if not outcome.is_change and unchanged is not None:
+        _warn(world, session, outcome)
         if unchanged:
             session.say(
                 world.now, format_write_result(world, session, call, resource, live, unchanged)
@@ -183,7 +184,7 @@ def _as_written(session: Session, call: ParsedCommand, live: AnyObject) -> dict[
 
 
 def _warn(world: World, session: Session, outcome: DryRun) -> None:
-    """Say what the API server warns of, also in a dry run."""
+    """Print the warnings of a request that is only tried as a dry run."""
     for text in outcome.warnings:
         session.warn(world.now, text)
 
