@@ -4,6 +4,7 @@ import base64
 import json
 import re
 from typing import Any
+from urllib.parse import parse_qsl, urlencode
 
 import msgspec
 
@@ -11,9 +12,11 @@ from simulation.containers.apps.web_servers import error_page
 from simulation.kernel.messages import phrase
 from simulation.kube.api.rbac.authorizer import check_access, request_attributes
 from simulation.kube.api.rbac.users import service_account_user
-from simulation.kube.api.rest.handler import handle_get
+from simulation.kube.api.rest import router
+from simulation.kube.api.rest.lists import continue_at_latest
+from simulation.kube.api.rest.messages import JSON, ApiRequest, ApiResponse
 from simulation.kube.api.rest.paths import parse_request_path
-from simulation.kube.api.rest.status import render_status
+from simulation.kube.api.rest.status import error_response, unsupported
 from simulation.kube.network.hops import LOAD_BALANCER, REFUSED, Hop, Request, Trace
 from simulation.kube.network.proxy_cache import get_service_map
 from simulation.kube.network.trace import trace_from_machine
@@ -32,6 +35,11 @@ PROXY_PATH = re.compile(
 )
 """Paths of the proxy subresource, where a pod or a Service responds instead of the API server."""
 UNKNOWN = Refused(401, "Unauthorized", "Unauthorized")
+ONLY_READS = unsupported(
+    "the lab's terminal can only send GET to the API. Use kubectl to make changes."
+)
+NO_LOGS = unsupported("reading logs with a token isn't simulated. Use kubectl logs instead.")
+DROPPED_PARAMETERS = ("follow", "resourceVersionMatch", "watch")
 
 
 def add_api_response(world: World, request: Request, done: Trace) -> Trace:
@@ -39,7 +47,14 @@ def add_api_response(world: World, request: Request, done: Trace) -> Trace:
     if not done.pod.startswith(SERVER):
         return done
     who = _sender(world, request.headers.get("authorization", ""))
-    return _told(world, request, done, who)
+    if who is None:
+        return _refused(done, UNKNOWN)
+    target = parse_request_path(request.path)
+    if target is not None and target.subresource == "log":
+        # Reading a log runs the container's script, which may be what sent this request.
+        asked = request_attributes("get", target.kind.kind, target.namespace, target.name, "log")
+        return _refused(done, check_access(world, who, asked) or NO_LOGS, asked)
+    return _with_response(done, call_api_server(world, done.pod.removeprefix(SERVER), request, who))
 
 
 def trace_api_endpoint(world: World, request: Request) -> Trace | None:
@@ -65,7 +80,8 @@ def trace_proxy_request(world: World, request: Request, who: Requester) -> Trace
     hops = (first, Hop(1, server, phrase("hop-api-responded")))
     beyond = PROXY_PATH.fullmatch(request.path)
     if beyond is None:
-        return _told(world, request, Trace(200, f"{SERVER}{server}", 1, hops), who)
+        response = call_api_server(world, server, request, who)
+        return _with_response(Trace(200, f"{SERVER}{server}", 1, hops), response)
     namespace, sort, name, port, path = beyond.groups()
     kind = "Pod" if sort == "pods" else "Service"
     asked = request_attributes("get", kind, namespace, name, "proxy")
@@ -97,39 +113,49 @@ def _place(found: Any, port: str) -> tuple[str, int]:
     return found.spec.cluster_ip, int(port) if is_unsigned_int(port) else number
 
 
-def _refused(done: Trace, why: Refused, asked: RequestAttributes) -> Trace:
-    headers = {**done.headers, "Content-Type": "application/json"}
-    body = _indented(render_status(why, asked))
-    return msgspec.structs.replace(done, code=why.code, body=body, headers=headers)
+def call_api_server(world: World, server: str, request: Request, user: Requester) -> ApiResponse:
+    """Return an API server's whole response to a request from inside the simulation."""
+    method = "GET" if request.method == "HEAD" else request.method
+    sent = ApiRequest(method, request.path or "/", _replayable_query(request.query), user=user)
+    if method != "GET":
+        asked = router.attributes_of(sent, parse_request_path(sent.path))
+        return error_response(router.authorize(world, sent, asked) or ONLY_READS, asked)
+    parts = []
+    while True:
+        part = router.handle(world, sent, server)
+        assert isinstance(part, ApiResponse), "a GET needs no writes"
+        if part.code != 200:
+            return part
+        parts.append(part.body)
+        if not part.cursor:
+            return msgspec.structs.replace(part, body=b"".join(parts))
+        sent = msgspec.structs.replace(sent, cursor=part.cursor)
 
 
-def _indented(body: str) -> str:
-    """Return JSON as an API server writes it for curl (responsewriters, isPrettyPrint)."""
-    return f"{json.dumps(json.loads(body), indent=2, ensure_ascii=False)}\n"
+def _replayable_query(query: str) -> str:
+    """Return a query that neither follows the cluster nor reads an old version.
+
+    A checkpoint doesn't keep old versions, so the response would differ in a replay.
+    """
+    kept = [
+        (name, continue_at_latest(value) if name == "continue" and value else value)
+        for name, value in parse_qsl(query.removeprefix("?"), keep_blank_values=True)
+        if name not in DROPPED_PARAMETERS and (name != "resourceVersion" or value == "0")
+    ]
+    return urlencode(kept)
 
 
-def _told(world: World, request: Request, done: Trace, who: Requester | None) -> Trace:
-    """Return an answer with what an API server says to somebody; nobody is one without a valid token."""
-    place, path = parse_request_path(request.path), request.path or "/"
-    verb = "get" if place is None or place.name else "list"
-    asked = (
-        RequestAttributes(verb, url=path)
-        if place is None
-        else request_attributes(verb, place.kind.kind, place.namespace, place.name)
-    )
-    refused = check_access(world, who, asked) if who is not None else UNKNOWN
-    said = refused or handle_get(world, done.pod.removeprefix(SERVER), path + request.query)
-    if said is None:
-        return done
-    if isinstance(said, Refused):
-        return _refused(done, said, asked)
-    is_json = said[:1] == "{"
-    headers = {
-        **done.headers,
-        "Content-Type": "application/json" if is_json else "text/plain; charset=utf-8",
-    }
-    body = _indented(said) if is_json else said
-    return msgspec.structs.replace(done, code=200, body=body, headers=headers)
+def _refused(done: Trace, why: Refused, asked: RequestAttributes | None = None) -> Trace:
+    return _with_response(done, error_response(why, asked))
+
+
+def _with_response(done: Trace, response: ApiResponse) -> Trace:
+    """Return a trace with a response. An API server indents JSON for curl."""
+    body = response.body
+    if response.content_type == JSON:
+        body = msgspec.json.format(body).rstrip() + b"\n"
+    headers = {**done.headers, "Content-Type": response.content_type}
+    return msgspec.structs.replace(done, code=response.code, body=body.decode(), headers=headers)
 
 
 def _sender(world: World, header: str) -> Requester | None:

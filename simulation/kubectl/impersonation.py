@@ -5,7 +5,6 @@ import msgspec
 from simulation.kube.api.rbac.authorizer import check_access, request_attributes
 from simulation.kube.api.rbac.users import LEARNER as LEARNER
 from simulation.kube.api.rbac.users import user_named
-from simulation.kube.rules.rbac import RequestAttributes
 from simulation.kube.store.writes import Requester, Write
 from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
@@ -46,20 +45,10 @@ def authorize(
     `part` is a subresource, such as "log". `context` describes what kubectl was doing.
     """
     who = impersonated_user(call)
-    if who is not None:
-        _raise(world, who, request_attributes(verb, resource.kind, namespace, name, part), context)
-
-
-def authorize_url(world: World, call: ParsedCommand, url: str) -> None:
-    """Raise ForbiddenError if the impersonated user may not read a non-resource URL."""
-    who = impersonated_user(call)
-    if who is not None:
-        _raise(world, who, RequestAttributes("get", url=url), "")
-
-
-def _raise(world: World, who: Requester, asked: RequestAttributes, context: str) -> None:
-    refused = check_access(world, who, asked)
-    if refused is not None:
+    if who is None:
+        return
+    asked = request_attributes(verb, resource.kind, namespace, name, part)
+    if refused := check_access(world, who, asked):
         raise ForbiddenError(refusal_text(refused, context))
 
 

@@ -209,9 +209,11 @@ class Members:
     ) -> None:
         """Lay files into the kubelet's folder; it runs them and mirrors them in the API."""
         because = Reason("kubelet-mirrors", {"pod": names[0], "node": node})
+        registered = cluster.store.get("Node", node)
+        uid = registered.metadata.uid if registered else ""
         writes = tuple(
             Write("create", with_defaults(pod), because)
-            for pod in make_control_plane_pods(cluster.machines[node])
+            for pod in make_control_plane_pods(cluster.machines[node], uid)
             if pod.spec.containers[0].name in names
         )
         reply = Reply("api/ignored", node)

@@ -1,6 +1,6 @@
 """Node types. A Node is the API's record of a machine; the machine itself is modeled elsewhere."""
 
-from typing import Any
+from typing import Any, ClassVar
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import Bytes, Instant
@@ -36,6 +36,12 @@ class NodeAddress(Record):
 
 class NodeSystemInfo(Record):
     """What the kubelet tells of its machine."""
+
+    printed_when_empty: ClassVar[tuple[str, ...]] = (
+        *("architecture", "boot_id", "container_runtime_version", "kernel_version"),
+        *("kube_proxy_version", "kubelet_version", "machine_id", "operating_system"),
+        *("os_image", "system_uuid"),
+    )
 
     architecture: str = "amd64"
     boot_id: str = ""

@@ -8,17 +8,21 @@ import json
 from simulation.formats.yaml_loader import load_value
 from simulation.kernel.messages import not_simulated
 from simulation.kube.api.rbac.users import LEARNER
-from simulation.kube.api.rest.handler import handle_get
+from simulation.kube.api.rest.metrics import METRICS_PATH
 from simulation.kube.api.rest.paths import parse_request_path
+from simulation.kube.api.rest.status import NO_QUORUM, NO_SUCH_PATH
 from simulation.kube.network.hops import Request
-from simulation.kube.store.writes import Refused
 from simulation.kube.world import World
-from simulation.kubectl.api_http import PROXY_PATH, response_body, trace_proxy_request
+from simulation.kubectl.api_http import (
+    PROXY_PATH,
+    call_api_server,
+    response_body,
+    trace_proxy_request,
+)
 from simulation.kubectl.cli.parser import ParsedCommand
-from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.client import not_found_error
 from simulation.kubectl.errors import refusal_text
-from simulation.kubectl.impersonation import authorize, authorize_url, impersonated_user
+from simulation.kubectl.impersonation import impersonated_user
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
 
@@ -45,23 +49,15 @@ def _check_line(call: ParsedCommand) -> None:
         raise CommandError(f"error: --raw must be a valid URL path: {problem}")
 
 
-def _beyond(world: World, call: ParsedCommand, url: str) -> Output:
-    """Answer a path behind which a pod or a Service answers."""
-    path, mark, query = url.partition("?")
-    done = trace_proxy_request(
-        world, Request("localhost", path, query=mark + query), impersonated_user(call) or LEARNER
-    )
-    if done.code == 200:
-        return Output(response_body(done))
-    told = load_value("answer", done.body) if done.body and done.body[:1] == "{" else {}
-    if isinstance(told, dict) and told.get("reason"):
-        raise CommandError(f"Error from server ({told['reason']}): {told['message']}")
-    if done.code == 404:
-        text = "(NotFound): the server could not find the requested resource"
-        raise CommandError(f"Error from server {text}")
-    why = json.dumps(response_body(done).strip())
-    text = f"an error on the server ({why}) has prevented the request from succeeding"
-    raise CommandError(f"Error from server (InternalError): {text}")
+def _error(code: int, body: str) -> CommandError:
+    """Return the error that kubectl prints for a failed response."""
+    status = load_value("answer", body) if body[:1] == "{" else {}
+    if isinstance(status, dict) and status.get("reason"):
+        return CommandError(f"Error from server ({status['reason']}): {status.get('message', '')}")
+    if code == 404:
+        return CommandError(refusal_text(NO_SUCH_PATH))
+    text = f"an error on the server ({json.dumps(body.strip())}) has prevented the request from succeeding"
+    return CommandError(f"Error from server (InternalError): {text}")
 
 
 def get_raw(world: World, call: ParsedCommand, server: str) -> Output | None:
@@ -70,22 +66,25 @@ def get_raw(world: World, call: ParsedCommand, server: str) -> Output | None:
     Raise CommandError if the path doesn't exist or the API server rejects the request.
     """
     _check_line(call)
-    url = call.flag("raw")
-    path = url.partition("?")[0]
+    path, mark, query = call.flag("raw").partition("?")
+    request = Request("localhost", path, query=mark + query)
+    user = impersonated_user(call) or LEARNER
     if PROXY_PATH.fullmatch(path):
-        return _beyond(world, call, url)
-    place = parse_request_path(path)
-    if place is None:
-        authorize_url(world, call, path)
-    else:
-        resource, verb = RESOURCES[place.kind.kind], "get" if place.name else "list"
-        authorize(world, call, verb, resource, place.namespace, place.name)
-    answered = handle_get(world, server, url)
-    if not isinstance(answered, Refused):
-        return None if answered is None else Output(answered)
-    if answered.code == 404 and place is not None:
-        raise not_found_error(world, RESOURCES[place.kind.kind], place.namespace, place.name)
-    is_there = world.serve_aggregated_api(path) is not None
-    if answered.code == 404 and not is_there and path.strip("/").split("/")[0] in ROOTS:
-        raise CommandError(not_simulated(f"kubectl get --raw {path}", "/api/v1/nodes"))
-    raise CommandError(refusal_text(answered))
+        done = trace_proxy_request(world, request, user)
+        if done.code != 200:
+            raise _error(done.code, response_body(done))
+        return Output(response_body(done))
+    response = call_api_server(world, server, request, user)
+    body = response.body.decode()
+    if response.code == 200:
+        return Output(body)
+    if NO_QUORUM.message in body:
+        return None
+    if response.code == 404:
+        target = parse_request_path(path)
+        if target is not None and not target.subresource:
+            raise not_found_error(world, target.kind, target.namespace, target.name)
+        is_served = target is not None or METRICS_PATH.fullmatch(path)
+        if not is_served and path.strip("/").split("/")[0] in ROOTS:
+            raise CommandError(not_simulated(f"kubectl get --raw {path}", "/api/v1/nodes"))
+    raise _error(response.code, body)

@@ -4,12 +4,13 @@ import json
 from typing import Any
 
 from simulation.formats.yaml_emitter import to_yaml
+from simulation.kube.api.rest.discovery import SERVER_VERSION
 from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
 
-VERSION = "v1.36.2"
+VERSION = SERVER_VERSION["gitVersion"]
 KUSTOMIZE = "v5.8.1"
 CLIENT_VERSION = f"Client Version: {VERSION}\nKustomize Version: {KUSTOMIZE}\n"
 
@@ -22,13 +23,8 @@ def version(world: World, call: ParsedCommand) -> Output:
     if form not in ("", "json", "yaml"):
         raise CommandError("error: --output must be 'yaml' or 'json'")
     if form:
-        named = {
-            "major": "1",
-            "minor": "36",
-            "gitVersion": VERSION,
-            "compiler": "gc",
-            "platform": "linux/amd64",
-        }
+        shown = ("major", "minor", "gitVersion", "compiler", "platform")
+        named = {name: SERVER_VERSION[name] for name in shown}
         content: dict[str, Any] = {"clientVersion": named, "kustomizeVersion": KUSTOMIZE}
         if not call.on("client"):
             content["serverVersion"] = named

@@ -153,12 +153,12 @@ def _register(world: World, machine: Machine, pool: str) -> None:
         # The provisioner labels the nodes, as cloud providers do. The kubelet keeps existing labels.
         labels = {**node.metadata.labels, POOL_LABEL: pool}
         node = replace(node, metadata=replace(node.metadata, labels=labels))
-    _commit(world, node)
+    node_uid = _commit(world, node).metadata.uid
     world.kubelets.add(world, machine.name)
     record_starting_event(world, machine.name)
     world.watches.add(world, machine.name, machine.name)
     if machine.role == CONTROL_PLANE:
-        for static in make_control_plane_pods(machine):
+        for static in make_control_plane_pods(machine, node_uid):
             pod = _commit(world, with_defaults(static))
             assert isinstance(pod, Pod)
             _replace_silently(world, add_running_pod(world, pod, world.now))

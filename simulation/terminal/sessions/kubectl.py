@@ -7,7 +7,8 @@ sent one at a time, as kubectl does. What each verb does is decided elsewhere.
 import msgspec
 
 from simulation.kernel.units import MINUTE, SECOND, Duration
-from simulation.kube.api.rest.handler import to_json_line
+from simulation.kube.api.rest.objects import encode_object
+from simulation.kube.api.rest.paths import RequestInfo
 from simulation.kube.api.server import Reply
 from simulation.kube.objects.kinds import AnyObject, kind_of
 from simulation.kube.store.writes import Committed, Refused, Result
@@ -212,7 +213,7 @@ def _tell(
     if act.word and (call.given("output") or not act.write.object.metadata.name):
         said = format_write_result(world, session, call, resource, obj, act.word)
     if call.given("raw"):
-        said = to_json_line(world, obj, resource.api_version)
+        said = encode_object(world, obj, RequestInfo(resource, "", "")).decode() + "\n"
     if said:
         session.say(world.now, said)
     if act.note and object_note(resource, obj):

@@ -102,6 +102,7 @@ ROLES: dict[str, list[PolicyRule]] = {
     "system:aggregate-to-admin": _rules(_ADMINISTERED),
     "system:aggregate-to-edit": _rules(_EDITED),
     "system:aggregate-to-view": _rules(_SEEN),
+    "system:aggregated-metrics-reader": _rules("get list watch | metrics.k8s.io | pods nodes"),
     "system:auth-delegator": _rules(_DELEGATED),
     "system:basic-user": _rules(_OWN),
     "system:discovery": _urls(_DISCOVERED),
@@ -118,6 +119,7 @@ LABELS = {
     "system:aggregate-to-admin": "admin",
     "system:aggregate-to-edit": "edit",
     "system:aggregate-to-view": "view",
+    "system:aggregated-metrics-reader": "view",
     "view": "edit",
 }
 """Role to the one that it is a part of."""

@@ -10,6 +10,7 @@ from simulation.kernel.budget import charge
 from simulation.kernel.records import Json
 from simulation.kube.api.patches.managed_fields import expose_managed_fields
 from simulation.kube.api.printing.tables import table_columns, table_row
+from simulation.kube.api.registry.warnings import DEPRECATION_WARNINGS
 from simulation.kube.api.rest.messages import JSON, ApiRequest, ApiResponse
 from simulation.kube.api.rest.paths import RequestInfo
 from simulation.kube.api.serialization.codec import to_json
@@ -29,10 +30,6 @@ METADATA_LIST = "PartialObjectMetadataList"
 PACKED_BYTES_PER_WORK = 5
 """Encoding an object takes about a microsecond for this many bytes of its MessagePack form."""
 ROW_WORK = 60
-DEPRECATIONS = {
-    "ComponentStatus": "v1 ComponentStatus is deprecated in v1.19+",
-    "Endpoints": "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice",
-}
 
 
 class _EncodedObjects:
@@ -155,7 +152,7 @@ def check_form(request: ApiRequest, is_list: bool = False) -> Refused | None:
 
 def deprecation_warnings(target: RequestInfo) -> tuple[str, ...]:
     """Return the warning for any request to a deprecated kind."""
-    warning = DEPRECATIONS.get(target.kind.kind)
+    warning = DEPRECATION_WARNINGS.get(target.kind.kind)
     return (warning,) if warning else ()
 
 

@@ -6,6 +6,7 @@
 """
 
 from simulation.formats import quantities
+from simulation.kernel.budget import charge
 from simulation.kernel.records import Json
 from simulation.kernel.units import SECOND
 from simulation.kube.network.cluster import NetworkCluster
@@ -29,6 +30,7 @@ RESOURCE, CUSTOM, EXTERNAL = (
 )
 NANO = 1_000_000
 """Of a thousandth of a core."""
+READING_WORK = 60
 
 
 class NotThere(Exception):
@@ -39,7 +41,7 @@ def serve_metrics_path(cluster: NetworkCluster, path: str) -> Json | Refused | N
     """Return the response for a metrics API path, or None for any other path."""
     root, _, rest = path.strip("/").partition("/")
     for api, read in ((RESOURCE, _resource), (CUSTOM, _custom), (EXTERNAL, _external)):
-        if root == "apis" and f"{rest}/".startswith(f"{api}/"):
+        if root == "apis" and rest.startswith(f"{api}/"):
             try:
                 return read(cluster, [word for word in rest.removeprefix(api).split("/") if word])
             except NotThere as problem:
@@ -55,20 +57,9 @@ def _stamp(cluster: NetworkCluster, at: int) -> str:
 
 
 def _resource(cluster: NetworkCluster, words: list[str]) -> Json:
-    if not words:
-        kinds = (("nodes", False, "NodeMetrics"), ("pods", True, "PodMetrics"))
-        resources = [
-            {"name": n, "singularName": "", "namespaced": ns, "kind": k, "verbs": ["get", "list"]}
-            for n, ns, k in kinds
-        ]
-        return {
-            "kind": "APIResourceList",
-            "apiVersion": "v1",
-            "groupVersion": RESOURCE,
-            "resources": resources,
-        }
     if words[0] == "nodes" and len(words) < 3:
         names = words[1:] or [each.metadata.name for each in cluster.store.list(Node)]
+        charge(len(names) * READING_WORK)
         found = [each for name in names if (each := _node(cluster, name)) is not None]
         return _one_or_all(found, "NodeMetrics", "nodes", "/".join(words[1:]))
     namespace = ""
@@ -83,6 +74,7 @@ def _resource(cluster: NetworkCluster, words: list[str]) -> Json:
         pods = [each for _, each in cluster.store.by(PODS_BY_NAMESPACE, namespace)]
     else:
         pods = cluster.store.list(Pod)
+    charge(len(pods) * READING_WORK)
     measured = [(pod, get_pod_metrics(cluster, pod)) for pod in pods]
     items = [_pod(cluster, pod, reading) for pod, reading in measured if reading is not None]
     name = f"{namespace}/{words[1]}" if len(words) == 2 else ""

@@ -1,0 +1,50 @@
+"""The `resourceVersion` parameter of reads.
+
+A read that names a version may be stale, so the server answers it from its watch cache even if etcd has no
+quorum. Other reads need a quorum. Follows staging/apiserver/pkg/storage/cacher/delegator.go and ready.go.
+"""
+
+from typing import TYPE_CHECKING
+
+from simulation.kube.api.history import history_of
+from simulation.kube.api.reads import VIRTUAL_KINDS
+from simulation.kube.api.rest.paths import RequestInfo
+from simulation.kube.api.rest.status import NO_QUORUM, bad_request, check_available
+from simulation.kube.api.serialization.codec import VERSION
+from simulation.kube.store.writes import Refused
+
+if TYPE_CHECKING:
+    from simulation.kube.api.cluster import ApiCluster
+
+CACHE_NOT_READY = Refused(429, "TooManyRequests", "storage is (re)initializing")
+
+
+def version_to_read(
+    cluster: "ApiCluster", server: str, target: RequestInfo, asked: str, is_exact: bool = False
+) -> int | Refused | None:
+    """Return the version to serve a read from. None means the latest.
+
+    asked: the oldest version that the client accepts, or empty for a consistent read.
+    is_exact: whether it accepts only that version.
+    """
+    if not asked:
+        return check_available(cluster, server)
+    if not VERSION.fullmatch(asked):
+        return bad_request(
+            f'invalid resource version: resourceVersion: Invalid value: "{asked}": '
+            f'strconv.ParseUint: parsing "{asked}": invalid syntax'
+        )
+    oldest, kind = int(asked), target.kind.kind
+    if oldest and oldest > (latest := history_of(cluster, kind).version):
+        # A real server answers 504 and expects to catch up. Here the lab has gone back in time.
+        return Refused(410, "Expired", f"Too large resource version: {oldest}, current: {latest}")
+    if server and not is_exact and cluster.server_health.has_cache(server):
+        seen = cluster.api.state.servers[server].seen
+        if kind in VIRTUAL_KINDS or cluster.store.changes_since(seen) is None:
+            return None
+        if seen >= oldest:
+            return seen
+    error = check_available(cluster, server)
+    if error == NO_QUORUM and not oldest and not target.name:
+        return CACHE_NOT_READY
+    return error or (oldest if is_exact else None)
