@@ -12,7 +12,7 @@ import msgspec
 from msgspec.structs import replace
 
 from clusterlab.runtime import keys, limits
-from clusterlab.runtime.secret_masking import mask_command, mask_error, mask_manifest
+from clusterlab.runtime.secret_masking import mask_api_keys, mask_command, mask_error, mask_manifest
 
 Result = TypeVar("Result")
 View = Literal["", "nodes", "apps"]
@@ -129,7 +129,7 @@ def _decode(stored: bytes | None) -> Mirror:
 
 def prepare_command(command: TerminalCommand) -> TerminalCommand:
     """Return a command with its Secret values masked and its text shortened."""
-    line, output = mask_command(command.line), command.output.removesuffix("\n")
+    line, output = mask_command(command.line), mask_api_keys(command.output.removesuffix("\n"))
     if command.failed or command.running:
         output = mask_error(output, command.line, line)
     prompt = shorten_label(command.prompt)

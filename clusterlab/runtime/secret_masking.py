@@ -10,6 +10,14 @@ from simulation.kube.objects.kinds import KINDS
 from simulation.kubectl.session import SECRET_VALUES
 
 MASK = "••••••"
+API_KEY = re.compile(r"(?<![\w-])([0-9a-f]{10}\.)[A-Za-z0-9_-]{8,}")
+"""The token in a kubeconfig from Connect kubectl, even if it's half-typed."""
+
+
+def mask_api_keys(text: str) -> str:
+    """Mask the keys of a kubeconfig that was pasted into the terminal or the editor."""
+    return API_KEY.sub(rf"\1{MASK}", text)
+
 
 # --- manifests
 
@@ -32,7 +40,7 @@ PUBLIC_FIELDS = (
 
 def mask_manifest(text: str) -> str:
     """Mask the values in each YAML or JSON document that is a Secret, or may turn out to be one."""
-    return "".join(map(_mask_document, SEPARATOR.split(text)))
+    return "".join(map(_mask_document, SEPARATOR.split(mask_api_keys(text))))
 
 
 def _mask_document(text: str) -> str:
@@ -102,6 +110,7 @@ TOKEN = re.compile(r"""[^\s'"\\,:={}\[\]]{3,}""")
 
 def mask_command(text: str) -> str:
     """Mask the Secret values in shell commands, including their here-documents."""
+    text = mask_api_keys(text)
     if "\n" not in text and (field := FIELD.match(text)) and field[3] and "#" not in field[1]:
         # The history recalls a here-document one line at a time.
         return field[1] + field[2] + _mask_value(field[4])

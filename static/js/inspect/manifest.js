@@ -1,6 +1,7 @@
 // Buttons that open the selected object's manifest in the editor, download it, or delete the object.
 
 import { Component, h } from "preact";
+import { saveYaml } from "../export.js";
 import { because, t } from "../words.js";
 import { act, outcome, whyNot } from "../panels/act.js";
 import { say } from "../panels/notice.js";
@@ -55,7 +56,5 @@ export async function download(actions, object = {}) {
     say(t("There’s nothing to download yet. Add an app first."));
     return;
   }
-  const href = URL.createObjectURL(new Blob([file.yaml], { type: "application/yaml" }));
-  Object.assign(document.createElement("a"), { href, download: file.name }).click();
-  setTimeout(() => URL.revokeObjectURL(href));
+  saveYaml(file.name, file.yaml);
 }

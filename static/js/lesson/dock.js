@@ -1,6 +1,7 @@
 // The terminal and the editor, below the picture.
 
 import { h, render } from "preact";
+import { startConnect } from "../connect/button.js";
 import { say } from "../panels/notice.js";
 import { command } from "../panels/terms.js";
 import { storage } from "../storage.js";
@@ -39,6 +40,7 @@ export class Dock {
     this.mayYield = false;
     /** Names the step whose output the terminal shows. */
     this.outputKey = "";
+    startConnect(() => page.lab);
     addEventListener("pagehide", () => {
       this.keepDraft();
       if (this.opened) storage.setItem(OUTPUT, `${this.outputKey}${this.opened.screen.log.textContent.slice(-OUTPUT_MAX)}`);
@@ -265,6 +267,7 @@ export class Dock {
       h("h2", null, this.shown === "terminal" ? t("Terminal") : t("Editor")),
       this.shown === "terminal" && this.page.hasSwitch && chips(this.page, INCIDENT_COMMANDS),
       this.line && this.page.isDoing && runButton(this.page),
+      this.shown === "terminal" && this.page.lab.store.settings.kind !== "servers" && h("button", { type: "button", class: "quiet", "data-connect": "", "aria-haspopup": "dialog" }, t("Connect kubectl")),
       h("button", { type: "button", class: "quiet close", "aria-label": t("Close"), onclick: () => this.show("") }, "×"),
     ], this.head);
   }

@@ -1,5 +1,6 @@
 // The terminal and the editor below the picture: two tabs, whose code comes when they are first seen.
 
+import { startConnect } from "../connect/button.js";
 import { whenSeen } from "../seen.js";
 import { because, t } from "../words.js";
 import { say } from "./notice.js";
@@ -43,6 +44,7 @@ export class Dock {
   start() {
     const terminal = new Promise((opened) => whenSeen($("terminal"), () => opened(this.openTerminal())));
     this.terminal = terminal;
+    startConnect(() => this.lab);
     const tabs = [...document.querySelectorAll("[data-tab]")];
     for (const tab of tabs) {
       tab.onclick = async ({ detail: isPointer }) => {

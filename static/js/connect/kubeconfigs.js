@@ -1,0 +1,60 @@
+// A lab's kubeconfigs: lists, creates and revokes them on the server.
+
+import { t } from "../words.js";
+
+const TIMEOUT_MS = 15_000;
+
+export class Kubeconfigs {
+  /** The server's latest listing, or null until it has loaded. */
+  listing = null;
+  /** The kubeconfig that this page created: {file, text}. The server can't show it again. */
+  #created = null;
+  #requests = 0;
+
+  /** @param {() => import("../net/lab.js").Lab} getLab returns the current lab, which changes during a lesson */
+  constructor(getLab) {
+    this.getLab = getLab;
+  }
+
+  /** The visitor's newest kubeconfig, which the dialog's commands refer to. */
+  get current() {
+    const mine = this.listing?.keys.filter((key) => key.is_mine) ?? [];
+    return mine.find((key) => key.file === this.#created?.file) ?? mine[0];
+  }
+
+  async refresh() {
+    const request = ++this.#requests;
+    const listing = await (await this.#fetch("kubeconfigs")).json();
+    if (request !== this.#requests) return;
+    this.listing = listing;
+    if (!listing.keys.some((key) => key.file === this.#created?.file)) this.#created = null;
+  }
+
+  /** Return a kubeconfig as {file, text}. Downloading and copying it share one key. */
+  async obtain() {
+    if (this.#created) return this.#created;
+    const response = await this.#post("kubeconfig");
+    const created = { file: /filename="(.+)"/.exec(response.headers.get("Content-Disposition"))[1], text: await response.text() };
+    // A listing that was requested earlier wouldn't have the new key.
+    this.#requests += 1;
+    this.#created = created;
+    return created;
+  }
+
+  async revoke(name) {
+    await this.#post(`kubeconfigs/${name}/revoke`);
+  }
+
+  async #post(path) {
+    if (!this.listing) await this.refresh();
+    return this.#fetch(path, { method: "POST", headers: { "X-CSRFToken": this.listing.csrf } });
+  }
+
+  async #fetch(path, options) {
+    const url = this.getLab().address.replace("/ws", "").replace("?", `/${path}?`);
+    const response = await fetch(url, { ...options, signal: AbortSignal.timeout(TIMEOUT_MS) }).catch(() => null);
+    if (response?.ok) return response;
+    const isExplained = response?.headers.get("Content-Type")?.startsWith("text/plain");
+    throw new Error(isExplained ? await response.text() : t("That didn’t work. Check your connection, and try again."));
+  }
+}

@@ -1,0 +1,28 @@
+// Gets text out of the page, as a download or through the clipboard.
+
+/** Download text as a YAML file. */
+export function saveYaml(name, text) {
+  const href = URL.createObjectURL(new Blob([text], { type: "application/yaml" }));
+  Object.assign(document.createElement("a"), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href));
+}
+
+/**
+ * Copy text, and resolve to whether that worked. Without HTTPS there's no Clipboard API, so this falls back to
+ * selecting the text in a hidden field inside `parent`.
+ */
+export async function copyText(text, parent) {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    const focused = document.activeElement;
+    const field = Object.assign(document.createElement("textarea"), { value: text, className: "unseen", readOnly: true });
+    parent.append(field);
+    field.select();
+    const isCopied = document.execCommand("copy");
+    field.remove();
+    focused?.focus();
+    return isCopied;
+  }
+}
