@@ -139,6 +139,7 @@ OF_SITES: dict[str, tuple[str, str, Any]] = {
     "CSRF_TRUSTED_ORIGINS": ("https://a.example", "CSRF_TRUSTED_ORIGINS", ["https://a.example"]),
     "TRUSTED_PROXIES": ("2", "TRUSTED_PROXIES", 2),
     "BEHIND_TLS": ("1", "SESSION_COOKIE_SECURE", True),
+    "KUBECTL_OVER_HTTP": ("1", "KUBECTL_OVER_HTTP", True),
     "LABS_KEPT_DAYS": ("7", "LABS_KEPT_DAYS", 7),
     "LABS_PER_HOUR": ("8", "LABS_PER_HOUR", 8),
     "WORKERS_MAX": ("5000", "WORKERS_MAX", 5_000),
