@@ -13,6 +13,7 @@ from clusterlab.kubeapi.bodies import PATCH_TYPES, YAML
 from simulation.kernel.records import Json
 from simulation.kube.api.registry.catalog import REVIEW_KINDS
 from simulation.kube.api.rest.custom_schemas import CustomSchema
+from simulation.kube.api.rest.discovery import ALL_VERBS, NODE_METRICS, POD_METRICS, verbs_of
 from simulation.kube.api.rest.messages import JSON
 from simulation.kube.api.schema.definitions import (
     REFERENCE_PREFIX,
@@ -33,16 +34,16 @@ _WRITE = {"dryRun": "string", "fieldManager": "string", "fieldValidation": "stri
 _DELETE = {"dryRun": "string", "gracePeriodSeconds": "integer", "propagationPolicy": "string"}
 _SELECT = {"fieldSelector": "string", "labelSelector": "string"}
 _PAGE = {"continue": "string", "limit": "integer", "resourceVersion": "string"}
-ACTIONS = {
+OPERATIONS = {
     "list": ("get", {**_SELECT, **_PAGE, "timeoutSeconds": "integer", "watch": "boolean"}),
-    "post": ("post", _WRITE),
+    "create": ("post", _WRITE),
     "deletecollection": ("delete", {**_DELETE, **_SELECT}),
     "get": ("get", {}),
-    "put": ("put", _WRITE),
+    "update": ("put", _WRITE),
     "patch": ("patch", {**_WRITE, "force": "boolean"}),
     "delete": ("delete", _DELETE),
 }
-"""Each action's HTTP method and query parameters."""
+"""Each verb's HTTP method and query parameters."""
 
 
 class Resource(NamedTuple):
@@ -54,14 +55,14 @@ class Resource(NamedTuple):
     namespaced: bool
     schema_name: str
     list_schema_name: str
-    """Empty for a kind that can only be created."""
+    verbs: tuple[str, ...]
     is_custom: bool
 
 
 def built_in_kinds() -> dict[str, list[KindInfo]]:
     """Return the kinds that every lab has, by API version."""
     found: dict[str, list[KindInfo]] = {}
-    for info in (*KINDS.own.values(), *REVIEW_KINDS):
+    for info in (*KINDS.own.values(), *REVIEW_KINDS, NODE_METRICS, POD_METRICS):
         for api_version in (info.api_version, *READABLE_VERSIONS.get(info.kind, ())):
             found.setdefault(api_version, []).append(info)
     return found
@@ -76,38 +77,36 @@ def build_document(api_version: str, custom: Iterable[CustomSchema] = ()) -> byt
     """Return the document for an API version's built-in kinds and the given custom kinds."""
     definitions = load_definitions()
     names = names_by_kind(definitions)
-    resources, roots, custom = [], [*SHARED_SCHEMAS], list(custom)
+    standard = definitions[names["v1", "PodList"]]["properties"]
+    resources, roots, added = [], [*SHARED_SCHEMAS], {}
     for info in built_in_kinds().get(api_version, ()):
-        kind, plural, namespaced = info.kind, info.plural, info.namespaced
-        if name := names.get((api_version, kind)):
-            list_name = names.get((api_version, f"{kind}List"), "")
-            roots += filter(None, (name, list_name))
-            resources.append(
-                Resource(api_version, kind, plural, namespaced, name, list_name, info.custom)
+        kinds, place = (info.kind, f"{info.kind}List"), (info.plural, info.namespaced)
+        name, list_name = (names.get((api_version, kind), "") for kind in kinds)
+        roots += filter(None, (name, list_name))
+        if not name:
+            name, list_name = (_schema_name(api_version, kind) for kind in kinds)
+            added |= _definitions(
+                CustomSchema(api_version, *kinds, *place, "", ANY_OBJECT), standard
             )
-        else:
-            custom.append(
-                CustomSchema(api_version, kind, f"{kind}List", plural, namespaced, "", ANY_OBJECT)
-            )
-    schemas = reachable_definitions(roots, definitions)
-    for each in custom:
-        own = _custom_definitions(each, definitions[names["v1", "PodList"]]["properties"])
-        name, list_name = (_schema_name(api_version, kind) for kind in (each.kind, each.list_kind))
-        schemas |= own
         resources.append(
-            Resource(api_version, each.kind, each.plural, each.namespaced, name, list_name, True)
+            Resource(api_version, info.kind, *place, name, list_name, verbs_of(info), info.custom)
         )
+    for each in custom:
+        place = each.plural, each.namespaced
+        name, list_name = (_schema_name(api_version, kind) for kind in (each.kind, each.list_kind))
+        added |= _definitions(each, standard)
+        resources.append(Resource(api_version, each.kind, *place, name, list_name, ALL_VERBS, True))
     return msgspec.json.encode(
         {
             "openapi": "3.0.0",
             "info": {"title": "Kubernetes", "version": "unversioned"},
             "paths": dict(path for each in resources for path in _paths(each)),
-            "components": {"schemas": schemas},
+            "components": {"schemas": reachable_definitions(roots, definitions) | added},
         }
     )
 
 
-def _custom_definitions(custom: CustomSchema, standard: Json) -> dict[str, Json]:
+def _definitions(custom: CustomSchema, standard: Json) -> dict[str, Json]:
     """Return the schemas of a custom kind and its list. `standard` is the properties of a built-in list."""
     name = _schema_name(custom.api_version, custom.kind)
     type_fields = {key: standard[key] for key in ("apiVersion", "kind")}
@@ -137,26 +136,25 @@ def _paths(resource: Resource) -> Iterator[tuple[str, Json]]:
     root = f"/{api_path(resource.api_version)}"
     scope = "/namespaces/{namespace}" if resource.namespaced else ""
     collection = f"{root}{scope}/{resource.plural}"
-    actions = {collection: ["post"]}
-    if resource.list_schema_name:
-        actions = {
-            f"{root}/{resource.plural}": ["list"],
-            collection: ["list", "post", "deletecollection"],
-            f"{collection}/{{name}}": ["get", "put", "patch", "delete"],
-        }
-    for path, listed in actions.items():
+    verbs_by_path = {
+        f"{root}/{resource.plural}": ("list",),
+        collection: ("list", "create", "deletecollection"),
+        f"{collection}/{{name}}": ("get", "update", "patch", "delete"),
+    }
+    for path, verbs in verbs_by_path.items():
         parameters = [
             {"name": name, "in": "path", "required": True, "schema": {"type": "string"}}
             for name in ("namespace", "name")
             if f"{{{name}}}" in path
         ]
-        operations = {ACTIONS[action][0]: _operation(resource, action) for action in listed}
-        yield path, {**operations, "parameters": parameters}
+        served = [verb for verb in verbs if verb in resource.verbs]
+        if operations := {OPERATIONS[verb][0]: _operation(resource, verb) for verb in served}:
+            yield path, {**operations, "parameters": parameters}
 
 
-def _operation(resource: Resource, action: str) -> Json:
-    method, parameters = ACTIONS[action]
-    returned = resource.list_schema_name if action == "list" else resource.schema_name
+def _operation(resource: Resource, verb: str) -> Json:
+    method, parameters = OPERATIONS[verb]
+    returned = resource.list_schema_name if verb == "list" else resource.schema_name
     # A deletion returns either the object or a Status.
     content = {} if method == "delete" else {"content": _content([JSON], returned)}
     operation: Json = {
@@ -164,11 +162,11 @@ def _operation(resource: Resource, action: str) -> Json:
             {"name": name, "in": "query", "schema": {"type": type_name}}
             for name, type_name in parameters.items()
         ],
-        "responses": {"201" if action == "post" else "200": {"description": "OK", **content}},
-        "x-kubernetes-action": action,
+        "responses": {"201" if verb == "create" else "200": {"description": "OK", **content}},
+        "x-kubernetes-action": verb if verb in ("list", "deletecollection") else method,
         GVK: _group_version_kind(resource.api_version, resource.kind),
     }
-    if action == "patch":
+    if verb == "patch":
         # kubectl apply chooses its type of patch from this list.
         accepted = [
             media_type

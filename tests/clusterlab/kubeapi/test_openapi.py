@@ -103,11 +103,18 @@ async def test_kubectl_finds_what_it_needs_for_every_built_in_kind(site: Site) -
         identity = {"group": info.group, "version": info.version, "kind": info.kind}
         schemas = document["components"]["schemas"].values()
         assert any(identity in each.get("x-kubernetes-group-version-kind", ()) for each in schemas)
-        assert document["paths"][collection]["post"]["x-kubernetes-group-version-kind"] == identity
-        if info.kind != "Binding":
+        operation = document["paths"][collection]["post" if info.kind == "Binding" else "get"]
+        assert operation["x-kubernetes-group-version-kind"] == identity
+        if info.kind not in ("Binding", "ComponentStatus"):
             patch = document["paths"][collection + "/{name}"]["patch"]
             assert "fieldValidation" in [each["name"] for each in patch["parameters"]]
             assert (STRATEGIC in patch["requestBody"]["content"]) != info.custom
+
+
+async def test_every_version_in_discovery_has_a_document(site: Site) -> None:
+    for group in site.call("GET", "/apis")[1]["groups"]:
+        for version in group["versions"]:
+            assert (await site.document(f"apis/{version['groupVersion']}"))["paths"]
 
 
 async def test_each_version_of_a_custom_kind_has_its_own_schema(site: Site) -> None:
