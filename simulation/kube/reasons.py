@@ -260,6 +260,12 @@ WEB: dict[str, str] = {
 USERS: dict[str, str] = {
     "asked-in-vain": "{command} failed: {text}",
     "asked": "Someone ran {command}",
+    "client-bound": "{client} bound {pod} to {node}",
+    "client-changed": "{client} changed {objects}",
+    "client-created": "{client} created {objects}",
+    "client-deleted": "{client} deleted {objects}",
+    "client-evicted": "{client} evicted {objects}",
+    "client-requested": "{client} sent a request from outside the lab",
     "evicted-by-drain": "kubectl drain evicted {pod} from {node}",
     "users-fail": "Requests to {services} are failing",
     "users-recover": "Requests to {services} are no longer failing",

@@ -1,12 +1,75 @@
-"""Ledger entries for what real clients do."""
+"""Ledger entries for what real clients do.
 
+A request gets one entry, which is the root cause of everything that follows. Each write carries a reason of its
+own, which only reaches the ledger if the write changes something. The story is built from those reasons.
+"""
+
+from msgspec.structs import replace
+
+from simulation.kernel.reasons import Reason
+from simulation.kube.api.registry.update import is_create
 from simulation.kube.api.rest.messages import ApiRequest
+from simulation.kube.objects.kinds import key_of, kind_of
 from simulation.kube.store.writes import Write
 from simulation.terminal.world import TerminalWorld
+
+REQUESTED = "client-requested"
+BOUND = "client-bound"
+CREATED, CHANGED = "client-created", "client-changed"
+REMOVALS = {"delete": "client-deleted", "evict": "client-evicted"}
+CHANGES = (CREATED, CHANGED, *REMOVALS.values())
+"""The reasons that the story folds into one line per burst."""
+HELM_RELEASE_PREFIX = "sh.helm.release."
+
+
+def writer_name(request: ApiRequest) -> str:
+    """Return the name under which a client writes. No built-in component or node has such a name."""
+    return f"{request.client} (external)"
+
+
+def client_name(request: ApiRequest) -> str:
+    """Return what people call a client: "helm", or "kubectl scale" if it reports its command."""
+    return request.command or request.client
+
+
+def object_name(kind: str, key: str) -> str:
+    """Return an object as the story names it: "Deployment web", or "Deployment shop/web"."""
+    return f"{kind} {key.removeprefix('default/')}"
 
 
 def record_client_writes(
     world: TerminalWorld, request: ApiRequest, writes: tuple[Write, ...]
-) -> tuple[int, ...]:
-    """Record that a client sent writes, and return their causes."""
-    return ()
+) -> tuple[tuple[Write, ...], tuple[int, ...]]:
+    """Record that a client sent writes. Return the writes with their reasons, and their causes."""
+    client = client_name(request)
+    writes = tuple(replace(each, because=_reason(world, request, each)) for each in writes)
+    # The ledger is short, so routine writes don't get a second entry.
+    if all(each.because.key == REQUESTED for each in writes):
+        return writes, ()
+    return writes, (world.story(REQUESTED, f"Client/{client}", client=client),)
+
+
+def as_request(reason: Reason) -> Reason:
+    """Return a write's reason in words that hold even if the write was never applied."""
+    if reason.key in (*CHANGES, BOUND):
+        return Reason(REQUESTED, {"client": reason.params["client"]})
+    return reason
+
+
+def _reason(world: TerminalWorld, request: ApiRequest, write: Write) -> Reason:
+    obj, client = write.object, client_name(request)
+    kind, key, meta = kind_of(obj), key_of(obj), obj.metadata
+    if request.method == "POST" and request.path.endswith(("/binding", "/bindings")):
+        node = request.json()["target"]["name"]
+        return Reason(BOUND, {"client": client, "pod": key, "node": node})
+    reason = REMOVALS.get(write.verb) or (CREATED if is_create(world, write) else CHANGED)
+    is_routine = (
+        kind == "Event"
+        or (kind == "Lease" and reason == CHANGED)
+        or (kind in ("Secret", "ConfigMap") and meta.name.startswith(HELM_RELEASE_PREFIX))
+    )
+    # A person who runs kubectl expects to see every change.
+    if is_routine and not request.command:
+        return Reason(REQUESTED, {"client": client})
+    named = key if meta.name else f"{key}{meta.generate_name}…"
+    return Reason(reason, {"client": client, "objects": object_name(kind, named)})

@@ -2,9 +2,12 @@
 
 from typing import Any
 
+import msgspec
+
 from simulation.kernel.reasons import Refused
 from simulation.kube.etcd.batches import Batch, BatchItem
 from simulation.kube.world import World
+from simulation.lab.client_story import as_request
 from simulation.raft.messages import Entry
 
 
@@ -105,7 +108,7 @@ def _of_item(world: World, item: BatchItem) -> list[dict[str, Any]]:
             "key": line.key,
             "by": item.client,
             "unanswered": item.unanswered or not (item.lines or is_waiting),
-            "because": {"key": line.because.key, "params": line.because.params},
+            "because": msgspec.to_builtins(as_request(line.because)),
             "outcome": line.outcome,
             "version": line.version,
         }

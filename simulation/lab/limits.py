@@ -19,6 +19,12 @@ MB per object."""
 STORY_MAX = 200
 """Story lines that a page holds."""
 
+CLIENT_LINES_MAX = 25
+"""Story lines about one real client's writes, so that a runaway controller leaves room for everything else."""
+
+CLIENT_OBJECTS_NAMED_MAX = 3
+"""Objects that a story line about a real client names. It counts the others."""
+
 HISTORY_SAMPLES_MAX = 1_000
 """Data points for the charts, which are only a few hundred pixels wide. A fault adds about 50, and
 older points are thinned out."""

@@ -10,12 +10,9 @@ from typing import Any
 
 from simulation.kernel.reasons import Refused
 from simulation.kube.objects.node import Node
-from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.world import World
 from simulation.lab.lab import Lab
-from simulation.lab.limits import STORY_MAX
-from simulation.lab.notable_events import is_notable, severity_of
 from simulation.lab.setup import initial_world
 from simulation.projection import rows, servers
 from simulation.projection.autoscalers import autoscaler_rows
@@ -25,6 +22,7 @@ from simulation.projection.fault_clocks import clocks_row
 from simulation.projection.history import History
 from simulation.projection.limits import TOLD_WHOLE_WORKERS_MAX
 from simulation.projection.pods import PodTable
+from simulation.projection.story import StoryTable
 from simulation.projection.tiles import TileTable
 from simulation.projection.topics import OptionalTables
 from simulation.terminal.hosts.workstation import list_home
@@ -50,8 +48,7 @@ class FrameFolder:
         self._pods, self._tiles = PodTable(), TileTable()
         self._optional = OptionalTables()
         self._is_whole = True
-        self._story: dict[str, dict[str, Any]] = {}
-        self._told = 0
+        self._story = StoryTable(self.history)
         self._flight = 0
         self._looked = (-1, -1)
 
@@ -112,7 +109,7 @@ class FrameFolder:
             "autoscaler": autoscaler_rows(world),
             "totals": {"users": rows.totals_row(world)},
             "link": links,
-            "story": self._tell(),
+            "story": self._story.read(world.ledger),
             "settings": {
                 "lab": rows.settings_row(
                     world, genesis.scenario, genesis.seed, initial_world.OPENS_AT
@@ -199,50 +196,3 @@ class FrameFolder:
                 fresh[name] = {**known[name], **rows.node_clocks(world, name)}
         self._tables_kept["node"] = update_rows(known, fresh)
         return self._tables_kept["node"]
-
-    def _tell(self) -> dict[str, dict[str, Any]]:
-        ledger = self.lab.world.ledger
-        for entry in ledger.since(self._told):
-            level = severity_of(entry.reason.key)
-            if level is not None:
-                row = {
-                    "at": entry.at,
-                    "reason": {"key": entry.reason.key, "params": entry.reason.params},
-                    "subject": entry.subject,
-                    "by": entry.by,
-                    "notable": is_notable(entry, ledger),
-                    "causes": list(entry.causes),
-                    "level": level,
-                    "system": _is_system(entry.subject),
-                }
-                self._story[str(entry.id)] = row
-                if row["notable"] and entry.at >= initial_world.OPENS_AT:
-                    self.history.mark(str(entry.id), row)
-        self._told = ledger.next_id - 1
-        self._forget()
-        return dict(self._story)
-
-    def _forget(self) -> None:
-        """Forget the oldest lines: what was done and what it led to outlast the pods of a large Deployment."""
-        minor = [
-            id
-            for id, row in self._story.items()
-            if not row["notable"] and row["reason"]["key"] != BY_HAND
-        ]
-        while len(self._story) > STORY_MAX:
-            # Half of the story is for whatever came last.
-            is_minor = len(minor) > STORY_MAX // 2
-            del self._story[minor.pop(0) if is_minor else next(iter(self._story))]
-
-
-BY_HAND = "asked"
-"""What somebody typed or pressed that went through the API."""
-
-SYSTEM_KINDS = ("DaemonSet", "Deployment", "EndpointSlice", "Pod", "ReplicaSet")
-"""Kinds of which those in system namespaces are seen only on demand; a Lease there is of interest."""
-
-
-def _is_system(subject: str) -> bool:
-    """Tell whether a happening is about something that runs the cluster itself."""
-    kind, _, name = subject.partition("/")
-    return kind in SYSTEM_KINDS and name.partition("/")[0] in SYSTEM_NAMESPACES

@@ -8,7 +8,7 @@ from simulation.kube.api.rest.status import error_response
 from simulation.kube.api.server import Reply
 from simulation.kube.store.writes import Refused
 from simulation.lab import client_exec
-from simulation.lab.client_story import record_client_writes
+from simulation.lab.client_story import record_client_writes, writer_name
 from simulation.lab.commands.base import CommandRecord
 from simulation.lab.limits import CLIENT_BYTES_MAX, CLIENT_WRITES_MAX
 from simulation.machines.links import INTERNET
@@ -44,10 +44,10 @@ class ApiCall(CommandRecord, frozen=True, tag="api"):
         if isinstance(outcome, ApiResponse):
             world.outbox.put(id, outcome)
             return
-        causes = record_client_writes(world, request, outcome.writes)
+        writes, causes = record_client_writes(world, request, outcome.writes)
         world.outbox.expect(id, outcome.respond)
         reply = Reply(REPLY_PURPOSE, id)
-        world.api.send(world, request.client, INTERNET, outcome.writes, reply, causes)
+        world.api.send(world, writer_name(request), INTERNET, writes, reply, causes)
 
 
 def serve_request(world: TerminalWorld, request: ApiRequest) -> ApiResponse | ApiCall:

@@ -18,6 +18,7 @@ from simulation.lab.setup.initial_world import OPENS_AT
 BOOKKEEPING = frozenset(
     {
         "autoscaler-looked",
+        "client-bound",
         "cronjob-noted",
         "daemonset-counted",
         "deployment-counted",
