@@ -14,7 +14,8 @@ from clusterlab import clock
 from clusterlab.kubeapi import limits
 from clusterlab.kubeapi.access import find_access
 from clusterlab.kubeapi.attendance import ASLEEP, Attendance
-from clusterlab.kubeapi.bodies import Body, decode_body
+from clusterlab.kubeapi.bodies import Body
+from clusterlab.kubeapi.body_decoder import BodyDecoder
 from clusterlab.kubeapi.connection import Connection
 from clusterlab.kubeapi.errors import ApiError, bad_request, invalid_key, unavailable
 from clusterlab.kubeapi.exec_socket import serve_socket
@@ -41,6 +42,7 @@ class KubernetesApi:
     def __init__(self, others: Application) -> None:
         self._others = others
         self._hosts, self._streams, self._attendance = HostClient(), Streams(), Attendance()
+        self._bodies = BodyDecoder()
         self._rates: dict[str, TokenBucket] = {}
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -81,7 +83,7 @@ class KubernetesApi:
         method, content_type = scope["method"], header(scope, b"content-type")
         body = Body("", "")
         if method != "GET":
-            body = await asyncio.to_thread(decode_body, method, content_type, raw)
+            body = await self._bodies.decode(connection.access.key, method, content_type, raw)
         request = build_request(scope, method, connection.access, body)
         await self._attend(connection, request)
         # Daphne doesn't stop an application when its client disconnects.

@@ -9,10 +9,10 @@ from clusterlab.kubeapi import limits
 from clusterlab.kubeapi.access import Access, allows_plain_http
 from clusterlab.kubeapi.bodies import Body
 from clusterlab.kubeapi.errors import ApiError, bad_request, invalid_key
-from clusterlab.kubeapi.negotiation import accepted_kind
+from clusterlab.kubeapi.negotiation import negotiate_kind
+from simulation.kube.api.rbac.users import user_named
 from simulation.kube.api.rest.messages import ApiRequest
 from simulation.kube.store.writes import Requester
-from simulation.kubectl.impersonation import user_named
 
 PREFIX = "/k/"
 VIEW_ONLY = "this kubeconfig is for a view-only link, so you can read the lab but not change it"
@@ -72,7 +72,7 @@ def build_request(scope: Scope, method: str, access: Access, body: Body) -> ApiR
         query=query,
         body=body.json,
         patch_type=body.patch_type,
-        accept_as=accepted_kind(header(scope, b"accept")),
+        accept_as=negotiate_kind(header(scope, b"accept"), path),
         user=_impersonated_user(scope),
         client=CLIENT_NAMES.get(client, client) or "client",
         command=_label(header(scope, b"kubectl-command")),

@@ -7,7 +7,15 @@ caller sends through consensus.
 from typing import TYPE_CHECKING
 
 from simulation.kube.api.rbac.authorizer import check_access, request_attributes
-from simulation.kube.api.rest import get, mutations, pod_logs, reviews, subresources, watch
+from simulation.kube.api.rest import (
+    custom_schemas,
+    get,
+    mutations,
+    pod_logs,
+    reviews,
+    subresources,
+    watch,
+)
 from simulation.kube.api.rest.messages import ApiRequest, ApiResponse, PendingWrites
 from simulation.kube.api.rest.paths import RequestInfo, parse_request_path
 from simulation.kube.api.rest.status import (
@@ -40,10 +48,15 @@ def handle(
     cluster: "ApiCluster", request: ApiRequest, server: str = ""
 ) -> ApiResponse | PendingWrites:
     """Handle a request on an API server. By default, the load balancer chooses the server."""
+    if request.accept_as == custom_schemas.CUSTOM_SCHEMAS:
+        return custom_schemas.handle_custom_schemas(cluster, request)
     server = server or cluster.api.pick(cluster, INTERNET)
     if reviews.is_review(request):
         return reviews.handle_review(cluster, server, request)
     target = parse_request_path(request.path)
+    if target is None and request.cursor and request.is_on("watch"):
+        part = watch.finish_removed_kind(cluster, request)
+        return error_response(part) if isinstance(part, Refused) else part
     attributes = attributes_of(request, target)
     if refused := authorize(cluster, request, attributes):
         return error_response(refused, attributes)
