@@ -33,6 +33,7 @@ from simulation.scenarios.catalogue import content_of
 from tests import bootstrap
 from tools import (
     bench_class,
+    bench_clients,
     bench_lessons,
     bench_overload,
     bench_scale,
@@ -279,6 +280,20 @@ def lessons() -> list[Row]:
 def classroom() -> Iterable[Row]:
     """Measure a class of two hundred with a lab each, and one of thirty whose servers are killed."""
     return bench_class.measure_classroom(make_row)
+
+
+@bench
+def clients() -> Iterator[Row]:
+    """Measure reads by real clients, and kubectl's speed."""
+    yield from bench_clients.measure_reads(make_row)
+    yield from bench_clients.measure_kubectl(make_row)
+
+
+@bench
+def watches() -> Iterator[Row]:
+    """Measure clicks beside a class's watches, and beside runaway clients."""
+    yield from bench_clients.measure_class_watches(make_row)
+    yield from bench_clients.measure_runaway(make_row)
 
 
 @bench

@@ -163,9 +163,9 @@ class House:
         """Return an address of the site."""
         return f"http://127.0.0.1:{self.port}{path}"
 
-    def open_lab(self) -> "Viewer":
+    def open_lab(self, **fields: str) -> "Viewer":
         """Open a lab as a visitor does, and look at it."""
-        return Viewer(self, *Visitor(self.url("")).open_lab())
+        return Viewer(self, *Visitor(self.url("")).open_lab(**fields))
 
     def open_many(self, count: int) -> list[str]:
         """Open many labs at once, past the limit of one visitor, and return their ids."""

@@ -15,6 +15,7 @@ from django.test import Client
 from clusterlab.kubeapi import limits
 from clusterlab.kubeapi.app import KubernetesApi
 from clusterlab.kubeapi.attendance import ASLEEP, VIEWER_CHECK_S
+from clusterlab.labs.models import ApiKey
 from clusterlab.runtime import keys, lifecycle, mailbox
 from clusterlab.runtime.host import Host
 from clusterlab.runtime.models import JournalEntry, Lab, Link
@@ -262,7 +263,7 @@ async def test_starting_over_ends_a_watch_with_410(site: Site) -> None:
 async def test_revoking_a_key_ends_its_watch(site: Site) -> None:
     watch = await site.send("GET", WATCH)
 
-    await sync_to_async(REVOKE)(site.prefix)
+    await ApiKey.objects.all().adelete()
 
     assert (await watch.json())["object"]["code"] == 401
     assert await watch.chunk() == b""
