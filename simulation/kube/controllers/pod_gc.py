@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Duration, Instant
+from simulation.kube.api.registry.binding import bound_by
 from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
 from simulation.kube.controllers.framework.predicates import skip_status_updates
 from simulation.kube.controllers.framework.workqueue import Note
@@ -47,7 +48,8 @@ def _of_pod(change: Change) -> Iterable[str]:
     if not isinstance(new, Pod):
         return ()
     keys = []
-    if new.spec.node_name and old is None:
+    is_bound = isinstance(old, Pod) and not old.spec.node_name and bound_by(new)
+    if new.spec.node_name and (old is None or is_bound):
         keys.append(ORPHANS)
     if is_finished(new) and not (isinstance(old, Pod) and is_finished(old)):
         keys.append(TERMINATED)

@@ -13,13 +13,14 @@ from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
 from simulation.kube.api.printing.common import selector_to_string
 from simulation.kube.api.registry import scale
+from simulation.kube.api.rest.selectors import SelectorError, parse_label_selector
 from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
 from simulation.kube.objects.autoscaling import (
     CrossVersionObjectReference,
     HorizontalPodAutoscaler,
 )
 from simulation.kube.objects.kinds import KINDS, AnyObject
-from simulation.kube.objects.meta import Condition
+from simulation.kube.objects.meta import Condition, LabelSelector
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.autoscaling.decision import (
     ABLE,
@@ -122,7 +123,21 @@ def get_scale_target(
         raise ScaleUnavailableError(f'{info.full} "{reference.name}" not found')
     if scale.scale_of(found) is None:
         raise ScaleUnavailableError("the server could not find the requested resource")
+    _selector_of(found)
     return found
+
+
+def _selector_of(target: AnyObject) -> LabelSelector:
+    """Return the selector of a target's pods. Raise ScaleUnavailableError if it is missing or invalid."""
+    found = scale.scale_of(target)
+    if found is None or found.selector is None:
+        raise ScaleUnavailableError("selector is required")
+    if not isinstance(found.selector, str):
+        return found.selector
+    try:
+        return parse_label_selector(found.selector)
+    except SelectorError as problem:
+        raise ScaleUnavailableError(f"invalid selector: {problem}") from None
 
 
 def get_scale(view: View, autoscaler: HorizontalPodAutoscaler, target: AnyObject) -> Scale:
@@ -130,13 +145,14 @@ def get_scale(view: View, autoscaler: HorizontalPodAutoscaler, target: AnyObject
     namespace = autoscaler.metadata.namespace
     now = scale.scale_of(target)
     assert now is not None, f"{target.metadata.name} has no number of pods"
+    selector = _selector_of(target)
     pods = tuple(
         pod
         for pod in view.by(PODS_BY_NAMESPACE, namespace)
-        if matches_selector(now.selector, pod.metadata.labels)
+        if matches_selector(selector, pod.metadata.labels)
     )
     rivals = _rivals(view, namespace, pods)
-    return Scale(now.wanted, now.current, selector_to_string(now.selector), pods, rivals)
+    return Scale(now.wanted, now.current, selector_to_string(selector), pods, rivals)
 
 
 def _rivals(view: View, namespace: str, pods: tuple[Pod, ...]) -> tuple[str, ...]:
@@ -145,18 +161,18 @@ def _rivals(view: View, namespace: str, pods: tuple[Pod, ...]) -> tuple[str, ...
     for key, each in view.items(HorizontalPodAutoscaler):
         if each.metadata.namespace != namespace:
             continue
-        scale = _known(view, each)
-        if scale is not None and any(
-            matches_selector(scale.selector, pod.metadata.labels) for pod in pods
+        selector = _target_selector(view, each)
+        if selector is not None and any(
+            matches_selector(selector, pod.metadata.labels) for pod in pods
         ):
             found.append(key)
     return tuple(found)
 
 
-def _known(view: View, autoscaler: HorizontalPodAutoscaler) -> scale.Scale | None:
+def _target_selector(view: View, autoscaler: HorizontalPodAutoscaler) -> LabelSelector | None:
     meta = autoscaler.metadata
     try:
-        return scale.scale_of(
+        return _selector_of(
             get_scale_target(view, meta.namespace, autoscaler.spec.scale_target_ref)
         )
     except ScaleUnavailableError:

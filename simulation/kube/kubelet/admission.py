@@ -1,11 +1,12 @@
 """Kubelet admission: rejects bound pods that can't run on the node.
 
-The scheduler runs the same checks first, but a pod can bypass it with `spec.nodeName`, and the scheduler
-doesn't check sysctls. Follows pkg/kubelet/lifecycle/predicate.go and pkg/kubelet/sysctl/allowlist.go.
+The scheduler runs the same checks first, but a pod can bypass it with `spec.nodeName` or a Binding, and the
+scheduler doesn't check sysctls. Follows pkg/kubelet/lifecycle/predicate.go and pkg/kubelet/sysctl/allowlist.go.
 """
 
 from decimal import Decimal
 
+from simulation.kube.api.registry.binding import bound_by
 from simulation.kube.kubelet import eviction_ranking
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.pod_state import KubeletState, PodFailure
@@ -29,8 +30,8 @@ def check_admission(cluster: KubeletCluster, kubelet: KubeletState, pod: Pod) ->
     forbidden = _sysctl(pod)
     if forbidden:
         return PodFailure("SysctlForbidden", f"forbidden sysctl: {forbidden}")
-    if get_condition(pod, "PodScheduled") is not None:
-        # The scheduler ran these checks before it bound the pod.
+    if get_condition(pod, "PodScheduled") is not None and not bound_by(pod):
+        # The built-in scheduler ran these checks before it bound the pod.
         return None
     node = cluster.watches.view(cluster, kubelet.node).get(Node, kubelet.node)
     if node is None or (pod.spec.priority or 0) >= eviction_ranking.CRITICAL_PRIORITY:

@@ -1,6 +1,7 @@
 """`kubectl auth can-i` and `auth whoami`."""
 
 from simulation.kube.api.rbac.authorizer import authorize, request_attributes, rules_for
+from simulation.kube.api.rest.reviews import self_subject_review
 from simulation.kube.rules.rbac import RequestAttributes
 from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
@@ -96,12 +97,7 @@ def who_am_i(world: World, call: ParsedCommand) -> Output:
     """Print who one is to the API server."""
     who = impersonated_user(call) or LEARNER
     if call.given("output"):
-        content = {
-            "apiVersion": "authentication.k8s.io/v1",
-            "kind": "SelfSubjectReview",
-            "metadata": {"creationTimestamp": world.calendar.rfc3339(world.now)},
-            "status": {"userInfo": {"groups": list(who.groups), "username": who.name}},
-        }
+        content = self_subject_review(world, who)
         return Output(format_value(world, call.flag("output"), content, is_declared=True))
     table = [
         ["ATTRIBUTE", "VALUE"],

@@ -260,10 +260,9 @@ def handle_eviction_result(world: World, session: Session, key: str, result: Res
         return
     session.tried[key] = world.now + EVICTION_RETRY
     if isinstance(result, Refused) and result.code == 429:
-        text = result.message.partition(" The disruption budget")[0]
         session.say(
             world.now,
-            f'error when evicting pods/"{name}" -n "{namespace}" (will retry after 5s): {text}',
+            f'error when evicting pods/"{name}" -n "{namespace}" (will retry after 5s): {result.message}',
             STDERR,
         )
         return

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 
 from simulation.kernel.messages import message
 from simulation.kube.api.reads import lookup_object
+from simulation.kube.api.tokens import service_account_files
 from simulation.kube.kubelet.connectivity import exec_error
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
@@ -18,7 +19,6 @@ from simulation.kubectl.cli.resources import RESOURCES, resolve_resource
 from simulation.kubectl.cli.verbs import GLOBAL_FLAGS
 from simulation.kubectl.client import get_object, lookup_error
 from simulation.kubectl.cmd.attach import ATTACHED, NO_PROMPT
-from simulation.kubectl.cmd.create_token import service_account_files
 from simulation.kubectl.cmd.logs import (
     container_names,
     default_container,

@@ -6,22 +6,21 @@ supports here.
 
 import re
 
-from msgspec.structs import replace
-
 from simulation.formats.jsonpath import compact_json
 from simulation.formats.yaml_loader import LoadError
-from simulation.kernel.reasons import Reason
+from simulation.kube.api.registry.subresources import FINALIZE
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.api.serialization.loader import load_documents
 from simulation.kube.objects.config import Namespace
-from simulation.kube.store.writes import Write
+from simulation.kube.store.writes import Patch
 from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.cli.verbs import APPLY
 from simulation.kubectl.client import get_object, lookup_error
 from simulation.kubectl.cmd.util.manifests import read_files
-from simulation.kubectl.session import PlannedWrite, Session
+from simulation.kubectl.cmd.util.writes import dry_run_patch
+from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError, not_simulated_error
 
 PATH = re.compile(r"/?api/v1/namespaces/([^/?]+)/finalize/?")
@@ -43,9 +42,8 @@ def finalize_namespace(world: World, session: Session, call: ParsedCommand) -> N
         given = load_documents(*texts[0])
     except LoadError as unreadable:
         raise CommandError(f"error: {unreadable.problem.text}") from None
-    spec = (given[0].content.get("spec") if given else None) or {}
-    kept = tuple(str(each) for each in spec.get("finalizers") or ())
-    new = replace(live, spec=replace(live.spec, finalizers=kept))
-    because = Reason("written-as-asked", {"verb": "replace", "kind": "Namespace", "name": name})
-    write = Write("patch", new, because, ("spec.finalizers",), part="finalize")
-    session.acts.append(PlannedWrite(write, compact_json(to_json(new, world.calendar))))
+    spec = given[0].content.get("spec") if given else None
+    finalizers = spec.get("finalizers") if isinstance(spec, dict) else None
+    patch = Patch("merge", {"spec": {"finalizers": finalizers}}, subresource=FINALIZE)
+    response = compact_json(to_json(dry_run_patch(world, live, patch).object, world.calendar))
+    session.act("update", live, response, patch=patch)

@@ -38,7 +38,7 @@ def scale(world: World, session: Session, call: ParsedCommand) -> None:
                 world.now, f"error: Expected replicas to be {wanted}, was {scale.wanted}"
             )
             continue
-        try_plan_patch(world, session, call, obj, replicas_patch(replicas), "scaled")
+        try_plan_patch(world, session, call, obj, replicas_patch(obj, replicas), "scaled")
 
 
 def _to_scale(world: World, session: Session, call: ParsedCommand) -> ResourceInfos:

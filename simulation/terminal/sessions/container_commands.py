@@ -5,8 +5,8 @@ import shlex
 from msgspec.structs import replace
 
 from simulation.containers.scripts.host import Invocation
+from simulation.kube.api.tokens import service_account_files
 from simulation.kube.objects.pod import Pod
-from simulation.kubectl.cmd.create_token import service_account_files
 from simulation.shell.errors import NotSimulatedError
 from simulation.shell.host import CommandResult
 from simulation.shell.output import Output

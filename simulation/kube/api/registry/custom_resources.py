@@ -19,13 +19,14 @@ from simulation.kube.objects.field_errors import ErrorList
 from simulation.kube.objects.kind_info import KindInfo
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.store.store import Store
+from simulation.kube.store.view import View
 
 CRD_KIND = "CustomResourceDefinition"
 RESERVED = ("List", "Scale", "Status", "Table")
 """What the API itself answers with."""
 
 
-def custom_kinds(store: Store) -> dict[str, KindInfo]:
+def custom_kinds(store: Store | View) -> dict[str, KindInfo]:
     """Return the kinds that a lab's CRDs define, by name."""
     found: dict[str, KindInfo] = {}
     for obj in store.list(CRD_KIND):
@@ -105,10 +106,9 @@ def with_accepted_names(cluster: RegistryCluster, obj: AnyObject) -> AnyObject:
     """Return a new CRD with its initial status, which reports whether its names are accepted."""
     if not isinstance(obj, Unsimulated) or kind_of(obj) != CRD_KIND:
         return obj
-    spec = dict(obj.rest["spec"])
-    kind = spec["names"]["kind"]
-    names = {"singular": kind.lower(), "listKind": f"{kind}List", **spec["names"]}
-    spec = {"conversion": {"strategy": "None"}, **spec, "names": names}
+    spec = _with_defaults(obj.rest["spec"])
+    names = spec["names"]
+    kind = names["kind"]
     taken = kind in KINDS or kind in RESERVED
     status = {
         "acceptedNames": {"kind": "", "plural": ""} if taken else names,
@@ -116,6 +116,12 @@ def with_accepted_names(cluster: RegistryCluster, obj: AnyObject) -> AnyObject:
         "storedVersions": [each["name"] for each in spec["versions"] if each.get("storage")],
     }
     return replace(obj, rest={**obj.rest, "spec": spec, "status": status})
+
+
+def _with_defaults(spec: Json) -> Json:
+    kind = spec["names"]["kind"]
+    names = {"singular": kind.lower(), "listKind": f"{kind}List", **spec["names"]}
+    return {"conversion": {"strategy": "None"}, **spec, "names": names}
 
 
 def _told(kind: str, taken: bool, now: str) -> Iterator[Json]:
@@ -141,16 +147,19 @@ def _told(kind: str, taken: bool, now: str) -> Iterator[Json]:
 
 
 def with_stored_versions(new: AnyObject) -> AnyObject:
-    """Return a CRD with its storedVersions updated. Versions are never removed from that list."""
-    if not isinstance(new, Unsimulated) or kind_of(new) != CRD_KIND:
+    """Return a changed CRD with its storedVersions and acceptedNames brought up to date.
+
+    Versions are never removed from storedVersions.
+    """
+    if not isinstance(new, Unsimulated) or kind_of(new) != CRD_KIND or not new.rest.get("status"):
         return new
-    status = new.rest.get("status") or {}
+    spec, status = _with_defaults(new.rest["spec"]), new.rest["status"]
     known = status.get("storedVersions") or []
-    versions = (new.rest.get("spec") or {}).get("versions") or ()
-    more = [each["name"] for each in versions if each.get("storage") and each["name"] not in known]
-    if not more or not status:
-        return new
-    return replace(new, rest={**new.rest, "status": {**status, "storedVersions": [*known, *more]}})
+    more = [each["name"] for each in spec["versions"] if each.get("storage")]
+    status = {**status, "storedVersions": list(dict.fromkeys((*known, *more)))}
+    if (status.get("acceptedNames") or {}).get("kind"):
+        status["acceptedNames"] = spec["names"]
+    return replace(new, rest={**new.rest, "spec": spec, "status": status})
 
 
 def with_next_generation(new: AnyObject, current: AnyObject) -> AnyObject:

@@ -17,7 +17,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import PodDisruptionBudget, PodDisruptionBudgetStatus
 from simulation.kube.rules.intstr import resolve_int_or_percent
 from simulation.kube.rules.pods import is_ready, is_terminating, matches_selector, set_condition
-from simulation.kube.store.writes import Refused
+from simulation.kube.store.writes import Refused, StatusCause, StatusDetails
 
 EXEMPT_PHASES = ("Pending", "Succeeded", "Failed")
 ALLOWED = "DisruptionAllowed"
@@ -172,7 +172,8 @@ def check_eviction(
             return None
     cause = _refusal(budget)
     if cause:
-        return Refused(429, "TooManyRequests", f"{BUDGET_VIOLATED_MESSAGE} {cause}")
+        details = StatusDetails(causes=(StatusCause("DisruptionBudget", cause),))
+        return Refused(429, "TooManyRequests", BUDGET_VIOLATED_MESSAGE, details=details)
     left = status.disruptions_allowed - 1
     disrupted = {**status.disrupted_pods, pod.metadata.name: now}
     spent = replace(status, disruptions_allowed=left, disrupted_pods=disrupted)

@@ -11,17 +11,15 @@ from msgspec import UNSET
 from msgspec.structs import replace
 
 from simulation.kernel.records import Json
-from simulation.kube.api.patches import patcher
 from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.registry.manifests import decode_manifest
-from simulation.kube.api.schema.strict import prune_unknown_fields
-from simulation.kube.api.serialization.codec import format_resources, to_json
+from simulation.kube.api.serialization.codec import format_resources
 from simulation.kube.objects.field_errors import ErrorList, forbidden, invalid_value
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Container, ContainerStatus, Pod, ResourceRequirements
 from simulation.kube.rules.pod_resources import RESIZABLE
 from simulation.kube.rules.pods import MIRROR_ANNOTATION, qos_class
-from simulation.kube.store.writes import Patch, Refused, invalid
+from simulation.kube.store.writes import Refused, invalid
 
 CHANGED = ("resources", "resizePolicy")
 """What is taken from a request; that the second may not differ is checked then."""
@@ -29,15 +27,14 @@ ONLY = "only cpu and memory resources are mutable"
 OF_POD = "pods with pod-level resources cannot be resized"
 
 
-def resize_pod(cluster: RegistryCluster, pod: Pod, patch: Patch) -> AnyObject | Refused:
-    """Return a pod with the resources from a patch, or the error."""
-    name, before = pod.metadata.name, to_json(pod, cluster.calendar)
+def resize_pod(
+    cluster: RegistryCluster, pod: Pod, before: Json, content: Json
+) -> AnyObject | Refused:
+    """Return a pod with the resources from a changed manifest, or the error."""
+    name = pod.metadata.name
     if MIRROR_ANNOTATION in pod.metadata.annotations:
         return _refusal(name, [forbidden("[]", "static pods cannot be resized")])
-    content = patcher.apply_patch("Pod", before, patch)
-    if isinstance(content, Refused):
-        return content
-    spec = prune_unknown_fields("Pod", content).get("spec") or {}
+    spec = content.get("spec") or {}
     moved = [
         each
         for field in ("containers", "initContainers")
@@ -73,7 +70,7 @@ def _moved(field: str, old: list[Json], new: list[Json]) -> ErrorList:
     return [
         forbidden(f"spec.{field}[{number}].name", text)
         for number, (one, other) in enumerate(zip(old, new, strict=True))
-        if one.get("name") != other.get("name")
+        if one.get("name") != (other or {}).get("name")
     ]
 
 

@@ -1,45 +1,66 @@
 """The `scale` subresource: the replica count of any scalable kind.
 
 Clients don't need to know the workload's kind: `kubectl scale` and autoscalers read `scale_of(obj)` and send
-`replicas_patch(replicas)`.
+`replicas_patch(obj, replicas)`. A custom kind's definition says where its objects keep these numbers.
 """
 
 from typing import Any
 
 from simulation.kernel.reasons import Reason
-from simulation.kernel.records import Record
+from simulation.kernel.records import Json, Record
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.meta import LabelSelector, as_selector
 from simulation.kube.store.writes import Patch, Write
 
 
 class Scale(Record):
-    """What the subresource says of an object."""
+    """An object's replica counts."""
 
     wanted: int
     """spec.replicas"""
     current: int
     """status.replicas: how many pods its controller has counted."""
-    selector: LabelSelector | None
-    """Which pods those are."""
+    selector: LabelSelector | str | None
+    """Which pods those are. A custom resource has its selector as text."""
 
 
 def scale_of(obj: AnyObject) -> Scale | None:
-    """Return how many pods an object asks for, or None if its kind cannot be scaled."""
-    if not KINDS[kind_of(obj)].scalable:
-        return None
+    """Return an object's replica counts, or None if its kind can't be scaled."""
     whole: Any = obj
-    return Scale(whole.spec.replicas, whole.status.replicas, as_selector(whole.spec.selector))
+    if KINDS[kind_of(obj)].scalable:
+        return Scale(whole.spec.replicas, whole.status.replicas, as_selector(whole.spec.selector))
+    paths = _custom_paths(obj)
+    if not paths:
+        return None
+    return Scale(
+        _value_at(whole.rest, paths["specReplicasPath"], 0),
+        _value_at(whole.rest, paths.get("statusReplicasPath") or "", 0),
+        _value_at(whole.rest, paths.get("labelSelectorPath") or "", "") or None,
+    )
 
 
-def replicas_patch(replicas: int) -> Patch:
+def _custom_paths(obj: AnyObject) -> Json:
+    paths = (KINDS[kind_of(obj)].definition.get("subresources") or {}).get("scale") or {}
+    return paths if paths.get("specReplicasPath") else {}
+
+
+def _value_at(content: Any, path: str, default: Any) -> Any:
+    """Return the value at a path such as ".spec.size", if it has the same type as the default."""
+    for name in path.split(".")[1:]:
+        content = content.get(name) if isinstance(content, dict) else None
+    return content if type(content) is type(default) else default
+
+
+def replicas_patch(obj: AnyObject, replicas: int) -> Patch:
     """Return a patch that sets only the replica count."""
-    return Patch("merge", {"spec": {"replicas": replicas}})
+    body: Any = replicas
+    for name in _custom_paths(obj).get("specReplicasPath", ".spec.replicas").split(".")[:0:-1]:
+        body = {name: body}
+    return Patch("merge", body)
 
 
 def scale_write(obj: AnyObject, replicas: int, because: Reason) -> Write:
     """Return the write that an autoscaler sends to change the replica count."""
     assert scale_of(obj) is not None, f"a {kind_of(obj)} has no number of pods"
-    return Write(
-        "patch", obj, because, require_uid=obj.metadata.uid, patch=replicas_patch(replicas)
-    )
+    patch = replicas_patch(obj, replicas)
+    return Write("patch", obj, because, require_uid=obj.metadata.uid, patch=patch)

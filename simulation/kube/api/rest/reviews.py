@@ -1,21 +1,228 @@
-"""Handlers for access reviews."""
+"""Reviews: requests that ask who a user is, or what a user may do.
 
+A review is sent with POST but changes nothing, so read-only clients can send one too. Follows
+pkg/registry/authentication and pkg/registry/authorization.
+"""
+
+import re
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from simulation.kube.api.rest.messages import ApiRequest, ApiResponse
-from simulation.kube.api.rest.status import METHOD_NOT_ALLOWED, error_response
+import msgspec
+
+from simulation.kernel.records import Json, Record
+from simulation.kube.api.authentication import authenticate_token, token_audiences
+from simulation.kube.api.rbac.authorizer import authorize, check_access, rules_for
+from simulation.kube.api.rbac.users import LEARNER
+from simulation.kube.api.registry.catalog import AUTHENTICATION, AUTHORIZATION, REVIEW_KINDS
+from simulation.kube.api.rest.messages import ApiRequest, ApiResponse, json_response
+from simulation.kube.api.rest.status import (
+    METHOD_NOT_ALLOWED,
+    NO_SERVER,
+    NO_SUCH_PATH,
+    bad_request,
+    error_response,
+)
+from simulation.kube.api.rest.unstored import decode_body
+from simulation.kube.api.tokens import ISSUER, read_claims
+from simulation.kube.objects.field_errors import forbidden, invalid_value
+from simulation.kube.rules.rbac import ANY, PolicyRule, RequestAttributes
+from simulation.kube.store.writes import Refused, Requester, invalid
 
 if TYPE_CHECKING:
     from simulation.kube.api.cluster import ApiCluster
 
+PATH = re.compile(r"/apis/([^/]+)/v1(?:/namespaces/([^/]+))?/([a-z]+reviews)/?")
+KINDS_BY_RESOURCE = {(each.group, each.plural): each for each in REVIEW_KINDS}
+READ_VERBS = ("get", "list", "watch")
+RULE_FIELDS = ("verbs", "apiGroups", "resources", "resourceNames", "nonResourceURLs")
+
+
+class ResourceAttributes(Record, omit_defaults=True):
+    """A request for a resource."""
+
+    namespace: str = ""
+    verb: str = ""
+    group: str = ""
+    version: str = ""
+    resource: str = ""
+    subresource: str = ""
+    name: str = ""
+
+
+class NonResourceAttributes(Record, omit_defaults=True):
+    """A request for any other path."""
+
+    path: str = ""
+    verb: str = ""
+
+
+class ReviewSpec(Record, rename="camel", omit_defaults=True):
+    """The spec of any review. Each kind uses a few of these fields."""
+
+    resource_attributes: ResourceAttributes | None = None
+    non_resource_attributes: NonResourceAttributes | None = None
+    user: str = ""
+    groups: tuple[str, ...] = ()
+    namespace: str = ""
+    token: str = ""
+    audiences: tuple[str, ...] = ()
+
+
+class Review(Record):
+    """The body of a review."""
+
+    spec: ReviewSpec = ReviewSpec()
+
 
 def is_review(request: ApiRequest) -> bool:
     """Return whether a request asks about a user or their permissions."""
-    return request.path.startswith(
-        ("/apis/authentication.k8s.io/", "/apis/authorization.k8s.io/")
-    ) and request.path.endswith("reviews")
+    path = PATH.fullmatch(request.path)
+    return path is not None and (path[1], path[3]) in KINDS_BY_RESOURCE
 
 
 def handle_review(cluster: "ApiCluster", server: str, request: ApiRequest) -> ApiResponse:
-    """Authorize and evaluate a review."""
-    return error_response(METHOD_NOT_ALLOWED)
+    """Authorize and evaluate a review. An API server does this from its caches, so it needs no quorum."""
+    path = PATH.fullmatch(request.path)
+    assert path is not None
+    group, namespace, plural = path.groups("")
+    asked = RequestAttributes("create", group, plural, namespace)
+    outcome = _review(cluster, request, asked) if server else NO_SERVER
+    if isinstance(outcome, Refused):
+        return error_response(outcome, asked)
+    return json_response(outcome, 201)
+
+
+def self_subject_review(cluster: "ApiCluster", user: Requester) -> Json:
+    """Return the SelfSubjectReview that tells a user who they are."""
+    return {
+        "apiVersion": f"{AUTHENTICATION}/v1",
+        "kind": "SelfSubjectReview",
+        "metadata": {"creationTimestamp": cluster.calendar.rfc3339(cluster.now)},
+        "status": {"userInfo": _user_info(user)},
+    }
+
+
+def _user_info(user: Requester) -> Json:
+    return {"groups": list(user.groups), "username": user.name}
+
+
+def _review(cluster: "ApiCluster", request: ApiRequest, asked: RequestAttributes) -> Json | Refused:
+    info, user = KINDS_BY_RESOURCE[asked.group, asked.resource], request.user or LEARNER
+    if info.namespaced != bool(asked.namespace):
+        return NO_SUCH_PATH
+    if request.method != "POST":
+        return METHOD_NOT_ALLOWED
+    review = check_access(cluster, user, asked) or decode_body(request, info.kind, Review)
+    if isinstance(review, Refused):
+        return review
+    if info.kind == "SelfSubjectReview":
+        return self_subject_review(cluster, user)
+    refused = _check_namespace(review.spec, asked.namespace) if info.namespaced else None
+    status = refused or EVALUATORS[info.kind](cluster, request, review.spec)
+    if isinstance(status, Refused):
+        return status
+    return {
+        "kind": info.kind,
+        "apiVersion": info.api_version,
+        "metadata": {"namespace": asked.namespace} if info.namespaced else {},
+        "spec": msgspec.to_builtins(review.spec),
+        "status": status,
+    }
+
+
+def _invalid(error: tuple[str, str]) -> Refused:
+    return invalid(f".{AUTHORIZATION}", "", error[1])
+
+
+def _check_namespace(spec: ReviewSpec, namespace: str) -> Refused | None:
+    """Return an error if a LocalSubjectAccessReview asks about anything outside its namespace."""
+    if spec.non_resource_attributes is not None:
+        text = "disallowed on this kind of request"
+        return _invalid(forbidden("spec.nonResourceAttributes", text))
+    wanted = spec.resource_attributes
+    if wanted is not None and wanted.namespace != namespace:
+        path = "spec.resourceAttributes.namespace"
+        return _invalid(invalid_value(path, wanted.namespace, "must match metadata.namespace"))
+    return None
+
+
+def _attributes(spec: ReviewSpec) -> RequestAttributes | Refused:
+    """Return the request that an access review asks about."""
+    wanted, other = spec.resource_attributes, spec.non_resource_attributes
+    if other is not None and wanted is None:
+        return RequestAttributes(other.verb, url=other.path or "/")
+    if other is not None or wanted is None:
+        text = "exactly one of nonResourceAttributes or resourceAttributes must be specified"
+        return _invalid(invalid_value("spec.resourceAttributes", None, text))
+    resource = f"{wanted.resource}/{wanted.subresource}" if wanted.subresource else wanted.resource
+    return RequestAttributes(wanted.verb, wanted.group, resource, wanted.namespace, wanted.name)
+
+
+def _decision(is_allowed: bool, reason: str) -> Json:
+    return {"allowed": is_allowed} | ({"reason": reason} if reason else {})
+
+
+def _own_access(cluster: "ApiCluster", request: ApiRequest, spec: ReviewSpec) -> Json | Refused:
+    asked = _attributes(spec)
+    if isinstance(asked, Refused):
+        return asked
+    is_read = asked.verb in READ_VERBS or (asked.group, asked.resource) in KINDS_BY_RESOURCE
+    if request.read_only and not is_read:
+        return {**_decision(False, request.read_only), "denied": True}
+    return _decision(*authorize(cluster, request.user or LEARNER, asked))
+
+
+def _subject_access(cluster: "ApiCluster", request: ApiRequest, spec: ReviewSpec) -> Json | Refused:
+    asked = _attributes(spec)
+    if isinstance(asked, Refused):
+        return asked
+    if not spec.user and not spec.groups:
+        text = "at least one of user or group must be specified"
+        return _invalid(invalid_value("spec.user", "", text))
+    return _decision(*authorize(cluster, Requester(spec.user, spec.groups), asked))
+
+
+def _own_rules(cluster: "ApiCluster", request: ApiRequest, spec: ReviewSpec) -> Json | Refused:
+    if not spec.namespace:
+        return bad_request("no namespace on request")
+    granted, missing = rules_for(cluster, request.user or LEARNER, spec.namespace)
+    rules = [{name: each[name] for name in RULE_FIELDS if each.get(name)} for each in granted]
+    if request.read_only:
+        rules = list(map(_only_reads, rules))
+    rules = [each for each in rules if each.get("verbs")]
+    return {
+        "resourceRules": [each for each in rules if "resources" in each],
+        "nonResourceRules": [each for each in rules if "nonResourceURLs" in each],
+        "incomplete": False,
+    } | ({"evaluationError": ", ".join(missing)} if missing else {})
+
+
+def _only_reads(rule: PolicyRule) -> PolicyRule:
+    verbs = rule.get("verbs", ())
+    return {**rule, "verbs": [each for each in READ_VERBS if each in verbs or ANY in verbs]}
+
+
+def _token_user(cluster: "ApiCluster", request: ApiRequest, spec: ReviewSpec) -> Json | Refused:
+    if not spec.token:
+        return bad_request("token is required for TokenReview in authentication")
+    audiences = spec.audiences or (ISSUER,)
+    user = authenticate_token(cluster, spec.token, audiences)
+    if user is None:
+        return {"user": {}, "error": "invalid bearer token"}
+    claims = read_claims(spec.token)
+    return {
+        "authenticated": True,
+        "user": {**_user_info(user), "uid": claims["kubernetes.io"]["serviceaccount"]["uid"]},
+        "audiences": token_audiences(claims, audiences),
+    }
+
+
+EVALUATORS: dict[str, Callable[["ApiCluster", ApiRequest, ReviewSpec], Json | Refused]] = {
+    "LocalSubjectAccessReview": _subject_access,
+    "SelfSubjectAccessReview": _own_access,
+    "SelfSubjectRulesReview": _own_rules,
+    "SubjectAccessReview": _subject_access,
+    "TokenReview": _token_user,
+}
+"""Returns a review's status, by kind."""

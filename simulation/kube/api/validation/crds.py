@@ -25,6 +25,12 @@ TYPES: dict[str, tuple[type, ...]] = {
     "additionalProperties": (bool, dict),
 }
 """Of what type a schema's own fields have to be, as far as they are read."""
+SCALE_PATHS = {
+    "specReplicasPath": (".spec",),
+    "statusReplicasPath": (".status",),
+    "labelSelectorPath": (".spec", ".status"),
+}
+"""The fields of a scale subresource, and where each may point."""
 
 
 def validate_crd(content: Json, is_stored: bool = False) -> ErrorList:
@@ -65,11 +71,35 @@ def _version(path: str, version: Json, is_stored: bool) -> ErrorList:
         found += [
             required(f"{where}.{each}") for each in ("name", "jsonPath") if not column.get(each)
         ]
+    found += _subresources(f"{path}.subresources", version.get("subresources") or {}, is_stored)
     schema = (version.get("schema") or {}).get("openAPIV3Schema")
     where = f"{path}.schema.openAPIV3Schema"
     if not schema:
         return [*found, required(where, "schemas are required")]
     return found + _schema(where, schema, is_stored)
+
+
+def _subresources(path: str, given: Any, is_stored: bool) -> ErrorList:
+    if not isinstance(given, dict):
+        return [invalid_value(path, given, "must be an object")]
+    scale, path = given.get("scale"), f"{path}.scale"
+    if scale is None:
+        return []
+    if not isinstance(scale, dict) or not all(isinstance(one, str) for one in scale.values()):
+        return [invalid_value(path, scale, "must be an object of JSON paths")]
+    return [] if is_stored else _scale_paths(path, scale)
+
+
+def _scale_paths(path: str, scale: dict[str, str]) -> ErrorList:
+    found: ErrorList = []
+    for field, roots in SCALE_PATHS.items():
+        given = scale.get(field)
+        if not given:
+            found += [] if field == "labelSelectorPath" else [required(f"{path}.{field}")]
+        elif not given.startswith(tuple(f"{root}." for root in roots)):
+            text = f"should be a json path under {' or '.join(roots)}"
+            found.append(invalid_value(f"{path}.{field}", given, text))
+    return found
 
 
 def _schema(path: str, schema: Any, is_stored: bool) -> ErrorList:

@@ -12,8 +12,8 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
+from simulation.kube.api.tokens import CA_CERTIFICATE, generate_token
 from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
-from simulation.kube.controllers.serviceaccount.jwt import CA_CERTIFICATE, generate_token
 from simulation.kube.objects.config import Secret, ServiceAccount
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View

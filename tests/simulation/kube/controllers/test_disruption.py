@@ -133,8 +133,8 @@ def test_the_eviction_api_decides_by_the_budgets_status(
 
     assert (verdict.code if isinstance(verdict, Refused) else None) == code
     if isinstance(verdict, Refused):
-        assert words in verdict.message
-        assert code != 429 or verdict.message.startswith(disruption_budgets.BUDGET_VIOLATED_MESSAGE)
+        assert words in (verdict.details.causes[0].message if code == 429 else verdict.message)
+        assert code != 429 or verdict.message == disruption_budgets.BUDGET_VIOLATED_MESSAGE
 
 
 def test_two_evictions_at_one_instant_cannot_both_take_the_last_disruption() -> None:

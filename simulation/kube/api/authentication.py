@@ -1,0 +1,46 @@
+"""Authentication of ServiceAccount tokens."""
+
+from collections.abc import Sequence
+
+from simulation.kernel.records import Json
+from simulation.kube.api.rbac.users import service_account_user
+from simulation.kube.api.tokens import BINDABLE_KINDS, ISSUER, read_claims
+from simulation.kube.cluster import CoreCluster
+from simulation.kube.store.writes import Requester
+
+
+def authenticate_token(
+    cluster: CoreCluster, token: str, audiences: Sequence[str] = (ISSUER,)
+) -> Requester | None:
+    """Return a token's user, or None if the token isn't valid.
+
+    A valid token hasn't expired and is meant for one of the audiences. Its ServiceAccount still exists, and so
+    does the object that it's bound to.
+    """
+    claims = read_claims(token)
+    about, expires = claims.get("kubernetes.io"), claims.get("exp")
+    if not isinstance(about, dict) or not isinstance(expires, int):
+        return None
+    if expires <= cluster.calendar.unix_of(cluster.now) or not token_audiences(claims, audiences):
+        return None
+    bound = (kind for kind in BINDABLE_KINDS if kind.lower() in about)
+    if not all(_exists(cluster, about, kind) for kind in ("ServiceAccount", *bound)):
+        return None
+    return service_account_user(str(about.get("namespace")), str(about["serviceaccount"]["name"]))
+
+
+def token_audiences(claims: Json, wanted: Sequence[str]) -> list[str]:
+    """Return the wanted audiences that a token is meant for."""
+    listed = claims.get("aud")
+    meant = set(map(str, listed)) if isinstance(listed, list) else set()
+    return [each for each in wanted if each in meant]
+
+
+def _exists(cluster: CoreCluster, about: Json, kind: str) -> bool:
+    """Return whether the object that a token names is still the same one."""
+    named = about.get(kind.lower())
+    if not isinstance(named, dict) or "name" not in named:
+        return False
+    prefix = "" if kind == "Node" else f"{about.get('namespace')}/"
+    found = cluster.store.get(kind, f"{prefix}{named['name']}")
+    return found is not None and found.metadata.uid == named.get("uid")

@@ -1,0 +1,152 @@
+"""ServiceAccount JSON Web Tokens, and the TokenRequest API that issues them.
+
+A token has the format and claims of a real one. Its signature is fake, because nothing here verifies it.
+"""
+
+import base64
+import json
+
+from msgspec.structs import replace
+
+from simulation.kernel.dice import Dice
+from simulation.kernel.records import Json, Record
+from simulation.kernel.units import SECOND, Instant
+from simulation.kube.api.rbac.authorizer import SERVICE_ACCOUNT_PREFIX
+from simulation.kube.api.serialization.token_volumes import TOKEN_MOUNT_PATH
+from simulation.kube.cluster import CoreCluster
+from simulation.kube.objects.field_errors import invalid_value
+from simulation.kube.objects.kinds import KINDS, AnyObject
+from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.names import generate_uid
+from simulation.kube.store.writes import Refused, conflict, invalid, not_found
+
+SIGNATURE_BYTES = 256
+CA_CERTIFICATE = "-----BEGIN CERTIFICATE-----\nThe certificate of a simulated cluster.\n-----END CERTIFICATE-----\n"
+ISSUER = "https://kubernetes.default.svc.cluster.local"
+DEFAULT_S, SHORTEST_S, LONGEST_S = 3_600, 600, 2**32
+BINDABLE_KINDS = ("Node", "Pod", "Secret")
+
+
+class BoundObject(Record, rename="camel"):
+    """The object that a token can't outlive."""
+
+    kind: str = ""
+    name: str = ""
+    uid: str = ""
+
+
+class TokenSpec(Record, rename="camel"):
+    """The spec of a TokenRequest."""
+
+    audiences: tuple[str, ...] = ()
+    expiration_seconds: int = DEFAULT_S
+    bound_object_ref: BoundObject | None = None
+
+
+def request_token(
+    cluster: CoreCluster, namespace: str, name: str, spec: TokenSpec
+) -> Json | Refused:
+    """Return a TokenRequest with a new token for a ServiceAccount, or the error."""
+    account = cluster.store.get("ServiceAccount", f"{namespace}/{name}")
+    if account is None:
+        has_namespace = cluster.store.get("Namespace", namespace) is not None
+        missing = ("serviceaccounts", name) if has_namespace else ("namespaces", namespace)
+        return not_found(*missing)
+    seconds = spec.expiration_seconds
+    if not SHORTEST_S <= seconds <= LONGEST_S:
+        limit = "less than 10 minutes" if seconds < SHORTEST_S else "larger than 2^32 seconds"
+        why = f"may not specify a duration {limit}"
+        _, text = invalid_value("spec.expirationSeconds", seconds, why)
+        return invalid("TokenRequest.authentication.k8s.io", "", text)
+    bound = spec.bound_object_ref and _resolve(cluster, namespace, spec.bound_object_ref)
+    if isinstance(bound, Refused):
+        return bound
+    spec = TokenSpec(spec.audiences or (ISSUER,), seconds, bound)
+    return {
+        "apiVersion": "authentication.k8s.io/v1",
+        "kind": "TokenRequest",
+        "metadata": {"name": name, "namespace": namespace},
+        "spec": {
+            "audiences": list(spec.audiences),
+            "boundObjectRef": bound
+            and {"apiVersion": "v1", "kind": bound.kind, "name": bound.name, "uid": bound.uid},
+            "expirationSeconds": seconds,
+        },
+        "status": {
+            "expirationTimestamp": cluster.calendar.rfc3339(cluster.now + seconds * SECOND),
+            "token": _issue(cluster, account, spec),
+        },
+    }
+
+
+def _resolve(cluster: CoreCluster, namespace: str, bound: BoundObject) -> BoundObject | Refused:
+    """Return a reference with its object's UID, or the error."""
+    kind, name = bound.kind, bound.name
+    if kind not in BINDABLE_KINDS:
+        return Refused(400, "BadRequest", f"cannot bind token to object of type /v1, Kind={kind}")
+    found = cluster.store.get(kind, name if kind == "Node" else f"{namespace}/{name}")
+    if found is None:
+        return not_found(KINDS[kind].full, name)
+    if bound.uid not in ("", found.metadata.uid):
+        why = (
+            f"the UID in the bound object reference ({bound.uid}) does not match the UID in record. "
+            "The object might have been deleted and then recreated"
+        )
+        return conflict(kind, name, why)
+    return replace(bound, uid=found.metadata.uid)
+
+
+def service_account_files(cluster: CoreCluster, pod: Pod) -> dict[str, str]:
+    """Return the files that a program in a pod uses to call the API server."""
+    spec, meta = pod.spec, pod.metadata
+    key = f"{meta.namespace}/{spec.service_account_name or 'default'}"
+    account = cluster.store.get("ServiceAccount", key)
+    if account is None or spec.rest.get("automountServiceAccountToken") is False:
+        return {}
+    wanted = TokenSpec((ISSUER,), DEFAULT_S, BoundObject("Pod", meta.name, meta.uid))
+    return {
+        f"{TOKEN_MOUNT_PATH}/ca.crt": CA_CERTIFICATE,
+        f"{TOKEN_MOUNT_PATH}/namespace": meta.namespace,
+        f"{TOKEN_MOUNT_PATH}/token": _issue(cluster, account, wanted),
+    }
+
+
+def _issue(cluster: CoreCluster, account: AnyObject, spec: TokenSpec) -> str:
+    issued = cluster.calendar.unix_of(cluster.now)
+    name, namespace = account.metadata.name, account.metadata.namespace
+    about = {"namespace": namespace, "serviceaccount": {"name": name, "uid": account.metadata.uid}}
+    if bound := spec.bound_object_ref:
+        about[bound.kind.lower()] = {"name": bound.name, "uid": bound.uid}
+    claims = {
+        "aud": spec.audiences,
+        "exp": issued + spec.expiration_seconds,
+        "iat": issued,
+        "iss": ISSUER,
+        "jti": generate_uid(cluster.dice, "TokenRequest", namespace, name, cluster.now),
+        "kubernetes.io": about,
+        "nbf": issued,
+        "sub": f"{SERVICE_ACCOUNT_PREFIX}{namespace}:{name}",
+    }
+    return generate_token(cluster.dice, claims, name, cluster.now)
+
+
+def generate_token(dice: Dice, claims: dict[str, object], name: str, now: Instant) -> str:
+    """Return a token with these claims for the named ServiceAccount."""
+    header = {"alg": "RS256", "kid": generate_uid(dice, "key", "", "service-account", 0)}
+    parts = [json.dumps(each, separators=(",", ":")).encode() for each in (header, claims)]
+    signature = bytes(
+        dice.below(256, "signature", name, now, number) for number in range(SIGNATURE_BYTES)
+    )
+    return ".".join(
+        base64.urlsafe_b64encode(each).decode().rstrip("=") for each in (*parts, signature)
+    )
+
+
+def read_claims(token: str) -> Json:
+    """Return a token's claims, which are empty if it isn't a JSON Web Token."""
+    payload = token.partition(".")[2].partition(".")[0]
+    try:
+        claims = json.loads(base64.urlsafe_b64decode(payload + "=" * (-len(payload) % 4)))
+    except (ValueError, RecursionError):
+        return {}
+    return claims if isinstance(claims, dict) else {}
