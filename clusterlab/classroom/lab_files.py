@@ -15,9 +15,9 @@ def latest_file(lab: Lab) -> dict[str, str] | None:
     """Return the name and text of the last file that was sent to a lab, even if it was rejected."""
     entries = JournalEntry.objects.filter(lab=lab)
     for _ in range(SEARCHED_LABS):
-        for command in entries.order_by("-seq").values_list("command", flat=True)[
-            :SEARCHED_COMMANDS
-        ]:
+        # Real clients send no files, and one controller can send thousands of requests.
+        typed = entries.exclude(command__do="api").order_by("-seq")
+        for command in typed.values_list("command", flat=True)[:SEARCHED_COMMANDS]:
             if found := _file_of(command):
                 return found
         if lab.parent is None:

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from itertools import pairwise
 from typing import Any, NamedTuple
 
+from django.db.models import QuerySet
 from django.utils.translation import gettext
 
 from clusterlab.classroom import journal_lines, limits, recording
@@ -45,7 +46,17 @@ def write_sheet(room: Classroom, sheet: Sheet, title: str) -> str:
     writer = SheetWriter(room, sheet)
     for event in _without_repeats(list(_events(room))):
         writer.add(event)
-    return writer.finish(title)
+    text = writer.finish(title)
+    note = gettext("Changes from outside the lab, such as with Helm, aren’t in this sheet.")
+    if note not in text and _journal(room).filter(command__do="api").exists():
+        return f"# {note}\n{text}"
+    return text
+
+
+def _journal(room: Classroom) -> QuerySet[JournalEntry]:
+    """Return the commands in all the labs that the class has used."""
+    labs = {*room.steps.values_list("lab", flat=True), *([room.link.lab_id] if room.link else [])}
+    return JournalEntry.objects.filter(lab__in=labs)
 
 
 def _events(room: Classroom) -> Iterator[Event]:
@@ -55,9 +66,9 @@ def _events(room: Classroom) -> Iterator[Event]:
         return
     steps, lab = list(room.steps.all()), room.link.lab
     journals: dict[str, list[JournalEntry]] = defaultdict(list)
-    # Commands from the cue sheet are already in it.
-    entries = JournalEntry.objects.filter(lab__in={lab.id, *(step.lab for step in steps)})
-    for entry in entries.exclude(actor=actors.CLASS_ACTOR).order_by("-seq"):
+    # Commands from the cue sheet are already in it, and a sheet can't repeat a real client's requests.
+    entries = _journal(room).exclude(actor=actors.CLASS_ACTOR).exclude(command__do="api")
+    for entry in entries.order_by("-seq"):
         journals[entry.lab_id].append(entry)
 
     def commands(lab_id: str, seq: int) -> Iterator[Event]:

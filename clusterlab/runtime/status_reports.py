@@ -4,12 +4,14 @@ Full frames for two hundred labs would overload both the page and the server. A 
 have a recent subscription, at most once a second, and only when the row changes.
 """
 
+import re
 from typing import Any
 
 import msgspec
 
 from clusterlab.runtime import keys, limits
 
+ROUTINE_PATH = re.compile(r"/namespaces/[^/]+/(events|leases)(/|$)")
 _JSON = msgspec.json.Encoder()
 
 
@@ -31,6 +33,12 @@ class Reporter:
         """Remember the latest command, and how often in a row it was given."""
         if command["do"] == "kubectl":
             self._remember({"line": _short(" ".join(command["argv"])), "failed": is_refused})
+            return
+        if command["do"] == "api":
+            request = command["request"]
+            # A controller's heartbeats would hide whatever the student did.
+            if not ROUTINE_PATH.search(request["path"]):
+                self._remember({"client": request.get("command") or request.get("client", "")})
             return
         if command["do"] == "visit":
             command = {"do": "visit", "url": command["navigation"]["url"]}

@@ -56,7 +56,7 @@ RULE_ITEMS_SHOWN_MAX = 30
 """Resources, names or verbs shown for one rule. The longest built-in rule has 12."""
 
 SUBJECTS_SHOWN_MAX = 50
-"""Subjects or bindings that a panel links to."""
+"""Subjects, bindings or owned objects that a panel links to."""
 
 NUMBER_DIGITS_MAX = 9
 """Digits in a typed percentage, delay or rate."""

@@ -128,7 +128,7 @@ PROBLEMS: dict[str, str] = {
     "problem-schedule-volume-in-use": "Claim `{claims}` is `ReadWriteOncePod`, and another pod is using it.",
     "problem-schedule-other": "No node fits the pod: `{message}`.",
     "problem-schedule-gated": "The pod won’t be scheduled until you remove its scheduling gate `{gates}`.",
-    "problem-schedule-other-scheduler": "The pod asks for the scheduler `{name}`, but this cluster only has `{default}`.",
+    "problem-schedule-other-scheduler": "The pod is waiting for the scheduler `{name}`. Run it with Connect kubectl, or remove `schedulerName`.",
     "problem-schedule-no-scheduler": "The pod is waiting for a node, but no `kube-scheduler` is active to choose one.",
     # Containers
     "problem-image-tag": "The image `{image}` can’t be pulled. The repository exists, but it has no tag `{tag}`.",

@@ -26,6 +26,7 @@ from simulation.lab.inspect.network.page import show_page
 from simulation.lab.inspect.network.request import follow_request
 from simulation.lab.inspect.network.senders import find_senders
 from simulation.lab.inspect.new_app import new_app_choices
+from simulation.lab.inspect.origin import describe_origin
 from simulation.lab.inspect.permissions import explain_permissions
 from simulation.lab.inspect.placement import explain_placement
 from simulation.lab.inspect.pod import inspect_pod
@@ -85,6 +86,7 @@ def _object(lab: Lab, question: dict[str, Any]) -> Any:
             }
             for e in events[-20:]
         ],
+        "origin": describe_origin(lab.world, found),
         "network": describe_network_object(lab.world, found),
         "calls": calls_of(lab.world, found),
         "history": workload_history(lab.world, found),

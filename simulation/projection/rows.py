@@ -23,6 +23,7 @@ from simulation.kube.rules.ingress_class import CLASS_ANNOTATION
 from simulation.kube.rules.names import HASH_LABEL, SYSTEM_NAMESPACES
 from simulation.kube.rules.pods import get_condition, is_finished, is_ready
 from simulation.kube.rules.zones import POOL_LABEL
+from simulation.kube.scheduler.binding import other_scheduler
 from simulation.kube.scheduler.conversion import requests_of
 from simulation.kube.store.indexes import PODS_BY_NODE, REPLICA_SETS_BY_OWNER, SLICES_BY_SERVICE
 from simulation.kube.store.view import View
@@ -166,6 +167,7 @@ def pod_row(world: World, key: str, pod: Pod, slot: int, services: list[str]) ->
         "app": workload.rpartition("/")[2] or meta.name,
         "node": pod.spec.node_name,
         "unfit": unscheduled is not None and unscheduled.reason == "Unschedulable",
+        **({"scheduler": scheduler} if (scheduler := other_scheduler(pod)) else {}),
         "phase": pod.status.phase,
         "status": status,
         "ready": is_ready(pod),

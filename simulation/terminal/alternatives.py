@@ -3,13 +3,14 @@
 from simulation.kernel.messages import Text, phrase
 
 _INSTEAD: tuple[tuple[Text, str], ...] = (
+    (phrase("own-computer"), "helm k9s python python3"),
     (
         "kubectl apply -f FILE",
-        "helm helmfile kustomize skaffold tilt argocd flux terraform pulumi git",
+        "helmfile kustomize skaffold tilt argocd flux terraform pulumi git",
     ),
     ("kubectl get pods", "docker-compose nerdctl podman ps"),
     ("ssh NODE crictl ps", "crictl ctr"),
-    ("kubectl get pods -A -w", "k9s lens stern kubetail"),
+    ("kubectl get pods -A -w", "lens stern kubetail"),
     ("kubectl top node", "top htop free df du uptime vmstat iostat"),
     ("kubectl describe node", "scp uname hostname lscpu dmesg"),
     ("kubectl exec POD -- nslookup NAME", "dig nslookup host"),
@@ -39,7 +40,7 @@ _INSTEAD: tuple[tuple[Text, str], ...] = (
     (
         "",
         "apt apt-get aws az bg brew calicoctl chown cilium crontab diff eksctl fg gcloud istioctl jobs "
-        "krew linkerd logout node npm pip python python3 snap tmux velero yum zsh",
+        "krew linkerd logout node npm pip snap tmux velero yum zsh",
     ),
 )
 

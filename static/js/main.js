@@ -175,6 +175,8 @@ function goBack() {
 let afterDrawing = null;
 let chosenFrom = null;
 let drawnAt = 0;
+/** Added next to the time controls once a real client connects. */
+let clientsPlace = null;
 /** What explains the picture is fetched when it stands. */
 let explain = null;
 let places = null;
@@ -201,6 +203,7 @@ new ResizeObserver(([place]) => {
 /** The picture stands before what explains its parts has come. */
 const details = later(() => import("./panels/inspector.js"), () => (wanted = true));
 const appBrowser = later(() => withWords(import("./browser/panel.js")), () => (wanted = true));
+const clients = later(() => withWords(import("./panels/clients.js")), () => (wanted = true));
 const appsBar = later(() => import("./apps/tools.js"), () => (wanted = true));
 const strip = later(() => import("./inspect/strip.js"), () => (wanted = true));
 const graphs = later(() => import("./panels/charts.js"), () => (wanted = true));
@@ -287,6 +290,7 @@ function redraw(now) {
     render(hasTime && looking(store, actions), $("looking"));
     // Its clock is a phone's: there the toolbar is out of sight while the picture is looked at.
     render([h("span", { key: "said" }, h("b", { class: "num" }, clock(now)), failingNow(), explained(paceSentence(store, now))), playButton(store, actions)], $("pace"));
+    if (store.pace?.clients || clientsPlace) drawClients();
     // On a phone they stand below the machines.
     const hasCharts = store.beside.has("charts") || (phone.matches && store.beside.has("machines") && !store.selection);
     render(hasCharts && graphs()?.charts(store, now), $("charts"));
@@ -297,6 +301,12 @@ function redraw(now) {
   });
   learnVerdicts(lab);
   explain ??= import("./panels/tooltip.js").then(({ startTooltips }) => startTooltips()).catch(() => {});
+}
+
+function drawClients() {
+  if (!clientsPlace) $("pace").before(clientsPlace = Object.assign(document.createElement("div"), { className: "clients-place" }));
+  const change = (wish) => store.mayEver && (() => actions.pace(wish));
+  render(clients()?.clientStatus(store, { play: change({ paused: false }), slowDown: change({ speed: 1 }) }), clientsPlace);
 }
 
 /** Once opened, the panel stays mounted, so that it keeps its page while a phone shows another sheet. */

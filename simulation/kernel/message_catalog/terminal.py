@@ -91,7 +91,7 @@ LINES = {
     "request-pod-not-running": 'request: pod "{name}" is not running',
     # Notes that ClusterLab adds to kubectl's output
     "note-stored-only": "Note: ClusterLab stores {what} but doesn't simulate {kind} objects",
-    "note-no-controller": "Note: ClusterLab stores {what}, but no controller in this lab acts on {kind} objects",
+    "note-no-controller": "Note: ClusterLab stores {what}, but no built-in controller acts on {kind} objects. You can run your own with Connect kubectl.",
     "note-over-quota": "Note: {what} asks for {wanted} pods, but the quota allows only {limit}. See kubectl describe quota -n {namespace}",
     "note-deleted": "Note: {what} was deleted {age} ago",
     "note-field": "Note: {field}: {remark}",
@@ -144,6 +144,7 @@ PARTS = {
     "plain-text": "writing the text inline",
     "power-buttons": "the power buttons on the page",
     "page-buttons": "the buttons on the page",
+    "own-computer": "Connect kubectl at the top of the page, to run it on your own computer",
     "page-editor": "the editor on the page",
     "page-story": "the Story panel",
     "up-arrow": "the Up arrow key",
@@ -158,7 +159,7 @@ PARTS = {
     "remove-and-run": "docker rm, then docker run",
     "kubernetes-lab": "a Kubernetes lab",
     # Fields that ClusterLab stores but doesn't act on
-    "field-scheduler": "this lab only has default-scheduler, so the pod will stay Pending",
+    "field-scheduler": "the pod stays Pending until that scheduler binds it. You can run your own with Connect kubectl.",
     "field-devices": "this lab has no devices or device drivers, so the pod will stay Pending",
     "field-empty-mount": "ClusterLab mounts this volume as an empty directory",
     "field-certificates": "ClusterLab doesn't issue pod certificates or trust bundles, so those files will be missing",

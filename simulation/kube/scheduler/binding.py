@@ -21,6 +21,12 @@ LEAST_PRIORITY = -(1 << 31)
 """Priorities are int32: everything matters as much as this."""
 
 
+def other_scheduler(pod: Pod) -> str:
+    """Return the name of the scheduler that a pod asks for, or "" if that is the built-in one."""
+    name = pod.spec.rest.get("schedulerName") or SCHEDULER_NAME
+    return "" if name == SCHEDULER_NAME else name
+
+
 def record_event(
     cluster: "SchedulerCluster", pod: Pod, kind: str, reason: str, message: str
 ) -> None:

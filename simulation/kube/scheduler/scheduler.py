@@ -19,9 +19,9 @@ from simulation.kube.rules.volumes import NodeTopology
 from simulation.kube.scheduler.active_queue import ActiveQueue
 from simulation.kube.scheduler.binding import (
     PROCESS,
-    SCHEDULER_NAME,
     build_binding,
     handle_scheduling_failure,
+    other_scheduler,
     record_event,
 )
 from simulation.kube.scheduler.cache import SchedulerCache
@@ -159,12 +159,11 @@ class Scheduler:
         return self._templates.choose(pod, start, cluster.dice, attempt, with_scores)
 
     def _is_ours(self, pod: Pod) -> bool:
-        name = pod.spec.rest.get("schedulerName") or SCHEDULER_NAME
         return (
             not pod.spec.node_name
             and pod.metadata.deletion_timestamp is None
             and not pod.spec.scheduling_gates
-            and name == SCHEDULER_NAME
+            and not other_scheduler(pod)
         )
 
     def _enqueue(self, cluster: "SchedulerCluster", pod: Pod, causes: tuple[int, ...]) -> None:

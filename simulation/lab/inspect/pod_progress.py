@@ -10,6 +10,7 @@ from simulation.kube.kubelet.prober.results import PASSED
 from simulation.kube.kubelet.status.pod_status import generate_pod_status
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import TERMINAL_PHASES
+from simulation.kube.scheduler.binding import other_scheduler
 from simulation.kube.world import World
 from simulation.lab.limits import PROBE_RESULTS_MAX
 
@@ -80,6 +81,8 @@ def _setup_cause(world: World, pod: Pod, run: PodRun | None, containers: list[Js
         if pod.spec.scheduling_gates:
             gates = ", ".join(str(each.get("name")) for each in pod.spec.scheduling_gates)
             return _cause(step, "gated", message=gates)
+        if other_scheduler(pod):
+            return _cause(step, "other-scheduler")
         is_unfit = any(each.reason == "Unschedulable" for each in pod.status.conditions)
         return _cause(step, "unschedulable" if is_unfit else "unscheduled")
     machine = world.machines.get(node)

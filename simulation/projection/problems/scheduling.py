@@ -15,7 +15,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules import taints, volumes
 from simulation.kube.rules.pods import get_condition, is_active
 from simulation.kube.rules.resource_list import add_amounts, format_amount
-from simulation.kube.scheduler.binding import SCHEDULER_NAME
+from simulation.kube.scheduler.binding import other_scheduler
 from simulation.kube.scheduler.conversion import build_pod_info, requests_of, update_node_info
 from simulation.kube.scheduler.framework import NodeInfo, PodInfo
 from simulation.kube.scheduler.plugins import (
@@ -87,12 +87,11 @@ def check_scheduling(scan: Scan, capacity: NodeCapacity, pod: Pod) -> Problem | 
     """Explain why a pod has no node, unless it's about to get one."""
     app, level, reason = scan.app_of(pod), BAD, None
     scheduled = get_condition(pod, "PodScheduled")
-    scheduler = pod.spec.rest.get("schedulerName") or SCHEDULER_NAME
     if pod.spec.scheduling_gates:
         gates = join_names(each.get("name") for each in pod.spec.scheduling_gates)
         level, reason = WARN, sentence("schedule-gated", gates=gates)
-    elif scheduler != SCHEDULER_NAME:
-        reason = sentence("schedule-other-scheduler", name=scheduler, default=SCHEDULER_NAME)
+    elif scheduler := other_scheduler(pod):
+        level, reason = WARN, sentence("schedule-other-scheduler", name=scheduler)
     elif not scan.world.scheduler.state.holder:
         return Problem(
             f"scheduler/{app}",

@@ -142,6 +142,7 @@ function status(row) {
 
 function activity({ last, failing }) {
   if (last?.line) return last.n > 1 ? t("ran {line} {n} times", { line: last.line, n: last.n }) : t("ran {line}", { line: last.line });
+  if (last?.client) return t("made changes with {client} from their own computer", last);
   if (last?.act) return Object.values(last.act).join(" ");
   if (failing) return many("{n} request failing per second", "{n} requests failing per second", failing);
   return t("no activity yet");

@@ -190,7 +190,8 @@ const TRAY_MAX = 3;
 
 /** Draw the tray of pods that have no node yet, and say what keeps them. */
 export function queue(actions, box, pods, now, laneOf, selection, { why, full }) {
-  const reason = why?.word ?? full?.word;
+  const other = pods.find(([, pod]) => pod.scheduler)?.[1];
+  const reason = why?.word ?? full?.word ?? (other && t("needs {scheduler}", other));
   const oldest = Math.min(...pods.map(([, pod]) => pod.created));
   const waiting = pods.length
     ? t("{n} waiting · {span}", { n: pods.length, span: span(between(oldest, now)) })

@@ -69,7 +69,11 @@ const kinds = () => ({
 const otherKind = (object) => [
   object && !/^(apps\/|batch\/|policy\/|[^/]*k8s\.io\/|v1$)/.test(object.apiVersion)
     && t("This kind comes from a CustomResourceDefinition. Kubernetes only stores the object, and it takes a controller to act on it."),
-  ({ spec }) => Object.keys(spec).length > 0 && entries("spec", flatten(spec)),
+  ({ store: { detail: { origin } }, actions, spec, status }) => [
+    origin.owned && links(actions, t("Owns"), origin.owned, origin.more, t("Nothing yet. To act on this object, run your own controller with Connect kubectl.")),
+    Object.keys(spec).length > 0 && entries("spec", flatten(spec)),
+    origin.owned && Object.keys(status).length > 0 && entries("status", flatten(status)),
+  ],
 ];
 
 /** The fields of a starter manifest, for the kinds that a pod can refer to before they exist. */

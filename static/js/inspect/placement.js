@@ -8,7 +8,7 @@ import { whyNotScheduled } from "../state/scheduling.js";
 
 /** A Pending pod shows its rejections right away. A scheduled pod shows the decision on request. */
 export function placement(store, key, row) {
-  if (!row.node) return row.deleting === null && !whyNotScheduled(store) && verdicts(store, key);
+  if (!row.node) return row.deleting === null && (row.scheduler || !whyNotScheduled(store)) && verdicts(store, key);
   if (store.isPast) return null;
   const isOpen = store.openPlacement === key;
   const toggle = () => {
@@ -22,6 +22,8 @@ export function placement(store, key, row) {
 
 function withoutDecision(answer) {
   return {
+    bound: t("`{client}` chose {node} and posted a Binding from outside the lab {moment}. The default scheduler wasn’t involved, so there are no scores.", { ...answer, moment: moment(answer.at ?? 0) }),
+    external: t("The pod sets its own `schedulerName`, so the default scheduler didn’t choose {node}.", answer),
     direct: t("The pod’s manifest sets `nodeName: {node}`, so it skipped the scheduler.", answer),
     forgotten: t("The lab keeps only a limited number of scheduling decisions, and it doesn’t have this one."),
     preset: t("This pod was put on {node} when the lab was set up. Create or replace a pod to see how the scheduler chooses.", answer),

@@ -27,7 +27,7 @@ export function pod(store, actions, key, now) {
   // A large lab's frames leave out healthy pods, so only the query can tell that one is gone.
   if (!row && (!isMany(store) || store.isPast || store.detailRefused)) return null;
   const placed = row ?? (inside && { node: inside.node, deleting: null });
-  const blocked = row && phaseOf(row) === "pend" && whyNotScheduled(store);
+  const blocked = row && phaseOf(row) === "pend" && !row.scheduler && whyNotScheduled(store);
   const explanation = blocked ? notScheduled(blocked) : explainPod(inside, row);
   const box = inside && podBox(inside, { now, actions, buttons: (container) => containerButtons(store, actions, inside, container) });
   return [

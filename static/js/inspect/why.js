@@ -57,6 +57,11 @@ function summary({ chain, creation, created, is_cut: isCut }, opened) {
   const origin = chain.slice(1).find((entry) => entry.id === creation && entry.at >= opened);
   if (origin && isTyped(origin)) return [because(first.reason), typed(root, true), root.who !== "you" && whoDidIt(root)];
   const nearest = [because(first.reason), origin && origin !== root && because(origin.reason)];
+  if (root.reason.key === "client-requested" && root !== first) {
+    const [write, time] = [chain.at(-2), clock(root.at)];
+    const goesBack = write === first || write === origin ? t("That was at {time}", { time }) : t("That goes back to {time}, when {cause}", { time, cause: because(write.reason) });
+    return [...nearest, goesBack, t("The request came from outside the lab"), whoDidIt(root)];
+  }
   if (isCut) return [...nearest, t("Earlier causes are no longer in the lab’s history")];
   if (root.at < opened) return [...nearest, t("Its earlier causes go back to the lab’s starting setup")];
   if (root === first) return [...nearest, t("That was at {time}", { time: clock(root.at) }), whoDidIt(root)];

@@ -73,7 +73,7 @@ function facts(actions, w) {
   const isJob = w.kind === "Job" && spec;
   const isCronJob = w.kind === "CronJob" && spec;
   return kv(
-    w.owner && [t("Managed by"), [`${w.owner.kind} `, link(actions, w.owner.kind, `${w.ns}/${w.owner.name}`)]],
+    w.owner && Object.hasOwn(PURPOSES, w.owner.kind) && [t("Managed by"), [`${w.owner.kind} `, link(actions, w.owner.kind, `${w.ns}/${w.owner.name}`)]],
     [t("Image"), h("ul", { class: "mono" }, w.containers.map(({ image }) => h("li", null, image))), "image"],
     w.kind === "DaemonSet" && w.updated !== undefined && ["Ready", outOf(w.ready, w.wanted)],
     w.updated !== undefined && [t("Up to date"), outOf(w.updated, w.wanted)],

@@ -5,8 +5,9 @@
 
 import { render } from "preact";
 import { onInk } from "../ink.js";
+import { later } from "../later.js";
 import { Lab } from "../net/lab.js";
-import { t } from "../words.js";
+import { t, withWords } from "../words.js";
 import { drawBanner } from "./banner.js";
 import { commandsOf } from "./chips.js";
 import { column } from "./column.js";
@@ -188,6 +189,7 @@ const phone = matchMedia("(max-width: 700px)");
 let drawnAt = 0;
 let shown = "";
 let explain = null;
+const clients = later(() => withWords(import("../panels/clients.js")), changed);
 onInk(changed);
 
 function tick(real) {
@@ -208,13 +210,14 @@ function draw() {
   page.stage.draw(store, now);
   page.selection.draw(now);
   along = $("strip").querySelector("[role=slider]")?.clientWidth || along;
-  if (store.loaded) render(strip(page, along), $("strip"));
+  const status = store.pace?.clients && clients()?.clientStatus(store, { play: page.mayPause && (() => page.pause(false)) });
+  if (store.loaded) render([strip(page, along), !page.isPhone && status], $("strip"));
   document.body.classList.toggle("loading", !store.loaded);
   document.body.classList.toggle("past", store.isPast);
   // The question is about another cluster than the one in the picture.
   document.body.classList.toggle("recalling", run.told.phase === "recall");
   document.body.classList.toggle("still", Boolean(store.pace?.paused) || store.isPast || store.connection !== "open");
-  render(head(page), $("head"));
+  render([head(page), page.isPhone && status], $("head"));
   render(column(page), $("column"));
   $("column").dataset.at = run.told.at;
   $("column").ariaBusy = String(Boolean(run.asking));

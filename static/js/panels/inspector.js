@@ -6,6 +6,7 @@ import { selectionProblems } from "../apps/problems.js";
 import { deferred } from "../inspect/deferred.js";
 import { manifest } from "../inspect/manifest.js";
 import { node } from "../inspect/node.js";
+import { origin } from "../inspect/origin.js";
 import { overview } from "../inspect/overview.js";
 import { events, seeWithKubectl } from "../inspect/parts.js";
 import { queue } from "../inspect/queue.js";
@@ -69,7 +70,7 @@ function withCommonSections(store, actions, now, [header, ...body], extra) {
   const diagnoses = h("div", { class: "diagnoses", key: "diagnoses" }, selectionProblems(store, actions, now));
   // The object doesn't exist, such as a ConfigMap that a pod refers to.
   if (store.detailRefused) return [header, [[diagnoses], body]];
-  const reasons = [diagnoses, why(store, actions)];
+  const reasons = [diagnoses, origin(store, actions), why(store, actions)];
   return [
     header,
     extra,

@@ -2,7 +2,7 @@
 
 import { h } from "preact";
 import { TOGETHER_MS, grouped } from "../state/storylines.js";
-import { because, clock, t, toldAt } from "../words.js";
+import { because, clock, listed, number, t, toldAt } from "../words.js";
 import { explained } from "./terms.js";
 import { verdicts } from "./verdicts.js";
 
@@ -41,12 +41,27 @@ export function story(store, actions) {
 function line(store, actions, id, row) {
   return h("li", { key: id, class: `${row.level} ${row.notable ? "notable" : ""}` },
     h("time", { class: "num" }, clock(row.at)),
-    h("span", null, explained(because(row.reason)), " ",
+    h("span", null, explained(sentenceOf(row)), " ", origin(row),
       h("button", {
         class: "why", "aria-expanded": String(store.why?.id === id),
         onclick: () => actions.why(id),
       }, t("Why?"))),
     store.why?.id === id && [row.reason.key === "pod-unschedulable" && verdicts(store, row.reason.params.pod), chain(store.why.chain)]);
+}
+
+/** Return a line's sentence. A real client's burst of writes names a few of its objects and counts the others. */
+export function sentenceOf({ reason, burst }) {
+  if (!burst) return because(reason);
+  const { names, objects } = burst;
+  const named = names.slice(0, -1);
+  const all = objects > names.length ? t("{names} and {n} more objects", { names: named.join(", "), n: number(objects - named.length) }) : listed(names);
+  return because({ key: reason.key, params: { ...reason.params, objects: all } });
+}
+
+/** A real client chooses its own name, so its lines are marked. */
+function origin({ reason, burst }) {
+  const repeats = burst?.requests > burst?.objects && ` · ${t("{n} requests", { n: number(burst.requests) })}`;
+  return reason.key.startsWith("client-") && [h("small", { class: "external" }, t("external"), repeats), " "];
 }
 
 /** Many like lines in one, which opens; of thousands the story holds only the latest. */
@@ -56,14 +71,14 @@ function many(store, actions, { id, key, params: { n, ...rest }, rows }) {
   return h("li", { key: `many ${id}`, class: `many ${newest.level} ${newest.notable ? "notable" : ""}` },
     h("time", { class: "num" }, clock(newest.at)),
     h("details", null,
-      h("summary", null, explained(manyWord(key, params))),
+      h("summary", null, explained(manyWord(key, params)), " ", origin(newest)),
       h("ol", null, rows.map(([each, row]) => line(store, actions, each, row)))));
 }
 
 /** Tell whether a group may have had older lines: it begins where the story forgets. */
 function isCut(store, rows) {
   const all = Object.values(store.table("story"));
-  const oldest = all.find((row) => !row.notable && row.reason.key !== "asked");
+  const oldest = all.find((row) => !row.notable && !row.burst && row.reason.key !== "asked");
   return all.length >= KEPT_MAX && rows.at(-1)[1].at - oldest.at <= TOGETHER_MS;
 }
 
@@ -75,6 +90,7 @@ function manyWord(key, params) {
     "replicaset-deletes": t("The {replicaset} ReplicaSet deleted {n} extra pods", params),
   } : {};
   return one[key] ?? {
+    "client-bound": t("{client} bound {n} pods to nodes", params),
     "endpoints-listed": t("Services gained ready endpoints {n} times", params),
     "endpoints-lost": t("Services lost ready endpoints {n} times", params),
     "image-pull-failed": t("{n} pods can’t pull the image {image}", params),
@@ -112,6 +128,7 @@ export function causeList(entries, isCut = false, withEffect = false) {
 
 /** Say who did what all began with; a lab knows links, and no names. */
 export function whoDidIt(entry) {
+  if (entry?.reason.key === "client-requested") return whoseKubeconfig(entry.who);
   return {
     you: t("You did this."),
     "your-link": t("You or someone using the same link did this."),
@@ -119,4 +136,14 @@ export function whoDidIt(entry) {
     other: t("Someone with a link to this lab did this."),
     class: t("Your instructor did this."),
   }[entry?.who];
+}
+
+/** A controller acts by itself, so all that's known is whose kubeconfig it has. */
+function whoseKubeconfig(who) {
+  return {
+    you: t("It used your kubeconfig."),
+    "your-link": t("It used a kubeconfig from your link."),
+    owner: t("It used the lab owner’s kubeconfig."),
+    other: t("It used someone else’s kubeconfig."),
+  }[who];
 }

@@ -36,7 +36,7 @@ export function whyNotScheduled(state) {
  */
 export function whatIsFull(state) {
   const [first] = Object.values(state.table("pod"))
-    .filter((pod) => !pod.node && pod.deleting === null && pod.phase === "Pending")
+    .filter((pod) => !pod.node && !pod.scheduler && pod.deleting === null && pod.phase === "Pending")
     .sort((a, b) => a.created - b.created);
   const nodes = Object.entries(state.table("node")).filter(([name, node]) =>
     node.ready === "True" && !node.unschedulable && state.table("machine")[name]?.role !== "control-plane");

@@ -7,6 +7,7 @@ const TRIED_AGAIN = ["quota-refused"];
 
 /** What is said once for many, and what its lines have in common beside the key of their reason. */
 const ALIKE = {
+  "client-bound": ["client"],
   "endpoints-listed": [],
   "endpoints-lost": [],
   "image-pull-failed": ["image"],

@@ -135,3 +135,45 @@ def test_a_client_is_not_mistaken_for_a_built_in_writer(api: ApiClient, name: st
     writers = {each.by for each in api.lab.world.ledger.entries.values() if each.at >= OPENS_AT}
     assert f"{name} (external)" in writers and name not in writers
     assert latest_change(api.lab.world) is None
+
+
+def test_a_pod_with_its_own_scheduler_waits_for_it_and_says_who_bound_it(api: ApiClient) -> None:
+    spec = {"schedulerName": "mine", "containers": CONTAINERS}
+    create(api, f"{CORE}/pods", "solo", spec=spec)
+    question = {"ask": "placement", "pod": "default/solo"}
+    assert queries.answer(api.lab, question) == {"state": "other-scheduler", "scheduler": "mine"}
+    assert FrameFolder(api.lab).snapshot()["pod"]["default/solo"]["scheduler"] == "mine"
+
+    target = {"kind": "Node", "name": "worker-2"}
+    create(api, f"{CORE}/pods/solo/binding", "solo", "python", target=target)
+
+    answer = queries.answer(api.lab, question)
+    assert (answer["state"], answer["client"], answer["node"]) == ("bound", "python", "worker-2")
+    *_, line = client_lines(FrameFolder(api.lab)).values()
+    params = {"client": "python", "pod": "default/solo", "node": "worker-2"}
+    assert line["reason"] == {"key": "client-bound", "params": params}
+
+
+def test_the_inspector_links_a_custom_resource_and_what_it_owns(api: ApiClient) -> None:
+    version = {"name": "v1", "served": True, "storage": True}
+    definition = {
+        "group": "example.com",
+        "scope": "Cluster",
+        "names": {"kind": "Site", "plural": "sites"},
+        "versions": [{**version, "schema": {"openAPIV3Schema": {"type": "object"}}}],
+    }
+    definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
+    create(api, definitions, "sites.example.com", spec=definition)
+    kind = {"apiVersion": "example.com/v1", "kind": "Site"}
+    uid = create(api, "/apis/example.com/v1/sites", "home", **kind)["metadata"]["uid"]
+    metadata = {
+        "name": "blog",
+        "annotations": {"meta.helm.sh/release-name": "shop"},
+        "ownerReferences": [{**kind, "name": "home", "uid": uid}],
+    }
+    write(api, "POST", DEPLOYMENTS, {**DEPLOYMENT, "metadata": metadata})
+    site, blog = {"kind": "Site", "key": "home"}, {"kind": "Deployment", "key": "default/blog"}
+
+    assert queries.answer(api.lab, {"ask": "object", **site})["origin"]["owned"] == [blog]
+    origin = queries.answer(api.lab, {"ask": "object", **blog})["origin"]
+    assert origin == {"release": "shop", "owner": site}

@@ -67,7 +67,7 @@ def test_a_definition_brings_its_kind():
 
     made = applied(lab, cron_tab())
     assert made.stdout == "crontab.stable.example.com/nightly created\n"
-    assert "no controller in this lab acts on CronTab objects" in made.stderr
+    assert "no built-in controller acts on CronTab objects" in made.stderr
     for name in ("ct", "crontab", "crontabs.stable.example.com"):
         said = typed(lab, f"kubectl get {name}").stdout
         assert said == "NAME      SPEC\nnightly   0 1 * * *\n"

@@ -1,0 +1,44 @@
+// The real clients that are connected to a lab, and a notice when the lab's pace gets in their way.
+
+import { h } from "preact";
+import { namesOf, noticeFor } from "../state/clients.js";
+import { loadStylesheet } from "../stylesheet.js";
+import { t } from "../words.js";
+import { icon } from "./toolbar.js";
+
+await loadStylesheet("clients");
+
+/** The notice that was closed. It stays closed for as long as it would say the same thing. */
+let closed = "";
+
+/**
+ * Draw the connected clients, with a notice if they need one.
+ * @param {object} controls what the viewer may do about the pace
+ * @param {Function | false} [controls.play]
+ * @param {Function | false} [controls.slowDown]
+ */
+export function clientStatus(store, { play, slowDown }) {
+  const { clients = [], held } = store.pace;
+  const isFree = !held?.frozen;
+  const notice = noticeFor(store.pace, Boolean(play) && isFree);
+  if (notice?.title !== closed) closed = "";
+  const isWaiting = clients.some((client) => client.waiting);
+  const close = () => {
+    closed = notice.title;
+    store.changed();
+  };
+  const action = notice?.kind === "paused"
+    ? play && h("button", { type: "button", class: "action", onclick: play }, icon("M3 1.5v9l7.5-4.5z"), t("Play"))
+    : slowDown && h("button", { type: "button", class: "action", onclick: slowDown }, t("Slow to 1×"));
+  return clients.length > 0 && h("div", { class: `clients ${notice?.kind ?? ""}`, key: "clients" },
+    h("span", { class: `connected ${isWaiting ? "watching" : ""}`, title: clients.map(describe).join("\n") },
+      h("i"), h("b", null, namesOf(clients)), isWaiting ? t("watching") : t("connected")),
+    h("div", { role: "status" }, notice && !closed && h("div", { class: "pace-notice" },
+      h("p", null, h("b", null, notice.title), notice.text),
+      isFree && action,
+      h("button", { type: "button", class: "dismiss", "aria-label": t("Close"), onclick: close }, "×"))));
+}
+
+const describe = ({ name, waiting }) => (waiting
+  ? t("{name} is connected from outside the lab and is waiting for changes.", { name })
+  : t("{name} is connected from outside the lab.", { name }));
