@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.registry.update import is_create
 from simulation.kube.api.rest.messages import ApiRequest
-from simulation.kube.objects.kinds import key_of, kind_of
+from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.store.writes import Write
 from simulation.terminal.world import TerminalWorld
 
@@ -19,7 +19,6 @@ CREATED, CHANGED = "client-created", "client-changed"
 REMOVALS = {"delete": "client-deleted", "evict": "client-evicted"}
 CHANGES = (CREATED, CHANGED, *REMOVALS.values())
 """The reasons that the story folds into one line per burst."""
-HELM_RELEASE_PREFIX = "sh.helm.release."
 
 
 def writer_name(request: ApiRequest) -> str:
@@ -35,6 +34,12 @@ def client_name(request: ApiRequest) -> str:
 def object_name(kind: str, key: str) -> str:
     """Return an object as the story names it: "Deployment web", or "Deployment shop/web"."""
     return f"{kind} {key.removeprefix('default/')}"
+
+
+def is_helm_record(obj: AnyObject) -> bool:
+    """Return whether an object is where Helm stores a revision of a release."""
+    is_storage = kind_of(obj) in ("Secret", "ConfigMap")
+    return is_storage and obj.metadata.name.startswith("sh.helm.release.")
 
 
 def record_client_writes(
@@ -63,11 +68,7 @@ def _reason(world: TerminalWorld, request: ApiRequest, write: Write) -> Reason:
         node = request.json()["target"]["name"]
         return Reason(BOUND, {"client": client, "pod": key, "node": node})
     reason = REMOVALS.get(write.verb) or (CREATED if is_create(world, write) else CHANGED)
-    is_routine = (
-        kind == "Event"
-        or (kind == "Lease" and reason == CHANGED)
-        or (kind in ("Secret", "ConfigMap") and meta.name.startswith(HELM_RELEASE_PREFIX))
-    )
+    is_routine = kind == "Event" or (kind == "Lease" and reason == CHANGED) or is_helm_record(obj)
     # A person who runs kubectl expects to see every change.
     if is_routine and not request.command:
         return Reason(REQUESTED, {"client": client})

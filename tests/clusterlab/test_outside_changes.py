@@ -7,7 +7,7 @@ import pytest
 
 from clusterlab import clock
 from clusterlab.classroom import lab_files
-from clusterlab.runtime import mailbox
+from clusterlab.runtime import lookback, mailbox
 from clusterlab.runtime.api_protocol import Envelope, request_message
 from clusterlab.runtime.status_reports import Reporter
 from simulation.lab import commands
@@ -45,6 +45,8 @@ def test_a_request_from_outside_reaches_a_lessons_goal() -> None:
     learner.act("next")
 
     assert learner.state["at"] == "fewer/run"
+    past = lookback.frame_at(learner.hosted.id, learner.hosted.universe.now)
+    assert "client-deleted" in {row["reason"]["key"] for row in past["state"]["story"].values()}
 
 
 def test_outside_changes_are_noted_in_a_saved_demo_and_do_not_hide_the_latest_file(

@@ -28,6 +28,7 @@ IMAGE_CAUSES = ("pulling", "pull-failed", "never-pull", "invalid-image")
 TRANSIENT_CAUSES = (
     *("unscheduled", "unseen", "sandbox", "pulling", "starting", "stopping", "init-running"),
     *("awaits-startup", "awaits-readiness", "terminating", "finishing", "ready", "succeeded"),
+    "other-scheduler",
 )
 """Causes that need no attention. Any other cause means that the pod is stuck or has failed."""
 

@@ -29,6 +29,7 @@ from simulation.kube.rules.volumes import claim_names
 from simulation.kube.store.indexes import owner_key
 from simulation.kube.store.store import Change, Store
 from simulation.kube.world import World
+from simulation.lab.client_story import is_helm_record
 from simulation.lab.setup.initial_world import OPENS_AT
 from simulation.lab.workloads import (
     CONTROLLER_KINDS,
@@ -95,9 +96,7 @@ class Wiring:
         self._add_policies()
         self._add_autoscalers()
         self._add_unused(workloads)
-        for kind in world.kinds:
-            for each in store.list(kind):
-                self._plan(each)
+        self._add_custom_objects(world, workloads)
 
     def is_outdated(self, world: World, changes: list[Change]) -> bool:
         """Return whether anything that the plans depend on has changed."""
@@ -240,6 +239,22 @@ class Wiring:
             plan = self.plans.get(row_key(self._store, found)) if found and is_workload else None
             (plan or self._plan(autoscaler)).autoscalers.append(meta.name)
 
+    def _add_custom_objects(self, world: World, workloads: list[Workload]) -> None:
+        """Put a custom object in the rows of the workloads that it owns, or else in its own row."""
+        owned: dict[tuple[str, str], list[RowPlan]] = {}
+        for workload in workloads:
+            for owner in workload.obj.metadata.owner_references:
+                plans = owned.setdefault((workload.namespace, owner.uid), [])
+                plans.append(self._plan(workload.obj))
+        for kind in world.kinds:
+            for each in self._store.list(kind):
+                meta = each.metadata
+                plans = owned.get((meta.namespace, meta.uid), [])
+                for plan in plans:
+                    plan.references.append(Reference(kind, meta.name, "owner"))
+                if not plans:
+                    self._plan(each)
+
     def _add_unused(self, workloads: list[Workload]) -> None:
         used = {
             (each.kind, f"{plan.namespace}/{each.name}")
@@ -256,7 +271,8 @@ class Wiring:
                     meta.namespace in SYSTEM_NAMESPACES
                     and (meta.creation_timestamp or 0) < OPENS_AT
                 )
-                if (kind, key_of(each)) not in used and not is_built_in:
+                is_hidden = is_built_in or is_helm_record(each)
+                if (kind, key_of(each)) not in used and not is_hidden:
                     self._plan(each).references.append(Reference(kind, meta.name, ""))
 
 

@@ -1,4 +1,4 @@
-// The right column of a row: the ConfigMaps, Secrets, claims and ServiceAccount that the pods use.
+// The right column of a row: the ConfigMaps, Secrets, claims and ServiceAccount that the pods use, and a custom owner.
 
 import { h } from "preact";
 import { many, t } from "../words.js";
@@ -44,6 +44,7 @@ function way({ how, at }) {
     "mount": at ? t("Mounted at `{path}`", { path: at }) : t("As a volume"),
     "image-pull": t("To pull images"),
     "identity": t("The pods’ identity"),
+    "owner": t("Owns this workload"),
     "tls": t("TLS certificate"),
   }[how];
 }

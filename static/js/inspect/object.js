@@ -115,7 +115,7 @@ function missing(store, actions, kind, ns, name) {
 /** Draw the apps that use an object. The page has this table only while the Apps view is open. */
 function usedBy(store, actions, kind, ns, name) {
   const users = Object.values(store.table("app")).filter((app) => app.ns === ns && app.kind !== kind).flatMap((app) => {
-    const use = app.uses.find((each) => each.kind === kind && each.name === name);
+    const use = app.uses.find((each) => each.kind === kind && each.name === name && each.via[0]?.how !== "owner");
     const isClaim = kind === "PersistentVolumeClaim" && app.groups.some((group) => group.pods.some((pod) => pod.claims?.some((claim) => claim.name === name)));
     return use || isClaim ? [{ app, places: use?.via.map((via) => via.at).filter(Boolean) ?? [], stale: use?.stale }] : [];
   });

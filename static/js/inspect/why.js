@@ -59,8 +59,8 @@ function summary({ chain, creation, created, is_cut: isCut }, opened) {
   const nearest = [because(first.reason), origin && origin !== root && because(origin.reason)];
   if (root.reason.key === "client-requested" && root !== first) {
     const [write, time] = [chain.at(-2), clock(root.at)];
-    const goesBack = write === first || write === origin ? t("That was at {time}", { time }) : t("That goes back to {time}, when {cause}", { time, cause: because(write.reason) });
-    return [...nearest, goesBack, t("The request came from outside the lab"), whoDidIt(root)];
+    const goesBack = write !== first && write !== origin && t("That goes back to {time}, when {cause}", { time, cause: because(write.reason) });
+    return [...nearest, goesBack, goesBack ? t("The request came from outside the lab") : t("The request came from outside the lab at {time}", { time }), whoDidIt(root)];
   }
   if (isCut) return [...nearest, t("Earlier causes are no longer in the lab’s history")];
   if (root.at < opened) return [...nearest, t("Its earlier causes go back to the lab’s starting setup")];

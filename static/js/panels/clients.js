@@ -32,7 +32,7 @@ export function clientStatus(store, { play, slowDown }) {
     : slowDown && h("button", { type: "button", class: "action", onclick: slowDown }, t("Slow to 1×"));
   return clients.length > 0 && h("div", { class: `clients ${notice?.kind ?? ""}`, key: "clients" },
     h("span", { class: `connected ${isWaiting ? "watching" : ""}`, title: clients.map(describe).join("\n") },
-      h("i"), h("b", null, namesOf(clients)), isWaiting ? t("watching") : t("connected")),
+      h("i"), h("b", null, namesOf(clients)), h("span", null, isWaiting ? t("watching for changes") : t("connected"))),
     h("div", { role: "status" }, notice && !closed && h("div", { class: "pace-notice" },
       h("p", null, h("b", null, notice.title), notice.text),
       isFree && action,

@@ -50,7 +50,7 @@ function line(store, actions, id, row) {
 }
 
 /** Return a line's sentence. A real client's burst of writes names a few of its objects and counts the others. */
-export function sentenceOf({ reason, burst }) {
+function sentenceOf({ reason, burst }) {
   if (!burst) return because(reason);
   const { names, objects } = burst;
   const named = names.slice(0, -1);

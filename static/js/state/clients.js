@@ -20,8 +20,8 @@ export function noticeFor({ clients = [], paused, held, mode, speed }, canPlay) 
       kind: "paused",
       title: waiting.length > 1 ? t("{names} are waiting, but the lab is paused", params) : t("{names} is waiting, but the lab is paused", params),
       text: canPlay
-        ? t("Nothing happens until you press Play, and commands such as helm --wait can time out.")
-        : t("Nothing happens until the lab runs again, and commands such as helm --wait can time out."),
+        ? t("Nothing happens until you press Play, so a waiting command may time out.")
+        : t("Nothing happens until the lab runs again, so a waiting command may time out."),
     };
   }
   // The automatic pace slows down by itself after every write.

@@ -154,26 +154,34 @@ def test_a_pod_with_its_own_scheduler_waits_for_it_and_says_who_bound_it(api: Ap
     assert line["reason"] == {"key": "client-bound", "params": params}
 
 
-def test_the_inspector_links_a_custom_resource_and_what_it_owns(api: ApiClient) -> None:
+def test_a_custom_resource_is_shown_with_what_it_owns(api: ApiClient) -> None:
     version = {"name": "v1", "served": True, "storage": True}
     definition = {
         "group": "example.com",
-        "scope": "Cluster",
+        "scope": "Namespaced",
         "names": {"kind": "Site", "plural": "sites"},
         "versions": [{**version, "schema": {"openAPIV3Schema": {"type": "object"}}}],
     }
     definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
     create(api, definitions, "sites.example.com", spec=definition)
     kind = {"apiVersion": "example.com/v1", "kind": "Site"}
-    uid = create(api, "/apis/example.com/v1/sites", "home", **kind)["metadata"]["uid"]
+    sites = "/apis/example.com/v1/namespaces/default/sites"
+    uid = create(api, sites, "home", **kind)["metadata"]["uid"]
     metadata = {
         "name": "blog",
         "annotations": {"meta.helm.sh/release-name": "shop"},
         "ownerReferences": [{**kind, "name": "home", "uid": uid}],
     }
     write(api, "POST", DEPLOYMENTS, {**DEPLOYMENT, "metadata": metadata})
-    site, blog = {"kind": "Site", "key": "home"}, {"kind": "Deployment", "key": "default/blog"}
+    create(api, f"{CORE}/secrets", "sh.helm.release.v1.shop.v1")
+    site = {"kind": "Site", "key": "default/home"}
+    blog = {"kind": "Deployment", "key": "default/blog"}
 
     assert queries.answer(api.lab, {"ask": "object", **site})["origin"]["owned"] == [blog]
     origin = queries.answer(api.lab, {"ask": "object", **blog})["origin"]
     assert origin == {"release": "shop", "owner": site}
+    folder = FrameFolder(api.lab)
+    folder.subscribe(["apps"])
+    rows = {row["name"]: row for row in folder.snapshot()["app"].values()}
+    assert [(use["kind"], use["exists"]) for use in rows["blog"]["uses"]] == [("Site", True)]
+    assert not {"home", "sh.helm.release.v1.shop.v1"} & set(rows)
