@@ -18,6 +18,8 @@ export async function copyText(text, parent) {
   } catch {
     const focused = document.activeElement;
     const field = Object.assign(document.createElement("textarea"), { value: text, className: "unseen", readOnly: true });
+    // Otherwise, the copy loses its indentation.
+    field.style.whiteSpace = "pre";
     parent.append(field);
     field.select();
     const isCopied = document.execCommand("copy");
