@@ -43,6 +43,7 @@ class Exchange:
         start = await self.peer.receive_output(PATIENCE_S)
         self.code = start["status"]
         self.headers = {name.decode(): value.decode() for name, value in start["headers"]}
+        self.header_bytes = sum(len(name + value) + 4 for name, value in start["headers"])
         return self
 
     async def chunk(self) -> bytes:
@@ -197,6 +198,15 @@ async def test_a_warning_cannot_add_a_header(site: Site) -> None:
 
     assert "Set-Cookie" in response.headers["warning"]
     assert response.headers["warning"].isprintable()
+
+
+async def test_many_warnings_do_not_overflow_a_proxys_header_buffer(site: Site) -> None:
+    body = {**CONFIG_MAP, **{f"{'x' * 200}{number}": 1 for number in range(200)}}
+
+    response = await site.send("POST", f"{CONFIG_MAPS}?fieldValidation=Warn", body)
+
+    assert (response.code, "warning" in response.headers) == (201, True)
+    assert response.header_bytes < 4_096
 
 
 async def test_a_key_that_sends_too_many_requests_is_told_to_retry(

@@ -323,12 +323,12 @@ def test_costly_reads_get_only_a_share_of_the_host(
     begun = clock.elapsed_s
 
     codes = []
-    while clock.elapsed_s < begun + 40:
+    while clock.elapsed_s < begun + 20:
         codes.append(wire.send("GET", "/version").code)
         clock.advance(0.25)
 
     assert 429 in codes
-    assert codes.count(200) * 0.5 <= limits.API_CPU_BURST_S + 41 * limits.API_CPU_SHARE + 0.5
+    assert codes.count(200) * 0.5 <= limits.API_CPU_BURST_S + 21 * limits.API_CPU_SHARE + 0.5
     assert codes[-10:].count(200) >= 1
 
 

@@ -102,6 +102,8 @@ def _route(
         return unsupported(UNSUPPORTED[target.subresource])
     if (target.kind.kind, target.subresource, verb) == ("Pod", "log", "get"):
         return pod_logs.handle_logs(cluster, server, request, target)
+    if target.kind.kind == "Binding":
+        return subresources.handle_bindings(cluster, server, request, target)
     if target.subresource:
         return subresources.handle_subresource(cluster, server, request, target)
     if verb == "watch":
