@@ -29,7 +29,9 @@ def validate_config_data(content: Json) -> ErrorList:
     keys: list[str] = []
     for field in ("data", "binaryData"):
         for key, value in (content.get(field) or {}).items():
-            size += len(str(value or "").encode())
+            text = str(value or "")
+            is_base64 = field == "binaryData" or content.get("kind") == "Secret"
+            size += len(text.rstrip("=")) * 3 // 4 if is_base64 else len(text.encode())
             path = f"{field}[{key}]"
             found += validate_config_key(path, key)
             if field == "binaryData" and key in keys:

@@ -1,6 +1,7 @@
 """POST, PUT, PATCH and DELETE from real clients. The expected responses come from a real API server."""
 
 import json
+from base64 import b64encode
 
 import pytest
 
@@ -103,6 +104,15 @@ def test_a_put_needs_the_current_version_and_a_no_op_keeps_it(api):
         merge(api, f"{MAPS}/a", {"metadata": first["metadata"]}),
     ):
         assert (code, status["details"]) == (409, {"name": "a", "kind": "configmaps"})
+
+
+def test_a_secret_holds_one_mebibyte_of_decoded_data(api):
+    def secret(size):
+        return named("release", data={"release": b64encode(bytes(size)).decode()})
+
+    assert api.send("POST", f"{CORE}/secrets", secret(2**20)).code == 201
+    assert api.send("PUT", f"{CORE}/secrets/release", secret(2**20 - 1)).code == 200
+    assert api.send("PUT", f"{CORE}/secrets/release", secret(2**20 + 1)).code == 422
 
 
 def test_only_one_candidate_wins_a_lease(api):
