@@ -137,7 +137,7 @@ def test_diff_of_a_file_with_a_mistake_says_so_and_ends_with_two():
 
     said = typed(lab, "kubectl diff -f a.yaml", {"a.yaml": wrong})
 
-    assert "cannot unmarshal string" in said.stderr
+    assert "unrecognized type: int32\nNote: a.yaml:4:8: spec.replicas" in said.stderr
     assert said.status == 2
 
 

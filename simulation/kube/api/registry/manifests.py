@@ -47,11 +47,6 @@ from simulation.kube.store.writes import Patch, Refused
 
 CHANGEABLE = ("labels", "annotations", "finalizers", "owner_references")
 """What a client may change of an object's metadata."""
-SERVER_SET = (
-    *("creationTimestamp", "deletionGracePeriodSeconds", "deletionTimestamp", "generation"),
-    *("resourceVersion", "selfLink", "uid"),
-)
-"""Metadata that the server ignores in a new object."""
 
 
 def decode_manifest(
@@ -96,10 +91,11 @@ def decode_new_object(cluster: RegistryCluster, kind: str, content: Json) -> Any
     # A Node registers itself with its status.
     if kind != "Node":
         content = without_status(kind, content)
-    meta = content.get("metadata")
-    if isinstance(meta, dict):
-        content = {**content, "metadata": {k: v for k, v in meta.items() if k not in SERVER_SET}}
-    return decode_manifest(cluster, kind, content)
+    obj = decode_manifest(cluster, kind, content)
+    if isinstance(obj, Refused):
+        return obj
+    kept = ("name", "generate_name", "namespace", *CHANGEABLE)
+    return replace(obj, metadata=ObjectMeta(**{name: getattr(obj.metadata, name) for name in kept}))
 
 
 def without_status(kind: str, content: Json) -> Json:
