@@ -59,6 +59,7 @@ from simulation.kube.kubelet import (
 )
 from simulation.kube.kubelet.checkpoint import compact_kubelet_state, restore_kubelet_state
 from simulation.kube.kubelet.command_runner import CommandRunner, EnteredContainer
+from simulation.kube.kubelet.logs import get_container_logs
 from simulation.kube.kubelet.pod_state import ContainerRun, KubeletState, PodRun
 from simulation.kube.kubelet.programs import apps, scripts
 from simulation.kube.kubelet.state import Kubelets
@@ -83,7 +84,7 @@ from simulation.kube.store.events import EventLog
 from simulation.kube.store.store import Change, Store, compact_for_checkpoint
 from simulation.kube.store.writes import Refused
 from simulation.kube.world_state import WorldState
-from simulation.machines.engine_state import Container
+from simulation.machines.engine_state import Container, LogLine
 from simulation.machines.links import Links
 from simulation.machines.machine import Machine, process_key
 from simulation.raft.roles import Role
@@ -219,6 +220,11 @@ class World(Cluster):
 
     def compute_leases(self) -> list[AnyObject]:
         return leases.compute_leases(self, self.heartbeats, self.leader_election)
+
+    def container_log(
+        self, server: str, pod: Pod, name: str, previous: bool = False, since: Instant = 0
+    ) -> list[LogLine] | Refused:
+        return get_container_logs(self, server, pod, name, previous, since)
 
     def is_kubelet_working(self, node: str) -> bool:
         return self.kubelets.works(self, node)

@@ -16,6 +16,7 @@ from simulation.kernel.messages import Message
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant
+from simulation.kube.api.log_streams import LogStream
 from simulation.kube.objects.kinds import AnyObject, kind_of
 from simulation.kube.store.writes import Patch, Write
 from simulation.kube.world import World
@@ -79,20 +80,6 @@ class WaitTarget(Record):
     resource: str = ""
     """As messages name it: "pods"."""
     said: str = ""
-
-
-class LogStream(Record):
-    """A position in a container's log, for `kubectl logs -f`."""
-
-    pod: str
-    uid: str
-    container: str
-    restarts: int
-    """Identifies the instance of the container."""
-    since: Instant = 0
-    printed: tuple[int, ...] = ()
-    """Checksums of the lines written at `since` that were already printed."""
-    sent_bytes: int = 0
 
 
 class Session(State):

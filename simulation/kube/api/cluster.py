@@ -2,11 +2,14 @@
 
 from typing import Any, Protocol
 
+from simulation.kernel.units import Instant
 from simulation.kube.api.health import ServerHealth
 from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.server import Api
 from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.objects.pod import Pod
 from simulation.kube.store.writes import Refused
+from simulation.machines.engine_state import LogLine
 
 
 class ApiCluster(RegistryCluster, Protocol):
@@ -19,6 +22,11 @@ class ApiCluster(RegistryCluster, Protocol):
 
     def compute_leases(self) -> list[AnyObject]:
         """Return the node and leader election Leases, whose renewals aren't stored."""
+
+    def container_log(
+        self, server: str, pod: Pod, name: str, previous: bool = False, since: Instant = 0
+    ) -> list[LogLine] | Refused:
+        """Ask a pod's kubelet for a container's log. Lines before `since` may be left out."""
 
     def serve_aggregated_api(self, path: str) -> dict[str, Any] | Refused | None:
         """Return an aggregated API server's response, or None if none of them serves the path."""

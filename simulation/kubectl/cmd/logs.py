@@ -1,7 +1,7 @@
 """`kubectl logs`: selects pods and containers, and prints the requested part of their logs."""
 
-from simulation.kernel.units import SECOND, Instant
-from simulation.kube.kubelet.logs import get_container_logs
+from simulation.kernel.units import Instant
+from simulation.kube.api.log_streams import LogOptions, encode_lines, select_lines
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
@@ -16,6 +16,7 @@ from simulation.kubectl.errors import usage_error
 from simulation.kubectl.impersonation import authorize
 from simulation.kubectl.printers.notes import object_note
 from simulation.machines.engine_state import LogLine
+from simulation.shell.binary import bytes_to_text
 from simulation.shell.errors import CommandError
 from simulation.shell.integers import parse_int
 from simulation.shell.output import Output
@@ -54,8 +55,9 @@ def logs(world: World, call: ParsedCommand) -> Output:
         try:
             meta = pod.metadata
             authorize(world, call, "get", RESOURCES["Pod"], meta.namespace, meta.name, "log")
-            log = select_lines(world, call, _read(world, pod, name, call.on("previous")))
-            lines += format_lines(world, call, pod, name, log)
+            log, options = _read(world, pod, name, call.on("previous")), log_options(world, call)
+            received = encode_lines(world.calendar, select_lines(log, options), options)
+            lines += format_lines(call, meta.name, name, received)
         except CommandError as problem:
             if not call.on("ignore-errors"):
                 # What kubectl chose is said before it asks for the log.
@@ -83,48 +85,26 @@ def _check(call: ParsedCommand) -> None:
         raise CommandError("error: --limit-bytes must be greater than 0")
 
 
-def select_lines(world: World, call: ParsedCommand, log: list[LogLine]) -> list[LogLine]:
-    """Apply --since and --tail to a log."""
-    since = _since(world, call)
-    log = [each for each in log if each.at >= since]
-    most = _tail(call, LINES if call.given("selector") else -1)
-    return log[max(0, len(log) - most) :] if most >= 0 else log
+def log_options(world: World, call: ParsedCommand) -> LogOptions:
+    """Return the options that kubectl sends to the API server."""
+    return LogOptions(
+        _since(world, call),
+        _tail(call, LINES if call.given("selector") else -1),
+        call.on("timestamps"),
+        parse_int(call.flag("limit-bytes", "0"), "--limit-bytes"),
+    )
 
 
-def byte_limit(call: ParsedCommand) -> int:
-    """Return --limit-bytes, or 0 if there is no limit."""
-    return parse_int(call.flag("limit-bytes", "0"), "--limit-bytes")
-
-
-def count_bytes(world: World, call: ParsedCommand, log: list[LogLine]) -> int:
-    """Return how much of --limit-bytes some lines use up."""
-    return len(_encode(_with_timestamps(world, call, log))) if byte_limit(call) else 0
-
-
-def _with_timestamps(world: World, call: ParsedCommand, log: list[LogLine]) -> list[str]:
-    if not call.on("timestamps"):
-        return [each.text for each in log]
-    return [f"{world.calendar.rfc3339(each.at - each.at % SECOND)} {each.text}" for each in log]
-
-
-def _encode(lines: list[str]) -> bytes:
-    return "".join(f"{line}\n" for line in lines).encode()
-
-
-def format_lines(
-    world: World, call: ParsedCommand, pod: Pod, name: str, log: list[LogLine], sent_bytes: int = 0
-) -> list[str]:
-    """Apply --timestamps, --limit-bytes and --prefix to a container's lines."""
-    lines = _with_timestamps(world, call, log)
-    if byte_limit(call):
-        lines = _encode(lines)[: byte_limit(call) - sent_bytes].decode(errors="ignore").splitlines()
+def format_lines(call: ParsedCommand, pod: str, container: str, received: bytes) -> list[str]:
+    """Split a container's log into lines, and apply --prefix."""
+    lines = bytes_to_text(received).removesuffix("\n").split("\n") if received else []
     if call.on("prefix", call.on("all-pods")):
-        lines = [f"[pod/{pod.metadata.name}/{name}] {line}" for line in lines]
+        lines = [f"[pod/{pod}/{container}] {line}" for line in lines]
     return lines
 
 
 def _read(world: World, pod: Pod, name: str, previous: bool) -> list[LogLine]:
-    found = get_container_logs(world, world.api.pick(world, "internet"), pod, name, previous)
+    found = world.container_log(world.api.pick(world, "internet"), pod, name, previous)
     if isinstance(found, Refused):
         reason = f" ({found.reason})" if found.reason else ""
         raise CommandError(f"Error from server{reason}: {found.message}")
