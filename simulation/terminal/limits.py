@@ -61,3 +61,9 @@ DAYS_MAX = 365_000
 
 REQUEST_WORK = 800
 """Work that one request from curl or wget is charged, apart from its body. It covers routing, the app and its log."""
+
+EXEC_LINE_CHARACTERS_MAX = 4_096
+"""Length of a line that is typed into a real `kubectl exec -it`, as in a Linux terminal."""
+
+EXEC_HISTORY_KEPT = 100
+"""Earlier lines that the arrow keys recall in a real `kubectl exec -it`."""

@@ -26,10 +26,11 @@ from simulation.kube.objects.pod import Pod
 from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.shell.interpreter import Interpreter
 from simulation.shell.output import Output
+from simulation.shell.stepper import ScriptState
 from simulation.shell.streams import Input, Streams
 from simulation.terminal import node_files, static_pods
 from simulation.terminal.hosts import remote
-from simulation.terminal.hosts.remote import NeedsSession, RemoteHost, run_line
+from simulation.terminal.hosts.remote import NeedsSession, RemoteHost, run_line, run_script
 from simulation.terminal.programs import kill, network
 from simulation.terminal.programs.http_client import commit_request
 from simulation.terminal.programs.node.registry import NODE_PROGRAMS
@@ -136,6 +137,14 @@ class ContainerHost(RemoteHost):
         self.may_write, self.piped, self.has_tty = may_write, stdin, has_tty
         try:
             return _exec(self, words)
+        except NeedsSession:
+            return Output(waits=True)
+
+    def exec_script(self, script: ScriptState, may_write: bool, has_tty: bool) -> Output:
+        """Run a line of a shell that is already open. The output waits as in `exec`."""
+        self.may_write, self.has_tty = may_write, has_tty
+        try:
+            return _finish(self, run_script(self, script, CONTAINER_BUILTINS))
         except NeedsSession:
             return Output(waits=True)
 
@@ -326,6 +335,11 @@ def _exec(entered: ContainerHost, words: tuple[str, ...]) -> Output:
         output = run_line(entered, shlex.join(("sh", *words)), CONTAINER_BUILTINS)
     else:
         output = entered.program(words, Input(entered.piped))
+    return _finish(entered, output)
+
+
+def _finish(entered: ContainerHost, output: Output) -> Output:
+    """Apply what a command changed, or return a waiting output if it may not change anything."""
     if (entered.written or entered.ended or entered.needs_session) and not entered.may_write:
         return Output(waits=True)
     entered.keep()

@@ -287,12 +287,16 @@ class RemoteHost:
 
 def run_line(host: RemoteHost, line: str, own: Mapping[str, Builtin]) -> Output:
     """Run a line in a new shell on the host and return its output."""
+    return run_script(host, ScriptState(line, Env()), own)
+
+
+def run_script(host: RemoteHost, progress: ScriptState, own: Mapping[str, Builtin]) -> Output:
+    """Run a script to its end and return its output. Its variables stay in `progress`."""
     said = {"stdout": "", "stderr": ""}
 
     def say(stream: str, text: str) -> None:
         said[stream] += text
 
-    progress = ScriptState(line, Env())
     came = resume_script(progress, host, say, own)
     while came == PAUSE and progress.round < SHELL_ROUNDS_AT_ONCE_MAX:
         came = resume_script(progress, host, say, own)
