@@ -71,7 +71,7 @@ class Connection:
             part = next_part.result()
             if part.code != first.code:
                 status = msgspec.json.decode(part.body)
-                raise ApiError(part.code, status["reason"], status["message"])
+                raise ApiError(part.code, status.get("reason", ""), status["message"])
             cursor, size = part.cursor, size + len(part.body)
             if part.body:
                 yield part.body

@@ -39,3 +39,10 @@ def test_the_licenses_page_names_every_python_requirement() -> None:
 
     assert names
     assert [name for name in names if f"`{name}`" not in page] == []
+
+
+def test_the_manual_shows_the_examples_that_the_tests_run() -> None:
+    page = (ROOT / "docs" / "real-clients.md").read_text("utf-8")
+    examples = {each.read_text("utf-8") for each in (ROOT / "examples").rglob("*.py")}
+
+    assert set(re.findall(r"(?ms)^```python\n(.*?)^```", page)) == examples
