@@ -146,7 +146,9 @@ def test_two_evictions_at_one_instant_cannot_both_take_the_last_disruption() -> 
 
     assert first.status.disrupted_pods == {"web-a": 5}
     assert isinstance(second, Refused)
-    assert second.message.endswith("does not allow evicting pods currently (InsufficientPods)")
+    assert second.details.causes[0].message.endswith(
+        "does not allow evicting pods currently (InsufficientPods)"
+    )
 
 
 def do(lab: Lab, *argv: str) -> None:
