@@ -1,7 +1,5 @@
 """Plain HTTP requests to an API server, sent directly or through a proxy. Without a token they are anonymous."""
 
-import base64
-import json
 import re
 from typing import Any
 from urllib.parse import parse_qsl, urlencode
@@ -10,8 +8,8 @@ import msgspec
 
 from simulation.containers.apps.web_servers import error_page
 from simulation.kernel.messages import phrase
+from simulation.kube.api.authentication import authenticate_token
 from simulation.kube.api.rbac.authorizer import check_access, request_attributes
-from simulation.kube.api.rbac.users import service_account_user
 from simulation.kube.api.rest import router
 from simulation.kube.api.rest.lists import continue_at_latest
 from simulation.kube.api.rest.messages import JSON, ApiRequest, ApiResponse
@@ -159,31 +157,10 @@ def _with_response(done: Trace, response: ApiResponse) -> Trace:
 
 
 def _sender(world: World, header: str) -> Requester | None:
-    """Return whom a token stands for, None if it is none of a ServiceAccount that is there."""
-    if not header:
-        return ANONYMOUS
-    claims = _claims(header.removeprefix("Bearer ").strip())
-    about = claims.get("kubernetes.io")
-    account = about.get("serviceaccount") if isinstance(about, dict) else None
-    if not isinstance(about, dict) or not isinstance(account, dict):
-        return None
-    namespace, name, ends = str(about.get("namespace")), str(account.get("name")), claims.get("exp")
-    found = world.store.get("ServiceAccount", f"{namespace}/{name}")
-    is_over = not isinstance(ends, int) or ends <= world.calendar.date_of(world.now).timestamp()
-    if found is None or found.metadata.uid != account.get("uid") or is_over:
-        return None
-    return service_account_user(namespace, name)
-
-
-def _claims(token: str) -> dict[str, Any]:
-    """Return what a JSON Web Token says, nothing if it is none."""
-    _, _, rest = token.partition(".")
-    payload = rest.partition(".")[0]
-    try:
-        found = json.loads(base64.urlsafe_b64decode(payload + "=" * (-len(payload) % 4)))
-    except (ValueError, RecursionError):
-        return {}
-    return found if isinstance(found, dict) else {}
+    """Return the user for an Authorization header, or None if its token isn't valid."""
+    return (
+        authenticate_token(world, header.removeprefix("Bearer ").strip()) if header else ANONYMOUS
+    )
 
 
 def response_body(done: Trace) -> str:
