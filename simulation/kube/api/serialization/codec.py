@@ -231,11 +231,8 @@ def _struct(struct: type, content: Any, path: str, calendar: Calendar) -> Any:
 
 def _value(attribute: str, hint: Any, value: Any, path: str, calendar: Calendar) -> Any:
     hint = _optional(hint)
-    if is_time(attribute) and isinstance(value, str):
-        try:
-            return calendar.instant_of(value)
-        except ValueError:
-            raise DecodeError(path, f"invalid time {value!r}") from None
+    if is_time(attribute) and type(value) in (str, int):
+        return _instant(value, path, calendar)
     if attribute == "resource_version":
         return int(value) if VERSION.fullmatch(str(value)) else 0
     if isinstance(hint, tuple):
@@ -254,6 +251,16 @@ def _value(attribute: str, hint: Any, value: Any, path: str, calendar: Calendar)
     if isinstance(hint, type) and issubclass(hint, msgspec.Struct):
         return _struct(hint, value, path, calendar)
     return _scalar(hint, value, path)
+
+
+def _instant(value: str | int, path: str, calendar: Calendar) -> int:
+    try:
+        instant = calendar.instant_of(value) if isinstance(value, str) else value
+        # A time that can't be printed would break every later read of the object.
+        calendar.rfc3339(instant)
+    except (ValueError, OverflowError):
+        raise DecodeError(path, f"invalid time {value!r}") from None
+    return instant
 
 
 def _mapping(

@@ -7,7 +7,7 @@ import pytest
 from simulation.kube.api.patches.merge_keys import is_atomic, list_keys, merge_key
 from simulation.kube.api.schema.known_fields import element_type, struct_fields
 from simulation.kube.api.schema.strict import strict_errors
-from simulation.kube.api.serialization.codec import from_json, to_json
+from simulation.kube.api.serialization.codec import DecodeError, from_json, to_json
 from simulation.kube.objects.kinds import KINDS
 from tests.simulation.kube.api.manifests.test_any_manifest import CALENDAR
 
@@ -102,6 +102,13 @@ def test_an_update_is_not_blamed_for_unknown_fields_in_the_stored_object() -> No
     errors = strict_errors("Deployment", {**stored, "spec": {"copies": 2}}, stored)
 
     assert errors == [("spec.copies", 'unknown field "spec.copies"')]
+
+
+def test_a_time_outside_the_calendar_is_refused() -> None:
+    event = {"apiVersion": "v1", "kind": "Event", "metadata": {}, "lastTimestamp": 2**63 - 1}
+
+    with pytest.raises(DecodeError, match="lastTimestamp: invalid time"):
+        from_json(event, CALENDAR)
 
 
 def test_patch_and_apply_rules_come_from_the_schema() -> None:
