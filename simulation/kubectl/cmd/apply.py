@@ -8,6 +8,7 @@ from simulation.formats.jsonpath import compact_json
 from simulation.kube.api.patches.patcher import apply_patch
 from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.api.registry.dry_run import dry_run
+from simulation.kube.api.rest.mutations import is_generated
 from simulation.kube.api.serialization.codec import from_json, to_json
 from simulation.kube.api.serialization.loader import Document
 from simulation.kube.controllers.deployment.revisions import LAST_APPLIED
@@ -208,7 +209,7 @@ def _apply_one(world: World, session: Session, call: ParsedCommand, given: Manif
             world, session, call, given, planned, compute_apply_patch(world, given, planned)
         )
         return
-    if live is None or live.metadata.uid == "":
+    if live is None or is_generated(world, given.resource.kind, given.key, "patch"):
         context = f'error when creating "{given.document.file}"'
         noted = msgspec.structs.replace(
             given.document, content=with_last_applied(content, given.document.typed)
@@ -330,7 +331,7 @@ def _apply_on_the_server(
             patch=patch,
         )
         return
-    if live is None or live.metadata.uid == "":
+    if live is None or is_generated(world, given.resource.kind, given.key, "patch"):
         # Its namespace may be created by an earlier manifest, so only the manifest is checked now.
         obj = admit_manifest(world, given.resource, given.document, "")
         plan_write(world, session, call, "patch", given.resource, obj, word, patch=patch)

@@ -51,7 +51,11 @@ def _aims(world: World, session: Session, call: ParsedCommand) -> ResourceInfos:
             session.complain(world.now, problem)
     if not any(each.name for each in wanted):
         # The lab's own quota is shown with the others and stays.
-        found = [each for each in found if each[0].kind != "ResourceQuota" or each[1].metadata.uid]
+        found = [
+            each
+            for each in found
+            if each[0].kind != "ResourceQuota" or world.store.get("ResourceQuota", key_of(each[1]))
+        ]
     return found
 
 

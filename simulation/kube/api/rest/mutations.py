@@ -41,7 +41,7 @@ def handle_write(
     if not target.name:
         return deletion.handle_delete_collection(cluster, server, request, target)
     may_override = info.kind in OVERRIDABLE and (method == "PUT" or request.patch_type == "apply")
-    if not may_override and _is_generated(cluster, info.kind, target.key, method.lower()):
+    if not may_override and is_generated(cluster, info.kind, target.key, method.lower()):
         why = "ClusterLab generates this object, so you can't change or delete it"
         return Refused(403, "Forbidden", f'{info.full} "{target.name}" is forbidden: {why}')
     if method == "DELETE":
@@ -49,7 +49,7 @@ def handle_write(
     return handle_update(cluster, server, request, target)
 
 
-def _is_generated(cluster: "ApiCluster", kind: str, key: str, verb: str) -> bool:
+def is_generated(cluster: "ApiCluster", kind: str, key: str, verb: str) -> bool:
     """Return whether an object only exists for reads, so that a write wouldn't find it."""
     if kind not in VIRTUAL_KINDS or cluster.store.get(kind, key):
         return False
@@ -69,7 +69,7 @@ def _handle_create(
     meta = obj.metadata
     # A second Lease with the name of a node's or a leader's would look like a won election.
     key = f"{meta.namespace}/{meta.name}"
-    if target.kind.kind == "Lease" and _is_generated(cluster, "Lease", key, "create"):
+    if target.kind.kind == "Lease" and is_generated(cluster, "Lease", key, "create"):
         return already_exists(target.kind.full, meta.name)
     write = build_write(request, target, "create", obj)
     render = object_renderer(request, target, 201)

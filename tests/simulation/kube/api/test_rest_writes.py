@@ -254,3 +254,9 @@ def test_a_patch_needs_the_rights_that_it_grants_and_an_apply_the_right_to_creat
 
     assert "attempting to grant RBAC permissions" in escalated["message"]
     assert 'cannot create resource "configmaps"' in created["message"]
+
+
+def test_the_simulated_kubectl_can_apply_endpoints_in_place_of_generated_ones(api):
+    files = {"e.json": json.dumps(named("web", apiVersion="v1", kind="Endpoints"))}
+
+    assert typed(api.lab, "kubectl apply -f e.json", files).stdout == "endpoints/web created\n"
