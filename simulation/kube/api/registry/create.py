@@ -1,5 +1,7 @@
 """Create handler: names a new object, runs admission and checks quotas."""
 
+from functools import partial
+
 from msgspec.structs import replace
 
 from simulation.kube.api.admission import (
@@ -82,7 +84,7 @@ def create_object(
     warnings: tuple[str, ...] = ()
     # Controllers create most objects. They have no managedFields and don't read warnings.
     if by == CLIENT or write.manager:
-        outcome = run_within_budget(lambda: _for_client(cluster, write, obj, made))
+        outcome = run_within_budget(partial(_for_client, cluster, write, obj, made))
         if isinstance(outcome, Refused):
             return outcome
         made, warnings = outcome.object, outcome.warnings
