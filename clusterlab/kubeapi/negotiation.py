@@ -53,9 +53,3 @@ def _parse_range(text: str) -> MediaRange:
     return MediaRange(
         media_type.strip().lower(), (kind, group, version), float(quality) if is_number else 1
     )
-
-
-def accepted_kind(accept: str) -> str:
-    """Return the kind that an Accept header asks for with `as=`, or "" for the plain response."""
-    found = re.search(r"as=(\w+)", accept)
-    return found[1] if found else ""

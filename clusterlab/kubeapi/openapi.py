@@ -80,8 +80,6 @@ async def _custom_schemas(
     response = await connection.send(
         ApiRequest("GET", V3, query, accept_as=CUSTOM_SCHEMAS, client=request.client)
     )
-    if response.code == 404:
-        return []
     if response.code != 200:
         status = msgspec.json.decode(response.body)
         raise ApiError(response.code, status["reason"], status["message"])

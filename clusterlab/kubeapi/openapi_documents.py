@@ -78,7 +78,8 @@ def build_document(api_version: str, custom: Iterable[CustomSchema] = ()) -> byt
     definitions = load_definitions()
     names = names_by_kind(definitions)
     standard = definitions[names["v1", "PodList"]]["properties"]
-    resources, roots, added = [], [*SHARED_SCHEMAS], {}
+    resources, roots = [], [*SHARED_SCHEMAS]
+    added: dict[str, Json] = {}
     for info in built_in_kinds().get(api_version, ()):
         kinds, place = (info.kind, f"{info.kind}List"), (info.plural, info.namespaced)
         name, list_name = (names.get((api_version, kind), "") for kind in kinds)
