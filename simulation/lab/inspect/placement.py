@@ -5,12 +5,12 @@ from typing import Any
 import msgspec
 
 from simulation.kernel.records import Json
+from simulation.kube.api.registry.binding import bound_by
 from simulation.kube.objects.pod import Pod
 from simulation.kube.scheduler.binding import other_scheduler
 from simulation.kube.scheduler.decisions import Decision
 from simulation.kube.scheduler.rejections import group_rejections
 from simulation.kube.world import World
-from simulation.lab.client_story import BOUND
 from simulation.lab.inspect.causes import creation_entry, entries_about
 from simulation.lab.lab import Lab
 from simulation.lab.setup.initial_world import OPENS_AT
@@ -27,10 +27,8 @@ def explain_placement(lab: Lab, question: dict[str, Any]) -> Json:
     node = pod.spec.node_name or (assumed.node if assumed else "")
     if not node:
         return _pending(world, pod)
-    for entry in entries_about(world, pod):
-        if entry.reason.key == BOUND:
-            client = entry.reason.params["client"]
-            return {"state": "bound", "node": node, "client": client, "at": entry.at}
+    if client := bound_by(pod):
+        return {"state": "bound", "node": node, "client": client}
     decision = state.decisions.get(key)
     if decision is not None and (decision.uid, decision.node) == (pod.metadata.uid, node):
         content: Json = msgspec.to_builtins(decision)
@@ -73,6 +71,4 @@ def _without_decision(world: World, pod: Pod) -> str:
     entries = entries_about(world, pod)
     is_scheduled = any(each.reason.key == "pod-scheduled" for each in entries)
     is_direct = pod.spec.node_name and creation_entry(entries, pod) and not is_scheduled
-    if is_direct:
-        return "direct"
-    return "external" if other_scheduler(pod) else "forgotten"
+    return "direct" if is_direct else "forgotten"

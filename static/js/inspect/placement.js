@@ -22,8 +22,7 @@ export function placement(store, key, row) {
 
 function withoutDecision(answer) {
   return {
-    bound: t("`{client}` chose {node} and posted a Binding from outside the lab {moment}. The default scheduler wasn’t involved, so there are no scores.", { ...answer, moment: moment(answer.at ?? 0) }),
-    external: t("The pod sets its own `schedulerName`, so the default scheduler didn’t choose {node}.", answer),
+    bound: t("`{client}` chose {node} and posted a Binding from outside the lab. The default scheduler wasn’t involved, so there are no scores.", answer),
     direct: t("The pod’s manifest sets `nodeName: {node}`, so it skipped the scheduler.", answer),
     forgotten: t("The lab keeps only a limited number of scheduling decisions, and it doesn’t have this one."),
     preset: t("This pod was put on {node} when the lab was set up. Create or replace a pod to see how the scheduler chooses.", answer),

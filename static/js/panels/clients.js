@@ -8,7 +8,7 @@ import { icon } from "./toolbar.js";
 
 await loadStylesheet("clients");
 
-/** The notice that was closed. It stays closed for as long as it would say the same thing. */
+/** The notice that was closed. It stays closed while the same clients wait, because a lesson pauses at every step. */
 let closed = "";
 
 /**
@@ -21,8 +21,8 @@ export function clientStatus(store, { play, slowDown }) {
   const { clients = [], held } = store.pace;
   const isFree = !held?.frozen;
   const notice = noticeFor(store.pace, Boolean(play) && isFree);
-  if (notice?.title !== closed) closed = "";
   const isWaiting = clients.some((client) => client.waiting);
+  if (!isWaiting) closed = "";
   const close = () => {
     closed = notice.title;
     store.changed();
@@ -32,8 +32,8 @@ export function clientStatus(store, { play, slowDown }) {
     : slowDown && h("button", { type: "button", class: "action", onclick: slowDown }, t("Slow to 1×"));
   return clients.length > 0 && h("div", { class: `clients ${notice?.kind ?? ""}`, key: "clients" },
     h("span", { class: `connected ${isWaiting ? "watching" : ""}`, title: clients.map(describe).join("\n") },
-      h("i"), h("b", null, namesOf(clients)), h("span", null, isWaiting ? t("watching for changes") : t("connected"))),
-    h("div", { role: "status" }, notice && !closed && h("div", { class: "pace-notice" },
+      h("i"), h("b", null, namesOf(clients)), h("span", null, clients.every((client) => client.waiting) ? t("watching for changes") : t("connected"))),
+    h("div", { role: "status" }, notice && notice.title !== closed && h("div", { class: "pace-notice" },
       h("p", null, h("b", null, notice.title), notice.text),
       isFree && action,
       h("button", { type: "button", class: "dismiss", "aria-label": t("Close"), onclick: close }, "×"))));
