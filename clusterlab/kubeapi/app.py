@@ -141,7 +141,8 @@ async def _serve_request(connection: Connection, request: ApiRequest, send: Send
         await send_response(send, response)
         return
     with connection.streams.open(connection.access) as ended:
-        await send_stream(send, response, connection.follow(request, response, ended), timeout_s)
+        parts = connection.follow(request, response, ended)
+        await send_stream(send, request.client, response, parts, timeout_s)
 
 
 def _timeout_s(request: ApiRequest) -> int | None:

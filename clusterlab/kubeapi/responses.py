@@ -30,7 +30,11 @@ async def send_response(send: Send, response: ApiResponse, extra: Headers | None
 
 
 async def send_stream(
-    send: Send, first: ApiResponse, parts: AsyncGenerator[bytes, None], timeout_s: float | None
+    send: Send,
+    client: str,
+    first: ApiResponse,
+    parts: AsyncGenerator[bytes, None],
+    timeout_s: float | None,
 ) -> None:
     """Send a stream until it ends or times out. A watch that fails ends with an ERROR event."""
 
@@ -38,7 +42,8 @@ async def send_stream(
         await send({"type": "http.response.body", "body": body, "more_body": True})
 
     async def send_heartbeats() -> None:
-        while is_watch:
+        # kopf fails to parse a space at the end of a watch. It reconnects if a proxy cuts it off.
+        while is_watch and client != "kopf":
             await asyncio.sleep(limits.HEARTBEAT_S)
             await write(b" ")
 

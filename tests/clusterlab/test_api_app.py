@@ -248,6 +248,19 @@ async def test_equal_watches_share_one_request_and_all_get_the_event(site: Site)
     assert [(await each.json())["type"] for each in watches] == ["ADDED", "ADDED"]
 
 
+async def test_a_quiet_watch_sends_spaces_except_to_kopf(
+    site: Site, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(limits, "HEARTBEAT_S", 0.01)
+    kopf = await site.send("GET", WATCH, user_agent="kopf/1.45.2")
+    kubectl = await site.send("GET", WATCH)
+    assert await kubectl.chunk() == b" "
+
+    await site.send("POST", CONFIG_MAPS, CONFIG_MAP)
+
+    assert (await kopf.chunk()).startswith(b"{")
+
+
 async def test_a_stream_is_closed_after_too_many_bytes(
     site: Site, monkeypatch: pytest.MonkeyPatch
 ) -> None:
