@@ -44,9 +44,7 @@ class Connection:
             bodies.append(part.body)
             size += len(part.body)
             if size > limits.LIST_BYTES_MAX:
-                text = (
-                    "this list is too large to send at once. Set a limit, and continue from there."
-                )
+                text = "this list is too large for one response. Use limit and continue to get it in pages."
                 raise ApiError(413, "RequestEntityTooLarge", text)
         return replace(first, body=b"".join(bodies), cursor=part.cursor)
 

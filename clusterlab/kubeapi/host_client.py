@@ -43,7 +43,7 @@ class HostClient:
     async def send(self, access: Access, request: ApiRequest) -> ApiResponse:
         """Return the first part of a response. Raise ApiError if none comes.
 
-        A write is sent only once. If it were repeated, it could fail because of its own effect.
+        A write is sent only once. A repeated create, for example, would get AlreadyExists.
         """
         is_read = request.method == "GET"
         ends = clock.monotonic() + limits.RESPONSE_WAIT_S

@@ -88,7 +88,7 @@ async def _custom_schemas(
 
 
 def _built_in_documents() -> dict[str, Document]:
-    # A class connects all at once, and only its first request should pay for the documents.
+    # A whole class connects together, and only its first request should pay for the documents.
     with _building:
         return _build_documents()
 

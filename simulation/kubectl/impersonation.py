@@ -3,7 +3,6 @@
 import msgspec
 
 from simulation.kube.api.rbac.authorizer import check_access, request_attributes
-from simulation.kube.api.rbac.users import LEARNER as LEARNER
 from simulation.kube.api.rbac.users import user_named
 from simulation.kube.store.writes import Requester, Write
 from simulation.kube.world import World

@@ -1,13 +1,14 @@
 """`kubectl auth can-i` and `auth whoami`."""
 
 from simulation.kube.api.rbac.authorizer import authorize, request_attributes, rules_for
+from simulation.kube.api.rbac.users import LEARNER
 from simulation.kube.api.rest.reviews import self_subject_review
 from simulation.kube.rules.rbac import RequestAttributes
 from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Resource, resolve_resource
 from simulation.kubectl.describe.rbac import policy_rule_rows
-from simulation.kubectl.impersonation import LEARNER, impersonated_user
+from simulation.kubectl.impersonation import impersonated_user
 from simulation.kubectl.printers.output import format_value
 from simulation.kubectl.printers.tables import render_table
 from simulation.shell.errors import CommandError

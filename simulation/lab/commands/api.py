@@ -17,7 +17,7 @@ from simulation.terminal.world import TerminalWorld
 TOO_COSTLY = Refused(
     413,
     "RequestEntityTooLarge",
-    "this request is too much work for a lab. Ask for less at once, or send a smaller object.",
+    "this request is too much work for a lab. Select fewer objects, or send a smaller one.",
 )
 JOURNAL_FULL = Refused(
     403,

@@ -196,5 +196,5 @@ def _without_type(encoded: bytes) -> bytes:
 
 
 def _api_version(obj: AnyObject, target: RequestInfo) -> str:
-    """Return the version to respond in. A subresource such as scale has a kind and version of its own."""
+    """Return the version to respond in. A subresource such as scale has its own kind and version."""
     return target.kind.api_version if kind_of(obj) == target.kind.kind else obj.api_version

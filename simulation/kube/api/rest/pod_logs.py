@@ -33,7 +33,7 @@ MINIMUMS = {"tailLines": 0, "limitBytes": 1, "sinceSeconds": 1}
 
 
 class Cursor(Record, array_like=True):
-    """How far a followed log has come."""
+    """The position in a followed log."""
 
     server: str
     silent_since: Instant

@@ -113,7 +113,9 @@ def _review(cluster: "ApiCluster", request: ApiRequest, asked: RequestAttributes
         return NO_SUCH_PATH
     if request.method != "POST":
         return METHOD_NOT_ALLOWED
-    review = check_access(cluster, user, asked) or decode_body(request, info.kind, Review)
+    if refused := check_access(cluster, user, asked):
+        return refused
+    review = decode_body(request, info.kind, Review)
     if isinstance(review, Refused):
         return review
     if info.kind == "SelfSubjectReview":

@@ -156,7 +156,9 @@ def _evict(cluster: "ApiCluster", server: str, request: ApiRequest, target: Requ
 def _create_token(
     cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
 ) -> Outcome:
-    body = check_available(cluster, server) or decode_body(request, "TokenRequest", TokenRequest)
+    if refused := check_available(cluster, server):
+        return refused
+    body = decode_body(request, "TokenRequest", TokenRequest)
     if isinstance(body, Refused):
         return body
     content = request_token(cluster, target.namespace, target.name, body.spec)

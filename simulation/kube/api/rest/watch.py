@@ -45,7 +45,7 @@ BOOKMARK_VERSIONS = CHANGES_KEPT_MAX // 4
 
 
 class Cursor(Record, array_like=True):
-    """How far a watch has come. Equal watches that are up to date have equal cursors."""
+    """A watch's position. Equal watches that are up to date have equal cursors."""
 
     server: str
     version: int
