@@ -13,6 +13,9 @@ from clusterlab.runtime.supervisor import die_with_parent
 from tests.clusterlab.running import PATIENCE_S, wait_until
 from tools.machine import find_clients
 
+WAIT = f"--timeout={PATIENCE_S - 20:.0f}s"
+"""For kubectl and Helm, whose default timeouts are too short for a busy machine."""
+
 
 class Background:
     """A command that keeps running, with its output and errors as lines."""

@@ -4,11 +4,10 @@ import json
 
 import pytest
 
-from tests.clients.computer import Computer
+from tests.clients.computer import WAIT, Computer
 from tests.clusterlab.running import Viewer, Visitor
 
 pytestmark = pytest.mark.slow
-WAIT = "--timeout=280s"
 APP = """
 apiVersion: apps/v1
 kind: Deployment

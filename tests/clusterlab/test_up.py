@@ -9,11 +9,13 @@ import socket
 import subprocess
 import sys
 import time
+import urllib.error
 import urllib.request
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+import yaml
 from django.core.management import CommandError
 from django.test import override_settings
 
@@ -24,6 +26,7 @@ from tests.clusterlab.running import (
     PATIENCE_S,
     ROOT,
     TEST_SETTINGS,
+    Visitor,
     free_port,
     is_ready,
     wait_until,
@@ -79,7 +82,7 @@ def up(tmp_path: Path, short_tmp_path: Path) -> Iterator[tuple[subprocess.Popen[
             **TEST_SETTINGS,
         },
         stdout=subprocess.PIPE,
-        stderr=subprocess.DEVNULL,
+        stderr=(tmp_path / "log").open("wb"),
         text=True,
     )
     try:
@@ -115,6 +118,18 @@ def refused(**environ: str) -> str:
     return told.stderr
 
 
+def use_an_api_key(site: str) -> str:
+    """Send a good and a bad request with a new key in their paths, and return the key's secret."""
+    visitor = Visitor(site)
+    server = yaml.safe_load(visitor.kubeconfig(*visitor.open_lab()))["clusters"][0]["cluster"][
+        "server"
+    ]
+    urllib.request.urlopen(f"{server}/version").close()
+    with pytest.raises(urllib.error.HTTPError, match="404"):
+        urllib.request.urlopen(f"{server}/nothing")
+    return server.rpartition(".")[2]
+
+
 @pytest.mark.slow
 def test_it_prints_the_address_when_a_lab_ticks_and_ends_on_ctrl_c(
     up: tuple, tmp_path: Path
@@ -127,6 +142,7 @@ def test_it_prints_the_address_when_a_lab_ticks_and_ends_on_ctrl_c(
     proxied = urllib.request.Request(link, headers={"X-Real-IP": "192.0.2.7"})
     with urllib.request.urlopen(proxied) as answer:
         setup_page = answer.read().decode()
+    key = use_an_api_key(f"http://127.0.0.1:{port}")
     other = refused(PORT=str(free_port()), CLUSTERLAB_STATE=str(tmp_path / "state"))
     children = children_of(process.pid)
     process.send_signal(signal.SIGINT)
@@ -138,6 +154,7 @@ def test_it_prints_the_address_when_a_lab_ticks_and_ends_on_ctrl_c(
     assert len(children) >= 4
     assert process.returncode == 0
     wait_until(lambda: not any(map(is_alive, children)))
+    assert key not in process.stdout.read() + (tmp_path / "log").read_text()
 
 
 @pytest.mark.slow
