@@ -50,7 +50,8 @@ kubectl drain -l a=b
 kubectl exec report -q -- hostname
 kubectl expose -f web.yaml --port=80 --name=w2 --external-ip=1.2.3.4
 kubectl expose deploy/web --port=80 --name=w3 --overrides={} --override-type=merge
-kubectl apply -f csr.yaml ; kubectl certificate approve -f csr.yaml --force ; kubectl certificate deny -f csr.yaml --force
+kubectl apply -f csr.yaml ; kubectl certificate approve -f csr.yaml --force
+kubectl apply -f csr.yaml ; kubectl certificate deny -f csr.yaml --force
 kubectl set env deploy/web --from=configmap/kube-root-ca.crt --keys=ca.crt --prefix=A_
 kubectl label -f cm.yaml a=b
 kubectl patch -f cm.yaml -p {}
