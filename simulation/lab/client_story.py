@@ -28,7 +28,9 @@ def writer_name(request: ApiRequest) -> str:
 
 def client_name(request: ApiRequest) -> str:
     """Return what people call a client: "helm", or "kubectl scale" if it reports its command."""
-    return request.command or request.client
+    # The story would read "kubectl create deployment created Deployment web".
+    is_redundant = request.command.startswith(("kubectl create", "kubectl delete"))
+    return request.client if is_redundant else request.command or request.client
 
 
 def object_name(kind: str, key: str) -> str:

@@ -185,3 +185,32 @@ def test_a_custom_resource_is_shown_with_what_it_owns(api: ApiClient) -> None:
     rows = {row["name"]: row for row in folder.snapshot()["app"].values()}
     assert [(use["kind"], use["exists"]) for use in rows["blog"]["uses"]] == [("Site", True)]
     assert not {"home", "sh.helm.release.v1.shop.v1"} & set(rows)
+
+
+def test_the_story_does_not_repeat_kubectls_verb(api: ApiClient) -> None:
+    write(
+        api, "POST", DEPLOYMENTS, DEPLOYMENT, client="kubectl", command="kubectl create deployment"
+    )
+
+    (created,) = (
+        each for each in api.lab.world.ledger.since(0) if each.reason.key == "client-created"
+    )
+    assert created.reason.params["client"] == "kubectl"
+
+
+def test_a_services_ready_endpoints_are_counted_across_its_slices(api: ApiClient) -> None:
+    """A Helm test pod matches the chart's Service but lacks its named port, so it gets a second slice."""
+    ports = [{"port": 80, "targetPort": "http"}]
+    create(api, f"{CORE}/services", "blog", spec={"selector": {"app": "blog"}, "ports": ports})
+    for name, more in (
+        ("server", {"ports": [{"name": "http", "containerPort": 80}]}),
+        ("test", {}),
+    ):
+        metadata = {"name": name, "labels": {"app": "blog"}}
+        spec = {"containers": [{**CONTAINERS[0], **more}]}
+        write(api, "POST", f"{CORE}/pods", {"metadata": metadata, "spec": spec})
+        wait(api, 40)
+
+    reasons = [each.reason for each in api.lab.world.ledger.since(0)]
+    listed = [each.params for each in reasons if each.key == "endpoints-listed"]
+    assert [each["ready"] for each in listed if each["service"] == "blog"] == [1, 2]

@@ -149,10 +149,11 @@ def _followed(
         if not wanted and not listing.is_due:
             return ()
         touched = {listing.slice_of[each] for each in wanted if each in listing.slice_of}
-        packing = reconcile_slices(view.by(SLICES_BY_SERVICE, key), wanted, touched)
+        slices = view.by(SLICES_BY_SERVICE, key)
+        packing = reconcile_slices(slices, wanted, touched)
     listing.pods = dict.fromkeys(packing.pods)
     listing.is_due = bool(packing.filled or packing.emptied)
-    return _writes(service, packing)
+    return _writes(service, slices, packing)
 
 
 def _of_all(
@@ -180,11 +181,18 @@ def _wanted(service: Service, pod: Pod | None, view: View) -> DesiredEndpoint | 
     return DesiredEndpoint(_ports(service, pod), found[0]) if found else None
 
 
-def _writes(service: Service, packing: SliceChanges) -> list[Write]:
+def _writes(service: Service, slices: list[EndpointSlice], packing: SliceChanges) -> list[Write]:
     writes = []
+    emptied = {each.metadata.name for each in packing.emptied}
+    kept = (each for each in slices if each.metadata.name not in emptied)
+    ready = sum(_count_ready(each.endpoints) for each in kept) if packing.filled else 0
     for each in packing.filled:
         current, chunk = each.slice, each.endpoints
-        because = _because(service, current.endpoints if current is not None else (), chunk)
+        gained = _count_ready(chunk) - (
+            _count_ready(current.endpoints) if current is not None else 0
+        )
+        ready += gained
+        because = _because(service, gained, ready)
         if current is None:
             writes.append(Write("create", _slice(service, chunk, each.ports), because))
         else:
@@ -224,11 +232,11 @@ def _labels(service: Service) -> dict[str, str]:
     return {**given, **headless, SERVICE_NAME_LABEL: meta.name, SLICE_MANAGED_BY_LABEL: MANAGED_BY}
 
 
-def _because(service: Service, before: tuple[Endpoint, ...], after: tuple[Endpoint, ...]) -> Reason:
-    ready, known = _count_ready(after), _count_ready(before)
+def _because(service: Service, gained: int, ready: int) -> Reason:
+    """Return the reason for a slice's change. `ready` counts the endpoints in all of the Service's slices."""
     key = "endpoints-noted"
-    if ready != known:
-        key = "endpoints-lost" if ready < known else "endpoints-listed"
+    if gained:
+        key = "endpoints-lost" if gained < 0 else "endpoints-listed"
     params: dict[str, str | int] = {"service": service.metadata.name, "ready": ready}
     return Reason(key, params)
 
