@@ -83,6 +83,7 @@ def list_kubeconfigs(
             "keys": keys,
             "is_view_only": link.role == Link.VIEWER,
             "follows": in_class or _in_course(link, person),
+            "has_key_in_url": not request.is_secure(),
             "problem": _transport_problem(request),
             "csrf": get_token(request),
         }

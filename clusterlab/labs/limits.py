@@ -81,5 +81,5 @@ LINK_KEYS_MAX = 1_500
 KEYS_PER_HOUR = 3_600
 """New kubeconfigs per IP address and hour. Several classes can be behind one router."""
 
-KEY_USE_PRECISION_S = 300
+KEY_USE_PRECISION_S = 60
 """How old a kubeconfig's "last used" time can get before a request updates it."""

@@ -153,7 +153,9 @@ class Connect extends Component {
         button("download", t("Download kubeconfig"), { class: "connect-button connect-primary", autofocus: true }),
         button("copy", t("Copy contents"), { class: "connect-button" }),
         h("span", { role: "status" }, current && { download: t("Downloaded"), copy: t("Copied. Save it as the file in step 2.") }[saved])),
-      h("p", { class: "connect-aside" }, t("Treat this file like a password."), listing?.follows && [" ", t("It follows you through lessons and classes, so you only need one.")]));
+      h("p", { class: "connect-aside" }, t("Treat this file like a password."),
+        listing?.has_key_in_url && [" ", t("Its server address contains the key, so don’t show kubectl cluster-info or config view on a shared screen.")],
+        listing?.follows && [" ", t("It follows you through lessons and classes, so you only need one.")]));
   }
 
   shellStep() {
@@ -194,7 +196,7 @@ class Connect extends Component {
   status() {
     const { current } = kubeconfigs;
     const clients = isUsed(current) ? this.state.clients : [];
-    const waiting = current ? t("Waiting for a command from your terminal…") : t("Not connected yet");
+    const waiting = current ? t("Waiting for a command from your terminal…") : t("Get a kubeconfig to connect your terminal.");
     return h("p", { class: `connect-status ${clients.length ? "connect-live" : ""}`, role: "status" },
       h("i", { "aria-hidden": true }, clients.length ? "✓" : ""),
       clients.length ? t("{clients} connected. Close this dialog to watch the cluster.", { clients: listed(clients) }) : waiting);
