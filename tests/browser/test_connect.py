@@ -46,7 +46,7 @@ def test_a_learner_downloads_a_kubeconfig_connects_and_revokes_it(visit: Visit) 
     assert learner.axe_violations() == []
     dialog.get_by_role("button", name=f"Revoke {file}").click()
     expect(dialog.get_by_text("Manage kubeconfigs (0)")).to_be_focused()
-    expect(dialog).to_contain_text("Not connected yet")
+    expect(dialog).to_contain_text("Get a kubeconfig to connect your terminal.")
     with pytest.raises(urllib.error.HTTPError, match="401"):
         urllib.request.urlopen(request, timeout=PATIENCE_S)
 

@@ -108,7 +108,9 @@ class EndpointSliceController:
             return SyncResult()
         slices = view.by(SLICES_BY_SERVICE, key)
         packing = reconcile_slices(slices, _of_all(service, view, slices))
-        return SyncResult(((*_writes(service, packing), *_relabelled(service, slices, packing)),))
+        return SyncResult(
+            ((*_writes(service, slices, packing), *_relabelled(service, slices, packing)),)
+        )
 
 
 def _in_namespace(namespace: str, view: View, tools: SyncContext) -> list[Write]:
