@@ -20,7 +20,7 @@ A lab supports each API kind at one of two levels:
 - **Stored only:** the lab validates what it can, stores the object and returns it, but doesn't act on it. The terminal
   reminds you when you write or view one.
 
-Custom resources are stored only, because no controller handles them. Any other kind is rejected, as it would be on a
+Custom resources are stored only, unless you [run your own controller](real-clients.md). Any other kind is rejected, as it would be on a
 cluster without its CustomResourceDefinition.
 
 `python -m tools.kinds` generates this page.
