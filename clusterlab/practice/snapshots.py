@@ -71,6 +71,8 @@ def rebuild(cutoff: Cutoff, work: SavedWork) -> tuple[Universe, list[dict[str, A
             )
         )
         archive.resubmit(universe, entries[-1])
+    # The copy is for grading and review, where every command is allowed.
+    universe.sessions.state.is_exam = msgspec.UNSET
     return universe, [{name: getattr(each, name) for name in JOURNAL_FIELDS} for each in entries]
 
 

@@ -45,7 +45,7 @@ def _enqueue(pk: int) -> None:
 def prepare(pk: int) -> None:
     """Run a task's setup and open its lab. A second job for the same task does nothing."""
     waiting = AttemptTask.objects.filter(pk=pk, link=None, prepare_at__isnull=False)
-    row = waiting.first()
+    row = waiting.select_related("attempt").first()
     if row is None:
         return
     try:
@@ -56,6 +56,8 @@ def prepare(pk: int) -> None:
         log.exception("Could not prepare task %s with seed %s", row.name, row.task.seed)
         waiting.update(status=FAILED, prepare_at=None, points=None)
         return
+    if row.attempt.mode == EXAM:
+        universe.sessions.state.is_exam = True
     start = {"start": snapshots.encode_snapshot(universe), "start_at": universe.now}
     with transaction.atomic():
         if (

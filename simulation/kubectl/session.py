@@ -277,6 +277,8 @@ class SessionsState(State):
     home: WorkstationState | None = None
     """None until somebody has set something."""
     repeated: RepeatedLines | msgspec.UnsetType = msgspec.UNSET
+    is_exam: bool | msgspec.UnsetType = msgspec.UNSET
+    """Turns off `request`. It's in an exam's first checkpoint, so a replay refuses the same commands."""
 
 
 def truncate_command(text: str) -> str:

@@ -86,6 +86,7 @@ LINES = {
     "invalid-amount": '"{text}" is not a valid amount. Example: {example}',
     "invalid-number": '"{text}" is not a number. Example: {example}',
     "invalid-rate": '"{text}" is not a request rate. Example: {example}',
+    "request-in-exam": "request: not available during an exam. Use curl instead.",
     "request-needs-pod": "request: --from needs a pod name",
     "request-pod-not-found": 'request: pod "{name}" not found',
     "request-pod-not-running": 'request: pod "{name}" is not running',

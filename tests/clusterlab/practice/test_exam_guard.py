@@ -11,6 +11,7 @@ from django.utils import timezone
 from clusterlab.labs import examinee, identity
 from clusterlab.labs.models import ApiKey, Person
 from clusterlab.labs.protocol import build_host_message
+from clusterlab.lessons.tasks.sandbox import Sandbox
 from clusterlab.practice.models import DRILL, EXAM, Attempt
 from clusterlab.runtime import mailbox
 from clusterlab.runtime.host import Host
@@ -18,7 +19,9 @@ from clusterlab.runtime.lifecycle import open_lab
 from clusterlab.runtime.models import Lab, Link
 from simulation.kernel.reasons import Refused
 from simulation.lab import queries
+from simulation.lab.commands.terminal import Kubectl
 from tests.clusterlab.learner import Learner
+from tests.clusterlab.practice.candidate import Candidate, run_jobs
 from tests.clusterlab.test_consumer import first_answer
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -48,6 +51,7 @@ def test_an_examinee_can_use_the_terminal_and_the_editor() -> None:
         *({"ask": each} for each in ("faults", "replacement", "session", "yaml")),
         *({"do": each} for each in ("apply", "cancel", "kubectl", "load", "power-on")),
         {"ask": "line", "line": "kubectl logs web | grep request"},
+        {"ask": "line", "line": "kubectl logs web | grep -E 'error|request failed'"},
         {"ask": "line", "line": "cat <<EOF\n  requests:\n    request: x\nEOF"},
     ]
 
@@ -67,9 +71,40 @@ def test_everything_else_is_refused_only_for_an_examinee() -> None:
     assert {refusal(each, Link.OPERATOR) for each in messages} == {""}
 
 
-@pytest.mark.parametrize("line", ["request web", " ls && request web | head", "ls\nrequest web"])
-def test_the_request_command_is_refused(line: str) -> None:
-    assert refusal({"ask": "line", "line": line}) == "exam-no-trace"
+def test_the_request_command_is_refused() -> None:
+    assert refusal({"ask": "line", "line": " request web | head"}) == "exam-no-trace"
+
+
+@pytest.mark.slow
+def test_no_shell_feature_runs_request_until_the_exam_is_over() -> None:
+    learner = Candidate()
+    Attempt.objects.update(mode=EXAM)
+    learner.open()
+    lines = [
+        "ls && request web",
+        "alias r=request\nr web",
+        "r=request; $r web",
+        "f() { request web; }; f",
+        "echo request web > s.sh; sh s.sh",
+        "echo web | xargs request",
+        "sh -c 'request web'",
+        "eval 'req''uest web'",
+        "echo $(request web)",
+        "sleep 1; command request web",
+    ]
+    for line in lines:
+        sandbox = Sandbox(*learner.row.work.start_snapshot, {})
+        sandbox.lab.submit(Kubectl(("bash", "-c", line)), "c1", "me")
+        sandbox.lab.advance(sandbox.lab.now + 3_000)
+        assert "during an exam" in str(sandbox.lab.sessions.output_since("c1", 0)), line
+
+    learner.run("bash -c 'request web > trace.txt 2>&1'")
+    learner.act("submit")
+    run_jobs("tasks")
+
+    replayed = Sandbox(*learner.row.work.final_snapshot, {}).lab
+    assert "during an exam" in replayed.world.outside.files["trace.txt"]
+    assert queries.answer(replayed, {"ask": "line", "line": "request web"})["stdout"]
 
 
 async def test_an_examinees_socket_connects_and_refuses_why() -> None:
