@@ -22,7 +22,7 @@ from clusterlab.labs.consumer import LabConsumer  # noqa: E402
 from clusterlab.labs.limits import WRITING_WAITS_S  # noqa: E402
 from clusterlab.labs.static_files import StaticFilesMiddleware  # noqa: E402
 from clusterlab.lessons import registry  # noqa: E402
-from clusterlab.practice.timing import announce_web_server  # noqa: E402
+from clusterlab.practice.timing import announce_web_server, beat_in_web_server  # noqa: E402
 from clusterlab.runtime.pulse import Pulse  # noqa: E402
 
 _database = connections.settings["default"]
@@ -57,3 +57,4 @@ registry.preload()
 # Other programs import this module too, without serving anyone.
 if "daphne.cli" in sys.modules:
     Pulse(announce_web_server).start()
+    Pulse(beat_in_web_server).start()

@@ -1,6 +1,6 @@
 """Renders the gradebook's rows. A template loop is too slow for thousands of cells."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from html import escape
 from typing import NamedTuple
 
@@ -43,6 +43,7 @@ class CellWriter:
         self.so_far = gettext("{score} so far")
         self.extra_time = gettext("+{percent} time")
         self.extension = gettext("extension")
+        self.outage = gettext("{minutes} min outage")
         self.done = _symbol("✓", gettext("Done"), "is-good")
         self.overridden = _symbol("✎", gettext("Overridden"), "is-override")
         self.attendance = (
@@ -85,8 +86,12 @@ def render_rows(
     assignments: Sequence[Assignment],
     columns: Sequence[Column],
     present: set[tuple[int, int]],
+    outages: Mapping[tuple[int, int], int],
 ) -> SafeString:
-    """Return the table's body. `present` holds the student ID and meeting ID of each attendance."""
+    """Return the table's body. `present` holds the student ID and meeting ID of each attendance.
+
+    `outages` holds the minutes for which an exam's clock stopped, by student ID and assignment ID.
+    """
     writer, url, html = CellWriter(), escape(course.url), []
     for student, own, total in rows:
         by_assignment = {each.id: grade for each, grade in zip(assignments, own, strict=True)}
@@ -101,6 +106,8 @@ def render_rows(
             else:
                 path = f"grades/{student.id}/{column.id}"
                 text = writer.grade(student, column, by_assignment[column.id])
+                if minutes := outages.get((student.id, column.id)):
+                    text += f" <small>· {writer.outage.format(minutes=minutes)}</small>"
             html.append(f'<td><a href="{url}/{path}">{text}</a></td>')
         html.append(f"<td>{grades.format_percent(total)}</td></tr>\n")
     return SafeString("".join(html))

@@ -1,6 +1,7 @@
 """The gradebook, and the insights and change log that it links to."""
 
 import math
+from collections import Counter
 from collections.abc import Sequence
 
 from django.core.paginator import Paginator
@@ -11,8 +12,9 @@ from clusterlab.courses import limits, misconceptions, names, standing
 from clusterlab.courses.access import for_staff
 from clusterlab.courses.change_text import describe_changes
 from clusterlab.courses.grade_cells import Column, Row, render_rows
-from clusterlab.courses.models import Attendance, Meeting, Staff
+from clusterlab.courses.models import AssignedAttempt, Attendance, Course, Meeting, Staff
 from clusterlab.courses.pages import render_staff_page
+from clusterlab.practice.timing import outage_minutes
 
 SMALL_CLASS = 3
 """With more students than this, one student's mistake isn't worth a summary card."""
@@ -46,9 +48,19 @@ def gradebook(request: HttpRequest, staff: Staff) -> HttpResponse:
         "order": order,
         "columns": columns,
         "page": page,
-        "body": render_rows(course, list(page), assignments, columns, present),
+        "body": render_rows(course, list(page), assignments, columns, present, _outages(course)),
     }
     return render_staff_page(request, staff, "gradebook.html", context)
+
+
+def _outages(course: Course) -> Counter[tuple[int, int]]:
+    assigned = AssignedAttempt.objects.filter(submission__student__course=course)
+    affected = assigned.exclude(attempt__outage_s=0, attempt__stopped_at=None)
+    minutes = Counter[tuple[int, int]]()
+    for each in affected.select_related("attempt", "submission"):
+        cell = each.submission.student_id, each.submission.assignment_id
+        minutes[cell] += outage_minutes(each.attempt)
+    return minutes
 
 
 def _column_time(column: Column) -> float:

@@ -16,6 +16,7 @@ from clusterlab.lessons.task_outcomes import HELPED, SOLUTION, SOLVED
 from clusterlab.practice import task_labs
 from clusterlab.practice.models import AttemptTask, SavedWork
 from clusterlab.practice.result_views import task_card
+from clusterlab.practice.timing import outage_minutes
 from clusterlab.runtime import forks, lifecycle
 from clusterlab.runtime.models import Lab, Link
 
@@ -83,6 +84,7 @@ def task_cards(student: Student, assignment: Assignment) -> list[dict[str, Any]]
     return [
         task_card(each)
         | {"id": each.pk, "attempt": each.attempt, "has_lab": each.pk in saved or _is_live(each)}
+        | {"outage_minutes": outage_minutes(each.attempt)}
         for each in tasks
     ]
 

@@ -95,12 +95,15 @@ def enforce_deadline(attempt: Attempt) -> None:
     if attempt.finished_at or not attempt.limit_s:
         return
     timing.record_heartbeat()
-    attempt.refresh_from_db(fields=("clock_start", "finished_at", "used_s"))
+    attempt.refresh_from_db(
+        fields=("clock_start", "stopped_at", "outage_s", "finished_at", "used_s")
+    )
     # An instructor can change the time limit during an exam.
     assigned = None if attempt.finished_at else coursework.hooks.find(attempt)
     if assigned and assigned.limit_s not in (0, attempt.limit_s):
         attempt.limit_s = assigned.limit_s
         attempt.save(update_fields=("limit_s",))
+        timing.publish_deadlines()
     if seconds_left(attempt) == 0:
         finish(attempt)
 
@@ -139,7 +142,9 @@ def finish(attempt: Attempt) -> None:
     if attempt.finished_at:
         return
     attempt.used_s, attempt.finished_at = timing.seconds_used(attempt), timezone.now()
-    attempt.save(update_fields=("used_s", "finished_at"))
+    attempt.outage_s += timing.current_outage_s(attempt)
+    attempt.stopped_at = None
+    attempt.save(update_fields=("used_s", "finished_at", "outage_s", "stopped_at"))
     for row in attempt.tasks.exclude(link=None).select_related("link").defer("variant", "commands"):
         grading.request_grade(row)
     without_lab = attempt.tasks.filter(status=UNOPENED)
@@ -174,6 +179,7 @@ def state(attempt_task: AttemptTask, language: str) -> dict[str, Any]:
         "mode": attempt.mode,
         "number": row.number,
         "left_s": seconds_left(attempt),
+        "is_paused": timing.current_outage_s(attempt) > 0,
         "is_finished": attempt.finished_at is not None,
         "results_url": results_url(attempt),
         "tasks": list(

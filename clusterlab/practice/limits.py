@@ -11,8 +11,8 @@ PAST_ATTEMPTS_SHOWN_MAX = 30
 HEARTBEAT_S = 3
 """How often the site records that it's up, at most, while a timed attempt is running."""
 
-OUTAGE_S = 30
-"""A longer gap between heartbeats is an outage, which doesn't count against an attempt's time."""
+OUTAGE_S = 15
+"""A longer interruption is an outage, which doesn't count against an attempt's time. Opening a lab takes less."""
 
 PREPARE_AGAIN_S = 15
 """How long to wait for a task's lab before asking a worker again."""

@@ -64,6 +64,10 @@ class Attempt(models.Model):
     started_at = models.DateTimeField(auto_now_add=True)
     clock_start = models.FloatField(default=current_time)
     """The Unix time from which the clock counts. An outage moves it forward."""
+    stopped_at = models.FloatField(null=True)
+    """While the site can't run the learner's lab, the Unix time at which it last could."""
+    outage_s = models.FloatField(default=0, db_default=0)
+    """The total length of the outages that have ended."""
     finished_at = models.DateTimeField(null=True)
     used_s = models.IntegerField(default=0)
     """The time that a finished attempt took, without outages."""

@@ -14,7 +14,7 @@ from clusterlab.lessons.registry import all_lessons
 from clusterlab.lessons.tasks.incident import incident_names
 from clusterlab.lessons.tasks.registry import all_tasks, listed_tasks
 from clusterlab.lessons.tasks.schema import TOPICS, Task
-from clusterlab.practice import attempts, coursework
+from clusterlab.practice import attempts, coursework, timing
 from clusterlab.practice.catalog_views import attempt_title, resume_exam_page
 from clusterlab.practice.check_text import describe_checks
 from clusterlab.practice.models import GRADED, PRACTICE, AttemptTask, SavedWork
@@ -56,6 +56,7 @@ def results(request: HttpRequest, attempt_id: str) -> HttpResponse:
         "done": len(tasks) - total.waiting,
         "used": max(1, round(attempt.used_s / 60)),
         "limit": attempt.limit_s // 60,
+        "outage_minutes": timing.outage_minutes(attempt),
         "pass_mark": Score(PASS_PERCENT, 100),
         "topics": {
             gettext(label): total_score(group)

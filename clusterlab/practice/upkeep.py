@@ -6,6 +6,7 @@ from celery import shared_task
 from django.conf import settings
 from django.db import transaction
 from django.db.models import F
+from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from clusterlab import clock
@@ -23,7 +24,8 @@ def sweep() -> None:
     running = Attempt.objects.filter(ON_THE_CLOCK)
     if running.exists() and not timing.is_web_server_down():
         timing.record_heartbeat()
-        expired = running.filter(clock_start__lte=clock.time() - F("limit_s"))
+        counted_until = Coalesce("stopped_at", clock.time())
+        expired = running.filter(clock_start__lte=counted_until - F("limit_s"))
         for attempt in expired[: limits.ATTEMPTS_AT_ONCE_MAX]:
             attempts.enforce_deadline(attempt)
     # If the queue is long, the jobs are probably still in it, and duplicates would only add to it.

@@ -36,6 +36,16 @@ def current_work(host: str) -> str:
     return f"{_OURS}serving:{host}"
 
 
+def last_working(host: str) -> str:
+    """The Unix time at which a host could last run commands."""
+    return f"{_OURS}working:{host}"
+
+
+def deadline(lab: str) -> str:
+    """The Unix time from which the lab of a drill or an exam refuses commands."""
+    return f"{_OURS}deadline:{lab}"
+
+
 def verdict(host: str) -> str:
     """What a host's watchdog found."""
     return f"{_OURS}verdict:{host}"

@@ -15,6 +15,7 @@ from django.db import DatabaseError
 from clusterlab import clock
 from clusterlab.runtime import (
     archive,
+    availability,
     crashes,
     keys,
     limits,
@@ -106,6 +107,8 @@ class LabManager:
     def _look(self) -> bool:
         """Renew leases and take labs; return False if the next look should follow immediately."""
         self._renew()
+        if not self.storage.is_away:
+            availability.report_working(self.name)
         self._check_leases()
         self.is_late = False
         self._update_watchdog()

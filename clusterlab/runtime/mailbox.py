@@ -6,7 +6,7 @@ import msgspec
 
 from clusterlab import clock
 from clusterlab.runtime import keys, limits
-from simulation.kernel.reasons import Reason
+from simulation.kernel.reasons import Reason, Refused
 
 _ENCODER = msgspec.json.Encoder()
 
@@ -38,6 +38,8 @@ class InboxFull(Exception):
 
 
 _POST = """
+local deadline = ARGV[5] ~= '' and redis.call('GET', KEYS[2])
+if deadline and tonumber(ARGV[5]) >= tonumber(deadline) then return -1 end
 if redis.call('LLEN', KEYS[1]) >= tonumber(ARGV[2]) then return 0 end
 local used = redis.call('MEMORY', 'USAGE', KEYS[1], 'SAMPLES', '0') or 0
 if used + #ARGV[1] > tonumber(ARGV[4]) then return 0 end
@@ -51,15 +53,20 @@ def post(lab: str, message: Message, room: int = 0) -> None:
     """Add a message to a lab's inbox and wake its host. Raise InboxFull if there is no room.
 
     `room` is a lower limit on the inbox's length, for senders that must leave space for clicks.
+    Raise Refused for a command that comes after the lab's deadline.
     """
     client = keys.connection()
     pipe = client.pipeline(transaction=False)
     bounds = str(room or limits.INBOX_MAX), str(limits.FORGET_S), str(limits.INBOX_BYTES_MAX)
-    pipe.eval(_POST, 1, keys.inbox(lab), _ENCODER.encode(message), *bounds)
+    sent_at = str(clock.time()) if message.kind == "command" else ""
+    names = keys.inbox(lab), keys.deadline(lab)
+    pipe.eval(_POST, len(names), *names, _ENCODER.encode(message), *bounds, sent_at)
     pipe.get(keys.lease(lab))
     mark_wanted(pipe, lab)
-    had_room, host, *_ = pipe.execute()
-    if not had_room:
+    outcome, host, *_ = pipe.execute()
+    if outcome < 0:
+        raise Refused("time-is-up")
+    if not outcome:
         raise InboxFull(lab)
     wake(host.decode() if host else "")
 

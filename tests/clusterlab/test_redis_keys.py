@@ -12,6 +12,7 @@ from clusterlab.labs import identity, views
 from clusterlab.lti import limits as lti_limits
 from clusterlab.lti import tickets
 from clusterlab.practice import grading, timing
+from clusterlab.practice.models import Attempt, AttemptTask
 from clusterlab.runtime import (
     crashes,
     keys,
@@ -72,6 +73,10 @@ def a_short_life() -> None:
     Candidate().attempt.tasks.update(grade_at=0)
     grading.wake_grader()
     timing.announce_web_server()
+    # An exam is about to end.
+    Attempt.objects.update(limit_s=1)
+    AttemptTask.objects.update(link=Lab.objects.get(id=lab).links.first())
+    timing.publish_deadlines()
     # An LMS starts a launch.
     tickets.issue(tickets.STATE, {}, lti_limits.STATE_S)
 

@@ -33,6 +33,7 @@ export class Attempt {
   }
 
   get secondsLeft() {
+    if (this.state.is_paused) return this.state.left_s;
     return this.state.left_s === null ? null : Math.max(0, Math.ceil((this.deadline - Date.now()) / 1_000));
   }
 
@@ -54,7 +55,7 @@ export class Attempt {
     const isBusy = state.is_checking || (!state.lab && !state.lab_error) || secondsLeft === 0;
     const idle = Math.min(IDLE_POLL_MS, (secondsLeft ?? Infinity) * 1_000);
     clearTimeout(this.timer);
-    if (!state.is_finished) this.timer = setTimeout(() => this.poll(), this.isAway ? AWAY_POLL_MS : isBusy ? BUSY_POLL_MS : idle);
+    if (!state.is_finished) this.timer = setTimeout(() => this.poll(), this.isAway || state.is_paused ? AWAY_POLL_MS : isBusy ? BUSY_POLL_MS : idle);
   }
 
   /** Return the server's JSON response, or null if there was none. */

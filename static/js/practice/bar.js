@@ -16,11 +16,15 @@ const submitLabel = (mode) => (mode === "exam" ? t("Submit exam") : t("Submit dr
 export function attemptBar({ state, secondsLeft, isAway }, confirm) {
   if (secondsLeft === null) return null;
   const isLate = secondsLeft <= WARNING_S;
+  const time = formatTime(secondsLeft);
+  const outage = state.is_paused && t("The server can’t run your lab right now.");
+  // Only the server knows whether time is up, because it gives back the time that it was down.
+  const countdown = secondsLeft || isAway ? t("{time} left", { time }) : t("Time’s up");
   return [
-    h("span", { class: "away", role: "status" }, isAway && t("Connection lost. Reconnecting…")),
+    h("span", { class: "away", role: "status" }, isAway ? t("Reconnecting… Server outages don’t use up your time.") : outage),
     h("span", { class: "unseen", role: "status" }, isLate && t("Less than 5 minutes left")),
     h("span", { class: `time-left num ${isLate ? "late" : ""}`, role: "timer" },
-      secondsLeft ? t("{time} left", { time: formatTime(secondsLeft) }) : t("Time’s up")),
+      state.is_paused ? t("Paused at {time}", { time }) : countdown),
     h("button", { type: "button", class: "pill", "aria-haspopup": "dialog", onclick: () => confirm("submit") }, submitLabel(state.mode)),
   ];
 }

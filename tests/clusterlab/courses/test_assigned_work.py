@@ -15,7 +15,7 @@ from clusterlab.lessons.tasks.registry import TASKS_DIR
 from clusterlab.practice import grading, upkeep
 from clusterlab.practice.models import FAILED, PENDING, Attempt
 from clusterlab.runtime.models import Link
-from tests.clusterlab.courses.school import assign, enroll, new_course
+from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
 from tests.clusterlab.practice.candidate import TASK, Candidate, run_jobs, stay_up
 from tests.clusterlab.practice.test_grading import DELETE, PORT, SELECTOR
 
@@ -199,6 +199,23 @@ def test_extra_time_applies_to_a_running_exam(clock) -> None:
     assert learner.state()["left_s"] == 30
     stay_up(clock, 31)
     assert learner.grade.state == grades.DONE
+
+
+def test_the_instructor_sees_an_outage_during_and_after_an_exam(clock) -> None:
+    learner = Learner(kind=EXAM, minutes=2).start()
+    course = learner.student.course
+    teacher = staff_client(course)
+    assert "outage" not in teacher.get(course.url).text
+
+    stay_up(clock, 180, hosts=lambda: None)
+    assert "3 min outage" in teacher.get(course.url).text
+    learner.act("submit")
+    stay_up(clock, 120)
+
+    grade_url = f"{course.url}/grades/{learner.student.id}/{learner.assignment.id}"
+    assert "3 min outage" in teacher.get(course.url).text
+    assert "stopped for about 3 min" in teacher.get(grade_url).text
+    assert "stopped for about 3 min" in learner.read(f"{learner.url}/results")
 
 
 def test_a_running_drill_is_not_taken_for_the_exam(clock) -> None:

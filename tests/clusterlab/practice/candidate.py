@@ -4,6 +4,7 @@ import base64
 import json
 import secrets
 import shlex
+from collections.abc import Callable
 from typing import Any
 
 from django.test import Client
@@ -11,7 +12,7 @@ from django.test import Client
 from clusterlab.celery import app
 from clusterlab.practice import attempts, limits, upkeep
 from clusterlab.practice.models import Attempt, AttemptTask
-from clusterlab.runtime import keys, mailbox
+from clusterlab.runtime import keys, mailbox, ownership
 from clusterlab.runtime.host import Host
 from tests.clusterlab.fake_clock import FakeClock
 
@@ -28,10 +29,17 @@ def run_jobs(queue: str) -> int:
     return count
 
 
-def stay_up(clock: FakeClock, seconds: int) -> None:
-    """Let time pass while the sweep keeps running."""
+def host_all_labs() -> None:
+    """Leave the traces in Redis of a healthy host that has every lab."""
+    ownership.renew_leases([], "host")
+    keys.connection().delete(keys.WANTED_LABS)
+
+
+def stay_up(clock: FakeClock, seconds: int, hosts: Callable[[], object] = host_all_labs) -> None:
+    """Let time pass while the sweep keeps running. `hosts` is what the hosts do before each sweep."""
     for begun in range(0, seconds, limits.OUTAGE_S - 1):
         clock.advance(min(limits.OUTAGE_S - 1, seconds - begun))
+        hosts()
         upkeep.sweep()
 
 

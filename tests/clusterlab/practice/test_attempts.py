@@ -17,7 +17,7 @@ from clusterlab.runtime import keys
 from clusterlab.runtime.host import Host
 from clusterlab.runtime.models import Lab
 from simulation.kernel.units import MINUTE, SECOND
-from tests.clusterlab.practice.candidate import TASK, Candidate, run_jobs, stay_up
+from tests.clusterlab.practice.candidate import TASK, Candidate, host_all_labs, run_jobs, stay_up
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
@@ -93,6 +93,7 @@ def test_an_outage_does_not_count_even_on_the_first_request_after_it(short_exam,
     assert short_exam.state()["left_s"] == 5
 
     clock.advance(6)
+    host_all_labs()
     assert short_exam.act("flag", 409)["error"] == "This attempt has ended."
     assert short_exam.attempt.used_s == 120
     assert short_exam.client.get(short_exam.url)["Location"].endswith("/results")
@@ -145,6 +146,8 @@ def test_a_task_whose_lab_never_came_is_not_a_zero(short_exam, clock) -> None:
     attempts.open_task(short_exam.attempt, 1)
 
     stay_up(clock, 120)
+    assert short_exam.state()["left_s"] == 120
+    short_exam.act("submit")
     run_jobs("replay")
 
     assert (short_exam.row.status, short_exam.row.points, Lab.objects.count()) == (FAILED, None, 0)
