@@ -52,7 +52,7 @@ CHECK_POINTS_MAX = 100
 """Points for one check of a task. The bundled tasks use 1 to 4."""
 
 TASK_FILES_MAX = 50
-"""Files read from a task's folder. They're stored with every attempt."""
+"""Files in a task's folder, besides task.yaml and its texts. They're stored with every attempt."""
 
 CHECK_VALUE_CHARACTERS_MAX = 200
 """Length of a value that a check reports, such as the body of a response. Longer ones are shortened."""

@@ -1,11 +1,26 @@
 """Describes what each check of a task expects, and what it found."""
 
+import re
 from typing import Any
 
-from django.utils.translation import override, pgettext
+from django.utils.translation import gettext, gettext_noop, override, pgettext
 
-from clusterlab.lessons.texts import Text
+from clusterlab.lessons.tasks.grader import CheckResult
+from clusterlab.lessons.tasks.schema import MISPLACED, MISSING, STUCK_ROLLOUT, Check, Task
+from clusterlab.lessons.texts import Section, Text
 from clusterlab.practice.models import AttemptTask
+
+MISTAKES = {
+    MISPLACED: gettext_noop(
+        "You created the {kind} {name} in {namespace}, but it belongs in the {wanted} namespace."
+    ),
+    MISSING: gettext_noop("There’s no {kind} named {name} in the {namespace} namespace."),
+    STUCK_ROLLOUT: gettext_noop(
+        "Your latest change to {name} couldn’t be tested, because its new pods never became ready. Their status is {status}."
+    ),
+}
+STATUS_CODE = re.compile(r"\brequest\(.*\)\.code\)?$")
+"""Finds the expressions that return HTTP status codes, where 0 means that nothing responded."""
 
 
 def describe_checks(attempt_task: AttemptTask, language: str) -> list[dict[str, Any]]:
@@ -15,7 +30,8 @@ def describe_checks(attempt_task: AttemptTask, language: str) -> list[dict[str, 
     for name, check in task.definition.checks.items():
         section = task.texts[language].checks[name]
         result = grade.checks.get(name) if grade else None
-        found = result and _fill(section.parts[result.found].text[0], result.values, language)
+        with override(language):
+            found = result and _explain(check, section, result)
         described.append(
             {
                 "id": name,
@@ -28,9 +44,38 @@ def describe_checks(attempt_task: AttemptTask, language: str) -> list[dict[str, 
     return described
 
 
-def _fill(text: Text, values: dict[str, str], language: str) -> Text:
+def describe_required(task: Task, language: str) -> list[Text]:
+    """Return the conditions without which a task earns nothing."""
     with override(language):
-        none = pgettext("a value that a check found", "none")
+        label = gettext("Required for any points:")
+    return [
+        [["strong", label], ["text", " "], *task.texts[language].checks[name].text[0]]
+        for name, check in task.definition.checks.items()
+        if not check.points
+    ]
+
+
+def _explain(check: Check, section: Section, result: CheckResult) -> Text:
+    values = {
+        name: re.sub(r"\b0\b", gettext("no response"), value)
+        if STATUS_CODE.search(check.values.get(name, ""))
+        else value
+        for name, value in result.values.items()
+    }
+    own, mistake = _fill(section.parts[result.found].text[0], values), result.mistake
+    if mistake is None:
+        return own
+    # Every second part is the name of a value.
+    parts = re.split(r"{(\w+)}", gettext(MISTAKES[mistake.key]))
+    text: Text = [
+        ["text" if part == "kind" else "code", mistake.values[part]] if n % 2 else ["text", part]
+        for n, part in enumerate(parts)
+    ]
+    return text if mistake.is_certain else [*text, ["text", " "], *own]
+
+
+def _fill(text: Text, values: dict[str, str]) -> Text:
+    none = pgettext("a value that a check found", "none")
     return [
         ["code" if piece[2:] else "text", values.get(piece[1]) or none]
         if piece[0] == "value"

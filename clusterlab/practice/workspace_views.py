@@ -7,7 +7,8 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from clusterlab.practice import attempts, coursework
-from clusterlab.practice.models import EXAM
+from clusterlab.practice.check_text import describe_required
+from clusterlab.practice.models import EXAM, PRACTICE
 
 
 @require_safe
@@ -21,13 +22,15 @@ def show_task(request: HttpRequest, id: str, number: int) -> HttpResponse:
     language = get_language()
     task = current.task
     text = task.texts[language]
+    # Practice lists all of its checks beside the task.
+    required = [] if attempt.mode == PRACTICE else describe_required(task, language)
     page = {
         "url": request.path,
         "state": attempts.state(current, language),
         "task": {
             "title": text.title,
             "paragraphs": text.task.text,
-            "requirements": text.task.items,
+            "requirements": [*text.task.items, *required],
             "minutes": task.definition.minutes,
             "language": task.only_in or language,
             "view": "nodes" if current.topic == "cluster" else "apps",

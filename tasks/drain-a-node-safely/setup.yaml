@@ -7,6 +7,7 @@ kind: Deployment
 metadata: {name: {app}, namespace: {ns}}
 spec:
   replicas: 3
+  strategy: {rollingUpdate: {maxUnavailable: 66%}}
   selector: {matchLabels: {app: {app}}}
   template:
     metadata: {labels: {app: {app}}}

@@ -26,6 +26,12 @@ checks:
       && objects("pdb", "", "{ns}").filter(b, b.status.expectedPods >= 3).size() <= 1
       && objects("Pod", "", "").all(p, !has(p.spec.nodeName) || p.spec.nodeName != "{node}"
       || has(p.metadata.ownerReferences) && p.metadata.ownerReferences.exists(o, o.kind == "DaemonSet"))
+    # With the setup's maxUnavailable, Available turns false when fewer than 2 of the 3 pods are left.
+    # With the default, which older attempts have, any eviction would change it.
+    unchanged:
+      - >-
+        object("Deployment", "{ns}/{app}").spec.strategy.rollingUpdate.maxUnavailable == "25%" ? []
+        : object("Deployment", "{ns}/{app}").status.conditions.filter(c, c.type == "Available").map(c, c.lastTransitionTime)
     within: 20s
     near:
       schedulable: 'node("{node}").exists && !node("{node}").cordoned'
@@ -33,6 +39,10 @@ checks:
       bypassed: >-
         node("{node}").pods == 0 && deployment("{ns}/{app}").ready >= 3
         && objects("pdb", "", "{ns}").exists(b, b.status.disruptionsAllowed == 0)
+      strategy: >-
+        object("Deployment", "{ns}/{app}").spec.strategy.type == "Recreate"
+        || !(object("Deployment", "{ns}/{app}").spec.strategy.rollingUpdate.maxUnavailable in ["66%", "25%"])
+      went-down: node("{node}").pods == 0 && deployment("{ns}/{app}").ready >= 3
     values:
       left: >-
         objects("Pod", "", "").filter(p, has(p.spec.nodeName) && p.spec.nodeName == "{node}"
@@ -75,6 +85,10 @@ also:
     - kubectl cordon {node}
     - kubectl -n {ns} scale deployment {app} --replicas=4
     - &drain kubectl drain {node} --ignore-daemonsets --delete-emptydir-data --timeout=2m
+  - - kubectl -n {ns} patch pdb {app} --type=merge -p '{"spec":{"minAvailable":2,"maxUnavailable":null}}'
+    - kubectl -n {ns} scale deployment {app} --replicas=5
+    - kubectl -n {ns} rollout status deployment {app}
+    - *drain
 partial:
   not-drained:
     earns: [evictable]
@@ -101,3 +115,16 @@ partial:
     earns: []
     do:
       - kubectl drain {node} --ignore-daemonsets --delete-emptydir-data --disable-eviction
+  bypassed-and-then-fixed:
+    earns: [evictable]
+    says: {drained: went-down}
+    do:
+      - kubectl drain {node} --ignore-daemonsets --delete-emptydir-data --disable-eviction
+      - kubectl -n {ns} patch pdb {app} --type=merge -p '{"spec":{"minAvailable":2,"maxUnavailable":null}}'
+  deleted-and-then-replaced:
+    earns: [evictable]
+    says: {drained: went-down}
+    do:
+      - kubectl -n {ns} delete pdb {app}
+      - *drain
+      - kubectl -n {ns} create pdb {app} --selector=app={app} --min-available=2

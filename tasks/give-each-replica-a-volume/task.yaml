@@ -83,11 +83,14 @@ checks:
     expect: >-
       pod("{ns}/{app}-{replicas}").ready
       && object("StatefulSet", "{ns}/{app}").spec.volumeClaimTemplates.exists(t,
-      t.spec.resources.requests.storage == "{size}"
+      quantity(t.spec.resources.requests.storage) == quantity("{size}")
       && object("PersistentVolumeClaim", "{ns}/" + t.metadata.name + "-{app}-{replicas}").status.phase == "Bound")
     near:
       missing: *missing
       no-template: *no-template
+      wrong-size: >-
+        object("StatefulSet", "{ns}/{app}").spec.volumeClaimTemplates.all(t,
+        quantity(t.spec.resources.requests.storage) != quantity("{size}"))
     values:
       status: pod("{ns}/{app}-{replicas}").status
       request: object("StatefulSet", "{ns}/{app}").spec.volumeClaimTemplates.map(t, t.spec.resources.requests.storage)
@@ -156,6 +159,15 @@ also:
           - metadata: {name: disk}
             spec: {storageClassName: nfs-csi, accessModes: [ReadWriteMany], resources: {requests: {storage: {size}}}}
       EOF
+    - kubectl -n {ns} create service clusterip {service} --clusterip=None
+  # The size in bytes.
+  - - >-
+      kubectl create deployment {service} --image=nginx:1.27 --replicas={replicas} --dry-run=client -o json
+      | jq 'del(.status, .spec.strategy) | .kind = "StatefulSet" | .metadata.name = "{app}" | .spec.serviceName = "{service}"
+      | .spec.template.spec.containers[0].volumeMounts = [{"name": "disk", "mountPath": "{path}"}]
+      | .spec.volumeClaimTemplates = [{"metadata": {"name": "disk"}, "spec": {"accessModes": ["ReadWriteOnce"],
+      "resources": {"requests": {"storage": (("{size}" | .[0:1] | tonumber) * 1073741824)}}}}]'
+      | kubectl -n {ns} create -f -
     - kubectl -n {ns} create service clusterip {service} --clusterip=None
 partial:
   ordinary-service:

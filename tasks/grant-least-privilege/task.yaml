@@ -70,6 +70,14 @@ checks:
         kubectl -n {ns} auth can-i get pods --as=system:serviceaccount:$who -q && echo $who;
         kubectl -n {ns} auth can-i patch deployments.apps/{app} --as=system:serviceaccount:$who -q && echo $who;
         kubectl auth can-i list nodes --as=system:serviceaccount:$who -q && echo $who; done > others.txt
+    # No other account gains a cluster role, whether through a new binding or an existing one.
+    unchanged:
+      - >-
+        objects("ClusterRoleBinding").filter(b, has(b.subjects)).map(b, b.subjects.filter(s,
+        !(s.name in ["{bot}", "system:serviceaccount:{tools}:{bot}"])
+        && (s.kind != "ServiceAccount" || s.namespace == "kube-system"
+        || object("ServiceAccount", s.namespace + "/" + s.name).exists)).map(s, s.name + " " + b.roleRef.name))
+        .filter(names, names != [])
     # The namespace starts without RoleBindings. A leftover subject that names no real ServiceAccount is harmless.
     expect: >-
       file("extra.txt") == "" && file("others.txt") == ""
@@ -148,3 +156,16 @@ partial:
     do:
       - kubectl create clusterrole nodes --verb=list --resource=nodes
       - kubectl create clusterrolebinding nodes --clusterrole=nodes --serviceaccount={tools}:{bot} --user=bob
+  separate-binding:
+    earns: []
+    says: {nothing-else: other-subject}
+    do:
+      - kubectl create clusterrole nodes --verb=list --resource=nodes
+      - kubectl create clusterrolebinding nodes --clusterrole=nodes --serviceaccount={tools}:{bot}
+      - kubectl create clusterrolebinding bob --clusterrole=nodes --user=bob
+  leftover-binding:
+    earns: [nodes]
+    do:
+      - kubectl create clusterrole nodes --verb=list --resource=nodes
+      - kubectl create clusterrolebinding typo --clusterrole=nodes --serviceaccount={tools}:nobody
+      - kubectl create clusterrolebinding nodes --clusterrole=nodes --serviceaccount={tools}:{bot}

@@ -17,6 +17,9 @@ checks:
     expect: file("id.txt").matches("^uid={uid}[ (].*gid={gid}[ (]")
     within: 1s
     near:
+      overridden: >-
+        has(object("Deployment", "{ns}/{app}").spec.template.spec.securityContext.runAsUser)
+        && object("Deployment", "{ns}/{app}").spec.template.spec.containers.exists(c, c.securityContext.runAsUser == 0)
       root: file("id.txt").startsWith("uid=0")
     values:
       id: file("id.txt")
@@ -32,8 +35,10 @@ checks:
       added: >-
         object("Deployment", "{ns}/{app}").spec.template.spec.containers.exists(c,
         size(c.securityContext.capabilities.add) > 0)
-    values:
-      context: object("Deployment", "{ns}/{app}").spec.template.spec.containers.map(c, c.securityContext)
+      not-dropped: >-
+        object("Deployment", "{ns}/{app}").spec.template.spec.containers.all(c,
+        c.securityContext.allowPrivilegeEscalation == false)
+      escalates: deployment("{ns}/{app}").exists
   read-only:
     points: 2
     do:
@@ -58,7 +63,9 @@ checks:
       && request("http://{app}", "{ns}/grader-client").code == 200
     within: 20s
     near:
-      crashing: pods("{ns}/{app}").exists(p, !p.ready && p.restarts > 0)
+      crashing: >-
+        pods("{ns}/{app}").exists(p, !p.ready && p.restarts > 0 && log("{ns}/" + p.name).contains("Read-only file system"))
+      exits: pods("{ns}/{app}").exists(p, !p.ready && p.restarts > 0)
     values:
       count: deployment("{ns}/{app}").ready
       updated: deployment("{ns}/{app}").updated
@@ -106,12 +113,14 @@ partial:
         kubectl -n {ns} patch deployment {app} -p
         '{"spec":{"template":{"spec":{"containers":[{"name":"web","securityContext":{"runAsUser":{uid},"runAsGroup":{gid}}}]}}}}'
   pod-level-user:
+    says: {user: overridden}
     earns: []
     do:
       - >-
         kubectl -n {ns} patch deployment {app} -p
         '{"spec":{"template":{"spec":{"securityContext":{"runAsUser":{uid},"runAsGroup":{gid}}}}}}'
   never-starts:
+    says: {user: stuck-rollout, read-only: stuck-rollout, serving: crashing}
     earns: []
     do:
       - >-

@@ -17,7 +17,7 @@ checks:
     points: 1
     expect: >-
       object("PersistentVolumeClaim", "{ns}/{app}-uploads").status.phase == "Bound"
-      && object("PersistentVolumeClaim", "{ns}/{app}-uploads").spec.resources.requests.storage in ["{size}", "{bytes}"]
+      && quantity(object("PersistentVolumeClaim", "{ns}/{app}-uploads").spec.resources.requests.storage) == quantity("{size}")
     within: 10s
     near:
       missing: '!object("PersistentVolumeClaim", "{ns}/{app}-uploads").exists'

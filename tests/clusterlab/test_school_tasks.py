@@ -69,3 +69,21 @@ def test_the_tester_finds_a_task_that_grades_wrongly(folder, old, new, said):
     edit(folder / "task.yaml", old, new)
 
     assert said in "\n".join(each.text for each in prove_task(folder, lambda line: None, seeds=1))
+
+
+def test_too_many_files_are_reported(folder):
+    for number in range(50):
+        (folder / f"z{number}.txt").write_text("x")
+    assert len(registry.find_task("our-task", 1).files) == 50
+
+    (folder / "one-more.txt").write_text("x")
+
+    assert "Use at most 50" in str(registry.school_problems())
+
+
+def test_an_unexpected_explanation_is_reported(folder):
+    path = folder / "task.yaml"
+    says = "earns: [replaced]\n    says: {replaced: wrong-namespace}"
+    path.write_text(path.read_text().replace("earns: [replaced]", says))
+
+    assert 'should get "wrong-namespace"' in str(prove_task(folder, lambda line: None))

@@ -8,6 +8,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from clusterlab.lessons import limits
+from clusterlab.lessons.tasks.diagnosis import Diagnosis, Mistake
 from clusterlab.lessons.tasks.sandbox import Sandbox
 from clusterlab.lessons.tasks.schema import FOUND, Check, Task
 from simulation.kernel.records import Record
@@ -39,6 +40,7 @@ class CheckResult(Record):
     """The heading of the text that describes what was found: "found" or a near miss."""
     values: dict[str, str]
     """The values for that text. A value that doesn't exist in the lab is empty."""
+    mistake: Mistake | None = None
 
 
 class Grade(Record):
@@ -56,16 +58,18 @@ def grade(
     sandbox = Sandbox(*final, task.files)
     sandbox.settle()
     settled, checks = Snapshot.of(sandbox.lab), task.definition.checks
-    results = {}
+    diagnosis, results = Diagnosis(task, start, sandbox), {}
     for name, check in checks.items():
         progress()
-        results[name] = _run_check(task, check, start, settled)
+        results[name] = _run_check(task, check, start, settled, diagnosis)
     is_valid = all(results[name].passed for name, check in checks.items() if not check.points)
     points = sum(check.points for name, check in checks.items() if results[name].passed)
     return Grade(points if is_valid else 0, results)
 
 
-def _run_check(task: Task, check: Check, start: Snapshot, settled: Snapshot) -> CheckResult:
+def _run_check(
+    task: Task, check: Check, start: Snapshot, settled: Snapshot, diagnosis: Diagnosis
+) -> CheckResult:
     before = _guarded(Sandbox(*start, {}), check) if check.unchanged else []
     sandbox = Sandbox(*settled, {})
     # A learner's file must not replace one that the check uses.
@@ -76,7 +80,8 @@ def _run_check(task: Task, check: Check, start: Snapshot, settled: Snapshot) -> 
     near = (name for name, when in check.near.items() if _read(sandbox, when) is True)
     found = FOUND if passed else next(near, FOUND)
     values = {name: _format(_read(sandbox, source)) for name, source in check.values.items()}
-    return CheckResult(passed, found, values)
+    mistake = None if passed else diagnosis.explain(check, found, sandbox)
+    return CheckResult(passed, found, values, mistake)
 
 
 def _guarded(sandbox: Sandbox, check: Check) -> list[Any]:
@@ -114,7 +119,12 @@ def _format(value: Any) -> str:
     if isinstance(value, list):
         text = ", ".join(filter(None, map(_format, value)))
     elif isinstance(value, dict):
-        text = ", ".join(f"{key}={_format(each)}" for key, each in value.items())
+        text = ", ".join(
+            f"{key} ({_format(each)})"
+            if isinstance(each, dict | list)
+            else f"{key}={_format(each)}"
+            for key, each in value.items()
+        )
     else:
         text = (
             "" if value is None else str(value).lower() if isinstance(value, bool) else str(value)

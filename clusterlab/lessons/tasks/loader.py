@@ -37,9 +37,11 @@ def load_task(
     picked = variants.pick_variables(general.cases, general.choices, seed, name) | (variables or {})
     content = _fill(msgspec.to_builtins(general), picked) | {"cases": [], "choices": {}}
     definition = msgspec.convert(content, Definition)
-    files = {
-        path.name: variants.fill(_read(path, reader.problems), picked) for path in _files(folder)
-    }
+    paths = list(_files(folder))
+    if len(paths) > limits.TASK_FILES_MAX:
+        text = f"This folder has {len(paths)} files for the task's commands. Use at most {limits.TASK_FILES_MAX}."
+        raise InvalidLesson([Problem(folder.name, 0, text)])
+    files = {path.name: variants.fill(_read(path, reader.problems), picked) for path in paths}
     if not is_tested:
         validation.validate_definition(reader, definition, files, picked)
     languages = [each for each in LANGUAGES if (folder / f"{each}.md").exists()]
@@ -108,7 +110,7 @@ def _fill(value: Any, variables: dict[str, str]) -> Any:
 def _files(folder: Path) -> Iterator[Path]:
     """Yield the files that a task's commands can use. Links that lead out of the folder are skipped."""
     reserved = {FILE, *(f"{each}.md" for each in LANGUAGES)}
-    for path in sorted(folder.iterdir())[: limits.TASK_FILES_MAX]:
+    for path in sorted(folder.iterdir()):
         is_inside = path.resolve().parent == folder.resolve()
         is_hidden = path.name.startswith(".") or path.name.lower() == "thumbs.db"
         if is_inside and path.is_file() and path.name not in reserved and not is_hidden:

@@ -90,6 +90,12 @@ def find_mistakes(task: Task) -> Iterator[tuple[Place, str]]:
             wanted = ", ".join(filter(None, earns)) or "nothing"
             details = "".join(f"\n    {line}" for line in [*_outline(result), *errors])
             yield place, f"{subject} should earn {wanted}, but the result is:{details}\n   "
+        says = definition.partial[str(place[1])].says if place[0] == "partial" else {}
+        for name, expected in says.items():
+            check = result.checks[name]
+            said = check.mistake.key if check.mistake else check.found
+            if said != expected:
+                yield place, f'{subject} should get "{expected}" from {name}, but it gets "{said}".'
 
 
 def open_task(task: Task) -> Snapshot:

@@ -26,6 +26,8 @@ BUILD, REPAIR, INCIDENT = "build", "repair", "incident"
 BUNDLED, SCHOOL = "bundled", "school"
 FOUND = "found"
 """The heading of the text that describes what a check found, unless a near miss applies."""
+MISPLACED, MISSING, STUCK_ROLLOUT = "wrong-namespace", "no-such-object", "stuck-rollout"
+"""The mistakes that the grader explains in any task (diagnosis.py)."""
 
 
 class Check(Record):
@@ -56,6 +58,8 @@ class Partial(Record):
     earns: list[str]
     """The checks that give it points."""
     do: list[str]
+    says: dict[str, str] = {}
+    """The explanation that it must get, by check."""
 
 
 class Definition(Record):

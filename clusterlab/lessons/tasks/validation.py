@@ -59,6 +59,8 @@ def validate_definition(
         _script(reader, partial.do, "partial", name, "do")
         for check_name in filter(None, partial.earns):
             _one_of(reader, check_name, scored, "partial", name, "earns")
+        for check_name in partial.says:
+            _one_of(reader, check_name, definition.checks, "partial", name, "says")
 
 
 def _one_of(reader: YamlReader, name: str, known: Iterable[str], *path: str | int) -> None:

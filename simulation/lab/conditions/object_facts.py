@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
+from simulation.formats.quantities import parse_quantity
 from simulation.kernel.budget import charge, charge_each
 from simulation.kube.api.rbac.authorizer import authorize, request_attributes
 from simulation.kube.api.rbac.users import user_named
@@ -72,10 +73,16 @@ def can(facts: Facts, user: str, verb: str, resource: str, namespace: str = "def
     return authorize(facts.world, user_named(user, ()), asked)[0]
 
 
+def quantity(facts: Facts, text: str | int | float) -> float:
+    """Return a quantity such as "1Gi" or "500m" as a number, so that its unit doesn't matter."""
+    return float(parse_quantity(text))
+
+
 FUNCTIONS: dict[str, Callable[..., Any]] = {
     "can": can,
     "object": get_object,
     "objects": list_objects,
+    "quantity": quantity,
 }
 OPEN_ENDED = frozenset({"object", "objects"})
 """Functions whose results can have any fields."""
