@@ -41,6 +41,10 @@ PAUSED = "The lab is paused. Your change is stored, but nothing will react until
 FAST = (
     "The lab is running at {speed:g}x speed, so its timeouts expire sooner than on a real cluster."
 )
+NO_DATABASE = (
+    "ClusterLab's database is unavailable or its disk is full, so this change may not have been "
+    "saved. Try again in a moment, and tell the server's administrator if it keeps happening."
+)
 BUG = Refused(500, "InternalError", "ClusterLab couldn't handle this request. This is a bug.")
 
 
@@ -122,6 +126,13 @@ class ApiQueue:
             call = self._writes.pop(id)
             reason = self._read_only_reason(call)
             self._reply(call, error_response(Refused(403, "Forbidden", reason) if reason else BUG))
+
+    def on_database_outage(self, id: str) -> None:
+        """Give up on a write that has waited too long to be journaled, and tell its client why."""
+        call = self._writes.get(id)
+        if call and clock.monotonic() - call.received_at >= limits.API_DATABASE_WAIT_S:
+            del self._writes[id]
+            self._reply(call, error_response(Refused(503, "ServiceUnavailable", NO_DATABASE)))
 
     def serve(self) -> list[Message]:
         """Do one turn's work, and return the commands to journal in the next turn."""

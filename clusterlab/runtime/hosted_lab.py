@@ -157,6 +157,8 @@ class HostedLab(Playback):
                 # A page that hears nothing asks again under the same name.
                 held[message.id, message.socket] = message
                 askers.setdefault(message.socket, []).append(message.id)
+                if is_away:
+                    self.api.on_database_outage(message.id)
         self.held = list(held.values())
         now_s = clock.monotonic()
         if not is_away or now_s < self.say_held_at:

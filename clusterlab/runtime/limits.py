@@ -219,6 +219,10 @@ AWAY_S = 4.0
 """How long the database can be unavailable before users are told. A busy server can be slow for a
 few seconds without anything being wrong."""
 
+OUTAGE_GAP_S = 60.0
+"""Database failures this far apart are logged as separate outages. A write that failed may never be
+retried, so an outage doesn't always end with a success."""
+
 LEAVING_S = 8.0
 """How long a host that is shutting down can take to store its labs before it's killed."""
 
@@ -350,6 +354,10 @@ API_STREAM_HOLD_S = 5.0
 
 API_GRACE_S = 3.0
 """A host only starts a write if the client will wait at least this much longer for the result."""
+
+API_DATABASE_WAIT_S = 5.0
+"""How long a write waits for an unavailable database. A client only learns the reason from the
+response, so that has to arrive before the client gives up."""
 
 API_LENT_MS = 50
 """Lab time that a write may use immediately, even in a paused lab. A healthy cluster needs about 12 ms."""

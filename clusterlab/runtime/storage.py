@@ -2,13 +2,16 @@
 
 Operations run one at a time in a dedicated thread, and the host only waits briefly. A slower operation continues
 in the background with an unknown outcome, as after a dropped connection, so every operation must be idempotent.
-After a failure, the only thing sent to the database is a probe of whether it accepts writes again.
+After a failure, the only thing sent to the database is a probe of whether it accepts writes again. A probe is
+small enough to succeed on a full disk, so an outage only ends when the operation that failed succeeds.
 """
 
 import contextlib
 import logging
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
+from dataclasses import dataclass
+from functools import partial
 from typing import Any, TypeVar
 
 from django.db import (
@@ -37,6 +40,15 @@ def probe() -> None:
     Installation.objects.update_or_create(pk=1, defaults={"written_at": timezone.now()})
 
 
+@dataclass
+class Outage:
+    """A series of failures, and the name of the operation that failed last."""
+
+    started_at: float
+    failed_at: float
+    operation: str
+
+
 class Storage:
     """Runs a host's database operations. Until it's started, they run in the calling thread."""
 
@@ -46,6 +58,8 @@ class Storage:
         self._took_s = self._ask_at = 0.0
         self._patience_s = limits.PATIENCE_S
         self._failed = False
+        self._operation = ""
+        self._outage: Outage | None = None
         self._silent_since = 0.0
         """Since when nothing was written or read; 0 while the database answers."""
 
@@ -73,7 +87,7 @@ class Storage:
             return _done(act)
         if not self.answers:
             raise DatabaseUnavailable("the database is not responding")
-        self._begin(act)
+        self._begin(act, _name_of(act))
         under_way = self._under_way
         try:
             result: T = under_way.result(patience_s or self._patience_s)  # type: ignore[union-attr]
@@ -94,7 +108,7 @@ class Storage:
         if self._under_way is not None:
             return False
         if self._failed and clock.monotonic() >= self._ask_at:
-            self._begin(probe)
+            self._begin(probe, "")
         return not self._failed
 
     @property
@@ -105,10 +119,13 @@ class Storage:
         """
         self._settle()
         since = self._silent_since
+        if self._outage and clock.monotonic() - self._outage.failed_at < limits.AWAY_S:
+            since = self._outage.started_at
         return bool(since) and clock.monotonic() - since >= limits.AWAY_S
 
-    def _begin(self, act: Callable[[], Any]) -> None:
+    def _begin(self, act: Callable[[], Any], operation: str) -> None:
         assert self._thread is not None
+        self._operation = operation
         self._silent_since = self._silent_since or clock.monotonic()
         self._under_way = self._thread.submit(self._timed, act)
 
@@ -126,11 +143,10 @@ class Storage:
         ended, self._under_way = self._under_way, None
         problem = ended.exception()
         has_failed = isinstance(problem, OperationalError | InterfaceError)
-        if has_failed and not self._failed:
-            log.warning(
-                "The database is unavailable. Commands will wait until it is back: %s", problem
-            )
-        elif self._failed and not has_failed:
+        if has_failed:
+            self._record_failure(str(problem))
+        elif self._outage and self._outage.operation == self._operation:
+            self._outage = None
             log.warning("The database is available again")
         self._failed, self._ask_at = has_failed, clock.monotonic() + limits.PROBE_S
         if not has_failed:
@@ -138,6 +154,23 @@ class Storage:
         # One that is always slow is waited for, or no command would ever be written in time.
         self._patience_s = min(max(limits.PATIENCE_S, 2 * self._took_s), limits.PATIENCE_MAX_S)
         del problem, ended
+
+    def _record_failure(self, problem: str) -> None:
+        now_s = clock.monotonic()
+        if not self._outage or now_s - self._outage.failed_at >= limits.OUTAGE_GAP_S:
+            self._outage = Outage(self._silent_since, now_s, self._operation)
+            log.warning(
+                "The database is unavailable. Commands will wait until it is back: %s", problem
+            )
+        self._outage.failed_at = now_s
+        self._outage.operation = self._operation or self._outage.operation
+
+
+def _name_of(act: Callable[..., object]) -> str:
+    """Return what an operation has in common with its retries: the function, and the lab if it names one."""
+    if isinstance(act, partial):
+        return " ".join([_name_of(act.func), *(arg for arg in act.args if isinstance(arg, str))])
+    return act.__qualname__
 
 
 def _done(act: Callable[[], T]) -> T:

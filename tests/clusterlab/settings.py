@@ -18,6 +18,6 @@ if sys.argv[1:] == ["prepare"]:
 
 limits.TURN_MS_MAX = 1000 * HOUR_S
 limits.LEAVING_S = limits.WORK_S = HOUR_S
-limits.API_CPU_BURST_S = api_limits.RESPONSE_WAIT_S = HOUR_S
+limits.API_CPU_BURST_S = limits.API_DATABASE_WAIT_S = api_limits.RESPONSE_WAIT_S = HOUR_S
 web_limits.SILENCE_MAX_S = web_limits.LINGER_S = HOUR_S
 PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]

@@ -22,6 +22,7 @@ from simulation.lab import commands
 from simulation.lab.commands import api
 from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.running import PATIENCE_S
+from tests.clusterlab.test_storage import wait_for
 from tests.simulation.api_client import build_request
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -232,6 +233,43 @@ def test_a_write_that_waited_for_the_database_past_its_deadline_is_dropped(
 
     assert wire.rows == 0
     assert not wire.hosted.held
+
+
+def test_on_a_full_disk_clients_are_told_why_and_the_log_reports_one_outage(
+    wire: Wire, clock: FakeClock, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    append, is_full = archive.append_entries, True
+
+    def append_if_it_fits(rows: list[archive.PendingEntry]) -> dict[str, int]:
+        """Smaller writes, such as the host's probe, still succeed."""
+        if is_full:
+            raise OperationalError("database or disk is full")
+        return append(rows)
+
+    def create(name: str) -> ApiResponse:
+        id = wire.post("POST", CONFIG_MAPS, config_map(name))
+        for _ in range(14):
+            wire.turn()
+            wait_for(wire.host.storage)
+            clock.advance(0.5)
+        return wire.responses[id]
+
+    monkeypatch.setattr(archive, "append_entries", append_if_it_fits)
+    monkeypatch.setattr(limits, "PATIENCE_S", PATIENCE_S)
+    monkeypatch.setattr(limits, "PATIENCE_MAX_S", PATIENCE_S)
+    wire.replace_host()
+    wire.host.storage.start()
+    try:
+        refusals = [create("a"), create("b")]
+        assert "available again" not in caplog.text
+        is_full = False
+        assert create("c").code == 201
+    finally:
+        wire.host.storage.stop()
+
+    assert all(each.code == 503 and "disk is full" in message_of(each) for each in refusals)
+    assert [wire.has(name) for name in "abc"] == [False, False, True]
+    assert caplog.text.count("is unavailable") == caplog.text.count("available again") == 1
 
 
 def test_a_page_cannot_send_the_command_that_carries_a_request(wire: Wire) -> None:

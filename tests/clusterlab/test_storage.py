@@ -1,7 +1,9 @@
 """What a host waits for its database: a moment, and not at all after it failed."""
 
+import contextlib
 import threading
 from collections.abc import Iterator
+from functools import partial
 
 import pytest
 from django.db import OperationalError
@@ -101,6 +103,31 @@ def test_after_a_failure_it_is_only_asked_now_and_then_whether_it_takes_writes(
     assert database.answers
     assert asked == ["?"]
     assert database.do(lambda: "written") == "written"
+
+
+def test_an_outage_ends_when_the_write_that_failed_succeeds(
+    database: Storage, clock: FakeClock, caplog: pytest.LogCaptureFixture
+) -> None:
+    def save(lab: str, fits: bool) -> None:
+        if not fits:
+            fail()
+
+    def logged_after(seconds: float, lab: str, fits: bool) -> str:
+        caplog.clear()
+        clock.advance(seconds)
+        while not database.answers:
+            wait_for(database)
+        with contextlib.suppress(OperationalError):
+            database.do(partial(save, lab, fits))
+        return caplog.text
+
+    assert "is unavailable" in logged_after(1, "large", fits=False)
+    assert logged_after(1, "small", fits=True) == ""
+    assert logged_after(limits.AWAY_S, "large", fits=False) == ""
+    assert database.is_away
+    assert "is unavailable" in logged_after(limits.OUTAGE_GAP_S + 1, "large", fits=False)
+    assert "available again" in logged_after(1, "large", fits=True)
+    assert not database.is_away
 
 
 def test_a_mistake_of_ours_is_no_outage(database: Storage) -> None:
