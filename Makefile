@@ -1,4 +1,4 @@
-# `make run` starts ClusterLab, and `make test` tests it. Both need only Python 3.11 or later.
+# `make run` starts ClusterLab, and `make test` tests it. Both need only Python 3.11 to 3.14.
 # Browser tests need Chromium. `make test` installs it if it can, and otherwise reports them as skipped.
 PYTHON ?= python3
 VENV := .venv

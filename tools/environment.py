@@ -1,13 +1,14 @@
 """Creates the virtual environment and keeps it in sync with a requirements file.
 
 `python3 tools/environment.py requirements.txt` runs on any Python 3, so it can explain what to do when the
-version is too old. It recreates an environment that is incomplete or was moved from another folder.
+version is unsupported. It recreates an environment that is incomplete or was moved from another folder.
 
 Packages are installed with uv, which is several times faster than pip, using pip's index settings. If uv
 can't follow those settings or fails for any reason, pip does the install.
 """
 
 import ast
+import glob
 import hashlib
 import os
 import platform
@@ -17,7 +18,9 @@ import subprocess
 import sys
 
 OLDEST = (3, 11)
-NEWER = ("python3.14", "python3.13", "python3.12", "python3.11")
+NEWEST = (3, 14)
+"""The latest Python for which every package has a wheel on every supported system."""
+SUPPORTED = ("python3.14", "python3.13", "python3.12", "python3.11")
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FOLDER = os.path.join(ROOT, ".venv")
 NOT_ON_WINDOWS = (
@@ -44,6 +47,12 @@ IGNORED_PIP_SETTINGS = (
 )  # fmt: skip
 """These don't affect which packages are installed or where they come from."""
 BUILD_FAILED = re.compile(r"Failed (building wheel|to build)|subprocess-exited-with-error")
+# pip also warns about attempts that it then retries, so only the last retry counts.
+NETWORK_FAILED = re.compile(
+    r"Retry\(total=0|1 last time|Max retries exceeded|incomplete-download"
+    r"|^(?!WARNING).*(ConnectionError|ProtocolError|ReadTimeoutError|SSLError)",
+    re.MULTILINE,
+)
 
 
 class SetupError(Exception):
@@ -90,18 +99,25 @@ def on_path(name):
 
 
 def python_to_use(version=sys.version_info, find=on_path):
-    """Return a Python that is new enough: this one, or another on PATH."""
-    if tuple(version[:2]) >= OLDEST:
+    """Return a supported Python: this one, or another on PATH. A later one is the last resort."""
+    if OLDEST <= tuple(version[:2]) <= NEWEST:
         return sys.executable
-    for name in NEWER:
+    for name in SUPPORTED:
         found = find(name)
         if found:
             return found
+    if tuple(version[:2]) > NEWEST:
+        return sys.executable
     (wanted, minor), (major, mine) = OLDEST, version[:2]
     raise SetupError(
         f"ClusterLab needs Python {wanted}.{minor} or later, but this is Python {major}.{mine}. "
         "Install a newer version, or choose one: make run PYTHON=/path/to/python3"
     )
+
+
+def is_too_new(version):
+    """Return whether a version such as "3.15" is later than the supported ones."""
+    return tuple(map(int, re.findall(r"\d+", version))) > NEWEST
 
 
 def is_usable(folder):
@@ -120,6 +136,9 @@ def is_usable(folder):
     if version is None or tuple(map(int, version[1].split("."))) < OLDEST:
         return False
     if version_of(os.path.join(folder, "bin", "python")) != version[1]:
+        return False
+    # After a failed install, the user may have added a supported Python.
+    if is_too_new(version[1]) and not glob.glob(os.path.join(glob.escape(folder), "*.installed")):
         return False
     # If the path is long or has spaces, the shebang is /bin/sh and the path is on the second line.
     words = text.replace('"', "\n").replace("#!", "\n").replace("'", "\n").splitlines()
@@ -212,15 +231,33 @@ def install_with_pip(folder, requirements):
         if not succeeded:
             raise SetupError(explain_venv_failure(output))
     succeeded, output = run([python, *PIP_INSTALL, "-r", requirements])
-    if succeeded:
-        return
-    advice = "Check your network connection and pip's index settings."
-    if BUILD_FAILED.search(output):
-        advice = (
-            f"A package has no prebuilt version for this machine ({platform.platform()}). "
-            "See docs/running.md for the supported systems, or use Docker."
+    if not succeeded:
+        advice = explain_install_failure(output, version_of(python))
+        raise SetupError(f"{output}\n\npip couldn't install {requirements}. {advice}")
+
+
+def explain_install_failure(output, version):
+    """Return the cause of a failed install and what to do, given pip's output and Python's version."""
+    if "No space left on device" in output:
+        return "The disk is full. Free some space and try again."
+    is_build = BUILD_FAILED.search(output)
+    if not is_build and NETWORK_FAILED.search(output):
+        return "Check your network connection and pip's index settings."
+    if not is_build and "No matching distribution" not in output:
+        return "Its output above has the reason."
+    problem = (
+        f"A package has no prebuilt version for Python {version} on this machine "
+        f"({platform.platform()})"
+    )
+    if is_too_new(version):
+        return (
+            f"{problem}. This Python is too new: install Python {NEWEST[0]}.{NEWEST[1]}, "
+            f"delete .venv, and run make again with PYTHON={SUPPORTED[0]}."
         )
-    raise SetupError(f"{output}\n\npip couldn't install {requirements}. {advice}")
+    return (
+        f"{problem}, or pip's index doesn't offer it. "
+        "See docs/running.md for the supported systems, or use Docker."
+    )
 
 
 def stamp_of(folder, requirements):

@@ -2,6 +2,7 @@
 
 import os
 import re
+import socket
 import subprocess
 import sys
 import zipfile
@@ -79,6 +80,20 @@ def test_an_old_python_finds_a_newer_one_or_says_what_is_needed() -> None:
         environment.python_to_use((3, 10, 2), lambda name: None)
 
 
+def test_a_python_that_is_too_new_is_the_last_resort() -> None:
+    assert environment.python_to_use((3, 15, 1), {"python3.12": "/a/python"}.get) == "/a/python"
+    assert environment.python_to_use((3, 15, 1), {}.get) == sys.executable
+
+
+def test_an_environment_that_is_too_new_is_only_kept_if_the_install_worked(tmp_path: Path) -> None:
+    folder = an_environment(tmp_path, f"#!{tmp_path}/bin/python3\n", "3.15.1", "3.15")
+    assert not environment.is_usable(folder)
+
+    (tmp_path / "requirements.txt.installed").touch()
+
+    assert environment.is_usable(folder)
+
+
 def test_a_python_on_path_that_does_not_run_is_none(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -132,7 +147,7 @@ def test_uv_is_not_used_with_a_pip_setting_that_it_would_ignore(setting: str) ->
     assert environment.uv_settings(f"global.{setting}") is None
 
 
-@pytest.mark.soak
+@pytest.mark.slow
 def test_pip_installs_the_packages_when_uv_fails(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -159,18 +174,40 @@ def test_pip_installs_the_packages_when_uv_fails(
 
 
 @pytest.mark.parametrize(
-    ("output", "advice"),
+    ("version", "output", "advice"),
     [
-        ("ERROR: Failed building wheel for cbor2", "no prebuilt version for this machine"),
-        ("ERROR: No matching distribution found for amqp", "Check your network"),
+        ("3.11", "ERROR: Failed building wheel for cbor2", "no prebuilt version for Python 3.11"),
+        ("3.11", "ERROR: No matching distribution found for amqp", "index doesn't offer it"),
+        ("3.15", "ERROR: No matching distribution found for amqp", "too new: install Python 3.14"),
+        ("3.15", "ERROR: Failed building wheel for cbor2", "too new"),
+        ("3.15", "ERROR: [Errno 28] No space left on device", "The disk is full"),
+        ("3.11", "WARNING: Retry(total=4) ReadTimeoutError\nPermission denied", "output above"),
     ],
 )
-def test_a_failed_install_names_the_likely_cause(tmp_path: Path, output: str, advice: str) -> None:
+def test_a_failed_install_names_the_cause(
+    tmp_path: Path, version: str, output: str, advice: str
+) -> None:
     (tmp_path / "bin").mkdir()
-    a_program(tmp_path / "bin" / "python", f"echo {output}; exit 1")
+    script = f'[ "$1" = -m ] && echo "{output}" && exit 1; echo {version}'
+    a_program(tmp_path / "bin" / "python", script)
 
-    with pytest.raises(SetupError, match=f"(?s){output}.*{advice}"):
+    with pytest.raises(SetupError, match=f"(?s){re.escape(output)}.*{advice}") as failure:
         environment.install_with_pip(str(tmp_path), "requirements.txt")
+
+    assert "network" not in str(failure.value)
+
+
+@pytest.mark.slow
+def test_an_unreachable_index_is_blamed_on_the_network() -> None:
+    with socket.socket() as not_listening:
+        not_listening.bind(("127.0.0.1", 0))
+        index = f"http://127.0.0.1:{not_listening.getsockname()[1]}"
+        options = ("--retries", "1", "--index-url", index, "no-such-package")
+        _, output = environment.run(
+            [sys.executable, *environment.PIP_INSTALL, *options], {"PIP_CONFIG_FILE": os.devnull}
+        )
+
+    assert "Check your network" in environment.explain_install_failure(output, "3.15")
 
 
 @pytest.mark.parametrize("tool", [environment, vendor])
