@@ -10,11 +10,22 @@ from simulation import __main__ as simulation
 USAGE = """usage: clusterlab up                                    start the server and print its address
        clusterlab play SCRIPT [--story] [--seed N]      run a script without a browser
        clusterlab createsuperuser                       create an instructor account
+       clusterlab setup-link                            print the link that creates the first account
+       clusterlab migrate                               update the database's tables
+       clusterlab regrade TASK                          grade a task's attempts again
        clusterlab lesson new FOLDER                     create a lesson from a template
        clusterlab lesson try FOLDER                     preview a lesson in the browser as you write
        clusterlab lesson prove FOLDER                   play through a lesson and report any problems
        clusterlab check-sheet FILE                      play a cue sheet and report any problems"""
-DJANGO_COMMANDS = ("up", "createsuperuser", "lesson", "check-sheet")
+DJANGO_COMMANDS = (
+    "up",
+    "createsuperuser",
+    "setup-link",
+    "migrate",
+    "regrade",
+    "lesson",
+    "check-sheet",
+)
 
 
 def main() -> int:
@@ -25,7 +36,7 @@ def main() -> int:
     if verb in ("-h", "--help", "help"):
         print(USAGE)
         return 0
-    if verb not in DJANGO_COMMANDS:
+    if verb.replace("_", "-") not in DJANGO_COMMANDS:
         print(USAGE, file=sys.stderr)
         return 2
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clusterlab.settings")

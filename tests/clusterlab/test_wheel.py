@@ -1,6 +1,7 @@
 """A wheel built here runs elsewhere: without the checkout, without Node, with its state among the user's data."""
 
 import os
+import re
 import shutil
 import signal
 import subprocess
@@ -13,6 +14,7 @@ from pathlib import Path
 import pytest
 
 from tests.clusterlab.running import PATIENCE_S, ROOT, free_port
+from tests.tools.test_docs import PAGES
 from tools.version import version
 
 pytestmark = pytest.mark.slow
@@ -96,7 +98,19 @@ def test_what_was_installed_plays_a_script(installed: tuple[Path, dict[str, str]
     assert "containers\t<[]Container> -required-" in said
 
 
-@pytest.mark.soak
+def test_every_command_in_the_docs_is_installed(installed: tuple[Path, dict[str, str]]) -> None:
+    folder, environ = installed
+    command = re.compile(
+        r"(?m)(?:(?:^|`|\$ |bin/|=\S+ )clusterlab|manage\.py) ((?:lesson )?[a-z][\w-]+)"
+    )
+    documented = {each for page in PAGES for each in command.findall(page.read_text("utf-8"))}
+
+    assert documented >= {"up", "regrade", "lesson prove", "setup_link"}
+    for words in map(str.split, sorted(documented)):
+        usage = run(folder / "venv/bin/clusterlab", *words, "--help", cwd=folder, env=environ)
+        assert words[-1].replace("-", "_") in usage
+
+
 def test_what_was_installed_makes_a_lesson_and_proves_it(
     installed: tuple[Path, dict[str, str]],
 ) -> None:
