@@ -32,7 +32,9 @@ x-app: &app
     CLUSTERLAB_IMAGES: /srv/images
   # Mounts the host paths in CLUSTERLAB_LESSONS and CLUSTERLAB_IMAGES, or empty volumes if they aren't set.
   volumes: ["${CLUSTERLAB_LESSONS:-lessons}:/srv/lessons:ro", "${CLUSTERLAB_IMAGES:-images}:/srv/images:ro"]
-  depends_on: [redis, postgres]
+  depends_on:
+    redis: {condition: service_started}
+    migrate: {condition: service_completed_successfully}
   restart: unless-stopped
   # Gives lab hosts time to save their labs before they exit.
   stop_grace_period: 30s
@@ -41,9 +43,15 @@ x-app: &app
     nofile: 65536
 
 services:
+  migrate:
+    <<: *app
+    command: python manage.py migrate
+    depends_on:
+      postgres: {condition: service_healthy}
+    restart: "no"
   web:
     <<: *app
-    command: sh -c "python manage.py migrate && python manage.py setup_link --port ${PORT:-8000} && exec daphne -e tcp:8000:interface=0.0.0.0:backlog=1024 --no-server-name -v 0 --websocket-max-message-size 4194304 --websocket-max-frame-size 4194304 clusterlab.asgi:application"
+    command: sh -c "python manage.py setup_link --port ${PORT:-8000} && exec daphne -e tcp:8000:interface=0.0.0.0:backlog=1024 --no-server-name -v 0 --websocket-max-message-size 4194304 --websocket-max-frame-size 4194304 clusterlab.asgi:application"
     ports: ["${PORT:-8000}:8000"]
     healthcheck:
       test: [CMD, python, -c, "import urllib.request; urllib.request.urlopen('http://127.0.0.1:8000/healthz')"]
@@ -70,6 +78,11 @@ services:
     image: postgres:17
     environment: {POSTGRES_USER: clusterlab, POSTGRES_DB: clusterlab, POSTGRES_PASSWORD: "${DB_PASSWORD:?set DB_PASSWORD}"}
     volumes: [database:/var/lib/postgresql/data]
+    healthcheck:
+      # Over TCP, because the temporary server that creates the database only listens on a socket.
+      test: [CMD, pg_isready, -h, 127.0.0.1, -U, clusterlab]
+      interval: 2s
+      start_period: 5m
     restart: unless-stopped
 
 volumes:

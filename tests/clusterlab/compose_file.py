@@ -18,6 +18,7 @@ class Composed:
         self.given = given
         content = yaml.safe_load((ROOT / "compose.yaml").read_text())
         services: dict[str, dict[str, Any]] = content["services"]
+        self.services = services
         ours = {name: each for name, each in services.items() if "build" in each}
         (environment,) = {tuple(each["environment"].items()) for each in ours.values()}
         self.environment = {name: self.filled(str(value)) for name, value in environment}

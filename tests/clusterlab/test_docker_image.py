@@ -112,6 +112,7 @@ def test_containers_start_the_same_parts_as_make_run() -> None:
 
     assert json.loads(image.removeprefix("CMD ")) == web[1:]
     assert composed.pop("web")[-1].endswith(f"&& exec {' '.join(web[1:])}")
+    assert composed.pop("migrate") == ["python", "manage.py", "migrate"]
     workers = {
         name: said[-1].removeprefix("exec ").split() if said[0] == "sh" else said
         for name, said in composed.items()
@@ -122,6 +123,18 @@ def test_containers_start_the_same_parts_as_make_run() -> None:
     assert {said[said.index("-Q") + 1] for said in workers.values()} == {
         f"{tasks.HOST_PREFIX}$HOSTNAME", lookback.QUEUE, settings.CELERY_TASK_DEFAULT_QUEUE,
     }  # fmt: skip
+
+
+def test_containers_wait_for_the_migrations_which_wait_for_postgres() -> None:
+    composed = Composed(SECRET_KEY="s", DB_PASSWORD="p")
+    services = composed.services
+
+    for name in composed.commands.keys() - {"migrate"}:
+        condition = services[name]["depends_on"]["migrate"]["condition"]
+        assert condition == "service_completed_successfully"
+    assert services["migrate"]["depends_on"] == {"postgres": {"condition": "service_healthy"}}
+    assert services["migrate"]["restart"] == "no"
+    assert "healthcheck" in services["postgres"]
 
 
 def settings_with(environ: dict[str, str], monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:

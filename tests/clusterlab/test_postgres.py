@@ -181,12 +181,20 @@ def test_a_database_is_backed_up_and_restored_as_the_documentation_says(
     assert "runtime_lab" in tables and "of_a_later_release" not in tables
 
 
-@pytest.mark.soak
-def test_the_parts_of_compose_yaml_run_a_lab_together(database_url: str, tmp_path: Path) -> None:
+@pytest.fixture
+def empty_database_url() -> Iterator[str]:
+    """A server that no other test has migrated."""
+    with a_database() as url:
+        yield url
+
+
+def test_the_parts_of_compose_yaml_run_a_lab_together(
+    empty_database_url: str, tmp_path: Path
+) -> None:
     """Start what the containers start, with what they are given; only the addresses are this machine's."""
     house = House(tmp_path / "state", os.environ["REDIS_URL"])
     composed = Composed(SECRET_KEY="a secret", DB_PASSWORD="with/slash", ALLOWED_HOSTS="127.0.0.1")
-    beside = {"REDIS_PREFIX": "composed:", "HOSTNAME": "c0ffee", "DATABASE_URL": database_url}
+    beside = {"REDIS_PREFIX": "composed:", "HOSTNAME": "c0ffee", "DATABASE_URL": empty_database_url}
     beside |= TEST_SETTINGS | {"CLUSTERLAB_IMAGES": str(tmp_path)}
     path = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
     environ = {**os.environ, **composed.environment, **house.environ, **beside, "PATH": path}
@@ -194,6 +202,7 @@ def test_the_parts_of_compose_yaml_run_a_lab_together(database_url: str, tmp_pat
         "tcp:8000:interface=0.0.0.0": f"tcp:{house.port}:interface=127.0.0.1",
         "/tmp/beat": str(tmp_path / "beat"),
     }
+    subprocess.run(composed.commands.pop("migrate"), cwd=ROOT, env=environ, check=True)
     parts = []
     try:
         for command in composed.commands.values():
