@@ -62,6 +62,7 @@ def with_workers(content: str, count: int) -> str:
     return str(yaml.safe_dump(scenario, sort_keys=False))
 
 
+@lru_cache(maxsize=64)
 def with_overlay(content: str, more: str) -> str:
     """Return a scenario merged with the manifests, images, load and placement of another.
 
