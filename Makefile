@@ -3,7 +3,7 @@
 PYTHON ?= python3
 VENV := .venv
 BIN := $(VENV)/bin
-PYTEST := $(BIN)/python -m pytest --dist=loadfile
+PYTEST := $(BIN)/python -m pytest --dist=loadfile --no-loadscope-reorder
 ARGS ?=
 LOCK := --quiet --universal --python-version 3.11 --no-annotate --no-emit-index-url --no-emit-find-links
 PLATFORMS := x86_64-manylinux_2_28 aarch64-manylinux_2_28 aarch64-apple-darwin
@@ -11,7 +11,7 @@ PLATFORMS := x86_64-manylinux_2_28 aarch64-manylinux_2_28 aarch64-apple-darwin
 # ClusterLab runs as several processes. Without cached bytecode, each one would compile every module again.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: run run-python run-browser run-bytecode dev quick test check fix fuzz bench golden lessons lock soak
+.PHONY: run run-python run-browser run-bytecode dev quick test test-setup check fix fuzz bench golden lessons lock soak
 
 run: export CLUSTERLAB_BEGUN := $(shell date +%s)
 run:
@@ -41,12 +41,15 @@ quick: check
 
 # The browser tests run separately, because Django refuses database calls in a process that has started Playwright.
 # There are more workers than cores because the tests that start servers spend much of their time waiting.
-test: check
+test: dev
+	@$(MAKE) --no-print-directory -j2 check test-setup
 	$(BIN)/python -m tools.words
 	$(BIN)/python -m tools.vendor
-	@$(BIN)/python -m tools.machine
 	$(if $(ARGS),$(PYTEST) $(ARGS),$(PYTEST) -n 3 --durations=12 --ignore=tests/browser)
 	$(if $(ARGS),,$(PYTEST) -n 2 --durations=12 tests/browser)
+
+test-setup: run-bytecode
+	@$(BIN)/python -m tools.machine
 
 check: dev
 	$(BIN)/ruff check .
