@@ -132,7 +132,6 @@ def test_a_class_from_its_code_to_its_results(room: Classroom) -> None:
     expect(projector.locator(".choices .so")).to_be_visible()
 
 
-@pytest.mark.soak
 def test_the_instructor_can_inject_faults_help_learners_and_export_results(room: Classroom) -> None:
     projector = room.project("en")
     tern, hare = room.join("gold tern", "en"), room.join("회색 토끼", "ko", width=390, height=844)
@@ -191,7 +190,6 @@ def test_the_instructor_can_inject_faults_help_learners_and_export_results(room:
     expect(tern.page.locator("#column")).to_contain_text("The class has ended")
 
 
-@pytest.mark.soak
 def test_a_class_led_by_remote_survives_killed_servers(room: Classroom, site: Site) -> None:
     projector, tern = room.project("en"), room.join("gold tern", "en", width=390, height=844)
     projector.keyboard.press("PageDown")

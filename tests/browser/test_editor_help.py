@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.course_player import CoursePlayer
@@ -77,7 +76,6 @@ def test_a_tap_in_a_gap_selects_all_of_it(visit: Visit) -> None:
     expect(area).to_have_text("name: sale")
 
 
-@pytest.mark.soak
 def test_a_commands_gap_must_be_filled_and_takes_what_the_learner_types(visit: Visit) -> None:
     player = CoursePlayer(visit("en", bypass_csp=True), "grant-permissions")
     assert "bind/do" in player.positions()

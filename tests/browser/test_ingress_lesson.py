@@ -30,7 +30,6 @@ SERVICES = {
 }
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("lesson", "expected"), [("one-name-for-many", SERVICES), ("the-way-in-from-outside", INGRESS)]
 )

@@ -3,11 +3,10 @@
 import shutil
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import Browser, expect
 
 from clusterlab.lessons.management.commands.lesson import STARTER
-from tests.clusterlab.running import PATIENCE_S, Site
+from tests.clusterlab.running import NO_BACKGROUND_WORKERS, PATIENCE_S, TEST_SETTINGS, Site
 
 PRODUCTION_SETTINGS = {
     "ALLOWED_HOSTS": "lab.school.example",
@@ -17,11 +16,11 @@ PRODUCTION_SETTINGS = {
 """A preview has to ignore these, so that it runs locally and leaves the real database alone."""
 
 
-@pytest.mark.soak
 def test_saving_a_file_reloads_the_page_at_the_same_step(browser: Browser, tmp_path: Path) -> None:
     folder = Path(shutil.copytree(STARTER, tmp_path / "our-shop"))
     words = (folder / "en.md").read_text(encoding="utf-8")
-    site = Site(tmp_path / "state", "lesson", "try", str(folder), **PRODUCTION_SETTINGS)
+    environ = PRODUCTION_SETTINGS | TEST_SETTINGS | NO_BACKGROUND_WORKERS
+    site = Site(tmp_path / "state", "lesson", "try", str(folder), **environ)
     page = browser.new_page(locale="en-US")
     page.set_default_timeout(PATIENCE_S * 1000)
     try:

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.visitor import Visit
@@ -28,7 +27,6 @@ def press(page: Page, name: str) -> None:
     page.get_by_role("button", name=name, exact=True).click()
 
 
-@pytest.mark.soak
 def test_text_survives_a_reload_a_second_tab_and_an_expired_session(
     visit: Visit, site: Site
 ) -> None:

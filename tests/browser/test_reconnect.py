@@ -14,7 +14,6 @@ from tools.machine import find_chromium
 GONE = {"en": "This lab no longer exists", "ko": "삭제됐거나 없는 실험실이에요"}
 
 
-@pytest.mark.soak
 def test_the_page_of_a_deleted_lab_stops_reconnecting_and_offers_a_new_lab(
     visit: Visit, site: Site
 ) -> None:
@@ -43,7 +42,6 @@ def test_the_page_of_a_deleted_lab_stops_reconnecting_and_offers_a_new_lab(
         learner.wait_for_lab()
 
 
-@pytest.mark.soak
 def test_a_viewer_who_was_offline_during_start_over_moves_to_the_new_lab(
     visit: Visit, site: Site
 ) -> None:

@@ -1,6 +1,5 @@
 """Browser test of redoing a graded step that a hint solved."""
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.course_player import CoursePlayer
@@ -8,12 +7,11 @@ from tests.browser.test_term import LESSON, assign, follow, import_roster, press
 from tests.browser.visitor import PHONE, Visit
 
 
-@pytest.mark.soak
 def test_a_student_redoes_a_graded_step_on_a_phone(visit: Visit) -> None:
     instructor, student = visit(scheme="light", bypass_csp=True), visit(**PHONE)
     instructor.sign_in_to_teach()
     follow(instructor.page, "Your courses")
-    instructor.page.get_by_label("Course title").fill("Cloud Computing")
+    instructor.page.get_by_label("Course title").fill("Containers")
     press(instructor.page, "Create course")
     link, *_ = import_roster(instructor)
     follow(instructor.page, "Assignments")

@@ -42,7 +42,9 @@ def full(house: House) -> Iterator[None]:
 @contextlib.contextmanager
 def locked(house: House) -> Iterator[None]:
     """Somebody else writes, and does not come to an end."""
-    with contextlib.closing(sqlite3.connect(database(house), isolation_level=None)) as other:
+    with contextlib.closing(
+        sqlite3.connect(database(house), PATIENCE_S, isolation_level=None)
+    ) as other:
         other.execute("BEGIN IMMEDIATE")
         yield
 

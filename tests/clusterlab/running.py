@@ -31,6 +31,8 @@ PATIENCE_S = 300.0
 by `make bench`, on a machine that does nothing else."""
 TEST_SETTINGS = {"DJANGO_SETTINGS_MODULE": "tests.clusterlab.settings"}
 """For the environment of a `House` or `Site` that has to work however busy the machine is."""
+NO_BACKGROUND_WORKERS = {"TEST_NO_BACKGROUND_WORKERS": "1"}
+"""With the test settings, for a site that never grades or replays. Each worker takes seconds to start."""
 QUIET = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
 
 
@@ -48,12 +50,13 @@ def free_port() -> int:
     raise AssertionError("no port is free")
 
 
-def wait_until(what: Callable[[], Any], seconds: float = PATIENCE_S) -> None:
-    """Wait for another process or thread to make a condition true."""
+def wait_until(what: Callable[[], Any], seconds: float = PATIENCE_S) -> Any:
+    """Wait for another process or thread to make a condition true, and return its value."""
     deadline = time.monotonic() + seconds
-    while not what():
+    while not (value := what()):
         assert time.monotonic() < deadline, f"still false after {seconds} s"
         time.sleep(0.05)
+    return value
 
 
 def is_ready(site: str) -> bool:

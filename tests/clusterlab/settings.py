@@ -3,6 +3,9 @@
 They switch off the limits that measure how fast the machine is. Tests with a fake clock cover those.
 """
 
+import gc
+import os
+import signal
 import sys
 
 from clusterlab.kubeapi import limits as api_limits
@@ -15,6 +18,12 @@ HOUR_S = 3_600
 if sys.argv[1:] == ["prepare"]:
     # `manage.py up` builds the large clusters in the background, which takes ten seconds of CPU.
     sys.exit()
+if os.environ.get("TEST_NO_BACKGROUND_WORKERS") and {"beat", "replay", "tasks"} & {*sys.argv}:
+    # The supervisor would restart a process that exits.
+    signal.pause()
+
+# Imports create many objects and little garbage.
+gc.set_threshold(100_000)
 
 limits.TURN_MS_MAX = 1000 * HOUR_S
 limits.LEAVING_S = limits.WORK_S = HOUR_S

@@ -13,7 +13,15 @@ from pathlib import Path
 import pytest
 
 from clusterlab.runtime.supervisor import die_with_parent
-from tests.clusterlab.running import PATIENCE_S, ROOT, TEST_SETTINGS, House, Viewer, Visitor
+from tests.clusterlab.running import (
+    NO_BACKGROUND_WORKERS,
+    PATIENCE_S,
+    ROOT,
+    TEST_SETTINGS,
+    House,
+    Viewer,
+    Visitor,
+)
 from tests.clusterlab.update_guide import commands
 
 PARTS = ("manage.py", "clusterlab", "simulation", "lessons", "static", "templates", "locale")
@@ -47,7 +55,7 @@ class Checkout(House):
         ours = ("REDIS_URL", "DATABASE_URL", "CLUSTERLAB_STATE")
         environ = {name: value for name, value in os.environ.items() if name not in ours}
         self.environ = {**environ, "PORT": str(self.port), "TMPDIR": str(folder.parent)}
-        self.environ |= {**TEST_SETTINGS, "HOST_WORKERS": "1"}
+        self.environ |= {**TEST_SETTINGS, **NO_BACKGROUND_WORKERS, "HOST_WORKERS": "1"}
         self.server: subprocess.Popen[bytes] | None = None
 
     def type(self, lines: list[str]) -> None:
@@ -113,7 +121,9 @@ def checkout(short_tmp_path: Path) -> Iterator[Checkout]:
     (project / SETTINGS.parent).mkdir(parents=True)
     shutil.copy(ROOT / SETTINGS, project / SETTINGS)
     git(project, "init", "-q", "-b", "main")
-    git(project, "add", "-f", ".")
+    # Packing in the background would delete objects while they are being cloned.
+    git(project, "config", "maintenance.auto", "false")
+    git(project, "-c", "core.compression=0", "add", "-f", ".")
     git(project, "commit", "-q", "-m", "this release")
     git(short_tmp_path, "clone", "-q", str(project), str(folder))
     (folder / ".venv").symlink_to(sys.prefix)
@@ -159,7 +169,6 @@ def exported_grades(instructor: Visitor) -> list[str]:
 
 
 @pytest.mark.slow
-@pytest.mark.soak
 def test_a_site_is_backed_up_while_it_runs_updated_and_taken_back(checkout: Checkout) -> None:
     checkout.run()
     lab = checkout.open_lab()

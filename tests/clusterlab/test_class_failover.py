@@ -6,15 +6,14 @@ from pathlib import Path
 import pytest
 
 from tests.clusterlab.class_clients import SHEET, TASK, Instructor, back_after_kills, on_their_own
-from tests.clusterlab.running import TEST_SETTINGS, Site
+from tests.clusterlab.running import NO_BACKGROUND_WORKERS, TEST_SETTINGS, Site
 
 LEARNERS = 4
 
 
 @pytest.mark.slow
-@pytest.mark.soak
 def test_all_come_back_after_kill_9_and_nobody_lost_an_answer_or_a_step(tmp_path: Path) -> None:
-    site = Site(tmp_path / "site", **TEST_SETTINGS)
+    site = Site(tmp_path / "site", **TEST_SETTINGS, **NO_BACKGROUND_WORKERS)
     try:
         teacher = Instructor(site.port, SHEET)
         learners, _ = on_their_own(site.port, teacher, LEARNERS)

@@ -105,7 +105,7 @@ def test_five_control_plane_nodes_survive_two_failures_but_not_three() -> None:
     assert ["worker-1" in each for each in outputs] == [True, True, False]
 
 
-@pytest.mark.soak
+@pytest.mark.slow
 def test_a_third_of_the_large_cluster_turns_not_ready() -> None:
     terminal = Terminal("large")
 

@@ -33,8 +33,8 @@ def house(shared_house: House) -> Iterator[House]:
 @pytest.mark.parametrize(
     ("runaway", "step", "message", "bounds"),
     [
-        pytest.param("loop", "_begin", COMMAND, {}, marks=pytest.mark.soak),
-        pytest.param("hold_the_gil", "end", COMMAND, {}, marks=pytest.mark.soak),
+        ("loop", "_begin", COMMAND, {}),
+        ("hold_the_gil", "end", COMMAND, {}),
         ("fill_memory", "end", QUERY, SMALL),
     ],
     ids=["a loop in a command", "native code while lab time passes", "memory in a query"],

@@ -33,9 +33,7 @@ def answer(house: House, path: str) -> tuple[int, str]:
         return problem.code, problem.read().decode()
 
 
-@pytest.mark.parametrize(
-    "harm", [pytest.param(full, marks=pytest.mark.soak), locked], ids=["full", "locked"]
-)
+@pytest.mark.parametrize("harm", [full, locked], ids=["full", "locked"])
 def test_labs_go_on_and_a_command_waits_until_it_can_be_stored(
     house: House, harm: Callable[[House], contextlib.AbstractContextManager[None]]
 ) -> None:

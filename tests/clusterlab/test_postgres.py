@@ -40,6 +40,7 @@ from tests.clusterlab.update_guide import commands
 from tools.machine import find_postgres
 
 EVERY_PROCESS_DIES = "test_end_to_end.py::test_a_lab_survives_the_death_of_every_process"
+UPGRADE = "test_release_upgrades.py::test_a_lab_that_goes_off_from_a_moment_before_an_update_goes_by_new_rules_too"
 COURSES = [
     "courses/test_assigned_work.py::test_late_work_is_penalized_and_the_best_variant_counts",
     "courses/test_assigned_work.py::test_an_exam_counts_from_its_start_and_can_be_retaken",
@@ -68,7 +69,7 @@ def database_url() -> Iterator[str]:
 @pytest.mark.parametrize(
     "tests",
     [
-        ["test_runtime.py", "test_host_failures.py", "test_learner_identity.py", *COURSES],
+        ["test_runtime.py", "test_host_failures.py", "test_learner_identity.py", UPGRADE, *COURSES],
         pytest.param(["courses", "lti/test_queue.py", "lti/test_roles.py"], marks=pytest.mark.soak),
         pytest.param(
             ["test_release_upgrades.py", "test_course.py", EVERY_PROCESS_DIES],
@@ -99,8 +100,11 @@ def test_on_postgres(database_url: str, tests: list[str]) -> None:
 def standing_still(folder: Path) -> Iterator[None]:
     """Freeze a server with all of its processes, as a machine does that runs out of memory."""
     server = (folder / "data" / "postmaster.pid").read_text().split()[0]
+    # The server stops first. It then can't reap a child whose connection closes, or start another.
+    os.kill(int(server), signal.SIGSTOP)
+    wait_until(lambda: "(stopped)" in Path(f"/proc/{server}/status").read_text())
     children = Path(f"/proc/{server}/task/{server}/children").read_text().split()
-    pids = [int(each) for each in (server, *children)]
+    pids = [int(each) for each in (*children, server)]
     for pid in pids:
         os.kill(pid, signal.SIGSTOP)
     try:
@@ -110,7 +114,6 @@ def standing_still(folder: Path) -> Iterator[None]:
             os.kill(pid, signal.SIGCONT)
 
 
-@pytest.mark.soak
 def test_labs_go_on_while_postgres_stands_still_and_after_it_cut_all_connections(
     database_url: str, tmp_path: Path
 ) -> None:
@@ -225,7 +228,6 @@ def test_the_parts_of_compose_yaml_run_a_lab_together(
             each.wait()
 
 
-@pytest.mark.soak
 def test_a_class_on_two_web_servers_and_two_workers_survives_losing_one_of_each(
     tmp_path: Path,
 ) -> None:
@@ -273,8 +275,8 @@ async def lose_one_of_each(
         await lab.say(do="power-off", node="worker-1")
 
     lab_id = urllib.parse.urlparse(students[0].lab).path.rpartition("/")[2]
-    wait_until(lambda: keys.connection().exists(keys.lease(lab_id)))
-    os.kill(int(keys.connection().get(keys.lease(lab_id)).split(b"-")[-2]), signal.SIGKILL)
+    holder = wait_until(lambda: keys.connection().get(keys.lease(lab_id)))
+    os.kill(int(holder.split(b"-")[-2]), signal.SIGKILL)
     assert doomed.web is not None
     doomed.web.kill()
     # What a load balancer does.

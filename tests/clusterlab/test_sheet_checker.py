@@ -14,6 +14,7 @@ from clusterlab.classroom.sheet_checks import limits
 from clusterlab.classroom.sheets import parse_sheet
 from clusterlab.lessons.registry import all_lessons
 from simulation.kernel.reasons import Refused
+from tests.clusterlab.test_classroom import QUICK_LESSONS
 
 CONFIG_MAP = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: mine\n"
 QUESTION = "ask Who?\nanswer a Me\nanswer b You"
@@ -244,13 +245,19 @@ def test_the_command_checks_a_file_with_the_manifests_next_to_it(tmp_path: Path)
     assert "demo.txt:3: warning: The lab has no machine" in output.getvalue()
 
 
-@pytest.mark.soak
+@pytest.mark.slow
 @pytest.mark.parametrize("name", bundled_sheets.read_sources())
 def test_a_bundled_sheet_has_no_problems(name: str) -> None:
     assert check(bundled_sheets.read_sources()[name], {}) == []
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("name", all_lessons())
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "name",
+    [
+        pytest.param(name, marks=() if name in QUICK_LESSONS else pytest.mark.soak)
+        for name in all_lessons()
+    ],
+)
 def test_a_lesson_taught_as_a_class_has_no_problems(name: str) -> None:
     assert check(sheet_generator.generate_for_lesson(all_lessons()[name]), {}) == []

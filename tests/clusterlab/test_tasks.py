@@ -54,13 +54,7 @@ def test_a_task_grades_its_solutions_as_stated_on_a_hundred_seeds(folder):
     assert proof.prove_task(folder, lambda line: None, seeds=100) == []
 
 
-@pytest.mark.parametrize(
-    "name",
-    [
-        pytest.param(name, marks=() if name == "incident-5" else pytest.mark.soak)
-        for name in incident_names()
-    ],
-)
+@pytest.mark.parametrize("name", incident_names())
 def test_an_incident_is_graded_like_any_other_task(name):
     task = registry.find_task(name, 1)
 

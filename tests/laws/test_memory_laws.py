@@ -123,7 +123,6 @@ def parts_of_labs() -> Counter[str]:
 
 
 @pytest.mark.slow
-@pytest.mark.soak
 def test_nothing_of_a_lab_outlives_it() -> None:
     # What is learnt once and kept by the modules is there after a first life.
     live_a_full_life()

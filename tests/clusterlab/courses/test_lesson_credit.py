@@ -77,7 +77,6 @@ def remaining():
     return lesson_credit.remaining_steps(LessonRecord.objects.get(), registry.all_lessons()[LESSON])
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("lesson", BUILT_IN)
 def test_every_lesson_can_be_completed(lesson, clock):
     walker = Walker(lesson, new_course())
