@@ -212,7 +212,7 @@ def test_a_class_led_by_remote_survives_killed_servers(room: Classroom, site: Si
         expect(room.page.locator("#next")).to_have_text(label)
         expect(projector.locator(f".choices.{stage}")).to_be_visible()
         projector.keyboard.press("PageDown")
-    expect(projector.locator(".figures")).to_contain_text("Can’t accept changes")
+    expect(projector.locator(".figures")).to_contain_text("powered off")
     site.kill("host@")
 
     # Another host takes over the shared lab and finishes the run.
