@@ -162,6 +162,9 @@ class Storage:
             log.warning(
                 "The database is unavailable. Commands will wait until it is back: %s", problem
             )
+        elif now_s - self._outage.failed_at >= limits.AWAY_S:
+            # Nothing was failing in between, so that time doesn't count toward `is_away`.
+            self._outage.started_at = self._silent_since
         self._outage.failed_at = now_s
         self._outage.operation = self._operation or self._outage.operation
 

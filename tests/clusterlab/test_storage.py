@@ -124,6 +124,9 @@ def test_an_outage_ends_when_the_write_that_failed_succeeds(
     assert "is unavailable" in logged_after(1, "large", fits=False)
     assert logged_after(1, "small", fits=True) == ""
     assert logged_after(limits.AWAY_S, "large", fits=False) == ""
+    assert not database.is_away
+    for _ in range(2):
+        assert logged_after(limits.AWAY_S - 1, "large", fits=False) == ""
     assert database.is_away
     assert "is unavailable" in logged_after(limits.OUTAGE_GAP_S + 1, "large", fits=False)
     assert "available again" in logged_after(1, "large", fits=True)
