@@ -81,10 +81,6 @@ class Selector(Record):
         """Tell whether Kubernetes would accept the selector."""
         return all(requirement.is_valid() for requirement in self.requirements)
 
-    def and_labels(self, labels: dict[str, str]) -> "Selector":
-        """Return the selector that asks for these labels as well."""
-        return Selector(self.requirements + selector_from_labels(labels).requirements)
-
 
 def selector_from_labels(match_labels: dict[str, str]) -> Selector:
     """Return the selector that asks for exactly these labels."""

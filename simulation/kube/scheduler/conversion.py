@@ -161,9 +161,14 @@ def build_pod_info(pod: Pod, default_selector: Selector | None = None) -> PodInf
         preferred_anti_affinity=_preferred(apart, pod),
         spread=tuple(_constraint(each, pod) for each in spec.topology_spread_constraints),
         default_selector=default_selector,
-        images=asked.images,
+        images=asked.images + _volume_images(pod),
         claims=claim_names(pod),
     )
+
+
+def _volume_images(pod: Pod) -> tuple[str, ...]:
+    sources = (each.get("image") or {} for each in pod.spec.rest.get("volumes") or ())
+    return tuple(each["reference"] for each in sources if each.get("reference"))
 
 
 def started_at(pod: Pod) -> Instant:

@@ -7,7 +7,11 @@ from simulation.kernel.dice import Dice
 from simulation.kernel.units import SECOND
 from simulation.kube.controllers.deployment import scaling as rules
 from simulation.kube.controllers.deployment.controller import Rollout
-from simulation.kube.controllers.deployment.revisions import REVISION
+from simulation.kube.controllers.deployment.revisions import (
+    DESIRED_REPLICAS,
+    MAX_REPLICAS,
+    REVISION,
+)
 from simulation.kube.controllers.framework.manager import SyncContext
 from simulation.kube.objects.meta import Condition, ObjectMeta
 from simulation.kube.objects.pod import Container, PodSpec, PodTemplateSpec
@@ -15,9 +19,11 @@ from simulation.kube.objects.workload import (
     Deployment,
     DeploymentSpec,
     DeploymentStatus,
+    DeploymentStrategy,
     ReplicaSet,
     ReplicaSetSpec,
     ReplicaSetStatus,
+    RollingUpdateDeployment,
 )
 from simulation.kube.settings import Settings
 
@@ -61,43 +67,34 @@ def scale_down_old(given: Given) -> Given:
     return {"scaled": sizes["old"] != given["old_replicas"], "old_replicas": sizes["old"]}
 
 
+def _replica_set(given: Given) -> ReplicaSet:
+    sizes = {
+        DESIRED_REPLICAS: given["annotation_desired_replicas"],
+        MAX_REPLICAS: given["annotation_max_replicas"],
+    }
+    return ReplicaSet(
+        metadata=ObjectMeta(
+            name=given["name"],
+            annotations={key: str(size) for key, size in sizes.items() if size is not None},
+            creation_timestamp=Calendar(0).instant_of(given["created"]),
+        ),
+        spec=ReplicaSetSpec(given["replicas"], template=NEW if given["role"] == "new" else OLD),
+        status=ReplicaSetStatus(available_replicas=given.get("available", 0)),
+    )
+
+
+def _spec(given: Given) -> DeploymentSpec:
+    bounds = RollingUpdateDeployment(given.get("max_surge") or 0, given.get("max_unavailable") or 0)
+    strategy = DeploymentStrategy(given.get("strategy", rules.ROLLING_UPDATE), bounds)
+    return DeploymentSpec(given["desired"], template=NEW, strategy=strategy)
+
+
 def proportional_scale(given: Given) -> Given:
-    calendar = Calendar(0)
-    shares = [
-        rules.ReplicaSetSize(
-            each["name"],
-            each["replicas"],
-            each.get("available", 0),
-            calendar.instant_of(each["created"]),
-            each["annotation_max_replicas"],
-        )
-        for each in given["replica_sets"]
-    ]
-    active = [share for share in shares if share.replicas]
-    sizes = {share.name: share.replicas for share in shares}
-    saturated = [
-        each["name"]
-        for each in given["replica_sets"]
-        if each["role"] == "new"
-        and each["replicas"] == given["desired"] == each["annotation_desired_replicas"]
-        and each.get("available", 0) == given["desired"]
-    ]
-    if len(active) <= 1:
-        target = active[0].name if active else _latest(given)
-        sizes[target] = given["desired"]
-    elif saturated:
-        sizes.update({name: 0 for name in sizes if name not in saturated})
-    else:
-        total = sum(share.replicas for share in shares)
-        surge = _bounds(given).surge if given.get("max_surge") else 0
-        sizes = rules.scale_proportionally(given["desired"], surge, shares, total)
-    return {"replicas": sizes}
-
-
-def _latest(given: Given) -> str:
-    new = [each["name"] for each in given["replica_sets"] if each["role"] == "new"]
-    newest = max(given["replica_sets"], key=lambda each: str(each["created"]))
-    return new[0] if new else newest["name"]
+    sets = [_replica_set(each) for each in given["replica_sets"]]
+    status = DeploymentStatus(replicas=sum(each.spec.replicas for each in sets))
+    writes = _rollout(Deployment(spec=_spec(given), status=status), sets)._proportional()
+    after = [*sets, *(write.object for write in writes)]
+    return {"replicas": {each.metadata.name: each.spec.replicas for each in after}}
 
 
 def _clean_up(given: Given) -> list[str]:
@@ -158,11 +155,7 @@ def new_rs_replicas(given: Given) -> Given:
 
 
 def max_unavailable(given: Given) -> Given:
-    return {
-        "max_unavailable": rules.max_unavailable(
-            given["strategy"], _bounds(given), given["desired"]
-        )
-    }
+    return {"max_unavailable": _rollout(Deployment(spec=_spec(given)), []).unavailable}
 
 
 def min_available(given: Given) -> Given:

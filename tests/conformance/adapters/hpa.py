@@ -21,7 +21,6 @@ from simulation.kube.rules.autoscaling import behavior as autoscaling_behavior
 from simulation.kube.rules.autoscaling import pods
 from simulation.kube.rules.autoscaling.behavior import (
     Behavior,
-    ScalingPolicy,
     ScalingRules,
     TimestampedReplicas,
 )
@@ -29,6 +28,7 @@ from simulation.kube.rules.autoscaling.decision import (
     AutoscalerFlags,
     Scale,
     ScalingHistory,
+    behavior_of,
     build_status,
     decide,
 )
@@ -231,18 +231,8 @@ def clamp_default(given: Given) -> Given:
     return {"replicas": found.replicas, "reason": found.reason}
 
 
-def _rules(given: Given | None, usual: ScalingRules) -> ScalingRules:
-    if given is None:
-        return usual
-    policies = tuple(
-        ScalingPolicy(each["type"], each["value"], each["period_s"] * SECOND)
-        for each in given["policies"]
-    )
-    return ScalingRules(
-        policies or usual.policies,
-        given["select"] or usual.select,
-        (given.get("stabilization_s") or 0) * SECOND,
-    )
+def _rules(given: Given) -> ScalingRules:
+    return behavior_of({"scaleUp": _direction(given)}).up
 
 
 NOW: Instant = 10_000_000
@@ -255,7 +245,6 @@ def _dated(rows: list[Given], name: str) -> tuple[TimestampedReplicas, ...]:
 
 
 def behavior_rate(given: Given) -> Given:
-    usual = Behavior()
     found = autoscaling_behavior.apply_behavior_limits(
         given["desired"],
         given["current"],
@@ -264,7 +253,7 @@ def behavior_rate(given: Given) -> Given:
         _dated(given["scale_up_events"], "change"),
         _dated(given["scale_down_events"], "change"),
         NOW,
-        Behavior(_rules(given["scale_up"], usual.up), _rules(given["scale_down"], usual.down)),
+        behavior_of(_behavior(given)),
     )
     return {"replicas": found.replicas, "reason": found.reason}
 
@@ -273,7 +262,7 @@ def behavior_limit(given: Given) -> Given:
     upwards = given["direction"] == "up"
     changes = _dated(given["events"], "change")
     added, removed = (changes, ()) if upwards else ((), changes)
-    rules = _rules(given["rules"], ScalingRules())
+    rules = _rules(given["rules"])
     return {
         "limit": autoscaling_behavior.calculate_scale_limit(
             given["current"], added, removed, NOW, rules, upwards
@@ -310,7 +299,7 @@ def store_events(given: Given) -> Given:
     )
     if given["rules"] is None:
         return {"change_in_window_before": before, "events_after": []}
-    rules = _rules(given["rules"], ScalingRules())
+    rules = _rules(given["rules"])
     after = autoscaling_behavior.store_scale_event(earlier, given["new_change"], NOW, rules)
     return {
         "change_in_window_before": before,
@@ -334,7 +323,7 @@ def _behavior(given: Given | None) -> Given | None:
 def _direction(given: Given) -> Given:
     content: Given = {
         "selectPolicy": given["select"],
-        "stabilizationWindowSeconds": given["stabilization_s"],
+        "stabilizationWindowSeconds": given.get("stabilization_s"),
         "policies": [
             {"type": each["type"], "value": each["value"], "periodSeconds": each["period_s"]}
             for each in given["policies"]

@@ -2,38 +2,56 @@
 
 from typing import Any
 
+from simulation.kernel.calendar import Calendar
+from simulation.kube.api.serialization.codec import from_json
 from simulation.kube.network.flows import RESPONDS, Target, solve_flow
-from simulation.kube.network.ingress.routing import PREFIX, RouteRule, match_rule
+from simulation.kube.network.ingress.ingresses import build_ingress_rules
+from simulation.kube.network.ingress.routing import match_rule
+from simulation.kube.rules.ingress_class import CONTROLLER, is_served
+from simulation.kube.store.store import Store
+from simulation.kube.store.view import View
 
 Given = dict[str, Any]
 
 
-def _rules(ingresses: list[Given]) -> list[RouteRule]:
-    rules = []
-    for ingress in ingresses:
-        if ingress.get("default_backend"):
-            rules += [
-                RouteRule(
-                    rule.get("host") or "", "/", PREFIX, ingress["default_backend"], default=True
-                )
-                for rule in ingress["rules"] or [{}]
-            ]
-        rules += [
-            RouteRule(rule.get("host") or "", path["path"], path["type"], path["backend"])
-            for rule in ingress["rules"]
-            for path in rule["paths"]
-        ]
-    return rules
+def _object(kind: str, name: str, spec: Given) -> Any:
+    content = {"apiVersion": "networking.k8s.io/v1", "kind": kind, "metadata": {"name": name}}
+    return from_json({**content, "spec": spec}, Calendar(0))
+
+
+def _backend(name: str) -> Given:
+    return {"service": {"name": name, "port": {"number": 80}}}
+
+
+def _rule(given: Given) -> Given:
+    paths = [
+        {"path": each["path"], "pathType": each["type"], "backend": _backend(each["backend"])}
+        for each in given["paths"]
+    ]
+    return {"host": given.get("host") or "", "http": {"paths": paths}}
+
+
+def _ingress(given: Given) -> Any:
+    spec: Given = {"rules": [_rule(each) for each in given["rules"]]}
+    if given.get("default_backend"):
+        spec["defaultBackend"] = _backend(given["default_backend"])
+    return _object("Ingress", "case", spec)
 
 
 def routed(given: Given) -> Given:
-    request = given["request"]
-    found = match_rule(_rules(given["ingresses"]), request["host"], request["path"])
-    return {"backend": found.backend if found else None, "status": 200 if found else 404}
+    rules = build_ingress_rules(View(Store()), [_ingress(each) for each in given["ingresses"]])
+    found = match_rule(rules, given["request"]["host"], given["request"]["path"])
+    backend = found.backend.removeprefix("/").removesuffix(":80") if found else ""
+    return {"backend": backend or None, "status": 200 if backend else 404}
 
 
 def ingress_class(given: Given) -> Given:
-    return {"address_assigned": given["ingress_class_name"] in given["existing_classes"]}
+    classes = [
+        _object("IngressClass", name, {"controller": CONTROLLER})
+        for name in given["existing_classes"]
+    ]
+    ingress = _object("Ingress", "case", {"ingressClassName": given["ingress_class_name"]})
+    return {"address_assigned": is_served(classes, ingress)}
 
 
 def load_balancing(given: Given) -> Given:

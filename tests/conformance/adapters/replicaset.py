@@ -2,29 +2,56 @@
 
 from typing import Any
 
+from msgspec.structs import replace
+
 from simulation.kernel.units import SECOND
 from simulation.kube.controllers.framework import pod_ranking
+from simulation.kube.controllers.framework.replicas import to_ranked_pod
+from simulation.kube.objects.meta import Condition, ObjectMeta
+from simulation.kube.objects.pod import Container, ContainerStatus, Pod, PodSpec, PodStatus
+from simulation.kube.rules.pods import is_active
 
 Given = dict[str, Any]
+NOW = 10_000_000_000 * SECOND
 
 
-def _age(seconds: float | None) -> int | None:
-    return None if seconds is None else round(seconds * SECOND)
+def _ago(seconds: float | None) -> int | None:
+    return None if seconds is None else NOW - round(seconds * SECOND)
+
+
+def _statuses(restarts: list[int] | None) -> tuple[ContainerStatus, ...]:
+    return tuple(
+        ContainerStatus(f"c{at}", restart_count=count) for at, count in enumerate(restarts or ())
+    )
+
+
+def _object(given: Given) -> Pod:
+    cost, sidecars = given.get("deletion_cost"), _statuses(given.get("sidecar_restarts"))
+    ready = Condition("Ready", "True", last_transition_time=_ago(given.get("ready_age_s")))
+    return Pod(
+        ObjectMeta(
+            name=given["name"],
+            annotations={"controller.kubernetes.io/pod-deletion-cost": str(cost)} if cost else {},
+            creation_timestamp=_ago(given.get("created_age_s")),
+            deletion_timestamp=NOW if given.get("deleting") else None,
+        ),
+        spec=PodSpec(
+            init_containers=tuple(
+                Container(each.name, restart_policy="Always") for each in sidecars
+            ),
+            node_name=given.get("node") or "",
+        ),
+        status=PodStatus(
+            given.get("phase") or "",
+            (ready,) if given.get("ready") else (),
+            container_statuses=_statuses(given.get("restarts")),
+            init_container_statuses=sidecars,
+        ),
+    )
 
 
 def _pod(given: Given) -> pod_ranking.RankedPod:
-    return pod_ranking.RankedPod(
-        given["name"],
-        given.get("node") or "",
-        given.get("phase") or "",
-        given.get("ready", False),
-        _age(given.get("ready_age_s")),
-        _age(given.get("created_age_s")),
-        max(given.get("restarts") or [0]),
-        max(given.get("sidecar_restarts") or [0]),
-        int(given.get("deletion_cost") or 0),
-        given.get("rank") or 0,
-    )
+    return replace(to_ranked_pod(_object(given), NOW), rank=given.get("rank") or 0)
 
 
 def _order(difference: int) -> Given:
@@ -56,12 +83,7 @@ def pods_to_delete(given: Given) -> Given:
 
 
 def filter_active(given: Given) -> Given:
-    active = [
-        pod["name"]
-        for pod in given["pods"]
-        if pod["phase"] not in ("Succeeded", "Failed") and not pod.get("deleting")
-    ]
-    return {"active": active}
+    return {"active": [pod["name"] for pod in given["pods"] if is_active(_object(pod))]}
 
 
 def slow_start_batch(given: Given) -> Given:

@@ -3,21 +3,9 @@
 from collections.abc import Callable
 from typing import Any
 
-from simulation.kube.objects.node import Taint
-from simulation.kube.objects.pod import Toleration
-from simulation.kube.rules.label_selectors import (
-    AffinityTerm,
-    NodeTerm,
-    Requirement,
-    Selector,
-    SpreadConstraint,
-    selector_from_labels,
-)
 from simulation.kube.scheduler.conversion import (
-    ContainerRequests,
-    effective_requests,
-    incoming_pod_requests,
-    non_zero_requests,
+    build_pod_info,
+    update_node_info,
 )
 from simulation.kube.scheduler.cycle import format_fit_error
 from simulation.kube.scheduler.framework import (
@@ -28,7 +16,7 @@ from simulation.kube.scheduler.framework import (
     Skip,
     Snapshot,
 )
-from simulation.kube.scheduler.plugins.image_locality import ImageLocality, normalize_image_name
+from simulation.kube.scheduler.plugins.image_locality import ImageLocality
 from simulation.kube.scheduler.plugins.inter_pod_affinity import InterPodAffinity
 from simulation.kube.scheduler.plugins.node_affinity import NodeAffinity
 from simulation.kube.scheduler.plugins.node_basics import NodeName, NodePorts, NodeUnschedulable
@@ -43,153 +31,20 @@ from simulation.kube.scheduler.plugins.node_resources import (
 from simulation.kube.scheduler.plugins.pod_topology_spread import PodTopologySpread
 from simulation.kube.scheduler.plugins.taint_toleration import TaintToleration
 from simulation.kube.scheduler.preemption import preempt
+from tests.conformance.adapters.scheduler_objects import build_node, build_pod
 
 Given = dict[str, Any]
 Answer = dict[str, Any]
 
 
-def requirements(given: list[Given]) -> tuple[Requirement, ...]:
-    return tuple(
-        Requirement(each["key"], each["op"], tuple(each.get("values") or ())) for each in given
-    )
-
-
-def selector(given: Given | None) -> Selector | None:
-    if given is None:
-        return None
-    labels = selector_from_labels(given.get("match_labels") or {}).requirements
-    return Selector(labels + requirements(given.get("expressions") or []))
-
-
-def node_term(given: Given) -> NodeTerm:
-    return NodeTerm(
-        requirements(given.get("expressions") or []), requirements(given.get("fields") or [])
-    )
-
-
-def affinity_term(given: Given, pod: Given) -> AffinityTerm:
-    chosen = selector(given.get("selector"))
-    namespaces = tuple(given.get("namespaces") or ())
-    namespace_selector = selector(given.get("namespace_selector"))
-    if not namespaces and given.get("namespace_selector") is None:
-        namespaces = (pod.get("namespace", ""),)
-    if chosen is not None:
-        labels = pod.get("labels") or {}
-        same = given.get("match_label_keys") or ()
-        other = given.get("mismatch_label_keys") or ()
-        extra = [Requirement(key, "In", (labels[key],)) for key in same if key in labels]
-        extra += [Requirement(key, "NotIn", (labels[key],)) for key in other if key in labels]
-        chosen = Selector(chosen.requirements + tuple(extra))
-    return AffinityTerm(given["topology_key"], chosen, namespaces, namespace_selector)
-
-
-def affinity_terms(given: Given | None, pod: Given) -> tuple[Any, Any]:
-    given = given or {}
-    required = tuple(affinity_term(each, pod) for each in given.get("required") or [])
-    preferred = tuple(
-        (each["weight"], affinity_term(each, pod)) for each in given.get("preferred") or []
-    )
-    return required, preferred
-
-
-def constraint(given: Given, pod: Given, gates: Given) -> SpreadConstraint:
-    chosen = selector(given.get("selector"))
-    if chosen is not None and gates.get("match_label_keys_enabled", True):
-        labels = pod.get("labels") or {}
-        keys = given.get("match_label_keys") or ()
-        chosen = chosen.and_labels({key: labels[key] for key in keys if key in labels})
-    policies = gates.get("node_inclusion_policy_enabled", True)
-    return SpreadConstraint(
-        given["topology_key"],
-        given["max_skew"],
-        chosen,
-        given["when_unsatisfiable"] == "DoNotSchedule",
-        given.get("min_domains") or 1,
-        not policies or (given.get("node_affinity_policy") or "Honor") == "Honor",
-        policies and given.get("node_taints_policy", "Ignore") == "Honor",
-    )
-
-
-def needs(given: Given, gates: Given) -> ContainerRequests:
-    of_pod = gates.get("pod_level_resources_enabled", True)
-    return ContainerRequests(
-        containers=tuple(each.get("requests") or {} for each in given.get("containers") or []),
-        init_containers=tuple(
-            (each.get("requests") or {}, bool(each.get("sidecar")))
-            for each in given.get("init_containers") or []
-        ),
-        overhead=given.get("overhead") or {},
-        of_pod=(given.get("pod_level_requests") or {}) if of_pod else {},
-    )
-
-
 def pod_info(given: Given, gates: Given | None = None) -> PodInfo:
-    wanted = needs(given, gates or {})
-    cpu, memory = non_zero_requests(wanted)
-    node_affinity = given.get("node_affinity") or {}
-    terms = node_affinity.get("required")
-    required, preferred = affinity_terms(given.get("pod_affinity"), given)
-    required_anti, preferred_anti = affinity_terms(given.get("pod_anti_affinity"), given)
-    return PodInfo(
-        name=given["name"],
-        namespace=given.get("namespace", ""),
-        uid=given["name"],
-        labels=given.get("labels") or {},
-        node_name=given.get("node") or "",
-        priority=given.get("priority") or 0,
-        terminating=bool(given.get("terminating")),
-        requests=effective_requests(wanted),
-        scored_cpu=cpu,
-        scored_memory=memory,
-        own_score=incoming_pod_requests(wanted),
-        host_ports=tuple(
-            (port.get("host_ip") or "0.0.0.0", port.get("protocol") or "TCP", port["host_port"])
-            for each in running(given)
-            for port in each.get("ports") or []
-            if port.get("host_port")
-        ),
-        tolerations=tuple(Toleration(**stated(each)) for each in given.get("tolerations") or []),
-        node_selector=given.get("node_selector") or {},
-        required_nodes=None if terms is None else tuple(map(node_term, terms)),
-        preferred_nodes=preferred_nodes(node_affinity),
-        required_affinity=required,
-        required_anti_affinity=required_anti,
-        preferred_affinity=preferred,
-        preferred_anti_affinity=preferred_anti,
-        spread=tuple(
-            constraint(each, given, gates or {}) for each in given.get("topology_spread") or []
-        ),
-    )
-
-
-def running(given: Given) -> list[Given]:
-    """Return the containers that hold their ports all the time: sidecars do, other inits do not."""
-    sidecars = [each for each in given.get("init_containers") or [] if each.get("sidecar")]
-    return sidecars + (given.get("containers") or [])
-
-
-def stated(given: Given) -> Given:
-    """Return what is set: null is the same as absent."""
-    return {key: value for key, value in given.items() if value is not None}
-
-
-def preferred_nodes(given: Given) -> tuple[tuple[int, NodeTerm], ...]:
-    return tuple((each["weight"], node_term(each)) for each in given.get("preferred") or [])
+    return build_pod_info(build_pod(given, gates))
 
 
 def node_info(given: Given) -> NodeInfo:
-    return NodeInfo(
-        name=given["name"],
-        labels=given.get("labels") or {},
-        taints=tuple(Taint(**stated(each)) for each in given.get("taints") or []),
-        unschedulable=bool(given.get("unschedulable")),
-        allocatable=given.get("allocatable") or {},
-        images={
-            normalize_image_name(name): image["size_bytes"]
-            for image in given.get("images") or []
-            for name in image["names"]
-        },
-    )
+    info = NodeInfo(name=given["name"])
+    update_node_info(build_node(given), info)
+    return info
 
 
 def cluster_of(given: Given, nodes: list[Given]) -> Snapshot:
@@ -307,11 +162,8 @@ def taint_score(given: Given) -> Answer:
 
 
 def affinity_plugin(given: Given) -> NodeAffinity:
-    added = given.get("added_affinity") or {}
-    terms = added.get("required")
-    return NodeAffinity(
-        None if terms is None else tuple(map(node_term, terms)), preferred_nodes(added)
-    )
+    added = pod_info({"name": "added", "node_affinity": given.get("added_affinity")})
+    return NodeAffinity(added.required_nodes, added.preferred_nodes)
 
 
 def node_affinity_filter(given: Given) -> Answer:
@@ -374,8 +226,14 @@ def one_node(plugin: Any, given: Given) -> Answer:
 
 
 def image_locality_score(given: Given) -> Answer:
-    images = given["pod_images"] + given["pod_init_images"] + given["pod_volume_images"]
-    pod = PodInfo("p", "", images=tuple(images))
+    pod = pod_info(
+        {
+            "name": "p",
+            "containers": [{"image": each} for each in given["pod_images"]],
+            "init_containers": [{"image": each} for each in given["pod_init_images"]],
+            "volumes": [{"image": {"reference": each}} for each in given["pod_volume_images"]],
+        }
+    )
     return scores_of(ImageLocality(), given, pod, given["nodes"])
 
 
