@@ -9,7 +9,7 @@ from simulation.kernel.reasons import Refused
 from simulation.kube.api.reads import lookup_object
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.network.policies import isolating_policies
-from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
+from simulation.kube.objects.kinds import KINDS, AnyObject
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import ready_since
 from simulation.kube.store.ledger import Entry
@@ -65,8 +65,7 @@ def _found(lab: Lab, question: dict[str, Any]) -> AnyObject:
 
 def _object(lab: Lab, question: dict[str, Any]) -> Any:
     found = _found(lab, question)
-    kind, meta = kind_of(found), found.metadata
-    events = lab.world.events.about(kind, meta.namespace, meta.name, lab.world.now)
+    events = lab.world.events.for_object(found, lab.world.now)
     # What a pod was warned of before it became ready is over.
     well_since = ready_since(found) if isinstance(found, Pod) else None
     content = to_json(found, lab.world.calendar)
@@ -158,8 +157,7 @@ def _explain(lab: Lab, question: dict[str, Any]) -> Any:
     if not isinstance(pod, Pod):
         lab.world.refuse_missing("Pod", key)
     explanation = lab.world.scheduler.explain(lab.world, pod)
-    meta = pod.metadata
-    events = lab.world.events.about("Pod", meta.namespace, meta.name, lab.world.now)
+    events = lab.world.events.for_object(pod, lab.world.now)
     return {
         "placed": pod.spec.node_name,
         "then": next(

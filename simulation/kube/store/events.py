@@ -13,6 +13,7 @@ from simulation.kernel.records import Record, State
 from simulation.kernel.units import HOUR, Duration, Instant
 from simulation.kube.limits import EVENTS_KEPT_MAX
 from simulation.kube.objects.kinds import AnyObject, kind_of
+from simulation.kube.rules.pods import MIRROR_ANNOTATION
 from simulation.kube.store.event_correlator import (
     COMBINED_PREFIX,
     UNFILTERED_SOURCES,
@@ -161,12 +162,20 @@ class EventLog:
             rows.popitem(last=False)
 
     def about(self, kind: str, namespace: str, name: str, now: Instant) -> list[EventRow]:
-        """Return the events about one object as they stand at an instant, oldest first."""
+        """Return the events about every object that has had this name, oldest first."""
         return [
             row
             for row in self.rows(now)
             if (row.kind, row.namespace, row.name) == (kind, namespace, name)
         ]
+
+    def for_object(self, obj: AnyObject, now: Instant) -> list[EventRow]:
+        """Return an object's events, oldest first, without those of earlier objects with its name."""
+        meta = obj.metadata
+        # A kubelet identifies its Node by name, and a static pod by its manifest's hash until it has a mirror pod.
+        uids = (meta.uid, meta.name, meta.annotations.get(MIRROR_ANNOTATION))
+        rows = self.about(kind_of(obj), meta.namespace, meta.name, now)
+        return [row for row in rows if row.uid in uids]
 
     def rows(self, now: Instant) -> list[EventRow]:
         """Return all events as they stand at an instant, oldest first."""

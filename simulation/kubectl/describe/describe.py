@@ -98,11 +98,7 @@ def text_of(world: World, obj: AnyObject, with_events: bool) -> str:
 
 
 def _events(world: World, obj: AnyObject) -> Lines:
-    meta = obj.metadata
-    found = [
-        build_event(row)
-        for row in world.events.about(kind_of(obj), meta.namespace, meta.name, world.now)
-    ]
+    found = [build_event(row) for row in world.events.for_object(obj, world.now)]
     if not found:
         return ["Events:\t<none>"]
     lines = ["Events:", "  Type\tReason\tAge\tFrom\tMessage", "  ----\t------\t----\t----\t-------"]

@@ -65,7 +65,7 @@ def _without_decision(world: World, pod: Pod) -> str:
     if any(owner.kind == "Node" for owner in pod.metadata.owner_references):
         return "static"
     if (pod.metadata.creation_timestamp or 0) < OPENS_AT:
-        events = world.events.about("Pod", pod.metadata.namespace, pod.metadata.name, world.now)
+        events = world.events.for_object(pod, world.now)
         if not any(each.reason == "Scheduled" and each.last >= OPENS_AT for each in events):
             return "preset"
     entries = entries_about(world, pod)
