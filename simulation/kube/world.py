@@ -215,6 +215,9 @@ class World(Cluster):
         watch = self.watches.state.watches.get(node)
         return watch is not None and bool(watch.server) and self.api.can_write_from(watch.server)
 
+    def lookup(self, kind: str, key: str) -> AnyObject | None:
+        return reads.lookup_by_key(self, kind, key)
+
     def lookup_virtual(self, kind: str, key: str, verb: str) -> AnyObject | None:
         return reads.lookup_virtual(self, kind, key, verb)
 

@@ -9,6 +9,7 @@ from simulation.kube.api.admission.mutation import mutate_object
 from simulation.kube.api.patches.managed_fields import update_managers, with_sent_managers
 from simulation.kube.api.rbac.authorizer import check_write_access
 from simulation.kube.api.registry import custom_resources
+from simulation.kube.api.registry.client_status import keep_client_status
 from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.registry.create import (
     check_service_allocation,
@@ -195,9 +196,7 @@ def _updated(cluster: RegistryCluster, current: AnyObject, write: Write) -> DryR
     elif write.verb == "update":
         new = replace_object(cluster, current, to_json(write.object, cluster.calendar))
     else:
-        new = current
-        for path in write.fields:
-            new = set_path(new, path, get_path(write.object, path))
+        new = _with_fields(current, write)
     if (write.manager or write.patch is not None) and not isinstance(new, Refused):
         new = update_managers(new, current, write, cluster.calendar, cluster.now)
     if isinstance(new, Refused):
@@ -214,6 +213,14 @@ def _updated(cluster: RegistryCluster, current: AnyObject, write: Write) -> DryR
     if not write.fields:
         warnings += collect_warnings(prepared, cluster.store, cluster.calendar, current)
     return DryRun(prepared, True, warnings)
+
+
+def _with_fields(current: AnyObject, write: Write) -> AnyObject:
+    """Return an object with the patch of one of the cluster's own components applied."""
+    new = current
+    for path in write.fields:
+        new = set_path(new, path, get_path(write.object, path))
+    return keep_client_status(current, new) if write.require_version is None else new
 
 
 def _patched(

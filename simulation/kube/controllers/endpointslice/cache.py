@@ -12,9 +12,16 @@ from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.service import Endpoint, EndpointSlice
 from simulation.kube.rules.zones import ZONE_LABEL
-from simulation.kube.store.indexes import service_of_slice
+from simulation.kube.store.indexes import SLICE_MANAGED_BY_LABEL, service_of_slice
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
+
+MANAGED_BY = "endpointslice-controller.k8s.io"
+
+
+def is_managed(slice: AnyObject) -> bool:
+    """Return whether a slice is this controller's. Users can add their own slices to a Service."""
+    return slice.metadata.labels.get(SLICE_MANAGED_BY_LABEL) == MANAGED_BY
 
 
 class ServiceCache:
@@ -68,6 +75,9 @@ class NamespaceCache:
         key = service_of_slice(change.either)
         listing = self.services.get(key)
         if listing is None:
+            return
+        if not all(is_managed(each) for each in (change.old, change.new) if each):
+            del self.services[key]
             return
         listing.is_due = True
         name = change.either.metadata.name

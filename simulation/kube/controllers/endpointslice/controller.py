@@ -15,7 +15,12 @@ from simulation.kernel.memoize import memoize_by_identity
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
 from simulation.kube.api.reads import HEADLESS_LABEL
-from simulation.kube.controllers.endpointslice.cache import NamespaceCache, ServiceCache
+from simulation.kube.controllers.endpointslice.cache import (
+    MANAGED_BY,
+    NamespaceCache,
+    ServiceCache,
+    is_managed,
+)
 from simulation.kube.controllers.endpointslice.reconciler import (
     DesiredEndpoint,
     Ports,
@@ -49,7 +54,6 @@ from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
 
-MANAGED_BY = "endpointslice-controller.k8s.io"
 RESERVED = (SERVICE_NAME_LABEL, SLICE_MANAGED_BY_LABEL, HEADLESS_LABEL)
 """Labels that a slice has of the controller, whatever its Service says."""
 NEAR = ("PreferClose", "PreferSameZone", "PreferSameNode")
@@ -83,9 +87,13 @@ def _of_slice(change: Change) -> Iterable[str]:
     """Return the Service of a slice that another client has changed or deleted."""
     if change.by == EndpointSliceController.name:
         return ()
-    labels = change.either.metadata.labels
-    is_ours = labels.get(SLICE_MANAGED_BY_LABEL) == MANAGED_BY
-    return (service_of_slice(change.either),) if is_ours else ()
+    return [
+        service_of_slice(each) for each in (change.old, change.new) if each and is_managed(each)
+    ]
+
+
+def _managed_slices(view: View, service: str) -> list[EndpointSlice]:
+    return [each for each in view.by(SLICES_BY_SERVICE, service) if is_managed(each)]
 
 
 class EndpointSliceController:
@@ -101,12 +109,12 @@ class EndpointSliceController:
             return SyncResult((tuple(_in_namespace(namespace, view, tools)),))
         service = view.get(Service, key)
         if service is None:
-            gone = view.by(SLICES_BY_SERVICE, key)
+            gone = _managed_slices(view, key)
             because = Reason("endpoints-dropped", {"service": key})
             return SyncResult((tuple(Write("delete", each, because) for each in gone),))
         if not service.spec.selector:
             return SyncResult()
-        slices = view.by(SLICES_BY_SERVICE, key)
+        slices = _managed_slices(view, key)
         packing = reconcile_slices(slices, _of_all(service, view, slices))
         return SyncResult(
             ((*_writes(service, slices, packing), *_relabelled(service, slices, packing)),)
@@ -133,7 +141,7 @@ def _followed(
     key = f"{namespace}/{service.metadata.name}"
     listing = listings.services.get(key)
     if listing is None:
-        slices = view.by(SLICES_BY_SERVICE, key)
+        slices = _managed_slices(view, key)
         listing = ServiceCache(slices)
         if listing.is_sound:
             listings.services[key] = listing
@@ -151,7 +159,7 @@ def _followed(
         if not wanted and not listing.is_due:
             return ()
         touched = {listing.slice_of[each] for each in wanted if each in listing.slice_of}
-        slices = view.by(SLICES_BY_SERVICE, key)
+        slices = _managed_slices(view, key)
         packing = reconcile_slices(slices, wanted, touched)
     listing.pods = dict.fromkeys(packing.pods)
     listing.is_due = bool(packing.filled or packing.emptied)

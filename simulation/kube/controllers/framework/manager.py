@@ -20,6 +20,7 @@ from simulation.kube.api.server import Reply
 from simulation.kube.api.watches import Watches, WatchesCluster
 from simulation.kube.controllers.framework import pod_control
 from simulation.kube.controllers.framework.heartbeats import CONTROLLER, Heartbeats
+from simulation.kube.controllers.framework.preconditions import with_preconditions
 from simulation.kube.controllers.framework.predicates import WatchFilter
 from simulation.kube.controllers.framework.workqueue import InFlightWrites, Note, QueueState
 from simulation.kube.limits import VISITS_PER_TURN_MAX
@@ -99,6 +100,8 @@ class SyncContext(Record):
     calendar: Calendar | None = None
     repeat: Callable[..., None] = _unheard
     """Says an event about an object again and again, until something else is said under its key."""
+    lookup: Callable[[str, str], AnyObject | None] = lambda kind, key: None
+    """Gets an object from the API by kind and key. Unlike the view, it finds built-in objects that aren't stored."""
 
 
 class Reconciler(Protocol):
@@ -138,6 +141,9 @@ class ManagerCluster(WatchesCluster, Protocol):
 
     def metrics_api(self) -> MetricsClient:
         """Return a client for the metrics APIs."""
+
+    def lookup(self, kind: str, key: str) -> AnyObject | None:
+        """Return an object as the API serves it, or None."""
 
 
 class ControllerManager:
@@ -288,7 +294,7 @@ class ControllerManager:
             self._queue(cluster, name, (key,), waiting.causes, max(outcome.again_in, 1))
         if outcome.also:
             self._queue(cluster, name, outcome.also, waiting.causes, 0)
-        batches = tuple(batch for batch in outcome.batches if batch)
+        batches = tuple(tuple(map(with_preconditions, each)) for each in outcome.batches if each)
         if not batches:
             queue.failures.pop(key, None)
             return
@@ -431,6 +437,7 @@ def _tools(
         kept,
         cluster.calendar,
         repeat,
+        cluster.lookup,
     )
 
 

@@ -226,7 +226,7 @@ def post(cluster: KubeletCluster, happened: Event) -> None:
             machine, known, cluster.now, pods_max, not trouble, trouble, pressures
         )
         same = node.status.node_info.boot_id == status.node_info.boot_id
-        if same and _states(status.conditions) == _states(known):
+        if same and _states(status.conditions).items() <= _states(known).items():
             return
         changed = msgspec.structs.replace(node, status=status)
         _tell(cluster, node, status, same)
