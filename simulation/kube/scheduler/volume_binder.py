@@ -17,6 +17,7 @@ from simulation.kube.rules.label_selectors import NodeTerm
 from simulation.kube.rules.volumes import NodeTopology
 from simulation.kube.scheduler.framework import ClaimInfo, PodInfo
 from simulation.kube.scheduler.plugins.volume_binding import find_pod_volumes
+from simulation.kube.store.indexes import owner_uid
 from simulation.kube.store.view import View
 from simulation.kube.store.volume_writes import conditional_patch, with_annotations
 from simulation.kube.store.writes import Write
@@ -55,11 +56,13 @@ def with_claims(info: PodInfo, pod: Pod, view: View) -> PodInfo:
 
 
 def _trouble(claim: PersistentVolumeClaim | None, name: str, pod: Pod) -> str:
+    meta = pod.metadata
+    is_ephemeral = any(
+        each.get("ephemeral") and name == f"{meta.name}-{each.get('name')}"
+        for each in pod.spec.rest.get("volumes") or ()
+    )
     if claim is None:
-        brought = [
-            each.get("name") for each in pod.spec.rest.get("volumes") or () if each.get("ephemeral")
-        ]
-        if name in [f"{pod.metadata.name}-{each}" for each in brought]:
+        if is_ephemeral:
             text = "waiting for ephemeral volume controller to create the persistentvolumeclaim"
             return f'{text} "{name}"'
         return f'persistentvolumeclaim "{name}" not found'
@@ -68,6 +71,8 @@ def _trouble(claim: PersistentVolumeClaim | None, name: str, pod: Pod) -> str:
         return f'persistentvolumeclaim "{name}" bound to non-existent persistentvolume "{volume}"'
     if claim.metadata.deletion_timestamp is not None:
         return f'persistentvolumeclaim "{name}" is being deleted'
+    if is_ephemeral and owner_uid(claim) != meta.uid:
+        return f"PVC {key_of(claim)} was not created for pod {key_of(pod)} (pod is not owner)"
     return ""
 
 

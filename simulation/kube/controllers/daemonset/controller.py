@@ -86,6 +86,7 @@ class DaemonSetController:
         "DaemonSet": lambda change: (change.key,),
         "Node": _node_matters,
         "Pod": controller_ref.make_owner_key_func("DaemonSet"),
+        history.KIND: history.owner_of_removed,
     }
 
     def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:

@@ -19,6 +19,7 @@ from simulation.kube.objects.pod import PodTemplateSpec
 from simulation.kube.objects.workload import DaemonSet, StatefulSet
 from simulation.kube.rules.names import fnv1a, pod_template_hash, safe_encode
 from simulation.kube.store.indexes import owner_uid
+from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
 
@@ -33,6 +34,11 @@ RevisionOwner = DaemonSet | StatefulSet
 def revision_number(revision: Unsimulated) -> int:
     """Return a revision's number."""
     return int(revision.rest.get("revision") or 0)
+
+
+def owner_of_removed(change: Change) -> tuple[str, ...]:
+    """Return the key of the owner that may need a removed revision, which is named OWNER-HASH."""
+    return (change.key.rpartition("-")[0],) if change.new is None else ()
 
 
 def list_revisions(owner: RevisionOwner, view: View) -> list[Unsimulated]:

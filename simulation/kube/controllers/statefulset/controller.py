@@ -52,6 +52,7 @@ class StatefulSetController:
     watches = {
         "StatefulSet": lambda change: (change.key,),
         "Pod": controller_ref.make_owner_key_func("StatefulSet"),
+        history.KIND: history.owner_of_removed,
     }
 
     def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:

@@ -28,11 +28,21 @@ def _new_pod(change: Change) -> Iterable[str]:
     return (change.key,) if brings else ()
 
 
+def _claim_removed(change: Change) -> Iterable[str]:
+    """Return every pod that could be waiting for the name POD-VOLUME, whoever owned the old claim."""
+    if change.new is not None:
+        return ()
+    meta = change.either.metadata
+    return [
+        f"{meta.namespace}/{meta.name[:at]}" for at, each in enumerate(meta.name) if each == "-"
+    ]
+
+
 class EphemeralVolumeController:
     """Creates each claim with its pod as the owner."""
 
     name = "ephemeral-volume"
-    watches = {"Pod": _new_pod}
+    watches = {"Pod": _new_pod, "PersistentVolumeClaim": _claim_removed}
 
     def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Create the claims of one pod that are missing."""
