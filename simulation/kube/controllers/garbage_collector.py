@@ -1,121 +1,162 @@
 """Garbage collector: cascading deletion.
 
-Deletes objects whose owner is gone, and watches every kind that can own or be owned. In background
-deletion, the owner is removed first and its dependents follow. In foreground deletion, the owner stays
-until all of its direct and indirect dependents are gone. Follows pkg/controller/garbagecollector.
+Deletes objects whose owners are all gone. Any kind can own any other. A dependent is checked when an owner is
+deleted, and also when it first appears, because its owner may be gone by then. In background deletion, the owner
+is removed first and its dependents follow. In foreground deletion, the owner stays until all of its direct and
+indirect dependents are gone. Follows pkg/controller/garbagecollector.
+
+A queue key is "KIND UID" for a removed owner, "KIND UID KEY" for a terminating owner, "dependent KIND KEY" or ALL.
 """
 
-from collections.abc import Callable, Iterable
-
-import msgspec
+from collections.abc import Iterable
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
 from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
 from simulation.kube.controllers.framework.predicates import CUSTOM_KINDS, skip_status_updates
-from simulation.kube.objects.kinds import KINDS, AnyObject
-from simulation.kube.objects.meta import ObjectMeta
-from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.kinds import KINDS, AnyObject, key_of, kind_of
+from simulation.kube.objects.meta import OwnerReference
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
-from simulation.kube.store.writes import Write
+from simulation.kube.store.writes import Write, set_path
 
-OWNERS = (*(kind for kind in sorted(KINDS.own) if KINDS[kind].owns), CUSTOM_KINDS)
 ORPHAN = "orphan"
 FOREGROUND = "foregroundDeletion"
+ALL = "all"
+DEPENDENT = "dependent"
+OWNER_REFERENCES = "metadata.owner_references"
 
 
 @skip_status_updates
-def _owner_gone(change: Change) -> Iterable[str]:
-    if change.old is None:
-        return ()
-    if isinstance(change.old, Pod) and not _may_own(change.old):
-        return ()
+def _changed(change: Change) -> Iterable[str]:
     if change.new is None:
-        orphaned = ORPHAN in change.old.metadata.finalizers
-        return () if orphaned else (f"{change.kind} {change.old.metadata.uid}",)
-    if change.new.metadata.deletion_timestamp and change.kind != "Pod":
-        return (f"{change.kind} {change.new.metadata.uid} {change.key}",)
+        return (f"{change.kind} {change.either.metadata.uid}",)
+    keys = _keys_of(change.new, change.old)
+    # A list only covers built-in kinds, and references to a custom kind only resolve once it's defined.
+    is_new_kind = change.kind == "CustomResourceDefinition" and change.old is None
+    return (*keys, ALL) if is_new_kind else keys
+
+
+def _keys_of(obj: AnyObject, old: AnyObject | None = None) -> tuple[str, ...]:
+    meta = obj.metadata
+    if _waits_for(obj, ORPHAN) or _waits_for(obj, FOREGROUND):
+        return (f"{kind_of(obj)} {meta.uid} {key_of(obj)}",)
+    if meta.owner_references != (old.metadata.owner_references if old else ()):
+        return (f"{DEPENDENT} {kind_of(obj)} {key_of(obj)}",)
     return ()
-
-
-def _may_own(pod: Pod) -> bool:
-    """Tell whether claims may go with a pod: without volumes nobody has to look for any."""
-    volumes = pod.spec.rest.get("volumes") or ()
-    return any("persistentVolumeClaim" in each or "ephemeral" in each for each in volumes)
-
-
-WATCHES: dict[str, Callable[[Change], Iterable[str]]] = dict.fromkeys(OWNERS, _owner_gone)
 
 
 class GarbageCollector:
     """Deletes the dependents of deleted owners."""
 
     name = "garbage-collector"
-    watches = WATCHES
+    watches = dict.fromkeys((*KINDS.own, CUSTOM_KINDS), _changed)
 
     def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
-        """Delete or set free the dependents of one owner."""
-        kind, uid, *rest = key.split(" ")
-        dependents = [obj for each in KINDS for obj in view.list(each) if _is_owned(obj, uid)]
-        if rest:
-            owner = view.get(kind, rest[0])
-            above = _above(view, owner)
-            return _finalize(owner, [each for each in dependents if each.metadata.uid not in above])
-        return SyncResult((tuple(_delete(obj) for obj in dependents),))
+        """Check one dependent, or delete or orphan the dependents of one owner."""
+        if key == ALL:
+            objects = (obj for kind in sorted(KINDS) for obj in view.list(kind))
+            return SyncResult(also=tuple(each for obj in objects for each in _keys_of(obj)))
+        if key.startswith(f"{DEPENDENT} "):
+            _, kind, name = key.split(" ", 2)
+            obj = view.get(kind, name)
+            return SyncResult((_collect(obj, view, tools),) if obj else ())
+        kind, uid, *rest = key.split(" ", 2)
+        if not rest:
+            writes = (w for obj in view.dependents(uid) for w in _collect(obj, view, tools, uid))
+            return SyncResult((tuple(writes),))
+        owner = view.get(kind, rest[0])
+        return _finalize(owner, view, tools) if owner else SyncResult()
 
 
-def _is_owned(obj: AnyObject, uid: str) -> bool:
-    return any(owner.uid == uid for owner in obj.metadata.owner_references)
+def _waits_for(obj: AnyObject, finalizer: str) -> bool:
+    return obj.metadata.deletion_timestamp is not None and finalizer in obj.metadata.finalizers
 
 
-def _above(view: View, owner: AnyObject | None) -> list[str]:
-    """Return the uids of all that an object depends on: in a circle no object waits for another."""
-    found: list[str] = []
+def _owner_key(obj: AnyObject, reference: OwnerReference) -> str | None:
+    """Return an owner's key, or None if its kind is unknown or can't own a cluster-scoped object."""
+    info, namespace = KINDS.get(reference.kind), obj.metadata.namespace
+    if info is None or info.group != reference.api_version.rpartition("/")[0]:
+        return None
+    if not info.namespaced:
+        return reference.name
+    return f"{namespace}/{reference.name}" if namespace else None
+
+
+def _collect(
+    obj: AnyObject, view: View, tools: SyncContext, removed_uid: str | None = None
+) -> tuple[Write, ...]:
+    """Delete an object that has no owner left, or drop its references to the owners that are gone."""
+    meta = obj.metadata
+    if meta.deletion_timestamp is not None:
+        return ()
+    kept, propagation = [], "Background"
+    for reference in meta.owner_references:
+        key = _owner_key(obj, reference)
+        if key is None:
+            # An owner that can't be looked up counts, unless it was just removed along with its kind.
+            if reference.uid != removed_uid or reference.kind in KINDS:
+                kept.append(reference)
+            continue
+        owner = view.get(reference.kind, key) or tools.lookup(reference.kind, key)
+        if owner is None or owner.metadata.uid != reference.uid:
+            continue
+        if _waits_for(owner, FOREGROUND) and not _waits_for(owner, ORPHAN):
+            # A dependent that is waited for waits for its own dependents as well (attemptToDeleteItem).
+            propagation = "Foreground"
+        else:
+            kept.append(reference)
+    if len(kept) == len(meta.owner_references):
+        return ()
+    because = Reason("owner-gone", {"name": meta.name})
+    if kept:
+        return (_patch(obj, OWNER_REFERENCES, kept, because),)
+    # A client may give the object another owner before the deletion arrives.
+    unchanged = {OWNER_REFERENCES: str(meta.owner_references)}
+    return (Write("delete", obj, because, require=unchanged, propagation=propagation),)
+
+
+def _above(view: View, owner: AnyObject) -> set[str]:
+    """Return the UIDs of an object's direct and indirect owners. In a cycle, no object waits for another."""
+    found: set[str] = set()
     unseen = [owner]
     while unseen:
         each = unseen.pop()
-        meta = each.metadata if each is not None else ObjectMeta()
-        for one in meta.owner_references:
-            if one.uid not in found:
-                found.append(one.uid)
-                unseen.append(view.get(one.kind, f"{meta.namespace}/{one.name}"))
+        for reference in each.metadata.owner_references:
+            parent = view.get(reference.kind, _owner_key(each, reference) or "")
+            if parent is not None and reference.uid not in found:
+                found.add(reference.uid)
+                unseen.append(parent)
     return found
 
 
-def _delete(obj: AnyObject, propagation: str = "Background") -> Write:
-    because = Reason("owner-gone", {"name": obj.metadata.name})
-    uid = obj.metadata.uid
-    return Write("delete", obj, because, require_uid=uid, propagation=propagation)
-
-
-def _finalize(owner: AnyObject | None, dependents: list[AnyObject]) -> SyncResult:
+def _finalize(owner: AnyObject, view: View, tools: SyncContext) -> SyncResult:
     """Carry out --cascade=orphan or =foreground for an owner that waits for it."""
-    if owner is None or owner.metadata.deletion_timestamp is None:
-        return SyncResult()
-    finalizers = owner.metadata.finalizers
-    replace = msgspec.structs.replace
+    uid = owner.metadata.uid
     because = Reason("owner-finalized", {"name": owner.metadata.name})
-    if ORPHAN in finalizers:
+    if _waits_for(owner, ORPHAN):
         freed = []
-        for obj in dependents:
-            kept = tuple(
-                each for each in obj.metadata.owner_references if each.uid != owner.metadata.uid
-            )
-            carrier = replace(obj, metadata=replace(obj.metadata, owner_references=kept))
-            freed.append(Write("patch", carrier, because, ("metadata.owner_references",)))
-        return SyncResult((tuple(freed), (_without(owner, ORPHAN, because),)))
-    if FOREGROUND not in finalizers:
+        for obj in view.dependents(uid):
+            kept = (each for each in obj.metadata.owner_references if each.uid != uid)
+            freed.append(_patch(obj, OWNER_REFERENCES, kept, because))
+        if freed:
+            # Look again before the owner goes, because its controller may still have been creating dependents.
+            return SyncResult((tuple(freed),), again_in=1)
+        return SyncResult(((_without(owner, ORPHAN, because),),))
+    if not _waits_for(owner, FOREGROUND):
         return SyncResult()
-    if not dependents:
-        return SyncResult(((_without(owner, FOREGROUND, because),),))
-    running = [obj for obj in dependents if obj.metadata.deletion_timestamp is None]
-    # A dependent that is waited for waits for its own dependents as well (attemptToDeleteItem).
-    return SyncResult((tuple(_delete(obj, "Foreground") for obj in running),), again_in=500)
+    above = _above(view, owner)
+    dependents = [each for each in view.dependents(uid) if each.metadata.uid not in above]
+    writes = tuple(write for obj in dependents for write in _collect(obj, view, tools))
+    if writes or any(each.metadata.deletion_timestamp is not None for each in dependents):
+        return SyncResult((writes,), again_in=500)
+    return SyncResult(((_without(owner, FOREGROUND, because),),))
 
 
 def _without(owner: AnyObject, finalizer: str, because: Reason) -> Write:
-    replace = msgspec.structs.replace
-    kept = tuple(each for each in owner.metadata.finalizers if each != finalizer)
-    carrier = replace(owner, metadata=replace(owner.metadata, finalizers=kept))
-    return Write("patch", carrier, because, ("metadata.finalizers",))
+    kept = (each for each in owner.metadata.finalizers if each != finalizer)
+    return _patch(owner, "metadata.finalizers", kept, because)
+
+
+def _patch(obj: AnyObject, path: str, items: Iterable[object], because: Reason) -> Write:
+    return Write("patch", set_path(obj, path, tuple(items)), because, (path,))

@@ -25,6 +25,7 @@ from simulation.kube.kubelet.mirror_pods import (
     is_orphaned_mirror,
     link_mirror_pod,
     manifest_pod,
+    restore_mirror_pods,
     write_mirror_pod,
 )
 from simulation.kube.kubelet.pod_state import (
@@ -66,6 +67,8 @@ def on_watch_events(cluster: KubeletCluster, node: str, changes: Sequence[Change
     for change in changes:
         if change.kind == "Node" and change.key == node:
             node_status.on_node_updated(cluster, kubelet, change.new)
+            if change.old is None:
+                restore_mirror_pods(cluster, kubelet)
         elif change.kind == "Pod":
             _heard_pod(cluster, kubelet, change)
             has_room = has_room or change.new is None

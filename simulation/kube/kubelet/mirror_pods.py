@@ -9,6 +9,8 @@ from simulation.kube.api.server import Reply
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.pod_state import STATUS_RETRY, KubeletState, PodRun
 from simulation.kube.objects.kinds import key_of
+from simulation.kube.objects.meta import OwnerReference
+from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import MIRROR_ANNOTATION
 from simulation.kube.store.writes import Committed, Result, Write
@@ -19,6 +21,14 @@ def write_mirror_pod(
     cluster: KubeletCluster, kubelet: KubeletState, pod: Pod, verb: str, causes: tuple[int, ...]
 ) -> None:
     """Create or delete a mirror pod to match the manifest on disk."""
+    if verb == "create":
+        # The garbage collector would delete a mirror pod that the current Node doesn't own.
+        node = cluster.store.get(Node, kubelet.node)
+        if node is None:
+            return
+        owners = (OwnerReference("v1", "Node", kubelet.node, node.metadata.uid, controller=True),)
+        owned = msgspec.structs.replace(pod.metadata, owner_references=owners)
+        pod = msgspec.structs.replace(pod, metadata=owned)
     key = key_of(pod)
     reason = Reason("kubelet-mirrors", {"pod": key, "node": kubelet.node})
     meta = msgspec.structs.replace(
@@ -32,6 +42,13 @@ def write_mirror_pod(
     write = Write(verb, pod, reason, grace_seconds=0 if verb == "delete" else None)
     reply = Reply("kubelet/mirrored", kubelet.node, (key, verb))
     cluster.api.send(cluster, "kubelet", kubelet.node, (write,), reply, causes)
+
+
+def restore_mirror_pods(cluster: KubeletCluster, kubelet: KubeletState) -> None:
+    """Create the mirror pods that had to wait for the Node to register."""
+    for run in kubelet.pods.values():
+        if run.is_static and not run.gone:
+            write_mirror_pod(cluster, kubelet, manifest_pod(kubelet, run), "create", run.causes)
 
 
 def manifest_pod(kubelet: KubeletState, run: PodRun) -> Pod:

@@ -24,6 +24,11 @@ def owner_uid(obj: AnyObject) -> str:
     return ""
 
 
+def owner_uids(obj: AnyObject | None) -> set[str]:
+    """Return the UIDs of all of an object's owners."""
+    return {each.uid for each in obj.metadata.owner_references} if obj else set()
+
+
 def orphans_key(namespace: str) -> str:
     """Return the index key for a namespace's objects that have no controller."""
     return f"orphans/{namespace}"
@@ -127,15 +132,17 @@ def _is_filed_alike(old: AnyObject | None, new: AnyObject | None) -> bool:
 class Indexes:
     """All indexes over the objects of a store."""
 
-    __slots__ = ("_keys",)
+    __slots__ = ("_dependents", "_keys")
 
     def __init__(self) -> None:
         self._keys: dict[str, dict[str, dict[str, None]]] = {name: {} for name in INDEXES}
+        self._dependents: dict[str, set[tuple[str, str]]] = {}
 
     def update(self, kind: str, key: str, old: AnyObject | None, new: AnyObject | None) -> None:
         """Follow one change of one object."""
         if kind == "Pod" and _is_filed_alike(old, new):
             return
+        self._update_dependents((kind, key), owner_uids(old), owner_uids(new))
         for index in BY_KIND.get(kind, ()):
             before = index.value_of(old) if old is not None else None
             after = index.value_of(new) if new is not None else None
@@ -149,6 +156,18 @@ class Indexes:
                     del buckets[before]
             if after is not None:
                 buckets.setdefault(after, {})[key] = None
+
+    def _update_dependents(self, name: tuple[str, str], before: set[str], after: set[str]) -> None:
+        for uid in sorted(after - before):
+            self._dependents.setdefault(uid, set()).add(name)
+        for uid in sorted(before - after):
+            self._dependents[uid].remove(name)
+            if not self._dependents[uid]:
+                del self._dependents[uid]
+
+    def dependents(self, uid: str) -> list[tuple[str, str]]:
+        """Return the kind and key of each object that has this owner, sorted."""
+        return sorted(self._dependents.get(uid, ()))
 
     def count(self, name: str, value: str) -> int:
         """Return how many objects have that value."""

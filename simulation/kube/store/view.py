@@ -9,7 +9,7 @@ from typing import Any, overload
 
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
-from simulation.kube.store.indexes import INDEXES, Index, K
+from simulation.kube.store.indexes import INDEXES, Index, K, owner_uids
 from simulation.kube.store.pod_counts import PodCategory
 from simulation.kube.store.store import Changes, Items, Listed, Objects, Pairs, Store, kind_name
 
@@ -80,6 +80,14 @@ class View:
             found += self._overlay_by(filed).get(value, ())
             found.sort(key=lambda item: item[0])
         return [obj for _, obj in found]
+
+    def dependents(self, uid: str) -> Objects:
+        """Return the objects of any kind that have this owner, sorted by kind and key."""
+        names = self._store.indexes.dependents(uid)
+        unseen = self._store.changes_since(self.version) or ()
+        names += [(each.kind, each.key) for each in unseen if uid in owner_uids(each.old)]
+        found = (self.get(kind, key) for kind, key in sorted(set(names)))
+        return [obj for obj in found if obj and uid in owner_uids(obj)]
 
     def changed_at(self, kind: str) -> int | None:
         """Return the version of the latest change of a kind; None if the client has not heard of it."""

@@ -70,9 +70,11 @@ def _marked(cluster: RegistryCluster, write: Write) -> tuple[AnyObject, AnyObjec
     refused = _check_deletable(current)
     if refused is not None:
         return refused
-    # The garbage collector takes its marks away, and it looks after those that can own something.
+    # Other kinds rarely own anything, so they only wait for the garbage collector if they do.
     can_own = kind in KINDS.defined or (bool(KINDS[kind].owns) and kind != "Pod")
-    if write.propagation in {"Foreground", "Orphan"} and can_own:
+    if write.propagation in {"Foreground", "Orphan"} and (
+        can_own or cluster.store.indexes.dependents(current.metadata.uid)
+    ):
         marker = "foregroundDeletion" if write.propagation == "Foreground" else "orphan"
         if marker not in finalizers:
             finalizers = (*finalizers, marker)

@@ -67,12 +67,15 @@ def _became_free(change: Change) -> bool:
 def find_adopters(key: str, view: View, dependent: type[D], index: Index[C]) -> tuple[str, ...]:
     """Return the keys of the controllers whose selectors match the orphan with this key."""
     orphan = view.get(dependent, key.removeprefix(ORPHAN_KEY_PREFIX))
-    if orphan is None or owner_uid(orphan):
+    if orphan is None or owner_uid(orphan) or orphan.metadata.deletion_timestamp is not None:
         return ()
     labels = orphan.metadata.labels
     found = [each for value in selector_keys(orphan) for each in view.by(index, value)]
     return tuple(
-        key_of(each) for each in found if matches_selector(as_selector(each.spec.selector), labels)
+        key_of(each)
+        for each in found
+        if each.metadata.deletion_timestamp is None
+        and matches_selector(as_selector(each.spec.selector), labels)
     )
 
 
@@ -98,7 +101,7 @@ def claim_dependents(
         and each.metadata.deletion_timestamp is None
         and may(each)
     ]
-    if not lost and not won:
+    if (not lost and not won) or owner.metadata.deletion_timestamp is not None:
         return kept, ()
     writes = (
         *(_released(owner, each) for each in lost if may(each)),

@@ -16,6 +16,7 @@ from simulation.kube.api.admission.mutation import with_generated_selector
 from simulation.kube.controllers.framework import controller_ref, pod_ranking
 from simulation.kube.controllers.framework.job_status import FINAL_CONDITIONS, finished_condition
 from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
+from simulation.kube.controllers.framework.predicates import skip_other_owners
 from simulation.kube.controllers.framework.replicas import BURST_REPLICAS, to_ranked_pod
 from simulation.kube.controllers.job import backoff, conditions, policies, tracking
 from simulation.kube.controllers.job.indexes import (
@@ -31,7 +32,8 @@ from simulation.kube.objects.meta import Condition, ObjectMeta
 from simulation.kube.objects.pod import Container, EnvVar, Pod
 from simulation.kube.objects.workload import Job, JobStatus
 from simulation.kube.rules.pods import is_ready, matches_selector
-from simulation.kube.store.indexes import BY_SELECTOR, PODS_BY_NAMESPACE, PODS_BY_OWNER
+from simulation.kube.store.indexes import BY_SELECTOR, PODS_BY_NAMESPACE, PODS_BY_OWNER, owner_uid
+from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
 
@@ -54,13 +56,23 @@ class _Plan(Record):
     """When a failed pod may be replaced."""
 
 
+_owner_keys = controller_ref.make_owner_key_func("Job")
+
+
+def _of_pod(change: Change) -> tuple[str, ...]:
+    """Return a pod's Job. A tracked pod that has none needs a sync too, even while it's terminating."""
+    pod, keys = change.new, tuple(_owner_keys(change))
+    is_stranded = isinstance(pod, Pod) and is_tracked(pod) and not owner_uid(pod)
+    return (*keys, controller_ref.ORPHAN_KEY_PREFIX + change.key) if is_stranded else keys
+
+
 class JobController:
     """Creates a Job's pods and reports its progress."""
 
     name = "job"
     watches = {
         "Job": lambda change: (change.key,),
-        "Pod": controller_ref.make_owner_key_func("Job"),
+        "Pod": skip_other_owners("Job", _of_pod),
     }
 
     def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
@@ -404,6 +416,6 @@ def _of_nobody(key: str, view: View) -> SyncResult:
     """Ask who adopts a pod without a controller; if nobody does, it is not counted either."""
     wanted = controller_ref.find_adopters(key, view, Pod, BY_SELECTOR["Job"])
     pod = view.get(Pod, key.removeprefix(controller_ref.ORPHAN_KEY_PREFIX))
-    if wanted or pod is None or not is_tracked(pod):
+    if wanted or pod is None or owner_uid(pod) or not is_tracked(pod):
         return SyncResult(also=wanted)
     return SyncResult(((_freed(pod),),))

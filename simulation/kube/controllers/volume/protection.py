@@ -17,7 +17,7 @@ from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules import volumes
-from simulation.kube.store.indexes import PODS_BY_NAMESPACE
+from simulation.kube.store.indexes import PODS_BY_NAMESPACE, owner_uids
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
@@ -29,9 +29,14 @@ def _leaving(change: Change) -> Iterable[str]:
     return (f"{change.kind} {change.key}",) if is_leaving else ()
 
 
+def _is_shut_down(pod: AnyObject) -> bool:
+    """Return whether a deleted pod only waits for its finalizers."""
+    return pod.metadata.deletion_grace_period_seconds == 0
+
+
 @skip_status_updates
 def _pod_gone(change: Change) -> Iterable[str]:
-    if not isinstance(change.old, Pod) or change.new is not None:
+    if not isinstance(change.old, Pod) or (change.new and not _is_shut_down(change.new)):
         return ()
     namespace = change.old.metadata.namespace
     return tuple(
@@ -70,4 +75,6 @@ def _is_used(obj: AnyObject, view: View) -> bool:
     return any(
         bool(pod.spec.node_name) and name in volumes.claim_names(pod)
         for pod in view.by(PODS_BY_NAMESPACE, namespace)
+        # In a foreground deletion, a pod and the claim that it owns would wait for each other.
+        if not (_is_shut_down(pod) and pod.metadata.uid in owner_uids(obj))
     )
