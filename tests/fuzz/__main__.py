@@ -1,4 +1,4 @@
-"""python -m tests.fuzz [--raft N] [--labs N] [--sittings N] [--costly N] [--from SEED]: a swarm of seeds, on two cores.
+"""python -m tests.fuzz [--raft N] [--labs N] [--races N] [--sittings N] [--costly N] [--from SEED]
 
 Prints every objection of a judge with the seed that brings it about again, how often each fault
 struck and each rule of the paper was at work. A rule or a fault that was never reached is a hole:
@@ -11,11 +11,12 @@ import time
 from collections import Counter
 from concurrent.futures import ProcessPoolExecutor
 
-from tests.fuzz import costly, labs, sittings, swarm
+from tests.fuzz import costly, labs, races, sittings, swarm
 from tests.fuzz.rules import RULES
 
 RAFT_SEEDS = 9_000
 LAB_SEEDS = 1_000
+RACE_SEEDS = 300
 SITTING_SEEDS = 300
 COSTLY_SEEDS = 300
 PROCESSES = 2
@@ -55,6 +56,17 @@ def live_all(first: int, last: int) -> Report:
     return objections, Counter(), faults, 0
 
 
+def race_all(first: int, last: int) -> Report:
+    """Race the controllers with some seeds."""
+    objections: list[str] = []
+    for seed in range(first, last):
+        try:
+            races.run(seed)
+        except Exception as objection:
+            objections.append(f"race seed {seed}: {type(objection).__name__}: {objection}")
+    return objections, Counter(), Counter(), 0
+
+
 def sit_all(first: int, last: int) -> tuple[list[str], Counter[str]]:
     """Sit through some seeds; return objections, and what came of the lines."""
     objections: list[str] = []
@@ -67,13 +79,14 @@ def sit_all(first: int, last: int) -> tuple[list[str], Counter[str]]:
     return objections, came
 
 
-def run(raft: int, lab: int, sitting: int, costly_count: int, start: int) -> int:
+def run(raft: int, lab: int, race: int, sitting: int, costly_count: int, start: int) -> int:
     """Run all seeds, print the report and return the exit code."""
     began = time.monotonic()
     with ProcessPoolExecutor(PROCESSES) as pool:
         sat = [pool.submit(sit_all, a, b) for a, b in _chunks(start, sitting)]
         rides = [pool.submit(ride_all, a, b) for a, b in _chunks(start, raft)]
         lives = [pool.submit(live_all, a, b) for a, b in _chunks(start, lab)]
+        lives += [pool.submit(race_all, a, b) for a, b in _chunks(start, race)]
         ridden, lived = [each.result() for each in rides], [each.result() for each in lives]
         typed = [each.result() for each in sat]
     objections = [text for report in (*ridden, *lived, *typed) for text in report[0]]
@@ -90,7 +103,7 @@ def run(raft: int, lab: int, sitting: int, costly_count: int, start: int) -> int
     holes = _print(rules, faults, acts, bool(raft), bool(lab))
     came = dict(sum((report[1] for report in typed), Counter[str]()))
     print(
-        f"\n{raft} seeds of Raft, {lab} labs, {costly_count} costly lines, {sitting} sittings {came or ''}"
+        f"\n{raft} seeds of Raft, {lab} labs, {race} races, {costly_count} costly lines, {sitting} sittings {came or ''}"
     )
     print(f"in {seconds:.0f} s on {PROCESSES} processes;")
     print(f"the slowest calm took {slowest} of {swarm.CALM_ROUNDS_MAX} rounds")
@@ -132,11 +145,12 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.fuzz", description=__doc__)
     parser.add_argument("--raft", type=int, default=RAFT_SEEDS)
     parser.add_argument("--labs", type=int, default=LAB_SEEDS)
+    parser.add_argument("--races", type=int, default=RACE_SEEDS)
     parser.add_argument("--sittings", type=int, default=SITTING_SEEDS)
     parser.add_argument("--costly", type=int, default=COSTLY_SEEDS)
     parser.add_argument("--from", dest="start", type=int, default=0)
     given = parser.parse_args()
-    return run(given.raft, given.labs, given.sittings, given.costly, given.start)
+    return run(given.raft, given.labs, given.races, given.sittings, given.costly, given.start)
 
 
 if __name__ == "__main__":

@@ -28,6 +28,7 @@ from simulation.machines.links import Links
 from simulation.scenarios.catalogue import content_of
 from tests.fuzz import custom_kinds
 from tests.fuzz.judge import Judge
+from tests.fuzz.ownership import UserWrites, assert_no_garbage
 
 ACTS = 12
 CALM = 8 * MINUTE
@@ -82,6 +83,7 @@ class Adventure:
         self.lab = Lab.create(genesis)
         self.kind = self.dice.pick(custom_kinds.KINDS, "kind")
         self.judge = Judge(_members(self.lab.world))
+        UserWrites(self.lab.world)
         self.counts: Counter[str] = Counter()
         self.bound: dict[str, str] = {}
         self.acted = 0
@@ -233,6 +235,7 @@ class Adventure:
         self.acted = self.lab.now
         self.advance(self.lab.now + CALM)
         self.cluster_holds()
+        assert_no_garbage(world)
         assert world.consensus.leader(), world.consensus.rows(self.lab.now)
         for name, machine in world.machines.items():
             node = world.store.get("Node", name)

@@ -4,11 +4,12 @@ from collections import Counter
 
 import pytest
 
-from tests.fuzz import labs, swarm
+from tests.fuzz import labs, races, swarm
 from tests.fuzz.rules import RULES
 
 RAFT_SEEDS = 200
 LAB_SEEDS = 10
+RACE_SEEDS = (1, 3, 4, 6, 10, 19, 47)
 OLD_FAILURES_OF_RAFT: tuple[int, ...] = (86, 113, 626, 7870)
 """86, 113: nobody but the removed one knew that a removal was committed, and nobody could lead.
 626, 7870: a joint membership was never left, because a hand-over had been under way.
@@ -46,3 +47,9 @@ def test_a_lab_keeps_its_promises_under_faults_and_settles_when_they_end(seed: i
 @pytest.mark.parametrize("seed", OLD_FAILURES_OF_LABS)
 def test_labs_that_once_broke_a_promise_keep_it(seed: int):
     labs.live(seed, verbs=labs.PINNED_VERBS)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", RACE_SEEDS)
+def test_a_user_who_races_the_controllers_loses_no_write_and_leaves_no_garbage(seed: int):
+    races.run(seed)
