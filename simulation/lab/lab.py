@@ -169,8 +169,8 @@ class Lab:
         """Switch to the current engine version, and note it if the lab ran on another. Return whether it did."""
         if self.genesis.engine == ENGINE:
             return False
+        upgrade_world(self.world, self.genesis.engine)
         self.genesis = msgspec.structs.replace(self.genesis, engine=ENGINE)
-        upgrade_world(self.world)
         self.world.story("lab-updated", "Lab")
         return True
 

@@ -5,7 +5,10 @@ from msgspec.structs import replace
 from simulation.containers.docker_upgrade import upgrade_containers
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.registry.dispatch import commit
+from simulation.kube.controllers.garbage_collector import ALL, GarbageCollector
+from simulation.kube.controllers.volume.ephemeral import EphemeralVolumeController
 from simulation.kube.objects.config import PersistentVolumeClaim
+from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules import volumes
 from simulation.kube.store.writes import Write
@@ -16,10 +19,23 @@ BECAUSE = Reason("lab-born")
 """As what is there from the first in a new lab: the story tells of the update once."""
 
 
-def upgrade_world(world: World) -> None:
-    """Add what an earlier release didn't store."""
-    upgrade_containers(world)
-    _add_storage_classes(world)
+def upgrade_world(world: World, engine: int) -> None:
+    """Apply the steps that came after the lab's engine. Repeating a step could undo the learner's work."""
+    for since, step in (
+        (8, _add_storage_classes),
+        (9, upgrade_containers),
+        (10, _queue_missed_work),
+    ):
+        if engine < since:
+            step(world)
+
+
+def _queue_missed_work(world: World) -> None:
+    """Have the controllers look for dependents without owners, and for missing ephemeral claims."""
+    world.manager.queue(world, GarbageCollector.name, ALL)
+    for pod in world.store.list(Pod):
+        if not pod.spec.node_name:
+            world.manager.queue(world, EphemeralVolumeController.name, key_of(pod))
 
 
 def _add_storage_classes(world: World) -> None:

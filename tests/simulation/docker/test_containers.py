@@ -193,7 +193,7 @@ def test_containers_from_an_earlier_engine_keep_their_logs_and_resume_their_scri
     for container in world.machines["server-a"].docker.containers.values():
         container.log = container.app = UNSET
 
-    upgrade_world(world)
+    upgrade_world(world, 8)
     person.waits(31)
 
     assert "Running on" in person.types("docker logs web")
