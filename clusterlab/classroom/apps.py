@@ -10,5 +10,5 @@ class Classroom(AppConfig):
     label = "classroom"
 
     def ready(self) -> None:
-        """Count answers that are given in a lesson, and notice when an instructor solves a task."""
-        from clusterlab.classroom import polls, student_work  # noqa: F401
+        """Connect the signal receivers."""
+        from clusterlab.classroom import polls, revocation, student_work  # noqa: F401

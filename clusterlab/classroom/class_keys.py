@@ -1,6 +1,6 @@
 """API keys in a class: which lab a student's key opens, and when an instructor's or a student's key ends."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 from django.db.models import Q
 
@@ -25,17 +25,15 @@ def hand_over(room: Classroom, old: Link | None) -> None:
         api_keys.move_keys(Q(link=room.view, holder=room.lead.person_id), room.lead_link)
 
 
-def revoke_in_shared_lab(room: Classroom, member: Member) -> None:
-    """Revoke a student's keys to the shared lab."""
-    ApiKey.objects.filter(link=room.view, holder=member.person_id).delete()
-
-
 def visit_keys(members: Iterable[Member]) -> Q:
     """Select the keys that an instructor created while visiting these students' labs."""
     persons = [each.person_id for each in members]
     return Q(link__is_private=True, link__lab__links__owned__person__in=persons)
 
 
-def revoke_visit_keys(members: Iterable[Member]) -> None:
-    """Revoke the keys that an instructor created while visiting these students' labs."""
+def revoke_visit_keys(members: Collection[Member]) -> None:
+    """Revoke the keys from an instructor's visits to these students' labs, and make the links read-only."""
     ApiKey.objects.filter(visit_keys(members)).delete()
+    persons = [each.person_id for each in members]
+    links = Link.objects.filter(is_private=True, lab__links__owned__person__in=persons)
+    links.update(role=Link.VIEWER)

@@ -8,11 +8,11 @@ from collections.abc import Callable
 from django.utils import timezone
 
 from clusterlab.classroom import (
-    class_keys,
     lab_control,
     limits,
     recording,
     returns,
+    revocation,
     student_work,
     visits,
 )
@@ -89,29 +89,8 @@ def _lower(command: Command) -> None:
 
 def _remove(command: Command) -> None:
     """Let somebody be in the class no more; their lab stays theirs."""
-    member = command.target()
-    if command.room.lead_id == member.pk:
-        lab_control.hand_over(command.room, None)
-    _let_go(command, [member])
-    class_keys.revoke_in_shared_lab(command.room, member)
-    command.room.returns.filter(person=member.person_id).update(expires_at=0)
-    member.removed = True
-    member.save()
-
-
-def _let_go(command: Command, members: list[Member]) -> None:
-    """Give learners back what a class may have taken: their labs, and how far they may come."""
-    lesson, room = command.sheet.lesson, command.room
-    labs = lab_control.learner_labs(lesson, members)
-    persons = [each.person_id for each in members]
-    class_control.limit_progress(lesson, persons, "")
-    class_control.set_frozen(lesson, persons, False)
-    class_control.end_takeover(persons)
-    class_keys.revoke_visit_keys(members)
-    for each in members:
-        each.help = ""
-        lab_control.release_lab(labs.get(each.pk))
-    room.members.filter(pk__in=[each.pk for each in members]).update(help="")
+    revocation.remove_members(command.members().filter(pk=command.target().pk))
+    command.room.refresh_from_db()
 
 
 def _lock(command: Command) -> None:
@@ -121,7 +100,7 @@ def _lock(command: Command) -> None:
 def _end(command: Command) -> None:
     room = command.room
     members = list(command.members())
-    _let_go(command, members)
+    revocation.release_members(room, members)
     persons = [each.person_id for each in members]
     class_control.mark_left_open(command.sheet.lesson, persons, room.started_at or timezone.now())
     student_work.save_work(room, command.sheet.lesson)

@@ -212,13 +212,6 @@ def instructor_link(link: Link, role: str = Link.OPERATOR) -> Link:
     return known or Link.objects.create(lab=link.lab, role=role, is_private=True)
 
 
-def demote_instructor_link(link: Link | None) -> None:
-    """Make the instructor's link to a learner's lab read-only."""
-    if link is not None:
-        mine = Link.objects.filter(lab=link.lab, role=Link.OPERATOR, is_private=True)
-        mine.update(role=Link.VIEWER)
-
-
 def learner_labs(lesson: str, members: list[Member]) -> dict[int, Link]:
     """Return the link to each learner's current individual lab, by member.
 

@@ -16,7 +16,7 @@ from django.utils.crypto import constant_time_compare
 from clusterlab.classroom import course_hooks
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.labs import identity
-from clusterlab.labs.models import Person
+from clusterlab.labs.models import Person, hash_token
 from simulation.kernel.reasons import Refused
 
 INSTRUCTOR, ASSISTANT, PROJECTOR, LEARNER = "instructor", "assistant", "projector", "learner"
@@ -117,6 +117,26 @@ def has_role(room: Classroom, visitor: Visitor, role: str) -> bool:
     if role == PROJECTOR and constant_time_compare(visitor.secret, room.secret):
         return True
     return staff_role(room, visitor) == (INSTRUCTOR if role == PROJECTOR else role)
+
+
+def filter_valid_roles(room_id: str, claims: set[tuple[Visitor, str]]) -> set[tuple[Visitor, str]]:
+    """Return the visitors and roles whose credentials still work. All the learners take one query."""
+    room = Classroom.objects.only("secret", "owner").filter(id=room_id).first()
+    if room is None:
+        return set()
+    rows = room.members.filter(removed=False).values_list(
+        "person__token", "person__browsers__token"
+    )
+    digests = {digest for row in rows for digest in row}
+    return {
+        (visitor, role)
+        for visitor, role in claims
+        if (
+            hash_token(visitor.token) in digests
+            if role == LEARNER
+            else has_role(room, visitor, role)
+        )
+    }
 
 
 def staff_role(room: Classroom, visitor: Visitor) -> str | None:

@@ -8,7 +8,7 @@ from django.db import transaction
 from django.db.models import F
 from django.utils import timezone
 
-from clusterlab.classroom import class_keys, limits
+from clusterlab.classroom import class_keys, limits, revocation
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.runtime.models import Lab
 
@@ -23,6 +23,10 @@ def delete_class(room: Classroom) -> None:
         labs.add(room.link.lab_id)
     with transaction.atomic():
         class_keys.revoke_visit_keys(room.members.exclude(help=""))
+        # A visit in another class may be using the same link.
+        visited = Member.objects.filter(room__ended_at=None).exclude(help="").exclude(room=room)
+        members = room.members.exclude(person__in=visited.values("person"))
+        revocation.end_visits(list(members.values_list("person", flat=True)))
         room.delete()
         Lab.objects.filter(id__in=labs).delete()
 

@@ -12,7 +12,7 @@ from functools import partial
 from typing import Any, Protocol
 
 from clusterlab import clock
-from clusterlab.classroom import limits, presence, snapshots, vote_batches
+from clusterlab.classroom import limits, permissions, presence, snapshots, vote_batches
 from clusterlab.classroom.mirror_feed import MirrorFeed, MirrorScreen
 from clusterlab.classroom.permissions import LEARNER, STAFF, Visitor
 from clusterlab.classroom.snapshots import ClassSnapshot, Fields, with_timestamp
@@ -88,12 +88,13 @@ class ScreenGroup:
         if has_wall and clock.monotonic() - self.listened_at > limits.LISTEN_PERIOD_S:
             self.listened_at = clock.monotonic()
             await in_thread(snapshots.request_lab_reports)(self.id)
-            await self._check_roles()
         picture = await in_thread(snapshots.take_snapshot)(self.id, self._is_wall_due(now))
+        # The snapshot may hold links that replace someone's revoked ones, so this check comes after it.
+        sockets = await self._check_access(picture)
         # Made once for each role, and not for each of two hundred learners.
         states = picture.states if picture is not None else {}
         sends = {role: text_message(with_timestamp(state)) for role, state in states.items()}
-        for each in tuple(self.sockets):
+        for each in sockets:
             try:
                 await self._tell(each, picture, sends, now)
             except Exception:
@@ -130,16 +131,23 @@ class ScreenGroup:
         except OUTAGE_ERRORS as problem:
             log.warning("Could not record attendance for class %s: %s", self.id, problem)
 
-    async def _check_roles(self) -> None:
-        """Close the sockets of anyone who has signed out or left the course's staff."""
-        for each in tuple(self.sockets):
-            if each.role == LEARNER:
-                continue
-            if (
-                await in_thread(snapshots.authorize_socket)(self.id, each.visitor, each.role)
-                is None
-            ):
+    async def _check_access(self, picture: ClassSnapshot | None) -> list[Screen]:
+        """Close the sockets whose credentials no longer work, and return the others.
+
+        Their pages reconnect, which succeeds if the browser has signed in again.
+        """
+        sockets = list(self.sockets)
+        if picture is None:
+            return sockets
+        # `_tell` closes the sockets of removed students.
+        present = [each for each in sockets if not each.member or each.member in picture.yous]
+        claims = {(each.visitor, each.role) for each in present}
+        valid = await in_thread(permissions.filter_valid_roles)(self.id, claims)
+        for each in present:
+            if (each.visitor, each.role) not in valid:
+                sockets.remove(each)
                 await each.hang_up(NOT_FOUND)
+        return sockets
 
     async def _tell(
         self,

@@ -38,7 +38,7 @@ def start_lease(member: Member) -> str:
 
 def give_back(room: Classroom, lesson: str, member: Member) -> None:
     """End the instructor's visit to a learner's lab."""
-    lab_control.demote_instructor_link(set_help(room, lesson, member, ""))
+    set_help(room, lesson, member, "")
     class_keys.revoke_visit_keys([member])
 
 

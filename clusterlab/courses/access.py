@@ -16,8 +16,8 @@ from django.utils.translation import gettext
 from django.views.decorators.cache import never_cache
 
 from clusterlab.classroom.pages import extend_session
-from clusterlab.courses import dates
-from clusterlab.courses.models import Course, Staff, Student
+from clusterlab.courses import dates, limits
+from clusterlab.courses.models import Course, EndedSignIn, Staff, Student
 from clusterlab.labs import identity
 from clusterlab.labs.models import hash_token
 
@@ -29,6 +29,25 @@ def signed_in_students(request: HttpRequest) -> QuerySet[Student]:
     token = request.COOKIES.get(identity.COOKIE, "")
     students = Student.objects.select_related("course", "person").exclude(person=None)
     return students.filter(sign_ins__token=hash_token(token)) if token else students.none()
+
+
+def explain_sign_outs(request: HttpRequest) -> dict[str, str]:
+    """Return why a browser was signed out of its courses, by course ID."""
+    token = request.COOKIES.get(identity.COOKIE)
+    if not token:
+        return {}
+    reasons = {
+        EndedSignIn.REISSUED: gettext(
+            "You were signed out of “%(title)s” because your instructor replaced your sign-in link. Your work is saved. To get back to it, ask for the new link, or open the course from your LMS."
+        ),
+        EndedSignIn.DROPPED: gettext(
+            "You were signed out of “%(title)s” because your LMS no longer lists you as a student. If that’s a mistake, contact your instructor."
+        ),
+    }
+    since = dates.now() - timedelta(days=limits.SIGN_OUT_NOTICE_DAYS)
+    ended = EndedSignIn.objects.filter(token=hash_token(token), at__gt=since)
+    rows = ended.values_list("student__course", "student__course__title", "reason")
+    return {course: reasons[reason] % {"title": title} for course, title, reason in rows}
 
 
 def for_staff(view: View) -> View:
@@ -70,7 +89,7 @@ def for_students(view: View) -> View:
         student = signed_in_students(request).filter(course=course_id).first()
         if student is not None:
             return view(request, student, **more)
-        message = gettext(
+        message = explain_sign_outs(request).get(course_id) or gettext(
             "You aren’t signed in to this course in this browser. Open your personal sign-in link, or ask your instructor for a new one."
         )
         return refusal_page(request, message, 404)

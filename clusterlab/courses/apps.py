@@ -12,9 +12,9 @@ class CoursesConfig(AppConfig):
         """Connect the signal receivers."""
         from clusterlab.courses import (  # noqa: F401
             attempt_hooks,
-            former_instructors,
             kept_labs,
             lesson_credit,
             live_classes,
+            revocation,
             submissions,
         )

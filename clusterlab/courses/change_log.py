@@ -7,6 +7,7 @@ from clusterlab.courses.models import Assignment, Change, Staff, Student
 OVERRIDE, EXCUSE, EXTENSION, RETAKE = "override", "excuse", "extension", "retake"
 EXTRA_TIME, ATTENDANCE, SIGN_IN_LINK = "extra-time", "attendance", "sign-in-link"
 """Actions that concern one student."""
+ALL_SIGN_IN_LINKS = "all-sign-in-links"
 REMOVED = "removed"
 """A student was removed. The entry must not say who, because their data is deleted."""
 DUE_DATE, POINTS, ITEMS, MINUTES = "due-date", "points", "items", "minutes"

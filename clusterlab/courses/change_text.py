@@ -26,6 +26,7 @@ SENTENCES = {
     ),
     log.ATTENDANCE: gettext_noop("{author} marked {student} as present at “{subject}”."),
     log.SIGN_IN_LINK: gettext_noop("{author} issued {student} a new sign-in link."),
+    log.ALL_SIGN_IN_LINKS: gettext_noop("{author} issued every student a new sign-in link."),
     log.REMOVED: gettext_noop("{author} removed a student from the course."),
     log.DUE_DATE: gettext_noop(
         "{author} changed the due date of “{subject}” from {before} to {after}."

@@ -6,6 +6,8 @@ STUDENTS_MAX = 5_000
 """Students in one course."""
 ASSIGNMENTS_MAX = 200
 """Assignments in one course."""
+SIGN_OUT_NOTICE_DAYS = 30
+"""How long a browser is told why it was signed out of a course. Some students never sign in there again."""
 BROWSERS_MAX = 100
 """Browsers in which one student is signed in. Another sign-in ends the oldest one."""
 WRONG_LINKS_PER_HOUR = 1_000

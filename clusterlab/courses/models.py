@@ -38,6 +38,8 @@ class Course(models.Model):
     created_at = models.DateTimeField(default=dates.now)
     active_at = models.DateTimeField(default=dates.now)
     """When its staff last opened it, to the nearest day. The retention period counts from here."""
+    has_exposed_links = models.BooleanField(default=False, db_default=False)
+    """A former instructor may know the students' sign-in links, and nobody has responded to the warning."""
 
     class Meta:
         """The newest comes first."""
@@ -161,6 +163,20 @@ class SignIn(models.Model):
 
     def __str__(self) -> str:
         return f"browser of {self.student_id}"
+
+
+class EndedSignIn(models.Model):
+    """A browser that someone else signed out of a course. It only serves to tell the student why."""
+
+    REISSUED, DROPPED = "reissued", "dropped"
+
+    student = models.ForeignKey(Student, on_delete=models.CASCADE, related_name="ended_sign_ins")
+    token = models.CharField(max_length=64, db_index=True)
+    reason = models.CharField(max_length=10)
+    at = models.DateTimeField(default=dates.now)
+
+    def __str__(self) -> str:
+        return f"former browser of {self.student_id}"
 
 
 class Assignment(models.Model):

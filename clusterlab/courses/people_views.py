@@ -10,10 +10,10 @@ from django.utils.translation import gettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from clusterlab.classroom import flash, join_url
-from clusterlab.courses import change_log, grades, limits, names, removal, sign_in
+from clusterlab.courses import change_log, grades, limits, names, removal, revocation
 from clusterlab.courses.access import for_instructors, for_staff
 from clusterlab.courses.exports import csv_download
-from clusterlab.courses.models import Staff, Student
+from clusterlab.courses.models import Course, Staff, Student
 from clusterlab.courses.pages import absolute_url, render_staff_page
 from clusterlab.courses.roster_forms import StudentForm, labels
 from clusterlab.courses.roster_import import course_is_full, lock_roster
@@ -89,12 +89,34 @@ def edit_student(request: HttpRequest, staff: Staff, student_id: int) -> HttpRes
 @require_POST
 @for_instructors
 def reissue_link(request: HttpRequest, staff: Staff, student_id: int) -> HttpResponse:
-    """Replace a student's link, which signs them out everywhere."""
+    """Replace a student's link, which signs them out of the course on every device."""
     student = get_object_or_404(staff.course.students, pk=student_id)
-    sign_in.reissue_link(student)
+    revocation.reissue_links([student])
     change_log.record(staff, change_log.SIGN_IN_LINK, student=student)
     flash.add(request, gettext("The old link no longer works. Send the student the new one."))
     return redirect(_url(student))
+
+
+@require_POST
+@for_instructors
+def reissue_all_links(request: HttpRequest, staff: Staff) -> HttpResponse:
+    """Replace every student's link."""
+    revocation.reissue_links(staff.course.students.all())
+    Course.objects.filter(pk=staff.course_id).update(has_exposed_links=False)
+    change_log.record(staff, change_log.ALL_SIGN_IN_LINKS)
+    message = gettext(
+        "The old links no longer work. Download the new sign-in links, and send them to your students."
+    )
+    flash.add(request, message)
+    return redirect(f"{staff.course.url}/people")
+
+
+@require_POST
+@for_instructors
+def keep_links(request: HttpRequest, staff: Staff) -> HttpResponse:
+    """Dismiss the warning that a former instructor may know the students' links."""
+    Course.objects.filter(pk=staff.course_id).update(has_exposed_links=False)
+    return redirect(f"{staff.course.url}/people")
 
 
 @require_POST

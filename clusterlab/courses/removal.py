@@ -3,10 +3,10 @@
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
-from clusterlab.classroom import class_keys
 from clusterlab.classroom.models import Classroom, Member, ReturnRequest
 from clusterlab.classroom.retention import delete_class
-from clusterlab.courses import limits
+from clusterlab.classroom.revocation import remove_members
+from clusterlab.courses import limits, revocation
 from clusterlab.courses.models import Assignment, Course, Student
 from clusterlab.labs.models import delete_task_labs
 from clusterlab.practice.models import Attempt
@@ -14,6 +14,7 @@ from clusterlab.practice.models import Attempt
 
 def remove_student(student: Student) -> None:
     """Delete everything that a course stores about a student."""
+    revocation.drop_student(student)
     _leave_classes(student)
     _delete_students([student.pk])
 
@@ -38,7 +39,7 @@ def _leave_classes(student: Student) -> None:
     ReturnRequest.objects.filter(
         in_course, Q(person=student.person_id) | Q(match__in=members)
     ).delete()
-    class_keys.revoke_visit_keys(members.exclude(help=""))
+    remove_members(members)
     members.delete()
 
 

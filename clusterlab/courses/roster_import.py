@@ -9,7 +9,7 @@ from django.db import transaction
 from django.db.models import Count, Max
 from django.utils.translation import gettext
 
-from clusterlab.courses import limits, names, sign_in
+from clusterlab.courses import limits, names, revocation
 from clusterlab.courses.models import Course, Student
 from clusterlab.courses.roster_entries import Entry
 
@@ -73,10 +73,8 @@ def unverified(steps: list[Step]) -> list[Student]:
 def replace_unverified_links(course: Course, entries: list[Entry]) -> int:
     """Sign those students out, so that only the link that the instructor sends works. Return how many there are."""
     students = unverified(plan_import(course, entries))
-    for student in students:
-        with transaction.atomic():
-            sign_in.reissue_link(student)
-            course.students.filter(pk=student.pk).update(is_self_enrolled=False)
+    revocation.reissue_links(students)
+    course.students.filter(pk__in=[each.pk for each in students]).update(is_self_enrolled=False)
     return len(students)
 
 

@@ -10,7 +10,7 @@ from django.http import HttpRequest
 
 from clusterlab.courses import dates, limits, person_merge
 from clusterlab.courses.access import signed_in_students
-from clusterlab.courses.models import SignIn, Staff, Student, new_secret
+from clusterlab.courses.models import SignIn, Staff, Student
 from clusterlab.labs import identity
 from clusterlab.labs.models import Person, hash_token
 
@@ -82,17 +82,6 @@ def _keep_progress(request: HttpRequest, student: Student) -> None:
         student.person = earlier
     else:
         person_merge.merge(earlier, student.person, trusted)
-
-
-def reissue_link(student: Student) -> None:
-    """Replace a student's link, and revoke all their browsers and kubeconfigs. Their work is kept."""
-    with transaction.atomic():
-        student.refresh_from_db(from_queryset=Student.objects.select_for_update())
-        student.secret = new_secret()
-        student.save(update_fields=["secret"])
-        if student.person is not None:
-            _revoke(student.person, student.person.digests())
-            student.person.api_keys.all().delete()
 
 
 @receiver(identity.signing_out)

@@ -88,7 +88,7 @@ def _set_role(request: HttpRequest, staff: Staff, staff_id: int, role: str | Non
             if not others.exists():
                 message = gettext("A course needs at least one instructor. Add another one first.")
                 return _refuse(request, staff, message)
-            # former_instructors.py revokes these.
+            # revocation.py revokes these.
             revoked = course.invitations.filter(expires_at__gt=dates.now()).count()
         if role is None:
             member.delete()

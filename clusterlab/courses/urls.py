@@ -75,6 +75,8 @@ urlpatterns = [
     path(f"{STAFF}/people/add", people_views.add_student),
     path(f"{STAFF}/people/import", import_views.import_roster),
     path(f"{STAFF}/people/links.csv", people_views.download_links),
+    path(f"{STAFF}/people/reissue", people_views.reissue_all_links),
+    path(f"{STAFF}/people/keep-links", people_views.keep_links),
     path(f"{STAFF}/people/<int:student_id>", people_views.student_page),
     path(f"{STAFF}/people/<int:student_id>/edit", people_views.edit_student),
     path(f"{STAFF}/people/<int:student_id>/reissue", people_views.reissue_link),

@@ -47,7 +47,8 @@ def create_kubeconfig(request: HttpRequest, lab_id: str, in_class: bool = False)
         if problem := _limit_problem(link, identity.get_person(request)):
             return error(problem, 409)
         person, cookie = identity.get_or_create_person(request)
-        key, token = api_keys.create_key(link, person, in_class or _in_course(link, person))
+        follows = in_class or _in_course(link, person)
+        key, token = api_keys.create_key(link, person, follows, request.user.pk)
     response = HttpResponse(_render_kubeconfig(request, key, token), "application/yaml")
     response["Content-Disposition"] = f'attachment; filename="{_file_name(key)}"'
     return identity.set_person_cookie(response, cookie)

@@ -13,11 +13,17 @@ from clusterlab.labs.models import ApiKey, Person, hash_token
 from clusterlab.runtime.models import Link
 
 
-def create_key(link: Link, holder: Person, follows: bool) -> tuple[ApiKey, str]:
+def create_key(
+    link: Link, holder: Person, follows: bool, account_id: int | None = None
+) -> tuple[ApiKey, str]:
     """Create a key, and return it with its token, NAME.SECRET. The token can't be recovered later."""
     secret = secrets.token_urlsafe(24)
     key = ApiKey.objects.create(
-        secret_hash=hash_token(secret), link=link, holder=holder, follows=follows
+        secret_hash=hash_token(secret),
+        link=link,
+        holder=holder,
+        follows=follows,
+        account_id=account_id,
     )
     return key, f"{key.name}.{secret}"
 

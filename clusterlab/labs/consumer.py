@@ -30,6 +30,7 @@ from clusterlab.labs.close_codes import (
     TOO_MANY_REFUSALS,
 )
 from clusterlab.labs.hub import LabFeed, get_hub
+from clusterlab.labs.link_checks import check_links
 from clusterlab.labs.protocol import build_host_message, message_bucket, parse_frame
 from clusterlab.labs.threads import in_thread
 from clusterlab.labs.wire import DirectWriter, OutgoingMessage, text_message
@@ -106,7 +107,7 @@ class LabConsumer(SequentialConsumer):
             await self.tell(text_message(told))
             await self.close(MOVED if link else NOT_FOUND)
             return
-        self.role, self.actor = link.role, link.actor
+        self.secret, self.role, self.actor = link.secret, link.role, link.actor
         told = {"t": "hello", "lab": self.lab, "role": self.role, "name": self.name}
         await self.tell(text_message(told))
         if reason := stop_reason(link.lab):
@@ -150,12 +151,7 @@ class LabConsumer(SequentialConsumer):
             if "resync" in message or "hello" in message:
                 await self._resume(message.get("hello"))
                 return
-            if "restart" in message:
-                await self._restart(id)
-                return
-            wish = build_host_message(message, self.role, self.actor, self.name)
-            await asyncio.to_thread(mailbox.post, self.lab, wish)
-            self.refused = 0
+            await self._forward(message, id)
         except Refused as refused:
             await self._refuse_one_more(id, refused.reason)
         except mailbox.InboxFull:
@@ -164,6 +160,19 @@ class LabConsumer(SequentialConsumer):
             # Who named a message sends it again until it is answered: an outage of seconds is none.
             if not id:
                 await self._refuse("", Reason("out-of-reach"))
+
+    async def _forward(self, message: dict[str, Any], id: str) -> None:
+        """Pass a message on to the lab. A change can't wait for the hub's next check of the link."""
+        if message.keys() & {"do", "pace", "restart"}:
+            await check_links([self])
+        if self.has_hung_up:
+            return
+        if "restart" in message:
+            await self._restart(id)
+            return
+        wish = build_host_message(message, self.role, self.actor, self.name)
+        await asyncio.to_thread(mailbox.post, self.lab, wish)
+        self.refused = 0
 
     async def _restart(self, id: str) -> None:
         """Restart a stopped lab. Only its owner may do this."""

@@ -23,6 +23,7 @@ from channels.layers import get_channel_layer
 from clusterlab import clock
 from clusterlab.labs import limits
 from clusterlab.labs.close_codes import ACK_TIMEOUT, MOVED, SEND_FAILED
+from clusterlab.labs.link_checks import LinkedSocket, keep_checking
 from clusterlab.labs.wire import OutgoingMessage, text_message
 from clusterlab.runtime import keys, mailbox
 from clusterlab.runtime import limits as runtime_limits
@@ -135,7 +136,7 @@ class LabFeed:
         return [] if rest is None else [send, rest]
 
 
-class Socket(Protocol):
+class Socket(LinkedSocket, Protocol):
     """A viewer, as far as the hub has to do with it."""
 
     name: str
@@ -148,9 +149,6 @@ class Socket(Protocol):
     def owes(self) -> bool:
         """Tell whether it has not acknowledged everything that it was sent."""
 
-    async def tell(self, send: OutgoingMessage) -> None:
-        """Say something, as it is."""
-
     async def delta(self, epoch: int, base: int, seq: int, send: OutgoingMessage) -> None:
         """The lab moved on."""
 
@@ -159,9 +157,6 @@ class Socket(Protocol):
 
     async def beat(self) -> None:
         """Say which frame was the last."""
-
-    async def hang_up(self, code: int) -> None:
-        """Close, once, and deal with nothing that is still under way."""
 
     async def close(self, code: int) -> None:
         """Close the connection itself."""
@@ -213,7 +208,8 @@ class Hub:
             # The layer keeps a queue for each channel that it tried to open.
             await self.layer.flush()
             raise
-        self.tasks = [asyncio.create_task(self._listen()), asyncio.create_task(self._pulses())]
+        checks = keep_checking(lambda: [each for lab in self.labs.values() for each in lab.sockets])
+        self.tasks = [asyncio.create_task(job) for job in (self._listen(), self._pulses(), checks)]
 
     async def _subscribe(self, lab: str) -> None:
         try:

@@ -49,6 +49,9 @@ SILENCE_MAX_S = 30
 """How long a socket can owe an acknowledgment before it's closed, even if it sends other
 messages."""
 
+LINK_CHECK_S = 1.0
+"""How often open sockets check that their link is still valid. Each command is checked too."""
+
 HEARTBEAT_S = 2.0
 """Idle time after which a socket is sent the latest frame number."""
 

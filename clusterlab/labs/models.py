@@ -4,9 +4,14 @@ import hashlib
 import secrets
 from collections.abc import Iterable
 
+from django.conf import settings
 from django.db import models, transaction
+from django.dispatch import Signal
 
 from clusterlab.runtime.models import ID_PATTERN, Lab, Link
+
+leaving_classes = Signal()
+"""Sent with `members` before a person's class memberships are deleted."""
 
 
 def hash_token(token: str) -> str:
@@ -80,6 +85,7 @@ class Person(models.Model):
             self._forget_personal_data()
             return
         with transaction.atomic():
+            leaving_classes.send(Person, members=self.classes.all())
             Lab.objects.filter(links__owned__person=self).delete()
             delete_task_labs(self.attempts.all())
             self.delete()
@@ -88,6 +94,7 @@ class Person(models.Model):
         """Delete what a student did outside their courses. Lessons count toward grades, so they're kept."""
         attempts = self.attempts.filter(assigned=None)
         with transaction.atomic():
+            leaving_classes.send(Person, members=self.classes.filter(room__meeting=None))
             Lab.objects.filter(links__owned__in=self.labs.filter(lesson="")).delete()
             delete_task_labs(attempts)
             attempts.delete()
@@ -150,6 +157,10 @@ class ApiKey(models.Model):
     secret_hash = models.CharField(max_length=64)
     link = models.ForeignKey(Link, on_delete=models.CASCADE, related_name="api_keys")
     holder = models.ForeignKey(Person, on_delete=models.CASCADE, related_name="api_keys")
+    account = models.ForeignKey(
+        settings.AUTH_USER_MODEL, on_delete=models.SET_NULL, null=True, related_name="+"
+    )
+    """The staff account that created it, if any. The key survives when a colleague is removed."""
     follows = models.BooleanField(default=False, db_default=False)
     """It was created in a lesson or a class, so it moves with its holder (api_keys.py)."""
     created_at = models.DateTimeField(auto_now_add=True)

@@ -156,6 +156,8 @@ class Link(models.Model):
     role = models.CharField(max_length=10, choices=ROLES)
     is_private = models.BooleanField(default=False, db_default=False)
     """Not offered to who shares the lab: the way in of somebody who helps."""
+    inherited_actor = models.CharField(max_length=64, default="", db_default="", blank=True)
+    """The actor of the link that this one replaced, because journals and holds refer to it."""
 
     @classmethod
     def find(cls, lab: str, secret: str, is_socket: bool = False) -> "Link | None":
@@ -174,7 +176,9 @@ class Link(models.Model):
     @property
     def actor(self) -> str:
         """Return the name of this link's users in journals: derived from the secret, not the secret."""
-        return f"link:{hashlib.sha256(self.secret.encode()).hexdigest()[:16]}"
+        return (
+            self.inherited_actor or f"link:{hashlib.sha256(self.secret.encode()).hexdigest()[:16]}"
+        )
 
     def __str__(self) -> str:
         return f"{self.role} of {self.lab_id}"

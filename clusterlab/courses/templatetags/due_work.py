@@ -19,6 +19,12 @@ def due_work(request: HttpRequest) -> dict[str, Any]:
     return {"sections": [_section(each) for each in students]}
 
 
+@register.inclusion_tag("courses/signed_out.html")
+def signed_out(request: HttpRequest) -> dict[str, Any]:
+    """Return a notice for each course that someone else signed this browser out of."""
+    return {"notices": access.explain_sign_outs(request).values()}
+
+
 @register.inclusion_tag("courses/save_links.html")
 def save_links(request: HttpRequest) -> dict[str, Any]:
     """Return the links that a student should save, because signing out ends every sign-in."""

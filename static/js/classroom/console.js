@@ -120,7 +120,8 @@ function draw() {
   if (room.connection === "gone" && !isLeaving) {
     isLeaving = true;
     // The socket also reports "gone" to an instructor who is signed out. In that case, this page redirects to sign-in.
-    fetch(location.href, { method: "HEAD" }).then((response) => response.redirected && location.replace(response.url), () => {});
+    // Someone whose role has changed gets the console for their new role.
+    fetch(location.href, { method: "HEAD" }).then((response) => response.ok && location.replace(response.url), () => {});
   }
   if (!page.isPaused || state.next.do !== "wait") page.ranAt = performance.now();
   drawFrame(state);

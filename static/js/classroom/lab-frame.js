@@ -2,6 +2,7 @@
 
 import { t } from "../words.js";
 import { relayMirror } from "./mirror-relay.js";
+import { secretOf } from "./room.js";
 
 /**
  * Load the lab into an element, unless it's already there.
@@ -13,5 +14,11 @@ export function mountLab(place, classId, room) {
   if (place.firstChild) return;
   const frame = Object.assign(document.createElement("iframe"), { id: "lab-frame", title: t("Shared lab"), src: `/class/${classId}/lab` });
   relayMirror(frame, room);
+  let secret = secretOf(room.state.lab);
+  room.listeners.add(() => {
+    if (secret === secretOf(room.state.lab)) return;
+    secret = secretOf(room.state.lab);
+    frame.contentWindow.location.replace(frame.src);
+  });
   place.append(frame);
 }

@@ -2,7 +2,7 @@
 
 import { BACK, BLANK, FORWARD } from "../remote.js";
 import { startTooltips } from "../panels/tooltip.js";
-import { because } from "../words.js";
+import { t } from "../words.js";
 import { banner, wrong } from "./banner.js";
 import { Board } from "./board.js";
 import { keepDrawn } from "./drawing.js";
@@ -21,7 +21,7 @@ const board = new Board($("board"), room, { join: data.join, changed });
 function draw() {
   board.draw();
   const { state, connection, refused } = room;
-  banner(state.ended ? "" : connection === "gone" ? because({ key: "class-gone" })
+  banner(state.ended ? "" : connection === "gone" ? t("This projector link no longer works. If the class is still running, open the projector again from the console.")
     : wrong(room, board.picture) || (refused ? whyNot(refused) : ""));
 }
 

@@ -182,3 +182,6 @@ export class Room {
     this.closed();
   }
 }
+
+/** Return the secret of a lab's link. The class replaces it when someone loses access. */
+export const secretOf = (lab) => lab?.page.split("?k=")[1];

@@ -6,7 +6,7 @@ import { storage } from "../storage.js";
 import { t } from "../words.js";
 import { keepDrawn } from "./drawing.js";
 import { hand, notices } from "./notices.js";
-import { Room } from "./room.js";
+import { Room, secretOf } from "./room.js";
 import { LED, said, spread } from "./shown.js";
 
 /** So long it can be read why the page changes. */
@@ -31,6 +31,8 @@ let hasGoneOn = false;
 const isCopy = place.classList.contains("in-copy");
 let isTaskExpanded = false;
 let hasArrived = false;
+let firstSharedSecret = null;
+let pageSecret = new URLSearchParams(location.search).get("k");
 
 if (isCopy) document.addEventListener("command-sent", () => room.act("ran"));
 if (isCopy) document.querySelector(".parts [data-opens=terminal]")?.addEventListener("click", () => requestAnimationFrame(showPods));
@@ -50,6 +52,7 @@ function draw() {
   }
   if (!state || !you) return;
   follow(state);
+  followNewLink(state, you);
   const text = taskText(state);
   place.classList.toggle("has-task", Boolean(text));
   render([
@@ -61,6 +64,16 @@ function draw() {
     !(isCopy && state.mode === "own") && h("a", { class: "small to-class", href: place.dataset.url }, t("Back to class")),
   ], place);
   if (isCopy && !hasArrived && !document.body.classList.contains("loading")) arrive();
+}
+
+/** Keep a student in the shared lab when the class replaces its links. */
+function followNewLink(state, you) {
+  if (!state.lab || state.lab.id !== document.body.dataset.lab) return;
+  firstSharedSecret ??= secretOf(state.lab);
+  const lab = you.lab ?? state.lab;
+  if (secretOf(state.lab) === firstSharedSecret || secretOf(lab) === pageSecret) return;
+  pageSecret = secretOf(lab);
+  location.replace(lab.page);
 }
 
 /** On a phone, the Nodes view starts with the control plane. Scroll to the Services and workers that the class saw. */

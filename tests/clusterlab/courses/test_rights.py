@@ -54,6 +54,8 @@ RIGHTS = {
     f"GET {C}/people": STAFF,
     f"GET {C}/people/<student_id>": STAFF,
     f"GET {C}/people/links.csv": INSTRUCTORS,
+    f"POST {C}/people/reissue": INSTRUCTORS,
+    f"POST {C}/people/keep-links": INSTRUCTORS,
     f"GET POST {C}/people/add": INSTRUCTORS,
     f"GET POST {C}/people/import": INSTRUCTORS,
     f"POST {C}/people/<student_id>/edit": INSTRUCTORS,

@@ -7,7 +7,7 @@ from django.test import Client
 from django.urls import reverse
 
 from clusterlab.classroom import permissions
-from clusterlab.courses import limits, sign_in
+from clusterlab.courses import limits, revocation
 from clusterlab.courses.models import ASSISTANT, Student
 from clusterlab.labs import api_keys, identity
 from clusterlab.labs.models import ApiKey, Person
@@ -219,7 +219,7 @@ def test_a_new_link_locks_out_every_browser_and_restores_the_work(course):
     api_keys.create_key(open_lab(), student.person, False)
     revoked = browser_with(token_of(second))
 
-    sign_in.reissue_link(student)
+    revocation.reissue_links([student])
 
     assert Client().post(old_link).status_code == 404
     assert not ApiKey.objects.exists()
