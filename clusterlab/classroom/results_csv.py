@@ -2,6 +2,7 @@
 
 import csv
 import io
+import re
 from typing import Any
 
 from django.utils import timezone
@@ -12,6 +13,12 @@ FORMULA = ("=", "+", "-", "@", "\t", "\r")
 """A spreadsheet treats a cell that starts with one of these as a formula."""
 
 
+class Verbatim(str):
+    """A cell that we built ourselves, and that mustn't be escaped."""
+
+    __slots__ = ()
+
+
 def render_table(results: Fields) -> str:
     """Render the results as CSV, escaping user input so that spreadsheets treat it as text."""
     out = io.StringIO()
@@ -19,7 +26,7 @@ def render_table(results: Fields) -> str:
     out.write("\ufeff")
     questions = results["questions"]
     rows: list[list[Any]] = [_headings(questions), *(_cells(each) for each in results["members"])]
-    csv.writer(out).writerows([escape_formula(str(cell)) for cell in row] for row in rows)
+    csv.writer(out).writerows([escape_formula(cell) for cell in row] for row in rows)
     return out.getvalue()
 
 
@@ -65,7 +72,7 @@ def _cells(member: Fields) -> list[object]:
     task = gettext("solved") if member["solved"] else gettext("open")
     return [
         member["name"],
-        member["seat"],
+        excel_text(member["seat"]),
         *(f"{timezone.localtime(member[name]):%Y-%m-%d %H:%M}" for name in ("joined", "left")),
         member["minutes"],
         member["step"],
@@ -93,6 +100,15 @@ def _cells(member: Fields) -> list[object]:
     ]
 
 
-def escape_formula(cell: str) -> str:
+def escape_formula(cell: object) -> str:
     """Return a cell that a spreadsheet shows as text instead of running it."""
-    return f"'{cell}" if cell.startswith(FORMULA) else cell
+    is_formula = str(cell).startswith(FORMULA) and not isinstance(cell, Verbatim)
+    return f"'{cell}" if is_formula else str(cell)
+
+
+def excel_text(text: str) -> str:
+    """Stop Excel from dropping the zeros of an ID or a seat, rounding it, or reading it as a date or a time."""
+    is_harmless = re.fullmatch(r"[1-9][0-9]{0,10}", text)
+    if not is_harmless and re.fullmatch(r"[0-9][\w./: -]*", text):
+        return Verbatim(f'="{text}"')
+    return text

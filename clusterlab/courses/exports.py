@@ -12,7 +12,7 @@ from django.utils.text import slugify
 from django.utils.translation import gettext
 from django.views.decorators.http import require_safe
 
-from clusterlab.classroom.results_csv import escape_formula
+from clusterlab.classroom.results_csv import escape_formula, excel_text
 from clusterlab.courses import dates, grades
 from clusterlab.courses.access import for_staff, refusal_page
 from clusterlab.courses.grades import Grade, format_points
@@ -27,12 +27,6 @@ CANVAS_RESERVED = re.compile(r"(Current|Final|Override) (Score|Points|Grade|Stat
 """Canvas ignores a column whose name contains one of these."""
 CANVAS_ASSIGNMENT_ID = re.compile(r"\((\d+)\)$")
 """Canvas reads a number in parentheses as the ID of an existing Canvas assignment."""
-
-
-class Verbatim(str):
-    """A cell that we built ourselves, and that mustn't be escaped."""
-
-    __slots__ = ()
 
 
 @require_safe
@@ -56,10 +50,7 @@ def csv_download(course: Course, name: str, table: Table, is_for_excel: bool) ->
     if is_for_excel:
         # Excel only reads a file as UTF-8 if it starts with a byte order mark.
         out.write("\ufeff")
-    csv.writer(out).writerows(
-        [cell if isinstance(cell, Verbatim) else escape_formula(cell) for cell in row]
-        for row in table
-    )
+    csv.writer(out).writerows([escape_formula(cell) for cell in row] for row in table)
     title = slugify(course.title, allow_unicode=True)[:50] or "course"
     file_name = f"{title}-{name}-{dates.now().astimezone(course.zone):%Y-%m-%d}.csv"
     headers = {"Content-Disposition": content_disposition_header(True, file_name)}
@@ -85,7 +76,7 @@ def _for_excel(course: Course, assignments: list[Assignment], gradebook: Gradebo
         table.append(
             [
                 student.name,
-                _excel_id(student.school_id),
+                excel_text(student.school_id),
                 student.email,
                 *_points(cells, excused),
                 "" if total is None else format_points(total),
@@ -94,14 +85,6 @@ def _for_excel(course: Course, assignments: list[Assignment], gradebook: Gradebo
             ]
         )
     return table
-
-
-def _excel_id(school_id: str) -> str:
-    """Stop Excel from dropping an ID's zeros, rounding it or reading it as a date."""
-    is_harmless = re.fullmatch(r"[1-9][0-9]{0,10}", school_id)
-    if not is_harmless and re.fullmatch(r"[0-9][\w./-]*", school_id):
-        return Verbatim(f'="{school_id}"')
-    return school_id
 
 
 def _for_moodle(_course: Course, assignments: list[Assignment], gradebook: Gradebook) -> Table:

@@ -1,5 +1,6 @@
 """A course's live classes: opening them, joining them, and attendance."""
 
+import csv
 from datetime import timedelta
 
 import pytest
@@ -172,3 +173,14 @@ def test_an_instructor_who_becomes_an_assistant_loses_the_projector(course, inst
     staff_client(course).post(f"{course.url}/staff/{member.pk}/role", {"role": "assistant"})
 
     assert instructor.get(f"/class/{room.id}/projector?k={room.secret}").status_code == 404
+
+
+def test_excel_does_not_read_a_seat_as_a_date(course, instructor):
+    room = open_class(course, instructor)
+    cells = {"3-1": '="3-1"', "3:1": '="3:1"', "07": '="07"', "12": "12", "=1+1": "'=1+1"}
+    for number, seat in enumerate(cells):
+        Client().post(f"/join/{room.code}", {"name": f"Student {number}", "seat": seat})
+
+    rows = csv.DictReader(instructor.get(f"/class/{room.id}/results.csv").text.splitlines())
+
+    assert {row["seat"] for row in rows} == set(cells.values())
