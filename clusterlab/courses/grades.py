@@ -146,6 +146,19 @@ def load_grade(student: Student, assignment: Assignment) -> Grade:
     return load_grades(student.course, [assignment], [student])[student.pk][0]
 
 
+def last_worked_at(student: Student, assignment: Assignment, grade: Grade) -> float | None:
+    """Return the Unix time of the latest work that counts toward a grade, or None if there is none."""
+    if assignment.kind == LESSONS:
+        completions = student.lesson_records.values_list("lesson", "completed_at")
+        work = _lesson_work(assignment, dict(completions))
+    else:
+        work = student.submissions.filter(assignment=assignment).first()
+    scores = work.scores if work else {}
+    deadline = grade.due_at.timestamp() if grade.due_at and not grade.is_late else math.inf
+    times = (at for name in assignment.items for _, at in scores.get(name, ()))
+    return max((at for at in times if at <= deadline), default=None)
+
+
 def _lesson_work(assignment: Assignment, completions: dict[str, datetime | None]) -> Work | None:
     started = {name: completions[name] for name in assignment.items if name in completions}
     scores: dict[str, Sequence[Sequence[float]]] = {

@@ -9,7 +9,7 @@ from clusterlab.classroom import flash
 from clusterlab.courses.access import for_instructors, for_staff
 from clusterlab.courses.models import Staff
 from clusterlab.courses.pages import render_staff_page
-from clusterlab.lti import limits, roster, score_queue
+from clusterlab.lti import limits, score_queue
 from clusterlab.lti.models import Context, Platform
 
 
@@ -37,7 +37,7 @@ def status(request: HttpRequest, staff: Staff) -> HttpResponse:
 @require_POST
 def sync_now(request: HttpRequest, staff: Staff) -> HttpResponse:
     """Queue a roster sync."""
-    roster.request_sync(get_object_or_404(Context, course=staff.course))
+    get_object_or_404(Context, course=staff.course).request_sync()
     flash.add(
         request,
         gettext("The roster will sync in a few seconds. Reload this page to see the result."),

@@ -40,6 +40,9 @@ RETRY_FIRST_S = 10
 """The wait after a score's first failure. It doubles each time."""
 RETRY_S_MAX = 3_600
 """The longest wait before another try."""
+UNPUBLISHED_TRIES_MAX = 2_900
+"""Tries to send a score that gets HTTP 422, which is how Canvas responds until an assignment is published. They
+take about four months."""
 ROSTER_FRESH_S = 3_600
 """A launch syncs the roster if the last sync is older than this."""
 ROSTER_TRIES_MAX = 8

@@ -46,6 +46,8 @@ def admit(platform: Platform, launch: claims.Launch) -> Arrival:
             # An LMS may refuse a student's scores until they have opened the course.
             score_queue.enqueue(person.scores.exclude(error=""))
         roster.sync_if_stale(context)
+    if launch.picker and not context.course.staff.filter(user=person, role=INSTRUCTOR).exists():
+        raise Failure("not-instructor")
     return Arrival(context, person, link)
 
 
@@ -104,7 +106,7 @@ def _link(context: Context, launch: claims.Launch) -> Link | None:
         link.resource_link_id, link.lineitem_url = activity, column
         link.save()
         if is_new_column:
-            link.scores.update(sent={})
+            link.scores.update(sent={}, is_submitted=False)
         # If the instructor selected other content, the old assignment must stop writing to this column.
         context.links.filter(resource_link_id=activity).exclude(pk=link.pk).update(lineitem_url="")
         score_queue.add_link(link)

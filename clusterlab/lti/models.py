@@ -5,8 +5,9 @@ from typing import Any
 from django.conf import settings
 from django.db import models
 
+from clusterlab import clock
 from clusterlab.courses import dates
-from clusterlab.courses.models import Assignment, Course, Student, new_secret
+from clusterlab.courses.models import Assignment, Course, Staff, Student, new_secret
 from clusterlab.lti import addresses, limits, reasons
 
 
@@ -128,10 +129,26 @@ class Context(models.Model):
     def __str__(self) -> str:
         return f"{self.context_id} of {self.platform_id}"
 
+    def request_sync(self) -> None:
+        """Queue a sync, if the LMS shares its roster."""
+        if self.roster_url:
+            Context.objects.filter(pk=self.pk).update(sync_at=clock.time(), sync_tries=0)
+
     @property
     def sync_problem(self) -> str:
         """Why the last sync failed, or "" if it didn't."""
         return self.sync_error and reasons.explain(self.sync_error, self.sync_detail)
+
+
+class InstructorLaunch(models.Model):
+    """Marks a staff member whose latest launch called them an instructor (staff_roles.py)."""
+
+    staff = models.OneToOneField(Staff, on_delete=models.CASCADE, related_name="+")
+    listed_as = models.CharField(max_length=10, default="")
+    """Their role in the roster, or "" if no roster has listed them yet."""
+
+    def __str__(self) -> str:
+        return f"launch of {self.staff_id}"
 
 
 class Member(models.Model):
@@ -194,6 +211,8 @@ class Score(models.Model):
     """The timestamp of the last try, or 0 if there has been none."""
     sent: Any = models.JSONField(default=dict)
     """What the LMS is known to have. It's empty while that is uncertain."""
+    is_submitted = models.BooleanField(default=False, db_default=False)
+    """The LMS has recorded a submission, so later scores are corrections."""
     error = models.CharField(max_length=30, default="")
     detail = models.TextField(default="")
 

@@ -6,8 +6,8 @@ from django.contrib.auth.models import User
 
 from clusterlab import clock
 from clusterlab.courses import limits as course_limits
-from clusterlab.courses.models import Staff, Student
-from clusterlab.lti import claims, score_queue
+from clusterlab.courses.models import Student
+from clusterlab.lti import claims, score_queue, staff_roles
 from clusterlab.lti.models import Account, Context, Member
 from clusterlab.lti.reasons import Failure
 
@@ -22,9 +22,7 @@ def update_staff(context: Context, sub: str, person: claims.Person) -> User:
     if person.full_name:
         account.user.first_name = person.full_name
         account.user.save(update_fields=["first_name"])
-    Staff.objects.update_or_create(
-        course=context.course, user=account.user, defaults={"role": person.role}
-    )
+    staff_roles.apply_launch(context, account, person.role)
     context.members.filter(sub=sub).update(is_active=False)
     return account.user
 
@@ -33,6 +31,12 @@ def remove_staff(context: Context, sub: str) -> None:
     """Take away any staff role that a person has in the course."""
     account = {"user__lti_account__platform": context.platform, "user__lti_account__sub": sub}
     context.course.staff.filter(**account).delete()
+
+
+def remove_unused_student(context: Context, sub: str) -> None:
+    """Delete the student that an earlier sync created for an assistant, unless it has any records."""
+    students = context.course.students.filter(lti_member__sub=sub)
+    students.filter(signed_in_at=None, adjustments=None, attendance=None).delete()
 
 
 def update_student(context: Context, sub: str, person: claims.Person, school_id: str) -> Member:

@@ -33,6 +33,7 @@ Page = TypeVar("Page")
 SCORE_SCOPE = f"{claims.LTI}-ags/scope/score"
 LINEITEM_SCOPE = f"{claims.LTI}-ags/scope/lineitem.readonly"
 ROSTER_SCOPE = f"{claims.LTI}-nrps/scope/contextmembership.readonly"
+CANVAS_SUBMISSION = "https://canvas.instructure.com/lti/submission"
 MALFORMED = (ValueError, TypeError, KeyError, AttributeError, msgspec.ValidationError, JWException)
 """What the library raises when an LMS's JSON has the wrong shape."""
 REFUSALS = {401: "unauthorized", 403: "forbidden", 404: "not-found", 409: "conflict"}
@@ -74,6 +75,11 @@ def _registration(platform: Platform) -> Registration:
         .set_tool_private_key(key.private_pem)
         .set_tool_public_key(key.public_pem)
     )
+
+
+def _issued_at() -> int:
+    """Backdate our tokens, because Canvas refuses one that is more than 30 seconds ahead of its clock."""
+    return int(datetime.now(UTC).timestamp()) - limits.LEEWAY_S
 
 
 def public_keys() -> list[Mapping[str, Any]]:
@@ -168,6 +174,7 @@ def sign_answer(link: Link, url: str, deployment_id: str, data: Any) -> str:
     settings: Any = {"data": data}
     answer = DeepLink(_registration(link.context.platform), deployment_id, settings)
     message = answer.get_message_jwt([resource])
+    message["iat"] = _issued_at()
     return str(answer.encode_jwt({name: v for name, v in message.items() if v is not None}))
 
 
@@ -186,6 +193,9 @@ class _Service(ServiceConnector):
         seconds = min(int(expires_in) - limits.LEEWAY_S, limits.CACHE_S)
         if seconds > 0:
             keys.connection().set(self.cache, str(access_token), ex=seconds)
+
+    def encode_jwt(self, message: Any, private_key: str, headers: Any) -> str:
+        return super().encode_jwt(message | {"iat": _issued_at()}, private_key, headers)
 
     def get_access_token(self, scopes: Any) -> str:
         try:
@@ -229,7 +239,7 @@ def _refusal(response: requests.Response, reason: str) -> Failure:
     if status >= 500 or status in (HTTPStatus.TOO_MANY_REQUESTS, HTTPStatus.REQUEST_TIMEOUT):
         return Failure("busy", f"HTTP {status}")
     is_json = "json" in response.headers.get("Content-Type", "")
-    return Failure(reason, f"HTTP {status} {response.text[:200] if is_json else ''}")
+    return Failure(reason, f"HTTP {status} {response.text[:200] if is_json else ''}", status)
 
 
 def roster_pages(context: Context) -> Iterator[claims.RosterPage]:
@@ -248,12 +258,24 @@ def find_lineitem(link: Link) -> str:
     return next((each for each in found if addresses.https_origin(each) == origin), "")
 
 
+def describe_submission(worked_at: float | None, is_new: bool) -> dict[str, Any]:
+    """Return the fields of a score that say when the work was done, and whether it uses up an attempt in Canvas."""
+    if worked_at is None:
+        return {CANVAS_SUBMISSION: {"new_submission": False}}
+    at = _format_time(worked_at)
+    canvas = {"new_submission": is_new, "submitted_at": at}
+    return {"submission": {"submittedAt": at}, CANVAS_SUBMISSION: canvas}
+
+
+def _format_time(timestamp: float) -> str:
+    return datetime.fromtimestamp(timestamp, UTC).isoformat(timespec="milliseconds")
+
+
 def send_score(link: Link, sub: str, score: dict[str, Any], timestamp: int) -> None:
     """Replace a student's score in a grade column."""
-    moment = datetime.fromtimestamp(timestamp, UTC).isoformat(timespec="milliseconds")
     _Service(link.context.platform, SCORE_SCOPE).call(
         addresses.extend(link.lineitem_url, "/scores"),
         is_post=True,
-        data=json.dumps(score | {"userId": sub, "timestamp": moment}),
+        data=json.dumps(score | {"userId": sub, "timestamp": _format_time(timestamp)}),
         content_type="application/vnd.ims.lis.v1.score+json",
     )

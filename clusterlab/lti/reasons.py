@@ -130,9 +130,11 @@ REASONS = {
 class Failure(Exception):
     """One of REASONS, with the value that it mentions."""
 
-    def __init__(self, reason: str, detail: object = "") -> None:
+    def __init__(self, reason: str, detail: object = "", status: int = 0) -> None:
         super().__init__(reason, detail)
         self.reason, self.detail = reason, printable(str(detail), 400)
+        self.status = status
+        """The HTTP status with which the LMS refused a request."""
         self.is_outage, self.is_temporary = reason in OUTAGES, reason not in PERMANENT
 
 

@@ -6,25 +6,18 @@ from django.db import transaction
 from django.db.models import QuerySet
 
 from clusterlab import clock
-from clusterlab.courses import dates
-from clusterlab.courses.models import ASSISTANT, INSTRUCTOR
-from clusterlab.lti import claims, limits, people, protocol
+from clusterlab.courses import dates, revocation
+from clusterlab.lti import claims, limits, people, protocol, staff_roles
 from clusterlab.lti.models import Context
 from clusterlab.lti.reasons import Failure
 from clusterlab.lti.score_sender import backoff_s
-
-
-def request_sync(context: Context) -> None:
-    """Queue a sync, if the LMS shares its roster."""
-    if context.roster_url:
-        Context.objects.filter(pk=context.pk).update(sync_at=clock.time(), sync_tries=0)
 
 
 def sync_if_stale(context: Context) -> None:
     """Queue a sync unless one is waiting or was done recently."""
     age_s = clock.time() - (context.synced_at.timestamp() if context.synced_at else 0)
     if context.sync_at is None and age_s > limits.ROSTER_FRESH_S:
-        request_sync(context)
+        context.request_sync()
 
 
 def claim() -> Context | None:
@@ -48,19 +41,15 @@ def sync(context: Context, keep_alive: Callable[[], object]) -> None:
     try:
         active = _fetch(context, keep_alive)
         learners = {sub: each for sub, each in active.items() if each.role == claims.LEARNER}
-        # An LMS can let a manager launch as an instructor without enrolling them.
-        visiting = context.platform.accounts.filter(launched_at__gt=clock.time() - limits.PICKER_S)
-        visitors = set(visiting.values_list("sub", flat=True)) - active.keys()
-        for sub in set(staff_subs) - visitors:
-            role = active[sub].role if sub in active else ""
-            if role not in (INSTRUCTOR, ASSISTANT):
-                people.remove_staff(context, sub)
-            elif role == ASSISTANT:
-                for member in staff.filter(user__lti_account__sub=sub):
-                    member.role = role
-                    member.save()
+        for sub in staff_subs:
+            with transaction.atomic():
+                Context.objects.select_for_update().filter(pk=context.pk).first()
+                member = staff.filter(user__lti_account__sub=sub).first()
+                role = active[sub].role if sub in active else None
+                if member and staff_roles.apply_roster(member, role) and learners.pop(sub, None):
+                    people.remove_unused_student(context, sub)
         gone = [pk for sub, pk in known.items() if sub not in learners]
-        context.members.filter(pk__in=gone).update(is_active=False)
+        _drop_students(context, gone, keep_alive)
         _add_students(context, learners, keep_alive)
     except Failure as failure:
         may_retry = failure.is_temporary and context.sync_tries + 1 < limits.ROSTER_TRIES_MAX
@@ -82,6 +71,14 @@ def _fetch(context: Context, keep_alive: Callable[[], object]) -> dict[str, clai
         }
         keep_alive()
     return active
+
+
+def _drop_students(context: Context, members: list[int], keep_alive: Callable[[], object]) -> None:
+    for member in context.members.filter(pk__in=members).select_related("student"):
+        with transaction.atomic():
+            context.members.filter(pk=member.pk).update(is_active=False)
+            revocation.drop_student(member.student)
+        keep_alive()
 
 
 def _add_students(

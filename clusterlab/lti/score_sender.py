@@ -2,9 +2,11 @@
 
 The database is the queue: a score is waiting while it has a `send_at`. A worker leases it by moving that time
 ahead, so a killed worker loses nothing. The LMS replaces a score instead of adding to it, so it's safe to send
-one twice.
+one twice. By default, Canvas also counts each score as a submission that was made just now, so a score says when
+the work was done, and only the first one is a submission.
 """
 
+from http import HTTPStatus
 from typing import Any
 
 from django.db.models import QuerySet
@@ -47,27 +49,42 @@ def send(score: Score) -> None:
     try:
         _deliver(score)
     except Failure as failure:
-        retry_at = clock.time() + backoff_s(score.tries) if failure.is_temporary else None
+        may_retry = failure.is_temporary or (
+            failure.status == HTTPStatus.UNPROCESSABLE_ENTITY
+            and score.tries + 1 < limits.UNPUBLISHED_TRIES_MAX
+        )
+        retry_at = clock.time() + backoff_s(score.tries) if may_retry else None
         _unchanged(score).update(send_at=retry_at, error=failure.reason, detail=failure.detail)
         raise
     _unchanged(score).update(send_at=None, error="", detail="")
 
 
 def _deliver(score: Score) -> None:
-    message = _message(score)
+    student, assignment = score.member.student, score.link.assignment
+    grade = grades.load_grade(student, assignment)
+    message = _message(score, grade)
     if message is None or message == score.sent or not _has_column(score.link):
         return
     # Moodle refuses a score unless its timestamp is later by whole seconds.
     timestamp = max(int(clock.time()), score.timestamp + 1)
-    if _unchanged(score).update(timestamp=timestamp, sent={}):
-        protocol.send_score(score.link, score.member.sub, message, timestamp)
-        Score.objects.filter(pk=score.pk, timestamp=timestamp).update(sent=message)
+    if not _unchanged(score).update(timestamp=timestamp, sent={}):
+        return
+    worked_at = None if message == NO_SCORE else grades.last_worked_at(student, assignment, grade)
+    is_new = worked_at is not None and not score.is_submitted
+    details = protocol.describe_submission(worked_at, is_new)
+    this_try = Score.objects.filter(pk=score.pk, timestamp=timestamp)
+    try:
+        protocol.send_score(score.link, score.member.sub, message | details, timestamp)
+    except Failure as failure:
+        # Canvas already has all the submissions that it allows, perhaps from a try whose response was lost.
+        if "allowed attempts" in failure.detail:
+            this_try.update(is_submitted=True)
+        raise
+    this_try.update(sent=message, is_submitted=score.is_submitted or is_new)
 
 
-def _message(score: Score) -> dict[str, Any] | None:
+def _message(score: Score, grade: grades.Grade) -> dict[str, Any] | None:
     """Return what the LMS should have, or None to leave it as it is."""
-    assignment = score.link.assignment
-    grade = grades.load_grade(score.member.student, assignment)
     if grade.state == grades.GRADING:
         return None
     is_done = grade.state == grades.DONE
@@ -75,7 +92,7 @@ def _message(score: Score) -> dict[str, Any] | None:
         return NO_SCORE if score.timestamp else None
     return {
         "scoreGiven": grade.points,
-        "scoreMaximum": assignment.points,
+        "scoreMaximum": score.link.assignment.points,
         "activityProgress": "Completed" if is_done else "InProgress",
         # Moodle drops scores with any other value, so partial scores need it too.
         "gradingProgress": "FullyGraded",

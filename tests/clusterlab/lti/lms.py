@@ -53,6 +53,7 @@ class Lms:
         self.scores, self.roster, self.columns = [], [], []
         self.statuses = {}
         """The status to respond with, by the end of the path and query."""
+        self.error, self.assertions = {}, []
         self.platform = self.register("client")
 
     def register(self, client_id):
@@ -68,11 +69,12 @@ class Lms:
     def respond(self, url, body):
         for end, status in self.statuses.items():
             if url.geturl().endswith(end):
-                return status, {}, {"Location": f"{self.url}/moved"}
+                return status, self.error, {"Location": f"{self.url}/moved"}
         if url.path == "/jwks":
             key = jwt.algorithms.RSAAlgorithm.to_jwk(KEY.public_key(), as_dict=True)
             return 200, {"keys": [key | {"kid": "1"}]}, {}
         if url.path == "/token":
+            self.assertions.append(dict(parse_qsl(body.decode()))["client_assertion"])
             return 200, {"access_token": "token", "expires_in": 3600}, {}
         if url.path == "/columns":
             return 200, self.columns, {}

@@ -1,8 +1,13 @@
 """Which scores are sent, and when."""
 
+import time
 from datetime import timedelta
+from importlib import import_module
 
+import jwt
 import pytest
+from django.apps import apps
+from django.test import Client
 
 from clusterlab.courses import dates
 from clusterlab.courses.models import (
@@ -19,7 +24,9 @@ from clusterlab.lti.claims import TEST_USER
 from clusterlab.lti.models import Score
 from clusterlab.runtime import keys
 from tests.clusterlab.courses.school import assign, staff_client
-from tests.clusterlab.lti.lms import LEARNER
+from tests.clusterlab.lti.lms import LEARNER, hidden
+
+CANVAS = "https://canvas.instructure.com/lti/submission"
 
 
 def linked_submission(lms, *roles, **more):
@@ -179,3 +186,77 @@ def test_a_launch_queues_nothing_when_there_is_nothing_to_send(lms, submission):
         lms.launch(student, LEARNER)
 
     assert list(Score.objects.values_list("send_at", flat=True)) == [None, None]
+
+
+@pytest.mark.parametrize("accepts_late", [False, True])
+def test_scores_are_dated_by_the_work_and_use_one_attempt(lms, submission, accepts_late):
+    early, due, late = (dates.now().replace(microsecond=0) - timedelta(n) for n in (3, 2, 1))
+    assignment = submission.assignment
+    assignment.due_at, assignment.accepts_late = due, accepts_late
+    assignment.save()
+    submission.scores = {"fix-a-service": [[0.5, early.timestamp()], [1, late.timestamp()]]}
+    submission.save()
+    jobs.work()
+    Adjustment.objects.create(student=submission.student, assignment=assignment, points=9)
+    jobs.work()
+
+    counted = (late if accepts_late else early).isoformat(timespec="milliseconds")
+    assert [each["submission"]["submittedAt"] for each in lms.scores] == [counted, counted]
+    assert [each[CANVAS]["new_submission"] for each in lms.scores] == [True, False]
+
+
+def test_an_override_without_work_is_not_a_submission(lms, submission):
+    Adjustment.objects.create(
+        student=submission.student, assignment=submission.assignment, points=9
+    )
+    jobs.work()
+
+    assert lms.scores[0][CANVAS] == {"new_submission": False}
+
+
+@pytest.mark.parametrize(
+    ("error", "is_new"),
+    [("still unpublished", True), ("maximum number of allowed attempts", False)],
+)
+def test_a_score_that_canvas_cannot_take_yet_is_retried(lms, submission, clock, error, is_new):
+    lms.statuses, lms.error = {"/scores": 422}, {"errors": {"message": error}}
+    earn(submission, 1)
+    jobs.work()
+    lms.statuses = {}
+
+    clock.advance(limits.RETRY_S_MAX)
+    jobs.work()
+
+    assert [each[CANVAS]["new_submission"] for each in lms.scores] == [is_new]
+
+
+def test_retries_of_a_refused_score_end(lms, submission):
+    lms.statuses = {"/scores": 422}
+    earn(submission, 1)
+    Score.objects.update(tries=limits.UNPUBLISHED_TRIES_MAX - 1)
+
+    jobs.work()
+
+    assert Score.objects.get().send_at is None
+
+
+def test_tokens_are_backdated_for_an_lms_whose_clock_is_behind(lms, submission):
+    earn(submission, 1)
+    jobs.work()
+    form = {"ticket": hidden(lms.open_picker(), "ticket"), "existing": submission.assignment_id}
+
+    for token in (lms.assertions[0], hidden(Client().post("/lti/pick", form), "JWT")):
+        issued_at = jwt.decode(token, options={"verify_signature": False})["iat"]
+        assert issued_at <= time.time() - limits.LEEWAY_S
+
+
+def test_a_score_from_an_earlier_release_counts_as_submitted(lms, submission):
+    earn(submission, 0.5)
+    jobs.work()
+    Score.objects.update(is_submitted=False)
+    import_module("clusterlab.lti.migrations.0004_mark_submitted").mark_submitted(apps, None)
+
+    earn(submission, 1)
+    jobs.work()
+
+    assert lms.scores[-1][CANVAS]["new_submission"] is False

@@ -175,3 +175,10 @@ def test_removing_a_platform_keeps_its_students(admin, lms):
     admin.post(f"/lti/platforms/{lms.platform.pk}/delete")
 
     assert (Member.objects.count(), Student.objects.count()) == (0, 1)
+
+
+def test_the_public_key_is_offered_for_an_lms_that_cannot_fetch_it(admin_client):
+    page = admin_client.get("/lti/platforms").text
+
+    assert "BEGIN PUBLIC KEY" in page
+    assert "PRIVATE KEY" not in page

@@ -215,3 +215,57 @@ def test_a_former_instructor_cannot_return_through_an_invitation(lms, new_role):
     lms.launch("Instructor 01", new_role)
 
     assert course.invitations.count() == 0
+
+
+def sync_as(lms, role):
+    lms.roster = [{"user_id": "Person 01", "roles": [role]}]
+    Context.objects.update(sync_at=0)
+    jobs.work()
+    return roles_here()
+
+
+def roles_here():
+    staff = Staff.objects.filter(user__lti_account__sub="Person 01")
+    return [each.role for each in staff] + ["student"] * Student.objects.count()
+
+
+@pytest.mark.parametrize("is_listed_first", [False, True])
+def test_moodles_non_editing_teacher_is_an_assistant(lms, clock, is_listed_first):
+    lms.roster = [{"user_id": "Instructor 01", "roles": ["Instructor"]}]
+    teacher = {"user_id": "Person 01", "roles": ["Learner"]}
+    lms.roster += [teacher] * is_listed_first
+    lms.launch("Instructor 01", INSTRUCTOR)
+    jobs.work()
+    lms.roster[1:] = [teacher]
+
+    browser = lms.sign_in("Person 01", INSTRUCTOR)
+    assert ("assistant" in roles_here()) == is_listed_first
+    jobs.work()
+
+    assert roles_here() == ["assistant"]
+    assert lms.open_picker("Person 01").status_code == 403
+    clock.advance(limits.PICKER_S + 1)
+    assert roles_here() == sync_as(lms, "Learner") == ["assistant"]
+    assert browser.get(Course.objects.get().url).status_code == 200
+    assert sync_as(lms, "Instructor") == ["instructor"]
+
+
+def test_an_instructor_who_becomes_a_student_is_not_mistaken_for_an_assistant(lms):
+    sync_as(lms, "Instructor")
+    lms.launch("Person 01", INSTRUCTOR)
+    jobs.work()
+
+    assert sync_as(lms, "Learner") == ["student"]
+
+
+def test_a_student_who_was_dropped_is_told_why_and_can_come_back(lms):
+    sync_as(lms, "Learner")
+    browser = lms.sign_in("Person 01", LEARNER)
+    student = Student.objects.get()
+    page = f"/courses/{student.course_id}"
+
+    sync_as(lms, "Mentor")
+
+    assert "no longer lists you as a student" in browser.get(page).text
+    assert lms.sign_in("Person 01", LEARNER, browser=browser).get(page).status_code == 200
+    assert Student.objects.get().person == student.person
