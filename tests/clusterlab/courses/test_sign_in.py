@@ -338,3 +338,21 @@ def test_signing_out_comes_with_a_reminder_to_save_the_link():
     for url in ("/", f"/courses/{student.course_id}"):
         reminder = browser.get(url).text.partition("Save your personal sign-in link first")[2]
         assert student.secret in reminder.partition("Sign out</button>")[0]
+
+
+def test_a_new_link_shuts_out_someone_who_joined_another_course_with_the_old_one(course, student):
+    own_course, open_course = new_course("Networks"), new_course("Open")
+    owner, stranger = signed_in(student, guest("a")), signed_in(student)
+    join(own_course, owner, name=student.name, **KEEP)
+    join(open_course, stranger, **KEEP)
+
+    staff_client(course).post(f"{course.url}/people/{student.pk}/reissue")
+
+    assert (name_in(course, owner), name_in(own_course, owner)) == (None, "Student 01")
+    for url in ("/", f"/courses/{course.id}", "/lab/old?k=link"):
+        assert "replaced your sign-in link" in owner.get(url).text
+    student.refresh_from_db()
+    assert lessons_of(signed_in(student, owner)) == ["a"]
+    assert name_in(course, owner) == name_in(own_course, owner) == "Student 01"
+    assert "replaced your sign-in link" not in owner.get("/").text
+    assert lessons_of(stranger) == lessons_of(signed_in(open_course.students.get())) == []
