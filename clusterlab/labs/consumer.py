@@ -30,7 +30,6 @@ from clusterlab.labs.close_codes import (
     TOO_MANY_REFUSALS,
 )
 from clusterlab.labs.hub import LabFeed, get_hub
-from clusterlab.labs.link_checks import check_links
 from clusterlab.labs.protocol import build_host_message, message_bucket, parse_frame
 from clusterlab.labs.threads import in_thread
 from clusterlab.labs.wire import DirectWriter, OutgoingMessage, text_message
@@ -164,7 +163,7 @@ class LabConsumer(SequentialConsumer):
     async def _forward(self, message: dict[str, Any], id: str) -> None:
         """Pass a message on to the lab. A change can't wait for the hub's next check of the link."""
         if message.keys() & {"do", "pace", "restart"}:
-            await check_links([self])
+            await get_hub().links.check(self)
         if self.has_hung_up:
             return
         if "restart" in message:

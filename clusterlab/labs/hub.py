@@ -23,7 +23,7 @@ from channels.layers import get_channel_layer
 from clusterlab import clock
 from clusterlab.labs import limits
 from clusterlab.labs.close_codes import ACK_TIMEOUT, MOVED, SEND_FAILED
-from clusterlab.labs.link_checks import LinkedSocket, keep_checking
+from clusterlab.labs.link_checks import LinkChecker, LinkedSocket
 from clusterlab.labs.wire import OutgoingMessage, text_message
 from clusterlab.runtime import keys, mailbox
 from clusterlab.runtime import limits as runtime_limits
@@ -171,6 +171,7 @@ class Hub:
         self.labs: dict[str, LabFeed] = {}
         self.tasks: list[asyncio.Task[None]] = []
         self.lock = asyncio.Lock()
+        self.links = LinkChecker()
 
     async def join(self, lab: str, socket: Socket) -> LabFeed:
         """Send a lab's frames to a socket. If that fails, nothing has changed.
@@ -208,7 +209,9 @@ class Hub:
             # The layer keeps a queue for each channel that it tried to open.
             await self.layer.flush()
             raise
-        checks = keep_checking(lambda: [each for lab in self.labs.values() for each in lab.sockets])
+        checks = self.links.run(
+            lambda: [each for lab in self.labs.values() for each in lab.sockets]
+        )
         self.tasks = [asyncio.create_task(job) for job in (self._listen(), self._pulses(), checks)]
 
     async def _subscribe(self, lab: str) -> None:

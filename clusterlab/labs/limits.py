@@ -52,6 +52,9 @@ messages."""
 LINK_CHECK_S = 1.0
 """How often open sockets check that their link is still valid. Each command is checked too."""
 
+LINK_CHECK_WAIT_S = 1.0
+"""How long a command waits for that check. If the database hangs, the host holds the command and says why."""
+
 HEARTBEAT_S = 2.0
 """Idle time after which a socket is sent the latest frame number."""
 

@@ -254,7 +254,8 @@ def test_a_students_key_follows_the_class_until_they_are_removed() -> None:
 
     hall.do("remove", member=hall.member("tern"))
     assert find_access(token) is None
-    assert student.post(endpoint(shared, "kubeconfig")).status_code == 403
+    assert student.post(endpoint(shared, "kubeconfig")).status_code == 404
+    assert student.post(endpoint(url_of(hall.room.view), "kubeconfig")).status_code == 403
     assert access(connect(student, copy)).can_write
 
 
@@ -296,7 +297,8 @@ def test_an_instructors_key_from_a_visit_ends_with_the_class(ending: str) -> Non
         retention.delete_class(hall.room)
 
     assert find_access(token) is None and find_access(students) is not None
-    assert hall.browser.post(endpoint(visit, "kubeconfig")).status_code == 403
+    status = hall.browser.post(endpoint(visit, "kubeconfig")).status_code
+    assert status == (404 if ending == "deleted" else 403)
 
 
 def test_a_student_who_changes_browsers_keeps_their_key() -> None:

@@ -251,6 +251,7 @@ async def test_access_ends_for_one_person_and_continues_for_the_others(school, l
 
 async def test_a_command_is_refused_before_the_next_periodic_check(school, monkeypatch):
     monkeypatch.setattr(lab_limits, "LINK_CHECK_S", 3_600)
+    monkeypatch.setattr(lab_limits, "LINK_CHECK_WAIT_S", PATIENCE_S)
     homework = await school.people["student"].connect("homework")
     visit = await school.people["colleague"].connect("visit")
     command = {"do": "power-off", "node": "worker-1", "id": "c1"}
