@@ -1,7 +1,9 @@
+from typing import Any
+
 from django.db import migrations
 
 
-def mark_submitted(apps, schema_editor):
+def mark_submitted(apps: Any, schema_editor: Any) -> None:
     """Canvas counted every score from earlier releases as a submission."""
     scores = apps.get_model("lti", "Score").objects
     scores.filter(sent__has_key="scoreGiven").update(is_submitted=True)
