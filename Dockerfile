@@ -6,7 +6,7 @@ WORKDIR /srv/clusterlab
 COPY requirements.txt .
 RUN python -m venv .venv && .venv/bin/pip install --no-cache-dir -r requirements.txt
 COPY . .
-RUN .venv/bin/python -m tools.words && .venv/bin/python -m tools.vendor
+RUN .venv/bin/python -m tools.words && .venv/bin/python -m tools.vendor && rm -rf node_modules
 # Use a temporary state folder: loading the settings writes a secret key, which must stay out of the image.
 RUN state=$(mktemp -d) && CLUSTERLAB_STATE=$state .venv/bin/python manage.py collectstatic --noinput && mkdir .run && mv $state/staticfiles .run/ && rm -r $state
 # Large clusters take seconds to create, so build them into the image.

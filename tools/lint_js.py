@@ -1,6 +1,6 @@
-"""Runs ESLint, installing it first if its lock file changed.
+"""Runs ESLint and the TypeScript compiler, installing them first if their lock file changed.
 
-ESLint has a separate package.json in tools/eslint/, so that `make run` doesn't download it.
+They have a separate package.json in tools/eslint/, so that `make run` doesn't download them.
 """
 
 import subprocess
@@ -9,23 +9,26 @@ import sys
 from tools import vendor
 
 FOLDER = vendor.ROOT / "tools" / "eslint"
-LOCK = FOLDER / "package-lock.json"
-INSTALLED_LOCK = FOLDER / "node_modules" / ".installed-lock.json"
 
 
 def main(arguments: list[str]) -> int:
-    """Lint the paths in arguments, or the whole project. Return ESLint's exit status."""
+    """Lint the paths in arguments, or lint and type-check the whole project. Return the exit status."""
     try:
         node = vendor.ensure_node()
-        if not INSTALLED_LOCK.exists() or INSTALLED_LOCK.read_bytes() != LOCK.read_bytes():
-            vendor.install_packages(node, FOLDER)
-            INSTALLED_LOCK.write_bytes(LOCK.read_bytes())
+        vendor.install_packages(node, FOLDER)
+        # The compiler reads the types of the browser's packages.
+        vendor.install_packages(node, vendor.ROOT)
     except vendor.BuildError as problem:
-        print(f"Can't install ESLint. {problem}", file=sys.stderr)
+        print(f"Can't install ESLint and TypeScript. {problem}", file=sys.stderr)
         return 1
-    eslint = [str(node / "node"), str(FOLDER / "node_modules" / "eslint" / "bin" / "eslint.js")]
-    config = ["--config", str(FOLDER / "eslint.config.js"), "--max-warnings=0"]
-    return subprocess.run([*eslint, *config, *arguments], cwd=vendor.ROOT).returncode
+
+    def run(program: str, *options: str) -> int:
+        command = [str(node / "node"), str(FOLDER / "node_modules" / ".bin" / program), *options]
+        return subprocess.run(command, cwd=vendor.ROOT).returncode
+
+    config = str(FOLDER / "eslint.config.js")
+    status = run("eslint", "--config", config, "--max-warnings=0", *arguments)
+    return status if status or arguments else run("tsc")
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""Bundles the browser's npm packages into static/vendor/.
+"""Bundles the browser's code and npm packages into static/vendor/.
 
 `python -m tools.vendor` uses the system's Node if it's new enough, and otherwise installs one with pip
 (requirements-node.txt). It does nothing if the lock file and sources are unchanged, so only the first start
@@ -13,7 +13,6 @@ from __future__ import annotations
 import hashlib
 import os
 import re
-import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -23,21 +22,38 @@ from tools.environment import NOT_ON_WINDOWS
 ROOT = Path(__file__).resolve().parents[1]
 BUILT = ROOT / "static" / "vendor"
 STAMP = BUILT / ".stamp"
-SOURCES = ("package.json", "package-lock.json", "tools/vendor.mjs")
+SOURCES = ("package.json", "package-lock.json", "tools/vendor.mjs", "tsconfig.json")
+SCRIPT_TAG = re.compile(r'{% script "([^"]+)" %}')
 NODE_MIN = 20
 """The oldest major version that works with esbuild and our lock file."""
 INSTALL_TIMEOUT_S = 300
+BUNDLE_STEP = "Bundling with esbuild"
 
 
 class BuildError(Exception):
     """A step failed. The message names the step and includes its output."""
 
 
+def modules() -> list[Path]:
+    """Return the browser's source files."""
+    paths = (ROOT / "static" / "js").rglob("*")
+    return sorted(path for path in paths if path.suffix in (".js", ".ts", ".tsx"))
+
+
+def entry_points() -> dict[str, Path]:
+    """Return the modules that templates load, by the name in their `script` tag."""
+    templates = (ROOT / "templates").rglob("*.html")
+    names = {name for each in templates for name in SCRIPT_TAG.findall(each.read_text("utf-8"))}
+    folder = ROOT / "static" / "js"
+    paths = {str(path.relative_to(folder).with_suffix("")): path for path in modules()}
+    return {name: paths[name] for name in sorted(names)}
+
+
 def digest() -> str:
     """Return a hash of the bundles' sources."""
-    whole = hashlib.sha256()
-    for name in SOURCES:
-        whole.update((ROOT / name).read_bytes())
+    whole = hashlib.sha256(" ".join(entry_points()).encode())
+    for path in [*(ROOT / name for name in SOURCES), *modules()]:
+        whole.update(path.read_bytes())
     return whole.hexdigest()
 
 
@@ -100,13 +116,18 @@ def ensure_node() -> Path:
 
 
 def install_packages(node: Path, project: Path) -> None:
-    """Download the packages in a project's lock file, using the npm in the folder `node`."""
+    """Download the packages in a project's lock file unless they're there, using the npm in the folder `node`."""
+    lock = (project / "package-lock.json").read_bytes()
+    installed = project / "node_modules" / ".installed-lock.json"
+    if installed.exists() and installed.read_bytes() == lock:
+        return
     if not os.access(os.path.expanduser("~"), os.W_OK):
         # npm's cache is in the home folder by default.
         os.environ.setdefault("npm_config_cache", str(ROOT / "node_modules" / ".cache"))
     # We don't need or trust any package's install script.
     npm = [str(node / "npm"), "ci", "--ignore-scripts", "--no-audit", "--no-fund"]
     run("Downloading packages with npm", [*npm, f"--prefix={project}"], _path_with(node))
+    installed.write_bytes(lock)
 
 
 def _path_with(folder: Path) -> str:
@@ -118,9 +139,9 @@ def build() -> None:
     node = ensure_node()
     print("Building browser packages...", flush=True)
     install_packages(node, ROOT)
-    bundle = [str(node / "node"), "tools/vendor.mjs"]
-    run("Bundling packages with esbuild", bundle, _path_with(node))
-    shutil.rmtree(ROOT / "node_modules", ignore_errors=True)
+    entries = [str(path.relative_to(ROOT)) for path in entry_points().values()]
+    bundle = [str(node / "node"), "tools/vendor.mjs", *entries]
+    run(BUNDLE_STEP, bundle, _path_with(node))
     STAMP.write_text(digest(), encoding="utf-8")
 
 
@@ -135,10 +156,11 @@ def main() -> int:
         build()
     except BuildError as problem:
         print(f"Can't build the browser packages. {problem}", file=sys.stderr)
-        print(
-            "Check your network connection and the registry settings of npm and pip.",
-            file=sys.stderr,
-        )
+        if not str(problem).startswith(BUNDLE_STEP):
+            print(
+                "Check your network connection and the registry settings of npm and pip.",
+                file=sys.stderr,
+            )
         return 1
     return 0
 

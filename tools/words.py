@@ -13,6 +13,7 @@ from babel.messages import pofile
 
 from clusterlab.labs.glossary import TERMS
 from simulation.lab.catalogs import CATALOG, REASONS
+from tools import vendor
 from tools.catalogs import LOCALE_DIR, compile_catalogs
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -26,12 +27,10 @@ IN_BLOCK = re.compile(
 )
 IN_PYTHON = re.compile(r"""\bgettext(?:_noop)?\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
 VARIABLE = re.compile(r"{{\s*(\w+)\s*}}")
-SCRIPTS = ROOT / "static" / "js"
 IMPORTED = re.compile(r"""\b(?:from|import)\s*\(?\s*["'](\.[^"']+)["']""")
 DEFERRED_IMPORT = re.compile(r"""\b(?:deferred\(\(\) => |withWords\()import\("[^"]+"\)""")
 DEFERRED = "deferred"
 """Listed in place of a script for the strings that `withWords` fetches."""
-LOADED = re.compile(r"""<script type="module" src="{% static "js/([^"]+)\.js" %}">""")
 
 
 def _unquoted(text: str) -> str:
@@ -58,22 +57,20 @@ def _with_imports(path: Path, is_complete: bool) -> set[Path]:
     return found
 
 
-def _reachable_strings(script: str, is_complete: bool) -> set[str]:
-    return set[str]().union(*map(_of_script, _with_imports(SCRIPTS / f"{script}.js", is_complete)))
+def _reachable_strings(script: Path, is_complete: bool) -> set[str]:
+    return set[str]().union(*map(_of_script, _with_imports(script, is_complete)))
 
 
 def of_scripts() -> dict[str, list[str]]:
     """Return the strings that the browser's modules show, each with the scripts that may show it."""
     found: dict[str, list[str]] = {}
-    for path in SCRIPTS.rglob("*.js"):
+    for path in vendor.modules():
         for text in _of_script(path):
             found.setdefault(text, [])
-    templates = (ROOT / "templates").rglob("*.html")
-    scripts = {name for each in templates for name in LOADED.findall(each.read_text("utf-8"))}
     deferred: set[str] = set()
-    for script in sorted(scripts):
-        embedded = _reachable_strings(script, False)
-        deferred |= _reachable_strings(script, True) - embedded
+    for script, path in vendor.entry_points().items():
+        embedded = _reachable_strings(path, False)
+        deferred |= _reachable_strings(path, True) - embedded
         for text in embedded:
             found[text].append(script)
     for text in deferred:

@@ -1,7 +1,6 @@
 """Django middleware for health checks, security headers and the outage page."""
 
 import logging
-import secrets
 from collections.abc import Awaitable, Callable
 
 import redis
@@ -39,13 +38,12 @@ class Health:
 
 
 class SecurityHeaders:
-    """Adds a content security policy with a nonce for the few inline scripts."""
+    """Adds a content security policy that forbids inline scripts."""
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        request.csp_nonce = secrets.token_urlsafe(12)  # type: ignore[attr-defined]
         response = self.get_response(request)
         host = request.get_host()
         may_be_framed = response.headers.get("X-Frame-Options") == "SAMEORIGIN"
@@ -53,7 +51,7 @@ class SecurityHeaders:
         response.headers.setdefault(
             "Content-Security-Policy",
             "default-src 'self'; "
-            f"script-src 'self' 'nonce-{request.csp_nonce}'; "  # type: ignore[attr-defined]
+            "script-src 'self'; "
             "style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self'; "
             # Older browsers do not take 'self' for the sockets of the same host.
             f"connect-src 'self' ws://{host} wss://{host}; form-action 'self'; "

@@ -12,7 +12,7 @@ from servestatic.middleware import ServeStaticMiddleware
 from clusterlab.labs.body_limit import Application, Receive, Send
 
 HASHED = re.compile(r"/vendor/.+-[0-9A-Z]{8}\.(js|css|woff2)$")
-"""Bundled packages and fonts carry a hash of their content in their names (tools/vendor.mjs)."""
+"""Bundled scripts and fonts carry a hash of their content in their names (tools/vendor.mjs)."""
 
 
 class StaticFilesMiddleware(ServeStaticMiddleware):

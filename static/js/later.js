@@ -13,8 +13,17 @@ export function later(load, whenHere) {
   return () => {
     if (!isAsked) {
       isAsked = true;
-      load().then((module) => (found = module), () => setTimeout(() => (isAsked = false), AGAIN_MS)).finally(whenHere);
+      load().then((module) => (found = module), () => {
+        reloadIfOutdated();
+        setTimeout(() => (isAsked = false), AGAIN_MS);
+      }).finally(whenHere);
     }
     return found;
   };
+}
+
+/** After an update, the server no longer has the bundles that an open page asks for. */
+async function reloadIfOutdated() {
+  const response = await fetch(document.querySelector("script[type=module]").src, { method: "HEAD", cache: "no-store" }).catch(() => null);
+  if (response?.status === 404) location.reload();
 }

@@ -329,7 +329,7 @@ def test_a_learner_whose_lab_is_still_loading_follows_the_class(visit: Visit, si
     room = Classroom(visit, site, sheet=sheet)
     tern = room.join("gold tern", "en")
     held: list[Route] = []
-    tern.page.route("**/js/classroom/strip*", lambda route: held.append(route))
+    tern.page.route("**/classroom-strip-*", lambda route: held.append(route))
     room.next("Start class")
     tern.page.wait_for_url("**/lesson/a-node-dies", wait_until="commit")
     tern.wait_until(lambda: bool(held), lambda: "the page never asked for its script")

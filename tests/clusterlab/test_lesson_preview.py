@@ -129,4 +129,4 @@ def test_a_site_for_learners_tells_nothing_of_this(lesson: Path, settings: Any) 
     learner = author()
 
     assert learner.client.get("/lesson/our-shop/written").status_code == 404
-    assert "trying.js" not in learner.client.get("/lesson/our-shop").content.decode()
+    assert "/trying-" not in learner.client.get("/lesson/our-shop").content.decode()

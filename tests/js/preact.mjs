@@ -1,4 +1,4 @@
-// Lets tests import modules that use Preact, which the page finds through its import map. Import those with `await import`.
+// Lets tests import modules that use Preact, which the build resolves for the page. Import those with `await import`.
 
 import { readdirSync } from "node:fs";
 import { register } from "node:module";

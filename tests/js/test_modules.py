@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tools.vendor import find_node
+from tools.vendor import find_node, modules
 
 FOLDER = Path(__file__).parent
 
@@ -31,10 +31,9 @@ def test_a_module_of_the_browser(node: Path, module: Path) -> None:
 
 
 def test_only_what_guards_it_names_the_storage_of_the_browser() -> None:
-    folder = FOLDER.parents[1] / "static" / "js"
     named = {
         path.name
-        for path in folder.rglob("*.js")
+        for path in modules()
         if re.search(r"(session|local)Storage\b", path.read_text(encoding="utf-8"))
     }
 

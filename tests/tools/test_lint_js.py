@@ -15,6 +15,7 @@ LEGACY = (lint_js.FOLDER / "legacy.txt").read_text().split()
     ("path", "source", "problem"),
     [
         ("static/js/new.js", "missing();", "no-undef"),
+        ("static/js/new.tsx", "export const a: any = 1;", "no-explicit-any"),
         (LEGACY[0], "missing(); function (", "Parsing error"),
         (LEGACY[0], "missing();", None),
     ],

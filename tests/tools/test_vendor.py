@@ -23,14 +23,18 @@ def test_nothing_is_fetched_when_the_lock_and_the_sources_are_unchanged(
     assert vendor.is_built()
 
 
-def test_a_changed_lock_is_built_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize("changed", ["package-lock.json", "static/js/page.tsx"])
+def test_a_changed_source_is_built_again(
+    changed: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     for name in vendor.SOURCES:
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_bytes((vendor.ROOT / name).read_bytes())
     monkeypatch.setattr(vendor, "ROOT", tmp_path)
     before = vendor.digest()
 
-    (tmp_path / "package-lock.json").write_text("{}")
+    (tmp_path / changed).parent.mkdir(parents=True, exist_ok=True)
+    (tmp_path / changed).write_text("{}")
 
     assert vendor.digest() != before
 

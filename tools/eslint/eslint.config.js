@@ -3,7 +3,9 @@ import { readFileSync } from "node:fs";
 
 import js from "@eslint/js";
 import globals from "globals";
+import typescript from "typescript-eslint";
 
+const TYPESCRIPT = ["**/*.ts", "**/*.tsx"];
 const legacy = readFileSync(new URL("legacy.txt", import.meta.url), "utf8").trim().split("\n");
 
 export default [
@@ -11,8 +13,9 @@ export default [
   { files: ["static/**"], languageOptions: { globals: globals.browser } },
   { files: ["tests/**", "tools/**"], languageOptions: { globals: globals.node } },
   {
-    files: ["**/*.js", "**/*.mjs"],
+    files: ["**/*.js", "**/*.mjs", ...TYPESCRIPT],
     ignores: legacy,
     rules: { ...js.configs.recommended.rules, eqeqeq: "error", "no-var": "error", "prefer-const": "error" },
   },
+  ...typescript.configs.recommended.map((config) => ({ ...config, files: TYPESCRIPT })),
 ];

@@ -1,23 +1,28 @@
-"""Template tags for a page's import map, translated strings and bundled fonts."""
+"""Template tags for a page's scripts, translated strings and bundled fonts."""
 
 import json
+import logging
 from typing import Any
 
 from django import template
 from django.conf import settings
-from django.template.context import RequestContext
 from django.templatetags.static import static
-from django.utils.html import format_html
-from django.utils.safestring import SafeString, mark_safe
+from django.utils.html import format_html, format_html_join
+from django.utils.safestring import SafeString
 
 from clusterlab.labs.translations import render_translations_script
 
+log = logging.getLogger(__name__)
 register = template.Library()
-BUILT = settings.BASE_DIR / "static" / "vendor" / "built.json"
 
 
 def _built() -> dict[str, Any]:
-    return json.loads(BUILT.read_text(encoding="utf-8")) if BUILT.exists() else {}
+    # The list has to match the files that this server serves, even if the checkout has been rebuilt since.
+    root = (
+        settings.BASE_DIR / "static" if settings.SERVESTATIC_USE_FINDERS else settings.STATIC_ROOT
+    )
+    path = root / "vendor" / "built.json"
+    return json.loads(path.read_text(encoding="utf-8")) if path.exists() else {}
 
 
 @register.simple_tag
@@ -27,15 +32,16 @@ def fonts() -> SafeString:
     return format_html('<link rel="stylesheet" href="{}">', static(path)) if path else SafeString()
 
 
-@register.simple_tag(takes_context=True)
-def import_map(context: RequestContext) -> SafeString:
-    """Return the import map; an empty one when nothing is built, and then the page says so itself."""
-    imports = _built().get("imports", {})
-    addresses = {"imports": {name: static(path) for name, path in imports.items()}}
-    told = json.dumps(addresses).replace("<", "\\u003c")
-    nonce = context["request"].csp_nonce
-    # Names and hashes of our own build, and a nonce of our own: nothing here came from a visitor.
-    return mark_safe(f'<script type="importmap" nonce="{nonce}">{told}</script>')
+@register.simple_tag
+def script(name: str) -> SafeString:
+    """Return the tags that load a bundled module of static/js, such as "lesson/main", and its imports."""
+    files = _built().get("scripts", {}).get(name)
+    if not files:
+        log.error("The script %s isn't built. Run: python -m tools.vendor", name)
+        return SafeString()
+    entry, *imports = map(static, files)
+    preloads = format_html_join("", '<link rel="modulepreload" href="{}">', zip(imports))
+    return format_html('{}<script type="module" src="{}"></script>', preloads, entry)
 
 
 @register.simple_tag

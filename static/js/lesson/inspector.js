@@ -5,6 +5,7 @@ import { SCALABLE_KINDS, scaler } from "../inspect/scaler.js";
 import { sendCommand } from "../net/buttons.js";
 import { inspector } from "../panels/inspector.js";
 import { DETAIL_MS, learnDetail, learnVerdicts } from "../state/detail.js";
+import { stylesheetUrl } from "../stylesheet.js";
 import { t } from "../words.js";
 import { splitAt } from "./sentences.js";
 import { pressed } from "./texts.js";
@@ -13,7 +14,7 @@ const STYLES = ["cards", "toolbar", "inspector", "pod", "request", "workload", "
 
 /** Load the lab's styles. They're nested in the inspector's element, because figures use the same class names. */
 export async function loadStyles() {
-  const texts = await Promise.all(STYLES.map(async (name) => (await fetch(new URL(`../../css/${name}.css`, import.meta.url))).text()));
+  const texts = await Promise.all(STYLES.map(async (name) => (await fetch(stylesheetUrl(name))).text()));
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`#inspector { ${texts.join("\n")} }`);
   document.adoptedStyleSheets.push(sheet);

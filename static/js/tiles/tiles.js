@@ -6,6 +6,7 @@
 import { h, render } from "preact";
 import { drawCalm } from "../diagram/calm.js";
 import { ink } from "../ink.js";
+import { stylesheetUrl } from "../stylesheet.js";
 import { many, number, t } from "../words.js";
 import { neighbour, placeAt, tileAt, tilesLayout } from "./layout.js";
 import { legend } from "./legend.js";
@@ -15,7 +16,7 @@ import { found, groupWord, groupsOf, poolsOf, sentenceOf, standings, waitingPods
 /** Its style comes with it, at the place that it has among the others: most labs do without. */
 await new Promise((done) => {
   const style = document.createElement("link");
-  Object.assign(style, { rel: "stylesheet", href: new URL("../../css/tiles.css", import.meta.url).href, onload: done, onerror: done });
+  Object.assign(style, { rel: "stylesheet", href: stylesheetUrl("tiles"), onload: done, onerror: done });
   document.querySelector('link[href$="diagram.css"]').after(style);
 });
 
