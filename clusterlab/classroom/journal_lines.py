@@ -2,6 +2,7 @@
 
 import re
 import shlex
+from pathlib import PurePosixPath
 from typing import Any
 
 from clusterlab.classroom.sheet_writer import here_document, quote_name, write_command, write_file
@@ -9,13 +10,14 @@ from simulation.kernel.reasons import Refused
 from simulation.lab import commands
 from simulation.lab.commands.base import Fault
 from simulation.lab.commands.browser import Visit
+from simulation.lab.commands.files import SaveFile
 from simulation.lab.commands.terminal import Kubectl
 from simulation.shell.command_line import BASH_C
 
 OPERATORS = ("|", ">")
 """Words of a journaled command that stand for shell operators."""
 SAVED_FILE = re.compile(r"(?:\(cd && )?cat > (\S+)(?: && (kubectl apply -f \1))?\)?")
-"""How the editor saves, and optionally applies, a file that's in the lab."""
+"""How journals before engine 10 record that the editor saved, and optionally applied, a file."""
 
 
 def command_lines(journaled: dict[str, Any]) -> list[str]:
@@ -29,7 +31,20 @@ def command_lines(journaled: dict[str, Any]) -> list[str]:
     if isinstance(command, Visit):
         url, form = command.navigation.url, command.navigation.form
         return [] if form is None else [shlex.join(["curl", "-s", "-d", form, url])]
+    if isinstance(command, SaveFile):
+        return _save_lines(command)
     return _terminal_lines(command) if isinstance(command, Kubectl) else []
+
+
+def _save_lines(command: SaveFile) -> list[str]:
+    if command.text is None:
+        return []
+    # Under the same name, the sheet's file would hide what later commands do to the lab's file.
+    path = PurePosixPath(command.name)
+    source = f"edited/{path.name}"
+    mkdir = f"mkdir -p {shlex.quote(str(path.parent))} && " if "/" in command.name else ""
+    copy = f"(cd && {mkdir}{shlex.join(['cp', source, command.name])})"
+    return [write_file(source, command.text), f"display {quote_name(source)}", write_command(copy)]
 
 
 def _terminal_lines(command: Kubectl) -> list[str]:

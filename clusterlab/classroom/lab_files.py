@@ -1,4 +1,4 @@
-"""The manifest that was last applied in a lab. It lives in the browser's editor, so only the journal has it."""
+"""The file that was last saved or applied in a lab, according to its journal."""
 
 from typing import Any
 
@@ -9,6 +9,8 @@ SEARCHED_COMMANDS = 200
 """How far back to look in a lab's journal."""
 SEARCHED_LABS = 10
 """How many labs to look in: a lab, and those that it was forked from."""
+KUBECTL_EDIT_PREFIX = "/tmp/kubectl-edit-"
+"""The editor keeps unapplied changes to an object in such a file."""
 
 
 def latest_file(lab: Lab) -> dict[str, str] | None:
@@ -28,9 +30,13 @@ def latest_file(lab: Lab) -> dict[str, str] | None:
 
 
 def _file_of(command: dict[str, Any]) -> dict[str, str] | None:
+    if command["do"] == "save-file":
+        is_kept = command["text"] is not None and not command["name"].startswith(
+            KUBECTL_EDIT_PREFIX
+        )
+        return {"name": command["name"], "text": command["text"]} if is_kept else None
     files, argv = command.get("files") or {}, command.get("argv", [])
     if "-" in files:
-        # The editor saves a file that's in the lab by piping it to `cat`.
         saved = SAVED_FILE.fullmatch(" ".join(argv[2:] if argv[:1] == ["bash"] else argv))
         return {"name": saved[1].strip("'"), "text": files["-"]} if saved else None
     return next(({"name": name, "text": text} for name, text in files.items()), None)

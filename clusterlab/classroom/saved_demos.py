@@ -85,8 +85,11 @@ def _events(room: Classroom) -> Iterator[Event]:
 
 
 def _without_repeats(events: list[Event]) -> Iterator[Event]:
-    """Drop the views that the instructor only passed through, and the steps of a slider."""
+    """Drop the views that the instructor only passed through, the steps of a slider, and half-typed files."""
     for event, following in pairwise(events):
+        is_save = event.fields.get("do") == following.fields.get("do") == "save-file"
+        if is_save and event.fields["name"] == following.fields["name"]:
+            continue
         is_load = event.fields.get("do") == following.fields.get("do") == "load"
         is_dragged = is_load and event.fields["route"] == following.fields["route"]
         is_replaced = event.kind == following.kind and event.kind in ("view", "highlight")

@@ -60,9 +60,9 @@ class Journals:
             each.actor: INSTRUCTOR for each in Link.objects.filter(lab__in=labs, is_private=True)
         }
         senders[CLASS_ACTOR] = FAULT
-        # Loading the app's page or pressing Ctrl-C isn't work on the cluster.
+        # Loading the app's page, pressing Ctrl-C or saving a file isn't work on the cluster.
         rows = JournalEntry.objects.filter(lab__in=labs).exclude(
-            command__do__in=("visit", "cancel")
+            command__do__in=("visit", "cancel", "save-file")
         )
         self.entries: dict[str, list[Entry]] = defaultdict(list)
         for lab, seq, at, actor, id in rows.values_list("lab", "seq", "at", "actor", "command_id"):

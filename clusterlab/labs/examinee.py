@@ -5,7 +5,7 @@ from simulation.kernel.reasons import Refused
 from simulation.lab.commands import FAULTS
 
 QUERIES = ("faults", "line", "replacement", "session", "yaml")
-COMMANDS = ("apply", "cancel", "kubectl", *FAULTS)
+COMMANDS = ("apply", "cancel", "kubectl", "save-file", *FAULTS)
 """Faults such as `load` and `power-on` are terminal commands too."""
 
 

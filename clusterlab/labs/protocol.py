@@ -11,7 +11,7 @@ from clusterlab.runtime.token_bucket import TokenBucket
 from simulation.kernel.reasons import Refused
 
 MAY_COMMAND = (Link.OWNER, Link.OPERATOR, Link.EXAMINEE)
-WITH_FILES = ("kubectl", "apply", "mirror")
+WITH_FILES = ("kubectl", "apply", "mirror", "save-file")
 """Messages that carry manifests."""
 
 

@@ -8,7 +8,7 @@ from simulation.projection.deltas import Tables
 from simulation.projection.frame import FrameFolder
 
 NAMED = ("file", "ingress", "machine", "node", "pod", "service", "workload")
-FIELDS = ("kind", "name", "ns")
+FIELDS = ("kind", "name", "ns", "version")
 
 
 class ExamFrameFolder(FrameFolder):

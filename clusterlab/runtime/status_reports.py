@@ -31,6 +31,9 @@ class Reporter:
 
     def acted(self, command: dict[str, Any], is_refused: bool) -> None:
         """Remember the latest command, and how often in a row it was given."""
+        if command["do"] == "save-file":
+            # The editor saves by itself, which would hide the command that the student is stuck on.
+            return
         if command["do"] == "kubectl":
             self._remember({"line": _short(" ".join(command["argv"])), "failed": is_refused})
             return

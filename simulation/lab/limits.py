@@ -12,8 +12,11 @@ METRICS_MAX = 50
 COMMAND_CHARACTERS_MAX = 8_000
 """Total length of a command's words. Anything longer belongs in a file."""
 
+FILE_NAME_CHARACTERS_MAX = 255
+"""Length of the path of a file that the editor saves. Linux allows 255 bytes for a file name."""
+
 FILES_BYTES_MAX = 512 * 1024
-"""Size of the manifests sent with a command. A real API server accepts 3 MB, and etcd accepts 1.5
+"""Size of a file that the editor saves, or of the manifests sent with a command. A real API server accepts 3 MB, and etcd accepts 1.5
 MB per object."""
 
 STORY_MAX = 200

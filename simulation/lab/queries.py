@@ -15,6 +15,7 @@ from simulation.kube.rules.pods import ready_since
 from simulation.kube.store.ledger import Entry
 from simulation.kubectl.cmd.last_applied import get_last_applied
 from simulation.lab.commands import FAULTS
+from simulation.lab.commands.files import file_version
 from simulation.lab.commands.usage import arguments_of
 from simulation.lab.etcd_log import describe_log_index
 from simulation.lab.input_validation import require_serializable
@@ -98,7 +99,8 @@ def _yaml(lab: Lab, question: dict[str, Any]) -> Any:
     if question["kind"] == "File":
         name = str(question["key"])
         applies = not lab.world.servers() and name.endswith(MANIFEST_SUFFIXES)
-        return {"text": lab.world.outside.files.get(name, ""), "applies": applies}
+        text = lab.world.outside.files.get(name)
+        return {"text": text or "", "applies": applies, "version": file_version(text)}
     # "Deployment/edit-last-applied" means what apply remembers of a Deployment.
     name, _, part = str(question["kind"]).partition("/")
     found = _found(lab, {**question, "kind": name})

@@ -18,6 +18,7 @@ from simulation.kubectl.cmd import config
 from simulation.kubectl.paths import home_relative
 from simulation.kubectl.printers.output import split_stderr
 from simulation.lab.commands import FAULTS, parse_fault, to_json
+from simulation.lab.commands.files import may_be_file
 from simulation.lab.lab import Lab
 from simulation.shell import parser
 from simulation.shell.command_line import (
@@ -171,14 +172,24 @@ def _said(stdout: str = "", stderr: str = "", status: int = 0) -> dict[str, Any]
 
 def _file(lab: Lab, words: list[str]) -> dict[str, str] | None:
     """Return the file that `nano FILE` opens; a new one is empty."""
+    if tuple(words[:2]) == BASH_C and len(words) == 3:
+        words = _expand_editor_line(lab, words[2])
     if words[:1] == [] or words[0] not in EDITORS:
         return None
     plain = [word for word in words[1:] if not word.startswith(("-", "+"))]
-    return (
-        {"kind": "File", "key": home_relative(plain[0], current_directory(lab.world))}
-        if plain
-        else None
-    )
+    if not plain:
+        return None
+    name = home_relative(plain[0], current_directory(lab.world))
+    if not may_be_file(lab.world, name or "/"):
+        raise CommandError(f'{words[0]}: "{plain[0]}" is not a file', 1)
+    return {"kind": "File", "key": name}
+
+
+def _expand_editor_line(lab: Lab, line: str) -> list[str]:
+    """Return the words of a line such as `vim ~/$FILE`, or nothing if it isn't a single editor command."""
+    if line.lstrip().partition(" ")[0] not in EDITORS or single_command(line) is None:
+        return []
+    return str(_read(lab, [*BASH_C, f"printf '%s\\n' {line}"], "")["stdout"]).splitlines()
 
 
 def _edited(lab: Lab, words: list[str]) -> dict[str, str] | None:

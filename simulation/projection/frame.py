@@ -12,6 +12,7 @@ from simulation.kernel.reasons import Refused
 from simulation.kube.objects.node import Node
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.world import World
+from simulation.lab.commands.files import file_version
 from simulation.lab.lab import Lab
 from simulation.lab.setup import initial_world
 from simulation.projection import rows, servers
@@ -119,7 +120,10 @@ class FrameFolder:
         texts = list_home(world)
         if texts:
             # File names for tab completion. The page requests their content separately.
-            tables["file"] = {name: {"bytes": len(text.encode())} for name, text in texts.items()}
+            tables["file"] = {
+                name: {"bytes": len(text.encode()), "version": file_version(text)}
+                for name, text in texts.items()
+            }
         if is_whole:
             tables["pod"] = self._pods.read(world, news, services)
         else:

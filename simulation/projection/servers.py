@@ -11,6 +11,7 @@ from simulation.containers.exec_commands import KERNEL
 from simulation.containers.images.profiles import parse_reference
 from simulation.containers.process_model import process_model_of
 from simulation.kube.world import World
+from simulation.lab.commands.files import file_version
 from simulation.machines import disk, memory
 from simulation.machines.engine_state import (
     SHORT_ID_LENGTH,
@@ -43,7 +44,10 @@ def server_tables(world: World) -> dict[str, Rows]:
         "layer": {},
         "work": {},
         "registry": {name: _pushed(name, each) for name, each in world.outside.pushed.items()},
-        "file": {name: _file(world, name, text) for name, text in world.outside.files.items()},
+        "file": {
+            name: _file(world, name, text) | {"version": file_version(text)}
+            for name, text in world.outside.files.items()
+        },
     }
     for machine, store in stores:
         name = machine.name

@@ -61,7 +61,7 @@ def test_a_claim_is_replaced_and_a_policy_gets_a_rule(visit: Visit) -> None:
     # The policy's outcome must not appear under another file's name.
     inspector.get_by_role("button", name="pay", exact=True).click()
     inspector.get_by_role("button", name="Edit YAML").click()
-    expect(editor.locator(".head b")).to_have_text("pay.yaml")
+    expect(editor.locator(".head b")).to_have_text("service/pay")
     learner.advance_until(lambda: problems.is_hidden())
 
     inspector.get_by_role("button", name="Delete", exact=True).click()

@@ -220,6 +220,14 @@ def test_a_file_is_edited_kept_across_a_reload_and_built(visit: Visit) -> None:
     with page.expect_request(lambda request: '"saved"' in (request.post_data or "")) as saved:
         page.get_by_role("button", name="Save").click()
     assert ", Mina</h1>" in saved.value.post_data_json["text"]
+    learner.wait_for_phase("after")
+
+    # Going back rewinds the lab, but keeps the edit.
+    page.get_by_role("button", name="Back", exact=True).click()
+    learner.wait_for_task()
+    expect(page.locator("#editor .save-status")).to_have_text("Not saved")
+    expect(line).to_contain_text(", Mina</h1>")
+    page.keyboard.press("Control+s")
     learner.press_continue("after")
     learner.answer("predict", "c")
     learner.wait_for_task()

@@ -18,4 +18,5 @@ export default [
     rules: { ...js.configs.recommended.rules, eqeqeq: "error", "no-var": "error", "prefer-const": "error" },
   },
   ...typescript.configs.recommended.map((config) => ({ ...config, files: TYPESCRIPT })),
+  { files: TYPESCRIPT, languageOptions: { parserOptions: { jsxPragma: "h" } } },
 ];

@@ -1,8 +1,9 @@
 """Lab commands: one module per group of verbs, and one record per command.
 
 A command is parsed into a record before it is journaled, so the journal holds only valid commands.
-Anything that goes through the cluster's API is a kubectl session or a real client's `ApiCall`, and a `Visit`
-loads a page. Everything else is a `Fault`, whose declaration is the source of the tables here.
+Anything that goes through the cluster's API is a kubectl session or a real client's `ApiCall`. A `Visit`
+loads a page, and `SaveFile` comes from the editor. Everything else is a `Fault`, whose declaration is the source
+of the tables here.
 """
 
 from typing import Any, Union
@@ -21,13 +22,14 @@ from simulation.lab.commands import (  # noqa: F401 (importing a module register
 from simulation.lab.commands.api import ApiCall
 from simulation.lab.commands.base import CommandRecord, Fault
 from simulation.lab.commands.browser import Visit
+from simulation.lab.commands.files import SaveFile
 from simulation.lab.commands.terminal import Cancel, Kubectl, from_button
 from simulation.lab.input_validation import require_serializable
 
 _FAULTS = Fault.__subclasses__()
 _RECORDS = {verb: fault for fault in _FAULTS for verb in fault.declaration.verbs}
 
-Command: Any = Union[ApiCall, Cancel, Kubectl, Visit, *_FAULTS]
+Command: Any = Union[ApiCall, Cancel, Kubectl, SaveFile, Visit, *_FAULTS]
 """The type that the journal is decoded with."""
 FAULTS = {verb: fault.declaration.for_verb(verb) for verb, fault in _RECORDS.items()}
 """Declarations by verb, including aliases."""

@@ -8,6 +8,7 @@ import { startManifestMenu } from "./manifest-menu.js";
 import { Reporter } from "./reporter.js";
 
 const DRAFT = `clusterlab.draft.${location.pathname}`;
+const LAST_LAB = `clusterlab.last-lab.${location.pathname}`;
 const { store } = lab;
 const $ = (id) => document.getElementById(id);
 const report = (mirror) => parent.postMessage({ mirror }, location.origin);
@@ -72,26 +73,16 @@ followTheme();
 
 // --- the page reloads whenever the class switches labs, and the editor keeps its text
 
-addEventListener("pagehide", () => {
-  reporter.left();
-  const { name, isFile, argv, kind, folded, view } = dock.editor ?? {};
-  if (view) storage.setItem(DRAFT, JSON.stringify({ name, isFile, argv, kind, folded, text: view.read(), tab: dock.shown }));
-});
+addEventListener("pagehide", () => reporter.left());
 
-function restoreDraft({ name, text, isFile, argv, kind, folded, tab }) {
-  dock.shown = tab;
-  dock.draw();
-  // Another console may be showing its own editor to the class.
-  dock.tools.listener = null;
-  dock.editor.fill(name, text, isFile, argv);
-  dock.tools.listener = reporter;
-  Object.assign(dock.editor, { kind, folded });
+const previousLab = storage.getItem(LAST_LAB);
+storage.setItem(LAST_LAB, store.labId);
+if (previousLab && previousLab !== store.labId) {
+  dock.files.move(previousLab, store.labId, (_, draft, isOpen) => ((isOpen && !draft.isOutdated) || draft.state === "unsaved" ? "unsaved" : null));
 }
 
-dock.openEditor().then(() => {
+dock.keepTab(DRAFT).then(() => {
   if (!dock.editor) return;
-  const draft = storage.getItem(DRAFT);
-  if (draft) restoreDraft(JSON.parse(draft));
   const place = document.createElement("div");
   dock.editor.apply.before(place);
   startManifestMenu(place, actions.write);

@@ -6,11 +6,14 @@ import { say } from "../panels/notice.js";
 import { command } from "../panels/terms.js";
 import { storage } from "../storage.js";
 import { because, t } from "../words.js";
+import { LabFiles } from "../workspace/editor/files.ts";
 import { INCIDENT_COMMANDS, chips } from "./chips.js";
 import { filled } from "./sentences.js";
 
 const OUTPUT = "clusterlab.output";
 const OUTPUT_MAX = 4_000;
+/** SAVED_FILE_BYTES_MAX in clusterlab/lessons/limits.py. A larger file is only kept in the lab. */
+const KEPT_BYTES_MAX = 20_000;
 
 /** Return a line's first two words, such as "kubectl get". */
 const commandName = (line) => line.split(" ", 2).join(" ");
@@ -37,8 +40,9 @@ export class Dock {
     this.shown = "";
     this.terminal = this.editor = null;
     this.line = "";
-    /** The step's file while the editor holds it: {name, draftKey, original}. */
+    /** The step's file while the editor holds it: {name, original}. */
     this.file = null;
+    this.files = new LabFiles(page.run.told.lab.id, this.lab());
     this.labId = "";
     /** Whether the dock closes if the picture needs its room. */
     this.mayYield = false;
@@ -46,7 +50,6 @@ export class Dock {
     this.outputKey = "";
     startConnect(() => page.lab);
     addEventListener("pagehide", () => {
-      this.keepDraft();
       if (this.opened) storage.setItem(OUTPUT, `${this.outputKey}${this.opened.screen.log.textContent.slice(-OUTPUT_MAX)}`);
     });
   }
@@ -106,33 +109,48 @@ export class Dock {
 
   /** Open the step's file at the line in question. It's one of the lesson's manifests, or else a file in the lab. */
   async openFile(name) {
-    const { lab, run: { phase, told } } = this.page;
-    const draftKey = `clusterlab.draft.${told.lab.id}.${told.step}`;
+    const { phase, told } = this.page.run;
     const manifest = phase.files[name];
-    const [editor, inLab] = await Promise.all([
-      this.openEditor(),
-      manifest === undefined && lab.ask({ ask: "yaml", kind: "File", key: name }).catch(() => null),
-    ]);
-    if (!editor || inLab === null) return;
-    editor.fill(name, storage.getItem(draftKey) ?? (inLab ? inLab.text : told.files[name] ?? manifest), Boolean(inLab), null);
-    if (inLab) editor.saved = inLab.text;
-    this.file = { name, draftKey, original: inLab?.text };
+    const editor = await this.openEditor();
+    if (!editor) return;
+    editor.onlySaves = manifest === undefined ? name : "";
+    try {
+      await this.files.open({ name, starter: told.files[name] ?? manifest });
+    } catch (problem) {
+      return say(because(problem.reason));
+    }
+    // A page from an earlier release may have left a draft.
+    const draftKey = `clusterlab.draft.${told.lab.id}.${told.step}`;
+    if (storage.getItem(draftKey)) {
+      this.files.edit(storage.getItem(draftKey));
+      storage.setItem(draftKey, "");
+      editor.draw("opened");
+    }
+    this.file = { name, original: this.files.status === "saved" ? this.files.text : null };
     await editor.showLine(phase.line);
   }
 
-  /** Record a save of a file that the lesson asks the learner to edit. */
-  saved(file, text) {
-    const { page, sheet } = this;
-    if (!page.run.lesson.steps.some((step) => step.do?.control === `editor ${file}`)) return;
-    const { needs_edit: needsEdit, files } = page.run.phase;
-    page.savedUnchanged = sheet.isFile ? text === this.file?.original : Boolean(needsEdit) && text === files[file];
-    page.act("saved", { file, text });
+  isStepFile(name) {
+    return this.page.run.lesson.steps.some((step) => step.do?.control === `editor ${name}`);
   }
 
-  /** Keep unsaved edits across a reload. */
-  keepDraft() {
-    const { file, sheet } = this;
-    if (file && sheet.name === file.name) storage.setItem(file.draftKey, sheet.read());
+  /** Notice when the learner submits the step's file without editing it. */
+  saved(file, text) {
+    const { page, sheet } = this;
+    if (!this.isStepFile(file)) return;
+    const { needs_edit: needsEdit, files } = page.run.phase;
+    page.savedUnchanged = sheet.isFile ? text === this.file?.original : Boolean(needsEdit) && text === files[file];
+    page.changed();
+  }
+
+  /** Keep a step's file with the learner's progress, which outlasts the lab. */
+  stored(file, text) {
+    if (this.isStepFile(file) && new Blob([text]).size <= KEPT_BYTES_MAX) this.page.act("saved", { file, text });
+  }
+
+  /** Bring the learner's edits to the lesson's next lab. Earlier steps expect a step's file as it was, so its edits wait until it opens. */
+  moveEdits(fromId, toId) {
+    this.files.move(fromId, toId, (name, { isOutdated }) => (this.isStepFile(name) ? "held" : isOutdated ? null : "unsaved"));
   }
 
   show(name) {
@@ -214,31 +232,33 @@ export class Dock {
 
   /** Open the editor with a file. */
   async write(name, text) {
-    (await this.takeEditor())?.open(name, text);
+    await (await this.openEditor())?.create(name, text).catch((problem) => say(because(problem.reason)));
   }
 
   /** Open the editor with an object or a file of the lab. `target` is what to point out: see Editor.show. */
   async edit(kind, key, target) {
     try {
-      const answer = await this.page.lab.ask({ ask: "yaml", kind, key });
-      (await this.takeEditor())?.show(kind, key, answer, target);
+      const answer = kind === "File" ? {} : await this.page.lab.ask({ ask: "yaml", kind, key });
+      await (await this.openEditor())?.show(kind, key, answer, target);
     } catch (problem) {
       say(because(problem.reason));
     }
   }
 
   /** Open the editor for something other than the step's file. */
-  takeEditor() {
-    this.keepDraft();
+  revealEditor() {
     if (this.page.isPhone) this.page.lab.store.select(null);
     this.show("editor");
-    return this.openEditor();
+  }
+
+  get mayChangeLab() {
+    const { isDoing, run: { told, step } } = this.page;
+    return isDoing || (told.phase === "run" && Boolean(step.do?.terminal));
   }
 
   /** Send a command, unless it could change the lab while the lesson doesn't expect that. */
   order(body) {
-    const { lab, isDoing, run: { told, step } } = this.page;
-    if (isDoing || body.do === "cancel" || (told.phase === "run" && step.do?.terminal)) return lab.order(body);
+    if (this.mayChangeLab || body.do === "cancel") return this.page.lab.order(body);
     return Promise.reject(new Error(t("You can only change the lab during a task. To experiment, open Free play.")));
   }
 
@@ -258,8 +278,11 @@ export class Dock {
       ask: (question) => page.lab.ask(question),
       order: (body) => this.order(body),
       say,
-      // Lessons teach saving, so commands see a lab's file as it was saved.
-      files: () => (this.sheet && !this.sheet.isFile ? this.sheet.files() : {}),
+      files: this.files,
+      maySave: () => this.mayChangeLab,
+      autosaves: false,
+      stored: (file, text) => this.stored(file, text),
+      reveal: () => this.revealEditor(),
       edit: (kind, key) => this.edit(kind, key),
       write: (name, text) => this.write(name, text),
       now: () => page.lab.store.now(),
@@ -269,6 +292,7 @@ export class Dock {
   }
 
   draw() {
+    this.files.followLab();
     if (!this.shown) return;
     render([
       h("h2", null, this.shown === "terminal" ? t("Terminal") : t("Editor")),

@@ -104,10 +104,13 @@ const page = {
   },
   async act(what, fields) {
     if (what === "reset" || what === "back") this.resetStep = what === "reset" ? run.told.step : "";
+    // Starting over or asking for the solution gives up the edits to the step's file.
+    const givenUp = ["reset", "skip"].includes(what) || (what === "hint" && fields.n === run.phase.hints.length) ? this.dock.file : null;
     const answered = run.act(what, fields);
     draw();
     const told = await answered;
     if (what === "answer" && told?.wrong) this.wrong += 1;
+    if (told && givenUp) this.dock.files.discard(givenUp.name);
     if (told?.lab && told.lab.ws !== this.lab.address) connect();
     goOn();
     return told;
@@ -170,6 +173,8 @@ function connect() {
   // The server begins the step in another lab for who comes back to one that was cleared away.
   const anew = () => location.reload();
   page.lab = new Lab(run.told.lab.ws, { changed, watched, moved: anew, gone: anew });
+  if (page.labId !== run.told.lab.id) page.dock?.moveEdits(page.labId, run.told.lab.id);
+  page.labId = run.told.lab.id;
   page.timeline = new Timeline(run.told, page.lab.store);
 }
 

@@ -90,8 +90,6 @@ export class Lab {
   }
 
   order(command) {
-    // The terminal's orders come from a line that was already announced. These come from the editor.
-    if (command.do === "apply" || command.files?.["-"]) announceCommand();
     return this.requests.send(command)[1];
   }
 
@@ -126,4 +124,4 @@ export class Lab {
 }
 
 /** A class counts the commands that students run in their copies. */
-const announceCommand = () => globalThis.document?.dispatchEvent(new Event("command-sent"));
+export const announceCommand = () => globalThis.document?.dispatchEvent(new Event("command-sent"));

@@ -2,7 +2,9 @@
 
 import { startConnect } from "../connect/button.js";
 import { whenSeen } from "../seen.js";
+import { storage } from "../storage.js";
 import { because, t } from "../words.js";
+import { LabFiles } from "../workspace/editor/files.ts";
 import { say } from "./notice.js";
 
 const $ = (id) => document.getElementById(id);
@@ -15,6 +17,8 @@ export class Dock {
     this.shown = "terminal";
     this.editor = null;
     this.tools = this.toolsOf(lab);
+    this.files = this.tools.files = new LabFiles(document.body.dataset.lab, this.tools);
+    lab.store.onChange(() => this.files.followLab());
   }
 
   /** What terminal and editor ask of the lab and of each other. */
@@ -26,7 +30,9 @@ export class Dock {
       },
       ask: (question) => lab.ask(question),
       order: (command) => lab.order(command),
-      files: () => this.editor?.files() ?? {},
+      maySave: () => store.mayEver,
+      autosaves: true,
+      reveal: () => this.show("editor"),
       edit: (kind, key) => this.edit(kind, key),
       preload: (name) => this.preload(name),
       write: (name, text) => this.write(name, text),
@@ -45,6 +51,8 @@ export class Dock {
     const terminal = new Promise((opened) => whenSeen($("terminal"), () => opened(this.openTerminal())));
     this.terminal = terminal;
     startConnect(() => this.lab);
+    addEventListener("blur", () => this.files.save());
+    document.addEventListener("visibilitychange", () => document.hidden && this.files.save());
     const tabs = [...document.querySelectorAll("[data-tab]")];
     for (const tab of tabs) {
       tab.onclick = async ({ detail: isPointer }) => {
@@ -71,6 +79,16 @@ export class Dock {
       this.expand(!$("main").classList.contains("taller"));
       $("terminal").querySelector("textarea")?.focus();
     };
+  }
+
+  /** Remember the open tab across reloads. A page from an earlier release also left its editor's text under this key. */
+  async keepTab(key) {
+    const { tab = this.shown, name, text, saved } = JSON.parse(storage.getItem(key)) ?? {};
+    this.shown = tab;
+    this.draw();
+    addEventListener("pagehide", () => storage.setItem(key, JSON.stringify({ tab: this.shown })));
+    await this.openEditor();
+    if (text && text !== saved) await this.files.create({ name, starter: text });
   }
 
   expand(on) {
@@ -113,7 +131,10 @@ export class Dock {
   async openEditor() {
     try {
       const { Editor } = await import("./editor.js");
-      this.editor ??= new Editor($("editor"), this.tools);
+      if (this.editor) return;
+      this.editor = new Editor($("editor"), this.tools);
+      // A student's copy of a lab starts with the instructor's latest file.
+      this.editor.restore(JSON.parse($("lab-file")?.textContent ?? "{}"));
     } catch {
       $("editor").textContent = t("The editor didn’t load. Reload the page.");
     }
@@ -122,11 +143,10 @@ export class Dock {
   /** Open the editor with an object of the lab. `target` is what to point out: see Editor.show. */
   async edit(kind, key, target) {
     try {
-      const answer = await this.lab.ask({ ask: "yaml", kind, key });
+      const answer = kind === "File" ? {} : await this.lab.ask({ ask: "yaml", kind, key });
       await this.openEditor();
       if (kind !== "File") this.expand(true);
-      this.show("editor");
-      this.editor.show(kind, key, answer, target);
+      await this.editor.show(kind, key, answer, target);
     } catch (problem) {
       say(because(problem.reason));
     }
@@ -135,9 +155,7 @@ export class Dock {
   /** Put a file into the editor, and leave the focus and the open tab as they are. */
   async preload(name) {
     try {
-      const answer = await this.lab.ask({ ask: "yaml", kind: "File", key: name });
-      await this.openEditor();
-      this.editor.loadFile(name, answer);
+      if (name !== this.files.target.name) await this.files.open({ name });
     } catch (problem) {
       say(because(problem.reason));
     }
@@ -154,7 +172,6 @@ export class Dock {
   /** Open the editor with a file. */
   async write(name, text) {
     await this.openEditor();
-    this.editor.open(name, text);
-    this.show("editor");
+    await this.editor?.create(name, text).catch((problem) => say(because(problem.reason)));
   }
 }

@@ -1,12 +1,15 @@
 // The YAML editor: lines with numbers, applied with one key, and a list of what is wrong that leads
 // to the line and column.
 
+import { h, render } from "preact";
+import { announceCommand } from "../net/lab.js";
 import { whenSeen } from "../seen.js";
 import { quote } from "../state/commands.js";
 import { isImmutable, plainly } from "../state/plain.js";
 import { FOLDED, addIngressRule, findField, fold, unfold } from "../state/yaml-lines.js";
 import { findYamlMistake } from "../state/yaml-mistakes.js";
 import { because, t, withWords } from "../words.js";
+import { SaveProblem, SaveStatus } from "../workspace/editor/save-status.tsx";
 import { here } from "./paths.js";
 import { LEAVE, openSheet } from "./sheet.js";
 
@@ -42,14 +45,14 @@ const loadAssist = () => withWords(import("../editor/assist.js")).then(({ assist
 export class Editor {
   /**
    * @param {HTMLElement} place
-   * @param {{ask: Function, order: Function, mayCommand: boolean, isPaused?: Function, play?: Function, say?: Function,
+   * @param {{ask: Function, order: Function, files: import("../workspace/editor/files.ts").LabFiles, isExam?: boolean,
+   *   mayCommand: boolean, isPaused?: Function, play?: Function, say?: Function,
    *   sent?: (line: string, text: string) => void,
    *   saved?: (name: string, text: string) => void, wraps?: boolean, hasGaps?: boolean, listener?: {edited: Function}}} lab
    */
   constructor(place, lab) {
     this.lab = lab;
-    this.name = "example.yaml";
-    this.text = EXAMPLE;
+    this.files = lab.files;
     this.wrong = [];
     /** The first error since the text was last sent. */
     this.error = "";
@@ -57,14 +60,10 @@ export class Editor {
     this.sheet = make("div", { class: "sheet" });
     const leave = make("span", { class: "leave", id: LEAVE }, t("Press Esc, then Tab to leave the editor"));
     this.list = make("ul", { class: "problems", "aria-live": "assertive" });
-    /** Whether it holds a file of the terminal, which is saved, and no manifest. */
-    this.isFile = false;
-    /** How it was when it was opened or saved: what nobody changed is as it lies in the lab. */
-    this.saved = null;
-    /** The command that takes an object back, as kubectl edit does. */
-    this.argv = null;
-    /** The kind of that object, and the folded value of its last-applied annotation. */
-    this.kind = this.folded = "";
+    /** The name of a manifest that the button only saves, because the lesson applies it later. */
+    this.onlySaves = "";
+    /** The folded value of an object's last-applied annotation. */
+    this.folded = "";
     /** The command whose status is on screen, and the latest command for each file name. */
     this.run = null;
     this.runs = new Map();
@@ -76,22 +75,44 @@ export class Editor {
     this.word = make("span", {}, t("Apply"));
     this.apply = make("button", { class: "act apply", type: "button" });
     this.apply.append(this.word, make("code", {}, "Ctrl+Enter"));
-    this.title = make("b", { class: "mono" }, this.name);
+    this.title = make("b", { class: "mono" });
+    this.saveStatus = make("span", { class: "save-status" });
+    this.saveProblem = make("div", { class: "save-problem" });
     this.said = make("output", { class: "said" });
-    place.append(make("div", { class: "head" }, this.title, this.said, this.play, leave, this.apply), this.sheet, this.list);
+    place.append(make("div", { class: "top-rows" }, make("div", { class: "head" }, this.title, this.saveStatus, this.said, this.play, leave, this.apply), this.saveProblem), this.sheet, this.list);
     this.apply.disabled = !lab.mayCommand;
     this.apply.onclick = () => this.send();
     // The page's own Escape closes the inspector: here it only lets the next Tab out.
     this.sheet.addEventListener("keydown", (event) => event.key === "Escape" && event.stopPropagation());
     this.sheet.addEventListener("click", () => this.folded && this.view?.replaceAtCursor(FOLDED, this.folded));
+    document.addEventListener("keydown", (event) => {
+      // With a Korean layout, the key isn't a Latin letter.
+      const isS = /^[a-z]$/i.test(event.key) ? event.key.toLowerCase() === "s" : event.code === "KeyS";
+      if (!isS || !(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey || !place.offsetParent) return;
+      event.preventDefault();
+      this.save();
+    });
+    this.firstFile = new Promise((resolve) => (this.onFile = resolve));
+    this.files.onChange = (change) => this.draw(change);
+    this.draw("opened");
     // Loaded after the picture is there: a learner who never opens the editor does not pay for it.
     whenSeen(place, () => this.load());
+  }
+
+  /** Open the file that was open last, or else a first file. */
+  restore({ name = "example.yaml", text = EXAMPLE } = {}) {
+    this.files.restore({ name, starter: text }).catch(() => this.note(t("The editor didn’t load. Reload the page."), "bad"));
   }
 
   /** Load the editor once; what was opened meanwhile is shown in it. */
   load() {
     const wraps = this.lab.wraps || matchMedia("(max-width: 700px)").matches;
-    this.loading ??= openSheet(this.sheet, this.text, () => this.send(), wraps, () => this.lab.listener?.edited(), loadAssist()).then((sheet) => {
+    const changed = (isEdit) => {
+      if (isEdit && this.read() !== this.files.text) this.files.edit(this.read());
+      this.lab.listener?.edited();
+    };
+    const extensions = async () => (await Promise.all([this.lab.isExam ? [] : loadAssist(), this.firstFile]))[0];
+    this.loading ??= openSheet(this.sheet, this.text, () => this.send(), wraps, changed, extensions()).then((sheet) => {
       this.view = sheet;
       this.view.write(this.text, this.isYaml);
     }).catch(() => {
@@ -99,6 +120,20 @@ export class Editor {
       this.loading = null;
     });
     return this.loading;
+  }
+
+  /** The object that `kubectl edit` has open, if any. */
+  get object() {
+    return this.files.target.object;
+  }
+
+  get name() {
+    return this.object ? `${this.object.name}.yaml` : this.files.target.name;
+  }
+
+  /** Whether the button saves the file without applying it. */
+  get isFile() {
+    return !this.files.isManifest || this.files.target.name === this.onlySaves;
   }
 
   get isYaml() {
@@ -109,26 +144,56 @@ export class Editor {
     return unfold(this.view?.read() ?? this.text, this.folded);
   }
 
-  /** What a line of the terminal may name; a file that lies in the lab as it stands here is taken from there. */
-  files() {
-    return this.argv || this.read() === this.saved ? {} : { [this.name]: this.read() };
+  draw(change) {
+    const { files, object } = this;
+    if (change !== "status") ({ text: this.text, value: this.folded } = object ? fold(files.text) : { text: files.text, value: "" });
+    if (change === "opened") {
+      this.word.textContent = this.isFile ? t("Save") : t("Apply");
+      this.title.textContent = object ? `${object.kind.split("/")[0].toLowerCase()}/${object.name}` : this.name;
+      // Until a file is open, typed text would have nowhere to go.
+      this.sheet.style.visibility = this.apply.style.visibility = this.name ? "" : "hidden";
+      this.view?.write(this.text, this.isYaml);
+      // Opening the page must not report anything, because another console may be showing its editor to the class.
+      if (this.hasOpened) this.clear();
+      this.hasOpened ||= Boolean(this.name);
+      if (this.name) this.onFile();
+    } else if (change === "replaced") {
+      this.view?.replace(this.text);
+      this.clear();
+      const what = files.status === "new" ? t("This file was deleted or moved.") : t("This file changed outside the editor.");
+      if (this.view) this.note(`${what} ${t("Ctrl+Z brings back the earlier text.")}`);
+    }
+    render(this.name && h(SaveStatus, { files }), this.saveStatus);
+    render(h(SaveProblem, { files, onResolve: (winner) => this.resolve(winner) }), this.saveProblem);
+  }
+
+  async save() {
+    if (this.name && await this.files.saveOpen() && this.object) {
+      this.note(t("A copy is saved as {name}. Select Apply to change the object.", { name: this.files.target.name }));
+    }
+  }
+
+  async resolve(winner) {
+    try {
+      const name = await this.files.resolve(winner);
+      if (name) this.note(t("The version that you didn’t choose is saved as {name}.", { name }));
+    } catch (problem) {
+      this.note(problem.reason ? because(problem.reason) : problem.message, "bad");
+    }
+    this.apply.focus();
   }
 
   /**
-   * Show what the lab gave for `edit`: an object is taken back, a manifest saved and applied, any other file saved.
+   * Open one of the lab's files, or an object in a temporary file as `kubectl edit` does.
    * @param {{field?: string, hint?: string, rule?: string, message?: string}} [target] a field to highlight, or an ingress rule to add
    */
-  async show(kind, key, { yaml, text, applies, argv }, target = {}) {
-    if (kind === "File") {
-      await this.open(key, text, !applies);
-      this.saved = text;
-      return;
-    }
+  async show(kind, key, { yaml, argv }, target = {}) {
+    if (kind === "File") return this.switchTo(this.files.open(key === this.files.target.name ? this.files.target : { name: key }));
     const folded = fold(yaml);
     const added = target.rule && addIngressRule(folded.text, target.rule);
-    const opening = this.open(`${key.split("/").pop()}.yaml`, added ? added.text : folded.text, false, argv);
-    Object.assign(this, { kind, folded: folded.value });
-    await opening;
+    const name = key.split("/").pop();
+    const starter = added ? unfold(added.text, folded.value) : yaml;
+    await this.switchTo(this.files.create({ name: `/tmp/kubectl-edit-${name.slice(0, 63)}.yaml`, starter, object: { kind, key, name, argv } }));
     const found = target.field && findField(folded.text, target.field, target.hint);
     if (added) this.highlight(added.lines, Infinity, t("The highlighted rule is new. Apply to add it to the policy."));
     else if (found) this.highlight([found.line], found.column, target.message);
@@ -140,14 +205,17 @@ export class Editor {
     this.note(message);
   }
 
-  /** Replace the text with a file of the terminal, without taking the focus. */
-  loadFile(name, { text, applies }) {
-    this.fill(name, text, !applies, null);
-    this.saved = text;
+  /** Open generated text as a new file. */
+  create(name, starter) {
+    return this.switchTo(this.files.create({ name, starter }));
   }
 
-  async open(name, content, isFile = false, argv = null) {
-    this.fill(name, content, isFile, argv);
+  /** Take the focus once a file has opened. */
+  async switchTo(opening) {
+    const unapplied = this.object && this.files.status !== "new" && !this.runs.has(this.name) && this.files.target.name;
+    await opening;
+    if (unapplied) this.lab.say?.(t("The changes that you didn’t apply are in {name}.", { name: unapplied }));
+    this.lab.reveal();
     await this.load();
     this.view?.jump(1, 1);
   }
@@ -158,15 +226,6 @@ export class Editor {
     const index = this.read().split("\n").findIndex((line) => line.includes(part));
     this.view?.jump(Math.max(1, index + 1), Infinity, false);
     this.view?.selectGap();
-  }
-
-  fill(name, content, isFile, argv) {
-    Object.assign(this, { name, isFile, argv, saved: null, kind: "", folded: "" });
-    this.word.textContent = isFile ? t("Save") : t("Apply");
-    this.title.textContent = name;
-    this.text = content;
-    this.view?.write(content, this.isYaml);
-    this.clear();
   }
 
   clear() {
@@ -188,23 +247,28 @@ export class Editor {
   }
 
   /** Run a command for the text, and show its outcome unless another file or command has taken its place. */
-  async send(command = (run) => this.outcome(run, this.order())) {
+  async send(replaces = false) {
     this.clear();
     if (this.lab.hasGaps && this.showGap()) return;
     this.note(t("Sending…"));
-    const run = { name: this.name, text: this.read() };
+    const { object, isFile, files, files: { target } } = this;
+    const run = { name: this.name, text: files.text };
     this.run = run;
     this.runs.set(run.name, run);
     try {
-      const isObject = Boolean(this.argv);
-      const line = this.argv?.join(" ") ?? `${this.isFile ? "cat >" : "kubectl apply -f"} ${quote(this.name)}`;
-      const outcome = await command(run);
-      this.lab.sent?.(line, run.text);
-      if (!isObject && outcome.status === 0) this.lab.saved?.(run.name, run.text);
+      if (!object && !await files.saveOpen()) return this.note("");
+      const command = replaces ? await this.replacement(target.name, run.text) : !isFile && applyCommand(run, object);
+      const outcome = command ? await this.outcome(run, command) : { lines: [], problems: [], status: 0 };
+      if (command) this.lab.sent?.(command.argv.map(quote).join(" "), run.text);
+      if (!object && outcome.status === 0) this.lab.saved?.(run.name, run.text);
+      if (object && outcome.status === 0) files.removeApplied(target.name, run.text).catch(() => {});
       if (this.run === run) {
-        this.tell(outcome, run.text);
-        if (this.saved !== null && outcome.status === 0) this.saved = run.text;
-        if (this.isFile && outcome.status === 0) this.note(t("saved"), "good");
+        if (command) this.tell(outcome, run.text);
+        else this.note("");
+        if (replaces && outcome.status === 0) await this.reopen(object, run);
+        if (object && outcome.status && await files.saveOpen() && this.run === run) {
+          this.problem(`A copy of your changes has been stored to "${target.name}"`, 0, 1, "noted");
+        }
       } else if (outcome.status) {
         const error = outcome.lines.find((each) => each.stream === "stderr")?.text ?? "";
         this.lab.say?.(t("{name} was rejected: {error}", { name: run.name, error }));
@@ -213,6 +277,8 @@ export class Editor {
       if (this.run !== run) return;
       this.note(t("rejected"), "bad");
       this.problems(problem.reason ? because(problem.reason) : String(problem.message ?? problem), problem.reason?.params);
+    } finally {
+      if (this.runs.get(run.name) === run) this.runs.delete(run.name);
     }
   }
 
@@ -226,20 +292,9 @@ export class Editor {
     return true;
   }
 
-  /** A file is written as one writes it in a shell: `cat > shop.py`. */
-  order() {
-    const text = this.read();
-    if (this.argv) return { do: "kubectl", argv: this.argv, files: { [this.name]: text } };
-    if (this.isFile && !here.folder) return { do: "kubectl", argv: ["cat", ">", this.name], files: { "-": text } };
-    if (this.saved === null) return { do: "apply", files: { [this.name]: text } };
-    const name = quote(this.name);
-    const line = this.isFile ? `cat > ${name}` : `cat > ${name} && kubectl apply -f ${name}`;
-    // Files here are named from home, wherever the terminal stands.
-    return { do: "kubectl", argv: ["bash", "-c", here.folder ? `(cd && ${line})` : line], files: { "-": text } };
-  }
-
   /** Send a command and wait for its output. Give up if the same file is sent again. */
   async outcome(run, command) {
+    announceCommand();
     const session = await this.lab.order(command);
     const lines = [];
     for (let from = 0; this.runs.get(run.name) === run;) {
@@ -267,40 +322,43 @@ export class Editor {
     if (bad && !placed.length) this.problems(text(true).join("\n"));
     else if (!bad) for (const line of text(true)) this.problem(line, 0, 1, "noted");
     const errors = placed.length ? placed.map((each) => each.text) : text(true).slice(0, 1);
-    if (bad && this.argv?.[1] === "edit" && errors.length && errors.every(isImmutable)) this.offerReplacement(sent);
+    if (bad && !this.lab.isExam && this.object?.argv[1] === "edit" && errors.length && errors.every(isImmutable)) this.offerReplacement(sent);
   }
 
   /** Offer the only way to change an immutable field. */
   offerReplacement(rejected) {
-    const isOwned = this.kind === "Pod" && /^ {2}ownerReferences:/m.test(rejected);
+    const isOwned = this.object.kind === "Pod" && /^ {2}ownerReferences:/m.test(rejected);
     if (isOwned) {
       this.list.append(make("li", { class: "offer" }, t("A controller manages this pod. Edit the pod template of its workload instead.")));
       return;
     }
     const button = make("button", { class: "act danger", type: "button" },
-      t("Delete and create again"), make("code", {}, `kubectl replace --force -f ${quote(this.name)}`));
+      t("Delete and create again"), make("code", {}, `kubectl replace --force -f ${quote(this.files.target.name)}`));
     // Text that has changed since the rejection may not need a replacement anymore.
     button.onclick = () => {
       this.apply.focus();
-      this.send(this.read() === rejected ? (run) => this.replace(run) : undefined);
+      this.send(this.read() === rejected);
     };
-    const warning = this.kind === "PersistentVolumeClaim"
+    const warning = this.object.kind === "PersistentVolumeClaim"
       ? t("You can replace the claim, but any data in its volume is lost. If running pods use the claim, the deletion waits until you delete them.")
       : t("You can replace the object. Any pods that belong to it are deleted too.");
     this.list.append(make("li", { class: "offer" }, make("p", {}, warning), button));
   }
 
-  /** Delete the object and create it again, unless the new one is invalid. */
-  async replace(run) {
-    const { yaml, error } = await this.lab.ask({ ask: "replacement", text: run.text });
-    if (error) return { lines: [{ text: error, stream: "stderr" }], problems: [], status: 1 };
-    if (this.run === run) {
-      // The old object is about to go, and its generated fields with it. From here on, the text is a manifest.
-      const { text, value } = fold(yaml);
-      Object.assign(this, { argv: null, folded: value });
-      this.view.write(text);
-    }
-    return this.outcome(run, { do: "kubectl", argv: ["kubectl", "replace", "--force", "-f", run.name], files: { [run.name]: yaml } });
+  /** Return the command that deletes the object and creates it again. Throw if the new object is invalid. */
+  async replacement(name, text) {
+    const { yaml, error } = await this.lab.ask({ ask: "replacement", text });
+    if (error) throw new Error(error);
+    return { do: "kubectl", argv: ["kubectl", "replace", "--force", "-f", name], files: { [name]: yaml } };
+  }
+
+  /** Show an object that was created again, because its generated fields have changed. */
+  async reopen({ kind, key }, run) {
+    const result = this.said.textContent;
+    const answer = await this.lab.ask({ ask: "yaml", kind, key }).catch(() => null);
+    if (!answer || this.run !== run || this.files.text !== run.text) return;
+    await this.files.create({ ...this.files.target, starter: answer.yaml });
+    this.note(result, "good");
   }
 
   /** Lines of kubectl's own that name a place lead there too. */
@@ -313,8 +371,8 @@ export class Editor {
 
   problem(content, line, column, tone = "") {
     const item = make("li", { class: tone });
-    const mistake = findYamlMistake(content, line, this.run?.text ?? "");
-    const plain = mistake?.text ?? plainly(content);
+    const mistake = this.lab.isExam ? null : findYamlMistake(content, line, this.run?.text ?? "");
+    const plain = !this.lab.isExam && (mistake?.text ?? plainly(content));
     if (!tone) this.error ||= content;
     if (plain) item.append(make("b", {}, plain), " ");
     if (line || mistake) {
@@ -327,6 +385,12 @@ export class Editor {
     } else item.append(content);
     this.list.append(item);
   }
+}
+
+function applyCommand({ name, text }, object) {
+  if (object) return { do: "kubectl", argv: object.argv, files: { [name]: text } };
+  // Names are relative to the home directory, and the terminal may be somewhere else.
+  return { do: "kubectl", argv: ["kubectl", "apply", "-f", here.folder && !name.startsWith("/") ? `/home/lab/${name}` : name] };
 }
 
 function make(tag, attributes, ...children) {

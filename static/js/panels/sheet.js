@@ -14,7 +14,7 @@ const ROWS_ABOVE = 2;
  * @param {string} text
  * @param {() => void} onApply
  * @param {boolean} wraps whether long lines wrap
- * @param {() => void} onChange is called when the text changes or the cursor moves
+ * @param {(isEdit: boolean) => void} onChange is called when the text changes or the cursor moves
  * @param {Promise<object[]> | object[]} [yamlExtensions] more CodeMirror extensions for YAML files
  */
 export async function openSheet(place, text, onApply, wraps, onChange, yamlExtensions = []) {
@@ -24,7 +24,7 @@ export async function openSheet(place, text, onApply, wraps, onChange, yamlExten
   const hand = { writes: false };
   /** The type of the pointer that was used last, or "" after a key. CodeMirror doesn't report taps as pointer events. */
   let pointer = "";
-  const changes = EditorView.updateListener.of((update) => (update.docChanged || update.selectionSet) && onChange());
+  const changes = EditorView.updateListener.of((update) => (update.docChanged || update.selectionSet) && onChange(update.transactions.some((each) => each.docChanged && !each.isUserEvent("reload"))));
   const extensions = [parts(mirror, onApply, hand), changes, EditorState.transactionFilter.of((each) => selectWholeGap(each, pointer)), wraps ? EditorView.lineWrapping : []];
   const stateOf = (doc, isYaml) => EditorState.create({ doc, extensions: [extensions, isYaml ? [mirror.yaml(), forYaml] : []] });
   const view = new EditorView({ parent: place, state: stateOf(text, true) });
@@ -50,6 +50,8 @@ export async function openSheet(place, text, onApply, wraps, onChange, yamlExten
     read: () => view.state.doc.toString(),
     cursorLine: () => view.state.doc.lineAt(view.state.selection.main.head).number,
     write: (content, isYaml = true) => view.setState(stateOf(content, isYaml)),
+    /** Show text that changed elsewhere. Undo brings the earlier text back. */
+    replace: (insert) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert }, userEvent: "reload" }),
     /** Mark what is wrong, each at its line, and bring the first of them into sight. */
     mark(wrong) {
       const marks = wrong.map((each) => ({ ...range(each), severity: each.severity ?? "error", message: each.message, lineText: line(each.line).text }));

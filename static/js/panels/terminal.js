@@ -20,7 +20,7 @@ const SHORT_MS = 1_500;
 export class Terminal {
   /**
    * @param {HTMLElement} place
-   * @param {{ask: Function, order: Function, table: Function, files: () => Object<string, string>,
+   * @param {{ask: Function, order: Function, table: Function, files: import("../workspace/editor/files.ts").LabFiles,
    *   mayCommand: boolean, isPaused?: () => boolean, play?: Function, ran?: (line: string, hasFailed: boolean) => void,
    *   listener?: {typed: Function, printed: Function, ended: Function, cleared: Function}}} lab
    */
@@ -227,7 +227,7 @@ export class Terminal {
   /** Complete the word before the cursor as far as there is one way only; else say which ways there are. */
   complete() {
     const { text, at } = this.line;
-    const world = { table: this.lab.table, files: Object.keys(this.lab.files()), faults: this.faults };
+    const world = { table: this.lab.table, files: this.lab.files.text && !this.lab.files.target.object ? [this.lab.files.target.name] : [], faults: this.faults };
     const { from, options } = complete(text.slice(0, at), world);
     const shared = common(options);
     if (options.length === 1) this.line = write(this.line, /[=/]$/.test(shared) ? shared : `${shared} `, from);
@@ -270,6 +270,7 @@ export class Terminal {
       }
       return;
     }
+    for (const warning of await this.lab.files.save(line)) if (!this.begun) say(warning, "r");
     const body = await this.lab.ask({ ask: "line", line, status: this.status, ...(this.inside && { inside: this.inside.argv }) });
     if (this.running !== running) return;
     // A quote that was forgotten is told at once; one that was pasted goes on.
@@ -318,7 +319,7 @@ export class Terminal {
 
   /** Start a session for a line that changes something or takes lab time, and return its id. */
   start(argv) {
-    return this.lab.order({ do: "kubectl", argv, files: filesOf(argv, this.lab.files()) });
+    return this.lab.order({ do: "kubectl", argv });
   }
 
   /** Show a session's output until it ends. */
@@ -368,13 +369,6 @@ export class Terminal {
     this.stop.textContent = said.filter(Boolean).join(" · ");
     this.stop.hidden = !waiting && performance.now() - since < SHORT_MS;
   }
-}
-
-/** The files of the editor that a command names, as words of their own or as in --cert=tls.crt. */
-function filesOf(argv, files) {
-  if (argv[0] === "bash") return Object.fromEntries(Object.entries(files).filter(([name]) => argv[2]?.includes(name)));
-  const named = argv.flatMap((word) => [word, word.slice(word.lastIndexOf("=") + 1)]);
-  return Object.fromEntries(named.filter((name) => name in files).map((name) => [name, files[name]]));
 }
 
 function element(tag, name) {

@@ -89,6 +89,12 @@ export class Attempt {
   }
 
   async send(name, fields) {
+    if (name === "check") await this.saveEdits?.();
+    if (name === "submit" && await this.maySubmit?.() === false) {
+      this.pending.shift();
+      this.update();
+      return false;
+    }
     const body = JSON.stringify({ do: name, ...fields });
     const headers = { "Content-Type": "application/json", "X-CSRFToken": this.page.token };
     const answer = await this.request("act", { method: "POST", body, headers, keepalive: body.length < KEEPALIVE_CHARS });

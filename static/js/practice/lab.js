@@ -6,6 +6,7 @@ import { Beside } from "../panels/beside.js";
 import { Dock } from "../panels/dock.js";
 import { storage } from "../storage.js";
 import { keepOutput, trackRightEdge } from "./output.js";
+import { guardUnsavedEdits } from "./save-guard.ts";
 
 const BANNER_MS = 500;
 
@@ -26,7 +27,9 @@ export async function openLab(attempt, view) {
   };
   document.body.classList.remove("preparing");
   recordCommands(attempt, lab, dock);
-  await keepDraft(dock, `clusterlab.task-draft.${id}`);
+  attempt.saveEdits = () => dock.files.save();
+  attempt.maySubmit = guardUnsavedEdits(dock.files, () => dock.show("editor"));
+  await dock.keepTab(`clusterlab.task-draft.${id}`);
 }
 
 function openDock(ws, attempt) {
@@ -38,6 +41,7 @@ function openDock(ws, attempt) {
   lab.store.beside = new Beside(storage, () => phone.matches, draw);
   phone.addEventListener("change", draw);
   const dock = new Dock(lab);
+  dock.tools.isExam = true;
   dock.start();
   setInterval(() => drawBanner(lab), BANNER_MS);
   return { lab, dock };
@@ -51,7 +55,7 @@ function openPicture(id, view) {
 
 function recordCommands(attempt, lab, { tools }) {
   const ended = ({ line, isReadOnly }) => {
-    const [, file = ""] = Object.entries(tools.files()).find(([name]) => !isReadOnly && line.includes(name)) ?? [];
+    const file = !isReadOnly && line.includes(tools.files.target.name) ? tools.files.text : "";
     attempt.act("command", { line, file });
     if (!isReadOnly) attempt.checkSoon();
   };
@@ -60,22 +64,5 @@ function recordCommands(attempt, lab, { tools }) {
     attempt.act("command", { line, file });
     attempt.checkSoon();
   };
-  lab.page.pressed = () => attempt.checkSoon();
-}
-
-async function keepDraft(dock, key) {
-  await dock.openEditor();
-  const { editor } = dock;
-  if (!editor) return;
-  const draft = JSON.parse(storage.getItem(key));
-  if (draft) {
-    editor.fill(draft.name, draft.text, draft.isFile, draft.argv);
-    Object.assign(editor, { kind: draft.kind, folded: draft.folded, saved: draft.saved });
-    dock.shown = draft.tab;
-    dock.draw();
-  }
-  addEventListener("pagehide", () => {
-    const { name, isFile, argv, kind, folded, saved, view, text } = editor;
-    storage.setItem(key, JSON.stringify({ name, isFile, argv, kind, folded, saved, text: view?.read() ?? text, tab: dock.shown }));
-  });
+  tools.stored = lab.page.pressed = () => attempt.checkSoon();
 }

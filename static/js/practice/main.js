@@ -11,6 +11,8 @@ import { mayExplain } from "./feedback.js";
 import { openLab } from "./lab.js";
 
 const CLOCK_MS = 250;
+/** Edits are saved every second when this little time is left. */
+const LAST_SAVES_S = 5;
 
 const $ = (id) => document.getElementById(id);
 const { url, state, task } = JSON.parse($("task-page").textContent);
@@ -56,6 +58,7 @@ function draw() {
 $("pane-terminal").append(preparation);
 draw();
 if (state.left_s !== null) setInterval(drawBar, CLOCK_MS);
+if (state.left_s !== null) setInterval(() => attempt.secondsLeft <= LAST_SAVES_S && attempt.saveEdits?.(), 1_000);
 document.addEventListener("visibilitychange", () => document.hidden || attempt.poll());
 // The server has to know which task is open, also after the Back button.
 addEventListener("pageshow", ({ persisted }) => persisted && location.reload());

@@ -1,0 +1,70 @@
+// The edits that this browser has made to a lab's files. They're stored on every keystroke, because a phone can
+// discard a tab without any warning.
+
+import { lasting, storage } from "../../storage.js";
+
+export interface Draft {
+  text: string;
+  /** The texts that this draft may overwrite. A draft that came from another lab has no list, and overwrites any text. */
+  bases?: (string | null)[];
+  /** A held draft isn't saved until its file is opened. */
+  state: "unsaved" | "saved" | "held";
+  /** Whether the file has changed or been deleted since this text was saved. */
+  isOutdated?: boolean;
+}
+
+/** What the editor has open. */
+export interface Target {
+  name: string;
+  /** The text to show if the lab has no such file. */
+  starter?: string;
+  /** Set for the temporary file of `kubectl edit`. `argv` is the command that applies it. */
+  object?: { kind: string; key: string; name: string; argv: string[] };
+}
+
+interface Stored {
+  drafts: [string, Draft][];
+  target?: Target;
+}
+
+type Area = typeof storage;
+
+export class Drafts {
+  readonly all: Map<string, Draft>;
+  readonly #key: string;
+
+  constructor(labId: string) {
+    this.#key = `clusterlab.files.${labId}`;
+    // Each tab has its own copy, so that two tabs can't overwrite each other's edits.
+    this.all = new Map([...this.#read(lasting).drafts, ...this.#read(storage).drafts]);
+  }
+
+  get target(): Target | undefined {
+    return this.#read(storage).target ?? this.#read(lasting).target;
+  }
+
+  set target(target: Target) {
+    this.#update(storage, () => ({ target }));
+    this.#update(lasting, () => ({ target: { ...target, starter: undefined } }));
+  }
+
+  /** Store a file's draft, or remove it. Saved text doesn't outlive the tab, because school computers are shared. */
+  set(name: string, draft?: Draft): void {
+    if (draft) this.all.set(name, draft);
+    else this.all.delete(name);
+    this.#update(storage, () => ({ drafts: [...this.all] }));
+    this.#update(lasting, ({ drafts }) => {
+      const others = drafts.filter(([other]) => other !== name);
+      return { drafts: draft && draft.state !== "saved" ? [...others, [name, draft]] : others };
+    });
+  }
+
+  #read(area: Area): Stored {
+    return { drafts: [], ...JSON.parse(area.getItem(this.#key) ?? "{}") };
+  }
+
+  #update(area: Area, change: (stored: Stored) => Partial<Stored>): void {
+    const stored = this.#read(area);
+    area.setItem(this.#key, JSON.stringify({ ...stored, ...change(stored) }));
+  }
+}

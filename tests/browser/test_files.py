@@ -1,0 +1,156 @@
+"""The editor, the terminal and the grader share one copy of each file."""
+
+import json
+import re
+
+from playwright.sync_api import expect
+
+from clusterlab.lessons.tasks.registry import find_task
+from tests.browser.test_exam import Exam
+from tests.browser.visitor import replace_text
+
+WITHOUT_AUTOSAVE = """
+const schedule = setTimeout;
+window.setTimeout = (callback, ...rest) => /\\.save\\(\\)/.test(callback) ? 0 : schedule(callback, ...rest);
+for (const type of ["blur", "visibilitychange", "pagehide"]) {
+  addEventListener(type, (event) => event.target instanceof Element || event.stopImmediatePropagation(), true);
+}
+"""
+"""Turns off the saves that depend on time or on events that phones skip, so that a test decides when edits are saved."""
+
+
+def new_visitor(visit):
+    visitor = visit(panels="terminal", bypass_csp=True)
+    visitor.page.context.add_init_script(WITHOUT_AUTOSAVE)
+    return visitor
+
+
+def run(visitor, line):
+    visitor.page.locator("[data-tab=terminal]").click()
+    visitor.wait_for_prompt()
+    visitor.enter_command(line)
+
+
+def open_file(visitor, name):
+    run(visitor, f"nano ~/{name}")
+    editor = visitor.page.locator("#editor .cm-content")
+    expect(editor).to_be_focused()
+    expect(visitor.page.locator("#editor .head b")).to_have_text(name)
+    return editor
+
+
+def status(visitor):
+    return visitor.page.locator("#editor .save-status")
+
+
+def test_commands_in_a_paused_lab_see_edits_and_only_changes_are_sent(visit):
+    learner, sent = new_visitor(visit), []
+    learner.page.on("websocket", lambda socket: socket.on("framesent", lambda it: sent.append(it)))
+    learner.open_lab()
+
+    open_file(learner, "a.yaml").press_sequentially("# first")
+    expect(status(learner)).to_have_text("Not saved")
+    replace_text(open_file(learner, "b.txt"), "둘째")
+    learner.page.keyboard.press("Control+s")
+    expect(status(learner)).to_have_text("Saved")
+    learner.page.keyboard.press("Control+s")
+    editor = open_file(learner, "a.yaml")
+    expect(editor).to_have_text("# first")
+    run(learner, "cat *")
+    learner.wait_for_output("# first둘째\n?$")
+    assert [json.loads(each)["name"] for each in sent if "save-file" in each] == ["a.yaml", "b.txt"]
+
+    run(learner, "sed -i s/first/changed/ a.yaml")
+    expect(learner.open_editor()).to_have_text("# changed")
+    expect(learner.page.locator("#editor .said")).to_contain_text("changed outside the editor")
+    editor.press("Control+z")
+    expect(editor).to_have_text("# first")
+
+
+def test_edits_survive_a_discarded_tab_and_a_conflict_keeps_both_versions(visit):
+    laptop = new_visitor(visit).open_lab()
+    phone = visit(panels="terminal").open_lab(laptop.share_link("operator"))
+    editor = open_file(laptop, "notes.txt")
+    replace_text(editor, "laptop 1\n")
+    expect(status(laptop)).to_have_text("Not saved")
+    laptop.page.evaluate("sessionStorage.clear()")
+    laptop.page.reload()
+    expect(laptop.wait_for_lab().open_editor()).to_have_text("laptop 1")
+
+    # The phone saves by itself after a pause.
+    on_phone = open_file(phone, "notes.txt")
+    replace_text(on_phone, "phone 1\n")
+    expect(laptop.page.locator("#editor").get_by_role("alert")).to_contain_text("Choose a version")
+    assert laptop.axe_violations() == []
+    run(laptop, "cat notes.txt")
+    laptop.wait_for_output(r"(?s)Your edits to notes.txt aren’t saved.*phone 1")
+    laptop.open_editor()
+    laptop.page.get_by_role("button", name="Keep my edits").click()
+    expect(on_phone).to_have_text("laptop 1")
+
+    replace_text(editor, "laptop 2\n")
+    run(phone, "echo phone 2 > notes.txt")
+    laptop.page.get_by_role("button", name="Use the other version").click()
+    expect(editor).to_have_text("phone 2")
+    run(laptop, "cat notes.txt.bak notes.txt-2.bak")
+    laptop.wait_for_output(r"phone 1\nlaptop 2")
+
+
+def test_an_edit_that_does_not_fit_is_saved_once_there_is_room(visit):
+    learner = new_visitor(visit).open_lab()
+    run(learner, "touch $(seq 100)")
+    replace_text(open_file(learner, "extra.txt"), "kept")
+    learner.page.keyboard.press("Control+s")
+    expect(learner.page.locator("#editor").get_by_role("alert")).to_contain_text("100 files")
+
+    run(learner, "rm 1 && echo $((6 * 7))")
+    learner.wait_for_output("42")
+    learner.sync()
+    run(learner, "cat extra.txt")
+
+    learner.wait_for_output("kept")
+
+
+def test_a_rejected_edit_leaves_a_file_that_replaces_the_pod(visit):
+    learner = new_visitor(visit).open_lab()
+    page = learner.page
+    learner.kubectl("run p1 --image=nginx")
+    run(learner, "kubectl edit pod p1")
+    page.locator("#editor .cm-line", has_text="- image: nginx").click()
+    page.keyboard.press("End")
+    page.keyboard.insert_text("\n    workingDir: /srv")
+    expect(status(learner)).to_have_text("Not applied")
+    page.locator("#editor .apply").click()
+    learner.advance_until(page.locator("#editor .problems", has_text="A copy of your changes"))
+
+    run(learner, "kubectl replace --force -f /tmp/kubectl-edit-p1.yaml && k get pod p1 -o yaml")
+
+    learner.advance_until_output("workingDir: /srv")
+
+
+def test_an_exam_gives_no_help_with_a_file_and_grades_the_latest_edits(visit):
+    visitor, requests = new_visitor(visit), []
+    page = visitor.page
+    page.on("request", lambda request: requests.append(request.url))
+    tasks = [find_task("update-an-old-manifest", seed) for seed in (1, 2)]
+    Exam(visitor, tasks)
+    page.goto(f"{visitor.site.url}/tasks")
+    page.get_by_role("button", name="Start the exam").click()
+
+    for number, task in enumerate(tasks, 1):
+        page.wait_for_url(f"**/{number}")
+        visitor.wait_for_prompt()
+        (fixed,) = re.findall(r"(?s)<<EOF\n(.*)EOF", "\n".join(task.definition.solution))
+        replace_text(open_file(visitor, "app.yaml"), fixed.replace('"30 ', '"31 '))
+        run(visitor, "k apply -f app.yaml")
+        visitor.wait_for_output("reindex created")
+        # Only leaving the task or submitting the exam saves the right schedule.
+        replace_text(visitor.open_editor(), fixed)
+        expect(status(visitor)).to_have_text("Not saved")
+        if number == 1:
+            page.get_by_role("link", name="Next task").click()
+    page.get_by_role("button", name="Submit").first.click()
+    page.get_by_role("dialog").get_by_role("button", name="Submit").click()
+
+    expect(page.locator("main")).to_contain_text("12 of 12")
+    assert [url for url in requests if "/schema/" in url] == []
