@@ -4,9 +4,10 @@ import json
 
 import pytest
 
-from clusterlab.classroom import limits, recording, sheets
+from clusterlab.classroom import lab_files, limits, recording, sheets
 from clusterlab.classroom.models import LibraryFile
 from clusterlab.runtime import mailbox
+from simulation.lab.commands.files import file_version
 from simulation.lab.terminal_input import handle_line
 from tests.clusterlab.classroom import Hall, ids
 
@@ -40,6 +41,22 @@ def teach(text):
         presses.append((str(state["next"].get("about")), (state["question"] or {}).get("came")))
         hall.do("next")
     return hall, presses
+
+
+def test_a_saved_demo_repeats_the_last_of_several_saves_and_later_changes_to_the_file():
+    hall = Hall()
+    press(hall, {"do": "save-file", "name": "k8s/my note.yaml", "text": "half-typed"}, seconds=1)
+    edit = {"name": "k8s/my note.yaml", "text": NOTE}
+    press(hall, {"do": "save-file", **edit, "base": file_version("half-typed")}, seconds=1)
+    press(hall, {"do": "kubectl", "argv": ["sed", "-i", "s/note/memo/", edit["name"]]}, seconds=1)
+    press(hall, {"do": "kubectl", "argv": ["kubectl", "apply", "-f", edit["name"]]})
+    assert lab_files.latest_file(hall.room.link.lab) == edit
+
+    text = save(hall)
+    again, _ = teach(text)
+
+    assert "half-typed" not in text
+    assert output(again, "kubectl get configmap memo -o name") == "configmap/memo\n"
 
 
 def test_a_saved_demo_leads_to_the_same_cluster():
