@@ -83,7 +83,7 @@ def test_edits_survive_a_discarded_tab_and_a_conflict_keeps_both_versions(visit)
     expect(laptop.page.locator("#editor").get_by_role("alert")).to_contain_text("Choose a version")
     assert laptop.axe_violations() == []
     run(laptop, "cat notes.txt")
-    laptop.wait_for_output(r"(?s)Your edits to notes.txt aren’t saved.*phone 1")
+    laptop.wait_for_output(r"Your edits to notes.txt aren’t saved.*\nphone 1")
     laptop.open_editor()
     laptop.page.get_by_role("button", name="Keep my edits").click()
     expect(on_phone).to_have_text("laptop 1")

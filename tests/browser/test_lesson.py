@@ -224,7 +224,7 @@ def test_a_file_is_edited_kept_across_a_reload_and_built(visit: Visit) -> None:
 
     # Going back rewinds the lab, but keeps the edit.
     page.get_by_role("button", name="Back", exact=True).click()
-    learner.wait_for_task()
+    learner.wait_for_phase("do")
     expect(page.locator("#editor .save-status")).to_have_text("Not saved")
     expect(line).to_contain_text(", Mina</h1>")
     page.keyboard.press("Control+s")
