@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import "./preact.mjs";
 import { CODE_SIZES, boardLayout, boardSize, fitCode } from "../../static/js/classroom/board-layout.js";
 import { fileRows, terminalRows, yamlTokens } from "../../static/js/classroom/code-rows.js";
 import { follow } from "../../static/js/classroom/following.js";

@@ -1,4 +1,3 @@
-import "./preact.mjs";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 

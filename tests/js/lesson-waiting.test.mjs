@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import "./preact.mjs";
 
 const { waiting } = await import("../../static/js/lesson/waiting.js");
 

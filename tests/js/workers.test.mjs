@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import "./preact.mjs";
 
 const { beatsOf, timersOf } = await import("../../static/js/figures/heartbeats-clocks.js");
 const { lookOf, statusOf } = await import("../../static/js/figures/workers-parts.js");

@@ -18,5 +18,4 @@ export default [
     rules: { ...js.configs.recommended.rules, eqeqeq: "error", "no-var": "error", "prefer-const": "error" },
   },
   ...typescript.configs.recommended.map((config) => ({ ...config, files: TYPESCRIPT })),
-  { files: TYPESCRIPT, languageOptions: { parserOptions: { jsxPragma: "h" } } },
 ];

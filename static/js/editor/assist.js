@@ -1,9 +1,9 @@
 // CodeMirror extensions for manifests: completion, explanations and live errors.
 
-import {
-  EditorView, Prec, ViewPlugin, acceptCompletion, activateHover, autocompletion, completionStatus, forEachDiagnostic, hoverTooltip,
-  keymap, pickedCompletion, setDiagnostics, showPanel, tooltips,
-} from "codemirror";
+import { acceptCompletion, autocompletion, completionStatus, pickedCompletion } from "@codemirror/autocomplete";
+import { forEachDiagnostic, setDiagnostics } from "@codemirror/lint";
+import { Prec } from "@codemirror/state";
+import { EditorView, ViewPlugin, activateHover, hoverTooltip, keymap, showPanel, tooltips } from "@codemirror/view";
 import { h, render } from "preact";
 
 import { loadStylesheet } from "../stylesheet.js";

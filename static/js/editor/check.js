@@ -1,6 +1,6 @@
 // Checks manifests against their schemas. Anything that the API server might accept passes.
 
-import { YAML } from "codemirror";
+import * as YAML from "yaml";
 
 import { t } from "../words.js";
 import { lineAround, parse } from "./documents.js";

@@ -1,6 +1,6 @@
 // Parses the editor's text into YAML documents, and finds places in them.
 
-import { YAML } from "codemirror";
+import * as YAML from "yaml";
 
 import { isGap } from "./schema.js";
 

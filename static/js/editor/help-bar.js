@@ -1,6 +1,7 @@
 // The bar below the editor's text. It explains whatever the cursor is on, so touch and keyboard users need no tooltip.
 
-import { completionStatus, forEachDiagnostic, selectedCompletion } from "codemirror";
+import { completionStatus, selectedCompletion } from "@codemirror/autocomplete";
+import { forEachDiagnostic } from "@codemirror/lint";
 import { h, render } from "preact";
 
 import { t } from "../words.js";

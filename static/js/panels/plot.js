@@ -15,7 +15,7 @@ let library = null;
 
 /** Its code comes behind the first picture; a chart that finds it missing tries again when it is drawn anew. */
 async function load() {
-  const { default: uPlot, css } = await import("uplot");
+  const { default: uPlot, css } = await import("../packages/uplot.ts");
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(css);
   document.adoptedStyleSheets.push(sheet);

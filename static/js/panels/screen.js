@@ -42,7 +42,7 @@ const WITH_CONTROL = "abcdefhklnpuwy";
  */
 export async function openScreen(place, learner) {
   adopt(hangul());
-  const [{ FitAddon, Terminal, css }] = await Promise.all([import("xterm"), font()]);
+  const [{ FitAddon, Terminal, css }] = await Promise.all([import("../packages/xterm.ts"), font()]);
   adopt(css);
   Terminal.strings.tooMuchOutput = t("The output is too long to read aloud. You can find it above the command line.");
   const term = new Terminal({

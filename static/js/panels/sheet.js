@@ -18,7 +18,7 @@ const ROWS_ABOVE = 2;
  * @param {Promise<object[]> | object[]} [yamlExtensions] more CodeMirror extensions for YAML files
  */
 export async function openSheet(place, text, onApply, wraps, onChange, yamlExtensions = []) {
-  const [mirror, forYaml] = await Promise.all([import("codemirror"), yamlExtensions]);
+  const [mirror, forYaml] = await Promise.all([import("../packages/codemirror.ts"), yamlExtensions]);
   const { EditorState, EditorView, setDiagnostics } = mirror;
   /** Who only walks through the page with Tab is led on; who has begun to write indents. */
   const hand = { writes: false };

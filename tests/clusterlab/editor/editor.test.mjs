@@ -2,16 +2,12 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { register } from "node:module";
 import { basename } from "node:path";
 import { test } from "node:test";
 
 const STATIC = new URL("../../../static/", import.meta.url);
 const readJson = (file) => JSON.parse(readFileSync(file, "utf8"));
 const { schemas, manifests } = readJson(process.env.EDITOR_TEST_DATA);
-const bundle = new URL(readJson(new URL("vendor/built.json", STATIC)).imports.codemirror, STATIC);
-const importMap = `export const resolve = (name, context, next) => next(name === "codemirror" ? "${bundle}" : name, context);`;
-register(`data:text/javascript,${encodeURIComponent(importMap)}`);
 globalThis.fetch = async (url) => ({ json: async () => schemas[basename(url, ".json")] });
 const [{ check }, { complete }, { explain }] = await Promise.all(["check", "complete", "explain"].map((name) => import(new URL(`js/editor/${name}.js`, STATIC))));
 

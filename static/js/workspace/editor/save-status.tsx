@@ -1,6 +1,6 @@
 // Shows whether the editor's file is saved, and what the learner can do if it isn't.
 
-import { h, type VNode } from "preact";
+import type { VNode } from "preact";
 import { t } from "../../words.js";
 import type { LabFiles } from "./files.ts";
 
