@@ -154,3 +154,59 @@ def test_an_exam_gives_no_help_with_a_file_and_grades_the_latest_edits(visit):
 
     expect(page.locator("main")).to_contain_text("12 of 12")
     assert [url for url in requests if "/schema/" in url] == []
+
+
+def test_vim_keys_write_discard_and_return_to_the_shells_history(visit):
+    learner = new_visitor(visit).open_lab()
+    page = learner.page
+    editor, terminal = page.locator("#editor .cm-content"), page.locator("#terminal textarea")
+
+    run(learner, "vim list.txt")
+    expect(editor).to_be_focused()
+    page.keyboard.type("ione")
+    expect(page.locator(".vim-bar")).to_contain_text("INSERT")
+    page.keyboard.press("Escape")
+    page.keyboard.type("yyp:wq\n")
+    expect(terminal).to_be_focused()
+    page.keyboard.type("!!\n")
+    expect(editor).to_be_focused()
+    page.keyboard.type("dd:q\n")
+    expect(page.locator("#editor .said")).to_contain_text("No write since last change")
+    assert learner.axe_violations() == []
+    page.keyboard.type(":q!\n")
+    expect(terminal).to_be_focused()
+    page.keyboard.type("cat ")
+    page.keyboard.press("Alt+Period")
+    page.keyboard.press("Enter")
+    learner.wait_for_output("one\none")
+
+    page.keyboard.press("Control+r")
+    page.keyboard.type("vi\n")
+    page.get_by_role("button", name="Turn off Vim keys").click()
+    page.keyboard.type("dd")
+    expect(editor).to_contain_text("ddone")
+
+
+def test_a_dropped_folder_is_listed_and_replaces_nothing_without_a_backup(visit, tmp_path):
+    files = {"app.yaml": b"# mine\r\n", "src/a.py": b"pass", ".git/HEAD": b"x", "logo.png": b"\0"}
+    for name, content in files.items():
+        (tmp_path / "shop" / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / "shop" / name).write_bytes(content)
+    learner = new_visitor(visit).open_lab()
+    page = learner.page
+    editor = open_file(learner, "shop/app.yaml")
+    replace_text(editor, "# earlier")
+
+    box, devtools = editor.bounding_box(), page.context.new_cdp_session(page)
+    data = {"items": [], "files": [str(tmp_path / "shop")], "dragOperationsMask": 1}
+    for event in ("dragEnter", "dragOver", "drop"):
+        place = {"x": box["x"] + 5, "y": box["y"] + 5}
+        devtools.send("Input.dispatchDragEvent", {"type": event, "data": data, **place})
+
+    expect(page.locator("#editor .problems")).to_contain_text("shop/logo.png: Only text files")
+    listed = page.locator(".file-list button")
+    expect(listed).to_have_text(["shop/app.yaml", "shop/app.yaml.bak", "shop/src/a.py"])
+    assert learner.axe_violations() == []
+    for index, text in ((1, "# earlier"), (0, "# mine")):
+        listed.nth(index).click()
+        expect(editor).to_have_text(text)

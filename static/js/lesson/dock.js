@@ -283,7 +283,11 @@ export class Dock {
       autosaves: false,
       stored: (file, text) => this.stored(file, text),
       reveal: () => this.revealEditor(),
-      edit: (kind, key) => this.edit(kind, key),
+      showTerminal: async (output) => {
+        this.show("terminal");
+        (await this.openTerminal())?.resumeAfterEditor(output);
+      },
+      edit: (kind, key, target) => this.edit(kind, key, target),
       write: (name, text) => this.write(name, text),
       now: () => page.lab.store.now(),
       table: (name) => page.lab.store.live[name] ?? {},

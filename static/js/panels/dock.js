@@ -33,7 +33,11 @@ export class Dock {
       maySave: () => store.mayEver,
       autosaves: true,
       reveal: () => this.show("editor"),
-      edit: (kind, key) => this.edit(kind, key),
+      showTerminal: async (output) => {
+        this.show("terminal");
+        (await this.terminal)?.resumeAfterEditor(output);
+      },
+      edit: (kind, key, target) => this.edit(kind, key, target),
       preload: (name) => this.preload(name),
       write: (name, text) => this.write(name, text),
       say,

@@ -9,7 +9,10 @@ import { isImmutable, plainly } from "../state/plain.js";
 import { FOLDED, addIngressRule, findField, fold, unfold } from "../state/yaml-lines.js";
 import { findYamlMistake } from "../state/yaml-mistakes.js";
 import { because, t, withWords } from "../words.js";
+import { FileList } from "../workspace/editor/file-list.tsx";
+import { explain } from "../workspace/editor/files.ts";
 import { SaveProblem, SaveStatus } from "../workspace/editor/save-status.tsx";
+import { droppedFiles, upload } from "../workspace/editor/upload.ts";
 import { here } from "./paths.js";
 import { LEAVE, openSheet } from "./sheet.js";
 
@@ -76,10 +79,12 @@ export class Editor {
     this.apply = make("button", { class: "act apply", type: "button" });
     this.apply.append(this.word, make("code", {}, "Ctrl+Enter"));
     this.title = make("b", { class: "mono" });
+    this.listToggle = make("button", { class: "file-name", type: "button", title: t("Files"), "aria-expanded": "false" }, this.title);
+    this.listToggle.onclick = () => this.showList(!this.hasList);
     this.saveStatus = make("span", { class: "save-status" });
     this.saveProblem = make("div", { class: "save-problem" });
     this.said = make("output", { class: "said" });
-    place.append(make("div", { class: "top-rows" }, make("div", { class: "head" }, this.title, this.saveStatus, this.said, this.play, leave, this.apply), this.saveProblem), this.sheet, this.list);
+    place.append(make("div", { class: "top-rows" }, make("div", { class: "head" }, this.listToggle, this.saveStatus, this.said, this.play, leave, this.apply), this.saveProblem), this.sheet, this.list);
     this.apply.disabled = !lab.mayCommand;
     this.apply.onclick = () => this.send();
     // The page's own Escape closes the inspector: here it only lets the next Tab out.
@@ -92,6 +97,14 @@ export class Editor {
       event.preventDefault();
       this.save();
     });
+    for (const type of ["dragover", "drop"]) place.addEventListener(type, (event) => {
+      if (!event.dataTransfer.types.includes("Files")) return;
+      // CodeMirror would paste the files' text into the open file.
+      event.preventDefault();
+      event.stopPropagation();
+      if (!this.mayUpload) event.dataTransfer.dropEffect = "none";
+      else if (type === "drop") this.addFiles(droppedFiles(event.dataTransfer));
+    }, true);
     this.firstFile = new Promise((resolve) => (this.onFile = resolve));
     this.files.onChange = (change) => this.draw(change);
     this.draw("opened");
@@ -147,6 +160,8 @@ export class Editor {
   draw(change) {
     const { files, object } = this;
     if (change !== "status") ({ text: this.text, value: this.folded } = object ? fold(files.text) : { text: files.text, value: "" });
+    // This is what Vim's `:q!` goes back to. Saves that the learner didn't ask for don't count.
+    if (change !== "status") this.written = files.text;
     if (change === "opened") {
       this.word.textContent = this.isFile ? t("Save") : t("Apply");
       this.title.textContent = object ? `${object.kind.split("/")[0].toLowerCase()}/${object.name}` : this.name;
@@ -164,13 +179,37 @@ export class Editor {
       if (this.view) this.note(`${what} ${t("Ctrl+Z brings back the earlier text.")}`);
     }
     render(this.name && h(SaveStatus, { files }), this.saveStatus);
-    render(h(SaveProblem, { files, onResolve: (winner) => this.resolve(winner) }), this.saveProblem);
+    render([
+      this.hasList && h(FileList, { files, onOpen: (name) => this.lab.edit("File", name), onUpload: this.mayUpload && ((uploads) => this.addFiles(uploads)) }),
+      h(SaveProblem, { files, onResolve: (winner) => this.resolve(winner) }),
+    ], this.saveProblem);
+  }
+
+  showList(isShown) {
+    this.hasList = isShown;
+    this.listToggle.setAttribute("aria-expanded", String(isShown));
+    this.draw("status");
+  }
+
+  get mayUpload() {
+    return !this.lab.isExam && this.lab.maySave();
+  }
+
+  async addFiles(uploads) {
+    this.showList(true);
+    this.note(t("Saving…"));
+    const { added, notes } = await upload(this.files, uploads).catch((problem) => ({ added: [], notes: [explain(problem)] }));
+    if (added.length) await this.lab.edit("File", added[0]);
+    this.clear();
+    this.note(t("Files added: {n}", { n: added.length }), added.length ? "good" : "bad");
+    this.list.append(...notes.map((note) => make("li", { class: "noted" }, note)));
   }
 
   async save() {
-    if (this.name && await this.files.saveOpen() && this.object) {
-      this.note(t("A copy is saved as {name}. Select Apply to change the object.", { name: this.files.target.name }));
-    }
+    this.written = this.files.text;
+    const isSaved = this.name && await this.files.saveOpen();
+    if (isSaved && this.object) this.note(t("A copy is saved as {name}. Select Apply to change the object.", { name: this.files.target.name }));
+    return isSaved;
   }
 
   async resolve(winner) {
@@ -178,22 +217,22 @@ export class Editor {
       const name = await this.files.resolve(winner);
       if (name) this.note(t("The version that you didn’t choose is saved as {name}.", { name }));
     } catch (problem) {
-      this.note(problem.reason ? because(problem.reason) : problem.message, "bad");
+      this.note(explain(problem), "bad");
     }
     this.apply.focus();
   }
 
   /**
    * Open one of the lab's files, or an object in a temporary file as `kubectl edit` does.
-   * @param {{field?: string, hint?: string, rule?: string, message?: string}} [target] a field to highlight, or an ingress rule to add
+   * @param {{field?: string, hint?: string, rule?: string, message?: string, usesVim?: boolean}} [target] a field to highlight, or an ingress rule to add
    */
   async show(kind, key, { yaml, argv }, target = {}) {
-    if (kind === "File") return this.switchTo(this.files.open(key === this.files.target.name ? this.files.target : { name: key }));
+    if (kind === "File") return this.switchTo(this.files.open(key === this.files.target.name ? this.files.target : { name: key }), target.usesVim);
     const folded = fold(yaml);
     const added = target.rule && addIngressRule(folded.text, target.rule);
     const name = key.split("/").pop();
     const starter = added ? unfold(added.text, folded.value) : yaml;
-    await this.switchTo(this.files.create({ name: `/tmp/kubectl-edit-${name.slice(0, 63)}.yaml`, starter, object: { kind, key, name, argv } }));
+    await this.switchTo(this.files.create({ name: `/tmp/kubectl-edit-${name.slice(0, 63)}.yaml`, starter, object: { kind, key, name, argv } }), target.usesVim);
     const found = target.field && findField(folded.text, target.field, target.hint);
     if (added) this.highlight(added.lines, Infinity, t("The highlighted rule is new. Apply to add it to the policy."));
     else if (found) this.highlight([found.line], found.column, target.message);
@@ -211,12 +250,14 @@ export class Editor {
   }
 
   /** Take the focus once a file has opened. */
-  async switchTo(opening) {
+  async switchTo(opening, usesVim = false) {
     const unapplied = this.object && this.files.status !== "new" && !this.runs.has(this.name) && this.files.target.name;
-    await opening;
+    const [vim] = await Promise.all([usesVim && withWords(import("../workspace/editor/vim.tsx")).catch(() => null), opening]);
     if (unapplied) this.lab.say?.(t("The changes that you didn’t apply are in {name}.", { name: unapplied }));
     this.lab.reveal();
     await this.load();
+    if (vim) this.view?.useKeys(vim.vimKeys(this));
+    else if (usesVim) this.note(t("Vim keys didn’t load, so this is a plain editor."), "bad");
     this.view?.jump(1, 1);
   }
 
@@ -246,7 +287,7 @@ export class Editor {
     this.lab.listener?.edited();
   }
 
-  /** Run a command for the text, and show its outcome unless another file or command has taken its place. */
+  /** Run a command for the text, and show its outcome unless another file or command has taken its place. Return whether it succeeded. */
   async send(replaces = false) {
     this.clear();
     if (this.lab.hasGaps && this.showGap()) return;
@@ -254,6 +295,7 @@ export class Editor {
     const { object, isFile, files, files: { target } } = this;
     const run = { name: this.name, text: files.text };
     this.run = run;
+    this.written = run.text;
     this.runs.set(run.name, run);
     try {
       if (!object && !await files.saveOpen()) return this.note("");
@@ -273,6 +315,7 @@ export class Editor {
         const error = outcome.lines.find((each) => each.stream === "stderr")?.text ?? "";
         this.lab.say?.(t("{name} was rejected: {error}", { name: run.name, error }));
       }
+      return outcome.status === 0;
     } catch (problem) {
       if (this.run !== run) return;
       this.note(t("rejected"), "bad");

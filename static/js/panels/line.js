@@ -30,6 +30,7 @@ const NAMES = {
   "\x7f": "backspace", "\x1b[3~": "delete", "\x04": "delete",
   "\x08": "cut-word-left", "\x1b\x7f": "cut-word-left", "\x1bd": "cut-word-right", "\x1b[3;5~": "cut-word-right",
   "\x17": "cut-argument", "\x15": "cut-left", "\x0b": "cut-right", "\x19": "bring-back",
+  "\x12": "search", "\x07": "abort", "\x1b": "escape", "\x1b.": "last-argument",
 };
 const SEQUENCE = /\x1b(?:\[[0-9;]*[A-Za-z~]|O[A-Za-z]|[^[O])?|[\x00-\x1f\x7f]|[^\x00-\x1f\x7f]+/g;
 

@@ -33,7 +33,7 @@ const STATES = [
   [/(?<=\s)(Terminating)(?=\s|$)/gm, 90],
 ];
 /** Shortcuts of the line; the others stay the browser's. */
-const WITH_CONTROL = "abcdefhklnpuwy";
+const WITH_CONTROL = "abcdefghklnpruwy";
 
 /**
  * Put a screen into a place.
@@ -254,6 +254,12 @@ function keys(term, learner) {
     leaving = key === "Escape" || (leaving && ["Shift", "Control", "Alt", "Meta"].includes(key));
     if (key === "PageUp" || key === "PageDown") {
       term.scrollPages(key === "PageUp" ? -1 : 1);
+      event.preventDefault();
+      return false;
+    }
+    // On a Mac, this would type "≥".
+    if (altKey && !ctrlKey && event.code === "Period") {
+      learner.data("\x1b.");
       event.preventDefault();
       return false;
     }

@@ -25,7 +25,8 @@ export async function openSheet(place, text, onApply, wraps, onChange, yamlExten
   /** The type of the pointer that was used last, or "" after a key. CodeMirror doesn't report taps as pointer events. */
   let pointer = "";
   const changes = EditorView.updateListener.of((update) => (update.docChanged || update.selectionSet) && onChange(update.transactions.some((each) => each.docChanged && !each.isUserEvent("reload"))));
-  const extensions = [parts(mirror, onApply, hand), changes, EditorState.transactionFilter.of((each) => selectWholeGap(each, pointer)), wraps ? EditorView.lineWrapping : []];
+  const keys = new mirror.Compartment();
+  const extensions = [keys.of([]), parts(mirror, onApply, hand), changes, EditorState.transactionFilter.of((each) => selectWholeGap(each, pointer)), wraps ? EditorView.lineWrapping : []];
   const stateOf = (doc, isYaml) => EditorState.create({ doc, extensions: [extensions, isYaml ? [mirror.yaml(), forYaml] : []] });
   const view = new EditorView({ parent: place, state: stateOf(text, true) });
   view.contentDOM.addEventListener("blur", () => (hand.writes = false));
@@ -50,6 +51,9 @@ export async function openSheet(place, text, onApply, wraps, onChange, yamlExten
     read: () => view.state.doc.toString(),
     cursorLine: () => view.state.doc.lineAt(view.state.selection.main.head).number,
     write: (content, isYaml = true) => view.setState(stateOf(content, isYaml)),
+    /** Use other key bindings until the next `write`. */
+    useKeys: (extension) => view.dispatch({ effects: keys.reconfigure(extension) }),
+    focus: () => view.focus(),
     /** Show text that changed elsewhere. Undo brings the earlier text back. */
     replace: (insert) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert }, userEvent: "reload" }),
     /** Mark what is wrong, each at its line, and bring the first of them into sight. */

@@ -4,6 +4,7 @@
 
 import { storage } from "../storage.js";
 import { because, t } from "../words.js";
+import { HistoryKeys, expandHistory } from "../workspace/terminal/history.ts";
 import { wrapped } from "./columns.js";
 import { common, complete } from "./complete.js";
 import { afresh, empty, entered, hasGap, keysOf, offering, paste, press, withoutGap, write } from "./line.js";
@@ -12,6 +13,7 @@ import { printed } from "./printed.js";
 import { MORE, openScreen, PROMPT } from "./screen.js";
 
 const HISTORY = "clusterlab.history";
+const EDITOR = "clusterlab.editor";
 const OPTIONS_MAX = 60;
 const POLL_MS = 300;
 /** A session that runs longer than this shows how it is ended. */
@@ -27,6 +29,7 @@ export class Terminal {
   constructor(place, lab) {
     this.lab = lab;
     this.line = empty(JSON.parse(storage.getItem(HISTORY) ?? "[]"));
+    this.historyKeys = new HistoryKeys();
     /** What was put at the prompt for somebody to run or to change. */
     this.offered = "";
     this.waitingLines = [];
@@ -82,8 +85,14 @@ export class Terminal {
   /** Show the line that is being typed, unless a command is running. */
   prompt() {
     if (this.running) return;
+    this.showSign();
     this.screen.prompt(this.line);
     this.lab.listener?.typed(this.begun ? `${this.begun}\n${this.line.text}` : this.line.text, this.inside?.prompt ?? "");
+  }
+
+  resumeAfterEditor(output) {
+    if (output) this.screen.print(output);
+    this.screen.focus();
   }
 
   clear() {
@@ -102,7 +111,13 @@ export class Terminal {
       return;
     }
     for (const key of keysOf(sent)) {
+      const recalled = this.historyKeys.press(this.line, key);
+      if (recalled) {
+        this.line = recalled;
+        continue;
+      }
       if (key.text) this.clearGap();
+      this.showSign();
       if (key.name === "enter") this.submit(this.line.text);
       else if (key.name === "interrupt") this.interrupt();
       else if (key.name === "clear") this.clear();
@@ -123,6 +138,7 @@ export class Terminal {
 
   /** Let a line stand there as if it had been typed. */
   put(text) {
+    this.historyKeys.reset();
     this.offered = text;
     this.line = offering(this.line.history, text);
     this.prompt();
@@ -137,7 +153,7 @@ export class Terminal {
   /** Run a command and return true, unless the offered command's gap is still empty. */
   submit(text) {
     if (!hasGap(this.line, this.offered)) {
-      this.enter(text);
+      this.enterExpanded(text);
       return true;
     }
     this.screen.commit(this.line);
@@ -145,6 +161,21 @@ export class Terminal {
     this.prompt();
     this.screen.focus();
     return false;
+  }
+
+  /** Run a typed line after replacing `!!` and `!$`. A here-document's lines stay as they are. */
+  enterExpanded(typed) {
+    let text = typed;
+    try {
+      if (!this.begun) text = expandHistory(typed, this.line.history.at(-1));
+    } catch ({ message }) {
+      this.screen.commit(this.line);
+      this.screen.print(message, "r");
+      this.line = empty(this.line.history);
+      return;
+    }
+    if (text !== typed) this.line = { ...this.line, text };
+    this.enter(text);
   }
 
   enter(text) {
@@ -159,6 +190,8 @@ export class Terminal {
   }
 
   keep(lines) {
+    this.historyKeys.reset();
+    this.showSign();
     if (lines.length) storage.setItem(HISTORY, JSON.stringify(this.line.history));
     this.waitingLines.push(...lines);
     if (!this.running) this.next();
@@ -244,7 +277,12 @@ export class Terminal {
   /** The next line is one of its own. */
   whole() {
     this.begun = "";
-    this.screen.ask(this.inside?.prompt ?? `${here.folder && `${here.folder} `}${PROMPT}`);
+    this.showSign();
+  }
+
+  showSign() {
+    const usual = this.begun ? MORE : this.inside?.prompt ?? `${here.folder && `${here.folder} `}${PROMPT}`;
+    this.screen.ask(this.historyKeys.prompt ?? usual);
   }
 
   /** Let the prompt say where the terminal stands. */
@@ -299,7 +337,9 @@ export class Terminal {
     if (line === "help") this.screen.showLatest();
     if (body.stderr) say(body.stderr, "r", body.messages);
     if (body.orders) await this.obey(body.orders, say);
-    if (body.edit) await this.lab.edit(body.edit.kind, body.edit.key);
+    // `kubectl edit` uses the editor that the learner chose last.
+    if (body.edit?.kind === "File") storage.setItem(EDITOR, /^vim?\s/.test(line) ? "vim" : "");
+    if (body.edit) await this.lab.edit(body.edit.kind, body.edit.key, { usesVim: storage.getItem(EDITOR) === "vim" });
     if (body.waits && body.behind) {
       await this.start(body.argv);
       this.screen.print("[1]", "m");

@@ -31,10 +31,16 @@ interface Failure {
   listing: string;
 }
 
-type Rejection = { reason?: { key: string; params: object }; message?: string };
+export type Rejection = { reason?: { key: string; params: object }; message?: string };
 export type Status = "new" | "unsaved" | "saving" | "saved" | "failed" | "conflict";
 /** "replaced" means that the open file's text now comes from the lab. */
 export type Change = "status" | "opened" | "replaced";
+
+/** Return the sentence for a request that the lab or the page refused. */
+export function explain(problem: unknown): string {
+  const { reason, message = "" } = problem as Rejection;
+  return reason ? because(reason) : message;
+}
 
 export class LabFiles {
   target: Target = { name: "" };
@@ -48,6 +54,7 @@ export class LabFiles {
   #drafts: Drafts;
   /** The open file as the lab last had it, or null if it doesn't exist there. */
   #base: string | null = null;
+  #seenNames = "";
   #isSaving = false;
   #queue: Promise<unknown> = Promise.resolve();
   #timer = 0;
@@ -67,6 +74,12 @@ export class LabFiles {
   /** Why the open file couldn't be saved, or "". */
   get error(): string {
     return this.#failures.get(this.target.name)?.message ?? "";
+  }
+
+  /** The lab's files, and those that only the editor has so far. */
+  get names(): string[] {
+    const names = new Set([...Object.keys(this.#host.table("file")), ...this.unsavedNames, this.target.name]);
+    return [...names].filter((name) => name && !name.endsWith("/")).sort();
   }
 
   get unsavedNames(): string[] {
@@ -132,15 +145,26 @@ export class LabFiles {
     });
   }
 
+  /** Write a file without opening it. If that replaces other text, return the name of its backup. */
+  put(name: string, text: string): Promise<string> {
+    return this.#enqueue(async () => {
+      await this.#saveAll();
+      const inLab = await this.#read(name);
+      if (inLab.text === text) return "";
+      const backup = inLab.text ? await this.#backUp(name, inLab.text) : "";
+      await this.#host.order({ do: "save-file", name, text, base: inLab.version });
+      this.#host.stored?.(name, text);
+      return backup;
+    });
+  }
+
   /** Settle a conflict in the open file. Return the name of the backup that holds the other version, or "" if it was already settled. */
   resolve(winner: "editor" | "lab"): Promise<string> {
     return this.#enqueue(async () => {
       const { name } = this.target;
       if (this.status !== "conflict") return "";
       const { text: theirs } = await this.#read(name);
-      const loser = winner === "lab" ? this.text : theirs ?? "";
-      const backup = await this.#freeName(`${name}.bak`, loser);
-      await this.#host.order({ do: "save-file", name: backup, text: loser });
+      const backup = await this.#backUp(name, winner === "lab" ? this.text : theirs ?? "");
       if (winner === "lab") {
         this.discard(name);
         await this.#open(this.target);
@@ -173,6 +197,9 @@ export class LabFiles {
 
   /** Reread the editor's files that a command or another tab has changed. Call this after each frame. */
   followLab(): void {
+    const names = this.names.join("\0");
+    if (names !== this.#seenNames) this.onChange("status");
+    this.#seenNames = names;
     for (const name of [this.target.name, ...this.#drafts.all.keys()]) {
       const version = this.#host.table("file")[name]?.version ?? "";
       if (!name || version === this.#seenVersions.get(name)) continue;
@@ -236,6 +263,12 @@ export class LabFiles {
     }
   }
 
+  async #backUp(name: string, text: string): Promise<string> {
+    const backup = await this.#freeName(`${name}.bak`, text);
+    await this.#host.order({ do: "save-file", name: backup, text });
+    return backup;
+  }
+
   async #open(target: Target): Promise<void> {
     const { text, version, applies } = await this.#read(target.name);
     const draft = this.#pending(target.name);
@@ -270,8 +303,8 @@ export class LabFiles {
     return true;
   }
 
-  #fail(name: string, text: string, { reason, message = "" }: Rejection): void {
-    this.#failures.set(name, { key: reason?.key ?? "", message: reason ? because(reason) : message, text, listing: this.#listing() });
+  #fail(name: string, text: string, problem: Rejection): void {
+    this.#failures.set(name, { key: problem.reason?.key ?? "", message: explain(problem), text, listing: this.#listing() });
   }
 
   async #saveAll(): Promise<void> {
