@@ -32,6 +32,7 @@ export class Dock {
       order: (command) => lab.order(command),
       maySave: () => store.mayEver,
       autosaves: true,
+      expand: () => this.expandForEditor(),
       reveal: () => this.show("editor"),
       showTerminal: async (output) => {
         this.show("terminal");
@@ -95,7 +96,15 @@ export class Dock {
     if (text && text !== saved) await this.files.create({ name, starter: text });
   }
 
+  /** Give the editor room until the learner returns to the terminal. */
+  expandForEditor() {
+    if ($("main").classList.contains("taller")) return;
+    this.expand(true);
+    this.isExpandedForEditor = true;
+  }
+
   expand(on) {
+    this.isExpandedForEditor = false;
     $("main").classList.toggle("taller", on);
     $("taller")?.setAttribute("aria-pressed", String(on));
   }
@@ -103,6 +112,7 @@ export class Dock {
   /** Open a tab, and the dock with it. */
   show(name) {
     this.shown = name;
+    if (name === "terminal" && this.isExpandedForEditor) this.expand(false);
     if (!this.beside.has("terminal")) this.beside.turn("terminal");
     else this.draw();
     if (name === "editor") this.openEditor();
@@ -149,7 +159,7 @@ export class Dock {
     try {
       const answer = kind === "File" ? {} : await this.lab.ask({ ask: "yaml", kind, key });
       await this.openEditor();
-      if (kind !== "File") this.expand(true);
+      this.expandForEditor();
       await this.editor.show(kind, key, answer, target);
     } catch (problem) {
       say(because(problem.reason));

@@ -187,6 +187,7 @@ export class Editor {
 
   showList(isShown) {
     this.hasList = isShown;
+    if (isShown) this.lab.expand?.();
     this.listToggle.setAttribute("aria-expanded", String(isShown));
     this.draw("status");
   }
