@@ -248,7 +248,7 @@ def test_on_a_full_disk_clients_are_told_why_and_the_log_reports_one_outage(
 
     def create(name: str) -> ApiResponse:
         id = wire.post("POST", CONFIG_MAPS, config_map(name))
-        for _ in range(14):
+        for _ in range(int(2 * limits.API_DATABASE_WAIT_S) + 4):
             wire.turn()
             wait_for(wire.host.storage)
             clock.advance(0.5)
