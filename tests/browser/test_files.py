@@ -188,6 +188,16 @@ def test_vim_keys_write_discard_and_return_to_the_shells_history(visit):
     page.keyboard.type("dd")
     expect(editor).to_contain_text("ddone")
 
+    # `:q!` doesn't take back edits that a command has already used.
+    run(learner, "vim list.txt")
+    expect(editor).to_be_focused()
+    page.keyboard.type("x")
+    run(learner, "head -1 list.txt")
+    learner.wait_for_output("\ndone")
+    learner.open_editor().press_sequentially("x:q!\n")
+    expect(terminal).to_be_focused()
+    expect(editor).to_have_text("doneone")
+
 
 def test_a_dropped_folder_is_listed_and_replaces_nothing_without_a_backup(visit, tmp_path):
     files = {"app.yaml": b"# mine\r\n", "src/a.py": b"pass", ".git/HEAD": b"x", "logo.png": b"\0"}

@@ -160,8 +160,6 @@ export class Editor {
   draw(change) {
     const { files, object } = this;
     if (change !== "status") ({ text: this.text, value: this.folded } = object ? fold(files.text) : { text: files.text, value: "" });
-    // This is what Vim's `:q!` goes back to. Saves that the learner didn't ask for don't count.
-    if (change !== "status") this.written = files.text;
     if (change === "opened") {
       this.word.textContent = this.isFile ? t("Save") : t("Apply");
       this.title.textContent = object ? `${object.kind.split("/")[0].toLowerCase()}/${object.name}` : this.name;
@@ -207,7 +205,6 @@ export class Editor {
   }
 
   async save() {
-    this.written = this.files.text;
     const isSaved = this.name && await this.files.saveOpen();
     if (isSaved && this.object) this.note(t("A copy is saved as {name}. Select Apply to change the object.", { name: this.files.target.name }));
     return isSaved;
@@ -296,7 +293,6 @@ export class Editor {
     const { object, isFile, files, files: { target } } = this;
     const run = { name: this.name, text: files.text };
     this.run = run;
-    this.written = run.text;
     this.runs.set(run.name, run);
     try {
       if (!object && !await files.saveOpen()) return this.note("");

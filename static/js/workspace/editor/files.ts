@@ -45,6 +45,8 @@ export function explain(problem: unknown): string {
 export class LabFiles {
   target: Target = { name: "" };
   text = "";
+  /** What Vim's `:q!` goes back to: the text that was last opened, saved on request or given to a command. */
+  written = "";
   isManifest = true;
   onChange: (change: Change) => void = () => {};
   readonly #host: FileHost;
@@ -128,6 +130,7 @@ export class LabFiles {
    * the command `line` names it, so that `kubectl apply -f .` doesn't pick up an example.
    */
   save(line = ""): Promise<string[]> {
+    if (line) this.written = this.text;
     return this.#enqueue(async () => {
       const isNamed = line.split(/[\s"'=/,;|&<>()@]/).includes(this.target.name.replace(/.*\//, ""));
       if (this.status === "new" && this.text && isNamed) this.edit(this.text);
@@ -138,6 +141,7 @@ export class LabFiles {
 
   /** Save the open file because the learner asked to, and return whether that worked. */
   saveOpen(): Promise<boolean> {
+    this.written = this.text;
     return this.#enqueue(async () => {
       if (this.status === "new") this.edit(this.text);
       await this.#saveDraft(this.target.name);
@@ -184,6 +188,7 @@ export class LabFiles {
       this.discard(name);
       if (name === this.target.name) {
         this.#base = null;
+        this.written = applied;
         this.#drafts.target = this.target = { ...this.target, starter: applied };
       }
       if (version) await this.#host.order({ do: "save-file", name, text: null, base: version });
@@ -274,7 +279,7 @@ export class LabFiles {
     const draft = this.#pending(target.name);
     if (draft) this.#drafts.set(target.name, { bases: [text], ...draft, state: draft.text === text ? "saved" : "unsaved" });
     this.#drafts.target = this.target = target;
-    this.text = draft?.text ?? text ?? target.starter ?? "";
+    this.text = this.written = draft?.text ?? text ?? target.starter ?? "";
     this.isManifest = applies;
     this.#base = text;
     this.#seenVersions.set(target.name, version);
@@ -291,7 +296,7 @@ export class LabFiles {
     if (this.#pending(name)) this.#detectConflict(name, text);
     else if (name === this.target.name && text !== this.#base) {
       this.#base = text;
-      this.text = text ?? "";
+      this.text = this.written = text ?? "";
       this.onChange("replaced");
     }
   }

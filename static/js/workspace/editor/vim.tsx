@@ -10,8 +10,6 @@ import type { Change, LabFiles } from "./files.ts";
 /** The parts of panels/editor.js that Vim's commands use. */
 interface VimHost {
   files: LabFiles;
-  /** The text when the file was opened, or when the learner last asked to save it. */
-  written: string;
   said: HTMLElement;
   view: { useKeys(keys: Extension): void; focus(): void };
   lab: { showTerminal(output?: string): void };
@@ -45,9 +43,9 @@ async function write(host: VimHost, argument: string, quits: boolean): Promise<v
 
 function quit(host: VimHost, discards: boolean): void {
   const { files } = host;
-  if (files.text !== host.written) {
+  if (files.text !== files.written) {
     if (!discards) return host.note("E37: No write since last change (add ! to override)", "bad");
-    files.edit(host.written);
+    files.edit(files.written);
     files.save();
     host.draw("opened");
   }
