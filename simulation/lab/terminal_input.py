@@ -38,6 +38,8 @@ REMEMBERED = ("alias", "cd", "export", "unset")
 GOES = re.compile(r"\b(?:cd|pushd|popd)\b")
 """Lines that write where the terminal does not stand yet."""
 EDITORS = ("code", "emacs", "nano", "vi", "vim")
+THEN_EDITOR = re.compile(rf"([^\n#]*[^\n#\\])(;|&&) *((?:{'|'.join(EDITORS)}) [^;&|<>()`\n]+)")
+"""A line that ends by opening a file, such as `kubectl create … > job.yaml && vim job.yaml`."""
 BOTH = 'eval "$1"; eval "$2"'
 
 
@@ -54,7 +56,8 @@ def handle_line(
     `behind` means that the next line needn't wait for this one.
     `opens` is a manifest to open once it has been written. `more` means that the input is
     incomplete and continues on the next line. `enters` means that later lines are typed in a container, and the
-    page passes its value back as `inside`.
+    page passes its value back as `inside`. `editor_line` is the end of the line, which opens a file. The page
+    sends it afterward, unless `needs_success` is set and the rest failed.
     """
     line = with_status(line, status)
     missing = parser.find_incomplete(line)
@@ -62,6 +65,13 @@ def handle_line(
         return _said("", f"{missing.text}\n", missing.exit_code) | {"more": missing.quote or "line"}
     if inside:
         return _typed_inside(lab, inside, line, server)
+    if (chain := THEN_EDITOR.fullmatch(line)) and parser.find_incomplete(chain[1]) is None:
+        then = {"editor_line": chain[3], "needs_success": chain[2] == "&&"}
+        return _typed_outside(lab, chain[1], server) | then
+    return _typed_outside(lab, line, server)
+
+
+def _typed_outside(lab: Lab, line: str, server: str) -> dict[str, Any]:
     try:
         typed, is_behind = pipelines.split_background(pipelines.split_line(line))
         words = list(typed)

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from clusterlab.lessons.tasks.registry import find_task
 from tests.browser.test_exam import Exam
-from tests.browser.visitor import replace_text
+from tests.browser.visitor import Visitor, replace_text
 
 WITHOUT_AUTOSAVE = """
 const schedule = setTimeout;
@@ -63,7 +63,8 @@ def test_commands_in_a_paused_lab_see_edits_and_only_changes_are_sent(visit):
     run(learner, "sed -i s/first/changed/ a.yaml")
     expect(learner.open_editor()).to_have_text("# changed")
     expect(learner.page.locator("#editor .said")).to_contain_text("changed outside the editor")
-    editor.press("Control+z")
+    open_file(learner, "b.txt")
+    open_file(learner, "a.yaml").press("Control+z")
     expect(editor).to_have_text("# first")
 
 
@@ -94,6 +95,16 @@ def test_edits_survive_a_discarded_tab_and_a_conflict_keeps_both_versions(visit)
     expect(editor).to_have_text("phone 2")
     run(laptop, "cat notes.txt.bak notes.txt-2.bak")
     laptop.wait_for_output(r"phone 1\nlaptop 2")
+
+
+def test_an_open_tab_finds_the_edits_that_a_closed_tab_left(visit):
+    first = new_visitor(visit).open_lab()
+    second = Visitor(first.site, first.page.context.new_page()).open_lab(first.page.url)
+    replace_text(open_file(second, "z.txt"), "left behind")
+    first.page.wait_for_function("() => JSON.stringify(localStorage).includes('left behind')")
+    second.page.close()
+
+    expect(open_file(first, "z.txt")).to_have_text("left behind")
 
 
 def test_an_edit_that_does_not_fit_is_saved_once_there_is_room(visit):
@@ -189,14 +200,18 @@ def test_vim_keys_write_discard_and_return_to_the_shells_history(visit):
     expect(editor).to_contain_text("ddone")
 
     # `:q!` doesn't take back edits that a command has already used.
-    run(learner, "vim list.txt")
+    run(learner, "echo three >> list.txt && vim list.txt")
     expect(editor).to_be_focused()
-    page.keyboard.type("x")
+    expect(editor.locator(".cm-line")).to_have_text(["ddone", "one", "three", ""])
+    page.reload()
+    learner.wait_for_lab().open_editor().press_sequentially(":set ts=2 sw=2 et\n")
+    expect(page.locator("#editor .said")).to_contain_text("two spaces")
+    editor.press("x")
     run(learner, "head -1 list.txt")
     learner.wait_for_output("\ndone")
     learner.open_editor().press_sequentially("x:q!\n")
     expect(terminal).to_be_focused()
-    expect(editor).to_have_text("doneone")
+    expect(editor).to_have_text("doneonethree")
 
 
 def test_a_dropped_folder_is_listed_and_replaces_nothing_without_a_backup(visit, tmp_path):

@@ -124,15 +124,25 @@ export class Editor {
       if (isEdit && this.read() !== this.files.text) this.files.edit(this.read());
       this.lab.listener?.edited();
     };
-    const extensions = async () => (await Promise.all([this.lab.isExam ? [] : loadAssist(), this.firstFile]))[0];
+    const extensions = async () => (await Promise.all([this.lab.isExam ? [] : loadAssist(), this.firstFile.then(() => this.loadVim(this.files.target))]))[0];
     this.loading ??= openSheet(this.sheet, this.text, () => this.send(), wraps, changed, extensions()).then((sheet) => {
       this.view = sheet;
-      this.view.write(this.text, this.isYaml);
+      this.writeSheet();
     }).catch(() => {
       this.note(t("The editor didn’t load. Reload the page."), "bad");
       this.loading = null;
     });
     return this.loading;
+  }
+
+  async loadVim({ usesVim }) {
+    if (usesVim) this.vim ??= await withWords(import("../workspace/editor/vim.tsx")).catch(() => null);
+  }
+
+  writeSheet() {
+    const { name, usesVim } = this.files.target;
+    this.view.write(this.text, this.isYaml, name);
+    if (usesVim && this.vim) this.view.useKeys(this.vim.vimKeys(this));
   }
 
   /** The object that `kubectl edit` has open, if any. */
@@ -165,7 +175,7 @@ export class Editor {
       this.title.textContent = object ? `${object.kind.split("/")[0].toLowerCase()}/${object.name}` : this.name;
       // Until a file is open, typed text would have nowhere to go.
       this.sheet.style.visibility = this.apply.style.visibility = this.name ? "" : "hidden";
-      this.view?.write(this.text, this.isYaml);
+      if (this.view) this.writeSheet();
       // Opening the page must not report anything, because another console may be showing its editor to the class.
       if (this.hasOpened) this.clear();
       this.hasOpened ||= Boolean(this.name);
@@ -225,12 +235,14 @@ export class Editor {
    * @param {{field?: string, hint?: string, rule?: string, message?: string, usesVim?: boolean}} [target] a field to highlight, or an ingress rule to add
    */
   async show(kind, key, { yaml, argv }, target = {}) {
-    if (kind === "File") return this.switchTo(this.files.open(key === this.files.target.name ? this.files.target : { name: key }), target.usesVim);
+    const { usesVim } = target;
+    await this.loadVim(target);
+    if (kind === "File") return this.switchTo(this.files.open({ ...(key === this.files.target.name && this.files.target), name: key, usesVim }));
     const folded = fold(yaml);
     const added = target.rule && addIngressRule(folded.text, target.rule);
     const name = key.split("/").pop();
     const starter = added ? unfold(added.text, folded.value) : yaml;
-    await this.switchTo(this.files.create({ name: `/tmp/kubectl-edit-${name.slice(0, 63)}.yaml`, starter, object: { kind, key, name, argv } }), target.usesVim);
+    await this.switchTo(this.files.create({ name: `/tmp/kubectl-edit-${name.slice(0, 63)}.yaml`, starter, object: { kind, key, name, argv }, usesVim }));
     const found = target.field && findField(folded.text, target.field, target.hint);
     if (added) this.highlight(added.lines, Infinity, t("The highlighted rule is new. Apply to add it to the policy."));
     else if (found) this.highlight([found.line], found.column, target.message);
@@ -248,14 +260,13 @@ export class Editor {
   }
 
   /** Take the focus once a file has opened. */
-  async switchTo(opening, usesVim = false) {
+  async switchTo(opening) {
     const unapplied = this.object && this.files.status !== "new" && !this.runs.has(this.name) && this.files.target.name;
-    const [vim] = await Promise.all([usesVim && withWords(import("../workspace/editor/vim.tsx")).catch(() => null), opening]);
-    if (unapplied) this.lab.say?.(t("The changes that you didn’t apply are in {name}.", { name: unapplied }));
+    await opening;
+    if (unapplied) this.note(t("The changes that you didn’t apply are in {name}.", { name: unapplied }));
     this.lab.reveal();
     await this.load();
-    if (vim) this.view?.useKeys(vim.vimKeys(this));
-    else if (usesVim) this.note(t("Vim keys didn’t load, so this is a plain editor."), "bad");
+    if (this.files.target.usesVim && !this.vim) this.note(t("Vim keys didn’t load, so this is a plain editor."), "bad");
     this.view?.jump(1, 1);
   }
 
@@ -357,7 +368,7 @@ export class Editor {
     const text = (stream) => lines.filter((each) => (each.stream === "stderr") === stream).map((each) => each.text);
     const bad = status !== 0;
     this.note(bad ? t("rejected") : text(false).slice(-3).join(" · ") || t("applied"), bad ? "bad" : "good");
-    const placed = problems.filter((each) => each.line);
+    const placed = problems.filter((each) => each.line && !this.lab.isExam);
     for (const each of placed) this.problem(each.text, each.line, each.column || 1);
     if (bad && !placed.length) this.problems(text(true).join("\n"));
     else if (!bad) for (const line of text(true)) this.problem(line, 0, 1, "noted");

@@ -164,7 +164,8 @@ class Screen {
   /** Let the line stand as it is, and go on below it. */
   commit(line, more = "") {
     this.prompt({ ...line, at: line.text.length });
-    this.term.write(`${more}\n`);
+    // During a resize, `prompt` draws nothing.
+    this.term.write(`${this.resizing ? this.sign + line.text : ""}${more}\n`);
     this.shown = this.latest = null;
     this.remember(`${this.sign}${line.text}${more}\n`);
     this.term.scrollToBottom();

@@ -25,6 +25,8 @@ export async function openSheet(place, text, onApply, wraps, onChange, yamlExten
   /** The type of the pointer that was used last, or "" after a key. CodeMirror doesn't report taps as pointer events. */
   let pointer = "";
   const changes = EditorView.updateListener.of((update) => (update.docChanged || update.selectionSet) && onChange(update.transactions.some((each) => each.docChanged && !each.isUserEvent("reload"))));
+  const states = new Map();
+  let shownName = "";
   const keys = new mirror.Compartment();
   const extensions = [keys.of([]), parts(mirror, onApply, hand), changes, EditorState.transactionFilter.of((each) => selectWholeGap(each, pointer)), wraps ? EditorView.lineWrapping : []];
   const stateOf = (doc, isYaml) => EditorState.create({ doc, extensions: [extensions, isYaml ? [mirror.yaml(), forYaml] : []] });
@@ -50,9 +52,17 @@ export async function openSheet(place, text, onApply, wraps, onChange, yamlExten
   return {
     read: () => view.state.doc.toString(),
     cursorLine: () => view.state.doc.lineAt(view.state.selection.main.head).number,
-    write: (content, isYaml = true) => view.setState(stateOf(content, isYaml)),
+    /** Show other text. A named file gets its undo history back if it hasn't changed since it was last shown. */
+    write(content, isYaml = true, name = "") {
+      if (shownName) states.set(shownName, view.state.update({ effects: keys.reconfigure([]) }).state);
+      const kept = states.get(shownName = name);
+      view.setState(kept?.doc.toString() === content ? kept : stateOf(content, isYaml));
+    },
     /** Use other key bindings until the next `write`. */
     useKeys: (extension) => view.dispatch({ effects: keys.reconfigure(extension) }),
+    endLastLine() {
+      if (line(Infinity).length) view.dispatch({ changes: { from: view.state.doc.length, insert: "\n" } });
+    },
     focus: () => view.focus(),
     /** Show text that changed elsewhere. Undo brings the earlier text back. */
     replace: (insert) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert }, userEvent: "reload" }),

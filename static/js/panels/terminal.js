@@ -348,6 +348,7 @@ export class Terminal {
     const status = body.waits ? await this.follow(await this.start(body.argv), running, say) : Number(Boolean(body.stderr));
     this.status = body.waits ? status : body.status;
     if (body.waits && status === 0 && body.opens) await this.lab.preload?.(body.opens);
+    if (body.editor_line && this.running === running && !(body.needs_success && this.status)) return this.execute(body.editor_line, running, say);
     return status;
   }
 

@@ -68,3 +68,19 @@ def test_the_shell_expands_an_editors_file_name(line):
 
 def test_a_directory_does_not_open_in_the_editor():
     assert "is not a file" in handle_line(a_lab(), "vim ~")["stderr"]
+
+
+@pytest.mark.parametrize(
+    ("line", "printed", "editor_line"),
+    [
+        ("echo a && vim b", "a\n", "vim b"),
+        ("echo a;nano 'b c'", "a\n", "nano 'b c'"),
+        ("echo 'a; vim b'", "a; vim b\n", None),
+        ("echo a\\; vim b", "a; vim b\n", None),
+        ("echo a # ; vim b", "a\n", None),
+    ],
+)
+def test_a_line_can_end_by_opening_the_editor(line, printed, editor_line):
+    answer = handle_line(a_lab(), line)
+
+    assert (answer["stdout"], answer.get("editor_line")) == (printed, editor_line)

@@ -18,6 +18,7 @@ export interface Target {
   name: string;
   /** The text to show if the lab has no such file. */
   starter?: string;
+  usesVim?: boolean;
   /** Set for the temporary file of `kubectl edit`. `argv` is the command that applies it. */
   object?: { kind: string; key: string; name: string; argv: string[] };
 }
@@ -48,11 +49,20 @@ export class Drafts {
     this.#update(lasting, () => ({ target: { ...target, starter: undefined } }));
   }
 
+  /** Take over the edits that another tab left in a file, unless this tab has its own. */
+  adopt(name: string): void {
+    const left = new Map(this.#read(lasting).drafts).get(name);
+    if (left && (this.all.get(name)?.state ?? "saved") === "saved") this.all.set(name, left);
+  }
+
   /** Store a file's draft, or remove it. Saved text doesn't outlive the tab, because school computers are shared. */
   set(name: string, draft?: Draft): void {
+    const previous = this.all.get(name);
     if (draft) this.all.set(name, draft);
     else this.all.delete(name);
     this.#update(storage, () => ({ drafts: [...this.all] }));
+    // Without edits of its own, this tab leaves another tab's draft alone.
+    if ([previous, draft].every((each) => !each || each.state === "saved")) return;
     this.#update(lasting, ({ drafts }) => {
       const others = drafts.filter(([other]) => other !== name);
       return { drafts: draft && draft.state !== "saved" ? [...others, [name, draft]] : others };

@@ -195,6 +195,10 @@ export class LabFiles {
     });
   }
 
+  leaveVim(): void {
+    this.#drafts.target = this.target = { ...this.target, usesVim: false };
+  }
+
   discard(name: string): void {
     this.#drafts.set(name);
     this.#failures.delete(name);
@@ -276,6 +280,7 @@ export class LabFiles {
 
   async #open(target: Target): Promise<void> {
     const { text, version, applies } = await this.#read(target.name);
+    this.#drafts.adopt(target.name);
     const draft = this.#pending(target.name);
     if (draft) this.#drafts.set(target.name, { bases: [text], ...draft, state: draft.text === text ? "saved" : "unsaved" });
     this.#drafts.target = this.target = target;

@@ -11,7 +11,7 @@ import type { Change, LabFiles } from "./files.ts";
 interface VimHost {
   files: LabFiles;
   said: HTMLElement;
-  view: { useKeys(keys: Extension): void; focus(): void };
+  view: { useKeys(keys: Extension): void; focus(): void; endLastLine(): void };
   lab: { showTerminal(output?: string): void };
   save(): Promise<boolean>;
   send(): Promise<boolean>;
@@ -20,17 +20,19 @@ interface VimHost {
 }
 
 function turnOff(host: VimHost): void {
+  host.files.leaveVim();
   host.view.useKeys([]);
   host.view.focus();
 }
 
 function leave(host: VimHost, output?: string): void {
-  host.view.useKeys([]);
+  turnOff(host);
   host.lab.showTerminal(output);
 }
 
 async function write(host: VimHost, argument: string, quits: boolean): Promise<void> {
-  if (argument.replace("!", "").trim()) return host.note(t("This editor only saves the open file. Use :w, and then copy the file with cp."), "bad");
+  if (argument.replace("!", "").trim()) return host.note(t("You can’t save under another name. Copy the file with cp first, and then edit the copy."), "bad");
+  host.view.endLastLine();
   // Like kubectl, apply an object only when the editor quits.
   if (quits && host.files.target.object) {
     if (await host.send()) leave(host, host.said.textContent);
@@ -65,6 +67,13 @@ function define(name: string, short: string, run: (host: VimHost, argument: stri
 define("write", "w", (host, argument) => write(host, argument, false));
 for (const [name, short] of [["wq", "wq"], ["wqall", "wqa"], ["xit", "x"]]) define(name, short, (host, argument) => write(host, argument, true));
 for (const [name, short] of [["quit", "q"], ["qall", "qa"]]) define(name, short, (host, argument) => quit(host, argument === "!"));
+// Candidates type these settings from habit, and the editor already works that way.
+function explainOption(_: unknown, editor: unknown): void {
+  if (editor) hostOf(editor).note(t("This editor always numbers lines and indents with two spaces."));
+}
+for (const name of ["tabstop", "ts", "shiftwidth", "sw", "softtabstop", "sts"]) Vim.defineOption(name, undefined, "string", [], explainOption);
+for (const name of ["expandtab", "et", "number", "nu", "autoindent", "ai", "paste"]) Vim.defineOption(name, undefined, "boolean", [], explainOption);
+
 Vim.map("ZZ", ":wq<CR>", "normal");
 Vim.map("ZQ", ":q!<CR>", "normal");
 
