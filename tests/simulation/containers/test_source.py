@@ -245,10 +245,12 @@ def test_code_that_the_lab_cannot_represent_gets_a_note(command, code):
 def test_a_request_leaves_no_program_for_the_garbage_collector():
     app = an_app("flask run", {"app.py": FLASK}, INSTALLS[:1])
     gc.collect()
+    # Earlier tests may have left programs in caches.
+    cached = {id(each): each for each in gc.get_objects() if type(each) is Program}
     gc.disable()
     try:
         assert get(app)[0] == 200
-        assert not [each for each in gc.get_objects() if type(each) is Program]
+        assert {id(each) for each in gc.get_objects() if type(each) is Program} == cached.keys()
     finally:
         gc.enable()
 
