@@ -6,7 +6,8 @@ import { copyFile, rm, writeFile } from "node:fs/promises";
 import { basename } from "node:path";
 
 const FOLDER = "static/vendor";
-const OPTIONS = { outdir: FOLDER, bundle: true, minify: true, target: "es2022", legalComments: "eof", metafile: true, logLevel: "warning" };
+const BROWSERS = ["es2022", "safari16.4", "chrome111", "firefox125"];
+const OPTIONS = { outdir: FOLDER, bundle: true, minify: true, target: BROWSERS, legalComments: "eof", metafile: true, logLevel: "warning" };
 const LICENCE = "node_modules/@fontsource-variable/jetbrains-mono/LICENSE";
 // Pretendard comes in 92 parts by the letters they hold: a page fetches those that it shows.
 const FONTS = `/*! Pretendard, Copyright (c) 2021 Kil Hyung-jin, with Reserved Font Name Pretendard, and
@@ -28,7 +29,7 @@ async function bundleFonts() {
   return staticPath(Object.keys(metafile.outputs).find((file) => file.endsWith(".css")));
 }
 
-/** Bundle the pages together, so that a shared module runs once. Return each page's file, followed by its imports. */
+/** Bundle the pages together, so that a shared module runs once. Return each page's file, followed by its imports and styles. */
 async function bundlePages(entries) {
   const nameOf = (entry) => entry.replace(/^static\/js\/|\.\w+$/g, "");
   const { metafile: { outputs } } = await build({
@@ -37,13 +38,13 @@ async function bundlePages(entries) {
     entryNames: "[name]-[hash]",
     format: "esm",
     splitting: true,
-    loader: { ".css": "text" },
   });
-  return Object.fromEntries(Object.entries(outputs).filter(([, { entryPoint }]) => entries.includes(entryPoint)).map(([file, { entryPoint }]) => {
+  return Object.fromEntries(Object.entries(outputs).filter(([, { entryPoint }]) => entries.includes(entryPoint)).map(([file, { entryPoint, cssBundle }]) => {
     const files = new Set([file]);
     for (const each of files) {
       for (const { path, kind } of outputs[each].imports) if (kind === "import-statement") files.add(path);
     }
+    if (cssBundle) files.add(cssBundle);
     return [nameOf(entryPoint), [...files].map(staticPath)];
   }));
 }

@@ -52,7 +52,8 @@ def entry_points() -> dict[str, Path]:
 def digest() -> str:
     """Return a hash of the bundles' sources."""
     whole = hashlib.sha256(" ".join(entry_points()).encode())
-    for path in [*(ROOT / name for name in SOURCES), *modules()]:
+    styles = sorted(path for path in (ROOT / "static").rglob("*.css") if path.parent != BUILT)
+    for path in [*(ROOT / name for name in SOURCES), *modules(), *styles]:
         whole.update(path.read_bytes())
     return whole.hexdigest()
 

@@ -1,9 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { empty, keysOf, press } from "../../static/js/panels/line.js";
-import { importTypeScript } from "./typescript.mjs";
-
-const { HistoryKeys, expandHistory } = await importTypeScript("workspace/terminal/history.ts");
+import { HistoryKeys, expandHistory } from "../../static/js/workspace/terminal/history.ts";
 
 function type(data) {
   const keys = new HistoryKeys();

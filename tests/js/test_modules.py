@@ -22,7 +22,7 @@ def node() -> Path:
 @pytest.mark.parametrize("module", sorted(FOLDER.glob("*.test.mjs")), ids=lambda path: path.name)
 def test_a_module_of_the_browser(node: Path, module: Path) -> None:
     # With --test, Node would start a second process for the file.
-    argv = [node, "--test-reporter=tap", module]
+    argv = [node, "--import", FOLDER / "typescript.mjs", "--test-reporter=tap", module]
 
     result = subprocess.run(argv, capture_output=True, text=True)
 

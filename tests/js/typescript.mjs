@@ -1,10 +1,19 @@
-// Imports a TypeScript module of static/js, which Node 20 can't do by itself.
+// Lets Node import TypeScript and stylesheets: node --import ./tests/js/typescript.mjs tests/js/NAME.test.mjs
 
-import { buildSync } from "esbuild";
-import { fileURLToPath } from "node:url";
+import { readFile } from "node:fs/promises";
+import { register } from "node:module";
+import { isMainThread } from "node:worker_threads";
 
-export function importTypeScript(name) {
-  const entry = fileURLToPath(new URL(`../../static/js/${name}`, import.meta.url));
-  const [{ text }] = buildSync({ entryPoints: [entry], bundle: true, format: "esm", write: false }).outputFiles;
-  return import(`data:text/javascript,${encodeURIComponent(text)}`);
+// Node loads this file a second time, in the thread that runs the hook.
+if (isMainThread) register(import.meta.url);
+
+const asModule = (source) => ({ format: "module", source, shortCircuit: true });
+
+export async function load(url, context, nextLoad) {
+  const loader = url.split(".").at(-1);
+  if (loader === "css") return asModule("export default new Proxy({}, { get: (_, name) => name });");
+  if (loader !== "ts" && loader !== "tsx") return nextLoad(url, context);
+  const { transform } = await import("esbuild");
+  const { code } = await transform(await readFile(new URL(url), "utf8"), { loader, jsx: "automatic", jsxImportSource: "preact" });
+  return asModule(code);
 }

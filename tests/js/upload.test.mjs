@@ -1,8 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { importTypeScript } from "./typescript.mjs";
-
-const { decodeText } = await importTypeScript("workspace/editor/upload.ts");
+import { decodeText } from "../../static/js/workspace/editor/upload.ts";
 
 test("a file reads the same however Windows saved it", () => {
   const utf16 = () => Buffer.from("\ufeff가\r\n", "utf16le");

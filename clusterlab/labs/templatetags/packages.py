@@ -40,7 +40,8 @@ def script(name: str) -> SafeString:
         log.error("The script %s isn't built. Run: python -m tools.vendor", name)
         return SafeString()
     entry, *imports = map(static, files)
-    preloads = format_html_join("", '<link rel="modulepreload" href="{}">', zip(imports))
+    links = [("stylesheet" if url.endswith(".css") else "modulepreload", url) for url in imports]
+    preloads = format_html_join("", '<link rel="{}" href="{}">', links)
     return format_html('{}<script type="module" src="{}"></script>', preloads, entry)
 
 

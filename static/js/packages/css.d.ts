@@ -1,5 +1,7 @@
-// tools/vendor.mjs imports a package's stylesheet as text.
-declare module "*.css" {
-  const text: string;
-  export default text;
+// esbuild gives the classes of a CSS module unique names, and bundles other stylesheets as they are.
+declare module "*.module.css" {
+  const classes: Record<string, string>;
+  export default classes;
 }
+
+declare module "*.css";

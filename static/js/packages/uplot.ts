@@ -1,4 +1,4 @@
-// The chart library and its styles, in one download.
+// The chart library and its styles.
 
 export { default } from "uplot";
-export { default as css } from "uplot/dist/uPlot.min.css";
+import "uplot/dist/uPlot.min.css";

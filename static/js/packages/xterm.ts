@@ -1,5 +1,5 @@
-// The terminal emulator and its styles, in one download.
+// The terminal emulator and its styles.
 
 export { FitAddon } from "@xterm/addon-fit";
 export { Terminal } from "@xterm/xterm";
-export { default as css } from "@xterm/xterm/css/xterm.css";
+import "@xterm/xterm/css/xterm.css";

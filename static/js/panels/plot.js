@@ -15,10 +15,7 @@ let library = null;
 
 /** Its code comes behind the first picture; a chart that finds it missing tries again when it is drawn anew. */
 async function load() {
-  const { default: uPlot, css } = await import("../packages/uplot.ts");
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync(css);
-  document.adoptedStyleSheets.push(sheet);
+  const { default: uPlot } = await import("../packages/uplot.ts");
   return { uPlot, steps: uPlot.paths.stepped({ align: 1 }) };
 }
 

@@ -42,8 +42,7 @@ const WITH_CONTROL = "abcdefghklnpruwy";
  */
 export async function openScreen(place, learner) {
   adopt(hangul());
-  const [{ FitAddon, Terminal, css }] = await Promise.all([import("../packages/xterm.ts"), font()]);
-  adopt(css);
+  const [{ FitAddon, Terminal }] = await Promise.all([import("../packages/xterm.ts"), font()]);
   Terminal.strings.tooMuchOutput = t("The output is too long to read aloud. You can find it above the command line.");
   const term = new Terminal({
     fontFamily: getComputedStyle(place).fontFamily, fontSize: 12, lineHeight: 1.18, fontWeightBold: 600,
