@@ -16,6 +16,7 @@ LEGACY = (lint_js.FOLDER / "legacy.txt").read_text().split()
     [
         ("static/js/new.js", "missing();", "no-undef"),
         ("static/js/new.tsx", "export const a: any = 1;", "no-explicit-any"),
+        ("static/js/ui/new.ts", 'import "../views/nodes.ts";', "Imports point down"),
         (LEGACY[0], "missing(); function (", "Parsing error"),
         (LEGACY[0], "missing();", None),
     ],
