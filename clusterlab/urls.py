@@ -31,6 +31,7 @@ urlpatterns = [
     path("lab/<str:lab_id>/kubeconfigs/<str:name>/revoke", revoke_kubeconfig, name="revoke"),
     path("glossary/<str:language>.json", views.glossary, name="glossary"),
     path("words/<str:language>.json", views.words, name="words"),
+    path("words/<str:language>.js", views.words_script, name="words-script"),
     path("terminal/<str:language>.json", views.terminal, name="terminal"),
     path("schema/<str:language>/<str:name>.json", editor.schema, name="schema"),
     path("", include("clusterlab.practice.urls")),

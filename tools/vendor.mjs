@@ -45,7 +45,8 @@ async function bundlePages(entries) {
       for (const { path, kind } of outputs[each].imports) if (kind === "import-statement") files.add(path);
     }
     if (cssBundle) files.add(cssBundle);
-    return [nameOf(entryPoint), [...files].map(staticPath)];
+    const isTranslated = [...files].some((each) => "static/js/words.js" in outputs[each].inputs);
+    return [nameOf(entryPoint), { files: [...files].map(staticPath), is_translated: isTranslated }];
   }));
 }
 

@@ -11,6 +11,7 @@ With --system-node, it does nothing unless Node is already there. That needs no 
 from __future__ import annotations
 
 import hashlib
+import json
 import os
 import re
 import subprocess
@@ -18,6 +19,7 @@ import sys
 from pathlib import Path
 
 from tools.environment import NOT_ON_WINDOWS
+from tools.script_strings import extract
 
 ROOT = Path(__file__).resolve().parents[1]
 BUILT = ROOT / "static" / "vendor"
@@ -38,6 +40,12 @@ def modules() -> list[Path]:
     """Return the browser's source files."""
     paths = (ROOT / "static" / "js").rglob("*")
     return sorted(path for path in paths if path.suffix in (".js", ".ts", ".tsx"))
+
+
+def strings() -> list[str]:
+    """Return the modules' translatable strings. They're in source order, which compresses best."""
+    texts = (text for path in modules() for text in extract(path.read_text("utf-8")))
+    return list(dict.fromkeys(texts))
 
 
 def entry_points() -> dict[str, Path]:
@@ -143,6 +151,8 @@ def build() -> None:
     entries = [str(path.relative_to(ROOT)) for path in entry_points().values()]
     bundle = [str(node / "node"), "tools/vendor.mjs", *entries]
     run(BUNDLE_STEP, bundle, _path_with(node))
+    manifest = BUILT / "built.json"
+    manifest.write_text(json.dumps(json.loads(manifest.read_bytes()) | {"strings": strings()}))
     STAMP.write_text(digest(), encoding="utf-8")
 
 

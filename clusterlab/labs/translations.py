@@ -4,47 +4,42 @@ JavaScript strings and reason templates share one catalog. A string without a tr
 and `tools/words.py` fails when that happens.
 """
 
+import gzip
+import hashlib
 import json
-from functools import cache
-from itertools import chain
-from pathlib import Path
-from typing import Any
+from functools import lru_cache
+from typing import Any, NamedTuple
 
-from django.utils.html import json_script
-from django.utils.safestring import SafeString
-from django.utils.translation import get_language, gettext
+from django.utils.translation import get_language, gettext, override
 
+from clusterlab.labs.bundles import load_manifest
 from clusterlab.labs.glossary import TERMS
 from clusterlab.labs.glossary_patterns import TERM_PATTERNS
 from simulation.lab.catalogs import REASONS
 
-PAGE_WORDS: dict[str, list[str]] = json.loads(
-    Path(__file__).with_name("page_words.json").read_text("utf-8")
-)
-"""The strings of the browser's modules by the scripts that show them; `python -m tools.words` writes them."""
+
+class Catalog(NamedTuple):
+    """A language's translations, and the script that hands them to `words.js`."""
+
+    texts: dict[str, str]
+    script: bytes
+    gzipped_script: bytes
+    version: str
 
 
-def translate_strings(*scripts: str) -> dict[str, str]:
-    """Return the strings that these scripts show in the active language, by English text.
-
-    A string whose translation is the same as its English text is omitted, because the page falls back to the
-    key.
-    """
-    lists = (
-        texts for where, texts in PAGE_WORDS.items() if not set(scripts).isdisjoint(where.split())
-    )
-    return {text: said for text in sorted(chain(*lists)) if (said := gettext(text)) != text}
+def load_catalog(language: str) -> Catalog:
+    """Return the browser's catalog. It omits strings that are the same in English."""
+    return _build_catalog(language, load_manifest().strings)
 
 
-def render_translations_script(*scripts: str) -> SafeString:
-    """Return the JSON script element that holds the translations for a page's scripts."""
-    return _script(get_language(), scripts)
-
-
-@cache
-def _script(language: str, scripts: tuple[str, ...]) -> SafeString:
-    reasons = {key: gettext(template) for key, template in REASONS.items()}
-    return json_script(translate_strings(*scripts) | reasons, "words", encoder=UnicodeJSONEncoder)
+@lru_cache(maxsize=4)
+def _build_catalog(language: str, strings: tuple[str, ...]) -> Catalog:
+    with override(language):
+        texts = {text: translated for text in strings if (translated := gettext(text)) != text}
+        texts |= {key: gettext(template) for key, template in REASONS.items()}
+    literal = json.dumps(texts, ensure_ascii=False, separators=(",", ":"))
+    script = f"globalThis.translations={literal}".encode()
+    return Catalog(texts, script, gzip.compress(script), hashlib.sha256(script).hexdigest()[:12])
 
 
 def translate_glossary() -> dict[str, tuple[str, str, str]]:

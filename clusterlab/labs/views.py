@@ -15,7 +15,7 @@ from clusterlab.labs import identity
 from clusterlab.labs.gallery import STARTING_POINTS
 from clusterlab.labs.rate_limits import admit_lab
 from clusterlab.labs.terminal_messages import translate_terminal_messages
-from clusterlab.labs.translations import UnicodeJSONEncoder, translate_glossary, translate_strings
+from clusterlab.labs.translations import UnicodeJSONEncoder, load_catalog, translate_glossary
 from clusterlab.runtime import lifecycle, pacer, sizes
 from clusterlab.runtime.models import Link
 from simulation.scenarios import catalogue
@@ -120,11 +120,26 @@ def glossary(request: HttpRequest, language: str) -> HttpResponse:
 
 @require_safe
 def words(request: HttpRequest, language: str) -> HttpResponse:
-    """Return the translations for the panels that pages load on demand."""
+    """Return the browser's translations as JSON."""
     if language not in dict(settings.LANGUAGES):
         raise Http404
-    with override(language):
-        return JsonResponse(translate_strings("deferred"), encoder=UnicodeJSONEncoder)
+    return JsonResponse(load_catalog(language).texts, encoder=UnicodeJSONEncoder)
+
+
+@require_safe
+def words_script(request: HttpRequest, language: str) -> HttpResponse:
+    """Return the browser's translations as a script, which can be cached if the URL names its version."""
+    if language not in dict(settings.LANGUAGES):
+        raise Http404
+    catalog = load_catalog(language)
+    response = HttpResponse(catalog.script, content_type="text/javascript; charset=utf-8")
+    # A whole class asks at once, so don't leave it to the middleware to compress each copy.
+    if "gzip" in request.headers.get("Accept-Encoding", ""):
+        response.content, response["Content-Encoding"] = catalog.gzipped_script, "gzip"
+    response["Vary"] = "Accept-Encoding"
+    is_current = request.GET.get("v") == catalog.version
+    response["Cache-Control"] = "max-age=31536000, public, immutable" if is_current else "no-store"
+    return response
 
 
 @require_safe

@@ -24,6 +24,6 @@ export function later(load, whenHere) {
 
 /** After an update, the server no longer has the bundles that an open page asks for. */
 async function reloadIfOutdated() {
-  const response = await fetch(document.querySelector("script[type=module]").src, { method: "HEAD", cache: "no-store" }).catch(() => null);
+  const response = await fetch(document.querySelector("script[type=module][src*='/vendor/']").src, { method: "HEAD", cache: "no-store" }).catch(() => null);
   if (response?.status === 404) location.reload();
 }

@@ -10,7 +10,7 @@ import { neighbour } from "./state/past.js";
 import { Trials } from "./state/trials.js";
 import { lasting, storage } from "./storage.js";
 import { startSuggestion } from "./suggestion.js";
-import { because, clock, number, t, withWords } from "./words.js";
+import { because, clock, number, t } from "./words.js";
 import { rates } from "./state/history.js";
 import { DEFINITIONS, draw } from "./diagram/scene.js";
 import { Motion } from "./diagram/motion.js";
@@ -202,8 +202,8 @@ new ResizeObserver(([place]) => {
 
 /** The picture stands before what explains its parts has come. */
 const details = later(() => import("./panels/inspector.js"), () => (wanted = true));
-const appBrowser = later(() => withWords(import("./browser/panel.js")), () => (wanted = true));
-const clients = later(() => withWords(import("./panels/clients.js")), () => (wanted = true));
+const appBrowser = later(() => import("./browser/panel.js"), () => (wanted = true));
+const clients = later(() => import("./panels/clients.js"), () => (wanted = true));
 const appsBar = later(() => import("./apps/tools.js"), () => (wanted = true));
 const strip = later(() => import("./inspect/strip.js"), () => (wanted = true));
 const graphs = later(() => import("./panels/charts.js"), () => (wanted = true));

@@ -1,7 +1,7 @@
 // Words in the reader's language. Keys are English texts, or keys of reasons.
 
-const found = globalThis.document?.getElementById("words");
-const catalogue = found ? JSON.parse(found.textContent || "{}") : {};
+// The `script` template tag loads the catalog before any module that imports this one.
+const catalogue = globalThis.translations ?? {};
 
 export const language = globalThis.document?.documentElement.lang || "en";
 const locale = language === "ko" ? "ko-KR" : "en-US";
@@ -13,19 +13,6 @@ const locale = language === "ko" ? "ko-KR" : "en-US";
  */
 export function t(text, params = {}) {
   return fill(catalogue[text] || text, params);
-}
-
-const WORDS_TIMEOUT_MS = 5_000;
-let deferredWords = null;
-
-/**
- * Resolve to an imported module once its translations have loaded too. tools/words.py leaves the strings of such
- * modules out of the page. If they can't be fetched, the module speaks English and the next one tries again.
- */
-export async function withWords(imported) {
-  deferredWords ??= language === "en" || fetch(`/words/${language}.json`, { signal: AbortSignal.timeout(WORDS_TIMEOUT_MS) })
-    .then((response) => response.json()).then((words) => Object.assign(catalogue, words), () => (deferredWords = null));
-  return (await Promise.all([imported, deferredWords]))[0];
 }
 
 /** A number and its unit stay on one line. */

@@ -1,4 +1,4 @@
-// The Open app panel: a small browser that shows what a customer would get right now. Load it with `withWords`.
+// The Open app panel: a small browser that shows what a customer would get right now.
 
 import { Component, h } from "preact";
 import { loadStylesheet } from "../stylesheet.js";

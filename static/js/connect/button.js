@@ -1,8 +1,8 @@
 import { say } from "../panels/notice.js";
-import { t, withWords } from "../words.js";
+import { t } from "../words.js";
 
 /** Make every `data-connect` button open the Connect kubectl dialog. */
 export function startConnect(getLab) {
-  document.addEventListener("click", ({ target }) => target.closest("[data-connect]") && withWords(import("./dialog.js"))
+  document.addEventListener("click", ({ target }) => target.closest("[data-connect]") && import("./dialog.js")
     .then(({ openDialog }) => openDialog(getLab), () => say(t("The dialog didn’t load. Reload the page."))));
 }

@@ -2,7 +2,7 @@
 
 import { h } from "preact";
 import { later } from "../later.js";
-import { many, t, withWords } from "../words.js";
+import { many, t } from "../words.js";
 import { reopenButton } from "./dock.js";
 import { assigned } from "./help.js";
 import { goOn, paragraphs, sentence } from "./parts.js";
@@ -18,10 +18,10 @@ let loaders = null;
 /** Most steps need no scorecard or still picture, so their code loads on demand. */
 function modules({ changed }) {
   return (loaders ??= {
-    debrief: later(() => withWords(import("./debrief.js")), changed),
-    still: later(() => withWords(import("./still.js")), changed),
+    debrief: later(() => import("./debrief.js"), changed),
+    still: later(() => import("./still.js"), changed),
     credit: later(() => import("./credit.js"), changed),
-    ending: later(() => withWords(import("./ending.js")), changed),
+    ending: later(() => import("./ending.js"), changed),
   });
 }
 

@@ -7,7 +7,7 @@ import { render } from "preact";
 import { onInk } from "../ink.js";
 import { later } from "../later.js";
 import { Lab } from "../net/lab.js";
-import { t, withWords } from "../words.js";
+import { t } from "../words.js";
 import { drawBanner } from "./banner.js";
 import { commandsOf } from "./chips.js";
 import { column } from "./column.js";
@@ -199,7 +199,7 @@ const phone = matchMedia("(max-width: 700px)");
 let drawnAt = 0;
 let shown = "";
 let explain = null;
-const clients = later(() => withWords(import("../panels/clients.js")), changed);
+const clients = later(() => import("../panels/clients.js"), changed);
 onInk(changed);
 
 function tick(real) {

@@ -2,13 +2,12 @@
 
 import { render } from "preact";
 import { later } from "../later.js";
-import { withWords } from "../words.js";
 
 /** These have no panel in the inspector. In a task, they get a menu of actions instead (control.js). */
 const MENU_KINDS = ["Cluster", "Container", "Group", "Machine"];
 
 async function loadInspector() {
-  const module = await withWords(import("./inspector.js"));
+  const module = await import("./inspector.js");
   await module.loadStyles();
   return module;
 }

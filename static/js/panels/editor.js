@@ -8,7 +8,7 @@ import { quote } from "../state/commands.js";
 import { isImmutable, plainly } from "../state/plain.js";
 import { FOLDED, addIngressRule, findField, fold, unfold } from "../state/yaml-lines.js";
 import { findYamlMistake } from "../state/yaml-mistakes.js";
-import { because, t, withWords } from "../words.js";
+import { because, t } from "../words.js";
 import { FileList } from "../workspace/editor/file-list.tsx";
 import { explain } from "../workspace/editor/files.ts";
 import { SaveProblem, SaveStatus } from "../workspace/editor/save-status.tsx";
@@ -43,7 +43,7 @@ const POLL_MS = 250;
 const PROBLEMS_MAX = 12;
 
 /** The editor still works if completion and live errors fail to load. */
-const loadAssist = () => withWords(import("../editor/assist.js")).then(({ assist }) => assist, () => []);
+const loadAssist = () => import("../editor/assist.js").then(({ assist }) => assist, () => []);
 
 export class Editor {
   /**
@@ -136,7 +136,7 @@ export class Editor {
   }
 
   async loadVim({ usesVim }) {
-    if (usesVim) this.vim ??= await withWords(import("../workspace/editor/vim.tsx")).catch(() => null);
+    if (usesVim) this.vim ??= await import("../workspace/editor/vim.tsx").catch(() => null);
   }
 
   writeSheet() {

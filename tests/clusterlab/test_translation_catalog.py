@@ -1,0 +1,42 @@
+"""A page's scripts get their translations from one cached catalog."""
+
+import gzip
+import re
+
+from django.test import Client
+from django.utils.translation import override
+
+from clusterlab.labs.templatetags.packages import script
+from tools.script_strings import extract
+
+
+def modules_of(name: str, language: str) -> list[str]:
+    with override(language):
+        return re.findall(r'<script type="module" src="([^"]+)"', script(name))
+
+
+def test_the_catalog_loads_before_the_script_and_is_cached(client: Client) -> None:
+    catalog, _ = modules_of("classroom/console", "ko")
+
+    response = client.get(catalog, headers={"Accept-Encoding": "gzip"})
+
+    assert '"Terminal":"터미널"' in gzip.decompress(response.content).decode()
+    assert "immutable" in response["Cache-Control"]
+
+
+def test_another_version_of_the_catalog_is_not_cached(client: Client) -> None:
+    assert client.get("/words/ko.js?v=older")["Cache-Control"] == "no-store"
+
+
+def test_the_catalog_is_also_served_as_json(client: Client) -> None:
+    assert client.get("/words/ko.json").json()["Terminal"] == "터미널"
+
+
+def test_a_script_without_text_loads_no_catalog() -> None:
+    assert len(modules_of("courses/submit-once", "ko")) == 1
+
+
+def test_strings_are_extracted_from_jsx() -> None:
+    source = """<b title={t('It\\'s up')}>{many("{n} pod", "{n} pods", n)}{split("x")}</b>"""
+
+    assert extract(source) == ["It's up", "{n} pod", "{n} pods"]
