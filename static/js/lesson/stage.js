@@ -1,6 +1,6 @@
 // The lesson's picture: a step's figures or view, with its highlights and its control.
 
-import { render } from "preact";
+import { h, render } from "preact";
 import { drawCalm } from "../diagram/calm.js";
 import { startDiagramKeys } from "../diagram/keys.js";
 import { DEFINITIONS } from "../diagram/scene.js";
@@ -21,6 +21,8 @@ export class Stage {
     const { changed } = page;
     this.page = page;
     this.place = $("place");
+    this.place.replaceChildren();
+    render([h("svg", { id: "diagram", role: "group", "aria-label": t("Cluster diagram") }, h("defs"), h("g", { id: "scene" })), h("div", { id: "control" })], this.place);
     this.svg = $("diagram");
     this.scene = $("scene");
     this.views = new ViewPicker(this.place, changed);

@@ -6,19 +6,12 @@
 import { h, render } from "preact";
 import { drawCalm } from "../diagram/calm.js";
 import { ink } from "../ink.js";
-import { stylesheetUrl } from "../stylesheet.js";
+import "../../css/tiles.css";
 import { many, number, t } from "../words.js";
 import { neighbour, placeAt, tileAt, tilesLayout } from "./layout.js";
 import { legend } from "./legend.js";
 import { Painter, roomFor } from "./paint.js";
 import { found, groupWord, groupsOf, poolsOf, sentenceOf, standings, waitingPods } from "./reading.js";
-
-/** Its style comes with it, at the place that it has among the others: most labs do without. */
-await new Promise((done) => {
-  const style = document.createElement("link");
-  Object.assign(style, { rel: "stylesheet", href: stylesheetUrl("tiles"), onload: done, onerror: done });
-  document.querySelector('link[href$="diagram.css"]').after(style);
-});
 
 /** The place that a single worker fills. */
 const DESK = { width: 780, height: 430 };

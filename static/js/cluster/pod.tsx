@@ -1,0 +1,79 @@
+// A pod, as every view draws it. Sizes are in em: a tile is 47px wide at a font size of 13px.
+
+import type { ComponentChildren, VNode } from "preact";
+import { Box, type BoxProps, classes } from "./box.tsx";
+import { appColor } from "./color.ts";
+import styles from "./pod.module.css";
+import type { PodRow, Tables } from "./rows.ts";
+import { describePod, nameSuffix, podStatus, type PodStatus } from "./status.ts";
+
+const CIRCLE = "M0-4.8a4.8 4.8 0 1 0 0 9.6a4.8 4.8 0 1 0 0-9.6";
+const CHECK = "M-2.3 .2l1.7 1.7 3-3.5";
+
+/** The outline of each icon, and the mark inside it. */
+const ICONS: Record<PodStatus, [string, string]> = {
+  ok: [CIRCLE, CHECK],
+  start: [CIRCLE, "M0-4.8a4.8 4.8 0 0 1 4.8 4.8"],
+  pend: [CIRCLE, "M0-2.2v2.4l1.7 1"],
+  bad: ["M0-5.2l5.2 5.2-5.2 5.2-5.2-5.2z", "M0-2.4v2.4M0 2.4v.1"],
+  gone: [CIRCLE, "M-2 0h4"],
+  ghost: [CIRCLE, "M-1.5-1.2a1.5 1.4 0 1 1 1.5 1.4M0 2.4v.1"],
+  orphan: [CIRCLE, "M-2.4-2.4l4.8 4.8"],
+  done: [CIRCLE, CHECK],
+};
+
+export function StatusIcon({ status }: { status: PodStatus }): VNode {
+  const [outline, mark] = ICONS[status];
+  return (
+    <svg class={classes(styles.icon, styles[status])} viewBox="-6 -6 12 12" aria-hidden="true">
+      <path d={outline} />
+      <path d={mark} />
+    </svg>
+  );
+}
+
+export interface PodProps extends BoxProps {
+  status: PodStatus;
+  name: string;
+  /** The line below the name. */
+  detail?: ComponentChildren;
+  color?: string;
+  /** A tile is square, compact is one line, a dot is only the icon, and a card grows to fit its children. */
+  size?: "tile" | "compact" | "dot" | "card";
+  /** CPU used, as a fraction of CPU requested. */
+  load?: number;
+}
+
+const OVERLOADED = 1.25;
+
+export function Pod({ status, name, detail, color, size = "tile", load = 0, children, ...rest }: PodProps): VNode {
+  return (
+    <Box
+      aria-label={size === "dot" || !rest.onSelect ? rest.label : undefined}
+      {...rest}
+      class={classes(styles.pod, styles[size], styles[status], rest.class)}
+      style={{ "--app": color, ...rest.style }}
+      data-phase={status}
+    >
+      <StatusIcon status={status} />
+      {size !== "dot" && <b class={styles.name}>{name}</b>}
+      {size !== "dot" && size !== "compact" && detail && <small class={styles.detail}>{detail}</small>}
+      {size === "tile" && load > 0 && <i class={classes(styles.load, load > OVERLOADED && styles.overloaded)} style={{ "--load": Math.min(1, load).toFixed(2) }} />}
+      {children && <div class={styles.content}>{children}</div>}
+    </Box>
+  );
+}
+
+/** Return the props that draw a row of the pod table: `<Pod {...podProps(store, pod)} />`. */
+export function podProps(store: Tables, pod: PodRow) {
+  const status = podStatus(pod, store);
+  return {
+    status,
+    name: pod.app.replace(/^kube-/, ""),
+    detail: nameSuffix(pod.name),
+    color: appColor(store, pod),
+    label: describePod(pod, status),
+    "data-kind": "Pod",
+    "data-key": `${pod.ns}/${pod.name}`,
+  };
+}

@@ -1,0 +1,109 @@
+// The rows of a lab's tables that pictures read. simulation/projection/rows.py builds them.
+
+export interface PodRow {
+  name: string;
+  ns: string;
+  app: string;
+  /** "namespace/Kind/name", or empty for a bare pod. */
+  workload: string;
+  node: string;
+  slot: number;
+  phase: string;
+  /** The STATUS column of `kubectl get pods`. */
+  status: string;
+  ready: boolean;
+  created: number;
+  deleting: number | null;
+  unfit: boolean;
+  scheduler?: string;
+  system: boolean;
+  cpu: number;
+  used_cpu: number;
+  ip: string;
+  image: string;
+  labels: Record<string, string>;
+  containers: { name: string; ready: boolean }[];
+  /** What the containers are really doing, whatever the API reports. */
+  reality: string;
+  /** Listed as running, on a machine that's off. */
+  ghost: boolean;
+  /** Running, on a machine that can't reach the control plane. */
+  orphan: boolean;
+}
+
+export interface MachineRow {
+  role: string;
+  zone: string;
+  address: string;
+  power: "on" | "off" | "booting";
+  cut: boolean;
+  stopped: string[];
+  cpu: number;
+  memory: number;
+  used_cpu?: number;
+  used_memory?: number;
+}
+
+export interface NodeRow {
+  ready: "True" | "False" | "Unknown";
+  /** When the last heartbeat arrived, or null while they keep arriving. */
+  heartbeat: number | null;
+  beats_from: number | null;
+  noticed: number | null;
+  evicts_at: number | null;
+  unschedulable: boolean;
+  taints: string[];
+  requested_cpu: number;
+  requested_memory: number;
+  allocatable_cpu: number;
+  allocatable_memory: number;
+}
+
+export interface ServiceRow {
+  name: string;
+  ns: string;
+  type: string;
+  cluster_ip: string;
+  selector: Record<string, string>;
+  endpoints?: string[];
+  lane: number;
+  system: boolean;
+}
+
+export interface WorkloadRow {
+  kind: string;
+  ns: string;
+  name: string;
+  wanted: number;
+  ready: number;
+  system: boolean;
+}
+
+export interface LinkRow {
+  cut: boolean;
+  one_way: string;
+  delay_ms: number;
+  loss: number;
+  held: boolean;
+}
+
+export interface MemberRow {
+  role: string;
+  term: number;
+  votes: boolean;
+}
+
+export interface Rows {
+  pod: PodRow;
+  machine: MachineRow;
+  node: NodeRow;
+  service: ServiceRow;
+  workload: WorkloadRow;
+  link: LinkRow;
+  member: MemberRow;
+}
+
+/** A live store or a recorded frame. */
+export interface Tables {
+  table<Name extends keyof Rows>(name: Name): Record<string, Rows[Name]>;
+}

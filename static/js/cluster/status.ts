@@ -1,0 +1,111 @@
+// Decides the status that every picture shows for a pod or a node.
+
+import { quorumOf } from "../state/quorum.js";
+import { t } from "../words.js";
+import type { PodRow, Tables } from "./rows.ts";
+
+export type PodStatus = "ok" | "start" | "pend" | "bad" | "gone" | "ghost" | "orphan" | "done";
+
+/** The color token of each status. */
+export const STATUS_TOKEN: Record<PodStatus, string> = {
+  ok: "ok", start: "ok", pend: "warn", bad: "bad", gone: "gone", ghost: "gone", orphan: "warn", done: "gone",
+};
+
+/** A large lab sends one letter per pod instead of a row. See simulation/projection/tiles.py. */
+export const STATUS_OF_LETTER: Record<string, PodStatus> = {
+  r: "ok", s: "start", t: "gone", g: "ghost", o: "orphan", c: "done", f: "bad", w: "pend", u: "pend",
+};
+
+const FAILING = /Error|BackOff|Failed|Evicted|OOMKilled|Invalid|Unknown/;
+
+function isControlPlaneDown(store: Tables): boolean {
+  const { all, has } = quorumOf(store);
+  return all > 0 && !has;
+}
+
+/** Return a pod's status. Where the API's record is out of date, what the pod is really doing wins. */
+export function podStatus(pod: PodRow, store?: Tables): PodStatus {
+  // Without a control plane, every node is out of touch, and that says nothing about this pod.
+  if (pod.ready && !pod.ghost && pod.deleting === null && store && isControlPlaneDown(store)) {
+    return pod.reality === "running" ? "ok" : "bad";
+  }
+  // An evicted pod keeps running on a node that never got the message.
+  if (pod.orphan) return "orphan";
+  if (pod.deleting !== null) return "gone";
+  if (pod.ghost) return "ghost";
+  if (!pod.node) return "pend";
+  if (pod.phase === "Succeeded") return "done";
+  // kubectl prints Completed for an evicted pod whose container exited with code 0.
+  if (pod.phase === "Failed" || FAILING.test(pod.status)) return "bad";
+  return pod.ready ? "ok" : "start";
+}
+
+const WORDS: Record<PodStatus, () => string> = {
+  ok: () => t("Ready"),
+  start: () => t("Starting"),
+  pend: () => t("Pending"),
+  bad: () => t("Failing"),
+  gone: () => t("Terminating"),
+  ghost: () => t("Ghost"),
+  orphan: () => t("Unreachable"),
+  done: () => t("Completed"),
+};
+
+export const statusWord = (status: PodStatus): string => WORDS[status]();
+
+/** Describe a pod for screen readers. */
+export function describePod(pod: Pick<PodRow, "name" | "status" | "node">, status: PodStatus): string {
+  return [pod.name, ...new Set([statusWord(status), pod.status]), pod.node].filter(Boolean).join(", ");
+}
+
+/** Return the end of a pod's name, which tells it apart from the other replicas. */
+export function nameSuffix(name: string): string {
+  return name.includes("-") ? name.slice(name.lastIndexOf("-") + 1).slice(-5) : "";
+}
+
+export interface Badge {
+  level: "ok" | "warn" | "bad" | "";
+  text: string;
+  /** The glossary entry that explains it. */
+  term?: string;
+}
+
+export interface NodeStatus {
+  look: "ok" | "off" | "broken" | "cordoned" | "spare";
+  /** What's really wrong with the machine. */
+  real: Badge | null;
+  /** What the cluster has recorded. */
+  recorded: Badge | null;
+}
+
+export function nodeStatus(store: Tables, name: string): NodeStatus {
+  const node = store.table("node")[name];
+  const fault = machineFault(store, name);
+  const real: Badge | null = fault ?? (node?.unschedulable ? { level: "warn", text: t("cordoned"), term: "cordon" } : null);
+  const recorded = recordedStatus(store, name, Boolean(fault));
+  if (store.table("machine")[name]?.power === "off") return { look: "off", real, recorded };
+  if (fault?.level === "bad" || recorded?.level === "bad") return { look: "broken", real, recorded };
+  return { look: node?.unschedulable ? "cordoned" : "ok", real, recorded };
+}
+
+function recordedStatus(store: Tables, name: string, hasFault: boolean): Badge | null {
+  const node = store.table("node")[name];
+  if (!node) return hasFault ? null : { level: "", text: t("not registered") };
+  // A node that reports this status itself has usually just joined.
+  if (node.ready !== "True") return { level: node.ready === "False" ? "warn" : "bad", text: "NotReady", term: "notready" };
+  if (!hasFault) return { level: "ok", text: "Ready" };
+  return isControlPlaneDown(store) ? null : { level: "warn", text: t("listed as Ready"), term: "silent" };
+}
+
+function machineFault(store: Tables, name: string): Badge | null {
+  const machine = store.table("machine")[name];
+  if (!machine || machine.power === "off") return { level: "bad", text: t("powered off") };
+  if (machine.power === "booting") return { level: "warn", text: t("Booting") };
+  if (machine.cut || isCutFromControlPlane(store, name)) return { level: "bad", text: t("network cut") };
+  return machine.stopped?.length ? { level: "bad", text: t("{process} stopped", { process: machine.stopped.join(", ") }) } : null;
+}
+
+function isCutFromControlPlane(store: Tables, name: string): boolean {
+  const members = Object.keys(store.table("member"));
+  return members.length > 0 && members.every((member) => store.table("link")[[member, name].sort().join("|")]?.cut);
+}
