@@ -14,16 +14,16 @@ django_application = get_asgi_application()
 from django.db import connections  # noqa: E402  (Django must be set up first.)
 from django.urls import path, re_path  # noqa: E402
 
-from clusterlab.classroom.consumer import ClassConsumer  # noqa: E402
+from clusterlab.classroom.screens.consumer import ClassConsumer  # noqa: E402
+from clusterlab.content.lessons import registry  # noqa: E402
 from clusterlab.kubeapi.app import KubernetesApi  # noqa: E402
 from clusterlab.labs.body_limit import limit_body_size  # noqa: E402
 from clusterlab.labs.concurrency import limit_concurrency  # noqa: E402
 from clusterlab.labs.consumer import LabConsumer  # noqa: E402
 from clusterlab.labs.limits import WRITING_WAITS_S  # noqa: E402
 from clusterlab.labs.static_files import StaticFilesMiddleware  # noqa: E402
-from clusterlab.lessons import registry  # noqa: E402
 from clusterlab.practice.timing import announce_web_server, beat_in_web_server  # noqa: E402
-from clusterlab.runtime.pulse import Pulse  # noqa: E402
+from clusterlab.runtime.host.pulse import Pulse  # noqa: E402
 
 _database = connections.settings["default"]
 # Each request runs in a new thread, so a persistent connection would never be reused.

@@ -1,4 +1,4 @@
-"""Celery application. Its workers host the labs (see runtime/host.py)."""
+"""Celery application. Its workers host the labs (see runtime/host/loop.py)."""
 
 import os
 import warnings
@@ -13,13 +13,20 @@ warnings.simplefilter("ignore", SecurityWarning)
 
 app = Celery("clusterlab")
 app.config_from_object("django.conf:settings", namespace="CELERY")
-for module in ("tasks", "lookback", "retention"):
-    app.autodiscover_tasks(["clusterlab.runtime"], related_name=module)
-app.autodiscover_tasks(["clusterlab.lessons"], related_name="retention")
-app.autodiscover_tasks(["clusterlab.courses"], related_name="retention")
-app.autodiscover_tasks(["clusterlab.courses"], related_name="unchecked_work")
-for module in ("task_labs", "grading", "upkeep"):
-    app.autodiscover_tasks(["clusterlab.practice"], related_name=module)
-for module in ("retention", "sheet_check_jobs"):
-    app.autodiscover_tasks(["clusterlab.classroom"], related_name=module)
-app.autodiscover_tasks(["clusterlab.lti"], related_name="jobs")
+app.autodiscover_tasks(
+    [
+        "clusterlab.accounts.retention",
+        "clusterlab.classroom.library.check_jobs",
+        "clusterlab.classroom.retention",
+        "clusterlab.courses.assignments.unchecked_work",
+        "clusterlab.courses.lifecycle.retention",
+        "clusterlab.lti.jobs",
+        "clusterlab.practice.grading",
+        "clusterlab.practice.task_labs",
+        "clusterlab.practice.upkeep",
+        "clusterlab.runtime.host.tasks",
+        "clusterlab.runtime.labs.lookback",
+        "clusterlab.runtime.storage.retention",
+    ],
+    related_name=None,
+)

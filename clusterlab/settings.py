@@ -124,6 +124,7 @@ INSTALLED_APPS = [
     "django.contrib.sessions",
     "django.contrib.staticfiles",
     "clusterlab.runtime",
+    "clusterlab.accounts",
     "clusterlab.labs",
     "clusterlab.lessons",
     "clusterlab.practice",
@@ -157,9 +158,9 @@ TEMPLATES = [
             "context_processors": [
                 "django.template.context_processors.request",
                 "django.template.context_processors.i18n",
-                "clusterlab.classroom.context_processors.classroom",
-                "clusterlab.classroom.learner_screen.helped_learner",
-                "clusterlab.courses.lesson_notices.assigned_lesson",
+                "clusterlab.classroom.views.context_processors.classroom",
+                "clusterlab.classroom.screens.learner_screen.helped_learner",
+                "clusterlab.courses.assignments.lesson_notices.assigned_lesson",
             ]
         },
     }
@@ -278,7 +279,7 @@ later. 0 keeps courses forever."""
 
 LOGIN_URL, LOGIN_REDIRECT_URL = "teach-enter", "teach"
 AUTH_PASSWORD_VALIDATORS = [
-    {"NAME": "clusterlab.classroom.accounts.LongEnough"},
+    {"NAME": "clusterlab.accounts.sign_in.LongEnough"},
     {"NAME": "django.contrib.auth.password_validation.CommonPasswordValidator"},
 ]
 EMAIL_HOST = os.environ.get("EMAIL_HOST", "")

@@ -2,12 +2,12 @@
 
 from django.urls import include, path
 
-from clusterlab.classroom import key_views
+from clusterlab.classroom.views import kubeconfigs
 from clusterlab.editor import views as editor
 from clusterlab.kubeapi.views import revoke_kubeconfig
 from clusterlab.labs import views
-from clusterlab.lessons import preview, project_download, stills
-from clusterlab.lessons import views as lessons
+from clusterlab.lessons.pages import stills
+from clusterlab.lessons.views import lessons, preview, project_download
 
 urlpatterns = [
     path("", lessons.landing, name="landing"),
@@ -26,8 +26,8 @@ urlpatterns = [
     path("lab/<str:lab_id>", lessons.lab, name="lab"),
     path("lab/<str:lab_id>/start-over", lessons.start_over, name="start-over"),
     path("lab/<str:lab_id>/shop.zip", project_download.download, name="project-download"),
-    path("lab/<str:lab_id>/kubeconfig", key_views.create_kubeconfig, name="kubeconfig"),
-    path("lab/<str:lab_id>/kubeconfigs", key_views.list_kubeconfigs, name="kubeconfigs"),
+    path("lab/<str:lab_id>/kubeconfig", kubeconfigs.create_kubeconfig, name="kubeconfig"),
+    path("lab/<str:lab_id>/kubeconfigs", kubeconfigs.list_kubeconfigs, name="kubeconfigs"),
     path("lab/<str:lab_id>/kubeconfigs/<str:name>/revoke", revoke_kubeconfig, name="revoke"),
     path("glossary/<str:language>.json", views.glossary, name="glossary"),
     path("words/<str:language>.json", views.words, name="words"),

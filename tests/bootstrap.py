@@ -35,7 +35,7 @@ def start_valkey() -> None:
     global _server
     import subprocess
 
-    from clusterlab.runtime.supervisor import die_with_parent, valkey_argv, valkey_binary
+    from clusterlab.runtime.site.supervisor import die_with_parent, valkey_argv, valkey_binary
 
     binary = valkey_binary()
     assert binary is not None, "no Redis-compatible server was found"

@@ -11,14 +11,14 @@ from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
 
 LONG_FILES = (
-    "tests/clusterlab/test_lessons.py",
+    "tests/clusterlab/content/lessons/test_lessons.py",
     "tests/clusterlab/test_postgres.py",
-    "tests/clusterlab/test_tasks.py",
+    "tests/clusterlab/content/tasks/test_tasks.py",
     "tests/clusterlab/test_wheel.py",
     "tests/clusterlab/test_backup_and_update.py",
-    "tests/clusterlab/test_host_processes.py",
-    "tests/clusterlab/test_outages.py",
-    "tests/clusterlab/test_class_failover.py",
+    "tests/clusterlab/runtime/failover/test_host_processes.py",
+    "tests/clusterlab/runtime/failover/test_outages.py",
+    "tests/clusterlab/classroom/test_failover.py",
     "tests/clients/",
     "tests/browser/test_classroom.py",
     "tests/browser/test_term.py",

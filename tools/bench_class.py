@@ -151,7 +151,7 @@ async def _wall(
     house: Any, console: ClassScreen, learners: list[Learner]
 ) -> tuple[float, list[float]]:
     """Let everybody do something now and then; return what the web server used, and how late rows were."""
-    from clusterlab.runtime.mailbox import Message, post
+    from clusterlab.runtime.messaging.mailbox import Message, post
 
     by_name = {each.name: _lab(each) for each in learners}
     done: dict[str, float] = {}

@@ -19,9 +19,9 @@ def fill_course(size: int) -> dict[str, str]:
     """Create a course with a term's work, and return its path and an instructor's cookie. Django must be set up."""
     from django.conf import settings
 
+    from clusterlab.content.lessons.registry import course_lessons
+    from clusterlab.content.tasks.registry import all_tasks
     from clusterlab.courses import dates, models
-    from clusterlab.lessons.registry import course_lessons
-    from clusterlab.lessons.tasks.registry import all_tasks
     from tests.clusterlab.courses.school import assign, new_course, staff_client
 
     dice, course, now = random.Random(size), new_course(), dates.now()

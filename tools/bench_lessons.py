@@ -17,7 +17,7 @@ from simulation.lab.lab import Lab
 from simulation.scenarios.catalogue import content_of
 
 if TYPE_CHECKING:
-    from clusterlab.lessons.loader import Lesson
+    from clusterlab.content.lessons.loader import Lesson
 
 LESSONS = 200
 TURNS_A_SECOND = 10
@@ -61,7 +61,7 @@ def measure_course(row: Callable[..., dict[str, Any]]) -> list[dict[str, Any]]:
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clusterlab.settings")
     with TemporaryDirectory() as state, patch.dict(os.environ, CLUSTERLAB_STATE=state):
         django.setup()
-    from clusterlab.lessons import registry
+    from clusterlab.content.lessons import registry
 
     costs = {name: _checking_cost(each) for name, each in registry.course_lessons().items()}
     average = sum(costs.values()) / len(costs)
@@ -75,7 +75,7 @@ def measure_course(row: Callable[..., dict[str, Any]]) -> list[dict[str, Any]]:
 
 def _checking_cost(lesson: "Lesson") -> float:
     """Return the CPU time that one learner's checks take, as a share of the lesson's length."""
-    from clusterlab.lessons.playthrough import SEEDS, Playthrough, without_alternatives
+    from clusterlab.content.lessons.proof import SEEDS, Playthrough, without_alternatives
 
     spent = [0.0]
 

@@ -109,7 +109,7 @@ def measure_simultaneous_opens(row: Callable[..., Row]) -> list[Row]:
 
 def measure_reconnects(row: Callable[..., Row]) -> list[Row]:
     """Restart the web server, and measure how long seven classes, each with a lab, take to reconnect together."""
-    opening = "from clusterlab.runtime.lifecycle import open_lab"
+    opening = "from clusterlab.runtime.labs.lifecycle import open_lab"
     told = f"for _ in range({SOCKETS}): link = open_lab(); print(link.lab_id, link.secret)"
     with run_server(workers=2) as house:
         links = [line.split() for line in house.run(f"{opening}\n{told}").splitlines()]
@@ -145,7 +145,8 @@ async def _until_all_see(house: Any, links: list[list[str]]) -> float:
 
 def measure_churn(row: Callable[..., Row]) -> list[Row]:
     """Open and abandon labs for ten minutes, and measure how much their host's memory grows."""
-    from clusterlab.runtime import keys, mailbox
+    from clusterlab.runtime import keys
+    from clusterlab.runtime.messaging import mailbox
 
     client, chance = keys.connection(), random.Random(7)
     with run_server(workers=0) as house:
@@ -171,7 +172,7 @@ def measure_churn(row: Callable[..., Row]) -> list[Row]:
 
 def _messages(number: int, chance: random.Random) -> list[Any]:
     """Return what a visitor does in a lab: something to a machine or by kubectl, and a question."""
-    from clusterlab.runtime.mailbox import Message
+    from clusterlab.runtime.messaging.mailbox import Message
 
     act = dict(chance.choice(ACTS))
     if number % 2:
@@ -186,6 +187,6 @@ def _messages(number: int, chance: random.Random) -> list[Any]:
 
 def _memory_of(pid: int) -> float:
     """Return how many megabytes of memory a process holds."""
-    from clusterlab.runtime import recycler
+    from clusterlab.runtime.host import recycler
 
     return recycler.resident_memory_bytes(pid) / 1024**2

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from babel.messages import pofile
 
-from clusterlab.labs.glossary import TERMS
+from clusterlab.content.glossary import TERMS
 from simulation.lab.catalogs import CATALOG, REASONS
 from tools import vendor
 from tools.catalogs import LOCALE_DIR, compile_catalogs

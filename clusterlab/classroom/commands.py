@@ -5,8 +5,8 @@ from typing import Any
 import msgspec
 
 from clusterlab.classroom import limits
-from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom, Member
+from clusterlab.content.sheets.cues import Sheet
 from clusterlab.labs.limits import ID_LENGTH_MAX
 from simulation.kernel.reasons import Refused
 

@@ -3,8 +3,12 @@
 from django.contrib.auth.models import AbstractBaseUser
 from django.db import transaction
 
-from clusterlab.classroom import codes, cue_actions, headers, lab_control, limits, retention, sheets
+from clusterlab.classroom import limits, retention
+from clusterlab.classroom.actions import cue_actions
+from clusterlab.classroom.live import lab_control
+from clusterlab.classroom.members import codes
 from clusterlab.classroom.models import Classroom
+from clusterlab.content.sheets import headers, loader
 from simulation.kernel.reasons import Refused
 
 
@@ -27,7 +31,7 @@ def open_rehearsal(owner: AbstractBaseUser, text: str) -> Classroom:
 
 def _open(room: Classroom, text: str, is_started: bool) -> Classroom:
     room.sheet = headers.normalize(text)
-    sheet = sheets.parse_sheet(room.sheet)
+    sheet = loader.parse_sheet(room.sheet)
     with transaction.atomic():
         room.save()
         lab_control.create_shared_lab(room, sheet)

@@ -2,22 +2,11 @@
 
 # --- a cue sheet
 
-SHEET_LETTERS_MAX = 40_000
-"""Characters in a cue sheet. A 90-minute class with notes in two languages needs only a fraction of
-this."""
-
-CUES_MAX = 200
-"""Cues in a cue sheet. That's more than one a minute for three hours."""
-
 # --- joining
 
 CODES_PER_HOUR = 3_000
 """Wrong join codes per address and hour. Enough for 200 students behind one router who all mistype. There are
 900 million codes, so with 100 open classes, guessing at this rate finds one in four months."""
-
-LOGINS_PER_HOUR = 60
-"""Wrong passwords per address and hour, and separately, requests for a password reset. Enough for a school's
-instructors, and far too few for guessing."""
 
 CODE_LASTS_H = 12
 """Hours until an abandoned class ends, so that nobody can join it the next day."""
@@ -49,15 +38,6 @@ QUESTION_LETTERS_MAX = 200
 
 TITLE_LETTERS_MAX = 100
 """Length of a class's name."""
-
-TASK_LETTERS_MAX = 200
-"""Length of the task that comes with a copy of the shared lab. It stays at the top of a phone screen."""
-
-BOOKMARKS_MAX = 50
-"""Bookmarks in a class. That's one every two minutes of a long class."""
-
-BOOKMARK_LETTERS_MAX = 60
-"""Length of a bookmark's name."""
 
 RECORDED_STEPS_MAX = 5_000
 """Steps that a class records for "Save this demo", besides the commands that change its lab."""

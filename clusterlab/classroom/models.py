@@ -10,7 +10,7 @@ from typing import Any
 from django.conf import settings
 from django.db import models
 
-from clusterlab.labs.models import Person
+from clusterlab.accounts.models import Person
 from clusterlab.runtime.models import Link
 
 

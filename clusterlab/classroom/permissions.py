@@ -13,10 +13,10 @@ from django.contrib.sessions.backends.db import SessionStore
 from django.http import HttpRequest
 from django.utils.crypto import constant_time_compare
 
+from clusterlab.accounts import visitors
+from clusterlab.accounts.models import Person, hash_token
 from clusterlab.classroom import course_hooks
 from clusterlab.classroom.models import Classroom, Member
-from clusterlab.labs import identity
-from clusterlab.labs.models import Person, hash_token
 from simulation.kernel.reasons import Refused
 
 INSTRUCTOR, ASSISTANT, PROJECTOR, LEARNER = "instructor", "assistant", "projector", "learner"
@@ -94,7 +94,7 @@ class Visitor(NamedTuple):
     def of(cls, cookies: dict[str, str], secret: str) -> "Visitor":
         """Return who comes with these cookies."""
         session = cookies.get(settings.SESSION_COOKIE_NAME, "")
-        return cls(session, cookies.get(identity.COOKIE, ""), secret)
+        return cls(session, cookies.get(visitors.COOKIE, ""), secret)
 
     @classmethod
     def behind(cls, request: HttpRequest) -> "Visitor":

@@ -8,7 +8,9 @@ from django.db import transaction
 from django.db.models import F
 from django.utils import timezone
 
-from clusterlab.classroom import class_keys, limits, revocation
+from clusterlab.classroom import limits
+from clusterlab.classroom.live import class_keys
+from clusterlab.classroom.members import revocation
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.runtime.models import Lab
 

@@ -3,11 +3,11 @@
 from functools import lru_cache
 from itertools import takewhile
 
-from clusterlab.classroom import sheets
-from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom
-from clusterlab.classroom.sheet_language.lines import read_lines
-from clusterlab.lessons.registry import all_lessons
+from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.content.sheets import loader
+from clusterlab.content.sheets.cues import Sheet
+from clusterlab.content.sheets.language.lines import read_lines
 from simulation.scenarios.script import ScriptError
 
 KEPT = ("note", "show", "file")
@@ -20,7 +20,7 @@ def load_sheet(room: Classroom) -> Sheet:
     dropped, but the notes and the cue numbers stay the same.
     """
     try:
-        return sheets.parse_sheet(room.sheet)
+        return loader.parse_sheet(room.sheet)
     except ScriptError:
         return _what_is_left(room.sheet, tuple(all_lessons()))
 
@@ -29,7 +29,7 @@ def load_sheet(room: Classroom) -> Sheet:
 def _what_is_left(text: str, known: tuple[str, ...]) -> Sheet:
     while True:
         try:
-            return sheets.parse_sheet(text)
+            return loader.parse_sheet(text)
         except ScriptError as error:
             dropped = _lines_to_drop(text, error.line)
             rows = enumerate(text.splitlines(keepends=True), 1)

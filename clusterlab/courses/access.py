@@ -15,25 +15,25 @@ from django.shortcuts import render
 from django.utils.translation import gettext
 from django.views.decorators.cache import never_cache
 
-from clusterlab.classroom.pages import extend_session
+from clusterlab.accounts import visitors
+from clusterlab.accounts.models import hash_token
+from clusterlab.classroom.views.pages import extend_session
 from clusterlab.courses import dates, limits
 from clusterlab.courses.models import Course, EndedSignIn, Staff, Student
-from clusterlab.labs import identity
-from clusterlab.labs.models import hash_token
 
 View = Callable[..., HttpResponse]
 
 
 def signed_in_students(request: HttpRequest) -> QuerySet[Student]:
     """Return the students that a browser is signed in as: one for each of its courses."""
-    token = request.COOKIES.get(identity.COOKIE, "")
+    token = request.COOKIES.get(visitors.COOKIE, "")
     students = Student.objects.select_related("course", "person").exclude(person=None)
     return students.filter(sign_ins__token=hash_token(token)) if token else students.none()
 
 
 def explain_sign_outs(request: HttpRequest) -> dict[str, str]:
     """Return why a browser was signed out of its courses, by course ID."""
-    token = request.COOKIES.get(identity.COOKIE)
+    token = request.COOKIES.get(visitors.COOKIE)
     if not token:
         return {}
     reasons = {

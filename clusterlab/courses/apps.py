@@ -10,11 +10,13 @@ class CoursesConfig(AppConfig):
 
     def ready(self) -> None:
         """Connect the signal receivers."""
-        from clusterlab.courses import (  # noqa: F401
-            attempt_hooks,
-            kept_labs,
-            lesson_credit,
-            live_classes,
-            revocation,
-            submissions,
+        from clusterlab.courses import live_classes  # noqa: F401
+        from clusterlab.courses.assignments import (
+            attempt_hooks,  # noqa: F401
+            kept_labs,  # noqa: F401
         )
+        from clusterlab.courses.grades import (
+            lesson_credit,  # noqa: F401
+            submissions,  # noqa: F401
+        )
+        from clusterlab.courses.roster import revocation  # noqa: F401

@@ -8,14 +8,16 @@ from django.dispatch import receiver
 from django.http import HttpRequest
 from django.utils.translation import get_language
 
-from clusterlab.classroom import codes, course_hooks, pages
+from clusterlab.accounts import visitors
+from clusterlab.classroom import course_hooks
 from clusterlab.classroom.course_hooks import CourseLink
+from clusterlab.classroom.members import codes
 from clusterlab.classroom.models import Classroom, Member
+from clusterlab.classroom.views import pages
 from clusterlab.courses import dates
 from clusterlab.courses.access import signed_in_students
 from clusterlab.courses.models import INSTRUCTOR, Attendance, Course, Meeting, Staff, Student
-from clusterlab.courses.sign_in import signed_in
-from clusterlab.labs import identity
+from clusterlab.courses.roster.sign_in import signed_in
 
 
 class CourseClasses:
@@ -75,7 +77,7 @@ course_hooks.courses = CourseClasses()
 def count_guest(student: Student, request: HttpRequest | None = None, **_: Any) -> None:
     """Record the attendance of a student who joined an open class as a guest, and has now signed in."""
     # If they didn't keep this browser's progress, the guest is still a separate person.
-    guest = identity.get_person(request) if request else None
+    guest = visitors.get_person(request) if request else None
     was_guest = Q(person=guest) & ~Q(person__enrollments__course=student.course_id)
     members = Member.objects.filter(
         Q(person=student.person_id) | was_guest,

@@ -12,9 +12,9 @@ from zoneinfo import ZoneInfo
 from django.conf import settings
 from django.db import models
 
+from clusterlab.accounts.models import Person
 from clusterlab.classroom.models import Classroom, new_id
 from clusterlab.courses import dates, limits
-from clusterlab.labs.models import Person
 from clusterlab.practice.models import Attempt
 
 INSTRUCTOR, ASSISTANT = "instructor", "assistant"
@@ -279,7 +279,7 @@ class LessonRecord(models.Model):
     is_finished = models.BooleanField(default=False)
     """They have reached the end, possibly with help."""
     tasks: Any = models.JSONField(default=dict)
-    """The best outcome of each step that has a goal, as in classroom/student_work.py."""
+    """The best outcome of each step that has a goal, as in classroom/members/student_work.py."""
     wrong_answers: Any = models.JSONField(default=dict)
     """Their first answer to each prediction that they got wrong, by step. It never affects a grade."""
     commands: Any = models.JSONField(default=list)

@@ -13,10 +13,11 @@ from django.http.request import split_domain_port
 from django.utils import timezone
 from django.utils.crypto import constant_time_compare
 
+from clusterlab.accounts.models import ApiKey, hash_token
 from clusterlab.labs import limits
-from clusterlab.labs.models import ApiKey, hash_token
-from clusterlab.runtime import ownership, retention
+from clusterlab.runtime.failover import ownership
 from clusterlab.runtime.models import Link
+from clusterlab.runtime.storage import retention
 
 TOKEN = re.compile(r"([a-z0-9]{1,16})\.([A-Za-z0-9_-]{1,64})")
 

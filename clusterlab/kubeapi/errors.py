@@ -1,6 +1,6 @@
 """Errors that the web process reports to real clients, as Kubernetes `Status` responses."""
 
-from clusterlab.runtime.api_protocol import too_many_requests
+from clusterlab.runtime.messaging.api_protocol import too_many_requests
 from simulation.kube.api.rest.messages import ApiResponse
 from simulation.kube.api.rest.status import error_response
 from simulation.kube.store.writes import Refused

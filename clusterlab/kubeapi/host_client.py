@@ -14,9 +14,15 @@ from clusterlab import clock
 from clusterlab.kubeapi import limits
 from clusterlab.kubeapi.access import Access
 from clusterlab.kubeapi.errors import ApiError, unavailable
-from clusterlab.runtime import keys, mailbox
+from clusterlab.runtime import keys
 from clusterlab.runtime import limits as runtime_limits
-from clusterlab.runtime.api_protocol import Envelope, Reply, request_message, too_many_requests
+from clusterlab.runtime.messaging import mailbox
+from clusterlab.runtime.messaging.api_protocol import (
+    Envelope,
+    Reply,
+    request_message,
+    too_many_requests,
+)
 from simulation.kube.api.rest.messages import ApiRequest, ApiResponse
 
 log = logging.getLogger(__name__)

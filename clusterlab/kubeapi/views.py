@@ -11,11 +11,12 @@ from django.utils.translation import gettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from clusterlab.accounts import api_keys, visitors
+from clusterlab.accounts.models import ApiKey, OwnedLab, Person
+from clusterlab.accounts.rate_limits import TOO_MANY, try_consume
 from clusterlab.kubeapi.access import allows_plain_http
 from clusterlab.kubeapi.requests import PREFIX
-from clusterlab.labs import api_keys, identity, limits
-from clusterlab.labs.models import ApiKey, OwnedLab, Person
-from clusterlab.labs.rate_limits import TOO_MANY, try_consume
+from clusterlab.labs import limits
 from clusterlab.runtime.models import ID_PATTERN, Link
 
 CONTEXT = "clusterlab"
@@ -44,14 +45,14 @@ def create_kubeconfig(request: HttpRequest, lab_id: str, in_class: bool = False)
         text = gettext("Your network has created too many kubeconfigs. Try again in an hour.")
         return error(text, TOO_MANY)
     with transaction.atomic():
-        if problem := _limit_problem(link, identity.get_person(request)):
+        if problem := _limit_problem(link, visitors.get_person(request)):
             return error(problem, 409)
-        person, cookie = identity.get_or_create_person(request)
+        person, cookie = visitors.get_or_create_person(request)
         follows = in_class or _in_course(link, person)
         key, token = api_keys.create_key(link, person, follows, request.user.pk)
     response = HttpResponse(_render_kubeconfig(request, key, token), "application/yaml")
     response["Content-Disposition"] = f'attachment; filename="{_file_name(key)}"'
-    return identity.set_person_cookie(response, cookie)
+    return visitors.set_person_cookie(response, cookie)
 
 
 @never_cache
@@ -63,7 +64,7 @@ def list_kubeconfigs(
     names: Mapping[int, str] | None = None,
 ) -> HttpResponse:
     """Return what the Connect kubectl dialog shows. `names` holds the names of key holders, by person."""
-    link, person = find_link(request, lab_id), identity.get_person(request)
+    link, person = find_link(request, lab_id), visitors.get_person(request)
     if link is None:
         return _lab_gone()
     now = timezone.now()
@@ -98,7 +99,7 @@ def revoke_kubeconfig(request: HttpRequest, lab_id: str, name: str) -> HttpRespo
     link = find_link(request, lab_id)
     if link is None:
         return _lab_gone()
-    keys = api_keys.manageable_keys(link, identity.get_person(request))
+    keys = api_keys.manageable_keys(link, visitors.get_person(request))
     if not (ID_PATTERN.fullmatch(name) and keys.filter(name=name).delete()[0]):
         return error(gettext("That kubeconfig was already revoked or isn't for this lab."), 404)
     return HttpResponse(status=204)

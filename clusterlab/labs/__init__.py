@@ -1,1 +1,1 @@
-"""Web frontend for labs: visitors, roles, pages and WebSockets."""
+"""Web frontend for labs: pages and WebSockets."""

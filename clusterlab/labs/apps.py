@@ -7,4 +7,5 @@ class LabsConfig(AppConfig):
     """Pages and sockets."""
 
     name = "clusterlab.labs"
-    label = "labs"
+    label = "lab_pages"
+    """The accounts app has the label `labs`."""

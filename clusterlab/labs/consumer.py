@@ -33,11 +33,11 @@ from clusterlab.labs.hub import LabFeed, get_hub
 from clusterlab.labs.protocol import build_host_message, message_bucket, parse_frame
 from clusterlab.labs.threads import in_thread
 from clusterlab.labs.wire import DirectWriter, OutgoingMessage, text_message
-from clusterlab.runtime import mailbox
-from clusterlab.runtime.lifecycle import restart
+from clusterlab.runtime.failover.ownership import stop_reason
+from clusterlab.runtime.labs.lifecycle import restart
+from clusterlab.runtime.messaging import mailbox
 from clusterlab.runtime.models import Link
-from clusterlab.runtime.ownership import stop_reason
-from clusterlab.runtime.retention import record_visit
+from clusterlab.runtime.storage.retention import record_visit
 from simulation.kernel.reasons import Reason, Refused
 
 log = logging.getLogger(__name__)

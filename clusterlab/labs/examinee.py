@@ -1,6 +1,6 @@
 """What an examinee's socket may send: only the messages that the terminal and the editor need."""
 
-from clusterlab.runtime.mailbox import Message
+from clusterlab.runtime.messaging.mailbox import Message
 from simulation.kernel.reasons import Refused
 from simulation.lab.commands import FAULTS
 

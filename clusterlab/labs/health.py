@@ -9,7 +9,8 @@ import redis
 from django.db import DatabaseError, close_old_connections, connection
 from django.http import HttpRequest, HttpResponse, JsonResponse
 
-from clusterlab.runtime import ownership, storage
+from clusterlab.runtime.failover import ownership
+from clusterlab.runtime.storage import database
 
 ANSWER_S = 2.0
 """Who asks whether this site is ready gives up after some seconds: silence is an answer by then."""
@@ -59,7 +60,7 @@ def _hosts() -> int | None:
 def _is_writable() -> bool:
     close_old_connections()
     try:
-        storage.probe()
+        database.probe()
         return True
     except DatabaseError:
         connection.close()

@@ -25,8 +25,9 @@ from clusterlab.labs import limits
 from clusterlab.labs.close_codes import ACK_TIMEOUT, MOVED, SEND_FAILED
 from clusterlab.labs.link_checks import LinkChecker, LinkedSocket
 from clusterlab.labs.wire import OutgoingMessage, text_message
-from clusterlab.runtime import keys, mailbox
+from clusterlab.runtime import keys
 from clusterlab.runtime import limits as runtime_limits
+from clusterlab.runtime.messaging import mailbox
 from simulation.projection.deltas import merge
 
 log = logging.getLogger(__name__)

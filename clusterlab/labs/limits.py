@@ -72,12 +72,6 @@ LESSON_LABS_PER_HOUR = 3_600
 """Lesson labs per IP address and hour. Enough for four classes of 30 in which everyone goes back or
 restarts 30 times."""
 
-CODES_PER_HOUR = 120
-"""Wrong transfer codes per address and hour. Enough for a class that mistypes, and far too few to guess one of 31^8."""
-
-CODE_LASTS_S = 900
-"""How long a transfer code is valid. Long enough to fetch the other device."""
-
 WRITING_WAITS_S = 10.0
 """How long a request waits for its turn to write to a single-writer database such as SQLite."""
 

@@ -5,7 +5,7 @@ from typing import Any
 import msgspec
 
 from clusterlab.labs import examinee, limits
-from clusterlab.runtime.mailbox import Message
+from clusterlab.runtime.messaging.mailbox import Message
 from clusterlab.runtime.models import Link
 from clusterlab.runtime.token_bucket import TokenBucket
 from simulation.kernel.reasons import Refused

@@ -12,9 +12,9 @@ from typing import Any, NamedTuple
 
 from django.utils.translation import get_language, gettext, override
 
+from clusterlab.content.glossary import TERMS
+from clusterlab.content.glossary_patterns import TERM_PATTERNS
 from clusterlab.labs.bundles import load_manifest
-from clusterlab.labs.glossary import TERMS
-from clusterlab.labs.glossary_patterns import TERM_PATTERNS
 from simulation.lab.catalogs import REASONS
 
 

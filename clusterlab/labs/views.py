@@ -11,12 +11,13 @@ from django.utils.translation import get_language, override
 from django.views.decorators.http import require_POST, require_safe
 
 from clusterlab import clock
-from clusterlab.labs import identity
+from clusterlab.accounts import visitors
+from clusterlab.accounts.rate_limits import admit_lab
 from clusterlab.labs.gallery import STARTING_POINTS
-from clusterlab.labs.rate_limits import admit_lab
 from clusterlab.labs.terminal_messages import translate_terminal_messages
 from clusterlab.labs.translations import UnicodeJSONEncoder, load_catalog, translate_glossary
-from clusterlab.runtime import lifecycle, pacer, sizes
+from clusterlab.runtime import pacer
+from clusterlab.runtime.labs import lifecycle, sizes
 from clusterlab.runtime.models import Link
 from simulation.scenarios import catalogue
 
@@ -48,9 +49,9 @@ def new_lab(request: HttpRequest) -> HttpResponse:
         link = lifecycle.open_lab(
             scenario, content=content, paused=request.POST.get("paused") == "1"
         )
-        person, token = identity.get_or_create_person(request)
-        identity.record_owner(person, link)
-    return identity.set_person_cookie(_redirect_to_new_lab(link), token)
+        person, token = visitors.get_or_create_person(request)
+        visitors.record_owner(person, link)
+    return visitors.set_person_cookie(_redirect_to_new_lab(link), token)
 
 
 def _redirect_to_new_lab(link: Link) -> HttpResponse:

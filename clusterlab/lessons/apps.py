@@ -11,6 +11,6 @@ class LessonsConfig(AppConfig):
 
     def ready(self) -> None:
         """Keep the lab of each finished project."""
-        from clusterlab.lessons import actions, project
+        from clusterlab.lessons.runs import actions, project
 
         actions.action_applied.connect(project.keep_finished_lab)

@@ -6,36 +6,6 @@ LABS_SHOWN_MAX = 12
 LESSONS_IN_A_ROW_MAX = 7
 """Lessons per row on the home page. With more, the cards are too narrow for their titles."""
 
-TEXT_WORDS_MAX = 55
-"""Words in a step's English text. Learners won't read more next to a moving picture."""
-
-TEXT_LETTERS_MAX = 155
-"""The Korean equivalent of 55 English words, not counting spaces."""
-
-ANSWER_LETTERS_MAX = 90
-"""Length of an answer choice, so that it stays short on a phone."""
-
-RIGHT_ANSWER_LONGER_MAX = 1.5
-"""Length of the correct answer relative to the longest wrong one, so that length doesn't give it
-away."""
-
-PERSONS_AT_ONCE_MAX = 500
-"""Expired learners deleted per batch, so that cleanup doesn't block the database."""
-
-FILE_BYTES_MAX = 1_000_000
-"""Size of a file in a lesson's folder. The longest lesson is about 20 KB, and large media files
-aren't read."""
-
-SCHOOL_LESSONS_MAX = 200
-"""Lessons in a school's folder. A folder with more is probably the wrong folder."""
-
-NAME_LETTERS_MAX = 80
-"""Length of a lesson's name, which appears in its URL and has to fit a 100-character database
-column."""
-
-ID_LETTERS_MAX = 50
-"""Length of a step or stop ID. It has to fit the database column."""
-
 COMMANDS_MAX = 100
 """Commands remembered for each learner and lesson. The oldest ones are dropped."""
 
@@ -44,18 +14,3 @@ COMMAND_LETTERS_MAX = 300
 
 SAVED_FILE_BYTES_MAX = 20_000
 """Size of a file that a learner keeps from a lesson's editor. Most are about 1 KB."""
-
-TASK_CHECKS_MAX = 5
-"""Checks in a task. Each one costs a copy of the lab whenever the task is graded."""
-
-CHECK_POINTS_MAX = 100
-"""Points for one check of a task. The bundled tasks use 1 to 4."""
-
-TASK_FILES_MAX = 50
-"""Files in a task's folder, besides task.yaml and its texts. They're stored with every attempt."""
-
-CHECK_VALUE_CHARACTERS_MAX = 200
-"""Length of a value that a check reports, such as the body of a response. Longer ones are shortened."""
-
-SANDBOX_EVENTS_MAX = 300_000
-"""Simulation events in a task's setup, or in one of its checks. A lab that needs more isn't graded."""

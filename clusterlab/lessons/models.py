@@ -2,7 +2,7 @@
 
 from django.db import models
 
-from clusterlab.labs.models import Person
+from clusterlab.accounts.models import Person
 from clusterlab.runtime.models import Link
 
 

@@ -12,7 +12,7 @@ from django.utils.translation import gettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from clusterlab.classroom import flash
+from clusterlab.classroom.views import flash
 from clusterlab.courses.access import View, refusal_page
 from clusterlab.lti import tool_keys
 from clusterlab.lti.models import LaunchError, Platform

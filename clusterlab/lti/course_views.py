@@ -5,10 +5,10 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext
 from django.views.decorators.http import require_POST, require_safe
 
-from clusterlab.classroom import flash
+from clusterlab.classroom.views import flash
 from clusterlab.courses.access import for_instructors, for_staff
 from clusterlab.courses.models import Staff
-from clusterlab.courses.pages import render_staff_page
+from clusterlab.courses.views.pages import render_staff_page
 from clusterlab.lti import limits, score_queue
 from clusterlab.lti.models import Context, Platform
 

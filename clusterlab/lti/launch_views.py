@@ -8,7 +8,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods, require_safe
 
-from clusterlab.labs.rate_limits import try_consume
+from clusterlab.accounts.rate_limits import try_consume
 from clusterlab.lti import (
     addresses,
     claims,

@@ -6,8 +6,9 @@ from typing import NamedTuple
 from django.contrib.auth.models import User
 from django.db import transaction
 
-from clusterlab.courses import course_setup, dates
+from clusterlab.courses import dates
 from clusterlab.courses import limits as course_limits
+from clusterlab.courses.lifecycle import creation
 from clusterlab.courses.models import EXAM, INSTRUCTOR, Assignment, Course
 from clusterlab.lti import addresses, claims, limits, people, roster, score_queue
 from clusterlab.lti.models import Context, Link, Member, Platform
@@ -71,7 +72,7 @@ def _context(platform: Platform, launch: claims.Launch, place: claims.Place) -> 
     context = platform.contexts.select_for_update().filter(context_id=place.id).first()
     if context is None:
         title = claims.printable(place.title or place.label, 200) or place.id
-        course = course_setup.create_course(None, title, claims.text_in(launch.custom, "timezone"))
+        course = creation.create_course(None, title, claims.text_in(launch.custom, "timezone"))
         # Students who used the join link would be unknown to the LMS.
         Course.objects.filter(pk=course.pk).update(is_open=False)
         context = Context(platform=platform, context_id=place.id, course=course)

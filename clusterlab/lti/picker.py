@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_POST
 
-from clusterlab.courses.assignment_forms import AssignmentForm
+from clusterlab.courses.assignments.forms import AssignmentForm
 from clusterlab.courses.models import INSTRUCTOR, Assignment, new_secret
 from clusterlab.lti import (
     addresses,

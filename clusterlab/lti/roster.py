@@ -6,7 +6,8 @@ from django.db import transaction
 from django.db.models import QuerySet
 
 from clusterlab import clock
-from clusterlab.courses import dates, revocation
+from clusterlab.courses import dates
+from clusterlab.courses.roster import revocation
 from clusterlab.lti import claims, limits, people, protocol, staff_roles
 from clusterlab.lti.models import Context
 from clusterlab.lti.reasons import Failure

@@ -12,7 +12,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from clusterlab import clock
-from clusterlab.courses import grades
+from clusterlab.courses.grades import scoring
 from clusterlab.lti import limits, protocol, score_queue
 from clusterlab.lti.models import Link, Score
 from clusterlab.lti.reasons import Failure
@@ -61,7 +61,7 @@ def send(score: Score) -> None:
 
 def _deliver(score: Score) -> None:
     student, assignment = score.member.student, score.link.assignment
-    grade = grades.load_grade(student, assignment)
+    grade = scoring.load_grade(student, assignment)
     message = _message(score, grade)
     if message is None or message == score.sent or not _has_column(score.link):
         return
@@ -69,7 +69,7 @@ def _deliver(score: Score) -> None:
     timestamp = max(int(clock.time()), score.timestamp + 1)
     if not _unchanged(score).update(timestamp=timestamp, sent={}):
         return
-    worked_at = None if message == NO_SCORE else grades.last_worked_at(student, assignment, grade)
+    worked_at = None if message == NO_SCORE else scoring.last_worked_at(student, assignment, grade)
     is_new = worked_at is not None and not score.is_submitted
     details = protocol.describe_submission(worked_at, is_new)
     this_try = Score.objects.filter(pk=score.pk, timestamp=timestamp)
@@ -83,12 +83,12 @@ def _deliver(score: Score) -> None:
     this_try.update(sent=message, is_submitted=score.is_submitted or is_new)
 
 
-def _message(score: Score, grade: grades.Grade) -> dict[str, Any] | None:
+def _message(score: Score, grade: scoring.Grade) -> dict[str, Any] | None:
     """Return what the LMS should have, or None to leave it as it is."""
-    if grade.state == grades.GRADING:
+    if grade.state == scoring.GRADING:
         return None
-    is_done = grade.state == grades.DONE
-    if grade.state == grades.EXCUSED or not (is_done or grade.points):
+    is_done = grade.state == scoring.DONE
+    if grade.state == scoring.EXCUSED or not (is_done or grade.points):
         return NO_SCORE if score.timestamp else None
     return {
         "scoreGiven": grade.points,

@@ -15,12 +15,12 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods
 
-from clusterlab.classroom.accounts import BACKEND
-from clusterlab.courses import sign_in
+from clusterlab.accounts import visitors
+from clusterlab.accounts.sign_in import BACKEND
 from clusterlab.courses.access import refusal_page, signed_in_students
 from clusterlab.courses.models import Staff, Student
-from clusterlab.courses.sign_in_views import progress_context
-from clusterlab.labs import identity
+from clusterlab.courses.roster import sign_in
+from clusterlab.courses.views.sign_in import progress_context
 from clusterlab.lti import frames, limits, reasons, tickets
 from clusterlab.lti.linking import Arrival
 from clusterlab.lti.models import Member
@@ -105,7 +105,7 @@ def confirm(request: HttpRequest) -> HttpResponse:
     token = sign_in.sign_in(request, student, "keep_progress" in request.POST)
     # A student never inherits a staff session, for example in Canvas's Student View.
     auth.logout(request)
-    return identity.set_person_cookie(redirect(place["path"]), token)
+    return visitors.set_person_cookie(redirect(place["path"]), token)
 
 
 def _place(to: str) -> dict[str, Any]:

@@ -10,11 +10,11 @@ from django.http import HttpRequest
 from django.utils.translation import get_language, gettext
 
 from clusterlab import clock
-from clusterlab.labs.models import Person
-from clusterlab.labs.rate_limits import TOO_MANY, admit_lab, try_consume_as
+from clusterlab.accounts.models import Person
+from clusterlab.accounts.rate_limits import TOO_MANY, admit_lab, try_consume_as
 from clusterlab.practice import attempts, coursework, grading, limits, task_labs
 from clusterlab.practice.models import PRACTICE, Attempt, AttemptTask
-from clusterlab.runtime import mailbox
+from clusterlab.runtime.messaging import mailbox
 
 
 class Refusal(Exception):

@@ -13,9 +13,9 @@ from django.utils import timezone
 from django.utils.translation import gettext, override
 
 from clusterlab import clock
-from clusterlab.labs import identity
-from clusterlab.labs.models import Person
-from clusterlab.lessons.tasks.schema import Task
+from clusterlab.accounts import visitors
+from clusterlab.accounts.models import Person
+from clusterlab.content.tasks.schema import Task
 from clusterlab.practice import coursework, grading, limits, task_labs, timing
 from clusterlab.practice.check_text import describe_checks
 from clusterlab.practice.models import (
@@ -58,7 +58,7 @@ def start_attempt(person: Person, mode: str, tasks: list[Task], limit_s: int = 0
 
 def find_attempt(request: HttpRequest, id: str) -> Attempt:
     """Return one of the visitor's attempts, or raise Http404. Finish it if its time has run out."""
-    person = identity.get_person(request)
+    person = visitors.get_person(request)
     attempt = person.attempts.filter(id=id).first() if person and ID_PATTERN.fullmatch(id) else None
     if attempt is None:
         raise Http404

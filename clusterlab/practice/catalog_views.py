@@ -14,11 +14,11 @@ from django.utils.translation import get_language, gettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from clusterlab.labs import identity
-from clusterlab.labs.models import Person
-from clusterlab.lessons import incidents
-from clusterlab.lessons.tasks import registry
-from clusterlab.lessons.tasks.schema import BUILD, LEVELS, SCHOOL, TOPICS, Task
+from clusterlab.accounts import visitors
+from clusterlab.accounts.models import Person
+from clusterlab.content import incidents
+from clusterlab.content.tasks import registry
+from clusterlab.content.tasks.schema import BUILD, LEVELS, SCHOOL, TOPICS, Task
 from clusterlab.practice import attempts, coursework, history, limits
 from clusterlab.practice.models import DRILL, EXAM, PRACTICE, Attempt, AttemptTask
 from clusterlab.practice.scores import Score, total_score
@@ -30,7 +30,7 @@ INCIDENT_TOPIC, INCIDENT_LEVEL = "troubleshooting", "medium"
 @never_cache
 def catalog(request: HttpRequest) -> HttpResponse:
     """Show the catalog. An unknown topic or level doesn't filter anything."""
-    person = identity.get_person(request)
+    person = visitors.get_person(request)
     timed = attempts.running_attempt(person)
     if timed and timed.mode == EXAM:
         return resume_exam_page(request, timed)

@@ -5,9 +5,9 @@ from typing import Any
 
 from django.utils.translation import gettext, gettext_noop, override, pgettext
 
-from clusterlab.lessons.tasks.grader import CheckResult
-from clusterlab.lessons.tasks.schema import MISPLACED, MISSING, STUCK_ROLLOUT, Check, Task
-from clusterlab.lessons.texts import Section, Text
+from clusterlab.content.tasks.grader import CheckResult
+from clusterlab.content.tasks.schema import MISPLACED, MISSING, STUCK_ROLLOUT, Check, Task
+from clusterlab.content.texts import Section, Text
 from clusterlab.practice.models import AttemptTask
 
 MISTAKES = {

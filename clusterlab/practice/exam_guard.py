@@ -6,9 +6,9 @@ import msgspec
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.utils.translation import gettext
 
+from clusterlab.accounts import visitors
 from clusterlab.kubeapi.views import error
-from clusterlab.labs import identity
-from clusterlab.lessons.actions import Action
+from clusterlab.lessons.runs.actions import Action
 from clusterlab.practice import attempts
 from clusterlab.practice.catalog_views import resume_exam_page
 
@@ -32,7 +32,7 @@ class ExamGuard:
         route = request.resolver_match.url_name
         if not _is_closed(request, route):
             return None
-        exam = attempts.running_exam(identity.get_person(request))
+        exam = attempts.running_exam(visitors.get_person(request))
         if exam is None:
             return None
         if route == LESSON_ACTION:

@@ -14,7 +14,7 @@ from django.db.models import F, Q, QuerySet
 from kombu.exceptions import OperationalError
 
 from clusterlab import clock
-from clusterlab.lessons.tasks.grader import grade
+from clusterlab.content.tasks.grader import grade
 from clusterlab.practice import coursework, limits, snapshots
 from clusterlab.practice.models import FAILED, GRADED, PENDING, PRACTICE, AttemptTask, SavedWork
 from clusterlab.runtime import keys

@@ -2,8 +2,8 @@
 
 from django.db.models import QuerySet
 
-from clusterlab.labs.models import Person
-from clusterlab.lessons.tasks.schema import TOPICS
+from clusterlab.accounts.models import Person
+from clusterlab.content.tasks.schema import TOPICS
 from clusterlab.practice import coursework
 from clusterlab.practice.models import GRADED, AttemptTask
 

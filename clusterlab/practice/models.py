@@ -8,9 +8,9 @@ from django.db import models
 from django.utils.functional import cached_property
 
 from clusterlab import clock
-from clusterlab.labs.models import Person
-from clusterlab.lessons.tasks.grader import Grade, Snapshot
-from clusterlab.lessons.tasks.schema import Task
+from clusterlab.accounts.models import Person
+from clusterlab.content.tasks.grader import Grade, Snapshot
+from clusterlab.content.tasks.schema import Task
 from clusterlab.runtime.models import Lab, Link
 
 PRACTICE, DRILL, EXAM = "practice", "drill", "exam"

@@ -10,10 +10,10 @@ from django.utils.translation import get_language, gettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from clusterlab.lessons.registry import all_lessons
-from clusterlab.lessons.tasks.incident import incident_names
-from clusterlab.lessons.tasks.registry import all_tasks, listed_tasks
-from clusterlab.lessons.tasks.schema import TOPICS, Task
+from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.content.tasks.incident import incident_names
+from clusterlab.content.tasks.registry import all_tasks, listed_tasks
+from clusterlab.content.tasks.schema import TOPICS, Task
 from clusterlab.practice import attempts, coursework, timing
 from clusterlab.practice.catalog_views import attempt_title, resume_exam_page
 from clusterlab.practice.check_text import describe_checks

@@ -5,10 +5,10 @@ from collections.abc import Iterable
 
 from django.conf import settings
 
-from clusterlab.labs.models import Person
-from clusterlab.lessons.tasks.incident import incident_names
-from clusterlab.lessons.tasks.registry import listed_tasks
-from clusterlab.lessons.tasks.schema import BUNDLED, TOPICS
+from clusterlab.accounts.models import Person
+from clusterlab.content.tasks.incident import incident_names
+from clusterlab.content.tasks.registry import listed_tasks
+from clusterlab.content.tasks.schema import BUNDLED, TOPICS
 from clusterlab.practice import history, limits
 from clusterlab.practice.models import Attempt, AttemptTask
 

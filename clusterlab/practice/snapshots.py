@@ -4,11 +4,13 @@ from typing import Any
 
 import msgspec
 
-from clusterlab.lessons.tasks.grader import Snapshot
+from clusterlab.content.tasks.grader import Snapshot
 from clusterlab.practice.models import SavedWork
-from clusterlab.runtime import archive, keys, mailbox
-from clusterlab.runtime.lab_cache import new_lab
+from clusterlab.runtime import keys
+from clusterlab.runtime.messaging import mailbox
 from clusterlab.runtime.models import JournalEntry, Lab
+from clusterlab.runtime.storage import archive
+from clusterlab.runtime.storage.lab_cache import new_lab
 from simulation.kernel.reasons import Refused
 from simulation.lab import commands
 from simulation.lab.genesis import STATE

@@ -9,15 +9,15 @@ from django.db.models import F
 from kombu.exceptions import OperationalError
 
 from clusterlab import clock
-from clusterlab.lessons.tasks.grader import Snapshot
-from clusterlab.lessons.tasks.preparation import prepare_lab
-from clusterlab.lessons.tasks.schema import Task
+from clusterlab.content.tasks.grader import Snapshot
+from clusterlab.content.tasks.preparation import prepare_lab
+from clusterlab.content.tasks.schema import Task
 from clusterlab.practice import coursework, limits, snapshots
 from clusterlab.practice.models import EXAM, FAILED, UNOPENED, Attempt, AttemptTask, SavedWork
-from clusterlab.runtime import lifecycle, lookback
-from clusterlab.runtime.image_files import school_images
-from clusterlab.runtime.lab_cache import new_lab
+from clusterlab.runtime.labs import lifecycle, lookback
+from clusterlab.runtime.labs.image_files import school_images
 from clusterlab.runtime.models import Checkpoint, Lab, Link
+from clusterlab.runtime.storage.lab_cache import new_lab
 from simulation.lab.genesis import Genesis
 from simulation.lab.setup.school_images import with_school_images
 

@@ -16,7 +16,8 @@ from django.db.models.functions import Greatest
 from clusterlab import clock
 from clusterlab.practice import limits
 from clusterlab.practice.models import ON_THE_CLOCK, Attempt, AttemptTask, Heartbeat
-from clusterlab.runtime import availability, keys
+from clusterlab.runtime import keys
+from clusterlab.runtime.failover import availability
 from clusterlab.runtime.limits import FORGET_S
 
 

@@ -10,11 +10,11 @@ from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from clusterlab import clock
-from clusterlab.labs.identity import COOKIE_MAX_AGE_S
+from clusterlab.accounts.visitors import COOKIE_MAX_AGE_S
 from clusterlab.practice import attempts, coursework, grading, limits, task_labs, timing
 from clusterlab.practice.models import ON_THE_CLOCK, Attempt, AttemptTask
 from clusterlab.runtime import keys
-from clusterlab.runtime.lookback import QUEUE
+from clusterlab.runtime.labs.lookback import QUEUE
 from clusterlab.runtime.models import Lab
 
 

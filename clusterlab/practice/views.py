@@ -9,21 +9,21 @@ from django.utils.translation import get_language, gettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
-from clusterlab.labs import identity
-from clusterlab.labs.models import Person
+from clusterlab.accounts import visitors
+from clusterlab.accounts.models import Person
+from clusterlab.content.tasks.registry import find_task, is_listed, new_seed
+from clusterlab.content.tasks.schema import INCIDENT
 from clusterlab.labs.translations import UnicodeJSONEncoder
-from clusterlab.lessons.tasks.registry import find_task, is_listed, new_seed
-from clusterlab.lessons.tasks.schema import INCIDENT
 from clusterlab.practice import actions, attempts, limits, selection, task_labs
 from clusterlab.practice.actions import Refusal
 from clusterlab.practice.models import DRILL, EXAM, PRACTICE, AttemptTask, SavedWork
-from clusterlab.runtime import lifecycle
+from clusterlab.runtime.labs import lifecycle
 
 
 @require_POST
 def start(request: HttpRequest) -> HttpResponse:
     """Start an attempt, or resume the drill or exam that is already running."""
-    mode, person = request.POST.get("mode", ""), identity.get_person(request)
+    mode, person = request.POST.get("mode", ""), visitors.get_person(request)
     limit_s = {PRACTICE: 0, DRILL: limits.DRILL_S, EXAM: settings.EXAM_MINUTES * 60}.get(mode)
     try:
         if limit_s is None:
@@ -39,9 +39,9 @@ def start(request: HttpRequest) -> HttpResponse:
             raise Refusal(gettext("There's no matching task. Choose one from the list."), 404)
     except Refusal as refusal:
         return _refusal_page(request, refusal)
-    person, token = identity.get_or_create_person(request)
+    person, token = visitors.get_or_create_person(request)
     attempt = attempts.start_attempt(person, mode, tasks, limit_s)
-    return identity.set_person_cookie(redirect(attempts.resume_url(attempt)), token)
+    return visitors.set_person_cookie(redirect(attempts.resume_url(attempt)), token)
 
 
 def _task_names(request: HttpRequest, person: Person | None, mode: str) -> list[str]:
@@ -109,7 +109,7 @@ def reopen(request: HttpRequest, id: str, number: int) -> HttpResponse:
         return _refusal_page(request, refusal)
     with transaction.atomic():
         link = lifecycle.create_links(task_labs.create_lab(work.final_snapshot, work.final_at))
-        identity.record_owner(attempt.person, link)
+        visitors.record_owner(attempt.person, link)
     view = "" if row.topic == "cluster" else "&picture=apps"
     return redirect(f"/lab/{link.lab_id}?k={link.secret}{view}")
 

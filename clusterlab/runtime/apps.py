@@ -13,6 +13,6 @@ class RuntimeConfig(AppConfig):
     def ready(self) -> None:
         """Read the school's images now, so that a mistake stops the server instead of a class."""
         if settings.IMAGES_PATH is not None:
-            from clusterlab.runtime.image_files import school_images
+            from clusterlab.runtime.labs.image_files import school_images
 
             school_images()

@@ -11,7 +11,7 @@ from greenlet import GreenletExit, getcurrent, greenlet
 
 from clusterlab import clock
 from clusterlab.runtime import limits
-from clusterlab.runtime.crashes import Suspect
+from clusterlab.runtime.failover.crashes import Suspect
 from simulation.kernel import budget
 
 

@@ -8,7 +8,7 @@ import uuid
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from clusterlab.labs.identity import HANGUL_TO_LATIN
+from clusterlab.accounts.visitors import HANGUL_TO_LATIN
 from tests.browser.visitor import Visit, Visitor
 from tests.clusterlab.running import Site
 

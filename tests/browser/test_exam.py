@@ -9,8 +9,8 @@ from typing import Any
 import msgspec
 from playwright.sync_api import Response, Route, expect
 
-from clusterlab.lessons.tasks.registry import find_task
-from clusterlab.lessons.tasks.schema import Task
+from clusterlab.content.tasks.registry import find_task
+from clusterlab.content.tasks.schema import Task
 from tests.browser.visitor import Visit, Visitor
 from tests.clusterlab.running import PATIENCE_S
 

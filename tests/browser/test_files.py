@@ -5,7 +5,7 @@ import re
 
 from playwright.sync_api import expect
 
-from clusterlab.lessons.tasks.registry import find_task
+from clusterlab.content.tasks.registry import find_task
 from tests.browser.test_exam import Exam
 from tests.browser.visitor import Visitor, replace_text
 

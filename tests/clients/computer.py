@@ -9,7 +9,7 @@ from pathlib import Path
 
 import yaml
 
-from clusterlab.runtime.supervisor import die_with_parent
+from clusterlab.runtime.site.supervisor import die_with_parent
 from tests.clusterlab.running import PATIENCE_S, wait_until
 from tools.machine import find_clients
 

@@ -7,8 +7,8 @@ from typing import Any
 from django.test import Client
 
 from clusterlab import clock
-from clusterlab.runtime.host import Host
-from clusterlab.runtime.mailbox import Message, post
+from clusterlab.runtime.host.loop import Host
+from clusterlab.runtime.messaging.mailbox import Message, post
 
 LESSON = "a-node-dies"
 RUN = re.compile(r'<script id="run" type="application/json">(.*?)</script>', re.S)

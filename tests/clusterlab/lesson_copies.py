@@ -4,7 +4,7 @@ import re
 import shutil
 from pathlib import Path
 
-from clusterlab.lessons import registry, speaker_notes
+from clusterlab.content.lessons import registry, speaker_notes
 
 MODEL = registry.COURSE_DIR / "07-a-node-dies"
 

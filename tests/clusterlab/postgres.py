@@ -13,7 +13,7 @@ from pathlib import Path
 
 import psycopg
 
-from clusterlab.runtime.supervisor import die_with_parent
+from clusterlab.runtime.site.supervisor import die_with_parent
 from tests.clusterlab.running import PATIENCE_S, QUIET
 from tools.machine import find_postgres
 

@@ -3,8 +3,8 @@
 import random
 import re
 
-from clusterlab.lessons.home import find_lesson
-from clusterlab.lessons.structure import Step
+from clusterlab.content.lessons.schema import Step
+from clusterlab.lessons.pages.home import find_lesson
 from tests.clusterlab.learner import Learner
 
 MOVES_MAX = 600

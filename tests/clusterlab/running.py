@@ -22,8 +22,8 @@ from typing import Any
 
 from websockets.sync.client import ClientConnection, connect
 
-from clusterlab.runtime.supervisor import die_with_parent
-from clusterlab.runtime.web import daphne_argv
+from clusterlab.runtime.site.supervisor import die_with_parent
+from clusterlab.runtime.site.web import daphne_argv
 
 ROOT = Path(__file__).resolve().parents[2]
 PATIENCE_S = 300.0
@@ -172,7 +172,7 @@ class House:
 
     def open_many(self, count: int) -> list[str]:
         """Open many labs at once, past the limit of one visitor, and return their ids."""
-        opening = "from clusterlab.runtime.lifecycle import open_lab"
+        opening = "from clusterlab.runtime.labs.lifecycle import open_lab"
         return self.run(f"{opening}\nfor _ in range({count}): print(open_lab().lab_id)").split()
 
     def run(self, code: str) -> str:

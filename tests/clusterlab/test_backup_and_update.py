@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from clusterlab.runtime.supervisor import die_with_parent
+from clusterlab.runtime.site.supervisor import die_with_parent
 from tests.clusterlab.running import (
     NO_BACKGROUND_WORKERS,
     PATIENCE_S,

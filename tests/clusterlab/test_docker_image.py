@@ -14,9 +14,10 @@ from typing import Any
 import pytest
 from django.conf import settings
 
-from clusterlab.runtime import lookback, tasks
+from clusterlab.runtime.host import tasks
+from clusterlab.runtime.labs import lookback
 from clusterlab.runtime.management.commands import up
-from clusterlab.runtime.web import daphne_argv
+from clusterlab.runtime.site.web import daphne_argv
 from tests.clusterlab.compose_file import Composed
 from tests.clusterlab.running import ROOT
 

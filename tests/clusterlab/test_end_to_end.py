@@ -9,8 +9,9 @@ from typing import Any
 
 import pytest
 
-from clusterlab.runtime import keys, publisher
-from clusterlab.runtime.mailbox import Message, post
+from clusterlab.runtime import keys
+from clusterlab.runtime.messaging import publisher
+from clusterlab.runtime.messaging.mailbox import Message, post
 from tests import bootstrap
 from tests.clusterlab.faults import frozen, until_it_takes_labs
 from tests.clusterlab.running import PATIENCE_S, ROOT, House, Viewer, wait_until
@@ -21,7 +22,8 @@ DIGESTS = """
 import sys, time
 import django
 django.setup()
-from clusterlab.runtime import archive, models
+from clusterlab.runtime import models
+from clusterlab.runtime.storage import archive
 row = models.Lab.objects.get(id=sys.argv[1])
 played = archive.Lab.create(archive.genesis_of(row))
 archive.replay(played, row.id, 0)

@@ -14,7 +14,7 @@ import psycopg
 import pytest
 
 from clusterlab.runtime import keys
-from clusterlab.runtime.supervisor import die_with_parent
+from clusterlab.runtime.site.supervisor import die_with_parent
 from tests.clusterlab.class_clients import (
     SHEET,
     TASK,
@@ -40,15 +40,15 @@ from tests.clusterlab.update_guide import commands
 from tools.machine import find_postgres
 
 EVERY_PROCESS_DIES = "test_end_to_end.py::test_a_lab_survives_the_death_of_every_process"
-UPGRADE = "test_release_upgrades.py::test_a_lab_that_goes_off_from_a_moment_before_an_update_goes_by_new_rules_too"
+UPGRADE = "runtime/storage/test_release_upgrades.py::test_a_lab_that_goes_off_from_a_moment_before_an_update_goes_by_new_rules_too"
 COURSES = [
-    "courses/test_assigned_work.py::test_late_work_is_penalized_and_the_best_variant_counts",
-    "courses/test_assigned_work.py::test_an_exam_counts_from_its_start_and_can_be_retaken",
-    "courses/test_grade_page.py::test_an_override_is_logged_once_and_can_be_removed",
-    "courses/test_gradebook.py::test_misconceptions_come_from_predictions_and_checks",
-    "courses/test_roster_import.py::test_importing_again_updates_students_and_keeps_their_links",
-    "courses/test_sign_in.py::test_every_device_is_the_same_person_and_brings_its_progress",
-    "courses/test_sign_in.py::test_the_join_form_explains_a_refusal",
+    "courses/assignments/test_assigned_work.py::test_late_work_is_penalized_and_the_best_variant_counts",
+    "courses/assignments/test_assigned_work.py::test_an_exam_counts_from_its_start_and_can_be_retaken",
+    "courses/views/test_grade_page.py::test_an_override_is_logged_once_and_can_be_removed",
+    "courses/grades/test_gradebook.py::test_misconceptions_come_from_predictions_and_checks",
+    "courses/roster/test_roster_import.py::test_importing_again_updates_students_and_keeps_their_links",
+    "courses/roster/test_sign_in.py::test_every_device_is_the_same_person_and_brings_its_progress",
+    "courses/roster/test_sign_in.py::test_the_join_form_explains_a_refusal",
     "lti/test_queue.py::test_penalties_extensions_overrides_and_excuses_are_sent",
 ]
 """SQLite ignores row locks and column lengths, and compares JSON as text. Postgres doesn't."""
@@ -69,10 +69,20 @@ def database_url() -> Iterator[str]:
 @pytest.mark.parametrize(
     "tests",
     [
-        ["test_runtime.py", "test_host_failures.py", "test_learner_identity.py", UPGRADE, *COURSES],
+        [
+            "runtime/test_runtime.py",
+            "runtime/failover/test_host_failures.py",
+            "accounts/test_visitors.py",
+            UPGRADE,
+            *COURSES,
+        ],
         pytest.param(["courses", "lti/test_queue.py", "lti/test_roles.py"], marks=pytest.mark.soak),
         pytest.param(
-            ["test_release_upgrades.py", "test_course.py", EVERY_PROCESS_DIES],
+            [
+                "runtime/storage/test_release_upgrades.py",
+                "lessons/runs/test_progress.py",
+                EVERY_PROCESS_DIES,
+            ],
             marks=pytest.mark.soak,
         ),
     ],
@@ -170,7 +180,9 @@ def test_a_database_is_backed_up_and_restored_as_the_documentation_says(
 
     run("createuser -U postgres --superuser clusterlab && createdb -U clusterlab clusterlab")
     run(f"{sys.executable} manage.py migrate -v 0", ROOT)
-    opened = "import django; django.setup(); from clusterlab.runtime.lifecycle import open_lab; "
+    opened = (
+        "import django; django.setup(); from clusterlab.runtime.labs.lifecycle import open_lab; "
+    )
     run(f"{sys.executable} -c '{opened} open_lab(id=\"before\")'", ROOT)
 
     type_("Back up")

@@ -14,7 +14,7 @@ from django.test import Client, RequestFactory
 from clusterlab.labs import close_codes, protocol
 from clusterlab.labs.health import healthz
 from clusterlab.runtime import pacer
-from clusterlab.runtime.lifecycle import open_lab
+from clusterlab.runtime.labs.lifecycle import open_lab
 from clusterlab.runtime.models import Link
 from simulation.kernel.reasons import Refused
 from simulation.lab import commands, queries

@@ -10,7 +10,7 @@ from typing import Any
 
 import requests
 
-from clusterlab.runtime.supervisor import die_with_parent
+from clusterlab.runtime.site.supervisor import die_with_parent
 from tests.clusterlab.running import PATIENCE_S, ROOT, Site, free_port, wait_until
 from tests.lms.school import COURSES
 from tests.lms.tls import LMS_HOST, OTHER_HOST, TOOL_HOST, Certificates, https_proxy

@@ -14,7 +14,7 @@ import yaml
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import rsa
 
-from clusterlab.runtime.supervisor import die_with_parent
+from clusterlab.runtime.site.supervisor import die_with_parent
 from tests.clusterlab.running import free_port
 
 PROGRAMS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl")

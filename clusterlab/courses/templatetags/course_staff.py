@@ -5,7 +5,7 @@ from django.http import HttpRequest
 
 from clusterlab.courses import dates
 from clusterlab.courses.models import Course, Invitation, Staff
-from clusterlab.courses.pages import absolute_url
+from clusterlab.courses.views.pages import absolute_url
 
 register = template.Library()
 

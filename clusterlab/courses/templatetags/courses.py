@@ -4,12 +4,13 @@ from datetime import datetime
 
 from django import template
 
-from clusterlab.courses import dates, grades
+from clusterlab.courses import dates
+from clusterlab.courses.grades import scoring
 from clusterlab.courses.models import Course
 
 register = template.Library()
-register.filter("points", grades.format_points)
-register.filter("percent", grades.format_percent)
+register.filter("points", scoring.format_points)
+register.filter("percent", scoring.format_percent)
 
 
 @register.filter

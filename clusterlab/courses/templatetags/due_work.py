@@ -5,9 +5,11 @@ from typing import Any
 from django import template
 from django.http import HttpRequest
 
-from clusterlab.courses import access, grades, limits, student_summary
+from clusterlab.courses import access, limits
+from clusterlab.courses.assignments import student_summary
+from clusterlab.courses.grades import scoring
 from clusterlab.courses.models import Student
-from clusterlab.courses.pages import absolute_url
+from clusterlab.courses.views.pages import absolute_url
 
 register = template.Library()
 
@@ -36,7 +38,8 @@ def _section(student: Student) -> dict[str, Any]:
     due = [
         row
         for row in student_summary.opened_rows(student)
-        if row.accepts_work and row.grade.state not in (grades.DONE, grades.EXCUSED, grades.GRADING)
+        if row.accepts_work
+        and row.grade.state not in (scoring.DONE, scoring.EXCUSED, scoring.GRADING)
     ]
     # A backlog of overdue work must not hide what is due next.
     overdue = sum(row.is_overdue for row in due)

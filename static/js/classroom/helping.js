@@ -10,7 +10,7 @@ import { lookIn } from "./lookin.js";
 import { Room } from "./room.js";
 import { said, whyNot } from "./shown.js";
 
-/** The server ends the visit soon after the heartbeats stop (classroom/visits.py). */
+/** The server ends the visit soon after the heartbeats stop (classroom/live/visits.py). */
 const HEARTBEAT_MS = 2_000;
 
 const place = document.getElementById("class-bar");

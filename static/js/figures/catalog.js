@@ -1,6 +1,6 @@
 // Loads the figures that a step needs, with their styles and translations, and lays them out in rows.
 //
-// A figure is a module that exports `draw(view, ...arguments)`. clusterlab/lessons/figures/ declares its arguments.
+// A figure is a module that exports `draw(view, ...arguments)`. clusterlab/content/figures/ declares its arguments.
 // If it draws from a subject's table, it also exports `topics`.
 
 import { h } from "preact";

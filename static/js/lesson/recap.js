@@ -1,4 +1,4 @@
-// The parts of a lesson's recap, which its ending and the review page share. clusterlab/lessons/review.py builds it.
+// The parts of a lesson's recap, which its ending and the review page share. clusterlab/lessons/pages/review.py builds it.
 
 import { h } from "preact";
 import { command } from "../panels/terms.js";

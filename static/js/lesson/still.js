@@ -1,4 +1,4 @@
-// Still pictures: one frame of a lesson's lab, drawn as its step draws it. clusterlab/lessons/stills.py serves them.
+// Still pictures: one frame of a lesson's lab, drawn as its step draws it. clusterlab/lessons/pages/stills.py serves them.
 
 import { Component, h, render } from "preact";
 import { Store } from "../state/store.js";

@@ -1,4 +1,4 @@
-// Tells learners whether their answers were right. clusterlab/lessons/verdicts.py decides what to show, and when.
+// Tells learners whether their answers were right. clusterlab/lessons/runs/verdicts.py decides what to show, and when.
 
 import { h } from "preact";
 import { t } from "../words.js";

@@ -5,10 +5,10 @@ from datetime import timedelta
 from django.contrib.auth.models import User
 from django.test import Client
 
+from clusterlab.accounts import visitors
+from clusterlab.accounts.models import Person
 from clusterlab.courses import dates
 from clusterlab.courses.models import INSTRUCTOR, TASKS, Assignment, Course, SignIn, Staff, Student
-from clusterlab.labs import identity
-from clusterlab.labs.models import Person
 
 
 def new_course(title="Cloud Computing", time_zone="Asia/Seoul"):
@@ -32,7 +32,7 @@ def enroll(course, name="Student 01", school_id=""):
     )
     SignIn.objects.create(student=student, token=person.token)
     client = Client()
-    client.cookies[identity.COOKIE] = token
+    client.cookies[visitors.COOKIE] = token
     return student, client
 
 

@@ -7,12 +7,13 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from clusterlab.classroom import member_transfer, retention
+from clusterlab.accounts.models import Person
+from clusterlab.classroom import retention
+from clusterlab.classroom.members import transfer
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.courses.models import ASSISTANT, Attendance, Change, Meeting, Staff, Student
-from clusterlab.labs.models import Person
 from clusterlab.lessons.models import Run
-from tests.clusterlab.classroom import Hall
+from tests.clusterlab.classroom.school import Hall
 from tests.clusterlab.courses.school import enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -101,7 +102,7 @@ def test_a_returning_learner_does_not_get_a_students_lesson(course, instructor):
     browser.post("/lesson/a-node-dies/start")
     Run.objects.update(frozen=True, until="plug/do")
 
-    member_transfer.transfer_member(room, "a-node-dies", Member.objects.get(), Person.new()[0])
+    transfer.transfer_member(room, "a-node-dies", Member.objects.get(), Person.new()[0])
 
     run = Run.objects.get()
     assert (run.person, run.link.owned.person) == (student.person, student.person)

@@ -7,10 +7,11 @@ import pytest
 from django.db import connection, transaction
 from django.test import Client
 
-from clusterlab.courses import assigned_work, dates
+from clusterlab.accounts import visitors
+from clusterlab.courses import dates
 from clusterlab.courses import urls as course_urls
+from clusterlab.courses.assignments import assigned_work
 from clusterlab.courses.models import ASSISTANT, EXAM, Invitation, Meeting
-from clusterlab.labs import identity
 from clusterlab.lti import urls as lti_urls
 from clusterlab.lti.models import Context, Platform
 from clusterlab.practice import urls as practice_urls
@@ -117,7 +118,7 @@ def populate(course):
     student, browsers["student"] = enroll(course, "Student 01", "001")
     _, browsers["classmate"] = enroll(course, "Student 02", "002")
     browsers["same person"] = Client()
-    browsers["same person"].cookies[identity.COOKIE] = student.person.add_browser()
+    browsers["same person"].cookies[visitors.COOKIE] = student.person.add_browser()
     assignment = assign(course)
     attempt = assigned_work.start(student, assignment, assignment.items[0])
     platform = Platform.objects.create(name="LMS", issuer="https://lms.test", client_id=course.id)

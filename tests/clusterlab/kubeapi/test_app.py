@@ -12,12 +12,14 @@ from asgiref.sync import sync_to_async
 from asgiref.testing import ApplicationCommunicator
 from django.test import Client
 
+from clusterlab.accounts.models import ApiKey
 from clusterlab.kubeapi import limits
 from clusterlab.kubeapi.app import KubernetesApi
 from clusterlab.kubeapi.attendance import ASLEEP, VIEWER_CHECK_S
-from clusterlab.labs.models import ApiKey
-from clusterlab.runtime import keys, lifecycle, mailbox
-from clusterlab.runtime.host import Host
+from clusterlab.runtime import keys
+from clusterlab.runtime.host.loop import Host
+from clusterlab.runtime.labs import lifecycle
+from clusterlab.runtime.messaging import mailbox
 from clusterlab.runtime.models import JournalEntry, Lab, Link
 from simulation.kube.limits import OBJECT_BYTES_MAX
 from tests.clusterlab.fake_clock import FakeClock

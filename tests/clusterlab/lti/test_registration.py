@@ -5,7 +5,7 @@ from cryptography.hazmat.primitives.asymmetric import rsa
 from django.contrib.auth.models import User
 from django.test import Client
 
-from clusterlab.classroom import setup
+from clusterlab.accounts import first_account
 from clusterlab.courses.models import Adjustment, Course, Student
 from clusterlab.lti import jobs, limits, tool_keys
 from clusterlab.lti.claims import LTI
@@ -86,7 +86,7 @@ def test_only_administrators_manage_platforms(admin, lms):
 def test_the_first_account_is_an_administrator(client):
     account = {"username": "first", "password1": "a long password", "password2": "a long password"}
 
-    client.post(setup.link_path(), account)
+    client.post(first_account.link_path(), account)
 
     assert client.get("/lti/platforms").status_code == 200
 

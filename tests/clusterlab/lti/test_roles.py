@@ -4,7 +4,7 @@ import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 
-from clusterlab.courses import removal
+from clusterlab.courses.lifecycle import removal
 from clusterlab.courses.models import EXAM, Assignment, Course, SignIn, Staff, Student
 from clusterlab.lti import jobs, limits
 from clusterlab.lti.claims import LTI, MEMBERSHIP

@@ -12,8 +12,10 @@ from django.test import Client
 from clusterlab.celery import app
 from clusterlab.practice import attempts, limits, upkeep
 from clusterlab.practice.models import Attempt, AttemptTask
-from clusterlab.runtime import keys, mailbox, ownership
-from clusterlab.runtime.host import Host
+from clusterlab.runtime import keys
+from clusterlab.runtime.failover import ownership
+from clusterlab.runtime.host.loop import Host
+from clusterlab.runtime.messaging import mailbox
 from tests.clusterlab.fake_clock import FakeClock
 
 TASK = "fix-a-service"

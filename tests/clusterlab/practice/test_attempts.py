@@ -7,14 +7,14 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from clusterlab.labs.models import Person
-from clusterlab.lessons.retention import delete_stale_persons
-from clusterlab.lessons.tasks.registry import TASKS_DIR, all_tasks
-from clusterlab.lessons.tasks.schema import TOPICS
+from clusterlab.accounts.models import Person
+from clusterlab.accounts.retention import delete_stale_persons
+from clusterlab.content.tasks.registry import TASKS_DIR, all_tasks
+from clusterlab.content.tasks.schema import TOPICS
 from clusterlab.practice import attempts, limits, selection, timing, upkeep
 from clusterlab.practice.models import FAILED, GRADED, Attempt
 from clusterlab.runtime import keys
-from clusterlab.runtime.host import Host
+from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab
 from simulation.kernel.units import MINUTE, SECOND
 from tests.clusterlab.practice.candidate import TASK, Candidate, host_all_labs, run_jobs, stay_up
@@ -32,7 +32,7 @@ def catalog(tmp_path_factory, monkeypatch) -> None:
             for file in (TASKS_DIR / TASK).iterdir():
                 text = file.read_text().replace("topic: networking", f"topic: {topic}")
                 (folder / name / file.name).write_text(text)
-    monkeypatch.setattr("clusterlab.lessons.tasks.registry.TASKS_DIR", folder)
+    monkeypatch.setattr("clusterlab.content.tasks.registry.TASKS_DIR", folder)
 
 
 @pytest.fixture

@@ -3,8 +3,8 @@
 import msgspec
 import pytest
 
-from clusterlab.lessons.tasks import proof, registry
-from clusterlab.lessons.texts import to_plain_text
+from clusterlab.content.tasks import proof, registry
+from clusterlab.content.texts import to_plain_text
 from clusterlab.practice.check_text import describe_checks
 from clusterlab.practice.models import EXAM, Attempt, AttemptTask
 from tests.clusterlab.practice.candidate import Candidate

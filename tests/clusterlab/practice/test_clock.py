@@ -4,11 +4,12 @@ import pytest
 import redis
 
 from clusterlab.practice import timing
-from clusterlab.runtime import keys, ownership
-from clusterlab.runtime.host import Host
+from clusterlab.runtime import keys
+from clusterlab.runtime.failover import ownership
+from clusterlab.runtime.failover.watchdog_process import ENDED, PENDING
+from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab
-from clusterlab.runtime.storage import Storage
-from clusterlab.runtime.watchdog_process import ENDED, PENDING
+from clusterlab.runtime.storage.database import Storage
 from simulation.kernel.reasons import Refused
 from tests.clusterlab.practice.candidate import Candidate, host_all_labs, stay_up
 

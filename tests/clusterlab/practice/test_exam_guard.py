@@ -8,21 +8,22 @@ from asgiref.sync import sync_to_async
 from django.test import Client
 from django.utils import timezone
 
-from clusterlab.labs import examinee, identity
-from clusterlab.labs.models import ApiKey, Person
+from clusterlab.accounts import visitors
+from clusterlab.accounts.models import ApiKey, Person
+from clusterlab.content.tasks.sandbox import Sandbox
+from clusterlab.labs import examinee
 from clusterlab.labs.protocol import build_host_message
-from clusterlab.lessons.tasks.sandbox import Sandbox
 from clusterlab.practice.models import DRILL, EXAM, Attempt
-from clusterlab.runtime import mailbox
-from clusterlab.runtime.host import Host
-from clusterlab.runtime.lifecycle import open_lab
+from clusterlab.runtime.host.loop import Host
+from clusterlab.runtime.labs.lifecycle import open_lab
+from clusterlab.runtime.messaging import mailbox
 from clusterlab.runtime.models import Lab, Link
 from simulation.kernel.reasons import Refused
 from simulation.lab import queries
 from simulation.lab.commands.terminal import Kubectl
+from tests.clusterlab.labs.test_consumer import first_answer
 from tests.clusterlab.learner import Learner
 from tests.clusterlab.practice.candidate import Candidate, run_jobs
-from tests.clusterlab.test_consumer import first_answer
 
 pytestmark = pytest.mark.django_db(transaction=True)
 HOST_QUERIES = ("history", "moment", "node", "subscribe")
@@ -42,7 +43,7 @@ def refusal(message: dict[str, Any], role: str = Link.EXAMINEE) -> str:
 
 
 def start_attempt(client: Client, mode: str = EXAM) -> Attempt:
-    person = Person.of(client.cookies[identity.COOKIE].value)
+    person = Person.of(client.cookies[visitors.COOKIE].value)
     return Attempt.objects.create(person=person, mode=mode, limit_s=7200)
 
 

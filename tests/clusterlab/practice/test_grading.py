@@ -7,12 +7,12 @@ import shutil
 import pytest
 from django.core.management import CommandError, call_command
 
-from clusterlab.lessons import limits as lesson_limits
-from clusterlab.lessons.tasks.registry import TASKS_DIR
+from clusterlab.content import limits as content_limits
+from clusterlab.content.tasks.registry import TASKS_DIR
 from clusterlab.practice import grading, limits, upkeep
 from clusterlab.practice.models import FAILED, GRADED, PENDING, UNOPENED
 from clusterlab.runtime import keys
-from clusterlab.runtime.host import Host
+from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab, Link
 from simulation.lab.lab import Lab as Universe
 from tests.clusterlab.practice.candidate import TASK, Candidate, run_jobs, stay_up
@@ -28,7 +28,7 @@ def task_copies(tmp_path, monkeypatch):
     """Replace the bundled tasks with three copies of one, which the test can edit."""
     for name in (TASK, "second", "third"):
         shutil.copytree(TASKS_DIR / TASK, tmp_path / name)
-    monkeypatch.setattr("clusterlab.lessons.tasks.registry.TASKS_DIR", tmp_path)
+    monkeypatch.setattr("clusterlab.content.tasks.registry.TASKS_DIR", tmp_path)
     return tmp_path
 
 
@@ -150,7 +150,7 @@ def test_a_failed_grade_is_not_a_zero_and_is_retried_without_the_lab(clock, monk
     learner = Candidate().open()
     learner.run(SELECTOR)
     with monkeypatch.context() as patch:
-        patch.setattr(lesson_limits, "SANDBOX_EVENTS_MAX", 1)
+        patch.setattr(content_limits, "SANDBOX_EVENTS_MAX", 1)
         learner.act("check")
         run_jobs("tasks")
     assert (learner.row.status, learner.row.points) == (FAILED, None)

@@ -8,9 +8,9 @@ import msgspec
 import pytest
 from django.test import Client
 
-from clusterlab.labs import identity
-from clusterlab.labs.models import Person
-from clusterlab.lessons.tasks.registry import TASKS_DIR, find_task
+from clusterlab.accounts import visitors
+from clusterlab.accounts.models import Person
+from clusterlab.content.tasks.registry import TASKS_DIR, find_task
 from clusterlab.practice import attempts, grading, history, task_labs
 from clusterlab.practice.models import DRILL, EXAM, FAILED, GRADED, PENDING, PRACTICE, Attempt
 
@@ -37,7 +37,7 @@ def task():
 
 @pytest.fixture
 def person(client: Client) -> Person:
-    person, client.cookies[identity.COOKIE] = Person.new()
+    person, client.cookies[visitors.COOKIE] = Person.new()
     return person
 
 

@@ -6,8 +6,8 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError
 
-from clusterlab.classroom import sheet_checker
-from clusterlab.lessons.files import UnreadableFile, find_manifests, read_text_file
+from clusterlab.content.files import UnreadableFile, find_manifests, read_text_file
+from clusterlab.content.sheets import checker
 from simulation.scenarios.encodings import escape_unencodable_output
 
 
@@ -27,7 +27,7 @@ class Command(BaseCommand):
         count = 0
         for path in options["file"]:
             manifests = {each.name: _read(each) for each in find_manifests(path.parent)}
-            for line, text, severity in sheet_checker.check(_read(path), manifests):
+            for line, text, severity in checker.check(_read(path), manifests):
                 self.stdout.write(f"{path}:{line}: {severity}: {text}")
                 count += 1
         if count:

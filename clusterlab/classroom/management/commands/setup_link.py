@@ -5,8 +5,8 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandParser
 
-from clusterlab.classroom import setup
-from clusterlab.runtime.web import public_url
+from clusterlab.accounts import first_account
+from clusterlab.runtime.site.web import public_url
 
 
 class Command(BaseCommand):
@@ -25,9 +25,9 @@ class Command(BaseCommand):
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        if setup.is_needed():
+        if first_account.is_needed():
             site = public_url(os.environ.get("HOST", "127.0.0.1"), options["port"])
             self.stdout.write(
                 "  To teach a class, create the first instructor account with this one-time link:\n"
-                f"  {site.rstrip('/')}{setup.link_path()}"
+                f"  {site.rstrip('/')}{first_account.link_path()}"
             )

@@ -12,14 +12,14 @@ from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 
 from clusterlab import addresses
-from clusterlab.lessons import loader, registry
-from clusterlab.lessons.problems import InvalidLesson
-from clusterlab.lessons.prove import report
-from clusterlab.lessons.tasks.registry import task_folders
+from clusterlab.content.lessons import loader, registry
+from clusterlab.content.problems import InvalidLesson
+from clusterlab.content.prove import report
+from clusterlab.content.tasks.registry import task_folders
 from simulation.scenarios.encodings import escape_unencodable_output
 
 STARTER = Path(loader.__file__).parent / "starter"
-TASK_STARTER = STARTER.parent / "tasks" / "starter"
+TASK_STARTER = STARTER.parents[1] / "tasks" / "starter"
 PORTS = range(8001, 8100)
 """For who tries a lesson while the site itself runs at 8000."""
 OF_THE_SITE = (

@@ -8,9 +8,9 @@ from django.db import transaction
 from django.db.models import F, Q
 from msgspec.structs import replace
 
-from clusterlab.lessons.tasks.grader import Grade, grade
-from clusterlab.lessons.tasks.registry import find_task
-from clusterlab.lessons.tasks.schema import Task
+from clusterlab.content.tasks.grader import Grade, grade
+from clusterlab.content.tasks.registry import find_task
+from clusterlab.content.tasks.schema import Task
 from clusterlab.practice import coursework
 from clusterlab.practice.models import GRADED, PRACTICE, AttemptTask
 

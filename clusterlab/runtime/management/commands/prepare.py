@@ -6,7 +6,8 @@ from typing import Any
 
 from django.core.management.base import BaseCommand
 
-from clusterlab.runtime import disk_cache, lab_cache, sizes
+from clusterlab.runtime.labs import sizes
+from clusterlab.runtime.storage import disk_cache, lab_cache
 from simulation.lab.lab import Lab
 from simulation.scenarios import catalogue
 

@@ -21,15 +21,16 @@ from django.db import OperationalError
 from redis.exceptions import RedisError
 
 from clusterlab import addresses
-from clusterlab.runtime import limits, site_lock, state_folder
-from clusterlab.runtime.supervisor import (
+from clusterlab.runtime import limits
+from clusterlab.runtime.site import site_lock, state_folder
+from clusterlab.runtime.site.supervisor import (
     VALKEY_LOG,
     Supervisor,
     valkey_argv,
     valkey_binary,
     wait_for,
 )
-from clusterlab.runtime.web import daphne_argv, direct_url, public_url
+from clusterlab.runtime.site.web import daphne_argv, direct_url, public_url
 
 READY_S = 180.0
 """A busy old machine can take two minutes to start. A child process that exits is noticed immediately."""
@@ -320,8 +321,9 @@ def _use_redis(url: str) -> None:
 
 def _a_lab_ticks(supervisor: Supervisor) -> bool:
     """Wake the lab that is kept for this test and wait for two frames of it."""
-    from clusterlab.runtime import keys, mailbox
-    from clusterlab.runtime.lifecycle import open_lab
+    from clusterlab.runtime import keys
+    from clusterlab.runtime.labs.lifecycle import open_lab
+    from clusterlab.runtime.messaging import mailbox
     from clusterlab.runtime.models import Lab
 
     frames = keys.connection().pubsub(ignore_subscribe_messages=True)

@@ -5,8 +5,8 @@ import re
 import pytest
 from django.contrib.auth.models import User
 
+from clusterlab.accounts import visitors
 from clusterlab.courses.models import Assignment, Course, SignIn, Staff, Student
-from clusterlab.labs import identity
 from clusterlab.lti import jobs, limits, tool_keys
 from clusterlab.lti.models import LaunchError, Platform
 from tests.clusterlab.lti.against_lms.visitor import CLAIM, Visitor, hidden_fields, refusal
@@ -106,7 +106,7 @@ def test_a_launch_from_another_site_signs_nobody_in_until_it_has_redirected(lms,
     response = launch_in_window(student.signed_launch(client=student.window))
 
     assert (response.status_code, response.url.split("?")[0]) == (303, "/lti/continue")
-    assert identity.COOKIE not in response.cookies
+    assert visitors.COOKIE not in response.cookies
     assert Student.objects.get().person is None
 
 

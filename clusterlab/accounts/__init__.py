@@ -1,0 +1,1 @@
+"""Who people are and what they own: visitors with a cookie, and instructors with a password."""

@@ -1,0 +1,1 @@
+"""The actions that instructors and learners send over a class's WebSocket."""

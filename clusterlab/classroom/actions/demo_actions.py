@@ -1,0 +1,49 @@
+"""Instructor actions for live demos: bookmarks, copies for everyone, and renaming the class."""
+
+from collections.abc import Callable
+
+from clusterlab.classroom import course_hooks, limits
+from clusterlab.classroom.commands import Command
+from clusterlab.classroom.live import bookmarks, lab_control, recording, self_paced
+from clusterlab.content.sheets import limits as sheet_limits
+from simulation.kernel.reasons import Refused
+
+
+def _bookmark(command: Command) -> None:
+    room, name = (
+        command.room,
+        command.text("name", sheet_limits.BOOKMARK_LETTERS_MAX, is_needed=False),
+    )
+    bookmarks.check_room_for_moment(room)
+    recording.record(room, "bookmark", moment=bookmarks.add_moment(room, name)["id"])
+
+
+def _revisit(command: Command) -> None:
+    room = command.room
+    moment = bookmarks.find_moment(room, "id", command.fields.get("moment"))
+    if moment is None:
+        raise Refused("bookmark-unknown")
+    recording.record(room, "revisit", moment=moment["id"])
+    lab_control.return_to_pin(room, moment["lab"], moment["pin"])
+    # A cue that was running belongs to the lab that the class has just left.
+    room.scene, room.stop, room.read, room.is_skipping = -1, "", [], False
+
+
+def _copy(command: Command) -> None:
+    task = command.text("task", sheet_limits.TASK_LETTERS_MAX, is_needed=False)
+    self_paced.hand_out_copies(command.room, task)
+    self_paced.put_question_away(command.room)
+    recording.record(command.room, "copy", task=task)
+
+
+def _rename(command: Command) -> None:
+    command.room.title = command.text("title", limits.TITLE_LETTERS_MAX, is_needed=False)
+    course_hooks.courses.class_renamed(command.room)
+
+
+ACTIONS: dict[str, Callable[[Command], None]] = {
+    "bookmark": _bookmark,
+    "revisit": _revisit,
+    "copy": _copy,
+    "rename": _rename,
+}

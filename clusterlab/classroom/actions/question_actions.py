@@ -1,0 +1,96 @@
+"""Instructor actions on questions: ask, close, show, withdraw, dismiss, decide and recall."""
+
+from collections.abc import Callable
+
+from clusterlab.classroom import limits
+from clusterlab.classroom.commands import Command, parse_text_line
+from clusterlab.classroom.live import lab_control, polls, recording
+from clusterlab.classroom.models import Question
+from clusterlab.content.sheets.loader import parse_inline
+from simulation.kernel.reasons import Refused
+
+
+def _require_question(command: Command, *stages: str) -> Question:
+    """Return the current question, or raise Refused if it isn't in one of these stages."""
+    question = polls.current_question(command.room)
+    if question is None or question.stage not in stages:
+        raise Refused("class-went-on")
+    return question
+
+
+def _ask(command: Command) -> None:
+    """Ask something that is in no sheet, from the present state."""
+    text, answers = command.text("text", limits.QUESTION_LETTERS_MAX), command.fields.get("answers")
+    if not isinstance(answers, list) or not 2 <= len(answers) <= 4:
+        raise Refused("message-malformed")
+    answers = [parse_text_line(each, limits.QUESTION_LETTERS_MAX) for each in answers]
+    listed = [
+        [letter, parse_inline(each)[0]] for letter, each in zip("abcd", answers, strict=False)
+    ]
+    key = f"{polls.AD_HOC_PREFIX}{command.room.number}"
+    words = {"en": {"text": parse_inline(text), "answers": listed}}
+    Question.objects.create(room=command.room, key=key, words=words)
+    command.room.asked, command.room.recalled = key, ""
+    lab_control.send_scene(command.room.link, {"pace": {"paused": True}})
+    recording.record(command.room, "ask", key=key, text=text, answers=answers)
+
+
+def _close(command: Command) -> None:
+    polls.close_question(_require_question(command, Question.ASKING))
+
+
+def _show(command: Command) -> None:
+    polls.reveal_votes(_require_question(command, Question.CLOSED), command.sheet)
+
+
+def _withdraw(command: Command) -> None:
+    """Take a question back, with what was answered."""
+    _require_question(command, Question.ASKING, Question.CLOSED, Question.TALKING).delete()
+    command.room.asked = ""
+
+
+def _dismiss(command: Command) -> None:
+    """Take a closed question off the screens, and keep its votes."""
+    _require_question(command, Question.CLOSED, *Question.TOLD)
+    command.room.asked = command.room.recalled = ""
+    recording.record(command.room, "dismiss")
+
+
+def _recall(command: Command) -> None:
+    """Show an earlier question again, with what was answered and what came; or what stood there before."""
+    room, key = command.room, command.fields.get("question")
+    question = polls.current_question(room)
+    if key is None:
+        room.recalled = ""
+    elif not isinstance(key, str):
+        raise Refused("message-malformed")
+    elif question is not None and question.stage not in Question.TOLD:
+        # They are about to answer that one.
+        raise Refused("class-went-on")
+    elif not polls.revealed_questions(room).filter(key=key).exists():
+        raise Refused("class-went-on")
+    else:
+        room.recalled = key
+
+
+def _decide(command: Command) -> None:
+    """Say what came, where no condition can."""
+    question = _require_question(command, Question.CLOSED, Question.SHOWN, Question.DECIDED)
+    choice = command.fields.get("choice")
+    if choice not in [letter for letter, _ in next(iter(question.words.values()))["answers"]]:
+        raise Refused("message-malformed")
+    if question.stage != Question.DECIDED:
+        recording.record(command.room, "reveal", key=question.key)
+    question.stage, question.came, question.right = Question.DECIDED, choice, choice
+    question.save()
+
+
+ACTIONS: dict[str, Callable[[Command], None]] = {
+    "ask": _ask,
+    "close": _close,
+    "show": _show,
+    "withdraw": _withdraw,
+    "dismiss": _dismiss,
+    "decide": _decide,
+    "recall": _recall,
+}

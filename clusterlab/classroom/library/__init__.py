@@ -1,0 +1,1 @@
+"""An instructor's own cue sheets, manifests and saved demos."""

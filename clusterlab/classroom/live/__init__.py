@@ -1,0 +1,1 @@
+"""What happens during a class: its labs, bookmarks, polls and recording."""

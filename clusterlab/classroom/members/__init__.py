@@ -1,0 +1,1 @@
+"""The learners in a class: joining, returning, presence and removal."""

@@ -1,0 +1,1 @@
+"""A class's results, for its page and as CSV."""

@@ -1,1 +1,0 @@
-"""Cue sheet checks. Their entry point is `clusterlab.classroom.sheet_checker`."""

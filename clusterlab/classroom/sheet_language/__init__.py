@@ -1,1 +1,0 @@
-"""The cue sheet language. Its entry point is `clusterlab.classroom.sheets`."""

@@ -1,0 +1,49 @@
+"""Context processor for the class banner, which lesson and lab pages show while a visitor is in a class."""
+
+from datetime import timedelta
+from typing import Any
+
+from django.http import HttpRequest
+from django.utils import timezone
+from django.utils.functional import SimpleLazyObject
+from django.utils.translation import get_language
+
+from clusterlab.accounts import visitors
+from clusterlab.classroom import limits
+from clusterlab.classroom.live import lab_files
+from clusterlab.classroom.models import Member
+from clusterlab.classroom.sheet_loader import load_sheet
+from clusterlab.classroom.views import pages
+
+
+def classroom(request: HttpRequest) -> dict[str, Any]:
+    """Give templates `classroom`: the open class that a visitor joined last, or nothing."""
+    return {"classroom": SimpleLazyObject(lambda: _of(request))}
+
+
+def _of(request: HttpRequest) -> dict[str, Any] | None:
+    person = visitors.get_person(request)
+    if person is None:
+        return None
+    since = timezone.now() - timedelta(hours=limits.CODE_LASTS_H)
+    open_ones = Member.objects.filter(
+        person=person, removed=False, room__ended_at=None, room__begun_at__gt=since
+    )
+    member = open_ones.select_related("room", "link").order_by("-joined_at").first()
+    if member is None:
+        return None
+    room = member.room
+    lesson = load_sheet(room).lesson
+    is_copy = member.link is not None and request.GET.get("k") == member.link.secret
+    return {
+        "is_copy": is_copy,
+        "file": lab_files.latest_file(member.link.lab) if member.link and is_copy else None,
+        # The page leaves for the class as soon as there is a newer copy than this one.
+        "copies": member.copy if is_copy else room.copies,
+        "id": room.id,
+        "title": pages.summarize_class(room, get_language())["title"],
+        "name": member.name,
+        "url": f"/class/{room.id}",
+        "lesson": f"/lesson/{lesson}" if lesson else "",
+        "ws": f"/ws/class/{room.id}?as=learner",
+    }

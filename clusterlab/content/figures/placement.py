@@ -1,0 +1,21 @@
+"""`placement [WORKLOAD] [worker-N]`: the workers with their taints and labels, and where a workload's pods may go.
+
+With a workload, the figure shows only its pods, below its tolerations, node selector and node affinity. While
+explanations are shown, each worker says whether it would accept a new pod. Naming a worker that doesn't exist yet
+keeps a place for it. `taint`, `label` and `rules` highlight the taints, the labels and the workload's rules.
+"""
+
+from collections.abc import Sequence
+
+from clusterlab.content.figures import workers
+from clusterlab.content.figures.figure import Figure
+from simulation.projection.deltas import Tables
+
+
+def _shows(tables: Tables, words: Sequence[str]) -> list[str]:
+    has_workload = not all(map(workers.WORKER.fullmatch, words))
+    rules = ["rules"] if has_workload else []
+    return [*workers.FIGURE.shows(tables, words), "taint", "label", *rules]
+
+
+FIGURE = Figure(_shows, takes_names=True)

@@ -1,0 +1,33 @@
+"""`pod WORKLOAD… [OPTION…]`: the inside of some workloads' pods: IP addresses, containers and ports.
+
+- `calls` draws the learner's latest request in the terminal, if it came from the first workload.
+- `outside` adds the learner's computer, outside the cluster, and the latest request from there.
+- `uptime` adds how long each container has been running, and how often it has restarted.
+- `volumes` adds the volumes that the containers mount.
+- `requests` shows each container's CPU request instead of its ports.
+- `small` draws each container as one line, so that several pods fit.
+"""
+
+from collections.abc import Sequence
+
+from clusterlab.content.figures.figure import Figure
+from simulation.projection.deltas import Tables
+
+OPTIONS = ("calls", "outside", "requests", "small", "uptime", "volumes")
+
+
+def _shows(tables: Tables, words: Sequence[str]) -> list[str]:
+    apps = [word for word in words if word not in OPTIONS]
+    pods = [row for row in tables.get("pod", {}).values() if row["app"] in apps]
+    workloads = [row for row in tables["workload"].values() if row["name"] in apps]
+    return [
+        *(f"pod/{app}" for app in apps),
+        *(f"container/{name}" for row in workloads for name in row.get("containers", ())),
+        *(row["node"] for row in pods),
+        "address",
+        "new-pods",
+        *(["volumes"] if "volumes" in words else []),
+    ]
+
+
+FIGURE = Figure(_shows, required=("WORKLOAD",), options=OPTIONS, takes_names=True)

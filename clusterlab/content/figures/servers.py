@@ -1,0 +1,38 @@
+"""`servers [OPTION…] [SERVER…]`: servers without Kubernetes, and their containers.
+
+`users` adds the customers' traffic. `memory` draws containers and virtual machines as large as their memory.
+`libraries` compares the library versions that each app requires with the ones that it finds. `kernel` shows the
+kernel that a server's containers share, and each virtual machine's own.
+To highlight the containers that get traffic, use the name `serving`.
+The name `system` highlights the operating system or the kernel.
+
+In a cluster, it draws the workers in the same style, with Kubernetes below them. Name workloads to show only their pods.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from clusterlab.content.figures.figure import Figure, app_names, machine_names
+from simulation.projection.deltas import Tables
+
+
+def _shows(tables: Tables, words: Sequence[str]) -> Iterator[str]:
+    known = tables.get("server", {})
+    servers = [word for word in words if word in known] or list(known)
+    yield from servers
+    if not known:
+        workers, apps = machine_names(tables, "worker"), app_names(tables)
+        yield from [word for word in words if word in workers] or workers
+        yield from (f"pod/{app}" for app in [word for word in words if word in apps] or apps)
+        yield from ("control-plane", "new-pods")
+    for row in tables.get("container", {}).values():
+        if row["server"] in servers:
+            yield f"pod/{row['name']}"
+    if "users" in words:
+        yield from ("users", "serving")
+    if "memory" in words or "kernel" in words:
+        yield "system"
+    if "memory" in words:
+        yield from (name for name, row in tables.get("vm", {}).items() if row["host"] in servers)
+
+
+FIGURE = Figure(_shows, takes_names=True)

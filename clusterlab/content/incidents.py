@@ -1,0 +1,315 @@
+"""Incidents: troubleshooting exercises that only describe the symptoms and accept any fix.
+
+Each folder in incidents/ is one kind of incident. Its incident.yaml defines what breaks, when the symptoms
+appear and when it counts as fixed. The text is in en.md and ko.md. A seed selects the case, and with it the
+commands that break the lab. The result is a three-step lesson, which is played and tested like any other.
+
+An incident's name consists of its kind's number and its seed, as in incident-7-4711. The name doesn't give
+away the cause, and it stays valid as long as the kind keeps its number.
+"""
+
+import logging
+import re
+import secrets
+from collections.abc import Collection, Iterator
+from functools import lru_cache
+from itertools import pairwise
+from pathlib import Path
+
+import msgspec
+from django.conf import settings
+
+from clusterlab.content.files import find_manifests
+from clusterlab.content.lessons import text_validation, validation
+from clusterlab.content.lessons.loader import (
+    INCIDENT,
+    INCIDENT_PREFIX,
+    LANGUAGES,
+    Lesson,
+    LessonText,
+)
+from clusterlab.content.lessons.schema import (
+    NEVER,
+    NODES,
+    Condition,
+    LabSetup,
+    Narration,
+    Recall,
+    Rule,
+    RunPhase,
+    Span,
+    Step,
+    Structure,
+    Task,
+)
+from clusterlab.content.problems import InvalidLesson, Problem
+from clusterlab.content.texts import MarkdownParser, Section, to_plain_text
+from clusterlab.content.variants import SEEDS, fill, pick_variables
+from clusterlab.content.yaml_reader import INVALID, YamlReader
+from simulation.kernel.records import Record
+from simulation.kernel.units import MINUTE, SECOND, Duration
+
+log = logging.getLogger(__name__)
+
+INCIDENTS_DIR = Path(settings.BASE_DIR) / "incidents"
+FILE = "incident.yaml"
+NAME_PATTERN = re.compile(rf"{INCIDENT_PREFIX}([1-9][0-9]?)-([1-9][0-9]{{0,8}})")
+CALL, REPAIR, LEARNED = "call", "repair", "learned"
+ROUTES = ("shop.local/", "shop.local/cart", "shop.local/pay", "shop.local/orders")
+"""The routes that the shop's customers use. An incident counts the requests that fail on them."""
+SHOWS = ["users", "services", "ingress", "control-plane", "queue"]
+MINUTES = 10
+BREAKS_WITHIN: Duration = 30 * MINUTE
+"""A busy host types one command per turn, and minutes of lab time can pass between turns."""
+SPEED = "100"
+"""Its symptoms are waited for, not its course watched."""
+LEFT_ALONE = {"nobody": ["wait 10m"]}
+"""An incident that ends by itself teaches to wait."""
+REQUIRED_SECTIONS = ("symptoms", "hints", "cause", "signs", "rule")
+
+
+class Incident(Record):
+    """What an incident.yaml holds."""
+
+    cases: list[dict[str, str]]
+    """The seed takes one of them: what its names stand for."""
+    breaks: list[str]
+    """Lines of a script."""
+    shows: Condition
+    """From when there is something to notice."""
+    goal: Condition
+    solution: list[str]
+    also: list[list[str]]
+    """Other ways that count."""
+    cleanup: list[str] = []
+    """Commands that run after the fix, to remove what the incident left behind."""
+    choices: dict[str, list[str]] = {}
+    """More names; the seed takes one value for each."""
+    holds: Span = 15 * SECOND
+    """The goal must stay true for so long."""
+    earned: list[str] = []
+    """Terms that no lesson explains and this incident does."""
+    lesson: str = ""
+    """The lesson that this incident practices. Its ending offers the incident, and a random pick skips the
+    incident until the learner has finished that lesson."""
+    commands: list[str] = []
+    """Commands that the learner can tap, besides those that every incident has."""
+    lab: LabSetup = LabSetup()
+    """This key and the next four work as they do in a lesson."""
+    view: str = NODES
+    figures: list[str] = []
+    rows: list[str] = []
+    columns: list[str] | None = None
+
+
+def incident_folders() -> Iterator[Path]:
+    """Yield the folder of each kind of incident."""
+    yield from sorted(path.parent for path in INCIDENTS_DIR.glob(f"[0-9][0-9]-*/{FILE}"))
+
+
+def kinds_for(finished: Collection[str]) -> list[int]:
+    """Return the kinds of incidents that suit a learner who has finished these lessons."""
+    return [kind for kind, lesson in _lessons().items() if not lesson or lesson in finished]
+
+
+def kinds_of(lesson: str) -> list[int]:
+    """Return the kinds of incidents that practice a lesson."""
+    return [kind for kind, each in _lessons().items() if each and each == lesson]
+
+
+def _lessons() -> dict[int, str]:
+    """Return the lesson that each kind of incident practices, or "" if it has none."""
+    return {_number(folder): lesson_of(folder) for folder in incident_folders()}
+
+
+def lesson_of(folder: Path) -> str:
+    """Return the lesson that a kind of incident practices, or "" if it has none."""
+    return _lesson_in(folder / FILE, (folder / FILE).stat().st_mtime_ns)
+
+
+@lru_cache(maxsize=200)
+def _lesson_in(path: Path, changed: int) -> str:
+    found = YamlReader(FILE).read(_content(path, []), Incident)
+    return found.lesson if isinstance(found, Incident) else ""
+
+
+def pick_incident(had: Collection[str], kinds: list[int]) -> str:
+    """Return the name of a new incident, of the kind that the learner has seen least recently.
+
+    `had` lists the names of the learner's earlier incidents, oldest first.
+    """
+    found = (NAME_PATTERN.fullmatch(each) for each in had)
+    latest = {int(each[1]): place for place, each in enumerate(found) if each is not None}
+    oldest = min(latest.get(kind, -1) for kind in kinds)
+    kind = secrets.choice([each for each in kinds if latest.get(each, -1) == oldest])
+    return f"{INCIDENT_PREFIX}{kind}-{1 + secrets.randbelow(SEEDS - 1)}"
+
+
+def find_incident(name: str) -> Lesson | None:
+    """Return the incident with this name, or None."""
+    found = NAME_PATTERN.fullmatch(name)
+    folder = next(
+        (each for each in incident_folders() if found and _number(each) == int(found[1])), None
+    )
+    if found is None or folder is None:
+        return None
+    paths = [*folder.glob("*.*"), *INCIDENTS_DIR.glob("*.md")]
+    return _called(name, folder, int(found[2]), tuple(path.stat().st_mtime_ns for path in paths))
+
+
+@lru_cache(maxsize=200)
+def _called(name: str, folder: Path, seed: int, changed: tuple[int, ...]) -> Lesson | None:
+    try:
+        return msgspec.structs.replace(build_incident(folder, seed), name=name)
+    except InvalidLesson as mistakes:
+        log.error("Skipping incident %s:\n%s", folder.name, mistakes)
+        return None
+
+
+def cause_of(incident: Lesson, language: str) -> str:
+    """Return an incident's cause. This is its real title, which is hidden until the incident is fixed."""
+    return to_plain_text(incident.words[language].steps[LEARNED].parts["say"].text[0])
+
+
+def _number(folder: Path) -> int:
+    return int(folder.name.partition("-")[0])
+
+
+def build_incident(folder: Path, seed: int) -> Lesson:
+    """Build the lesson for a kind of incident and a seed, or raise InvalidLesson."""
+    written = YamlReader(f"{folder.name}/{FILE}")
+    content = _content(folder / FILE, written.problems)
+    general = written.read(content, Incident)
+    if not isinstance(general, Incident):
+        raise InvalidLesson(sorted(set(written.problems)))
+    case = pick_variables(general.cases, general.choices, seed, folder.name)
+    written = YamlReader(written.file)
+    found = written.read(fill(content, case), Incident)
+    texts = {language: _texts(folder, language, case, written) for language in LANGUAGES}
+    for one, other in pairwise(texts):
+        names = (f"{folder.name}/{one}.md", f"{folder.name}/{other}.md")
+        written.problems += text_validation.compare_languages(names, texts[one][1], texts[other][1])
+    if written.problems or found is INVALID:
+        raise InvalidLesson(sorted(set(written.problems)))
+    structure = _structure(found)
+    files = {
+        path.name: _content(path, written.problems)
+        for path in find_manifests(folder)
+        if path.name != FILE
+    }
+    validation.validate_structure(written, structure, files)
+    if written.problems:
+        raise InvalidLesson(sorted(set(written.problems)))
+    words = {language: _words(language, *said) for language, said in texts.items()}
+    lines = written.lines | {_place(path): line for path, line in written.lines.items()}
+    return Lesson(
+        folder.name,
+        folder,
+        structure,
+        words,
+        lines,
+        written.conditions,
+        files,
+        file=FILE,
+        source=INCIDENT,
+    )
+
+
+def _content(path: Path, problems: list[Problem]) -> str:
+    try:
+        return path.read_text(encoding="utf-8")
+    except (OSError, UnicodeDecodeError):
+        text = "Cannot read the file. Check that it exists and is saved as UTF-8."
+        problems.append(Problem(f"{path.parent.name}/{path.name}", 1, text))
+        return ""
+
+
+# --- what happens
+
+
+def _structure(incident: Incident) -> Structure:
+    lost = " + ".join(f'failed("{route}", "{CALL}-end")' for route in ROUTES)
+    call = RunPhase(until=incident.shows, limit=BREAKS_WITHIN, speed=SPEED, acts=incident.breaks)
+    repair = Task(
+        goal=incident.goal,
+        control="any",
+        commands=incident.commands,
+        holds=incident.holds,
+        near={"holding": incident.goal},
+        # It worked again when the goal came true, not when that had held for long enough.
+        values={"took": f'seconds("{CALL}-end") - {incident.holds // SECOND}', "lost": lost},
+        solution=incident.solution,
+        also=incident.also,
+        half=LEFT_ALONE,
+    )
+    cleanup = RunPhase(lasts=30 * SECOND, speed="15", acts=incident.cleanup)
+    steps = [
+        Step(id=CALL, explanations=NEVER, recall=Recall(), run=call),
+        Step(id=REPAIR, do=repair, run=cleanup if incident.cleanup else None, after=Narration()),
+        Step(id=LEARNED, say=Narration(), after=Narration(), rule=Rule()),
+    ]
+    return Structure(
+        number=0,
+        minutes=MINUTES,
+        steps=steps,
+        shows=SHOWS,
+        earned=incident.earned,
+        lab=incident.lab,
+        view=incident.view,
+        figures=incident.figures,
+        rows=incident.rows,
+        columns=incident.columns,
+    )
+
+
+def _place(path: tuple[str | int, ...]) -> tuple[str | int, ...]:
+    """Map a path in incident.yaml to the matching path in the generated lesson."""
+    if path[:1] == ("breaks",):
+        return ("steps", 0, "run", "acts", *path[1:])
+    if path[:1] == ("cleanup",):
+        return ("steps", 1, "run", "acts", *path[1:])
+    if path[:1] == ("shows",):
+        return ("steps", 0, "run", "until")
+    return ("steps", 1, "do", *path)
+
+
+# --- what is said
+
+
+def _texts(
+    folder: Path, language: str, case: dict[str, str], written: YamlReader
+) -> tuple[str, Section]:
+    """Read what is said of an incident in a language, and tell what is missing."""
+    file = f"{folder.name}/{language}.md"
+    reader = MarkdownParser(file)
+    title, root = reader.read(fill(_content(folder / f"{language}.md", written.problems), case))
+    written.problems += reader.problems
+    for name in REQUIRED_SECTIONS:
+        said = root.parts.get(name)
+        if said is None or not (said.items if name == "hints" else said.text):
+            written.problems.append(
+                Problem(file, said.line if said else 1, f'Add text under "## {name}".')
+            )
+        elif name == "hints" and len(said.items) != text_validation.HINT_COUNT:
+            written.problems.append(Problem(file, said.line, text_validation.WRONG_HINT_COUNT))
+    return title, root
+
+
+def _words(language: str, title: str, said: Section) -> LessonText:
+    """Put what is said of an incident into what is said of all."""
+    about, frame = MarkdownParser(f"{language}.md").read(
+        (INCIDENTS_DIR / f"{language}.md").read_text("utf-8")
+    )
+    steps = frame.parts
+    parts = said.parts
+    task = steps[REPAIR].parts["do"]
+    steps[REPAIR].parts["do"] = msgspec.structs.replace(
+        parts["symptoms"],
+        text=[*parts["symptoms"].text, *task.text],
+        parts={**task.parts, "hints": parts["hints"]},
+    )
+    cause = msgspec.structs.replace(
+        parts["cause"], text=[[["strong", title]], *parts["cause"].text]
+    )
+    steps[LEARNED].parts = {"say": cause, "after": parts["signs"], "rule": parts["rule"]}
+    return LessonText(about, to_plain_text(frame.text[0]), steps)

@@ -1,0 +1,1 @@
+"""Lesson files: their schema, loader, checks and proof. Learners' runs are in clusterlab/lessons/."""

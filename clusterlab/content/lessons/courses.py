@@ -1,0 +1,34 @@
+"""The two built-in courses: lessons 1 to 12 with the final project, and the lessons from 13 on."""
+
+from django.utils.translation import gettext
+
+from clusterlab.content.lessons import registry
+from clusterlab.content.lessons.loader import BASICS, REAL_APPS, Lesson
+
+COURSES = (BASICS, REAL_APPS)
+
+
+def title(course: int) -> str:
+    """Return a course's title in the active language."""
+    if course == BASICS:
+        return gettext("Kubernetes basics")
+    return gettext("Running real applications")
+
+
+def summary(course: int) -> str:
+    """Return what a course covers and who it's for, in the active language."""
+    if course == BASICS:
+        return gettext("Learn how containers and clusters work. No experience needed.")
+    return gettext(
+        "Configure, debug, and protect a shop with a database. Start here if you already know pods, Deployments, and Services."
+    )
+
+
+def lessons_of(course: int) -> list[Lesson]:
+    """Return a course's lessons in order, including its final project."""
+    return [each for each in registry.course_lessons().values() if each.course == course]
+
+
+def last_number(course: int) -> int:
+    """Return the number of a course's last lesson, or 0 if it has none."""
+    return max((each.number for each in lessons_of(course)), default=0)

@@ -1,0 +1,208 @@
+"""Lesson loader.
+
+A lesson is a folder with lesson.yaml, en.md and ko.md. A school's lesson may have only one language.
+Speaker notes are optional (speaker_notes.py).
+`load_lesson` returns a lesson or raises InvalidLesson, which lists every problem with its file and line. The
+style checks and the playthrough are separate (prove.py).
+"""
+
+import re
+from itertools import pairwise
+from pathlib import Path
+
+import msgspec
+from django.conf import settings
+
+from clusterlab.content import limits
+from clusterlab.content.files import UnreadableFile, find_manifests, read_text_file
+from clusterlab.content.lessons import lab_setup, speaker_notes, text_validation, validation
+from clusterlab.content.lessons.schema import LabSetup, Structure
+from clusterlab.content.problems import InvalidLesson, Problem
+from clusterlab.content.texts import MarkdownParser, Section, Text, to_plain_text
+from clusterlab.content.yaml_reader import INVALID, YamlReader
+
+FILE = "lesson.yaml"
+LANGUAGES = tuple(code for code, _ in settings.LANGUAGES)
+COURSE_FOLDER_NAME = re.compile(r"([0-9]{2})-([a-z][a-z0-9-]*)")
+"""07-a-node-dies: the number orders the folders, the rest is the lesson's address."""
+SCHOOL_FOLDER_NAME = re.compile(r"(?:([0-9]+)-)?([a-z][a-z0-9-]*)")
+PROJECT = "project"
+"""The final project's folder and name. It ends the first course, and has no number."""
+BASICS, REAL_APPS = 1, 2
+"""The numbers of the built-in courses."""
+BASICS_LENGTH = 12
+"""The number of lessons in the first course. The second course continues their numbering."""
+INCIDENT_PREFIX = "incident-"
+"""The prefix of every incident's name (incidents.py)."""
+COURSE, SCHOOL, INCIDENT = "course", "school", "incident"
+"""Where a lesson is from."""
+
+
+class LessonText(msgspec.Struct):
+    """A lesson's text in one language."""
+
+    title: str
+    about: str
+    """The small line on home: one or two words."""
+    steps: dict[str, Section]
+
+
+class Lesson(msgspec.Struct, eq=False):
+    """A complete lesson. Instances compare by identity, so a reloaded lesson is a different lesson."""
+
+    name: str
+    folder: Path
+    structure: Structure
+    words: dict[str, LessonText]
+    """In every language: one that a school's lesson is not written in has the words of the other."""
+    lines: dict[tuple[str | int, ...], int]
+    """Where the parts of its lesson.yaml stand."""
+    conditions: dict[tuple[str | int, ...], str] = {}
+    """Every condition and value in it, by its place."""
+    files: dict[str, str] = {}
+    """What the other YAML files of its folder say, by name: its labs and its editor are given them."""
+    file: str = FILE
+    """What its structure was written in."""
+    source: str = COURSE
+    languages: tuple[str, ...] = LANGUAGES
+    """Those that it is written in."""
+    notes: dict[str, speaker_notes.CueNotes] = {}
+    """How to teach it as a class, by STEP/PHASE."""
+
+    @property
+    def number(self) -> int:
+        """Its place in the course; 0 for the final project and for lessons outside the course."""
+        return self.structure.number if self.source == COURSE else 0
+
+    @property
+    def course(self) -> int:
+        """The built-in course that it belongs to, or 0."""
+        if self.source != COURSE:
+            return 0
+        return BASICS if self.number <= BASICS_LENGTH else REAL_APPS
+
+    @property
+    def only_in(self) -> str:
+        """The one language that it is written in, empty if it has them all."""
+        return self.languages[0] if len(self.languages) < len(LANGUAGES) else ""
+
+    def positions(self) -> list[str]:
+        """Return every step/phase position, in order."""
+        return [f"{step.id}/{phase}" for step in self.structure.steps for phase in step.phases()]
+
+    def said(self, step: str, phase: str, part: str = "") -> dict[str, list[Text]]:
+        """Return what is said in a phase, or in a part of it, in every language; nothing if that is silent."""
+        found = {}
+        for language in LANGUAGES:
+            section = self.words[language].steps[step].parts.get(phase)
+            section = section.parts.get(part) if section and part else section
+            found[language] = section.text if section else []
+        return found
+
+
+def load_lesson(folder: Path, source: str, try_labs: bool = True) -> Lesson:
+    """Load a course or school lesson, or raise InvalidLesson."""
+    number, name = parse_folder_name(folder, source)
+    written, structure = _structure(folder)
+    problems = written.problems
+    read_in: dict[str, tuple[str, Section]] = {}
+    for language in _languages(folder, source):
+        content = _content(folder / f"{language}.md", problems)
+        if content is not None:
+            reader = MarkdownParser(f"{folder.name}/{language}.md")
+            read_in[language] = reader.read(content)
+            problems += reader.problems
+    beside = {
+        path.name: _content(path, problems) or ""
+        for path in find_manifests(folder)
+        if path.name != FILE
+    }
+    notes: dict[str, speaker_notes.CueNotes] = {}
+    if structure is not None:
+        if (path := folder / speaker_notes.FILE).exists():
+            parser = speaker_notes.NotesParser(f"{folder.name}/{path.name}", structure, beside)
+            notes = parser.read(_content(path, problems) or "", is_bilingual=len(read_in) > 1)
+            problems += parser.problems
+        if source == COURSE and structure.number != number:
+            text = f"number is {structure.number}. Set it to {number} to match the folder name."
+            written.wrong(text, "number")
+        validation.validate_structure(written, structure, beside, try_labs)
+        for language, (_, root) in read_in.items():
+            file = f"{folder.name}/{language}.md"
+            problems += text_validation.validate_text(file, structure, root)
+            problems += validation.validate_placeholders(file, structure, root)
+    for (one, (_, first)), (other, (_, second)) in pairwise(read_in.items()):
+        files = (f"{folder.name}/{one}.md", f"{folder.name}/{other}.md")
+        problems += text_validation.compare_languages(files, first, second)
+    if problems or structure is None:
+        raise InvalidLesson(sorted(set(problems)))
+    words = {
+        language: LessonText(title, to_plain_text(root.text[0]), root.parts)
+        for language, (title, root) in read_in.items()
+    }
+    whole = {language: words.get(language) or next(iter(words.values())) for language in LANGUAGES}
+    return Lesson(
+        name,
+        folder,
+        structure,
+        whole,
+        written.lines,
+        written.conditions,
+        beside,
+        source=source,
+        languages=tuple(words),
+        notes=notes,
+    )
+
+
+def parse_folder_name(folder: Path, source: str) -> tuple[int, str]:
+    """Return the lesson number and name in a folder's name, or raise InvalidLesson."""
+    if source == COURSE and folder.name == PROJECT:
+        return 0, PROJECT
+    found = (COURSE_FOLDER_NAME if source == COURSE else SCHOOL_FOLDER_NAME).fullmatch(folder.name)
+    text = ""
+    if found is None and source == COURSE:
+        text = "Invalid folder name. Use a two-digit number and a name, such as 07-a-node-dies."
+    elif found is None:
+        text = (
+            "Invalid folder name. It becomes part of a URL, so use only lowercase letters (a-z), "
+            "digits and hyphens: our-shop, or 01-our-shop to list the lesson first."
+        )
+    elif len(found[2]) > limits.NAME_LETTERS_MAX:
+        text = f"The folder name is too long. Use at most {limits.NAME_LETTERS_MAX} characters."
+    elif found[2].startswith(INCIDENT_PREFIX):
+        text = f'Names that start with "{INCIDENT_PREFIX}" are reserved. Rename the folder.'
+    if found is None or text:
+        raise InvalidLesson([Problem(folder.name, 0, text)])
+    return int(found[1] or 0), found[2]
+
+
+def _languages(folder: Path, source: str) -> tuple[str, ...]:
+    """Return the languages in which a lesson has to be written: for a school's one is enough."""
+    if source == COURSE:
+        return LANGUAGES
+    found = tuple(each for each in LANGUAGES if (folder / f"{each}.md").exists())
+    if not found:
+        files = " or ".join(f"{each}.md" for each in LANGUAGES)
+        raise InvalidLesson([Problem(folder.name, 0, f"The lesson has no text. Add {files}.")])
+    return found
+
+
+def _structure(folder: Path) -> tuple[YamlReader, Structure | None]:
+    written = YamlReader(f"{folder.name}/{FILE}")
+    content = _content(folder / FILE, written.problems)
+    found = INVALID if content is None else written.read(content, Structure)
+    return written, found if isinstance(found, Structure) else None
+
+
+def _content(path: Path, problems: list[Problem]) -> str | None:
+    try:
+        return read_text_file(path)
+    except UnreadableFile as problem:
+        problems.append(Problem(f"{path.parent.name}/{path.name}", problem.line, problem.text))
+        return None
+
+
+def lesson_scenario(lesson: Lesson, setup: LabSetup) -> str:
+    """Return the scenario text that a lesson's lab starts with."""
+    return lab_setup.build_scenario(lesson.files, setup)

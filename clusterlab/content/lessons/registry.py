@@ -1,0 +1,216 @@
+"""Lesson registry: the built-in courses in lessons/, and the school's lessons.
+
+A setting names the folder with the school's lessons. Authors may edit it while learners use the site, so its
+problems are collected for the instructor's page, and the other lessons keep working.
+"""
+
+import logging
+import re
+from collections.abc import Iterator
+from functools import lru_cache
+from math import inf
+from pathlib import Path
+from threading import Lock, Thread
+
+import msgspec
+from django.conf import settings
+
+from clusterlab import clock
+from clusterlab.content import limits
+from clusterlab.content.lessons import loader
+from clusterlab.content.lessons.loader import (
+    BASICS_LENGTH,
+    COURSE,
+    FILE,
+    LANGUAGES,
+    PROJECT,
+    REAL_APPS,
+    SCHOOL,
+    Lesson,
+)
+from clusterlab.content.problems import InvalidLesson, Problem
+
+log = logging.getLogger(__name__)
+
+COURSE_DIR = Path(settings.BASE_DIR) / "lessons"
+TASK_FILE = "task.yaml"
+LOOK_PERIOD_S = 1.0
+"""Between two looks at whether an author changed anything."""
+
+
+def load_folder(folder: Path, try_labs: bool = True) -> Lesson:
+    """Load the lesson in a folder, or raise InvalidLesson."""
+    return loader.load_lesson(folder, COURSE if folder.parent == COURSE_DIR else SCHOOL, try_labs)
+
+
+class ScanResult(msgspec.Struct):
+    """The result of one scan of the lesson folders."""
+
+    looked_at: float = -inf
+    lessons: dict[str, Lesson] = {}
+    problems: list[Problem] = []
+    """What is wrong with lessons of the school."""
+
+
+_known = ScanResult()
+_lock = Lock()
+
+
+def all_lessons() -> dict[str, Lesson]:
+    """Return all lessons by name: first the courses in order, then the school's lessons.
+
+    An invalid lesson is logged and skipped, so that work in progress doesn't break the others. Changed files
+    are reloaded within a second.
+    """
+    return _look().lessons
+
+
+def course_lessons() -> dict[str, Lesson]:
+    """Return the lessons of both built-in courses by name, including the final project."""
+    return {name: each for name, each in all_lessons().items() if each.source == COURSE}
+
+
+def school_lessons() -> dict[str, Lesson]:
+    """Return the school's lessons by name."""
+    return {name: each for name, each in all_lessons().items() if each.source == SCHOOL}
+
+
+def school_problems() -> list[Problem]:
+    """Return the problems in the school's lessons."""
+    return _look().problems
+
+
+def preload() -> None:
+    """Start loading the lessons in the background, so that the first visitor doesn't wait for them."""
+    Thread(target=_look, name="preload-lessons", daemon=True).start()
+
+
+def _look() -> ScanResult:
+    global _known
+    # The first scan takes a few seconds, so one thread scans while the others wait for its result.
+    with _lock:
+        if clock.monotonic() - _known.looked_at > LOOK_PERIOD_S:
+            read = [_read_as_of(folder, _changed(folder)) for folder in course_folders()]
+            found = {each.name: each for each in read if isinstance(each, Lesson)}
+            wrong = _add_school(found, _known.lessons)
+            _known = ScanResult(clock.monotonic(), found, wrong)
+        return _known
+
+
+def _add_school(found: dict[str, Lesson], before: dict[str, Lesson]) -> list[Problem]:
+    """Add the lessons of the school to those of the course; return what is wrong with them.
+
+    One that was in order at the last look stays as it was then: somebody may be in the middle of it.
+    """
+    if settings.LESSONS_DIR is None:
+        return []
+    try:
+        there = find_lesson_folders(settings.LESSONS_DIR)
+    except InvalidLesson as mistakes:
+        return mistakes.problems
+    wrong: list[Problem] = []
+    for folder in there:
+        wrong += _make_room(found, folder)
+        read = _read_as_of(folder, _changed(folder))
+        lesson = read if isinstance(read, Lesson) else None
+        if isinstance(read, InvalidLesson):
+            wrong += read.problems
+            lesson = next((each for each in before.values() if each.folder == folder), None)
+        if lesson is None:
+            continue
+        if lesson.name in found:
+            other = found[lesson.name]
+            owner = "The course" if other.source == COURSE else f"The folder {other.folder.name}"
+            text = f'{owner} already uses the lesson name "{lesson.name}". Rename this folder.'
+            wrong.append(Problem(folder.name, 0, text))
+        else:
+            found[lesson.name] = lesson
+    return wrong
+
+
+def _make_room(found: dict[str, Lesson], folder: Path) -> list[Problem]:
+    """Remove the second course's lesson that has the same name as a school's folder, and report it.
+
+    The school may have used the name first, and progress is stored by name. This also applies while the
+    school's lesson is invalid, because opening the built-in lesson would reset that progress.
+    """
+    parts = loader.SCHOOL_FOLDER_NAME.fullmatch(folder.name)
+    built_in = found.get(parts[2]) if parts else None
+    if built_in is None or built_in.course != REAL_APPS:
+        return []
+    del found[built_in.name]
+    text = (
+        f"This lesson hides built-in lesson {built_in.number}, which has the same name. To offer "
+        "both, rename this folder. Progress saved under this name then counts for the built-in lesson."
+    )
+    return [Problem(folder.name, 0, text)]
+
+
+def course_folders() -> Iterator[Path]:
+    """Yield the built-in lesson folders in order. The final project comes between the two courses."""
+    yield from sorted(
+        (path for path in COURSE_DIR.glob("*") if path.is_dir()),
+        key=lambda path: (BASICS_LENGTH + 0.5, "") if path.name == PROJECT else _place(path),
+    )
+
+
+def find_lesson_folders(root: Path) -> list[Path]:
+    """Return the lesson folders in a folder, or the folder itself if it's a lesson.
+
+    Raise InvalidLesson if it only contains other things.
+    """
+    try:
+        if _is_meant(root):
+            return [] if (root / TASK_FILE).is_file() else [root]
+        there = [path for path in root.iterdir() if not path.name.startswith((".", "_"))]
+        found = [path for path in there if _is_meant(path)]
+    except OSError as problem:
+        text = f"Cannot read the folder: {problem.strerror}."
+        if not root.exists():
+            text = "The folder does not exist. Check the path."
+        raise InvalidLesson([Problem(str(root), 0, text)]) from None
+    if there and not found:
+        text = f"No lessons found. Put each lesson in its own folder, with a {FILE} file."
+        raise InvalidLesson([Problem(str(root), 0, text)])
+    if len(found) > limits.SCHOOL_LESSONS_MAX:
+        text = f"Found {len(found)} lessons. Keep at most {limits.SCHOOL_LESSONS_MAX} here."
+        raise InvalidLesson([Problem(str(root), 0, text)])
+    return sorted((path for path in found if not (path / TASK_FILE).is_file()), key=_place)
+
+
+def _is_meant(path: Path) -> bool:
+    """Tell whether somebody means a folder to be a lesson, though perhaps not all of it is there."""
+    return any((path / name).is_file() for name in (FILE, *(f"{each}.md" for each in LANGUAGES)))
+
+
+def _place(folder: Path) -> tuple[float, str]:
+    """Order folders by their numbers: 2-pods stands before 10-services; those without one follow."""
+    digits = re.match("[0-9]+", folder.name)
+    return (int(digits[0]) if digits else inf, folder.name)
+
+
+def _changed(folder: Path) -> tuple[tuple[str, int, int], ...]:
+    """Return what tells one state of a folder's files from the next."""
+    found = []
+    for path in sorted(folder.glob("*.*")):
+        try:
+            stat = path.stat()
+        except OSError:
+            # An editor put it there for a moment.
+            continue
+        found.append((path.name, stat.st_mtime_ns, stat.st_size))
+    return tuple(found)
+
+
+@lru_cache(maxsize=2 * limits.SCHOOL_LESSONS_MAX)
+def _read_as_of(folder: Path, changed: tuple[tuple[str, int, int], ...]) -> Lesson | InvalidLesson:
+    try:
+        # The tests start the course's labs. Doing it here would delay the first page by seconds.
+        return load_folder(folder, try_labs=folder.parent != COURSE_DIR)
+    except InvalidLesson as mistakes:
+        log.error("Skipping lesson %s:\n%s", folder.name, mistakes)
+        return mistakes
+    except Exception as problem:
+        # Nothing in a lesson's folder may break the site or the other lessons.
+        log.exception("Skipping lesson %s", folder.name)
+        return InvalidLesson([Problem(folder.name, 0, f"Cannot read the lesson: {problem!r}")])

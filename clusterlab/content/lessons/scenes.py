@@ -1,0 +1,143 @@
+"""Scenes: what a lab watches for, how fast it runs, and which commands it gets during a phase.
+
+The server sends these scenes to a lab's host, and the lesson tester plays the same scenes on the engine, so
+the tested lesson is the one that learners get. A watch is plain data here, in its wire format
+(simulation/lab/conditions/).
+"""
+
+from typing import Any
+
+import msgspec
+
+from clusterlab.content.lessons.schema import RunPhase, Step, Structure, Task
+from clusterlab.runtime.host.line_queue import is_wait
+from simulation.kernel.units import SECOND, Duration
+
+GOAL, END, LATE, RETRY = "goal", "end", "late", "retry"
+"""Stops that every lesson has; a lesson's own have its ids."""
+ASKED = "asked"
+"""Not a real stop. It records that the learner chose to play an optional run phase."""
+RESERVED_STOPS = (GOAL, END, LATE, RETRY, ASKED)
+REAL_TIME_PACE = {"paused": False, "speed": 1.0}
+AUTO_PACE = {"paused": False, "mode": "auto"}
+COMMAND_FINISHES_WITHIN = SECOND
+"""A command's change takes effect before its response arrives, so pausing right away would leave it hanging."""
+HURRIED_PACE = {"paused": False, "speed": 8.0}
+"""The pace of a skipped task. Lines are typed between the host's turns, so a higher speed would spread them out."""
+SKIP_SPEED = 100.0
+RETRY_AFTER: Duration = 15 * SECOND
+"""A goal that is out of reach is given up after this: what went wrong has to be seen first."""
+
+
+class Scene(msgspec.Struct):
+    """The instructions that a lab gets at the start of a phase."""
+
+    pace: dict[str, Any] = msgspec.field(default_factory=lambda: {"paused": True})
+    watch: dict[str, Any] | None = None
+    lines: list[str] = []
+    """What happens at its beginning, as lines of a script."""
+
+
+def build_scene(structure: Structure, step: Step, phase: str) -> Scene:
+    """Return the scene for a phase. The lab is paused in phases that only have text to read."""
+    if phase == "do" and step.do is not None:
+        reads = dict(step.do.values)
+        if step.run is None:
+            reads |= outcomes_at(structure, step)
+        return _task(step, step.do, reads)
+    if phase == "run" and step.run is not None:
+        reads = step.run.values | {_way(name): when for name, when in step.run.ways.items()}
+        return _course(step, step.run, reads | outcomes_at(structure, step))
+    return Scene()
+
+
+def solution_lines(task: Task) -> list[str]:
+    """Return the lines that solve a task. Waits at the end are left out, because the lab keeps running anyway."""
+    lines = list(task.solution)
+    while lines and is_wait(lines[-1]):
+        lines.pop()
+    return lines
+
+
+def solution_pace(task: Task) -> dict[str, Any]:
+    """Return the pace at which a learner watches a solution: the task's own, unless the solution has to wait."""
+    has_waits = any(map(is_wait, solution_lines(task)))
+    return HURRIED_PACE if has_waits else REAL_TIME_PACE | {"speed": float(task.speed)}
+
+
+def outcomes_at(structure: Structure, step: Step) -> dict[str, str]:
+    """Return the conditions of all answers that can be told at the end of a step, by their names."""
+    found = {}
+    for each in structure.steps:
+        if each.predict is not None and (each.predict.decided or each.id) == step.id:
+            for letter, when in each.predict.outcomes.items():
+                found[f"{each.id}={letter}"] = when
+    for letter, when in (step.see.outcomes if step.see else {}).items():
+        found[f"{step.id}/see={letter}"] = when
+    return found
+
+
+def true_answer(read: dict[str, Any], question: str, letters: list[str]) -> str:
+    """Return the one answer that came true, or "" if none or several did."""
+    found = [letter for letter in letters if read.get(f"{question}={letter}") is True]
+    return found[0] if len(found) == 1 else ""
+
+
+def alternative_ending(read: dict[str, Any], run: RunPhase) -> str:
+    """Return the alternative ending that a run phase reached, or "" if it ended normally."""
+    return next((name for name in run.ways if read.get(_way(name)) is True), "")
+
+
+def _way(name: str) -> str:
+    return f"way={name}"
+
+
+def _task(step: Step, task: Task, reads: dict[str, str]) -> Scene:
+    """Time passes while there is a goal to reach; a question to the terminal needs none."""
+    pace = REAL_TIME_PACE | {"speed": float(task.speed)}
+    if not task.goal:
+        # The goal is reached immediately, because the learner only inspects the current state. If a run follows,
+        # the command changes something, so lab time has to pass for it to finish.
+        asked = {"stops": {GOAL: {"after": 0, "mark": step.id, "pause": False}}, "reads": reads}
+        return Scene(watch=asked) if step.run is None else Scene(pace, asked)
+    # If a run follows, don't pause at the goal, which is the moment that the learner needs to watch.
+    pauses = step.run is None
+    holds = max(task.holds, COMMAND_FINISHES_WITHIN) if pauses and task.draft else task.holds
+    goal = {"when": task.goal, "holds": holds, "mark": step.id, "pause": pauses}
+    stops: dict[str, Any] = {GOAL: goal}
+    if task.retry:
+        stops[RETRY] = {"when": task.retry, "holds": RETRY_AFTER}
+    return Scene(pace, {"stops": stops, "near": task.near, "reads": reads})
+
+
+def _course(step: Step, run: RunPhase, reads: dict[str, str]) -> Scene:
+    pace: dict[str, Any] = {"paused": False}
+    if run.speed == "auto":
+        pace["mode"] = "auto"
+    else:
+        pace["speed"] = float(run.speed)
+    stops: dict[str, Any] = {
+        stop.id: {"when": stop.when, "holds": stop.holds} for stop in run.stops
+    }
+    end: dict[str, Any] = {"mark": f"{step.id}-end"}
+    if run.until:
+        end["when"] = run.until
+        stops[LATE] = {"after": run.limit}
+    elif step.do is not None and step.do.goal and not run.acts:
+        # Counted from the goal, however long the page took to say that it was reached. A run that has
+        # commands needs its full time, or it could end before they do.
+        end["when"] = f'seconds("{step.id}") >= {run.lasts / SECOND:g}'
+    else:
+        end["after"] = run.lasts
+    return Scene(pace, {"stops": {**stops, END: end}, "reads": reads}, run.acts)
+
+
+def extract_values(step: Step, read: dict[str, Any]) -> dict[str, Any]:
+    """Pick the values for a step's placeholders out of the lab's readings."""
+    known = {**(step.do.values if step.do else {}), **(step.run.values if step.run else {})}
+    return {name: _timed(known[name], read[name]) for name in known if name in read}
+
+
+def _timed(source: str, value: Any) -> Any:
+    """Mark what is a time, so that the page shows it as one."""
+    return {"seconds": value} if source.lstrip(" (").startswith("seconds(") else value

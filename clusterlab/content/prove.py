@@ -1,0 +1,149 @@
+"""Lesson tester: `python -m clusterlab.lessons.prove [FOLDER ...]`.
+
+Loads each lesson, incident or task, lints its text, and plays it on the engine. Without arguments, it tests
+everything that is bundled. It prints a line for each check that passes, and the file and line of each problem.
+"""
+
+import os
+from argparse import ArgumentParser
+from collections.abc import Callable
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import django
+import msgspec
+
+from clusterlab.content.problems import InvalidLesson, Problem
+
+Say = Callable[[str], None]
+
+
+def prove(folder: Path, say: Say) -> list[Problem]:
+    """Prove one lesson; say what is proved, and return what is wrong."""
+    from clusterlab.content.lessons import lint, proof, registry, visibility
+    from clusterlab.content.lessons.loader import COURSE
+
+    try:
+        lesson = registry.load_folder(folder)
+    except InvalidLesson as mistakes:
+        say(f"\n{folder.name}")
+        return mistakes.problems
+    titles = " · ".join(lesson.words[language].title for language in lesson.languages)
+    say(f"\n{lesson.number or folder.name} {titles}")
+    problems = list(lint.lint_lesson(lesson))
+    if not problems:
+        alike = "" if lesson.only_in else "both languages match, "
+        say(f"  text         {alike}within the length limits")
+    pictures = visibility.PictureCheck(lesson)
+    for seed in proof.SEEDS:
+        played = proof.Playthrough(lesson, seed, pictures.visit)
+        played.play()
+        problems += played.problems
+        if seed == proof.SEEDS[0]:
+            for step, told in played.told.items():
+                say(f"  {step:<12} " + ", ".join(told))
+    # A school's lesson that passed on an earlier release has to keep passing.
+    if lesson.source == COURSE:
+        problems += pictures.problems
+    else:
+        for problem in pictures.problems:
+            say(f"  warning      {problem}")
+    if not pictures.problems:
+        say("  pictures     show everything that the text names or highlights")
+    if not problems:
+        say(f"  passed       with seeds {' and '.join(map(str, proof.SEEDS))}")
+    return problems
+
+
+def prove_incident(folder: Path, say: Say, seeds: int = 100) -> list[Problem]:
+    """Prove what the first seeds make of an incident: each case once, in two labs."""
+    from clusterlab.content import incidents
+    from clusterlab.content.lessons import lint, proof
+
+    problems: list[Problem] = []
+    cases: set[bytes] = set()
+    say(f"\n{folder.name}")
+    for seed in range(1, seeds + 1):
+        try:
+            lesson = incidents.build_incident(folder, seed)
+        except InvalidLesson as mistakes:
+            return mistakes.problems
+        case = msgspec.json.encode((lesson.structure, lesson.words))
+        if case in cases:
+            continue
+        cases.add(case)
+        problems += lint.lint_lesson(lesson)
+        for number in proof.SEEDS:
+            played = proof.Playthrough(lesson, number)
+            played.play()
+            problems += played.problems
+    if not problems:
+        say(f"  {seeds} seeds, {len(cases)} cases: each one stays broken until a solution fixes it")
+    return sorted(set(problems))
+
+
+def folders_of(path: Path) -> list[Path]:
+    """Return the lesson, incident and task folders at a path. Raise InvalidLesson if there are none."""
+    from clusterlab.content import incidents
+    from clusterlab.content.lessons import registry
+    from clusterlab.content.tasks.registry import task_folders
+
+    if (path / incidents.FILE).is_file():
+        return [path]
+    found = sorted(each.parent for each in path.glob(f"*/{incidents.FILE}"))
+    found = found or [*registry.find_lesson_folders(path), *task_folders(path)]
+    if not found:
+        raise InvalidLesson(
+            [Problem(str(path), 0, 'The folder is empty. Create a lesson with "lesson new".')]
+        )
+    return found
+
+
+def report(arguments: list[str], say: Say = print, seeds: int = 0) -> bool:
+    """Test the content of some folders, or everything bundled. Print the results, and return whether any failed."""
+    from clusterlab.content import incidents
+    from clusterlab.content.lessons import registry
+    from clusterlab.content.tasks.proof import prove_task
+    from clusterlab.content.tasks.registry import TASKS_DIR, task_folders
+
+    try:
+        folders = [each for name in arguments for each in folders_of(Path(name).resolve())]
+    except InvalidLesson as mistakes:
+        say(str(mistakes))
+        return True
+    bundled = [*registry.course_folders(), *incidents.incident_folders(), *task_folders(TASKS_DIR)]
+    found: dict[Path, list[Problem]] = {}
+    for folder in folders or bundled:
+        if task_folders(folder) == [folder]:
+            found[folder] = prove_task(folder, say, seeds)
+        elif (folder / incidents.FILE).is_file():
+            found[folder] = prove_incident(folder, say)
+        else:
+            found[folder] = prove(folder, say)
+    wrong = [problem for problems in found.values() for problem in problems]
+    if not wrong:
+        say(f"\nAll {len(found)} passed." if len(found) > 1 else "\nAll checks passed.")
+        return False
+    say("")
+    for folder, problems in found.items():
+        for problem in problems:
+            say(os.path.normpath(os.path.join(os.path.relpath(folder.parent), str(problem))))
+    count = "1 problem" if len(wrong) == 1 else f"{len(wrong)} problems"
+    say(f"\nFound {count}.")
+    return True
+
+
+def main(arguments: list[str]) -> int:
+    """Prove what the folders of a command line hold; return 1 if anything is wrong."""
+    parser = ArgumentParser(
+        prog="make lessons ARGS=…", description="Test lessons, incidents and tasks."
+    )
+    parser.add_argument("folder", nargs="*", help="what to test (default: everything bundled)")
+    parser.add_argument("--seeds", type=int, default=0, help="how many seeds to test tasks with")
+    options = parser.parse_args(arguments)
+    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clusterlab.settings")
+    with TemporaryDirectory() as state:
+        # Settings want a place for a secret; a proof leaves none behind.
+        os.environ["CLUSTERLAB_STATE"] = state
+        django.setup()
+        return int(report(options.folder, seeds=options.seeds))

@@ -1,0 +1,1 @@
+"""Cue sheets: the scripts that instructors teach a class from."""

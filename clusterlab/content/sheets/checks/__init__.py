@@ -1,0 +1,1 @@
+"""Cue sheet checks. Their entry point is `clusterlab.content.sheets.checker`."""

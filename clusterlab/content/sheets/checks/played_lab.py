@@ -1,0 +1,172 @@
+"""A class's shared lab without a host. It takes the same scenes, and types their lines through the same queue."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from functools import lru_cache
+from typing import Any, NamedTuple
+
+from clusterlab import clock
+from clusterlab.content.lessons.loader import lesson_scenario
+from clusterlab.content.lessons.proof import MarkedLab
+from clusterlab.content.sheets import limits
+from clusterlab.content.sheets.language.draft import Draft
+from clusterlab.runtime import actors
+from clusterlab.runtime.host.line_queue import LineQueue
+from clusterlab.runtime.labs.image_files import school_images
+from clusterlab.runtime.labs.lifecycle import DEFAULT_SEED
+from clusterlab.runtime.messaging.mailbox import Message
+from clusterlab.runtime.mirror.mirror_store import TerminalCommand
+from simulation.kernel.budget import Budget, BudgetExceeded, use_budget
+from simulation.kernel.limits import WORK_MAX
+from simulation.kernel.reasons import Reason, Refused
+from simulation.kernel.units import HOUR, MINUTE, SECOND, Duration, Instant
+from simulation.lab import commands
+from simulation.lab.conditions.expressions import compile_expression
+from simulation.lab.conditions.observer import Observer
+from simulation.lab.genesis import Genesis
+from simulation.lab.lab import Lab, RefusedCommand
+from simulation.lab.setup.school_images import with_school_images
+from simulation.scenarios import catalogue
+from simulation.scenarios.examples import attach_examples
+from simulation.scenarios.player import CREATED_AT
+
+STEP_EVENTS, STEP_TIME = 200, MINUTE
+"""How far the lab advances between two checks of the limits."""
+EVENT_WORK, CHECKPOINT_BYTE_WORK = 50, 2
+"""What an event, and a byte of a checkpoint, cost in work budget units. The engine doesn't charge for them."""
+
+
+class LimitReached(Exception):
+    """A check has used up its lab time, its commands or its work."""
+
+
+class Allowance:
+    """What a check has left."""
+
+    def __init__(self) -> None:
+        self.work, self.commands = limits.CHECK_WORK_MAX, limits.PLAYED_COMMANDS_MAX
+        self.time: Duration = limits.PLAYED_HOURS_MAX * HOUR
+        self._cpu_deadline = clock.thread_time() + limits.CHECK_CPU_S
+
+    def spend(self, work: int = 0, time: Duration = 0, commands: int = 0) -> None:
+        """Subtract what was used, and raise LimitReached if anything has run out."""
+        self.work -= work
+        self.time -= time
+        self.commands -= commands
+        if min(self.work, self.time, self.commands) < 0 or clock.thread_time() > self._cpu_deadline:
+            raise LimitReached
+
+    @contextmanager
+    def charging(self) -> Iterator[None]:
+        """Pay for what the engine charges in a block. One line's budget per block also limits memory."""
+        budget = Budget()
+        try:
+            with use_budget(budget):
+                yield
+        except (BudgetExceeded, RecursionError):
+            raise LimitReached from None
+        if budget.left < 0:
+            raise LimitReached
+        self.spend(WORK_MAX - budget.left)
+
+
+def scenario_of(draft: Draft, step: str) -> tuple[str, str]:
+    """Return the name and the text of the scenario that a class, or a step of its lesson, starts with."""
+    if draft.lesson is None:
+        return draft.sheet.scenario, catalogue.content_of(draft.sheet.scenario)
+    found = draft.lesson.structure.step(step)
+    setup = (found.lab if found else None) or draft.lesson.structure.lab
+    return setup.scenario, lesson_scenario(draft.lesson, setup)
+
+
+@lru_cache(maxsize=16)
+def _first_checkpoint(genesis: Genesis) -> bytes:
+    """The hosts' cache of new labs needs Redis, which the command line doesn't have."""
+    return Lab.create(genesis).freeze()
+
+
+class Moment(NamedTuple):
+    """A saved state that a lab can start from."""
+
+    genesis: Genesis
+    checkpoint: bytes
+    marks: dict[str, Any]
+
+
+class PlayedLab(MarkedLab):
+    """A lab that runs scenes within a check's allowance."""
+
+    def __init__(self, moment: Moment, allowance: Allowance) -> None:
+        allowance.spend(len(moment.checkpoint) * CHECKPOINT_BYTE_WORK)
+        super().__init__(Lab.thaw(moment.genesis, moment.checkpoint), dict(moment.marks))
+        self.allowance, self._queue = allowance, LineQueue()
+        self.waiting: list[str] = []
+        """The IDs of the lines that haven't been typed yet, in order."""
+        self.results: dict[str, TerminalCommand] = {}
+        """The output of each typed line so far, by ID."""
+        self.refusals: dict[str, Reason] = {}
+        """Why the lab refused a line, by ID."""
+
+    @classmethod
+    def open(cls, draft: Draft, step: str, allowance: Allowance) -> "PlayedLab":
+        """Return the lab that a class, or a step of its lesson, starts with."""
+        name, content = scenario_of(draft, step)
+        content = with_school_images(content, school_images())
+        genesis = Genesis(DEFAULT_SEED, name, content, CREATED_AT)
+        return cls(Moment(genesis, _first_checkpoint(genesis), {}), allowance)
+
+    def save(self) -> Moment:
+        """Return the lab's current state, without the lines that are still waiting."""
+        checkpoint = self.lab.freeze()
+        self.allowance.spend(len(checkpoint) * CHECKPOINT_BYTE_WORK)
+        return Moment(self.lab.genesis, checkpoint, dict(self.marks))
+
+    def send(self, scene_id: str, lines: list[str], files: dict[str, str]) -> list[str]:
+        """Queue a scene's lines, type those that can run now, and return their IDs."""
+        self.allowance.spend(commands=len(lines))
+        body = {"lines": lines, "files": files, "echo": scene_id}
+        self._queue.take(Message("scene", scene_id, actors.CLASS_ACTOR, "", body))
+        ids = [f"{scene_id}-{number}" for number in range(len(lines))]
+        self.waiting += ids
+        self._type()
+        return ids
+
+    def advance(self, until: Instant, observer: Observer | None = None) -> None:
+        """Advance one step toward an instant. The step ends early at any stop of the observer."""
+        lab, start = self.lab, self.lab.now
+        due = lab.next_due() if self.waiting else None
+        end = min(until, start + STEP_TIME, until if due is None else due)
+        with self.allowance.charging():
+            events = lab.advance(end, STEP_EVENTS, watch=observer).events
+        stops = observer.watch.stops.values() if observer else ()
+        conditions = sum(compile_expression(stop.when).work for stop in stops if stop.when)
+        work = events * EVENT_WORK + conditions * (events + (lab.now - start) // SECOND)
+        self.allowance.spend(work, lab.now - start)
+        self._type()
+
+    def _type(self) -> None:
+        while True:
+            with self.allowance.charging():
+                messages = self._queue.next_commands(self.lab, [])
+            for message in messages:
+                self._submit(message)
+            if not messages:
+                break
+        for echo in self._queue.echoes:
+            self.results |= echo.unpublished
+            echo.unpublished = {}
+        self.waiting = [id for id in self.waiting if id not in self.results]
+        if not self.waiting:
+            self._queue.echoes = [each for each in self._queue.echoes if not each.is_idle]
+
+    def _submit(self, message: Message) -> None:
+        line_id = message.id.partition(".")[0]
+        try:
+            command = attach_examples(commands.parse(message.body))
+        except Refused as refused:
+            self.refusals[line_id] = refused.reason
+            return
+        with self.allowance.charging():
+            answer = self.lab.submit(command, message.id, message.actor)
+        if isinstance(answer, RefusedCommand):
+            self.refusals[line_id] = answer.reason

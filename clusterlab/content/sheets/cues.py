@@ -1,0 +1,158 @@
+"""Data model of a parsed cue sheet. The parser is in sheets.py."""
+
+from typing import Any
+
+import msgspec
+
+from clusterlab.content.lessons.scenes import Scene
+from clusterlab.content.texts import Text
+
+Body = list[Text]
+"""Paragraphs, as lessons have them."""
+LocalizedText = dict[str, Body]
+"""Paragraphs by language. Text that is written in only one language is shown to everyone."""
+
+
+class CuePart(msgspec.Struct):
+    """One scene of a cue: what happens in the shared lab, and what the class then waits for."""
+
+    scene: Scene
+    step: str = ""
+    """The step of the lesson that it is taken from, whose words are said at its stops."""
+    phase: str = ""
+    files: dict[str, str] = {}
+    """The cue sheet's files that its lines refer to, by name."""
+
+
+class Display(msgspec.Struct):
+    """A file or a command that a cue puts on every screen."""
+
+    text: str
+    name: str = ""
+    """The file's name. It's empty for commands, which are shown at a prompt but not run."""
+    lines: list[int] = []
+    """The lines to point out, counted from 1."""
+
+
+class SheetQuestion(msgspec.Struct):
+    """A question as the cue sheet defines it."""
+
+    key: str
+    """The step of the lesson, `wait` or `wait/see`, or the cue's own name."""
+    text: LocalizedText = {}
+    answers: dict[str, dict[str, Text]] = {}
+    """Language to letter to answer."""
+    right: str = ""
+    outcomes: dict[str, str] = {}
+    """Letter to what is true if it came so."""
+    is_of_run: bool = False
+    """A run of the lesson decides it, later."""
+    is_revealed_later: bool = False
+    """A later cue reveals the right answer."""
+
+    @property
+    def is_decided_later(self) -> bool:
+        """Return whether the right answer stays hidden when the votes are shown."""
+        return self.is_of_run or self.is_revealed_later or bool(self.outcomes)
+
+
+class SelfPacedRange(msgspec.Struct):
+    """The part of the lesson that learners work through in their individual labs."""
+
+    step: str = ""
+    until: str = ""
+
+
+class Cue(msgspec.Struct):
+    """One press of the blue button."""
+
+    line: int
+    minute: int | None = None
+    note: LocalizedText = {}
+    """What the instructor says before it happens; nobody else sees it."""
+    after: LocalizedText = {}
+    """What they say once it has happened, until the next press."""
+    show: LocalizedText = {}
+    """The text that every screen shows."""
+    step: str = ""
+    """The step of the lesson that it comes to."""
+    light: list[str] = []
+    """What is lit in the picture, as the lesson has it."""
+    phase: str = ""
+    """The phase of that step whose text it shows, if any."""
+    view: dict[str, Any] = {}
+    """The fields of the lesson format's View that this cue changes."""
+    parts: list[CuePart] = []
+    terminal: str = ""
+    """A command to run in the terminal. The projector shows its output."""
+    mark: str = ""
+    """How the line of it begins that matters."""
+    question: SheetQuestion | None = None
+    recall: str = ""
+    """The key of an earlier question: what was answered is shown again, beside what came."""
+    reveal: str = ""
+    """The key of an earlier question whose right answer this cue shows."""
+    dismiss: bool = False
+    """Takes the question off the screens."""
+    own: SelfPacedRange | None = None
+    together: bool = False
+    restart: str | None = None
+    """Restarts the shared lab with this lesson step's setup, or with the class's initial setup if empty."""
+    display: Display | None = None
+    highlight: tuple[str, str] | None = None
+    """The kind and key of an object to point at on every screen."""
+    url: str = ""
+    """A page of the lab's app to show on every screen."""
+    output: str = ""
+    """`keep` leaves the previous cue's terminal on the screens, and `hide` keeps this cue's commands off them."""
+    bookmark: str = ""
+    """Bookmarks the shared lab under this name, before the cue's commands run."""
+    revisit: str = ""
+    """Returns the shared lab to the bookmark with this name, before the cue's commands run."""
+    is_copy: bool = False
+    """Self-paced work starts with a new copy of the shared lab, even in a class that has a lesson."""
+
+    @property
+    def is_empty(self) -> bool:
+        """Tell whether nothing happens in it, and nothing is shown."""
+        is_visible = self.show or self.view or self.display or self.highlight or self.url
+        is_active = self.together or self.bookmark or self.reveal or self.dismiss
+        return self.kind == "say" and not (is_visible or is_active)
+
+    @property
+    def kind(self) -> str:
+        """Return what it does, in a word."""
+        if self.question is not None:
+            return "ask"
+        if self.own is not None:
+            return "own"
+        if self.recall:
+            return "recall"
+        if any(part.scene.watch for part in self.parts):
+            return "run"
+        return "act" if self.parts or self.revisit or self.restart is not None else "say"
+
+
+class Sheet(msgspec.Struct):
+    """A whole cue sheet."""
+
+    title: dict[str, str]
+    lesson: str = ""
+    scenario: str = ""
+    minutes: int = 0
+    cues: list[Cue] = []
+
+    @property
+    def is_demo(self) -> bool:
+        """Return whether the class has no script."""
+        return not self.lesson and len(self.cues) == 1 and self.cues[0].is_empty
+
+    def asked(self, key: str) -> SheetQuestion | None:
+        """Return a question that is asked in it, by its key."""
+        found = (cue.question for cue in self.cues if cue.question is not None)
+        return next((each for each in found if each.key == key), None)
+
+
+def localize(words: dict[str, Any], language: str) -> Any:
+    """Return the text for a language, falling back to the language that it was written in."""
+    return words.get(language) or next(iter(words.values()), "")

@@ -1,0 +1,1 @@
+"""The cue sheet language. Its entry point is `clusterlab.content.sheets.loader`."""

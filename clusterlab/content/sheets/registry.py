@@ -1,0 +1,29 @@
+"""Bundled cue sheets in classes/, which anyone may read, copy and adapt."""
+
+from pathlib import Path
+from typing import Any
+
+from django.conf import settings
+
+from clusterlab.content.sheets import headers, loader
+
+FOLDER = Path(settings.BASE_DIR) / "classes"
+
+
+def read_sources() -> dict[str, str]:
+    """Return the source text of each bundled cue sheet, by name."""
+    return {
+        path.stem: headers.normalize(path.read_text(encoding="utf-8"))
+        for path in sorted(FOLDER.glob("*.txt"))
+    }
+
+
+def list_sheets() -> list[dict[str, Any]]:
+    """Return the name, title, length and lesson of each bundled cue sheet."""
+    found = []
+    for name, text in read_sources().items():
+        sheet = loader.parse_sheet(text)
+        found.append(
+            {"name": name, "title": sheet.title, "minutes": sheet.minutes, "lesson": sheet.lesson}
+        )
+    return found

@@ -1,0 +1,160 @@
+"""Diagnosis: finds the mistakes that can fail a check in any task, such as using the wrong namespace.
+
+A diagnosis only explains a failure. It never changes the points.
+"""
+
+import re
+from functools import cached_property
+
+from clusterlab.content.tasks.sandbox import Sandbox, TooMuchWork
+from clusterlab.content.tasks.schema import FOUND, MISPLACED, MISSING, STUCK_ROLLOUT, Check, Task
+from simulation.kernel.records import Record
+from simulation.kube.objects.kinds import KINDS, AnyObject
+from simulation.lab.conditions.expressions import ExpressionError
+from simulation.lab.conditions.facts import key_of
+from simulation.lab.genesis import Genesis
+from simulation.scenarios.script import ScriptError
+
+Ref = tuple[str, str, str]
+"""An object's kind, namespace and name."""
+
+KIND_BY_FUNCTION = {
+    "autoscaler": "HorizontalPodAutoscaler",
+    "deployment": "Deployment",
+    "ingress": "Ingress",
+    "service": "Service",
+}
+LOOKUP = re.compile(
+    rf'(?<![!\w])(?:({"|".join(KIND_BY_FUNCTION)})\(|object\("(\w+)", *)"([\w./-]+)"\)'
+)
+INSIDE_POD = re.compile(r"\b(?:env|log)\(|\bfile\([^()]*,| exec ")
+OBSERVATION = re.compile(r"\b(?:env|file|log|request)\(")
+ANY_NAME_WORKS = (
+    "LimitRange",
+    "NetworkPolicy",
+    "PodDisruptionBudget",
+    "ResourceQuota",
+    "Role",
+    "RoleBinding",
+)
+"""Kinds whose names a task usually leaves to the learner."""
+GENERATED = ("Endpoints", "Event", "Lease")
+"""Kinds that controllers create without an owner."""
+
+
+class Mistake(Record):
+    """Why a check failed."""
+
+    key: str
+    values: dict[str, str]
+    is_certain: bool = True
+    """Whether it replaces the check's own explanation. If not, both are shown."""
+
+
+class Diagnosis:
+    """Compares a learner's lab with the task's start, and with the result of its solution."""
+
+    def __init__(self, task: Task, start: tuple[Genesis, bytes], final: Sandbox) -> None:
+        self._task, self._start, self._final = task, start, final
+        self._objects = _list_objects(final)
+
+    def explain(self, check: Check, found: str, after: Sandbox) -> Mistake | None:
+        """Return why a check failed, or None if its own text says it best. `after` is the check's copy of the lab."""
+        absent = [each for each in self._find_absent(check, after) if each not in self._objects]
+        for ref in absent:
+            if ref in self._misplaced:
+                return Mistake(MISPLACED, self._misplaced[ref])
+        if absent and found == FOUND:
+            return Mistake(MISSING, _describe(absent[0]))
+        if check.points and self._misplaced and not absent:
+            return Mistake(MISPLACED, next(iter(self._misplaced.values())), is_certain=False)
+        if found == FOUND or OBSERVATION.search(check.near[found]):
+            return self._find_stuck_rollout(check)
+        return None
+
+    def _find_absent(self, check: Check, after: Sandbox) -> list[Ref]:
+        """Return the objects that the task names and the check needs, but that don't exist."""
+        store, absent = after.lab.world.store, []
+        for function, given, key in LOOKUP.findall(f"{check.given} {check.expect}"):
+            kind = given or KIND_BY_FUNCTION[function]
+            namespace, _, name = key_of(key).partition("/")
+            is_named = name in str(self._task.texts["en"].task)
+            if (
+                is_named
+                and kind in KINDS
+                and KINDS[kind].namespaced
+                and not store.get(kind, key_of(key))
+            ):
+                absent.append((kind, namespace, name))
+        return absent
+
+    @cached_property
+    def _misplaced(self) -> dict[Ref, dict[str, str]]:
+        """The objects that the learner created in the wrong namespace, by where they belong."""
+        sandbox = Sandbox(*self._start, self._task.files)
+        before = _list_objects(sandbox)
+        created = [ref for ref in self._objects if ref not in before]
+        if not created:
+            return {}
+        try:
+            sandbox.run(self._task.definition.solution)
+        except (ScriptError, TooMuchWork):
+            return {}
+        wanted, done = _changed(before, _list_objects(sandbox)), _changed(before, self._objects)
+        return {
+            target: _describe(stray) | {"wanted": target[1]}
+            for target in wanted
+            if not any(ref[1] == target[1] and _is_like(ref, target) for ref in done)
+            for stray in created
+            if _is_like(stray, target) and stray not in wanted
+        }
+
+    def _find_stuck_rollout(self, check: Check) -> Mistake | None:
+        """Return a mistake if the check looked inside a Deployment's old pod, because no new pod is ready."""
+        source = " ".join((check.given, check.expect, *check.do))
+        if not INSIDE_POD.search(source):
+            return None
+        for ref in self._objects:
+            kind, namespace, name = ref
+            is_inspected = kind == "Deployment" and re.search(rf'[/"]{re.escape(name)}[ "]', source)
+            if is_inspected and (status := self._stuck_status(f"{namespace}/{name}")):
+                return Mistake(STUCK_ROLLOUT, _describe(ref) | {"status": status})
+        return None
+
+    def _stuck_status(self, key: str) -> str:
+        try:
+            updated = self._final.value(f'deployment("{key}").updated')
+            pods = self._final.value(f'pods("{key}").map(p, p.ready ? "" : p.status)')
+        except ExpressionError:
+            return ""
+        # The list has the oldest pods first, and a ready pod is empty.
+        is_stuck = updated and all(pods[-updated:]) and not all(pods)
+        return str(pods[-1]) if is_stuck else ""
+
+
+def _list_objects(sandbox: Sandbox) -> dict[Ref, AnyObject]:
+    """Return the namespaced objects that don't belong to a controller."""
+    store = sandbox.lab.world.store
+    return {
+        (kind, each.metadata.namespace, each.metadata.name): each
+        for kind in sorted(store.state.objects.keys() - GENERATED)
+        for each in store.list(kind)
+        if each.metadata.namespace and not each.metadata.owner_references
+    }
+
+
+def _changed(before: dict[Ref, AnyObject], after: dict[Ref, AnyObject]) -> list[Ref]:
+    def version(obj: AnyObject) -> tuple[str, int]:
+        return obj.metadata.uid, obj.metadata.generation or obj.metadata.resource_version
+
+    return [
+        ref for ref in after if ref not in before or version(before[ref]) != version(after[ref])
+    ]
+
+
+def _is_like(one: Ref, other: Ref) -> bool:
+    return one[0] == other[0] and (one[2] == other[2] or one[0] in ANY_NAME_WORKS)
+
+
+def _describe(ref: Ref) -> dict[str, str]:
+    return dict(zip(("kind", "namespace", "name"), ref, strict=True))

@@ -1,0 +1,135 @@
+"""Grader: runs a task's checks, each on its own copy of the learner's lab.
+
+A result only depends on the task and on two checkpoints, so an attempt can be graded again at any time.
+An exception means that the lab couldn't be graded. It never means that a check failed.
+"""
+
+from collections.abc import Callable
+from typing import Any, NamedTuple
+
+from clusterlab.content import limits
+from clusterlab.content.tasks.diagnosis import Diagnosis, Mistake
+from clusterlab.content.tasks.sandbox import Sandbox
+from clusterlab.content.tasks.schema import FOUND, Check, Task
+from simulation.kernel.records import Record
+from simulation.lab.conditions.expressions import ExpressionError
+from simulation.lab.genesis import Genesis
+from simulation.lab.lab import Lab
+from simulation.scenarios.script import ScriptError
+
+RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
+
+
+class Snapshot(NamedTuple):
+    """A checkpoint, and the genesis that it can be loaded with."""
+
+    genesis: Genesis
+    content: bytes
+
+    @classmethod
+    def of(cls, lab: Lab) -> "Snapshot":
+        """Return a lab's current state."""
+        return cls(lab.genesis, lab.freeze())
+
+
+class CheckResult(Record):
+    """The outcome of one check."""
+
+    passed: bool
+    found: str
+    """The heading of the text that describes what was found: "found" or a near miss."""
+    values: dict[str, str]
+    """The values for that text. A value that doesn't exist in the lab is empty."""
+    mistake: Mistake | None = None
+
+
+class Grade(Record):
+    """The outcome of a task."""
+
+    points: int
+    """The sum of the passed checks, or 0 if a requirement failed."""
+    checks: dict[str, CheckResult]
+
+
+def grade(
+    task: Task, start: Snapshot, final: Snapshot, progress: Callable[[], None] = lambda: None
+) -> Grade:
+    """Grade the learner's lab. `start` is the lab as the task opened. `progress` is called before each check."""
+    sandbox = Sandbox(*final, task.files)
+    sandbox.settle()
+    settled, checks = Snapshot.of(sandbox.lab), task.definition.checks
+    diagnosis, results = Diagnosis(task, start, sandbox), {}
+    for name, check in checks.items():
+        progress()
+        results[name] = _run_check(task, check, start, settled, diagnosis)
+    is_valid = all(results[name].passed for name, check in checks.items() if not check.points)
+    points = sum(check.points for name, check in checks.items() if results[name].passed)
+    return Grade(points if is_valid else 0, results)
+
+
+def _run_check(
+    task: Task, check: Check, start: Snapshot, settled: Snapshot, diagnosis: Diagnosis
+) -> CheckResult:
+    before = _guarded(Sandbox(*start, {}), check) if check.unchanged else []
+    sandbox = Sandbox(*settled, {})
+    # A learner's file must not replace one that the check uses.
+    named = {name for name in task.files if any(name in line for line in check.do)}
+    for name in named - set(task.definition.files):
+        sandbox.lab.world.outside.files[name] = task.files[name]
+    passed = before == _guarded(sandbox, check) and _behaves(sandbox, check)
+    near = (name for name, when in check.near.items() if _read(sandbox, when) is True)
+    found = FOUND if passed else next(near, FOUND)
+    values = {name: _format(_read(sandbox, source)) for name, source in check.values.items()}
+    mistake = None if passed else diagnosis.explain(check, found, sandbox)
+    return CheckResult(passed, found, values, mistake)
+
+
+def _guarded(sandbox: Sandbox, check: Check) -> list[Any]:
+    return [_without_restarts(sandbox.value(each)) for each in check.unchanged]
+
+
+def _without_restarts(value: Any) -> Any:
+    """Remove the annotation that `kubectl rollout restart` adds. Restarting pods isn't a change."""
+    if not isinstance(value, dict):
+        return value
+    kept = {key: _without_restarts(each) for key, each in value.items() if key != RESTARTED_AT}
+    return {key: each for key, each in kept.items() if each or key != "annotations"}
+
+
+def _behaves(sandbox: Sandbox, check: Check) -> bool:
+    if check.given and not sandbox.wait_for(check.given, check.within):
+        return False
+    try:
+        sandbox.run(check.do)
+    except ScriptError:
+        # The command needs a pod or a file that the learner's lab doesn't have.
+        return False
+    return not check.expect or sandbox.wait_for(check.expect, check.within, check.holds)
+
+
+def _read(sandbox: Sandbox, expression: str) -> Any:
+    """Return a value for the explanation. It doesn't affect the grade, so an error only leaves it empty."""
+    try:
+        return sandbox.value(expression)
+    except ExpressionError:
+        return None
+
+
+def _format(value: Any) -> str:
+    if isinstance(value, list):
+        text = ", ".join(filter(None, map(_format, value)))
+    elif isinstance(value, dict):
+        text = ", ".join(
+            f"{key} ({_format(each)})"
+            if isinstance(each, dict | list)
+            else f"{key}={_format(each)}"
+            for key, each in value.items()
+        )
+    else:
+        text = (
+            "" if value is None else str(value).lower() if isinstance(value, bool) else str(value)
+        )
+    # PostgreSQL can't store NUL, and a learner can write one to a file.
+    text = text.replace("\0", "").strip()
+    most = limits.CHECK_VALUE_CHARACTERS_MAX
+    return text if len(text) <= most else f"{text[: most - 1]}…"

@@ -1,0 +1,127 @@
+"""Task tester: grades an untouched lab, each solution and each partial solution, with the real grader."""
+
+from collections.abc import Callable, Iterator
+from functools import lru_cache
+from pathlib import Path
+
+from clusterlab.content.lessons.loader import SCHOOL, parse_folder_name
+from clusterlab.content.problems import InvalidLesson, Problem
+from clusterlab.content.tasks.grader import Grade, Snapshot, grade
+from clusterlab.content.tasks.loader import load_task, read_definition
+from clusterlab.content.tasks.preparation import SetupFailed, prepare_lab
+from clusterlab.content.tasks.registry import source_of
+from clusterlab.content.tasks.sandbox import Sandbox, TooMuchWork
+from clusterlab.content.tasks.schema import Task
+from clusterlab.content.variants import pick_variables
+from clusterlab.runtime.labs.lifecycle import DEFAULT_SEED
+from simulation.lab.conditions.expressions import ExpressionError
+from simulation.lab.genesis import Genesis
+from simulation.lab.lab import Lab
+from simulation.scenarios.player import CREATED_AT
+from simulation.scenarios.script import ScriptError
+
+Place = tuple[str | int, ...]
+"""The keys that lead to a part of task.yaml."""
+SEEDS_SEARCHED = 200
+"""Enough seeds to find every case of a task."""
+
+
+def prove_task(folder: Path, say: Callable[[str], None], seeds: int = 0) -> list[Problem]:
+    """Test the first seeds of a task. By default, test one seed for each of its cases, and at least two."""
+    say(f"\n{folder.name}")
+    try:
+        reader, _ = read_definition(folder)
+        chosen = range(1, seeds + 1) if seeds else seeds_for_cases(folder)
+        tasks = [load_task(folder, seed, source_of(folder)) for seed in chosen]
+    except InvalidLesson as mistakes:
+        return mistakes.problems
+    variants = {str(task.variables): task for task in reversed(tasks)}
+    for task in reversed(variants.values()):
+        for place, text in find_mistakes(task):
+            variables = ", ".join(f"{name}={value[:30]}" for name, value in task.variables.items())
+            reader.wrong(f"{text} (seed {task.seed}: {variables})", *place)
+        if reader.problems:
+            return reader.problems
+    definition = tasks[0].definition
+    say(
+        f"  passed       {len(tasks)} seeds, {len(variants)} variants. Solutions: "
+        f"{len(definition.also) + 1}. Partial solutions and shortcuts: {len(definition.partial)}"
+    )
+    return []
+
+
+def seeds_for_cases(folder: Path) -> list[int]:
+    """Return the first seed that picks each case of a task. There are always at least two seeds."""
+    cases = [{"case": str(each)} for each in range(len(read_definition(folder)[1].cases))]
+    name, first = parse_folder_name(folder, SCHOOL)[1], dict[str, int]()
+    for seed in range(1, SEEDS_SEARCHED + 1):
+        first.setdefault(str(pick_variables(cases, {}, seed, name)), seed)
+    return list(first.values()) if len(first) > 1 else [1, 2]
+
+
+def find_mistakes(task: Task) -> Iterator[tuple[Place, str]]:
+    """Yield what is wrong with one variant of a task."""
+    try:
+        start = open_task(task)
+    except (SetupFailed, ScriptError, ExpressionError, TooMuchWork) as problem:
+        yield ("setup",), _describe(problem)
+        return
+    definition = task.definition
+    scored = [name for name, check in definition.checks.items() if check.points]
+    trials: list[tuple[Place, str, list[str], list[str]]] = [
+        (("checks",), "An untouched lab", [], []),
+        (("solution",), "The solution", definition.solution, scored),
+    ]
+    trials += [(("also", n), "This solution", do, scored) for n, do in enumerate(definition.also)]
+    trials += [
+        (("partial", name), f'"{name}"', each.do, each.earns)
+        for name, each in definition.partial.items()
+    ]
+    for place, subject, lines, earns in trials:
+        try:
+            result, errors = try_commands(task, start, lines)
+        except (ScriptError, ExpressionError, TooMuchWork) as problem:
+            yield place, f"{subject} can't be graded. {_describe(problem)}"
+            continue
+        passed = [name for name in scored if result.checks[name].passed]
+        # An untouched lab has to fail every check, and not merely a requirement.
+        earned = passed if result.points or not lines else []
+        if set(earned) != set(filter(None, earns)):
+            wanted = ", ".join(filter(None, earns)) or "nothing"
+            details = "".join(f"\n    {line}" for line in [*_outline(result), *errors])
+            yield place, f"{subject} should earn {wanted}, but the result is:{details}\n   "
+        says = definition.partial[str(place[1])].says if place[0] == "partial" else {}
+        for name, expected in says.items():
+            check = result.checks[name]
+            said = check.mistake.key if check.mistake else check.found
+            if said != expected:
+                yield place, f'{subject} should get "{expected}" from {name}, but it gets "{said}".'
+
+
+def open_task(task: Task) -> Snapshot:
+    """Return the lab that a task opens with."""
+    genesis = Genesis(DEFAULT_SEED, task.definition.lab.scenario, task.scenario, CREATED_AT)
+    return Snapshot.of(prepare_lab(task, Lab.thaw(genesis, _base_lab(genesis))))
+
+
+def try_commands(task: Task, start: Snapshot, lines: list[str]) -> tuple[Grade, list[str]]:
+    """Run commands as a learner would. Return their grade, and the output of the commands that failed."""
+    sandbox = Sandbox(*start, task.files)
+    errors = [output[-500:] for code, output in sandbox.run(lines) if code]
+    return grade(task, start, Snapshot.of(sandbox.lab)), errors
+
+
+@lru_cache(maxsize=8)
+def _base_lab(genesis: Genesis) -> bytes:
+    return Lab.create(genesis).freeze()
+
+
+def _describe(problem: Exception) -> str:
+    if isinstance(problem, TooMuchWork):
+        return "The lab is too busy. Use fewer pods, or wait for less time."
+    return problem.text if isinstance(problem, ScriptError) else str(problem)
+
+
+def _outline(result: Grade) -> Iterator[str]:
+    for name, check in result.checks.items():
+        yield f"{name}: {'passed' if check.passed else 'failed'} ({check.found}) {check.values}"

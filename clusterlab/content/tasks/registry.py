@@ -1,0 +1,114 @@
+"""Task registry: the bundled tasks in tasks/, the incidents, and the tasks in the school's lesson folder."""
+
+import logging
+import secrets
+from functools import lru_cache
+from pathlib import Path
+
+from django.conf import settings
+
+from clusterlab.content import limits, variants
+from clusterlab.content.lessons.loader import SCHOOL_FOLDER_NAME
+from clusterlab.content.problems import InvalidLesson, Problem
+from clusterlab.content.tasks.incident import incident_names, load_incident
+from clusterlab.content.tasks.loader import load_general_text, load_task
+from clusterlab.content.tasks.schema import BUNDLED, FILE, SCHOOL, Task, TaskText
+
+log = logging.getLogger(__name__)
+
+TASKS_DIR = Path(settings.BASE_DIR) / "tasks"
+
+
+def task_folders(root: Path) -> list[Path]:
+    """Return the task folders in a folder, or the folder itself if it's a task."""
+    if (root / FILE).is_file():
+        return [root]
+    found = (path.parent for path in root.glob(f"*/{FILE}"))
+    return sorted(each for each in found if not each.name.startswith((".", "_")))
+
+
+def source_of(folder: Path) -> str:
+    """Return whether a folder is a bundled task or a school's."""
+    return BUNDLED if folder.parent == TASKS_DIR else SCHOOL
+
+
+def _folders() -> dict[str, Path]:
+    """Return each task's folder by name. A school's task replaces a bundled task with the same name."""
+    school = task_folders(settings.LESSONS_DIR) if settings.LESSONS_DIR else []
+    folders = [*task_folders(TASKS_DIR), *school[: limits.SCHOOL_LESSONS_MAX]]
+    names = (SCHOOL_FOLDER_NAME.fullmatch(each.name) for each in folders)
+    return {name[2] if name else each.name: each for name, each in zip(names, folders, strict=True)}
+
+
+def all_tasks() -> dict[str, Task]:
+    """Return a sample variant of every valid task, by name. Incidents aren't included."""
+    samples = map(_sample, _folders().values())
+    return {each.name: each for each in samples if isinstance(each, Task)}
+
+
+def is_listed(task: Task) -> bool:
+    """Return whether anyone can practice a task. An author's preview lists every task."""
+    return bool(task.definition.listed or settings.LESSONS_ARE_TRIED)
+
+
+def listed_tasks() -> dict[str, Task]:
+    """Return the tasks that anyone can practice."""
+    return {name: task for name, task in all_tasks().items() if is_listed(task)}
+
+
+def school_problems() -> list[Problem]:
+    """Return the problems in the school's tasks."""
+    samples = (_sample(each) for each in _folders().values() if source_of(each) == SCHOOL)
+    return [problem for each in samples if not isinstance(each, Task) for problem in each]
+
+
+def find_task(name: str, seed: int, variables: dict[str, str] | None = None) -> Task | None:
+    """Return a variant of a task or an incident, or None if there's no valid task with this name."""
+    try:
+        if name in incident_names():
+            return load_incident(name, seed)
+        folder = _folders().get(name)
+        return _load(folder, seed, variables) if folder else None
+    except InvalidLesson as mistakes:
+        log.error("Skipping task %s:\n%s", name, mistakes)
+        return None
+
+
+def general_text(name: str, language: str) -> tuple[Task, TaskText] | None:
+    """Return a sample variant of a task, and a text that describes all its variants."""
+    folder = _folders().get(name)
+    sample = _sample(folder) if folder else None
+    if folder is None or not isinstance(sample, Task):
+        return None
+    return sample, load_general_text(folder, sample, language)
+
+
+def new_seed() -> int:
+    """Return the seed for a new variant."""
+    return 1 + secrets.randbelow(variants.SEEDS - 1)
+
+
+def _load(folder: Path, seed: int, variables: dict[str, str] | None = None) -> Task:
+    source = source_of(folder)
+    return load_task(folder, seed, source, variables, is_tested=source == BUNDLED)
+
+
+def _sample(folder: Path) -> Task | list[Problem]:
+    try:
+        changed = tuple((path.name, path.lstat().st_mtime_ns) for path in sorted(folder.iterdir()))
+    except OSError as problem:
+        return [Problem(folder.name, 0, f"Cannot read the folder: {problem.strerror}.")]
+    return _load_sample(folder, changed)
+
+
+@lru_cache(maxsize=2 * limits.SCHOOL_LESSONS_MAX)
+def _load_sample(folder: Path, changed: tuple[tuple[str, int], ...]) -> Task | list[Problem]:
+    try:
+        return _load(folder, 1)
+    except InvalidLesson as mistakes:
+        log.error("Skipping task %s:\n%s", folder.name, mistakes)
+        return mistakes.problems
+    except Exception as problem:
+        # Nothing in a school's folder may break the catalog.
+        log.exception("Skipping task %s", folder.name)
+        return [Problem(folder.name, 0, f"Cannot read the task: {problem!r}")]

@@ -1,0 +1,125 @@
+"""Schema of task.yaml, and the complete variant of a task that is stored with each attempt."""
+
+from django.utils.translation import gettext_noop
+
+from clusterlab.content.lessons.schema import Condition, LabSetup, Span
+from clusterlab.content.texts import Section
+from simulation.kernel.records import Record
+from simulation.kernel.units import MINUTE
+
+FILE = "task.yaml"
+TOPICS = {
+    "workloads": gettext_noop("Workloads and storage"),
+    "deployment": gettext_noop("Deployments and releases"),
+    "troubleshooting": gettext_noop("Probes and troubleshooting"),
+    "configuration": gettext_noop("Configuration and security"),
+    "networking": gettext_noop("Services and networking"),
+    "cluster": gettext_noop("Nodes and scheduling"),
+}
+"""The first five are the domains of the CKAD curriculum."""
+LEVELS = {
+    "easy": gettext_noop("Easy"),
+    "medium": gettext_noop("Medium"),
+    "hard": gettext_noop("Hard"),
+}
+BUILD, REPAIR, INCIDENT = "build", "repair", "incident"
+BUNDLED, SCHOOL = "bundled", "school"
+FOUND = "found"
+"""The heading of the text that describes what a check found, unless a near miss applies."""
+MISPLACED, MISSING, STUCK_ROLLOUT = "wrong-namespace", "no-such-object", "stuck-rollout"
+"""The mistakes that the grader explains in any task (diagnosis.py)."""
+
+
+class Check(Record):
+    """One test, which runs on its own copy of the learner's lab."""
+
+    points: int = 0
+    """A check without points is a requirement: if it fails, the whole task earns nothing."""
+    given: Condition = ""
+    """Has to be true before the commands in `do` run."""
+    do: list[str] = []
+    expect: Condition = ""
+    """Has to become true after the commands."""
+    within: Span = MINUTE
+    """How long to wait for `given`, and then for `expect`."""
+    holds: Span = 0
+    """How long `expect` has to stay true."""
+    unchanged: list[Condition] = []
+    """Expressions that must have the same value as when the task opened."""
+    near: dict[str, Condition] = {}
+    """Near misses. If the check fails, the first one that is true explains why."""
+    values: dict[str, Condition] = {}
+    """Values for the text that describes what the check found."""
+
+
+class Partial(Record):
+    """A partial solution or a shortcut."""
+
+    earns: list[str]
+    """The checks that give it points."""
+    do: list[str]
+    says: dict[str, str] = {}
+    """The explanation that it must get, by check."""
+
+
+class Definition(Record):
+    """The content of task.yaml."""
+
+    topic: str
+    level: str
+    kind: str
+    minutes: int
+    checks: dict[str, Check]
+    solution: list[str]
+    also: list[list[str]] = []
+    partial: dict[str, Partial] = {}
+    lesson: str = ""
+    """The name of the lesson that teaches this."""
+    cases: list[dict[str, str]] = []
+    choices: dict[str, list[str]] = {}
+    lab: LabSetup = LabSetup(scenario="empty", control_plane=1)
+    setup: list[str] = []
+    """Commands that prepare the lab before the learner sees it."""
+    shows: Condition = ""
+    """The lab opens once this is true. Without it, the lab opens when the cluster has settled."""
+    files: list[str] = []
+    """The files from the task's folder that the learner gets."""
+    listed: bool = True
+    """Whether anyone can practice the task. An unlisted task can only be assigned in a course."""
+
+
+class TaskText(Record):
+    """A task's text in one language."""
+
+    title: str
+    summary: str
+    """One sentence for the catalog. It's the same in every variant."""
+    task: Section
+    """Paragraphs, followed by a list of requirements."""
+    hints: Section
+    checks: dict[str, Section]
+    """What each check expects. Its parts describe what it found."""
+    solution: Section
+
+
+class Task(Record):
+    """One variant of a task, with everything that is needed to open and grade it. It can be stored as JSON."""
+
+    name: str
+    seed: int
+    variables: dict[str, str]
+    definition: Definition
+    scenario: str
+    """The text of the lab's scenario."""
+    files: dict[str, str]
+    """The files in the task's folder, by name."""
+    texts: dict[str, TaskText]
+    """By language. If a school's task lacks a language, it has the other language's text there."""
+    source: str = BUNDLED
+    only_in: str = ""
+    """The task's only language, or "" if it has them all."""
+
+    @property
+    def points(self) -> int:
+        """The most points that the task can earn."""
+        return sum(check.points for check in self.definition.checks.values())

@@ -1,0 +1,151 @@
+"""Checks on a task's files that don't need a lab."""
+
+import re
+from collections.abc import Iterable, Iterator
+
+from clusterlab.content import limits, variants
+from clusterlab.content.lessons import lab_setup
+from clusterlab.content.problems import Problem, suggest_name
+from clusterlab.content.tasks.schema import BUILD, FOUND, LEVELS, REPAIR, TOPICS, Check, Definition
+from clusterlab.content.texts import Section, walk_texts
+from clusterlab.content.yaml_reader import YamlReader
+from simulation.lab.conditions.expressions import check_expression
+from simulation.scenarios import catalogue
+from simulation.scenarios.script import ScriptError, parse_script
+
+
+def validate_variables(reader: YamlReader, definition: Definition) -> None:
+    """Record the problems in `cases` and `choices`."""
+    for name, values in definition.choices.items():
+        if not values:
+            reader.wrong(f'"{name}" has no values. List at least one.', "choices", name)
+    names = {*definition.choices, *(name for case in definition.cases for name in case)}
+    for name in sorted(names):
+        if not re.fullmatch("[a-z]+", name):
+            text = f'Invalid variable name "{name}". Use only lowercase letters.'
+            reader.wrong(text, "choices" if name in definition.choices else "cases", name)
+    for place, case in enumerate(definition.cases):
+        for name in sorted(names - case.keys() - definition.choices.keys()):
+            reader.wrong(f'This case doesn\'t set "{name}". Add it.', "cases", place)
+
+
+def validate_definition(
+    reader: YamlReader, definition: Definition, files: dict[str, str], variables: dict[str, str]
+) -> None:
+    """Record the problems in a task.yaml whose variables have been filled in."""
+    _one_of(reader, definition.topic, TOPICS, "topic")
+    _one_of(reader, definition.level, LEVELS, "level")
+    _one_of(reader, definition.kind, (BUILD, REPAIR), "kind")
+    if definition.minutes < 1:
+        reader.wrong("Set minutes to 1 or more.", "minutes")
+    for place, name in enumerate(definition.files):
+        _one_of(reader, name, files, "files", place)
+    _lab(reader, definition, files)
+    for path, source in reader.conditions.items():
+        for wrong in check_expression(variants.fill(source, variables)):
+            reader.wrong(f"Invalid expression at column {wrong.column}: {wrong.text}", *path)
+    scored = [name for name, check in definition.checks.items() if check.points]
+    if not scored or len(definition.checks) > limits.TASK_CHECKS_MAX:
+        text = (
+            f"List at most {limits.TASK_CHECKS_MAX} checks, and give at least one of them points."
+        )
+        reader.wrong(text, "checks")
+    for name, check in definition.checks.items():
+        _check(reader, name, check)
+    _script(reader, definition.setup, "setup")
+    _script(reader, definition.solution, "solution")
+    for place, lines in enumerate(definition.also):
+        _script(reader, lines, "also", place)
+    for name, partial in definition.partial.items():
+        _script(reader, partial.do, "partial", name, "do")
+        for check_name in filter(None, partial.earns):
+            _one_of(reader, check_name, scored, "partial", name, "earns")
+        for check_name in partial.says:
+            _one_of(reader, check_name, definition.checks, "partial", name, "says")
+
+
+def _one_of(reader: YamlReader, name: str, known: Iterable[str], *path: str | int) -> None:
+    names = list(known)
+    if name not in names:
+        reader.wrong(f'"{name}" is not valid here. {suggest_name(name, names)}', *path)
+
+
+def _lab(reader: YamlReader, definition: Definition, files: dict[str, str]) -> None:
+    local = [f"{lab_setup.LOCAL_FILE_PREFIX}{name}" for name in files]
+    before, lab = len(reader.problems), definition.lab
+    _one_of(reader, lab.scenario, [*catalogue.names(), *local], "lab", "scenario")
+    if lab.adds:
+        _one_of(reader, lab.adds, local, "lab", "adds")
+    if len(reader.problems) == before:
+        lab_setup.validate_setup(reader, files, lab)
+
+
+def _check(reader: YamlReader, name: str, check: Check) -> None:
+    if not check.expect and not check.unchanged:
+        reader.wrong("This check tests nothing. Add expect or unchanged.", "checks", name)
+    if not 0 <= check.points <= limits.CHECK_POINTS_MAX:
+        reader.wrong(f"Use 0 to {limits.CHECK_POINTS_MAX} points.", "checks", name, "points")
+    _script(reader, check.do, "checks", name, "do")
+
+
+def _script(reader: YamlReader, lines: list[str], *path: str | int) -> None:
+    for place, line in enumerate(lines):
+        try:
+            parse_script(line)
+        except ScriptError as mistake:
+            reader.wrong(f"Cannot run this command: {mistake.text}", *path, place)
+
+
+def validate_text(
+    file: str, definition: Definition, root: Section, cause: str
+) -> Iterator[Problem]:
+    """Yield the problems in a task's text in one language."""
+    if not root.text:
+        yield Problem(file, 1, "Add a one-sentence summary below the title.")
+    yield from _headings(file, root, ("task", "hints", "checks", "solution"), "##")
+    for name, section in root.parts.items():
+        if name == "checks":
+            yield from _check_texts(file, definition, section)
+            continue
+        yield from _placeholders(file, section, ())
+        if name == "hints" and not section.items:
+            yield Problem(file, section.line, 'Add a list of hints under "## hints".')
+        elif name == "task" and not section.text:
+            yield Problem(file, section.line, 'Add a paragraph under "## task".')
+        elif name == "solution" and section.parts and cause not in section.parts:
+            yield Problem(file, section.line, f'Add the heading "### {cause}" for this cause.')
+
+
+def _check_texts(file: str, definition: Definition, checks: Section) -> Iterator[Problem]:
+    yield from _headings(file, checks, tuple(definition.checks), "###")
+    for name, check in definition.checks.items():
+        if (section := checks.parts.get(name)) is None:
+            continue
+        yield from _headings(file, section, (FOUND, *check.near), "####")
+        yield from _placeholders(file, Section(section.line, section.text), ())
+        for part in (section, *section.parts.values()):
+            if len(part.text) != 1:
+                yield Problem(file, part.line, "Write one paragraph under this heading.")
+        for part in section.parts.values():
+            yield from _placeholders(file, part, tuple(check.values))
+
+
+def _headings(
+    file: str, section: Section, wanted: tuple[str, ...], level: str
+) -> Iterator[Problem]:
+    for name in wanted:
+        if name not in section.parts:
+            yield Problem(file, section.line, f'Add the heading "{level} {name}".')
+    for name, part in section.parts.items():
+        if name not in wanted:
+            yield Problem(
+                file, part.line, f'Unknown heading "{name}". {suggest_name(name, wanted)}'
+            )
+
+
+def _placeholders(file: str, section: Section, values: tuple[str, ...]) -> Iterator[Problem]:
+    for text in walk_texts(section):
+        for kind, name, *_ in text:
+            if kind == "value" and name not in values:
+                message = f"{{{name}}} is neither a variable nor a value of this check. Define it."
+                yield Problem(file, section.line, message)

@@ -1,0 +1,1 @@
+"""Assignments: what instructors can assign, and how students start and review the work."""

@@ -1,0 +1,127 @@
+"""Starts the attempts in which students do homework tasks and exams."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from django.db import transaction
+from django.db.models import QuerySet
+from django.utils.translation import gettext
+
+from clusterlab.accounts.models import Person
+from clusterlab.accounts.rate_limits import TOO_MANY, try_consume_as
+from clusterlab.content.tasks.registry import find_task, new_seed
+from clusterlab.courses import dates, limits
+from clusterlab.courses.grades import scoring
+from clusterlab.courses.models import (
+    EXAM,
+    Adjustment,
+    AssignedAttempt,
+    Assignment,
+    Student,
+    Submission,
+)
+from clusterlab.practice import attempts
+from clusterlab.practice import models as practice
+from clusterlab.practice.actions import Refusal, require_no_exam
+from clusterlab.practice.models import Attempt
+from clusterlab.runtime.failover import ownership
+
+
+def due_date(student: Student, assignment: Assignment) -> datetime | None:
+    """Return a student's own due date."""
+    adjustment = assignment.adjustments.filter(student=student).first()
+    return scoring.own_due_date(assignment, adjustment)
+
+
+def exam_seconds(student: Student, assignment: Assignment) -> int:
+    """Return a student's time limit. Extra time is rounded up to a whole minute."""
+    return 60 * -(-assignment.minutes * (100 + student.extra_time_percent) // 100)
+
+
+def item_points(
+    assignment: Assignment,
+    adjustment: Adjustment | None,
+    name: str,
+    scores: Sequence[Sequence[float]],
+) -> tuple[float, float]:
+    """Return how many of an assignment's points one task has earned, and how many it's worth."""
+
+    def points(scores: Sequence[Sequence[float]]) -> float:
+        work = scoring.Work({name: scores}, is_finished=False)
+        extension = Adjustment(due_at=adjustment.due_at) if adjustment else None
+        return scoring.compute_grade(assignment, work, extension, dates.now()).points
+
+    return points(scores), points([(1, 0)])
+
+
+def attempts_at(student: Student, assignment: Assignment) -> QuerySet[Attempt]:
+    """Return a student's attempts at an assignment, newest first."""
+    mine = Attempt.objects.filter(
+        assigned__submission__student=student, assigned__submission__assignment=assignment
+    )
+    return mine.order_by("-assigned__id")
+
+
+def start(student: Student, assignment: Assignment, task: str = "") -> Attempt:
+    """Start an exam or one homework task, or return the attempt that is already open. Raise Refusal if not allowed."""
+    is_exam = assignment.kind == EXAM
+    # This also finishes a timed attempt whose time has run out.
+    attempts.running_attempt(student.person)
+    unfinished = attempts_at(student, assignment).filter(finished_at=None)
+    if not is_exam:
+        require_no_exam(student.person)
+        unfinished = unfinished.filter(tasks__name=task)
+    if attempt := unfinished.first():
+        return attempt
+    if not scoring.accepts_work(assignment, due_date(student, assignment)):
+        raise Refusal(
+            gettext("The due date has passed, and this assignment doesn’t accept late work.")
+        )
+    if not try_consume_as(f"student-{student.pk}", "assigned", limits.STARTS_PER_HOUR_MAX):
+        message = gettext("You’ve started too many tasks this hour. Try again later.")
+        raise Refusal(message, TOO_MANY)
+    if not ownership.has_capacity():
+        message = gettext(
+            "This server has no room for another lab right now. Try again in a few minutes."
+        )
+        raise Refusal(message, TOO_MANY)
+    names = assignment.items if is_exam else [task]
+    tasks = [found for name in names if (found := find_task(name, new_seed()))]
+    if not tasks:
+        raise Refusal(gettext("This task is no longer available. Tell your instructor."))
+    with transaction.atomic():
+        # Lock the person, so that the two requests of a double click run one after the other.
+        person = Person.objects.select_for_update().get(enrollments=student)
+        if attempt := unfinished.first():
+            return attempt
+        locked = Submission.objects.select_for_update()
+        submission, _ = locked.get_or_create(student=student, assignment=assignment)
+        if is_exam:
+            _begin_exam(submission, person)
+        mode = practice.EXAM if is_exam else practice.PRACTICE
+        limit_s = exam_seconds(student, assignment) if is_exam else 0
+        attempt = attempts.start_attempt(person, mode, tasks, limit_s)
+        # The start decides whether an exam is late, so it uses the same clock as due dates.
+        attempt.started_at = dates.now()
+        attempt.save(update_fields=("started_at",))
+        AssignedAttempt.objects.create(attempt=attempt, submission=submission)
+    return attempt
+
+
+def _begin_exam(submission: Submission, person: Person) -> None:
+    if submission.is_finished or submission.is_grading:
+        raise Refusal(gettext("You’ve already taken this exam."))
+    if person.attempts.filter(practice.ON_THE_CLOCK).exists():
+        raise Refusal(gettext("Another drill or exam is still running. Submit it first."))
+    submission.is_grading = True
+    submission.save()
+
+
+@transaction.atomic
+def allow_retake(submission: Submission) -> None:
+    """Let a student start an exam again, unless they're taking it now. Each task's best score counts."""
+    submission.refresh_from_db(from_queryset=Submission.objects.select_for_update())
+    is_running = submission.attempts.filter(attempt__finished_at=None).exists()
+    if submission.assignment.kind == EXAM and not is_running:
+        submission.is_finished = submission.is_grading = False
+        submission.save()

@@ -1,0 +1,84 @@
+"""Tells the practice app which attempts are assigned, and what their pages should say."""
+
+from django.http import HttpRequest
+from django.utils.translation import gettext
+
+from clusterlab import clock
+from clusterlab.courses import access
+from clusterlab.courses.assignments import assigned_work
+from clusterlab.courses.grades import scoring
+from clusterlab.courses.models import EXAM, TASKS, Submission
+from clusterlab.practice import coursework
+from clusterlab.practice.models import Attempt, AttemptTask
+
+
+class AssignedWork:
+    """Implements `coursework.Assigned`."""
+
+    def __init__(self, submission: Submission) -> None:
+        self.submission = submission
+        self.student, self.assignment = student, assignment = (
+            submission.student,
+            submission.assignment,
+        )
+        self.title = assignment.title
+        self.url = f"/courses/{assignment.course_id}/assignments/{assignment.pk}"
+        is_exam = assignment.kind == EXAM
+        self.limit_s = assigned_work.exam_seconds(student, assignment) if is_exam else 0
+        self.hides_results = is_exam and not assignment.is_released
+
+    def may_open(self, request: HttpRequest) -> bool:
+        """Return whether this browser is signed in as the student."""
+        return bool(access.signed_in_students(request).filter(pk=self.student.pk).exists())
+
+    def may_retry(self) -> bool:
+        """Return whether the student can start another variant."""
+        due_at = assigned_work.due_date(self.student, self.assignment)
+        return self.assignment.kind == TASKS and scoring.accepts_work(self.assignment, due_at)
+
+    def is_awaiting_on_time_grade(self, row: AttemptTask) -> bool:
+        """Return whether the due date has passed while a task was waiting for its grade."""
+        is_waiting = row.grade_at is not None
+        return is_waiting and (row.requested_at or 0) <= self._deadline() < clock.time()
+
+    def describe_credit(self, row: AttemptTask) -> str:
+        """Return a sentence about what a homework task has earned."""
+        assignment, scores = self.assignment, self.submission.scores.get(row.name)
+        if row.name not in assignment.items:
+            return gettext("This task is no longer part of the assignment.")
+        is_late = clock.time() > self._deadline()
+        if is_late and not assignment.accepts_late:
+            return gettext("The due date has passed, so new checks don’t change your grade.")
+        if scores:
+            adjustment = assignment.adjustments.filter(student=self.student).first()
+            earned, worth = assigned_work.item_points(assignment, adjustment, row.name, scores)
+            points = {"points": scoring.format_points(earned), "most": scoring.format_points(worth)}
+            text = (
+                gettext(
+                    "Saved to your grade: %(points)s of %(most)s assignment points, from your best check."
+                )
+                % points
+            )
+        else:
+            text = gettext("Every check counts toward your grade. Your best score is kept.")
+        if is_late and assignment.late_penalty_percent:
+            penalty = {"penalty": f"{assignment.late_penalty_percent}%"}
+            text += (
+                " "
+                + gettext("Points earned after the due date are reduced by %(penalty)s.") % penalty
+            )
+        return str(text)
+
+    def _deadline(self) -> float:
+        due_at = assigned_work.due_date(self.student, self.assignment)
+        return due_at.timestamp() if due_at else float("inf")
+
+
+def _find(attempt: Attempt) -> AssignedWork | None:
+    submissions = Submission.objects.select_related("student", "assignment")
+    submission = submissions.filter(attempts__attempt=attempt).first()
+    return AssignedWork(submission) if submission else None
+
+
+coursework.hooks.find = _find
+coursework.hooks.all_assigned = lambda: Attempt.objects.filter(assigned__isnull=False)

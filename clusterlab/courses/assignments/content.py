@@ -1,0 +1,88 @@
+"""The lessons and tasks that an instructor can assign."""
+
+from collections.abc import Sequence
+from itertools import groupby
+from typing import NamedTuple
+
+from django.utils import translation
+from django.utils.translation import gettext
+
+from clusterlab.content.lessons import courses
+from clusterlab.content.lessons.loader import Lesson
+from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.content.tasks.registry import all_tasks
+from clusterlab.content.tasks.schema import LEVELS, SCHOOL, TOPICS, Task
+from clusterlab.courses import limits
+from clusterlab.courses.models import EXAM, LESSONS
+
+
+class Item(NamedTuple):
+    """A lesson or a task."""
+
+    name: str
+    title: str
+    group: str
+    """The title of a lesson's course, or a task's topic."""
+    minutes: int = 0
+    weight: int = 1
+    number: int = 0
+    """A built-in lesson's number."""
+    level: str = ""
+    summary: str = ""
+
+
+def catalog(kind: str) -> dict[str, Item]:
+    """Return what an assignment of this kind can contain, by name, in order and in the active language."""
+    if kind == LESSONS:
+        return {name: _lesson_item(lesson) for name, lesson in all_lessons().items()}
+    return {task.name: _task_item(task) for task in sorted(all_tasks().values(), key=_task_order)}
+
+
+def missing_item(name: str, weight: int = 1) -> Item:
+    """Return a placeholder for an item that was assigned and has since left the catalog."""
+    return Item(name, name, gettext("No longer available"), weight=weight)
+
+
+def default_title(kind: str, items: Sequence[Item]) -> str:
+    """Return a title for an assignment, such as "Lessons 1–3"."""
+    first = items[0]
+    if kind == EXAM:
+        title = gettext("Exam")
+    elif len(items) == 1:
+        numbered = gettext("Lesson %(number)s: %(title)s") % first._asdict()
+        title = numbered if first.number else first.title
+    elif all(each.number for each in items):
+        title = gettext("Lessons %(numbers)s") % {"numbers": _ranges([e.number for e in items])}
+    elif kind != LESSONS and all(each.group == first.group for each in items):
+        title = gettext("Tasks: %(topic)s") % {"topic": first.group}
+    else:
+        title = gettext("%(title)s and %(n)s more") % {"title": first.title, "n": len(items) - 1}
+    return str(title)[: limits.TITLE_CHARACTERS_MAX]
+
+
+def _ranges(numbers: list[int]) -> str:
+    """Return ascending numbers in the form "1–3, 5"."""
+    groups = groupby(enumerate(numbers), lambda pair: pair[1] - pair[0])
+    runs = ([number for _, number in run] for _, run in groups)
+    return ", ".join(f"{run[0]}–{run[-1]}" if len(run) > 1 else str(run[0]) for run in runs)
+
+
+def _lesson_item(lesson: Lesson) -> Item:
+    group = courses.title(lesson.course) if lesson.course else gettext("Your school’s lessons")
+    title = lesson.words[translation.get_language()].title
+    return Item(lesson.name, title, group, lesson.structure.minutes, number=lesson.number)
+
+
+def _task_item(task: Task) -> Item:
+    text, definition = task.texts[translation.get_language()], task.definition
+    is_school = task.source == SCHOOL
+    group = gettext("Your school’s tasks") if is_school else gettext(TOPICS[definition.topic])
+    level = gettext(LEVELS[definition.level])
+    return Item(
+        task.name, text.title, group, definition.minutes, task.points, 0, level, text.summary
+    )
+
+
+def _task_order(task: Task) -> tuple[bool, int, int]:
+    topic, level = task.definition.topic, task.definition.level
+    return task.source == SCHOOL, list(TOPICS).index(topic), list(LEVELS).index(level)

@@ -1,0 +1,126 @@
+"""Tells students, on a lesson's page, what counts toward their assignments."""
+
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
+from django.utils.functional import SimpleLazyObject
+from django.utils.translation import gettext
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_safe
+
+from clusterlab.classroom.members.student_work import step_number
+from clusterlab.content.lessons.registry import Lesson, all_lessons
+from clusterlab.courses.access import signed_in_students
+from clusterlab.courses.assignments import assigned_work
+from clusterlab.courses.grades import lesson_credit, scoring
+from clusterlab.courses.models import LESSONS, Assignment, LessonRecord, Student
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import run_labs
+
+Assigned = tuple[Student, Assignment, LessonRecord | None]
+
+
+def assigned_lesson(request: HttpRequest) -> dict[str, Any]:
+    """Context processor for "assigned_lesson", which is set if a lesson is assigned to the visitor."""
+    return {"assigned_lesson": SimpleLazyObject(lambda: _describe(request))}
+
+
+def _describe(request: HttpRequest) -> dict[str, Any] | None:
+    match = request.resolver_match
+    lesson = all_lessons().get(match.kwargs.get("name", "")) if match else None
+    assigned = _assignments(request, lesson) if lesson else []
+    if lesson is None or not assigned:
+        return None
+    return {"name": lesson.name, "steps": _unsolved_steps(lesson, assigned)}
+
+
+def _unsolved_steps(lesson: Lesson, assigned: list[Assigned]) -> str:
+    numbers = {
+        n for _, _, record in assigned for n in lesson_credit.remaining_steps(record, lesson)
+    }
+    return " ".join(lesson.structure.steps[n - 1].id for n in sorted(numbers))
+
+
+@never_cache
+@require_safe
+def show_credit(request: HttpRequest, name: str) -> HttpResponse:
+    """Return whether a lesson has counted toward each of the visitor's assignments."""
+    lesson = all_lessons().get(name)
+    assigned = _assignments(request, lesson) if lesson else []
+    if lesson is None or not assigned:
+        raise Http404
+    return JsonResponse(
+        {
+            "notices": [_notice(lesson, *each) for each in assigned],
+            "steps": _unsolved_steps(lesson, assigned),
+            "isFinished": any(record and record.is_finished for _, _, record in assigned),
+        }
+    )
+
+
+def redo_button(
+    student: Student, lesson: Lesson, record: LessonRecord | None
+) -> dict[str, str] | None:
+    """Describe the button for the first graded step that a student has left to solve after reaching the end."""
+    numbers, steps = lesson_credit.remaining_steps(record, lesson), lesson.structure.steps
+    if not (record and record.is_finished and numbers):
+        return None
+    number, step = numbers[0], steps[numbers[0] - 1]
+    run = Run.objects.filter(person=student.person_id, lesson=lesson.name).first()
+    if run and step.id in run_labs.available_pins(run):
+        label = gettext("Redo step %(n)s")
+    elif run and step_number(run, steps) < number:
+        # They have already started over, and will get there by continuing.
+        return None
+    else:
+        label = gettext("Start over to redo step %(n)s")
+    return {"url": f"/lesson/{lesson.name}/start", "step": step.id, "label": label % {"n": number}}
+
+
+def _assignments(request: HttpRequest, lesson: Lesson) -> list[Assigned]:
+    return [
+        (student, assignment, student.lesson_records.filter(lesson=lesson.name).first())
+        for student in signed_in_students(request)
+        for assignment in student.course.assignments.filter(kind=LESSONS)
+        if lesson.name in assignment.items and scoring.has_opened(assignment)
+    ]
+
+
+def _notice(
+    lesson: Lesson, student: Student, assignment: Assignment, record: LessonRecord | None
+) -> dict[str, Any]:
+    completed_at = record.completed_at if record else None
+    due_at = assigned_work.due_date(student, assignment)
+    is_late = bool(completed_at and due_at and completed_at > due_at)
+    counts = completed_at is not None and (assignment.accepts_late or not is_late)
+    redo = None
+    if counts:
+        title = gettext("This lesson counts toward “%(title)s”")
+        text = (
+            gettext("You completed it after the due date, so it’s marked late.") if is_late else ""
+        )
+    elif not scoring.accepts_work(assignment, due_at):
+        title = gettext("This lesson doesn’t count toward “%(title)s”")
+        text = gettext("The due date has passed, and this assignment doesn’t accept late work.")
+    else:
+        title = gettext("This lesson doesn’t count toward “%(title)s” yet")
+        text = _next_step(lesson_credit.remaining_steps(record, lesson))
+        redo = redo_button(student, lesson, record)
+    return {
+        "counts": counts,
+        "title": title % {"title": assignment.title},
+        "text": text,
+        "redo": redo,
+        "label": gettext("Back to the assignment"),
+        "href": f"/courses/{student.course_id}/assignments/{assignment.pk}",
+    }
+
+
+def _next_step(steps: list[int]) -> str:
+    if not steps:
+        return gettext("Continue to the end of the lesson.")
+    if len(steps) == 1:
+        text = gettext("To get credit, solve step %(steps)s yourself.")
+    else:
+        text = gettext("To get credit, solve steps %(steps)s yourself.")
+    return str(text % {"steps": ", ".join(map(str, steps))})

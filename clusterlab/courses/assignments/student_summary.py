@@ -1,0 +1,80 @@
+"""What a student's course page and home page say about their assignments."""
+
+from typing import NamedTuple
+
+from django.utils.translation import gettext
+
+from clusterlab.courses.grades import scoring
+from clusterlab.courses.models import Adjustment, Assignment, Course, Student
+
+
+class Row(NamedTuple):
+    """An assignment as one student sees it."""
+
+    assignment: Assignment
+    grade: scoring.Grade
+    adjustment: Adjustment | None
+
+    @property
+    def url(self) -> str:
+        """The path of the assignment's page."""
+        return f"/courses/{self.assignment.course_id}/assignments/{self.assignment.pk}"
+
+    @property
+    def accepts_work(self) -> bool:
+        """Whether the student can still earn points."""
+        return scoring.accepts_work(self.assignment, self.grade.due_at)
+
+    @property
+    def is_overdue(self) -> bool:
+        """Whether the due date has passed with work left to do."""
+        return self.grade.state in (scoring.OVERDUE, scoring.MISSING)
+
+    @property
+    def is_extended(self) -> bool:
+        """Whether the student has a later due date than the others."""
+        return self.grade.due_at != self.assignment.due_at
+
+    @property
+    def penalty(self) -> str:
+        """The late penalty with a percent sign."""
+        return f"{self.assignment.late_penalty_percent}%"
+
+    @property
+    def has_points(self) -> bool:
+        """Whether there is a score to show."""
+        return self.grade.is_counted or (
+            self.grade.state == scoring.STARTED and self.grade.points > 0
+        )
+
+    @property
+    def label(self) -> str:
+        """The name of its state."""
+        if self.is_overdue:
+            return str(gettext("Overdue") if self.accepts_work else gettext("Past due, closed"))
+        labels = {
+            scoring.NOT_STARTED: gettext("Not started"),
+            scoring.STARTED: gettext("In progress"),
+            scoring.GRADING: gettext("Not graded yet"),
+            scoring.DONE: gettext("Finished"),
+            scoring.EXCUSED: gettext("Excused"),
+        }
+        return str(labels[self.grade.state])
+
+
+def opened_rows(student: Student) -> list[Row]:
+    """Return the assignments that have opened, in the order of the student's own due dates."""
+    opened = [each for each in student.course.assignments.all() if scoring.has_opened(each)]
+    own = scoring.load_grades(student.course, opened, [student])[student.pk]
+    adjustments = {each.assignment_id: each for each in student.adjustments.all()}
+    rows = [
+        Row(each, grade, adjustments.get(each.pk)) for each, grade in zip(opened, own, strict=True)
+    ]
+    return sorted(rows, key=lambda row: (row.grade.due_at is None, row.grade.due_at))
+
+
+def open_class_code(course: Course) -> str | None:
+    """Return the join code of the course's live class, if one is open."""
+    codes = course.meetings.filter(room__code__isnull=False).values_list("room__code", flat=True)
+    code: str | None = codes.last()
+    return code

@@ -1,0 +1,132 @@
+"""The work behind a grade, as a course's staff see it. They only ever get copies of a student's clusters."""
+
+from typing import Any
+
+from django.db import transaction
+from django.db.models import QuerySet
+from django.utils.translation import get_language, gettext, gettext_noop
+
+from clusterlab.content.lessons.registry import Lesson, all_lessons
+from clusterlab.courses.assignments import content
+from clusterlab.courses.grades.misconceptions import without_values
+from clusterlab.courses.grades.submissions import best_share
+from clusterlab.courses.models import Assignment, LessonRecord, Student
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs.task_outcomes import HELPED, SOLUTION, SOLVED
+from clusterlab.practice import task_labs
+from clusterlab.practice.models import AttemptTask, SavedWork
+from clusterlab.practice.result_views import task_card
+from clusterlab.practice.timing import outage_minutes
+from clusterlab.runtime.labs import forks, lifecycle
+from clusterlab.runtime.models import Lab, Link
+
+OUTCOMES = {
+    SOLVED: gettext_noop("Solved by the student"),
+    SOLUTION: gettext_noop("Solved with the “Do it” hint, so it doesn’t count"),
+    HELPED: gettext_noop("Solved with an instructor’s help, so it doesn’t count"),
+}
+
+
+def lesson_cards(student: Student, assignment: Assignment) -> list[dict[str, Any]]:
+    """Describe a student's work in each of an assignment's lessons."""
+    records = {each.lesson: each for each in student.lesson_records.all()}
+    with_lab = set(_runs(student, assignment).values_list("lesson", flat=True))
+    lessons, cards = all_lessons(), []
+    for name in assignment.items:
+        lesson, record = lessons.get(name), records.get(name)
+        cards.append(
+            {
+                "name": name,
+                "title": lesson.words[get_language()].title if lesson else name,
+                "record": record,
+                "goals": _goals(lesson, record) if lesson and record else [],
+                "has_lab": name in with_lab,
+            }
+        )
+    return cards
+
+
+def _goals(lesson: Lesson, record: LessonRecord) -> list[dict[str, Any]]:
+    steps = lesson.words[get_language()].steps
+    return [
+        {
+            "number": number,
+            "text": without_values(steps[step.id].parts["do"].text[0]),
+            "is_solved": record.tasks.get(step.id) == SOLVED,
+            "outcome": gettext(
+                OUTCOMES.get(record.tasks.get(step.id), gettext_noop("Not solved yet"))
+            ),
+        }
+        for number, step in enumerate(lesson.structure.steps, 1)
+        if step.do and step.do.goal
+    ]
+
+
+def _runs(student: Student, assignment: Assignment) -> QuerySet[Run]:
+    """Return the student's runs that still have a working lab."""
+    runs = Run.objects.filter(person__enrollments=student, lesson__in=assignment.items)
+    return runs.filter(link__lab__trouble="")
+
+
+def attempt_tasks(student: Student, assignment: Assignment) -> QuerySet[AttemptTask]:
+    """Return the tasks of a student's attempts at an assignment, with the latest attempt first."""
+    tasks = AttemptTask.objects.filter(
+        attempt__assigned__submission__student=student,
+        attempt__assigned__submission__assignment=assignment,
+    )
+    return tasks.select_related("attempt").order_by("-attempt__started_at", "attempt", "number")
+
+
+def task_cards(student: Student, assignment: Assignment) -> list[dict[str, Any]]:
+    """Describe each task that a student attempted, in their own variant."""
+    tasks = attempt_tasks(student, assignment)
+    saved = set(_saved_work(tasks).values_list("task", flat=True))
+    return [
+        task_card(each)
+        | {"id": each.pk, "attempt": each.attempt, "has_lab": each.pk in saved or _is_live(each)}
+        | {"outage_minutes": outage_minutes(each.attempt)}
+        for each in tasks
+    ]
+
+
+def best_scores(student: Student, assignment: Assignment) -> list[tuple[str, float, float]]:
+    """Return each task's title, the student's best points, and the points possible. These outlast attempts."""
+    submission = student.submissions.filter(assignment=assignment).first()
+    if submission is None or submission.is_grading:
+        return []
+    catalog, scores = content.catalog(assignment.kind), []
+    for name in assignment.items:
+        most = assignment.weights.get(name, 1)
+        title = catalog[name].title if name in catalog else name
+        scores.append((title, best_share(submission, name) * most, most))
+    return scores
+
+
+def _saved_work(tasks: QuerySet[AttemptTask]) -> QuerySet[SavedWork]:
+    return SavedWork.objects.filter(task__in=tasks, task__cutoff=None).exclude(final=None)
+
+
+def _is_live(task: AttemptTask) -> bool:
+    return not task.attempt.finished_at and task.lab is not None and not task.lab.trouble
+
+
+def copy_lesson_lab(student: Student, assignment: Assignment, name: str) -> Link | None:
+    """Return the link to a new copy of a student's lab in a lesson, or None if they have no lab."""
+    runs = _runs(student, assignment).select_related("link__lab")
+    lab: Lab | None = next((run.link.lab for run in runs if run.link and run.lesson == name), None)
+    return forks.copy_lab(lab) if lab else None
+
+
+def copy_task_lab(student: Student, assignment: Assignment, task_id: str) -> Link | None:
+    """Return the link to a new copy of a task's lab, as it is now or as the student left it."""
+    tasks = attempt_tasks(student, assignment)
+    task = next((each for each in tasks.defer("variant") if str(each.pk) == task_id), None)
+    if task is None:
+        return None
+    if task.lab and _is_live(task):
+        return forks.copy_lab(task.lab)
+    work = _saved_work(tasks).filter(task=task).first()
+    if work is None or (snapshot := work.final_snapshot) is None:
+        return None
+    with transaction.atomic():
+        return lifecycle.create_links(task_labs.create_lab(snapshot, work.final_at))

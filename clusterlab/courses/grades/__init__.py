@@ -1,0 +1,1 @@
+"""Grades: the work that earns them, the rules that compute them, and the gradebook."""

@@ -1,0 +1,91 @@
+"""Describes the entries of a course's change log in sentences."""
+
+from collections.abc import Iterable
+from datetime import UTC, datetime
+from typing import Any
+
+from django.utils.translation import gettext, gettext_noop
+
+from clusterlab.courses import dates
+from clusterlab.courses.grades import change_log as log
+from clusterlab.courses.grades import scoring
+from clusterlab.courses.models import Change, Course
+
+SENTENCES = {
+    log.OVERRIDE: gettext_noop(
+        "{author} changed {student}’s grade for “{subject}” from {before} to {after}."
+    ),
+    log.EXCUSE: gettext_noop("{author} excused {student} from “{subject}”."),
+    log.EXTENSION: gettext_noop(
+        "{author} moved {student}’s due date for “{subject}” from {before} to {after}."
+    ),
+    log.RETAKE: gettext_noop(
+        "{author} allowed {student} to retake “{subject}”. The previous grade was {before}."
+    ),
+    log.EXTRA_TIME: gettext_noop(
+        "{author} changed {student}’s extra time from {before} to {after}."
+    ),
+    log.ATTENDANCE: gettext_noop("{author} marked {student} as present at “{subject}”."),
+    log.SIGN_IN_LINK: gettext_noop("{author} issued {student} a new sign-in link."),
+    log.ALL_SIGN_IN_LINKS: gettext_noop("{author} issued every student a new sign-in link."),
+    log.REMOVED: gettext_noop("{author} removed a student from the course."),
+    log.DUE_DATE: gettext_noop(
+        "{author} changed the due date of “{subject}” from {before} to {after}."
+    ),
+    log.POINTS: gettext_noop(
+        "{author} changed the points for “{subject}” from {before} to {after}."
+    ),
+    log.ITEMS: gettext_noop(
+        "{author} changed the contents of “{subject}” from {before} to {after}."
+    ),
+    log.MINUTES: gettext_noop(
+        "{author} changed the time limit for “{subject}” from {before} to {after} minutes."
+    ),
+    log.ACCEPTS_LATE: gettext_noop("{author} allowed late work for “{subject}”."),
+    log.LATE_PENALTY: gettext_noop(
+        "{author} changed the late penalty for “{subject}” from {before} to {after}."
+    ),
+    log.RELEASE: gettext_noop("{author} released the results of “{subject}”."),
+    log.DELETED: gettext_noop("{author} deleted “{subject}” and its grades."),
+}
+REVERSALS = {
+    log.OVERRIDE: gettext_noop(
+        "{author} removed the override of {student}’s grade for “{subject}”, which was {before}."
+    ),
+    log.EXCUSE: gettext_noop("{author} stopped excusing {student} from “{subject}”."),
+    log.EXTENSION: gettext_noop(
+        "{author} removed {student}’s extension for “{subject}”, which ran until {before}."
+    ),
+    log.ATTENDANCE: gettext_noop("{author} marked {student} as absent from “{subject}”."),
+    log.ACCEPTS_LATE: gettext_noop("{author} stopped accepting late work for “{subject}”."),
+    log.RELEASE: gettext_noop("{author} hid the results of “{subject}”."),
+}
+"""The sentences for entries whose new value is None or False."""
+
+
+def describe_changes(changes: Iterable[Change], course: Course) -> list[tuple[Change, str]]:
+    """Pair each entry with its sentence."""
+    return [(each, _sentence(each, course)) for each in changes]
+
+
+def _sentence(change: Change, course: Course) -> str:
+    is_reversal = change.action in REVERSALS and (change.after is None or change.after is False)
+    return gettext((REVERSALS if is_reversal else SENTENCES)[change.action]).format(
+        author=change.author,
+        student=change.student,
+        subject=change.subject,
+        before=_value(change.action, change.before, course),
+        after=_value(change.action, change.after, course),
+    )
+
+
+def _value(action: str, value: Any, course: Course) -> str:
+    if value is None:
+        return gettext("(none)")
+    if action in (log.DUE_DATE, log.EXTENSION):
+        return dates.format_time(datetime.fromtimestamp(value, UTC), course.zone)
+    if action in (log.EXTRA_TIME, log.LATE_PENALTY):
+        return f"{value}%"
+    if isinstance(value, list):
+        return f"({', '.join(value)})"
+    return scoring.format_points(value) if isinstance(value, float) else str(value)

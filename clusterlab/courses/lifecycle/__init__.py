@@ -1,0 +1,1 @@
+"""Creating, copying and deleting courses."""

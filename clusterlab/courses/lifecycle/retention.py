@@ -1,0 +1,44 @@
+"""Deletes courses that nobody has used for COURSES_KEPT_DAYS."""
+
+from datetime import datetime, timedelta
+
+from celery import shared_task
+from django.conf import settings
+from django.db.models import Max
+
+from clusterlab.courses import dates
+from clusterlab.courses.lifecycle import removal
+from clusterlab.courses.models import Adjustment, Course
+
+FOREVER_DAYS = 365_000
+"""A longer period would overflow a date."""
+
+
+def _period() -> timedelta | None:
+    days = settings.COURSES_KEPT_DAYS
+    return timedelta(days=days) if 0 < days < FOREVER_DAYS else None
+
+
+def deletion_date(course: Course) -> datetime | None:
+    """Return when a course will be deleted unless its staff open it again, or None if it never will."""
+    period = _period()
+    if period is None:
+        return None
+    due = course.assignments.aggregate(last=Max("due_at"))
+    extended = Adjustment.objects.filter(assignment__course=course).aggregate(last=Max("due_at"))
+    last: datetime = max(filter(None, (course.active_at, due["last"], extended["last"])))
+    return last + period
+
+
+@shared_task(name="courses.forget_courses", ignore_result=True)
+def forget_courses() -> None:
+    """Delete the courses whose retention period has ended."""
+    period = _period()
+    if period is None:
+        return
+    idle = Course.objects.filter(active_at__lt=dates.now() - period)
+    for course_id in list(idle.values_list("id", flat=True)):
+        # Deleting takes a while, and someone may have opened this course in the meantime.
+        course = idle.filter(id=course_id).first()
+        if course and (date := deletion_date(course)) and date < dates.now():
+            removal.delete_course(course)

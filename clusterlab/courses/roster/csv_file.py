@@ -1,0 +1,115 @@
+"""Reads the rows of a CSV file, however a spreadsheet or an LMS saved it."""
+
+import csv
+import io
+import re
+import unicodedata
+from collections.abc import Iterator
+from contextlib import suppress
+from itertools import islice
+from typing import NamedTuple
+
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext
+
+from clusterlab.courses import limits
+from clusterlab.courses.roster import columns
+from simulation.scenarios.encodings import MARKS
+
+WORKBOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
+"""The first bytes of .xlsx, .ods and .numbers files, and of .xls files."""
+KOREAN_WORD = re.compile("[가-힣]{2}")
+"""Accented letters can decode as a CP949 syllable, but not as two in a row. This test, unlike the one for
+lesson files, accepts the Hanja and symbols that Korean rosters often have."""
+SEPARATOR_LINE = re.compile(r'"?sep=([^\w"\r\n])"?[,;\t]*\s*', re.IGNORECASE)
+
+
+class Row(NamedTuple):
+    """A row that isn't blank. It has no cells if its quotation marks don't match."""
+
+    number: int
+    """As a spreadsheet shows it."""
+    cells: list[str]
+
+
+def decode(content: bytes) -> str:
+    """Return a file's text. Raise ValidationError if it isn't text."""
+    if content.startswith(WORKBOOKS):
+        raise ValidationError(
+            gettext(
+                "This is a workbook, not a CSV file. In Excel, choose File > Save As > CSV UTF-8, or copy the cells and paste them below."
+            )
+        )
+    for encoding in _likely_encodings(content):
+        with suppress(UnicodeDecodeError):
+            text = content.decode(encoding)
+            if encoding != "cp949" or KOREAN_WORD.search(text):
+                return text
+    raise ValidationError(
+        gettext("ClusterLab can’t read this file. Save it as CSV UTF-8 and try again.")
+    )
+
+
+def _likely_encodings(content: bytes) -> list[str]:
+    if marked := [name for mark, name in MARKS.items() if content.startswith(mark)]:
+        return marked
+    if content.count(0) * 20 > len(content):
+        # UTF-16 has a zero byte next to each digit, separator and line break.
+        is_little_endian = content[1::2].count(0) >= content[::2].count(0)
+        return ["utf-16-le" if is_little_endian else "utf-16-be"]
+    return ["utf-8", "cp949", "cp1252"]
+
+
+def read_rows(text: str) -> list[Row]:
+    """Split text into rows. Raise ValidationError if there are too many."""
+    text = unicodedata.normalize("NFC", text.lstrip("\ufeff"))
+    lines = list(io.StringIO(text, newline=None))
+    if lines and (declared := SEPARATOR_LINE.fullmatch(lines[0])):
+        # Excel hides this line, so it doesn't get a row number.
+        separator, lines = declared[1], lines[1:]
+    else:
+        separator = max("\t;,", key=lambda each: _fit(lines, each))
+    most = limits.STUDENTS_MAX + limits.ROSTER_TITLE_ROWS_MAX
+    rows = list(islice(_split(lines, separator), most + 1))
+    if len(rows) > most:
+        raise ValidationError(
+            gettext("This list is too long. A course can have up to %(n)s students.")
+            % {"n": f"{limits.STUDENTS_MAX:,}"}
+        )
+    return rows
+
+
+def _fit(lines: list[str], separator: str) -> tuple[int, int]:
+    """Rate a separator by the headings that it reveals, and then by the rows that it splits."""
+    rows = [row.cells for row in islice(_split(lines, separator), limits.ROSTER_TITLE_ROWS_MAX)]
+    headings = max((len(columns.from_header(cells)) for cells in rows), default=0)
+    return headings, sum(len(cells) > 1 for cells in rows)
+
+
+def _split(lines: list[str], separator: str) -> Iterator[Row]:
+    start = number = 0
+    while start < len(lines):
+        number += 1
+        if not lines[start].strip(f"{separator} \n"):
+            start += 1
+            continue
+        window = lines[start : start + limits.ROSTER_ROW_LINES_MAX]
+        reader = csv.reader(window, delimiter=separator, skipinitialspace=True, strict=True)
+        try:
+            cells = [_unwrap(cell) for cell in next(reader)]
+        except csv.Error:
+            # Continue on the next line, so that one stray quote doesn't swallow other students.
+            start += 1
+            yield Row(number, [])
+            continue
+        start += reader.line_num
+        if any(cells):
+            yield Row(number, cells)
+
+
+def _unwrap(cell: str) -> str:
+    """Remove the ="…" or the apostrophe that makes a spreadsheet treat a cell as text."""
+    cell = cell.replace("\u200b", "").strip()
+    if cell.startswith('="') and cell.endswith('"'):
+        return cell[2:-1].strip()
+    return re.sub(r"^'(?=[\d=+@-])", "", cell)

@@ -1,0 +1,167 @@
+"""Turns the rows of a roster file into students' details, and notes what's wrong with each row."""
+
+import re
+from typing import NamedTuple
+
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext
+
+from clusterlab.courses import limits
+from clusterlab.courses.roster import columns as roster_columns
+from clusterlab.courses.roster.columns import CANVAS_COLUMNS, EMAIL, STUDENT_ID, Columns
+from clusterlab.courses.roster.csv_file import Row, read_rows
+from clusterlab.courses.roster.forms import field_problem
+
+ROUNDED_NUMBER = re.compile(r"\d([.,]\d+)?E\+\d+", re.IGNORECASE)
+SUMMARY = re.compile(r"(total|count|합계|총원|총)\b.*|.*:.*", re.IGNORECASE)
+"""A line such as "Total: 40 students" or "총 40명" in the name column."""
+CANVAS_NON_STUDENTS = ("points possible", "test student", "테스트 학생", "학생테스트")
+
+
+class Entry(NamedTuple):
+    """What one row says about a student."""
+
+    row: int
+    name: str
+    school_id: str
+    email: str
+    lms_columns: dict[str, str]
+    problem: str = ""
+
+
+class Roster(NamedTuple):
+    """The students in a file."""
+
+    entries: list[Entry]
+    columns: Columns
+    header: Row | None
+    is_canvas: bool
+
+
+def read_roster(text: str) -> Roster:
+    """Find the students in a file's text. Raise ValidationError if there are none."""
+    rows = read_rows(text)
+    top = rows[: limits.ROSTER_TITLE_ROWS_MAX]
+    header = max(top, key=lambda row: len(roster_columns.from_header(row.cells)), default=None)
+    canvas: Columns = {}
+    if header and (columns := roster_columns.from_header(header.cells)):
+        rows = [row for row in rows if row.number > header.number and row.cells != header.cells]
+        canvas = _canvas_columns(header, rows)
+        # Canvas's own "ID" isn't the one that the school gave the student.
+        if canvas and columns.get("school_id") == canvas["ID"]:
+            del columns["school_id"]
+        if "SIS Login ID" in canvas and any(
+            "@" in _cell(row, canvas["SIS Login ID"]) for row in rows
+        ):
+            columns.setdefault("email", canvas["SIS Login ID"])
+    else:
+        header, columns = None, roster_columns.guess([row.cells for row in top])
+    entries = [_entry(row, columns, canvas) for row in rows] if columns else []
+    if header:
+        entries = [_check_width(*pair, header) for pair in zip(entries, rows, strict=True)]
+    if canvas:
+        entries = [each for each in entries if not _is_canvas_extra(each)]
+    if header is None:
+        _flag_titles(entries)
+    if not entries:
+        raise ValidationError(
+            gettext(
+                "No students were found. Put each student on their own row, under the headers Name, Student ID and Email."
+            )
+        )
+    return Roster(_flag_duplicates(entries), columns, header, bool(canvas))
+
+
+def _cell(row: Row, index: int | None) -> str:
+    return row.cells[index] if index is not None and index < len(row.cells) else ""
+
+
+def _canvas_columns(header: Row, rows: list[Row]) -> Columns:
+    found = {name: header.cells.index(name) for name in CANVAS_COLUMNS if name in header.cells}
+    has_points = any(_cell(row, 0) == "Points Possible" for row in rows[:3])
+    return found if {"ID", "Section"} <= found.keys() and (len(found) > 2 or has_points) else {}
+
+
+def _is_canvas_extra(entry: Entry) -> bool:
+    """Return whether a row holds points, posting policies or Canvas's test student."""
+    if entry.name:
+        return entry.name.casefold() in CANVAS_NON_STUDENTS and not entry.school_id
+    return bool(entry.lms_columns) and not any(entry.lms_columns.values())
+
+
+def _entry(row: Row, columns: Columns, canvas: Columns) -> Entry:
+    cells = {field: _cell(row, columns.get(field)) for field in roster_columns.HEADINGS}
+    if not row.cells or any("\n" in cell for cell in cells.values()):
+        problem = gettext("A quotation mark isn’t closed, or a cell contains a line break.")
+        return Entry(row.number, "", "", "", {}, problem)
+    name, first, last, school_id, email = (
+        "" if cell == "-" else " ".join(cell.split()) for cell in cells.values()
+    )
+    if canvas and name.count(",") == 1:
+        name, (last, first) = "", (part.strip() for part in name.split(","))
+    name = name or roster_columns.join_name(first, last)
+    if columns.get("email") == canvas.get("SIS Login ID") and "@" not in email:
+        email = ""
+    lms_columns = {
+        key: _cell(row, index)[: limits.LMS_COLUMN_CHARACTERS_MAX].replace("\0", "")
+        for key, index in canvas.items()
+    }
+    problem = (
+        field_problem("name", name)
+        or field_problem("school_id", school_id)
+        or field_problem("email", email)
+    )
+    if ROUNDED_NUMBER.fullmatch(school_id):
+        problem = gettext(
+            "Excel rounded this ID. In the original file, format the column as a number with no decimals, and save it again."
+        )
+    if SUMMARY.fullmatch(name[:100]) and not (school_id or email):
+        problem = gettext("This looks like a total or a note, not a student.")
+    if problem:
+        name, school_id, email = name[:60], school_id[:60], email[:60]
+    return Entry(row.number, name, school_id, email, lms_columns, problem)
+
+
+def _check_width(entry: Entry, row: Row, header: Row) -> Entry:
+    """Flag a row whose cells have shifted, usually because of a comma in a name."""
+    if entry.problem or not any(row.cells[len(header.cells) :]):
+        return entry
+    problem = gettext(
+        "This row has more cells than the header. If a name contains a comma, put it in quotation marks."
+    )
+    return entry._replace(problem=problem)
+
+
+def _flag_titles(entries: list[Entry]) -> None:
+    """Flag the rows above the first one that has an ID or an email address."""
+    starts = (
+        index
+        for index, each in enumerate(entries)
+        if STUDENT_ID.fullmatch(each.school_id) or EMAIL.fullmatch(each.email)
+    )
+    for index in range(next(starts, 0)):
+        if entries[index].name:
+            problem = gettext("This looks like a title or a header, not a student.")
+            entries[index] = entries[index]._replace(problem=problem)
+
+
+def _flag_duplicates(entries: list[Entry]) -> list[Entry]:
+    messages = {
+        "school_id": gettext("Row %(n)s has the same student ID."),
+        "email": gettext("Row %(n)s has the same email address."),
+        "name": gettext("Row %(n)s has the same name. Add student IDs to tell them apart."),
+    }
+    seen: dict[tuple[str, str], int] = {}
+
+    def check(entry: Entry) -> Entry:
+        fields = [field for field in ("school_id", "email") if getattr(entry, field)] or ["name"]
+        keys = [(field, getattr(entry, field).casefold()) for field in fields]
+        if fields == ["name"] and entry.lms_columns.get("ID"):
+            keys = [("school_id", f"Canvas {entry.lms_columns['ID']}")]
+        for key in keys:
+            if key in seen:
+                return entry._replace(problem=messages[key[0]] % {"n": seen[key]})
+        seen.update(dict.fromkeys(keys, entry.row))
+        return entry
+
+    return [each if each.problem else check(each) for each in entries]

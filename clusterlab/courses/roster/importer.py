@@ -1,0 +1,188 @@
+"""Matches a file's students with a course's roster, and saves the result. It never removes anyone."""
+
+from collections import Counter, defaultdict
+from collections.abc import Callable, Hashable
+from dataclasses import dataclass, field
+from itertools import islice, product
+
+from django.db import transaction
+from django.db.models import Count, Max
+from django.utils.translation import gettext
+
+from clusterlab.courses import limits
+from clusterlab.courses.models import Course, Student
+from clusterlab.courses.roster import names, revocation
+from clusterlab.courses.roster.entries import Entry
+
+PROBLEM, UPDATED, NEW, UNCHANGED = OUTCOMES = ("problem", "updated", "new", "unchanged")
+FIELDS = ("name", "school_id", "email", "lms_columns")
+
+
+@dataclass
+class Step:
+    """What importing one row does."""
+
+    entry: Entry
+    problem: str
+    student: Student | None = None
+    changes: dict[str, object] = field(default_factory=dict)
+
+    @property
+    def outcome(self) -> str:
+        """One of OUTCOMES."""
+        if self.problem:
+            return PROBLEM
+        if self.student is None:
+            return NEW
+        return UPDATED if self.changes else UNCHANGED
+
+
+def plan_import(course: Course, entries: list[Entry]) -> list[Step]:
+    """Decide what to do with each row, without saving anything."""
+    students = list(course.students.only(*FIELDS, "course", "is_self_enrolled"))
+    steps = [Step(entry, entry.problem) for entry in entries]
+    # Each key is tried for every row before the next, so a weak match can't displace a strong one.
+    _match(steps, students, lambda each: each.school_id)
+    _match(steps, students, lambda each: each.lms_columns.get("ID"))
+    _match(steps, students, lambda each: each.email.casefold())
+    _match(steps, students, lambda each: each.school_id and (_bare_id(each), _bare_name(each)))
+    _match_names(steps, students)
+    room = limits.STUDENTS_MAX - len(students)
+    for step in steps:
+        if step.student and not step.problem:
+            _compare(step, step.student)
+        elif not step.problem and (room := room - 1) < 0:
+            step.problem = course_is_full()
+    return steps
+
+
+def apply_import(course: Course, entries: list[Entry]) -> Counter[str]:
+    """Save the rows that have no problem, and count the outcomes."""
+    version, steps = _version(course), plan_import(course, entries)
+    counts = Counter(step.outcome for step in steps)
+    while not _save(course, steps, version):
+        version, steps = _version(course), plan_import(course, entries)
+    return counts
+
+
+def unverified(steps: list[Step]) -> list[Student]:
+    """Return the matched students who joined by link. Anyone could have typed their name and ID."""
+    matched = (step.student for step in steps if not step.problem)
+    return [each for each in matched if each and each.is_self_enrolled]
+
+
+def replace_unverified_links(course: Course, entries: list[Entry]) -> int:
+    """Sign those students out, so that only the link that the instructor sends works. Return how many there are."""
+    students = unverified(plan_import(course, entries))
+    revocation.reissue_links(students)
+    course.students.filter(pk__in=[each.pk for each in students]).update(is_self_enrolled=False)
+    return len(students)
+
+
+def _version(course: Course) -> object:
+    """Return a value that changes whenever a student is added or removed."""
+    return course.students.aggregate(Count("id"), Max("id"))
+
+
+def _save(course: Course, steps: list[Step], version: object) -> bool:
+    """Save in short transactions. Stop and return False if someone else changes the roster."""
+    for outcome in (UPDATED, NEW):
+        waiting = (_student(course, step) for step in steps if step.outcome == outcome)
+        while batch := list(islice(waiting, limits.ROSTER_BATCH_MAX)):
+            with transaction.atomic():
+                lock_roster(course)
+                if _version(course) != version:
+                    return False
+                # An upsert is many times faster than bulk_update.
+                Student.objects.bulk_create(
+                    batch, update_conflicts=True, unique_fields=["id"], update_fields=FIELDS
+                )
+                version = _version(course)
+    return True
+
+
+def _student(course: Course, step: Step) -> Student:
+    details = {name: getattr(step.student or step.entry, name) for name in FIELDS} | step.changes
+    return Student(pk=step.student and step.student.pk, course_id=course.pk, **details)
+
+
+def lock_roster(course: Course) -> None:
+    """Make other changes to a roster, such as a second click's, wait for this transaction."""
+    Course.objects.select_for_update().filter(pk=course.pk).first()
+
+
+def course_is_full() -> str:
+    """Return the message for a student who doesn't fit."""
+    message = gettext("The course is full. It can have up to %(n)s students.")
+    return str(message % {"n": f"{limits.STUDENTS_MAX:,}"})
+
+
+def _bare_id(person: Entry | Student) -> str:
+    """Return an ID without the leading zeros that Excel drops."""
+    return person.school_id.casefold().lstrip("0")
+
+
+def _bare_name(person: Entry | Student) -> str:
+    return names.name_key(person.name)
+
+
+def _unmatched(steps: list[Step]) -> list[Step]:
+    return [step for step in steps if not step.student and not step.problem]
+
+
+def _match(
+    steps: list[Step], students: list[Student], key: Callable[[Entry | Student], Hashable]
+) -> None:
+    # Anyone can type any email address, so a student from the roster wins a tie.
+    ranked = sorted(students, key=lambda each: not each.is_self_enrolled)
+    known = {value: each for each in ranked if (value := key(each))}
+    rows = {step.student.pk: step.entry.row for step in steps if step.student}
+    for step in _unmatched(steps):
+        if student := known.get(key(step.entry)):
+            row = rows.setdefault(student.pk, step.entry.row)
+            if row == step.entry.row:
+                step.student = student
+            else:
+                step.problem = gettext("This row and row %(n)s match the same student.") % {
+                    "n": row
+                }
+
+
+def _match_names(steps: list[Step], students: list[Student]) -> None:
+    """Match by name, unless both sides have an ID or both have an email address: those differ."""
+    taken = {step.student.pk for step in steps if step.student}
+    namesakes: dict[tuple[str, bool, bool], list[Student]] = defaultdict(list)
+    for each in students:
+        if each.pk not in taken:
+            for has_id, has_email in product({False, not each.school_id}, {False, not each.email}):
+                namesakes[_bare_name(each), has_id, has_email].append(each)
+    waiting = _unmatched(steps)
+    rows = Counter(_bare_name(step.entry) for step in waiting)
+    for step in waiting:
+        name = _bare_name(step.entry)
+        found = namesakes[name, bool(step.entry.school_id), bool(step.entry.email)]
+        if len(found) == rows[name] == 1:
+            step.student = found[0]
+        elif found:
+            step.problem = gettext(
+                "Several students have this name. Give each one a student ID, both on the People tab and in the file."
+            )
+
+
+def _compare(step: Step, student: Student) -> None:
+    """Note what a row changes. An empty cell never erases anything."""
+    entry = step.entry
+    is_same_id = _bare_id(entry) == _bare_id(student)
+    if _bare_name(entry) != _bare_name(student):
+        if student.is_self_enrolled:
+            step.problem = gettext(
+                "Someone joined by link with this ID or email, but under a different name. If it’s the same student, correct their name. If not, remove them. Then import again."
+            )
+        elif entry.school_id and student.school_id and not is_same_id:
+            step.problem = gettext("Another student already has this email address.")
+    for name in FIELDS:
+        value = getattr(entry, name)
+        if value and value != getattr(student, name):
+            step.changes[name] = value
+    if is_same_id and len(entry.school_id) < len(student.school_id):
+        step.changes.pop("school_id", None)

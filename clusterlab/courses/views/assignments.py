@@ -1,0 +1,181 @@
+"""The pages on which instructors list, create, edit and delete assignments."""
+
+from django.db import transaction
+from django.forms import model_to_dict
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.utils.translation import gettext
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from clusterlab.classroom.views import flash
+from clusterlab.courses import dates, limits
+from clusterlab.courses.access import for_instructors, for_staff
+from clusterlab.courses.assignments import content
+from clusterlab.courses.assignments.forms import AssignmentForm
+from clusterlab.courses.grades import change_log, scoring
+from clusterlab.courses.lifecycle import removal
+from clusterlab.courses.models import EXAM, LESSONS, TASKS, Assignment, Course, Staff
+from clusterlab.courses.views.pages import render_staff_page
+
+LOGGED_FIELDS = {
+    "due_at": change_log.DUE_DATE,
+    "points": change_log.POINTS,
+    "items": change_log.ITEMS,
+    "minutes": change_log.MINUTES,
+    "accepts_late": change_log.ACCEPTS_LATE,
+    "late_penalty_percent": change_log.LATE_PENALTY,
+}
+
+
+@for_staff
+@require_safe
+def assignment_list(request: HttpRequest, staff: Staff) -> HttpResponse:
+    """List a course's assignments."""
+    lessons, tasks = content.catalog(LESSONS), content.catalog(TASKS)
+    rows = []
+    for each in staff.course.assignments.all():
+        catalog = lessons if each.kind == LESSONS else tasks
+        titles = [catalog[name].title for name in each.items if name in catalog]
+        missing = [name for name in each.items if name not in catalog]
+        rows.append((each, titles, missing))
+    context = {"tab": "assignments", "rows": rows}
+    return render_staff_page(request, staff, "assignment_list.html", context)
+
+
+@for_instructors
+@require_http_methods(["GET", "HEAD", "POST"])
+def new_assignment(request: HttpRequest, staff: Staff) -> HttpResponse:
+    """Create an assignment."""
+    form = AssignmentForm(request.POST if request.method == "POST" else None, course=staff.course)
+    if form.is_valid():
+        _create(form)
+    if not form.is_valid():
+        return _form_page(request, staff, form)
+    return _saved(request, staff, form.instance)
+
+
+def _create(form: AssignmentForm) -> None:
+    assignment = form.build()
+    values = model_to_dict(assignment, exclude=["id", "title"])
+    with transaction.atomic():
+        existing = get_object_or_404(
+            Course.objects.select_for_update(), pk=form.course.pk
+        ).assignments
+        # A double click sends the same assignment twice.
+        lookup = "title" if form.cleaned_data["title"] else "title__startswith"
+        for each in existing.filter(**{lookup: assignment.title}):
+            if model_to_dict(each, exclude=["id", "title"]) == values:
+                form.instance = each
+                return
+        if existing.count() < limits.ASSIGNMENTS_MAX:
+            form.save()
+        else:
+            message = gettext("A course can have up to %(most)s assignments. Delete one first.")
+            form.add_error(None, message % {"most": limits.ASSIGNMENTS_MAX})
+
+
+@for_instructors
+@require_http_methods(["GET", "HEAD", "POST"])
+def edit_assignment(request: HttpRequest, staff: Staff, assignment_id: int) -> HttpResponse:
+    """Edit an assignment, and log the changes that affect grades."""
+    assignments = staff.course.assignments
+    data = request.POST if request.method == "POST" else None
+    assignment = get_object_or_404(assignments, pk=assignment_id)
+    form = AssignmentForm(data, course=staff.course, instance=assignment)
+    if not form.is_valid():
+        return _form_page(request, staff, form)
+    with transaction.atomic():
+        stored = get_object_or_404(assignments.select_for_update(), pk=assignment_id)
+        form.save()
+        if stored.points != assignment.points:
+            # An override keeps its share of the points, as computed grades do.
+            for each in assignment.adjustments.exclude(points=None):
+                each.points = round(each.points * assignment.points / stored.points, 2)
+                each.save(update_fields=["points"])
+        for field, action in LOGGED_FIELDS.items():
+            before, after = getattr(stored, field), getattr(assignment, field)
+            if before != after:
+                change_log.record(staff, action, before, after, assignment=assignment)
+    return _saved(request, staff, assignment)
+
+
+def _form_page(request: HttpRequest, staff: Staff, form: AssignmentForm) -> HttpResponse:
+    context: dict[str, object] = {"tab": "assignments", "form": form}
+    if form.instance.pk:
+        context |= {"assignment": form.instance, "affected": _students_affected(form.instance)}
+    status = 400 if form.errors else 200
+    return render_staff_page(request, staff, "assignment_form.html", context, status)
+
+
+def _students_affected(assignment: Assignment) -> int:
+    """Count the students who would lose work or an adjustment if an assignment were deleted."""
+    started = assignment.submissions.values("student")
+    return int(started.union(assignment.adjustments.values("student")).count())
+
+
+@for_instructors
+@require_POST
+def delete_assignment(request: HttpRequest, staff: Staff, assignment_id: int) -> HttpResponse:
+    """Delete an assignment with its students' work."""
+    assignment = staff.course.assignments.filter(pk=assignment_id).first()
+    if assignment is None:
+        # The first half of a double click has already deleted it.
+        return redirect(f"{staff.course.url}/assignments")
+    removal.delete_assignment(assignment)
+    change_log.record(staff, change_log.DELETED, subject=assignment.title)
+    return _back_to_list(request, staff, gettext("Deleted “%(title)s”."), assignment)
+
+
+@for_instructors
+@require_POST
+def release_results(request: HttpRequest, staff: Staff, exam_id: int) -> HttpResponse:
+    """Let students review an exam's tasks, checks and solutions, or hide them again."""
+    is_released = "hide" not in request.POST
+    exams = staff.course.assignments.filter(kind=EXAM)
+    exam = get_object_or_404(exams, pk=exam_id)
+    if is_released and "anyway" not in request.POST and (waiting := _still_to_take(exam)):
+        context = {"tab": "assignments", "exam": exam, "waiting": waiting}
+        return render_staff_page(request, staff, "release.html", context)
+    with transaction.atomic():
+        exam = get_object_or_404(exams.select_for_update(), pk=exam_id)
+        if exam.is_released != is_released:
+            exam.is_released = is_released
+            exam.save(update_fields=["is_released"])
+            change_log.record(staff, change_log.RELEASE, after=is_released, assignment=exam)
+    if is_released:
+        message = gettext("Students who have submitted “%(title)s” can now see its solutions.")
+    else:
+        message = gettext("Students now see only their score on “%(title)s”.")
+    return _back_to_list(request, staff, message, exam)
+
+
+def _still_to_take(exam: Assignment) -> int:
+    """Count the students who are taking an exam, or who may still start it."""
+    students = list(exam.course.students.all())
+    finished = set(exam.submissions.filter(is_finished=True).values_list("student", flat=True))
+    return sum(
+        grade.state == scoring.GRADING
+        or exam.accepts_late
+        or grade.due_at is None
+        or grade.due_at >= dates.now()
+        for student, (grade,) in scoring.load_grades(exam.course, [exam], students).items()
+        if student not in finished and grade.state != scoring.EXCUSED
+    )
+
+
+def _saved(request: HttpRequest, staff: Staff, assignment: Assignment) -> HttpResponse:
+    response = _back_to_list(request, staff, gettext("Saved “%(title)s”."), assignment)
+    if assignment.due_at and assignment.due_at < dates.now():
+        warning = gettext(
+            "The due date, %(when)s, has already passed. Everyone who hasn’t started counts as missing and gets 0 points. If that’s a mistake, edit the due date."
+        )
+        when = dates.format_time(assignment.due_at, staff.course.zone)
+        flash.add(request, warning % {"when": when}, is_error=True)
+    return response
+
+
+def _back_to_list(
+    request: HttpRequest, staff: Staff, message: str, assignment: Assignment
+) -> HttpResponse:
+    flash.add(request, message % {"title": assignment.title})
+    return redirect(f"{staff.course.url}/assignments")

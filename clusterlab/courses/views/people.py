@@ -1,0 +1,174 @@
+"""The People page, and the page of each student on it."""
+
+from collections import Counter
+
+from django.core.paginator import Paginator
+from django.db import transaction
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.utils.translation import gettext
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from clusterlab.classroom.views import flash, join_url
+from clusterlab.courses import limits
+from clusterlab.courses.access import for_instructors, for_staff
+from clusterlab.courses.grades import change_log, scoring
+from clusterlab.courses.lifecycle import removal
+from clusterlab.courses.models import Course, Staff, Student
+from clusterlab.courses.roster import names, revocation
+from clusterlab.courses.roster.forms import StudentForm, labels
+from clusterlab.courses.roster.importer import course_is_full, lock_roster
+from clusterlab.courses.views.exports import csv_download
+from clusterlab.courses.views.pages import absolute_url, render_staff_page
+
+
+@require_safe
+@for_staff
+def people(request: HttpRequest, staff: Staff) -> HttpResponse:
+    """List a course's students and staff, and the ways to add more."""
+    search = request.GET.get("q", "").replace("\0", "").strip()[:254]
+    roster = staff.course.students.defer("lms_columns")
+    students = [
+        each for each in roster if names.matches(search, each.name, each.school_id, each.email)
+    ]
+    page = Paginator(students, limits.PEOPLE_PER_PAGE_MAX).get_page(request.GET.get("page"))
+    counts = Counter(names.name_key(each.name) for each in roster)
+    namesakes = {each.pk for each in page if counts[names.name_key(each.name)] > 1}
+    context = {"tab": "people", "page": page, "search": search, "namesakes": namesakes}
+    if staff.is_instructor:
+        link = absolute_url(request, f"/enroll/{staff.course.join_secret}")
+        context["join_link"] = link
+        if join_url.site_url(request):
+            context["qr_code"] = join_url.render_qr_code(link)
+        else:
+            context["lan_hint"] = join_url.lan_setup_hint()
+    return render_staff_page(request, staff, "people.html", context)
+
+
+@require_safe
+@for_instructors
+def download_links(request: HttpRequest, staff: Staff) -> HttpResponse:
+    """Download every student's sign-in link, for a mail merge."""
+    start = absolute_url(request, "/signin/")
+    students = staff.course.students.values_list("name", "school_id", "email", "secret")
+    rows = [[*details, start + secret] for *details, secret in students]
+    header = [*labels().values(), gettext("Sign-in link")]
+    return csv_download(staff.course, "links", [header, *rows], is_for_excel=True)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@for_instructors
+def add_student(request: HttpRequest, staff: Staff) -> HttpResponse:
+    """Add one student, and then show their page, which has their link."""
+    student = Student(course=staff.course)
+    form = StudentForm(student, request.POST if request.method == "POST" else None)
+    if form.is_bound and _save(staff, form):
+        flash.add(request, gettext("Student added. Send them their sign-in link."))
+        return redirect(_url(student))
+    context = {"tab": "people", "form": form}
+    return render_staff_page(request, staff, "add_student.html", context, _status(form))
+
+
+@require_safe
+@for_staff
+def student_page(request: HttpRequest, staff: Staff, student_id: int) -> HttpResponse:
+    """Show a student's details, link and grades."""
+    student = get_object_or_404(staff.course.students, pk=student_id)
+    return _render_student(request, staff, StudentForm(student))
+
+
+@require_POST
+@for_instructors
+def edit_student(request: HttpRequest, staff: Staff, student_id: int) -> HttpResponse:
+    """Change a student's details or extra time."""
+    student = get_object_or_404(staff.course.students, pk=student_id)
+    form = StudentForm(student, request.POST)
+    if not _save(staff, form):
+        return _render_student(request, staff, form)
+    flash.add(request, gettext("The student’s details were saved."))
+    return redirect(_url(student))
+
+
+@require_POST
+@for_instructors
+def reissue_link(request: HttpRequest, staff: Staff, student_id: int) -> HttpResponse:
+    """Replace a student's link, which signs them out of the course on every device."""
+    student = get_object_or_404(staff.course.students, pk=student_id)
+    revocation.reissue_links([student])
+    change_log.record(staff, change_log.SIGN_IN_LINK, student=student)
+    flash.add(request, gettext("The old link no longer works. Send the student the new one."))
+    return redirect(_url(student))
+
+
+@require_POST
+@for_instructors
+def reissue_all_links(request: HttpRequest, staff: Staff) -> HttpResponse:
+    """Replace every student's link."""
+    revocation.reissue_links(staff.course.students.all())
+    Course.objects.filter(pk=staff.course_id).update(has_exposed_links=False)
+    change_log.record(staff, change_log.ALL_SIGN_IN_LINKS)
+    message = gettext(
+        "The old links no longer work. Download the new sign-in links, and send them to your students."
+    )
+    flash.add(request, message)
+    return redirect(f"{staff.course.url}/people")
+
+
+@require_POST
+@for_instructors
+def keep_links(request: HttpRequest, staff: Staff) -> HttpResponse:
+    """Dismiss the warning that a former instructor may know the students' links."""
+    Course.objects.filter(pk=staff.course_id).update(has_exposed_links=False)
+    return redirect(f"{staff.course.url}/people")
+
+
+@require_POST
+@for_instructors
+def remove_student(request: HttpRequest, staff: Staff, student_id: int) -> HttpResponse:
+    """Remove a student and their work. A second click finds nobody, and changes nothing."""
+    if student := staff.course.students.filter(pk=student_id).first():
+        removal.remove_student(student)
+        change_log.record(staff, change_log.REMOVED)
+        flash.add(request, gettext("The student and their work were removed."))
+    return redirect(f"{staff.course.url}/people")
+
+
+def _url(student: Student) -> str:
+    return f"{student.course.url}/people/{student.pk}"
+
+
+def _status(form: StudentForm) -> int:
+    return 400 if form.errors else 200
+
+
+@transaction.atomic
+def _save(staff: Staff, form: StudentForm) -> bool:
+    lock_roster(staff.course)
+    student, students = form.student, staff.course.students
+    if form.is_valid() and not student.pk and students.count() >= limits.STUDENTS_MAX:
+        form.add_error("name", course_is_full())
+    if form.errors:
+        return False
+    stored = students.filter(pk=student.pk).values_list("extra_time_percent", flat=True)
+    before = stored.first() or 0
+    for name, value in form.cleaned_data.items():
+        setattr(student, name, value)
+    student.save(update_fields=list(form.fields) if student.pk else None)
+    if (after := student.extra_time_percent) != before:
+        change_log.record(staff, change_log.EXTRA_TIME, before, after, student=student)
+    return True
+
+
+def _render_student(request: HttpRequest, staff: Staff, form: StudentForm) -> HttpResponse:
+    student, assignments = form.student, list(staff.course.assignments.all())
+    cells = scoring.load_grades(staff.course, assignments, [student])[student.pk]
+    context = {
+        "tab": "people",
+        "student": student,
+        "url": _url(student),
+        "grades": list(zip(assignments, cells, strict=True)),
+        "total": scoring.total_percent(assignments, cells),
+    }
+    if staff.is_instructor:
+        context |= {"form": form, "link": absolute_url(request, f"/signin/{student.secret}")}
+    return render_staff_page(request, staff, "person.html", context, _status(form))

@@ -1,0 +1,106 @@
+"""A student's download of everything that their course stores about them."""
+
+from typing import Any
+
+from django.db.models import F, QuerySet
+from django.http import HttpRequest, HttpResponse, JsonResponse
+from django.views.decorators.http import require_safe
+
+from clusterlab.classroom.models import Member, Vote
+from clusterlab.courses.access import for_students
+from clusterlab.courses.grades import scoring
+from clusterlab.courses.models import Assignment, Student
+from clusterlab.practice.models import EXAM, AttemptTask
+
+ROSTER_FIELDS = (
+    "name",
+    "school_id",
+    "email",
+    "lms_columns",
+    "extra_time_percent",
+    "is_self_enrolled",
+    "signed_in_at",
+)
+"""The sign-in link is left out, so that the file is safe to share."""
+
+
+@require_safe
+@for_students
+def download(request: HttpRequest, student: Student) -> HttpResponse:
+    """Return the student's data as a JSON file."""
+    response = JsonResponse(
+        _collect(student), json_dumps_params={"ensure_ascii": False, "indent": 2}
+    )
+    response["Content-Disposition"] = 'attachment; filename="my-course-data.json"'
+    return response
+
+
+def _collect(student: Student) -> dict[str, Any]:
+    title = {"title": F("assignment__title")}
+    members = Member.objects.filter(room__meeting__course=student.course, person=student.person)
+    submissions = student.submissions.filter(is_grading=False)
+    lists = {
+        "adjustments": student.adjustments.values(
+            "due_at", "points", "is_excused", "note", **title
+        ),
+        "changes": student.changes.values(
+            "at", "author", "action", "subject", "before", "after", "note"
+        ),
+        "lessons": student.lesson_records.values(
+            "lesson", "completed_at", "is_finished", "tasks", "wrong_answers", "commands"
+        ),
+        "submissions": submissions.exclude(assignment__in=_unreleased(student)).values(
+            "scores", "failed_checks", "is_finished", **title
+        ),
+        "attendance": student.attendance.values(
+            "joined_at", title=F("meeting__title"), held_at=F("meeting__held_at")
+        ),
+        "classes": members.values(
+            "name", "seat", "present_s", "asks", "hint", "work", title=F("room__meeting__title")
+        ),
+        "votes": Vote.objects.filter(member__in=members).values(
+            "round", "choice", key=F("question__key"), title=F("member__room__meeting__title")
+        ),
+    }
+    return {
+        "course": student.course.title,
+        "student": {name: getattr(student, name) for name in ROSTER_FIELDS},
+        "grades": _grades(student),
+        "attempts": _attempts(student),
+        **{name: list(rows) for name, rows in lists.items()},
+    }
+
+
+def _unreleased(student: Student) -> QuerySet[Assignment]:
+    """Return the exams in which the student can only see their grade."""
+    return Assignment.objects.filter(course=student.course, kind=EXAM, is_released=False)
+
+
+def _grades(student: Student) -> list[dict[str, Any]]:
+    assignments = [each for each in student.course.assignments.all() if scoring.has_opened(each)]
+    row = scoring.load_grades(student.course, assignments, [student])[student.pk]
+    return [
+        {"title": assignment.title, "max_points": assignment.points, **grade._asdict()}
+        for assignment, grade in zip(assignments, row, strict=True)
+    ]
+
+
+def _attempts(student: Student) -> list[dict[str, Any]]:
+    """Return each task of each attempt. An exam is left out while it's running or unreleased."""
+    rows = AttemptTask.objects.filter(attempt__assigned__submission__student=student)
+    rows = rows.exclude(attempt__mode=EXAM, attempt__finished_at=None)
+    rows = rows.exclude(attempt__assigned__submission__assignment__in=_unreleased(student))
+    return list(
+        rows.order_by("attempt__started_at", "number").values(
+            "status",
+            "points",
+            "max_points",
+            "hints",
+            "commands",
+            title=F("attempt__assigned__submission__assignment__title"),
+            task=F("name"),
+            checks=F("result"),
+            started_at=F("attempt__started_at"),
+            finished_at=F("attempt__finished_at"),
+        )
+    )

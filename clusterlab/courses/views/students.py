@@ -1,0 +1,147 @@
+"""The pages where a student sees a course and does its assignments."""
+
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.translation import gettext
+from django.views.decorators.http import require_POST, require_safe
+
+from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.courses.access import for_students, refusal_page
+from clusterlab.courses.assignments import assigned_work, content, student_summary
+from clusterlab.courses.assignments.lesson_notices import redo_button
+from clusterlab.courses.grades import lesson_credit, scoring, submissions
+from clusterlab.courses.models import (
+    EXAM,
+    LESSONS,
+    TASKS,
+    Adjustment,
+    Assignment,
+    Student,
+    Submission,
+)
+from clusterlab.courses.views.pages import absolute_url
+from clusterlab.practice import attempts
+from clusterlab.practice.actions import Refusal
+from clusterlab.practice.catalog_views import describe_running
+
+
+@require_safe
+@for_students
+def show_course(request: HttpRequest, student: Student) -> HttpResponse:
+    """Show a student's assignments, grades and attendance."""
+    course, rows = student.course, student_summary.opened_rows(student)
+    context = {
+        "student": student,
+        "course": course,
+        "rows": rows,
+        "upcoming": [
+            each for each in course.assignments.order_by("opens_at") if not scoring.has_opened(each)
+        ],
+        "total": scoring.total_percent(
+            [row.assignment for row in rows], [row.grade for row in rows]
+        ),
+        "classes": course.meetings.count(),
+        "attended": student.attendance.count(),
+        "class_code": student_summary.open_class_code(course),
+        "link": absolute_url(request, f"/signin/{student.secret}"),
+    }
+    return render(request, "courses/student_course.html", context)
+
+
+@require_safe
+@for_students
+def show_assignment(request: HttpRequest, student: Student, assignment_id: int) -> HttpResponse:
+    """Show an assignment's rules, and what the student still has to do."""
+    assignment = get_object_or_404(student.course.assignments, pk=assignment_id)
+    if not scoring.has_opened(assignment):
+        # An LMS can link to it early. The course's page says when it opens.
+        return redirect("student-course", student.course_id)
+    # This comes first because it finishes an exam whose time has run out.
+    running = attempts.running_attempt(student.person)
+    adjustment = assignment.adjustments.filter(student=student).first()
+    row = student_summary.Row(assignment, scoring.load_grade(student, assignment), adjustment)
+    submission = assignment.submissions.filter(student=student).first()
+    context: dict[str, Any] = {"course": student.course, "assignment": assignment, "row": row}
+    if assignment.kind == LESSONS:
+        context["lessons"] = _lessons(student, assignment)
+    elif assignment.kind == TASKS:
+        context["tasks"] = _tasks(assignment, adjustment, submission or Submission())
+    else:
+        mine = list(assigned_work.attempts_at(student, assignment))
+        context |= {
+            "minutes": assigned_work.exam_seconds(student, assignment) // 60,
+            "has_extra_time": student.extra_time_percent > 0,
+            "running": running and describe_running(running),
+            "is_running": running in mine,
+            "past": [each for each in mine if each.finished_at],
+            "is_taken": submission and (submission.is_finished or submission.is_grading),
+        }
+    return render(request, "courses/student_assignment.html", context)
+
+
+@require_POST
+@for_students
+def start(request: HttpRequest, student: Student, assignment_id: int) -> HttpResponse:
+    """Start or continue an exam or a homework task."""
+    assignment, task = _opened_assignment(student, assignment_id), request.POST.get("task", "")
+    try:
+        if assignment.kind != EXAM and (assignment.kind != TASKS or task not in assignment.items):
+            raise Refusal(gettext("This task is no longer part of the assignment."), 400)
+        return redirect(attempts.resume_url(assigned_work.start(student, assignment, task)))
+    except Refusal as refusal:
+        return refusal_page(request, str(refusal), refusal.status, f"/courses/{student.course_id}")
+
+
+def _opened_assignment(student: Student, assignment_id: int) -> Assignment:
+    assignment: Assignment = get_object_or_404(student.course.assignments, pk=assignment_id)
+    if not scoring.has_opened(assignment):
+        raise Http404
+    return assignment
+
+
+def _titles(assignment: Assignment) -> dict[str, str]:
+    known = content.catalog(assignment.kind)
+    return {name: known[name].title if name in known else name for name in assignment.items}
+
+
+def _lessons(student: Student, assignment: Assignment) -> list[dict[str, Any]]:
+    records, lessons = {each.lesson: each for each in student.lesson_records.all()}, all_lessons()
+    items, titles = [], _titles(assignment)
+    for name in assignment.items:
+        record, lesson, steps = records.get(name), lessons.get(name), []
+        if record and lesson and record.is_finished and not record.completed_at:
+            steps = lesson_credit.remaining_steps(record, lesson)
+        items.append(
+            {
+                "name": name,
+                "title": titles[name],
+                "exists": bool(lesson),
+                "record": record,
+                "steps": steps,
+                "redo": lesson and redo_button(student, lesson, record),
+            }
+        )
+    return items
+
+
+def _tasks(
+    assignment: Assignment, adjustment: Adjustment | None, submission: Submission
+) -> list[dict[str, Any]]:
+    latest = {row.name: row for row in submissions.tasks_of(submission)} if submission.pk else {}
+    items, titles = [], _titles(assignment)
+    for name in assignment.items:
+        scores = submission.scores.get(name, ())
+        points, worth = assigned_work.item_points(assignment, adjustment, name, scores)
+        items.append(
+            {
+                "name": name,
+                "title": titles[name],
+                "latest": latest.get(name),
+                "is_solved": submissions.best_share(submission, name) >= 1,
+                "points": points,
+                "worth": worth,
+            }
+        )
+    return items

@@ -1,0 +1,1 @@
+"""The data that the home, lesson and review pages show."""

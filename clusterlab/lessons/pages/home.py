@@ -1,0 +1,183 @@
+"""Home page data: where the learner left off, the available lessons, and the learner's labs."""
+
+from collections.abc import Iterable
+from datetime import datetime
+from math import ceil
+from typing import Any
+
+from django.utils import timezone
+
+from clusterlab.accounts.models import OwnedLab, Person
+from clusterlab.content import incidents
+from clusterlab.content.lessons import courses, registry
+from clusterlab.content.lessons.loader import BASICS, BASICS_LENGTH, REAL_APPS, Lesson
+from clusterlab.content.texts import to_plain_text
+from clusterlab.lessons import limits
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import project
+
+NEW, HERE, DONE = "new", "here", "done"
+INCIDENT_PREREQUISITE = "pod"
+"""The glossary term that incident symptoms rely on. Incidents are offered once the learner knows it,
+which the second course assumes."""
+MINUTE_S, HOUR_S, DAY_S = 60, 3_600, 86_400
+
+
+def build_context(person: Person | None, language: str) -> dict[str, Any]:
+    """Return the template context for the home page.
+
+    "courses" holds a `_course_section` for each built-in course, and "school" holds the school's lessons, in
+    rows of "columns". "here" is the lesson in progress, with a sentence about its state. "next" is the lesson
+    to start if none is in progress. "of_class" is a lesson that was unfinished when its class ended: the
+    course continues after it, but it can still be finished. "shortcut" is where the second course starts.
+    "skipped" is whether a learner with nothing left to do skipped the first course. "may_repair" is whether
+    incidents are offered. "labs" lists the learner's own labs.
+    """
+    runs = {run.lesson: run for run in Run.objects.filter(person=person)} if person else {}
+    shown = [
+        lesson_card(each, runs.get(name), language)
+        for name, each in registry.course_lessons().items()
+    ]
+    school = [
+        lesson_card(each, runs.get(name), language)
+        for name, each in registry.school_lessons().items()
+    ]
+    started = [each for each in shown if each["name"] in runs]
+    latest = max(started, key=lambda each: runs[each["name"]].changed_at, default=None)
+    current = latest["course"] if latest else BASICS
+    # A learner who has moved on to the second course finishes it before going back to the first.
+    ahead = [each for each in shown if each["course"] >= current]
+    behind = {each["name"] for each in shown if each["course"] < current}
+    active = [run for run in runs.values() if run.lesson not in behind]
+    here = _latest((run for run in active if not run.left_open), language)
+    # Leave out the incidents that students got for finishing early.
+    in_class = (run for run in active if run.left_open and run.lesson in registry.all_lessons())
+    of_class = _latest(in_class, language)
+    following = _next(ahead, of_class)
+    if here is None and following is None:
+        here = of_class or _latest(runs.values(), language)
+        if any(each["name"] in behind for each in started):
+            following = _next(shown, None)
+    suggested = (here or following or {}).get("course") or current
+    sections = [
+        _course_section(course, cards, is_folded=course < min(current, suggested))
+        for course in courses.COURSES
+        if (cards := [each for each in shown if each["course"] == course])
+    ]
+    return {
+        "courses": sections,
+        "columns": column_count(BASICS_LENGTH),
+        "school": school,
+        "done": sum(each["done"] for each in sections),
+        "may_repair": any(
+            each["state"] == DONE
+            and (each["course"] == REAL_APPS or INCIDENT_PREREQUISITE in each["earned"])
+            for each in [*shown, *school]
+        ),
+        "here": here,
+        "next": following,
+        "of_class": of_class,
+        "shortcut": next((each for each in shown if each["course"] == REAL_APPS), None),
+        "skipped": any(each["state"] == NEW for each in shown),
+        "labs": _labs(person) if person else [],
+        "is_known": person is not None,
+    }
+
+
+def _course_section(course: int, cards: list[dict[str, Any]], is_folded: bool) -> dict[str, Any]:
+    """Return a course's part of the home page. A folded course shows its lessons only on request."""
+    lessons = [each for each in cards if each["number"]]
+    hours, minutes = divmod(sum(each["minutes"] for each in lessons), 60)
+    return {
+        "number": course,
+        "title": courses.title(course),
+        "summary": courses.summary(course),
+        "lessons": lessons,
+        "project": next((each for each in cards if not each["number"]), None),
+        "columns": column_count(max(len(lessons), BASICS_LENGTH)),
+        "done": sum(each["state"] == DONE for each in lessons),
+        "hours": hours,
+        "minutes": minutes,
+        "is_folded": is_folded,
+    }
+
+
+def _latest(runs: Iterable[Run], language: str) -> dict[str, Any] | None:
+    """Return the lesson in which something was done last, of those that are open."""
+    known = [(run, find_lesson(run.lesson)) for run in runs if run.step]
+    there = [(run, lesson) for run, lesson in known if lesson is not None]
+    run, lesson = max(there, key=lambda each: each[0].changed_at, default=(None, None))
+    return lesson_card(lesson, run, language) if lesson is not None else None
+
+
+def _next(shown: list[dict[str, Any]], of_class: dict[str, Any] | None) -> dict[str, Any] | None:
+    """Return the lesson to begin with: the first that is new, behind that of a class if there was one."""
+    names = [each["name"] for each in shown]
+    behind = names.index(of_class["name"]) if of_class and of_class["name"] in names else 0
+    return next((each for each in shown[behind:] + shown if each["state"] == NEW), None)
+
+
+def find_lesson(name: str) -> Lesson | None:
+    """Return the lesson or incident with this name."""
+    return registry.all_lessons().get(name) or incidents.find_incident(name)
+
+
+def column_count(count: int) -> int:
+    """Return how many lessons to put in each row, so that the rows are about equally long."""
+    return ceil(count / ceil(count / limits.LESSONS_IN_A_ROW_MAX)) if count else 0
+
+
+def lesson_card(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any]:
+    """Return the summary of a lesson that the home page and its cover page show."""
+    structure, words = lesson.structure, lesson.words[language]
+    found = {
+        "name": lesson.name,
+        "url": f"/lesson/{lesson.name}",
+        "number": lesson.number,
+        "course": lesson.course,
+        "only": lesson.only_in,
+        "title": words.title,
+        "about": words.about,
+        "minutes": structure.minutes,
+        "drawing": [f"drawings/{structure.picture}.svg", "drawings/lesson.svg"],
+        "earned": structure.earned,
+        "state": NEW,
+        "steps": len(structure.steps),
+        "sentence": to_plain_text(words.steps[structure.steps[0].id].text[0]),
+    }
+    if run is None:
+        return found
+    place = next((n for n, each in enumerate(structure.steps) if each.id == run.step), None)
+    if place is None:
+        return found | {"state": DONE}
+    left = ceil(structure.minutes * (len(structure.steps) - place) / len(structure.steps))
+    return found | {
+        "state": HERE,
+        "is_done": run.done_at is not None,
+        "step": place + 1,
+        "minutes_left": left,
+        "sentence": to_plain_text(words.steps[run.step].text[0]),
+    }
+
+
+def _labs(person: Person) -> list[dict[str, Any]]:
+    """Return a person's finished projects and then their free labs, the newest first."""
+    owned = OwnedLab.objects.filter(person=person).select_related("link")
+    return [
+        {
+            "url": f"/lab/{each.link.lab_id}?k={each.link.secret}",
+            "download": project.download_url(each.link) if each.lesson else "",
+            "opened": time_ago(each.opened_at, timezone.now()),
+        }
+        for lesson in (project.KEPT, "")
+        for each in owned.filter(lesson=lesson)[: limits.LABS_SHOWN_MAX]
+    ]
+
+
+def time_ago(then: datetime, now: datetime) -> dict[str, Any]:
+    """Return the time since an event as a number and a single unit."""
+    seconds = int((now - then).total_seconds())
+    for unit, length in (("day", DAY_S), ("h", HOUR_S)):
+        if seconds >= length:
+            return {"unit": unit, "n": seconds // length}
+    return {"unit": "min", "n": max(1, seconds // MINUTE_S)}

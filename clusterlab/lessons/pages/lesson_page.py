@@ -1,0 +1,305 @@
+"""Lesson page data: the text and structure, sent once, and the run's state, sent after every action.
+
+Anything that would give away an answer stays on the server until the learner may see it: the right answers,
+the conditions that the lab checks, and the feedback for each answer.
+"""
+
+from typing import Any
+
+import msgspec
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from clusterlab.content import incidents
+from clusterlab.content.lessons import courses, registry
+from clusterlab.content.lessons.loader import INCIDENT, PROJECT, REAL_APPS
+from clusterlab.content.lessons.registry import Lesson
+from clusterlab.content.lessons.scenes import ASKED, LATE, RETRY
+from clusterlab.content.lessons.schema import NEW, Step
+from clusterlab.content.texts import Section, Text
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.pages import home, review, stills
+from clusterlab.lessons.runs import (
+    class_control,
+    missed_questions,
+    progress,
+    project,
+    run_labs,
+    verdicts,
+)
+from clusterlab.lessons.runs.progress import current_position
+
+EDITOR = "editor"
+
+
+def serialize_lesson(lesson: Lesson, language: str) -> dict[str, Any]:
+    """Return a lesson's text and structure in one language."""
+    structure, words = lesson.structure, lesson.words[language]
+    return {
+        "name": lesson.name,
+        "source": lesson.source,
+        "only": lesson.only_in,
+        "number": lesson.number,
+        "of": courses.last_number(lesson.course),
+        "title": words.title,
+        "minutes": structure.minutes,
+        "next": _next(lesson, language),
+        "offer": _offer(lesson),
+        "steps": [
+            {
+                "id": step.id,
+                "shows": structure.shows if step.shows is None else step.shows,
+                "names": step.names,
+                **({"resets": step.phases()[0]} if step.start not in ("", NEW) else {}),
+                "scales": structure.scales if step.scales is None else step.scales,
+                **msgspec.structs.asdict(structure.view_of(step)),
+                "settled": [phase for phase in step.phases() if step.is_settled(phase)],
+                **{
+                    phase: _phase(lesson, step, phase, words.steps[step.id].parts.get(phase))
+                    for phase in step.phases()
+                },
+            }
+            for step in structure.steps
+        ],
+    }
+
+
+def _next(lesson: Lesson, language: str) -> dict[str, Any] | None:
+    """Return the lesson that follows, if there is one; after an incident comes another one."""
+    if lesson.source == INCIDENT:
+        return {"title": lesson.words[language].title, "href": "/incident"}
+    known = [each for each in registry.all_lessons().values() if each.source == lesson.source]
+    names = [each.name for each in known]
+    place = names.index(lesson.name) + 1 if lesson.name in names else len(names)
+    for each in known[place:]:
+        card = home.lesson_card(each, None, language)
+        urls = {"href": f"/lesson/{each.name}", "start": reverse("lesson-start", args=[each.name])}
+        return {**urls, **{key: card[key] for key in ("title", "sentence", "minutes")}}
+    return None
+
+
+def _offer(lesson: Lesson) -> dict[str, str] | None:
+    """Return what an ending suggests besides the next lesson: the second course, or an incident."""
+    real_apps = courses.lessons_of(REAL_APPS)
+    if lesson.name == PROJECT and real_apps:
+        return {
+            "title": gettext("Next course: %(title)s") % {"title": courses.title(REAL_APPS)},
+            "text": gettext("Configure, debug, and protect a shop with a database."),
+            "label": gettext("Start lesson %(number)s") % {"number": real_apps[0].number},
+            "href": f"/lesson/{real_apps[0].name}",
+        }
+    if lesson.course and incidents.kinds_of(lesson.name):
+        text = gettext("Something breaks in the shop. Use what you just learned to fix it.")
+        href = f"{reverse('incident')}?lesson={lesson.name}"
+    elif real_apps and lesson is real_apps[-1]:
+        text = gettext(
+            "This was the last lesson. Keep practicing on a cluster that’s broken in a new way each time."
+        )
+        href = reverse("incident")
+    else:
+        return None
+    title = gettext("Practice with an incident")
+    return {"title": title, "text": text, "label": gettext("Investigate"), "href": href}
+
+
+def _phase(lesson: Lesson, step: Step, phase: str, said: Section | None) -> Any:
+    if phase == "debrief":
+        return step.debrief
+    said = said or Section(0)
+    if phase == "do":
+        return _do(lesson, step, said)
+    if phase == "run":
+        return _run(step, said)
+    if phase == "see" and step.see is not None:
+        wrong = _part(said, "wrong").text
+        asked = {"text": said.text, "answers": _answers(said)}
+        return asked | {"wrong": wrong, "replay": step.see.replay}
+    if phase == "recall" and step.recall is not None:
+        return {"text": said.text, "answers": _answers(said), "first": step.recall.first}
+    if phase == "predict":
+        return {"text": said.text, "answers": _answers(said), **_times(step)}
+    if phase == "rule":
+        terms = _part(said, "terms").items
+        return {"text": said.text, "terms": terms, "next": _part(said, "next").text}
+    if phase == "simplified":
+        return {"text": said.items}
+    return {"text": said.text, "light": getattr(step, phase).light}
+
+
+def _do(lesson: Lesson, step: Step, said: Section) -> dict[str, Any]:
+    task = step.do
+    assert task is not None
+    control, _, file = task.control.partition(" ")
+    files = {}
+    if control == EDITOR and file in lesson.files:
+        files = {file: lesson.files[file]}
+    return {
+        "text": said.text,
+        "control": task.control,
+        "terminal": task.terminal,
+        "draft": task.draft,
+        "commands": task.commands,
+        "line": task.line,
+        "near": {name: _part(said, name).text for name in (*task.near, *task.slips)},
+        "slips": task.slips,
+        "hints": _part(said, "hints").items,
+        "files": files,
+        **(
+            {"needs_edit": True}
+            if files and f"kubectl apply -f {file}" not in task.solution
+            else {}
+        ),
+    }
+
+
+def _run(step: Step, said: Section) -> dict[str, Any]:
+    run = step.run
+    assert run is not None
+    stretches = [*(stop.id for stop in run.stops), f"{step.id}-end"]
+    times = _part(said, "times").items
+    return {
+        "text": said.text,
+        "for": run.lasts or None,
+        "limit": run.limit or None,
+        "asks": run.asks,
+        "from": run.begins,
+        "stops": {
+            stop.id: {"text": _part(said, stop.id).text, "light": stop.light} for stop in run.stops
+        },
+        "ways": {name: _part(said, name).text for name in run.ways},
+        LATE: _part(said, LATE).text,
+        "waiting": _part(said, "waiting").text,
+        "since": next(iter(_part(said, "since").text), None),
+        "button": next(iter(_part(said, "button").text), None),
+        "hints": _part(said, "hints").items,
+        "times": [list(pair) for pair in zip(stretches, times, strict=bool(times))]
+        if times
+        else [],
+    }
+
+
+def _part(said: Section, name: str) -> Section:
+    return said.parts.get(name) or Section(0)
+
+
+def _answers(said: Section) -> list[tuple[str, Text]]:
+    return list(said.answers.items())
+
+
+def _times(step: Step) -> dict[str, Any]:
+    return {"times": step.predict.times} if step.predict and step.predict.times else {}
+
+
+# --- where one is
+
+
+def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
+    """Return a run's state, with only what the learner may see at its position."""
+    steps = [step.id for step in lesson.structure.steps]
+    link = run.link
+    return {
+        "url": f"/lesson/{lesson.name}/act",
+        "lesson": lesson.name,
+        "at": current_position(run),
+        "step": run.step,
+        "phase": run.phase,
+        "stop": run.stop,
+        "number": steps.index(run.step) + 1 if run.step in steps else len(steps),
+        "of": len(steps),
+        "lab": {"id": link.lab_id, "ws": f"/ws/lab/{link.lab_id}?k={link.secret}"}
+        if link
+        else None,
+        "answers": run.answers,
+        "values": run.values,
+        "outcomes": run.outcomes,
+        "ways": run.ways,
+        "marks": run.marks,
+        "begun": run_labs.phase_started_at(run) if run.phase == "run" else None,
+        # The lab begins a moment after that: the page need not wait for it.
+        "asked": ASKED in run.read,
+        "hints": run.hints,
+        "missed": sorted(run.missed),
+        "wrong": bool(run.answers.get(current_position(run), {}).get("wrong"))
+        and run.phase == "see",
+        "retry": RETRY in run.read and run.phase == "do",
+        "fault": _fault_notice(run),
+        "recall": _recall(run, lesson, language),
+        "verdicts": verdicts.current_verdicts(run, lesson, language),
+        "debrief": verdicts.scorecard(run, lesson, language) if run.phase == "debrief" else [],
+        "done": not run.step,
+        "keep": project.ending_links(run),
+        "recap": None if run.step else review.build_recap(run, lesson, language),
+        # A class that has ended keeps nobody.
+        "waits": run.waits and progress.has_to_wait(run, lesson),
+        "until": run.until,
+    }
+
+
+def _fault_notice(run: Run) -> str:
+    if not class_control.disrupted_runs([run]):
+        return ""
+    return gettext(
+        "Your instructor injected a fault into your lab, so this attempt doesn’t count against you."
+    )
+
+
+def _recall(run: Run, lesson: Lesson, language: str) -> dict[str, Any] | None:
+    """Return the review question. Once it's answered, include the verdict and the explanation."""
+    here = lesson.structure.step(run.step)
+    if run.phase != "recall" or here is None or here.recall is None:
+        return None
+    choice = run.answers.get(current_position(run), {}).get("choice", "")
+    found = missed_questions.get_question(run)
+    if found is None:
+        question = lesson.words[language].steps[run.step].parts.get("recall") or Section(0)
+        right, after = here.recall.right, _part(question, "after").text
+        name, _, position = here.recall.about.partition("/")
+        source = registry.all_lessons().get(name)
+        context = {}
+        # A school's lesson may have taken the name that a built-in question refers to.
+        if source and (source.course or not lesson.course):
+            context = _origin(source, position, language)
+            taken = Run.objects.filter(person=run.person, lesson=name)
+            if 0 < source.course < lesson.course and not taken.exists():
+                context["from"]["skipped"] = True
+    else:
+        earlier, step = found
+        assert step.predict is not None
+        words = earlier.words[language]
+        question, right = words.steps[step.id].parts["predict"], step.predict.right
+        other = Run.objects.filter(person=run.person, lesson=earlier.name).first() or Run()
+        line = verdicts.said_line(other, earlier, step, choice, language)
+        decider = verdicts.deciding_step(earlier, step)
+        # The feedback on an answer says what happened, and the step's explanation says why.
+        after = [line] if line else []
+        if decider is step or not line:
+            after += _part(words.steps[step.id], "after").text
+        # Once the question is answered, its picture shows the outcome.
+        position = f"{decider.id}/after" if choice and decider.after else f"{step.id}/predict"
+        context = {
+            **_origin(earlier, position, language),
+            "context": _part(words.steps[step.id], "say").text,
+            "step": step.id,
+            "values": other.values,
+        }
+    verdict = {
+        "phase": "recall",
+        "result": verdicts.judge(choice, right),
+        "mine": question.answers.get(choice),
+        "right": question.answers.get(right),
+    }
+    return {
+        "text": question.text,
+        "answers": _answers(question),
+        "verdict": verdict if choice else None,
+        "after": after if choice else None,
+        **context,
+    }
+
+
+def _origin(lesson: Lesson, position: str, language: str) -> dict[str, Any]:
+    """Return the lesson that a review question is about, and the picture that goes with it."""
+    return {
+        "from": {"number": lesson.number, "title": lesson.words[language].title},
+        "picture": stills.describe_still(lesson, position),
+    }

@@ -1,0 +1,87 @@
+"""Recaps of lessons, which a lesson's ending and the review page show."""
+
+from typing import Any
+
+from django.utils.html import json_script
+
+from clusterlab.accounts.models import Person
+from clusterlab.content import incidents
+from clusterlab.content.lessons import lint
+from clusterlab.content.lessons.documentation import build_links
+from clusterlab.content.lessons.loader import INCIDENT
+from clusterlab.content.lessons.registry import Lesson, all_lessons
+from clusterlab.content.texts import Section
+from clusterlab.labs.translations import UnicodeJSONEncoder, translate_glossary
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.pages import stills
+from clusterlab.lessons.runs import verdicts
+
+
+def build_context(person: Person | None, language: str) -> dict[str, Any]:
+    """Return the template context for the review page.
+
+    "recaps" covers the course's lessons, the school's lessons, and then incidents, newest first. "terms" holds
+    pairs of a title and an explanation. "missed" is whether any questions will be asked again.
+    """
+    runs = list(Run.objects.filter(person=person).order_by("-begun_at")) if person else []
+    known = all_lessons()
+    by_name = {run.lesson: run for run in runs}
+    learned = [
+        lesson
+        for name, lesson in known.items()
+        if name in by_name and _is_read(by_name[name], lesson)
+    ]
+    learned += _repaired([run for run in runs if run.lesson not in known])
+    explained = translate_glossary()
+    earned = lint.learned_terms(learned, language)
+    recaps = [build_recap(by_name[lesson.name], lesson, language) for lesson in learned]
+    return {
+        "recaps": recaps and json_script(recaps, "recaps", encoder=UnicodeJSONEncoder),
+        "terms": sorted(explained[term][:2] for term in earned),
+        "missed": any(run.missed for run in runs if run.lesson in known),
+    }
+
+
+def _is_read(run: Run, lesson: Lesson) -> bool:
+    """Return whether a learner has passed a lesson's rule, in this run or an earlier one."""
+    places, here = lesson.positions(), f"{run.step}/{run.phase}"
+    rule = next((n for n, place in enumerate(places) if place.endswith("/rule")), None)
+    if rule is None or run.done_at is not None:
+        return rule is not None
+    return here in places and places.index(here) > rule
+
+
+def _repaired(runs: list[Run]) -> list[Lesson]:
+    """Return one incident of each kind: its rule is the same whatever the case was."""
+    found: dict[str, Lesson] = {}
+    for run in runs:
+        incident = incidents.find_incident(run.lesson)
+        if incident is not None and _is_read(run, incident):
+            found.setdefault(incident.folder.name, incident)
+    return list(found.values())
+
+
+def build_recap(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
+    """Return a lesson's rule and its picture, with the learner's own predictions and commands."""
+    words, is_incident = lesson.words[language], lesson.source == INCIDENT
+    step = next((each for each in lesson.structure.steps if each.rule), None)
+    rule, picture = Section(0), None
+    if step is not None and step.rule is not None:
+        rule = words.steps[step.id].parts["rule"]
+        # Each incident has a different seed, so learners can't share its stills.
+        if not is_incident:
+            picture = stills.describe_still(lesson, step.rule.about or f"{step.id}/rule")
+    predictions = verdicts.scorecard(run, lesson, language)
+    return {
+        "number": lesson.number,
+        "title": incidents.cause_of(lesson, language) if is_incident else words.title,
+        "url": f"/lesson/{lesson.name}",
+        "rule": rule.text,
+        "also": rule.parts.get("also", Section(0)).items,
+        "terms": rule.parts.get("terms", Section(0)).items,
+        "links": build_links(lesson.structure.links, language),
+        "picture": picture,
+        "predictions": [each for each in predictions if each["result"] != verdicts.UNTESTED],
+        "values": run.values,
+        "commands": run.commands,
+    }

@@ -1,0 +1,280 @@
+"""Applies a learner's actions to their run: answers, hints, skipping, resetting and going back.
+
+Each action names the position that it's meant for, and has no effect at any other position. A double click or
+a second tab is therefore harmless.
+"""
+
+from collections.abc import Callable, Collection
+from typing import Any
+
+import msgspec
+from django.dispatch import Signal
+
+from clusterlab.content.lessons import scenes
+from clusterlab.content.lessons.registry import Lesson
+from clusterlab.content.lessons.scenes import ASKED, GOAL, LATE, RETRY
+from clusterlab.content.lessons.schema import Step
+from clusterlab.content.lessons.text_validation import HINT_COUNT
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import learner_work, missed_questions, progress, run_labs
+from clusterlab.lessons.runs.progress import ACTIVE_PHASES, SKIPPING, SOLVING, current_position
+from simulation.kernel.reasons import Refused
+
+action_applied = Signal()
+"""Sent with the arguments "run" and "act" after a learner's action. Classes use it to count answers as votes."""
+UNSURE = "?"
+"""The answer "I don't know". It counts like any other."""
+ANSWER_CHOICES = (*"abcd", UNSURE)
+
+
+class Action(msgspec.Struct):
+    """A learner's action, as the page reports it."""
+
+    do: str
+    at: str = ""
+    choice: str = ""
+    sure: bool | None = None
+    n: int = 0
+    step: str = ""
+    phase: str = ""
+    file: str = ""
+    text: str = ""
+
+
+def apply_action(run: Run, lesson: Lesson, act: Action) -> None:
+    """Apply an action to a run. Raise Refused if the action is unknown."""
+    if act.do not in (*_ACTS, "back", "ran", "saved"):
+        raise Refused("command-malformed", detail=act.do[:40])
+    check_not_frozen(run)
+    run.left_open = False
+    # These three apply at any position. A command may complete its task before the page reports it.
+    if act.do == "ran":
+        learner_work.record_command(run, act.text)
+    elif act.do == "saved":
+        learner_work.record_file(run, lesson, act.file, act.text)
+    elif act.do == "back":
+        _back(run, lesson, act)
+    elif run.step and act.at == current_position(run):
+        step = lesson.structure.step(run.step)
+        if step is None or run.phase not in step.phases():
+            # The lesson was rewritten since.
+            progress.resume_run(run, lesson)
+        else:
+            _ACTS[act.do](run, lesson, step, act)
+
+
+def check_not_frozen(run: Run) -> None:
+    """Raise Refused if the learner's class is frozen."""
+    if run.frozen:
+        raise Refused("lab-frozen")
+
+
+def check_not_taken_over(run: Run) -> None:
+    """Raise Refused if an instructor has taken over the run's lab, because a learner in a new lab wouldn't see the
+    help.
+    """
+    if run.taken:
+        raise Refused("lab-held")
+
+
+def reload_run(run: Run, lesson: Lesson, is_lab_new: bool) -> None:
+    """Restart a run's current step after its lesson was edited.
+
+    A run that was finished, or whose step was removed, moves to the first new step. If `is_lab_new` is set, the
+    lab setup has changed, so the run restarts at the latest step that sets up a lab.
+    """
+    if is_lab_new:
+        run.link, run.pins = None, {}
+    ids = [each.id for each in lesson.structure.steps]
+    new = next((id for id in ids if id not in run.pins), ids[-1])
+    place = ids.index(run.step if run.step in ids else new)
+    kept = [id for id in ids[: place + 1] if id in run.pins]
+    run.solved = [id for id in run.solved if id in kept[:-1]]
+    if kept:
+        _forget_from(run, ids[ids.index(kept[-1]) :])
+        _back(run, lesson, Action("back", step=kept[-1]))
+    else:
+        progress.resume_run(run, lesson)
+
+
+def _forget_from(run: Run, steps: list[str]) -> None:
+    for name in ("answers", "values", "outcomes", "ways", "hints"):
+        found = getattr(run, name).items()
+        setattr(run, name, {key: each for key, each in found if key.split("/")[0] not in steps})
+
+
+def _next(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
+    if run.waits:
+        progress.advance(run, lesson, step)
+        return
+    is_look = run.phase == "do" and step.do is not None and not step.do.goal
+    if is_look or (run.phase in ("predict", "see") and not is_answered(run, step)):
+        return
+    if run.phase == "recall" and current_position(run) not in run.answers:
+        return
+    if run.phase not in ACTIVE_PHASES:
+        progress.advance(run, lesson, step)
+    elif run.stop:
+        _leave_stop(run, lesson, step)
+    elif run.phase == "run" and step.run is not None and step.run.asks and ASKED not in run.read:
+        run.read = [ASKED]
+        run_labs.send_scene(run, lesson, progress.current_scene(run, lesson, step))
+    else:
+        progress.follow_lab(run, lesson, step)
+
+
+def _looked(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
+    """The learner ran a line in the terminal: enough where there is no goal."""
+    if run.phase == "do" and step.do is not None and not step.do.goal:
+        came = run_labs.reached_stops(run)
+        if GOAL in came:
+            progress.record_readings(run, lesson, step, came[GOAL]["read"])
+        progress.mark_solved(run, step)
+        progress.advance(run, lesson, step)
+
+
+def _leave_stop(run: Run, lesson: Lesson, step: Step) -> None:
+    """Continue from a stop in the middle of a run phase."""
+    if run.stop in (step.run.ways if step.run else ()):
+        progress.advance(run, lesson, step)
+        return
+    run.stop = ""
+    run_labs.set_pace(run, scenes.build_scene(lesson.structure, step, run.phase).pace)
+
+
+def _answer(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
+    place = current_position(run)
+    if run.phase not in ("recall", "predict", "see") or act.choice not in ANSWER_CHOICES:
+        return
+    if is_answered(run, step):
+        progress.advance(run, lesson, step)
+        return
+    answer = {"choice": act.choice, "sure": act.sure}
+    if run.phase == "see":
+        answer["wrong"] = act.choice != progress.right_observation(run, step)
+    run.answers = {**run.answers, place: answer}
+    if run.phase == "recall":
+        missed_questions.record_answer(run, act.choice)
+    elif not answer.get("wrong"):
+        progress.advance(run, lesson, step)
+
+
+def is_answered(run: Run, step: Step) -> bool:
+    """Return whether the learner went back to a question whose answer can't change, because they know the result."""
+    answer = run.answers.get(current_position(run))
+    if answer is not None and run.phase == "see":
+        return bool(answer["choice"] == progress.right_observation(run, step))
+    return answer is not None and run.phase == "predict" and step.id in run.outcomes
+
+
+def _hint(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
+    """Record that a hint was shown. The last one solves the task."""
+    if run.phase not in ACTIVE_PHASES or not 1 <= act.n <= HINT_COUNT:
+        return
+    place = current_position(run)
+    run.hints = {**run.hints, place: max(act.n, run.hints.get(place, 0))}
+    if act.n < HINT_COUNT:
+        return
+    if run.phase == "run":
+        run_labs.set_pace(run, progress.current_scene(run, lesson, step).pace)
+    elif step.do is not None and step.do.goal:
+        # The solution is only known to work in the lab that the step started with.
+        if {RETRY, SOLVING} & set(run.read) or run_labs.has_changed_since(run, step.id):
+            _restart(run, lesson, step)
+        _solve(run, lesson, step, scenes.solution_pace(step.do))
+
+
+def _solve(run: Run, lesson: Lesson, step: Step, pace: dict[str, Any]) -> None:
+    assert step.do is not None
+    learner_work.forget_file(run, step)
+    run.read = [*run.read, SOLVING]
+    run.hints = {**run.hints, current_position(run): HINT_COUNT}
+    run_labs.run_lines(run, lesson, scenes.solution_lines(step.do), pace)
+
+
+def _skip(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
+    """Hurry through a task or a wait, which leaves the lab as later steps expect it. If that has been tried, move
+    on with the lab as it is.
+    """
+    if run.phase not in ACTIVE_PHASES:
+        return
+    is_stuck = SKIPPING in run.read or run.stop == LATE
+    if run.phase == "do" and (is_stuck or step.do is None or not step.do.goal):
+        progress.advance(run, lesson, step)
+    elif is_stuck:
+        # What did not happen is neither asked about nor explained.
+        progress.advance(run, lesson, step, past=("see", "after"))
+    elif run.phase == "do":
+        _restart(run, lesson, step)
+        run.read = [SKIPPING]
+        _solve(run, lesson, step, scenes.HURRIED_PACE)
+    elif run.stop in (step.run.ways if step.run else ()):
+        _leave_stop(run, lesson, step)
+    else:
+        if progress.current_scene(run, lesson, step).watch is None:
+            _next(run, lesson, step, act)
+        run.stop, run.read = "", [*run.read, SKIPPING]
+        run_labs.fast_forward(run)
+
+
+def _reset(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
+    if run.phase == "do":
+        learner_work.forget_file(run, step)
+    if run.phase in ACTIVE_PHASES:
+        _restart(run, lesson, step)
+
+
+def _restart(run: Run, lesson: Lesson, step: Step) -> None:
+    """Start a step's task or wait again, in the lab that the step started with."""
+    run_labs.rewind(run, step.id)
+    progress.begin_phase(run, lesson, step, progress.active_phases(step)[0], pin=step.id)
+
+
+def is_solved(run: Run, step: Step, pins: Collection[str]) -> bool:
+    """Return whether a step was solved, and its lab from then is among the pins."""
+    return step.id in run.solved and run_labs.solved_pin(step) in pins
+
+
+def _pass(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
+    """Move past a task or a wait that the learner has already completed."""
+    if run.phase in ACTIVE_PHASES and is_solved(run, step, run_labs.available_pins(run)):
+        run_labs.rewind(run, run_labs.solved_pin(step))
+        run.phase, run.stop, run.read = progress.active_phases(step)[-1], "", []
+        progress.advance(run, lesson, step)
+
+
+def redo_task(run: Run, lesson: Lesson, step_id: str) -> bool:
+    """Go straight to the task of a step that the learner has visited. Return False if its lab wasn't kept."""
+    step = lesson.structure.step(step_id)
+    if step is None or step.do is None or step.id not in run_labs.available_pins(run):
+        return False
+    if progress.may_enter(run, lesson, step, "do"):
+        run.left_open = False
+        learner_work.forget_file(run, step)
+        _restart(run, lesson, step)
+    return True
+
+
+def _back(run: Run, lesson: Lesson, act: Action) -> None:
+    """Go to a step that the learner has visited: to its start, or to its explanation if they solved it."""
+    step = lesson.structure.step(act.step)
+    if step is None or step.id not in run.pins or not progress.may_enter(run, lesson, step):
+        return
+    has_explanation = step.after is not None and progress.may_enter(run, lesson, step, "after")
+    if act.phase == "after" and has_explanation and is_solved(run, step, run.pins):
+        run_labs.rewind(run, run_labs.solved_pin(step))
+        progress.begin_phase(run, lesson, step, "after")
+    else:
+        run_labs.rewind(run, step.id)
+        progress.start_step(run, lesson, step)
+
+
+_ACTS: dict[str, Callable[[Run, Lesson, Step, Action], None]] = {
+    "answer": _answer,
+    "next": _next,
+    "hint": _hint,
+    "skip": _skip,
+    "reset": _reset,
+    "pass": _pass,
+    "looked": _looked,
+}

@@ -1,0 +1,158 @@
+"""A class's control over lesson runs: how far learners may advance, and where they start."""
+
+from collections.abc import Iterable
+from datetime import datetime
+from typing import Any
+
+import msgspec
+from django.db.models import Q, QuerySet
+
+from clusterlab.accounts.models import Person
+from clusterlab.content.lessons.loader import INCIDENT_PREFIX
+from clusterlab.content.lessons.registry import Lesson, all_lessons
+from clusterlab.content.lessons.scenes import LATE, RETRY
+from clusterlab.content.lessons.schema import FIRST, NEW
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import learner_work, progress, run_labs, task_outcomes
+from clusterlab.runtime.actors import CLASS_ACTOR
+from clusterlab.runtime.labs import forks
+from clusterlab.runtime.models import JournalEntry, Lab, Link
+
+MERGED_FIELDS = (
+    "answers",
+    "values",
+    "outcomes",
+    "ways",
+    "missed",
+    "hints",
+    "files",
+    "marks",
+    "pins",
+)
+"""The dictionaries in which a run records progress."""
+
+
+class ClassPosition(msgspec.Struct):
+    """Where a class is in a lesson: the step, the pinned lab, and the answers and outcomes so far."""
+
+    step: str
+    lab: Lab | None = None
+    pin: str = ""
+    outcomes: dict[str, str] = {}
+    answers: dict[str, Any] = {}
+    """The learner's own."""
+
+
+def limit_progress(lesson: str, persons: Iterable[int], until: str) -> None:
+    """Stop these learners' runs at a step/phase position. An empty position removes the limit."""
+    Run.objects.filter(lesson=lesson, person__in=persons).update(until=until)
+
+
+def class_runs(lesson: str, persons: Iterable[int]) -> QuerySet[Run]:
+    """Return the runs of a class's learners: its lesson, and incidents for learners who finished early."""
+    in_class = Q(lesson=lesson) | Q(lesson__startswith=INCIDENT_PREFIX)
+    return Run.objects.filter(in_class, person__in=persons)
+
+
+def mark_left_open(lesson: str, persons: Iterable[int], since: datetime) -> None:
+    """Flag the unfinished runs that changed since the class started, because the class is ending."""
+    class_runs(lesson, persons).filter(changed_at__gte=since).exclude(step="").update(
+        left_open=True
+    )
+
+
+def is_valid_position(lesson: Lesson, place: str) -> bool:
+    """Return whether a lesson has this position. An empty position means the end of the lesson."""
+    return not place or place in lesson.positions()
+
+
+def set_frozen(lesson: str, persons: Iterable[int], is_frozen: bool) -> None:
+    """Freeze or unfreeze these learners' lessons and incidents."""
+    class_runs(lesson, persons).update(frozen=is_frozen)
+
+
+def take_over(person: int, link: Link | None) -> None:
+    """Keep a learner in the lab that their instructor has taken over. With None, release the learner."""
+    end_takeover([person])
+    if link is not None:
+        Run.objects.filter(person=person, link=link).update(taken=True, had_instructor=True)
+
+
+def note_fault(links: Iterable[Link]) -> None:
+    """Record that an instructor is injecting a fault into these labs, which might solve a task."""
+    Run.objects.filter(link__in=links).update(had_instructor=True)
+
+
+def end_takeover(persons: Iterable[int]) -> None:
+    """Release learners whose labs an instructor has taken over."""
+    Run.objects.filter(person__in=persons, taken=True).update(taken=False)
+
+
+def has_failed(run: Run) -> bool:
+    """Return whether a learner has to try their step again, because its goal is out of reach."""
+    return (run.phase == "do" and RETRY in run.read) or run.stop == LATE
+
+
+def disrupted_runs(runs: Iterable[Run]) -> set[int]:
+    """Return the IDs of the runs that have failed in a lab into which the instructor injected a fault."""
+    failed = {run.link.lab_id: run.pk for run in runs if has_failed(run) and run.link is not None}
+    faults = JournalEntry.objects.filter(lab__in=failed, actor=CLASS_ACTOR)
+    return {failed[lab] for lab in faults.values_list("lab", flat=True)}
+
+
+def transfer_run(run: Run, person: Person) -> None:
+    """Give a run to another person. If they have started the lesson too, merge the two runs.
+
+    The merged run continues from the position that is further along. Someone who has finished the lesson
+    continues with the class, and has still finished it.
+    """
+    own = Run.objects.select_for_update().filter(person=person, lesson=run.lesson).first()
+    if own is not None:
+        own.until, own.frozen = run.until, run.frozen
+        run, other = (own, run) if _progress(own) > _progress(run) >= 0 else (run, own)
+        for name in MERGED_FIELDS:
+            setattr(run, name, getattr(other, name) | getattr(run, name))
+        run.solved = list(dict.fromkeys([*other.solved, *run.solved]))
+        for line in other.commands:
+            learner_work.record_command(run, line)
+        task_outcomes.merge(run, other.task_outcomes)
+        run.done_at = min(filter(None, (run.done_at, other.done_at)), default=None)
+        other.delete()
+    run.person = person
+    run.save()
+
+
+def _progress(run: Run) -> int:
+    """Return the index of a run's position in its lesson, or -1 if it's finished or the position is unknown."""
+    lesson, place = all_lessons().get(run.lesson), f"{run.step}/{run.phase}"
+    positions = lesson.positions() if lesson else []
+    return positions.index(place) if place in positions else -1
+
+
+def join_lesson(person: Person, lesson: Lesson, moment: ClassPosition, until: str) -> Run:
+    """Move a learner to the class's position, unless they're already past it.
+
+    A step that starts with a fresh lab gets one. Any other step starts in a fork of the class's lab. Raise
+    Refused if that pin hasn't been saved yet.
+    """
+    run = Run.objects.select_for_update().filter(person=person, lesson=lesson.name).first()
+    run = run or Run(person=person, lesson=lesson.name)
+    run.until = until
+    step = lesson.structure.step(moment.step) or lesson.structure.steps[0]
+    if _is_before(lesson, run, step.id):
+        run.answers = {**run.answers, **moment.answers}
+        run.outcomes = {**run.outcomes, **moment.outcomes}
+        if step.start in (FIRST, NEW) or moment.lab is None:
+            run.link, run.pins = None, {}
+            run_labs.prepare_lab(run, lesson, step)
+        else:
+            run_labs.switch_lab(run, forks.fork_lab(moment.lab, moment.pin))
+        progress.start_step(run, lesson, step)
+    run.save()
+    return run
+
+
+def _is_before(lesson: Lesson, run: Run, step: str) -> bool:
+    """Tell whether a run has not come to a step yet, or was over before the class began."""
+    ids = [each.id for each in lesson.structure.steps]
+    return run.step not in ids or ids.index(run.step) < ids.index(step)

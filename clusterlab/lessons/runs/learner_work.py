@@ -1,0 +1,37 @@
+"""What a learner typed during a lesson: the commands that they ran, and the files that they saved."""
+
+from clusterlab.content.lessons.registry import Lesson
+from clusterlab.content.lessons.schema import Step
+from clusterlab.lessons import limits
+from clusterlab.lessons.models import Run
+from simulation.kernel.reasons import Refused
+
+NUL = "\0"
+"""PostgreSQL rejects JSON that contains this character."""
+
+
+def editor_file(step: Step) -> str:
+    """Return the name of the file that a step opens in the editor, or ""."""
+    control, _, name = (step.do.control if step.do else "").partition(" ")
+    return name if control == "editor" else ""
+
+
+def record_command(run: Run, line: str) -> None:
+    """Add a command to the run's list. Repeated and oversized commands are left out."""
+    if 0 < len(line) <= limits.COMMAND_LETTERS_MAX and NUL not in line and line not in run.commands:
+        run.commands = [*run.commands, line][-limits.COMMANDS_MAX :]
+
+
+def record_file(run: Run, lesson: Lesson, name: str, text: str) -> None:
+    """Store the learner's version of a file that the lesson opens in its editor."""
+    if NUL in text or not name or name not in map(editor_file, lesson.structure.steps):
+        raise Refused("command-malformed", detail=name[:40])
+    size = len(text.encode())
+    if size > limits.SAVED_FILE_BYTES_MAX:
+        raise Refused("message-too-large", size_bytes=size, limit_bytes=limits.SAVED_FILE_BYTES_MAX)
+    run.files = {**run.files, name: text}
+
+
+def forget_file(run: Run, step: Step) -> None:
+    """Discard the learner's version of a step's file."""
+    run.files = {name: text for name, text in run.files.items() if name != editor_file(step)}

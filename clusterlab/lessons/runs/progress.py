@@ -1,0 +1,229 @@
+"""Lesson state machine: moves a run through its steps and phases, and records what the lab showed.
+
+The lab's watch decides whether a condition came true, never the page. actions.py applies a learner's actions.
+"""
+
+from datetime import UTC, datetime
+from typing import Any
+
+from clusterlab import clock
+from clusterlab.content.lessons import scenes
+from clusterlab.content.lessons.registry import Lesson
+from clusterlab.content.lessons.scenes import ASKED, END, GOAL, LATE, RETRY
+from clusterlab.content.lessons.schema import Step
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import missed_questions, run_labs, task_outcomes
+
+SOLVING, SKIPPING = "/solving", "/skipping"
+"""Entries of `Run.read` that aren't stops: the lesson is solving a task for the learner, or skipping a phase."""
+ACTIVE_PHASES = ("do", "run")
+"""The phases in which the lab changes."""
+
+
+def current_position(run: Run) -> str:
+    """Return a run's position: step/phase, followed by the stop if it's paused at one."""
+    return "/".join(part for part in (run.step, run.phase, run.stop) if part)
+
+
+def start_run(run: Run, lesson: Lesson) -> None:
+    """Put a run at the start of its lesson."""
+    run.recall, run.left_open = missed_questions.choose_question(run, lesson), False
+    _enter_step(run, lesson, lesson.structure.steps[0])
+
+
+def is_intact(run: Run, lesson: Lesson) -> bool:
+    """Return whether a returning learner can continue without any repair to the run."""
+    if not run.step:
+        return True
+    step = lesson.structure.step(run.step)
+    if step is None or run.phase not in step.phases() or run.link is None:
+        return False
+    return current_scene(run, lesson, step).watch is None or run_labs.has_current_watch(run)
+
+
+def resume_run(run: Run, lesson: Lesson) -> None:
+    """Resume a returning learner's run as close as possible to where they left it.
+
+    If the lab was deleted or the step was removed from the lesson, the run restarts at the latest step that
+    sets up a lab. If the host never received the current scene, it's sent again.
+    """
+    step = lesson.structure.step(run.step)
+    if step is not None and run.phase in step.phases() and run.link is not None:
+        run_labs.send_scene(run, lesson, current_scene(run, lesson, step))
+        return
+    steps = lesson.structure.steps
+    place = steps.index(step) if step else 0
+    begins = [each for each in steps[: place + 1] if each.start] or steps[:1]
+    run.link, run.pins = None, {}
+    _enter_step(run, lesson, begins[-1])
+
+
+def advance(run: Run, lesson: Lesson, step: Step, past: tuple[str, ...] = ()) -> None:
+    """Go to the next phase that isn't in `past`, unless the learner has to wait for their class."""
+    run.waits = has_to_wait(run, lesson)
+    if run.waits:
+        return
+    phases = step.phases()
+    for phase in phases[phases.index(run.phase) + 1 :]:
+        if phase not in past and _is_there(run, lesson, step, phase):
+            begin_phase(run, lesson, step, phase)
+            return
+    ids = [each.id for each in lesson.structure.steps]
+    rest = lesson.structure.steps[ids.index(step.id) + 1 :]
+    if rest:
+        _enter_step(run, lesson, rest[0])
+        return
+    run.step = run.phase = run.stop = ""
+    run.done_at = run.done_at or datetime.fromtimestamp(clock.time(), UTC)
+
+
+def _is_there(run: Run, lesson: Lesson, step: Step, phase: str) -> bool:
+    """Tell whether a phase has anything for this learner."""
+    if phase == "recall" and step.recall is not None and not step.recall.right:
+        return missed_questions.get_question(run) is not None
+    if phase == "see":
+        # Where another way led here, what was to be seen did not happen.
+        return step.id not in run.ways and bool(right_observation(run, step))
+    return phase != "debrief" or bool(debrief_predictions(run, lesson, step))
+
+
+def has_to_wait(run: Run, lesson: Lesson) -> bool:
+    """Return whether a run has reached the limit that its class set."""
+    known, here = lesson.positions(), f"{run.step}/{run.phase}"
+    if run.until not in known or here not in known:
+        return False
+    return known.index(here) >= known.index(run.until)
+
+
+def may_enter(run: Run, lesson: Lesson, step: Step, phase: str = "") -> bool:
+    """Return whether a run's class lets it reach a step, or one of the step's phases."""
+    known, place = lesson.positions(), f"{step.id}/{phase or step.phases()[0]}"
+    return run.until not in known or known.index(place) <= known.index(run.until)
+
+
+def debrief_predictions(run: Run, lesson: Lesson, step: Step) -> list[Step]:
+    """Return the predictions that a debrief covers: the ones that the learner answered and the lab decided."""
+    found = []
+    for id in step.debrief or ():
+        each = lesson.structure.step(id)
+        if each is None or each.predict is None or f"{id}/predict" not in run.answers:
+            continue
+        # Else the lab never came so far, or went a way that the lesson has no words for.
+        if run.outcomes.get(id) == each.predict.right or prediction_ending(run, each):
+            found.append(each)
+    return found
+
+
+def prediction_ending(run: Run, step: Step) -> str:
+    """Return the alternative ending of the step that decided a prediction, or "" if it ended normally."""
+    assert step.predict is not None
+    return str(run.ways.get(step.predict.decided or step.id, ""))
+
+
+def _enter_step(run: Run, lesson: Lesson, step: Step) -> None:
+    run_labs.prepare_lab(run, lesson, step)
+    start_step(run, lesson, step)
+
+
+def start_step(run: Run, lesson: Lesson, step: Step) -> None:
+    """Put a run at the start of a step, in the lab that it already has."""
+    begin_phase(run, lesson, step, first_phase(run, lesson, step), pin=step.id)
+
+
+def first_phase(run: Run, lesson: Lesson, step: Step) -> str:
+    """Return the phase that a step starts with for this learner."""
+    phases = step.phases()
+    return next((phase for phase in phases if _is_there(run, lesson, step, phase)), phases[0])
+
+
+def begin_phase(run: Run, lesson: Lesson, step: Step, phase: str, pin: str = "") -> None:
+    """Put a run at a phase, and send its scene to the lab. With `pin`, the lab is saved under that name first."""
+    run.waits = False
+    run.step, run.phase, run.stop, run.read = step.id, phase, "", []
+    run_labs.send_scene(run, lesson, current_scene(run, lesson, step), pin)
+
+
+def current_scene(run: Run, lesson: Lesson, step: Step) -> scenes.Scene:
+    """Return what the lab does at a run's position. An optional run phase waits until the learner starts it."""
+    is_offered = run.phase == "run" and step.run is not None and step.run.asks
+    if is_offered and ASKED not in run.read:
+        return scenes.Scene()
+    return scenes.build_scene(lesson.structure, step, run.phase)
+
+
+def follow_lab(run: Run, lesson: Lesson, step: Step) -> None:
+    """Advance if the lab's watch reports a stop that the learner hasn't seen yet."""
+    if not run_labs.has_current_watch(run):
+        # Its host never heard of it, or has not yet: asked for twice it is set once.
+        run_labs.send_scene(run, lesson, current_scene(run, lesson, step))
+        return
+    came = run_labs.reached_stops(run)
+    new = sorted((each["at"], name) for name, each in came.items() if name not in run.read)
+    for _, name in new:
+        run.read = [*run.read, name]
+        if name in (GOAL, END):
+            record_readings(run, lesson, step, came[name]["read"])
+            if name == GOAL and step.do is not None and step.do.goal:
+                task_outcomes.record(run, step, used_solution=SOLVING in run.read)
+            mark_solved(run, step)
+            if step.id in run.ways:
+                run.stop = run.ways[step.id]
+            else:
+                advance(run, lesson, step)
+            return
+        if SKIPPING in run.read and name not in (RETRY, LATE):
+            if END not in came:
+                run_labs.fast_forward(run)
+        elif name != RETRY:
+            run.stop = name
+            seen = [
+                each
+                for each in lesson.structure.steps
+                if each.predict and each.predict.stop == name
+            ]
+            _note_predictions(run, seen, came[name]["read"])
+            return
+
+
+def mark_solved(run: Run, step: Step) -> None:
+    """If the step has nothing left to do or wait for, keep its lab, so that the learner needn't repeat it."""
+    if run.phase == active_phases(step)[-1]:
+        run.solved = [*(id for id in run.solved if id != step.id), step.id]
+        run_labs.pin_lab(run, run_labs.solved_pin(step))
+
+
+def active_phases(step: Step) -> list[str]:
+    """Return a step's phases in which the lab changes."""
+    return [phase for phase in step.phases() if phase in ACTIVE_PHASES]
+
+
+def record_readings(run: Run, lesson: Lesson, step: Step, read: dict[str, Any]) -> None:
+    """Save the values, outcomes and ending that the lab reported at the end of a phase."""
+    run.marks = {**run.marks, **run_labs.lab_marks(run)}
+    run.values = {
+        **run.values,
+        step.id: {**run.values.get(step.id, {}), **scenes.extract_values(step, read)},
+    }
+    way = scenes.alternative_ending(read, step.run) if step.run and run.phase == "run" else ""
+    run.ways = {id: each for id, each in run.ways.items() if id != step.id}
+    if way:
+        run.ways = {**run.ways, step.id: way}
+    _note_predictions(run, lesson.structure.steps, read)
+    if step.see is not None and step.see.outcomes:
+        came = scenes.true_answer(read, f"{step.id}/see", list(step.see.outcomes))
+        run.outcomes = {**run.outcomes, f"{step.id}/see": came}
+
+
+def _note_predictions(run: Run, steps: list[Step], read: dict[str, Any]) -> None:
+    """Record the outcome of each of these steps' predictions that the lab's readings decide."""
+    for each in steps:
+        if each.predict is not None and f"{each.id}={each.predict.right}" in read:
+            came = scenes.true_answer(read, each.id, list(each.predict.outcomes))
+            run.outcomes = {**run.outcomes, each.id: came}
+            missed_questions.record_outcome(run, each, came)
+
+
+def right_observation(run: Run, step: Step) -> str:
+    """Return the right answer to a step's `see` question, or "" if the lab hasn't decided it."""
+    assert step.see is not None
+    return step.see.right or run.outcomes.get(f"{step.id}/see", "")

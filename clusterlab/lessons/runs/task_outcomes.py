@@ -1,0 +1,35 @@
+"""Records who solved each of a lesson's tasks: the learner, the lesson itself, or an instructor."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from django.dispatch import Signal
+
+from clusterlab import clock
+from clusterlab.content.lessons.schema import Step
+from clusterlab.lessons.models import Run
+
+SOLVED, SOLUTION, HELPED = "solved", "solution", "helped"
+
+check_for_help = Signal()
+"""Sent with the arguments "run" and "step". A receiver returns True if an instructor solved the current task."""
+
+
+def record(run: Run, step: Step, used_solution: bool) -> None:
+    """Record the outcome of a task whose goal was just reached."""
+    outcome = SOLUTION if used_solution else SOLVED
+    if run.had_instructor and any(
+        reply for _, reply in check_for_help.send(Run, run=run, step=step)
+    ):
+        outcome = HELPED
+    merge(run, {step.id: [outcome, clock.time()]})
+
+
+def merge(run: Run, outcomes: Mapping[str, Sequence[Any]]) -> None:
+    """Add outcomes to a run. For each task, the first time that the learner solved it alone is kept."""
+    merged = dict(run.task_outcomes)
+    for step, new in outcomes.items():
+        merged[step] = min(
+            merged.get(step, new), new, key=lambda each: (each[0] != SOLVED, each[1])
+        )
+    run.task_outcomes = merged

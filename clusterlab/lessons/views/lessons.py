@@ -1,0 +1,323 @@
+"""Views for the course: the home page, lessons, learner actions and learner identity."""
+
+import re
+from typing import Any
+
+import msgspec
+from django.db import transaction
+from django.db.models import Q
+from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
+from django.shortcuts import redirect, render
+from django.utils.html import json_script
+from django.utils.translation import get_language
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from clusterlab import clock
+from clusterlab.accounts import api_keys, visitors
+from clusterlab.accounts import limits as account_limits
+from clusterlab.accounts.models import OwnedLab, Person
+from clusterlab.accounts.rate_limits import (
+    REFUSAL_FLAGS,
+    TOO_MANY,
+    TooManyAttempts,
+    admit_lab,
+    attempt,
+    try_consume,
+)
+from clusterlab.content import incidents
+from clusterlab.content.lessons.registry import Lesson
+from clusterlab.labs import limits
+from clusterlab.labs import views as labs
+from clusterlab.labs.translations import UnicodeJSONEncoder
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.pages import home, lesson_page, review
+from clusterlab.lessons.runs import actions, navigation, progress, run_labs
+from clusterlab.lessons.views import preview
+from simulation.kernel.reasons import Reason, Refused
+
+PIN_WAIT_S = 3.0
+"""The lab's host saves a pin on its next turn. A request that needs it sooner waits up to this long."""
+PIN_LOOK_S = 0.05
+SIGN_IN_PATH = re.compile(r"/signin/[\w-]{1,64}", re.ASCII)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def landing(request: HttpRequest) -> HttpResponse:
+    """Show the home page. A POST opens a free lab."""
+    if request.method == "POST":
+        return _or_home(request, labs.new_lab(request))
+    return _home(request)
+
+
+@require_POST
+def start_over(request: HttpRequest, lab_id: str) -> HttpResponse:
+    """Replace a lab with a fresh one for everyone who has a link to it."""
+    return _or_home(request, labs.start_over(request, lab_id))
+
+
+def _or_home(request: HttpRequest, response: HttpResponse) -> HttpResponse:
+    """Show home, with what there is besides, to who may not open a lab now."""
+    status = response.status_code
+    return (
+        _home(request, status, **{REFUSAL_FLAGS[status]: True})
+        if status in REFUSAL_FLAGS
+        else response
+    )
+
+
+def _home(request: HttpRequest, status: int = 200, **more: Any) -> HttpResponse:
+    person = visitors.get_person(request)
+    context = home.build_context(person, get_language())
+    context["is_enrolled"] = person is not None and person.enrollments.exists()
+    context["written"] = preview.preview_context(preview.HOME)
+    return _unkept(render(request, "landing.html", {**context, **more}, status=status))
+
+
+def _unkept(response: HttpResponse) -> HttpResponse:
+    """Let no cache keep a personal page."""
+    response["Cache-Control"] = "no-store"
+    return response
+
+
+# --- a lesson
+
+
+def _lesson(name: str) -> Lesson:
+    found = home.find_lesson(name)
+    if found is None:
+        raise Http404
+    return found
+
+
+def _run_of(request: HttpRequest, lesson: Lesson) -> Run | None:
+    person = visitors.get_person(request)
+    if person is None:
+        return None
+    runs = Run.objects.select_related("link__lab", "person")
+    return runs.filter(person=person, lesson=lesson.name).first()
+
+
+def _run_state(run: Run, lesson: Lesson) -> dict[str, Any]:
+    state = lesson_page.serialize_run(run, lesson, get_language())
+    return state | navigation.serialize_navigation(run, lesson) | {"files": run.files}
+
+
+@require_safe
+def lesson(request: HttpRequest, name: str) -> HttpResponse:
+    """Show a lesson where the learner left off, or its cover page."""
+    found = home.find_lesson(name)
+    if found is None:
+        return preview.show_load_errors(request, name)
+    language = get_language()
+    run = _run_of(request, found)
+    context: dict[str, Any] = {"lesson": home.lesson_card(found, run, language)}
+    context["written"] = preview.preview_context(name)
+    if run is None:
+        return _unkept(render(request, "cover.html", context))
+    if not progress.is_intact(run, found):
+        with transaction.atomic():
+            # Lock and reload the run, so that saving it doesn't undo a concurrent change by its class.
+            run = Run.objects.select_for_update(of=("self",)).get(pk=run.pk)
+            progress.resume_run(run, found)
+            run.save()
+    api_keys.follow_holder(run.person_id, run.link)
+    context |= {
+        "lesson_data": json_script(
+            lesson_page.serialize_lesson(found, language), "lesson", encoder=UnicodeJSONEncoder
+        ),
+        "run_data": json_script(_run_state(run, found), "run", encoder=UnicodeJSONEncoder),
+    }
+    return _unkept(render(request, "lesson.html", context))
+
+
+@require_safe
+def incident(request: HttpRequest) -> HttpResponse:
+    """Redirect to the cover page of a new incident. With `?lesson=NAME`, it practices that lesson."""
+    person = visitors.get_person(request)
+    runs = Run.objects.filter(person=person).order_by("begun_at") if person else Run.objects.none()
+    had = list(runs.values_list("lesson", flat=True))
+    finished = set(runs.filter(done_at__isnull=False).values_list("lesson", flat=True))
+    kinds = incidents.kinds_of(request.GET.get("lesson", "")) or incidents.kinds_for(finished)
+    return _unkept(redirect("lesson", incidents.pick_incident(had, kinds)))
+
+
+@require_safe
+def learned(request: HttpRequest) -> HttpResponse:
+    """Show the rules and terms that a learner has learned."""
+    context = review.build_context(visitors.get_person(request), get_language())
+    return _unkept(render(request, "learned.html", context))
+
+
+@require_safe
+def lab(request: HttpRequest, lab_id: str) -> HttpResponse:
+    """Show a lab. If it was forked from a lesson, its owner gets a link back to the lesson."""
+    owned = OwnedLab.by(request.GET.get("k", ""))
+    if owned and owned.is_from_course and owned.person == visitors.get_person(request):
+        api_keys.follow_holder(owned.person_id, owned.link)
+    found = home.find_lesson(owned.lesson) if owned else None
+    run = Run.objects.filter(person=owned.person_id, lesson=owned.lesson).first() if owned else None
+    if found is None or run is None:
+        return labs.lab(request, lab_id)
+    shown = home.lesson_card(found, run, get_language())
+    way_back = {
+        "href": shown["url"],
+        "number": shown.get("step", shown["steps"]),
+        "of": shown["steps"],
+    }
+    return labs.lab(request, lab_id, lesson=way_back)
+
+
+@require_POST
+def start(request: HttpRequest, name: str) -> HttpResponse:
+    """Start or restart a lesson.
+
+    With the field `resume`, a learner who has started it keeps their progress. The field `redo` names a step
+    whose task they go back to instead, if it can be reached.
+    """
+    found = _lesson(name)
+    if "resume" in request.POST and _run_of(request, found):
+        return redirect("lesson", name)
+    if status := admit_lab(request, "lesson", limits.LESSON_LABS_PER_HOUR):
+        context = {
+            "lesson": home.lesson_card(found, None, get_language()),
+            REFUSAL_FLAGS[status]: True,
+        }
+        return _unkept(render(request, "cover.html", context, status=status))
+    person, token = visitors.get_or_create_person(request)
+    with transaction.atomic():
+        # Lock the person, so that the two requests of a double click run one after the other.
+        Person.objects.select_for_update().get(pk=person.pk)
+        old = Run.objects.select_for_update().filter(person=person, lesson=name).first()
+        if Run.objects.filter(Q(frozen=True) | Q(taken=True), person=person).exists():
+            return redirect("lesson", name)
+        try:
+            if old is not None and actions.redo_task(old, found, request.POST.get("redo", "")):
+                old.save()
+                return redirect("lesson", name)
+        except Refused:
+            # The learner has only just reached the step, so its lab isn't saved yet.
+            return redirect("lesson", name)
+        run = Run(person=person, lesson=name)
+        if old is not None:
+            run.missed, run.done_at, run.until = old.missed, old.done_at, old.until
+            run.task_outcomes = old.task_outcomes
+            old.delete()
+        progress.start_run(run, found)
+        run.save()
+    return visitors.set_person_cookie(redirect("lesson", name), token)
+
+
+@require_POST
+def act(request: HttpRequest, name: str) -> HttpResponse:
+    """Apply a learner's action and return the run's new state."""
+    found = _lesson(name)
+    run = _run_of(request, found)
+    if run is None:
+        raise Http404
+    try:
+        asked = msgspec.json.decode(request.body, type=actions.Action)
+    except (msgspec.MsgspecError, UnicodeDecodeError):
+        return _refused(Reason("message-malformed"), 400)
+    try:
+        if asked.do == "free":
+            return JsonResponse({"to": _free(request, run)})
+        run = _take_effect(request, run, found, asked)
+        actions.action_applied.send(Run, run=run, act=asked)
+    except Refused as refused:
+        return _refused(refused.reason, TOO_MANY if refused.reason.key == "too-frequent" else 409)
+    return JsonResponse(_run_state(run, found), encoder=UnicodeJSONEncoder)
+
+
+def _take_effect(request: HttpRequest, run: Run, lesson: Lesson, asked: actions.Action) -> Run:
+    """Let an act take effect whole or not at all; wait if it needs a moment that is being kept."""
+    ends = clock.monotonic() + PIN_WAIT_S
+    while True:
+        try:
+            with transaction.atomic():
+                # One after another: two tabs, or two taps.
+                run = Run.objects.select_for_update(of=("self",)).get(pk=run.pk)
+                before = run.link_id
+                actions.apply_action(run, lesson, asked)
+                is_new = run.link_id != before
+                if is_new:
+                    actions.check_not_taken_over(run)
+                if is_new and not try_consume(request, "lesson", limits.LESSON_LABS_PER_HOUR):
+                    raise Refused("too-frequent")
+                run.save()
+                api_keys.follow_holder(run.person_id, run.link)
+                return run
+        except Refused as refused:
+            if refused.reason.key != "moment-unknown" or clock.monotonic() > ends:
+                raise
+        clock.sleep(PIN_LOOK_S)
+
+
+def _free(request: HttpRequest, run: Run) -> str:
+    """Fork the run's lab for free play, and return the fork's URL."""
+    actions.check_not_frozen(run)
+    actions.check_not_taken_over(run)
+    if not try_consume(request, "lesson", limits.LESSON_LABS_PER_HOUR):
+        raise Refused("too-frequent")
+    pin = run_labs.pin_now(run)
+    ends = clock.monotonic() + PIN_WAIT_S
+    while True:
+        try:
+            link = run_labs.fork_free_lab(run, pin)
+            return f"/lab/{link.lab_id}?k={link.secret}"
+        except Refused as refused:
+            if refused.reason.key != "moment-unknown" or clock.monotonic() > ends:
+                raise
+        clock.sleep(PIN_LOOK_S)
+
+
+def _refused(reason: Reason, status: int) -> HttpResponse:
+    return JsonResponse({"refused": {"key": reason.key, "params": reason.params}}, status=status)
+
+
+# --- who one is
+
+
+@require_POST
+def code(request: HttpRequest) -> HttpResponse:
+    """Show a code that transfers the learner's progress to another device."""
+    person = visitors.get_person(request)
+    if person is None:
+        return redirect("landing")
+    return _home(request, code=visitors.create_transfer_code(request.COOKIES[visitors.COOKIE]))
+
+
+@require_POST
+def enter(request: HttpRequest) -> HttpResponse:
+    """Redeem a transfer code from another device, or open a personal sign-in link."""
+    if path := SIGN_IN_PATH.search(request.POST.get("code", "")):
+        # Only the path is used, so this can't lead to another site.
+        return redirect(path[0])
+    given = request.POST.get("code", "")[:40]
+    try:
+        token = attempt(
+            request,
+            "code",
+            account_limits.CODES_PER_HOUR,
+            lambda: visitors.redeem_transfer_code(given),
+        )
+    except TooManyAttempts as limit:
+        # Clients rely on 404 for every code that is rejected.
+        return _home(request, status=404, unknown_code=given, retry_minutes=limit.minutes)
+    if not token:
+        return _home(request, status=404, unknown_code=given)
+    return visitors.set_person_cookie(redirect("landing"), token)
+
+
+@require_POST
+def leave(request: HttpRequest) -> HttpResponse:
+    """Clear this device's identity cookie. The previous person's progress is kept."""
+    return visitors.sign_out(request, redirect("landing"))
+
+
+@require_POST
+def forget(request: HttpRequest) -> HttpResponse:
+    """Delete a person, along with their answers, progress and labs."""
+    person = visitors.get_person(request)
+    if person is not None:
+        person.forget()
+    return leave(request)

@@ -1,0 +1,1 @@
+"""The host: a Celery worker that runs many labs in one thread."""

@@ -1,0 +1,404 @@
+"""Lab manager: acquires a host's labs, renews their leases, releases them, and hands them over at shutdown.
+
+A host only renews a lease while it knows that it holds it. An error in one lab only stops that lab, and a Redis
+or database outage stops none.
+"""
+
+import contextlib
+import logging
+from collections.abc import Callable
+from functools import partial
+
+import redis
+from django.db import DatabaseError
+
+from clusterlab import clock
+from clusterlab.runtime import keys, limits, pacer
+from clusterlab.runtime.failover import availability, crashes, ownership
+from clusterlab.runtime.failover.watchdog import Watchdog
+from clusterlab.runtime.host import persistence, recycler
+from clusterlab.runtime.host.hosted_lab import HostedLab
+from clusterlab.runtime.host.pulse import Pulse
+from clusterlab.runtime.jobs import Job
+from clusterlab.runtime.messaging import mailbox, publisher
+from clusterlab.runtime.models import Lab as LabRow
+from clusterlab.runtime.models import Link
+from clusterlab.runtime.storage import archive
+from clusterlab.runtime.storage.database import Storage
+
+log = logging.getLogger(__name__)
+
+SAY_AWAY_EVERY_S = 2.0
+"""Seconds between two messages that something waits for the database: pages ask again after three."""
+STORE_RETRY_S = 1.0
+"""Seconds until what could not be stored is stored again."""
+OUTAGE_ERRORS = (redis.RedisError, DatabaseError, OSError)
+"""Infrastructure errors, which never stop a lab."""
+
+
+class LabJob(Job):
+    """A job on one lab. While it's suspended, the lab is here instead of in `LabManager.labs`."""
+
+    def __init__(
+        self, keeper: "LabManager", lab: str, epoch: int, work: Callable[[], None], is_restore: bool
+    ) -> None:
+        super().__init__(work)
+        self.keeper, self.lab, self.epoch, self.is_restore = keeper, lab, epoch, is_restore
+        self.hosted: HostedLab | None = None
+        """None until the lab has been restored for the first time."""
+        self.suspect: crashes.Suspect | None = None
+        self._step_cpu_s = 0.0
+
+    def work_on(self, suspect: crashes.Suspect | None) -> None:
+        """Announce the message that the following work belongs to."""
+        self._step_cpu_s = self.cpu_s
+        if suspect != self.suspect:
+            self.suspect = suspect
+            self.keeper._begin_work(self.lab, self.is_restore, suspect)
+
+    def is_endless(self) -> bool:
+        """Return whether the current step has outlasted anything that the work budget allows."""
+        is_message = self.suspect is not None and self.suspect.kind != crashes.SESSION
+        limit_s = limits.MESSAGE_CPU_S if is_message else limits.ADVANCE_CPU_S
+        return self.cpu_s - self._step_cpu_s > limit_s
+
+    def is_slow(self) -> bool:
+        """Return whether the lab needs the longer lease."""
+        hosted = self.hosted
+        return self.is_restore or (hosted is not None and hosted.is_slow())
+
+
+class LabManager:
+    """Tracks the labs that this host owns, by ID."""
+
+    def __init__(self, name: str) -> None:
+        self.name = name
+        self.labs: dict[str, HostedLab] = {}
+        self.suspended: dict[str, LabJob] = {}
+        """Jobs in the order in which they resume. Their labs keep their leases and are otherwise left alone."""
+        self.slices_left_s = limits.JOB_SLICES_PER_TURN_S
+        self.stopping = False
+        self.announcer = ownership.Announcer(name)
+        self.renewed_at = clock.monotonic()
+        self.is_late = False
+        """Leases ran out during this turn: labs may be another's, and no blame is to be put on one."""
+        self.working_on = ""
+        self.is_restoring = False
+        """What it works on is being restored."""
+        self.pulse = Pulse(self._beat)
+        self.watchdog = Watchdog()
+        self.storage = Storage()
+        self.is_tidy = False
+        self.begun_at = clock.monotonic()
+        self.is_going = False
+        """The host is being recycled, so it accepts no new labs and hands over the ones that it has."""
+        self.say_away_at = 0.0
+        self.turn_s = 0.0
+        """How long the latest turns took, on average."""
+
+    def _look(self) -> bool:
+        """Renew leases and take labs; return False if the next look should follow immediately."""
+        self._renew()
+        if not self.storage.is_away:
+            availability.report_working(self.name)
+        self._check_leases()
+        self.is_late = False
+        self._update_watchdog()
+        if self.is_going or recycler.should_recycle(self.begun_at):
+            self.is_going = recycler.acquire_recycle_lock(self.name)
+            if self.is_going:
+                return self._hand_over()
+        begun = clock.monotonic()
+        orphans = ownership.find_orphans()
+        for number, lab in enumerate(orphans):
+            if not self.storage.answers:
+                self._say_away(orphans[number:])
+                return True
+            if number and self._has_backlog():
+                return True
+            if number and clock.monotonic() - begun > limits.TAKE_S:
+                return False
+            try:
+                self._take(lab)
+                self._keep_if_due(lab)
+            except OUTAGE_ERRORS as problem:
+                # It may be this lab's alone: the next one is tried.
+                log.warning("Could not take over lab %s: %s", lab, problem)
+        return True
+
+    def _has_backlog(self) -> bool:
+        """Return whether so much ordinary work is waiting that more labs would only pile up in memory.
+
+        Long jobs don't count, or a few costly lines would keep everyone else's labs from opening.
+        """
+        short = sum(job.cpu_s < limits.LONG_JOB_S for job in self.suspended.values())
+        return short >= limits.BACKLOG_JOBS
+
+    def _update_watchdog(self) -> None:
+        labs = [*self.labs.values(), *(job.hosted for job in self.suspended.values())]
+        for_labs = sum(each.machines for each in labs if each) * limits.HOST_EXIT_BYTES_PER_MACHINE
+        # Python rarely returns memory to the system, so the limit doesn't drop when labs leave.
+        allowed = max(self.watchdog.memory_bytes, limits.HOST_EXIT_BYTES + for_labs)
+        self.watchdog.memory_bytes = allowed
+        self.watchdog.keep_running()
+
+    def _say_away(self, labs: list[str]) -> None:
+        """Tell who waits for a lab that it cannot be had without the database."""
+        now_s = clock.monotonic()
+        if self.storage.is_away and now_s >= self.say_away_at:
+            self.say_away_at = now_s + SAY_AWAY_EVERY_S
+            publisher.publish([publisher.encode_trouble(lab, "database-away") for lab in labs])
+
+    def _renew(self) -> None:
+        now_s = clock.monotonic()
+        quick, slow = self._leased()
+        ownership.renew_leases(quick, self.name, int(self.turn_s * 1000), slow)
+        self.renewed_at = now_s
+
+    def _beat(self) -> None:
+        """Keep the leases of what is hosted, and of what is just being taken.
+
+        A pulse that was interrupted is taken up again for slow labs alone: of the others it has to be
+        looked first which are still its own.
+        """
+        now_s = clock.monotonic()
+        is_late = (now_s - self.renewed_at) * 1000 > limits.LEASE_MS
+        quick, slow = self._leased()
+        ownership.renew_leases([] if is_late else quick, self.name, int(self.turn_s * 1000), slow)
+        if not is_late:
+            self.renewed_at = now_s
+
+    def _leased(self) -> tuple[list[str], list[str]]:
+        """Return the labs that this host has leases of, the slow ones by themselves."""
+        slow = {name for name, hosted in list(self.labs.items()) if hosted.is_slow()}
+        jobs = list(self.suspended.values())
+        slow |= {job.lab for job in jobs if job.is_slow()}
+        if self.is_restoring:
+            slow.add(self.working_on)
+        quick = {*list(self.labs), *(job.lab for job in jobs), self.working_on} - slow - {""}
+        return sorted(quick), sorted(slow - {""})
+
+    def _end_work(self) -> None:
+        self.announcer.say("")
+        self.working_on, self.is_restoring = "", False
+        self.watchdog.allow(limits.LONG_TURN_CPU_S)
+
+    def _begin_work(
+        self, lab: str, is_replaying: bool = False, suspect: crashes.Suspect | None = None
+    ) -> None:
+        """Say whose turn it is; the pulse keeps the leases of all while it lasts.
+
+        A host that stood still for longer than its leases hold says nothing until it has looked which
+        labs are still its own: what it works on now is not what it stood still with.
+        """
+        waited = clock.monotonic() - self.renewed_at
+        self.is_late = self.is_late or waited * 1000 > limits.LEASE_MS
+        self.announcer.say("" if self.is_late else crashes.format_announcement(lab, suspect))
+        self.working_on, self.is_restoring = lab, is_replaying
+        takes_long = is_replaying or (lab in self.labs and self.labs[lab].is_slow())
+        self.watchdog.allow(limits.LONG_TURN_CPU_S if takes_long else limits.TURN_CPU_S)
+
+    def _run(self, job: LabJob) -> None:
+        """Give a job one slice. If it doesn't finish, put its lab out of reach until the next one."""
+        self.suspended.pop(job.lab, None)
+        if job.hosted is not None:
+            self.labs[job.lab], job.hosted = job.hosted, None
+        self._begin_work(job.lab, job.is_restore, job.suspect)
+        begun = clock.monotonic()
+        if not job.resume(begun + min(limits.JOB_SLICE_S, self.slices_left_s)):
+            self.suspended[job.lab] = job
+            job.hosted = self.labs.pop(job.lab, None)
+            self.slices_left_s -= clock.monotonic() - begun
+            if job.is_endless():
+                self._give_up(job)
+
+    def _give_up(self, job: LabJob) -> None:
+        """Cancel a job that keeps pausing but never ends. The host itself is fine."""
+        lab, suspect = job.lab, job.suspect
+        log.error("Canceling work on lab %s after %.0f s of CPU", lab, job.cpu_s)
+        self._drop(lab)
+        if suspect is None:
+            self._stop(lab, job.epoch, "Advancing the lab's time took too long")
+            return
+        try:
+            self.storage.do(partial(ownership.give_up, lab, self.name, job.epoch, suspect))
+        except OUTAGE_ERRORS as problem:
+            _log_outage(lab, problem)
+
+    def _drop(self, lab: str) -> None:
+        """Forget a lab without storing it. Its journal has every command that was acknowledged."""
+        if lab in self.suspended:
+            self.suspended.pop(lab).cancel()
+        self.labs.pop(lab, None)
+
+    def _check_leases(self) -> None:
+        """Drop labs that another host took or had; take back leases that Redis lost."""
+        epochs = {lab: each.epoch for lab, each in (self.labs | self.suspended).items()}
+        names = sorted(epochs)
+        pipe = keys.connection().pipeline(transaction=False)
+        for lab in names:
+            pipe.get(keys.lease(lab))
+            pipe.exists(keys.watched(lab))
+            pipe.get(keys.audience(lab))
+        answers = pipe.execute()
+        holders = dict(zip(names, answers[::3], strict=True))
+        lost = {lab: epochs[lab] for lab in names if holders[lab] is None}
+        mine = self._take_back(lost) if lost else set()
+        mine |= {lab for lab in names if holders[lab] == self.name.encode()}
+        now_s = clock.monotonic()
+        for lab, is_watched, audience in zip(names, answers[1::3], answers[2::3], strict=True):
+            if lab not in mine:
+                self._drop(lab)
+            elif hosted := self.labs.get(lab):
+                hosted.reporter.audience = audience.decode() if audience else ""
+                if is_watched:
+                    hosted.see_viewers(now_s)
+                elif hosted.is_idle(now_s):
+                    self._by_itself(hosted, self._retire)
+
+    def _take_back(self, lost: dict[str, int]) -> set[str]:
+        """Take back leases that Redis lost; without the database all are kept until it can be asked."""
+        try:
+            return self.storage.do(partial(ownership.reacquire_leases, lost, self.name))
+        except DatabaseError:
+            return set(lost)
+
+    def _take(self, lab: str) -> None:
+        row = self.storage.do(partial(ownership.claim, lab, self.name))
+        if row is None:
+            return
+        self._drop(lab)
+        self._run(LabJob(self, lab, row.epoch, partial(self._restore, row), is_restore=True))
+
+    def _restore(self, row: LabRow) -> None:
+        lab = row.id
+        try:
+            restored = archive.restore(
+                row, 0, self.storage.do(partial(archive.load_restore_source, row))
+            )
+            is_exam = self.storage.do(row.links.filter(role=Link.EXAMINEE).exists)
+            hosted = HostedLab(row, restored, pacer.load_pace(row.pace), is_exam)
+            sealed = publisher.encode_message(lab, hosted.snapshot())
+        except OUTAGE_ERRORS:
+            with contextlib.suppress(*OUTAGE_ERRORS):
+                self.storage.do(partial(ownership.release_lab, lab, self.name, row.epoch))
+            raise
+        except Exception as problem:
+            self._trouble(lab, row.epoch, problem)
+            return
+        self.labs[lab], self.is_restoring = hosted, False
+        self.is_tidy = False
+        # Viewers were told that it waits for something, and hear that it does no longer.
+        publisher.publish([sealed, publisher.encode_trouble(lab, "")])
+        hosted.snapshot_asked = False
+
+    def _keep_if_due(self, lab: str) -> None:
+        """Store a lab that was just created: the next host would have to create it again.
+
+        That takes ten times as long as storing it does.
+        """
+        hosted = self.labs.get(lab)
+        if hosted is not None and hosted.is_checkpoint_due():
+            self._by_itself(hosted, partial(persistence.save_if_due, self.storage))
+
+    def _let_go(self, hosted: HostedLab) -> None:
+        if not hosted.is_stale:
+            persistence.write_checkpoint(self.storage, hosted)
+        persistence.save_pace(self.storage, hosted)
+        # Last: a lab that could not be given up is still hosted, and is given up later.
+        self.storage.do(partial(ownership.release_lab, hosted.id, self.name, hosted.epoch))
+        self.labs.pop(hosted.id, None)
+
+    def _hand_over(self) -> bool:
+        """Release some labs to other hosts. Once none are left, stop the host and return True.
+
+        If there is no other host, stop right away, because every lab is stalled until this host restarts.
+        """
+        if not self.labs or ownership.live_hosts() <= {self.name}:
+            self.stopping = True
+            return True
+        begun = clock.monotonic()
+        for hosted in list(self.labs.values()):
+            self._by_itself(hosted, self._let_go)
+            if clock.monotonic() - begun > limits.TAKE_S:
+                break
+        return False
+
+    def _retire(self, hosted: HostedLab) -> None:
+        """Let a lab go that has no viewers."""
+        self._let_go(hosted)
+        # Or the next look would find it wanted; a visitor's message or look wants it again.
+        keys.connection().zrem(keys.WANTED_LABS, hosted.id)
+
+    def _drain(self) -> None:
+        """Save all labs in one transaction and then release them, so that other hosts resume where they left off."""
+        leaving = [
+            archive.Handoff(lab.id, lab.epoch, lab.universe.now, pacer.dump_pace(lab.pace))
+            for lab in self.labs.values()
+        ]
+        suspended = {lab: job.epoch for lab, job in self.suspended.items()}
+        for lab in suspended:
+            self._drop(lab)
+        try:
+            if leaving:
+                self.storage.do(partial(archive.save_handoffs, leaving), limits.LEAVING_S)
+            ownership.release_all(sorted(self.labs), self.name)
+            for lab, epoch in suspended.items():
+                self.storage.do(
+                    partial(ownership.release_lab, lab, self.name, epoch), limits.LEAVING_S
+                )
+            mailbox.wake("")
+        except OUTAGE_ERRORS as problem:
+            log.warning("Could not save %s labs during shutdown: %s", len(leaving), problem)
+        self.labs.clear()
+
+    def _by_itself(self, hosted: HostedLab, act: Callable[[HostedLab], None]) -> None:
+        """Run an operation on one lab, isolating the other labs from any failure.
+
+        A lab that now belongs to another host is dropped. After an outage, the operation is retried later. Any
+        other error stops the lab.
+        """
+        self._begin_work(hosted.id)
+        try:
+            act(hosted)
+        except archive.Fenced:
+            self.labs.pop(hosted.id, None)
+        except OUTAGE_ERRORS as problem:
+            _log_outage(hosted.id, problem)
+            hosted.wait_with_storing(STORE_RETRY_S)
+        except Exception as problem:
+            self._trouble(hosted.id, hosted.epoch, problem)
+
+    def _trouble(self, lab: str, epoch: int, problem: Exception) -> None:
+        """An error stops only its own lab: the journal is kept, and the viewers get a message.
+
+        If that cannot be stored, the lab is still dropped. The next host replays the journal; the error
+        may occur again.
+        """
+        self._stop(lab, epoch, log_lab_error(lab, problem))
+
+    def _stop(self, lab: str, epoch: int, trouble: str) -> None:
+        self.labs.pop(lab, None)
+        try:
+            mine = LabRow.objects.filter(id=lab, epoch=epoch)
+            self.storage.do(partial(mine.update, trouble=trouble, host=""))
+            ownership.release_lease(lab, self.name)
+            keys.connection().zrem(keys.WANTED_LABS, lab)
+            publisher.publish([publisher.encode_trouble(lab, "lab-stopped")])
+        except OUTAGE_ERRORS as outage:
+            _log_outage(lab, outage)
+
+
+def log_lab_error(lab: str, problem: Exception) -> str:
+    """Log a lab's error, and return a short description to store.
+
+    The exception itself isn't kept, because its traceback would keep the lab in memory.
+    """
+    log.exception("Lab %s was stopped by an unexpected error", lab, exc_info=problem)
+    return f"{type(problem).__name__}: {problem}".replace("\0", "")[:500]
+
+
+def _log_outage(lab: str, problem: Exception) -> None:
+    # What the database fails at is logged once for all labs.
+    if not isinstance(problem, DatabaseError):
+        log.warning("Could not save lab %s, will retry: %s", lab, problem)

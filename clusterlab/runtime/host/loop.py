@@ -1,0 +1,348 @@
+"""Host loop: serves many labs in one thread, each when it's due.
+
+A turn serves every due lab with one database transaction and one pipelined Redis round trip. It reads messages,
+journals and acknowledges commands, advances time, and publishes frames. Between turns, the host sleeps until
+it's woken. A command is journaled before it's acknowledged, and then applied before anything else can fail.
+
+Redis and the database may become unavailable at any time. Labs keep running without the database, but their
+commands wait and the senders are notified (storage.py). No failure in one lab keeps another from being served.
+
+Each lab's share of a turn runs as a job (jobs.py). A job that takes too long is suspended and resumed
+in later turns.
+"""
+
+import gc
+import logging
+import os
+import socket
+import time
+from functools import partial
+from typing import Any
+
+import msgspec
+import redis
+from django.db import DatabaseError
+
+from clusterlab import clock
+from clusterlab.runtime import jobs, keys, limits
+from clusterlab.runtime.host import persistence
+from clusterlab.runtime.host.hosted_lab import HostedLab
+from clusterlab.runtime.host.lab_manager import (
+    OUTAGE_ERRORS,
+    STORE_RETRY_S,
+    LabJob,
+    LabManager,
+    log_lab_error,
+)
+from clusterlab.runtime.labs import lifecycle
+from clusterlab.runtime.messaging import mailbox, publisher, status_reports
+from clusterlab.runtime.models import Lab as LabRow
+from clusterlab.runtime.storage import archive
+from clusterlab.runtime.storage.lab_cache import new_lab
+from simulation.kernel.reasons import Reason
+from simulation.lab.genesis import Genesis
+from simulation.scenarios import catalogue
+
+log = logging.getLogger(__name__)
+
+SCAN_PERIOD_S = 0.5
+"""How often a host renews its leases and scans for labs that have no host."""
+REDIS_RETRY_S = 0.2
+TURNS_AVERAGED = 5
+"""One long turn, such as that in which a large lab is created, is no lack of room."""
+Outgoing = tuple[str, dict[str, Any]]
+"""A lab, and a message to its viewers."""
+
+
+def new_host_name() -> str:
+    """Return a unique host name."""
+    return f"{socket.gethostname()}-{os.getpid()}-{time.monotonic_ns() % 1_000_000}"
+
+
+class Host(LabManager):
+    """The loop that serves the labs of a host."""
+
+    def __init__(self, name: str) -> None:
+        super().__init__(name)
+        self.next_look = self.say_busy_at = 0.0
+        self.out: list[publisher.EncodedMessage] = []
+        self.reached: dict[str, int] = {}
+        self.troubles: list[tuple[str, int, str]] = []
+        """What finished jobs left for `_finish`: messages, the time that they show, and labs to stop."""
+
+    def run(self) -> None:
+        """Serve until `stopping` is set; outages of Redis and of the database are waited out."""
+        gc.collect()
+        gc.disable()
+        self.storage.start()
+        self.pulse.start()
+        try:
+            while not self.stopping:
+                try:
+                    self._turn()
+                except (redis.RedisError, OSError) as problem:
+                    log.warning("Redis is unavailable, retrying: %s", problem)
+                    clock.sleep(REDIS_RETRY_S)
+                except Exception:
+                    # Ending here would count as a crash of every lab that is hosted.
+                    log.exception("Unexpected error in the host loop")
+                    clock.sleep(REDIS_RETRY_S)
+        finally:
+            self._drain()
+            self.storage.stop()
+            self.pulse.stop()
+            self.announcer.close()
+            gc.enable()
+
+    def _turn(self) -> None:
+        begun = clock.monotonic()
+        self.watchdog.allow(limits.LONG_TURN_CPU_S)
+        self.slices_left_s = limits.JOB_SLICES_PER_TURN_S
+        if begun >= self.next_look:
+            # Set first: after a look that failed, labs are served before the next one.
+            self.next_look = begun + SCAN_PERIOD_S
+            if not self._look():
+                self.next_look = begun
+        now = clock.monotonic()
+        due = [lab for lab in self.labs.values() if lab.due <= now]
+        if due:
+            self._serve(due)
+        if self.suspended:
+            self._resume()
+        elif not due and not self.labs and not self.is_tidy:
+            self._tidy_up()
+        self._end_work()
+        self.turn_s += (clock.monotonic() - begun - self.turn_s) / TURNS_AVERAGED
+        self._sleep()
+
+    def _tidy_up(self) -> None:
+        """Make the copy that most new labs are made from, and give memory back, in an idle moment.
+
+        The collector frees what holds itself, if there is any, and drops the spare tuples that Python
+        keeps for later: one of them holds a whole megabyte after a class has left.
+        """
+        self.is_tidy = True
+        content = catalogue.content_of(catalogue.DEFAULT)
+        new_lab(Genesis(lifecycle.DEFAULT_SEED, catalogue.DEFAULT, content, 0))
+        gc.collect()
+
+    def _sleep(self) -> None:
+        wake = min([self.next_look, *(lab.due for lab in self.labs.values())])
+        left = wake - clock.monotonic()
+        if self.suspended:
+            # No time to sleep, but a click in another lab shouldn't wait for that lab's next frame.
+            if keys.connection().delete(keys.wake_ups(self.name)):
+                self._wake_labs()
+            return
+        if left <= 0.001:
+            return
+        wake_ups = [keys.wake_ups(self.name), keys.ANY_HOST]
+        woken = keys.connection().blpop(wake_ups, timeout=max(left, 0.005))
+        if woken is None:
+            return
+        if woken[0].decode() == keys.ANY_HOST:
+            self.next_look = clock.monotonic()
+        self._wake_labs()
+
+    def _wake_labs(self) -> None:
+        now = clock.monotonic()
+        for lab in self._with_messages():
+            self.labs[lab].due = now
+
+    def _with_messages(self) -> list[str]:
+        names = sorted(self.labs)
+        pipe = keys.connection().pipeline(transaction=False)
+        for lab in names:
+            pipe.llen(keys.inbox(lab))
+        return [lab for lab, count in zip(names, pipe.execute(), strict=True) if count]
+
+    # --- a turn
+
+    def _serve(self, due: list[HostedLab]) -> None:
+        """Serve labs that are due.
+
+        1. Labs that missed a row of their journal are replayed. 2. Messages come in. 3. Commands are
+        journaled, or wait if the database does not take them. 4. Each lab takes its commands and its
+        time; nothing in between may fail for reasons outside the lab. 5. Frames are published. 6. What
+        can wait is stored.
+        """
+        for hosted in due:
+            if hosted.is_stale:
+                replay = partial(self._replay, hosted)
+                self._run(LabJob(self, hosted.id, hosted.epoch, replay, is_restore=True))
+        due = [hosted for hosted in due if hosted.id in self.labs and not hosted.is_stale]
+        self._end_work()
+        self._collect(due)
+        rows = [row for hosted in due for row in hosted.commands()]
+        numbers = self._journal(rows) if rows else {}
+        for hosted in due:
+            play = partial(self._play, hosted, rows, numbers)
+            self._run(LabJob(self, hosted.id, hosted.epoch, play, is_restore=False))
+        self._finish([hosted.id for hosted in due])
+
+    def _resume(self) -> None:
+        """Resume suspended jobs round-robin while the turn has time left, and always at least one."""
+        waiting = jobs.deferred_jobs(self.suspended.values())
+        resumed, ends = [], clock.monotonic() + self.slices_left_s
+        for job in [job for job in self.suspended.values() if job not in waiting]:
+            resumed.append(job.lab)
+            try:
+                self._run(job)
+            except OUTAGE_ERRORS as problem:
+                log.warning("Could not take over lab %s: %s", job.lab, problem)
+            if clock.monotonic() >= ends:
+                break
+        now_s = clock.monotonic()
+        if now_s >= self.say_busy_at:
+            self.say_busy_at = now_s + limits.BUSY_EVERY_S
+            self.out += (publisher.encode_message(lab, {"t": "busy"}) for lab in self.suspended)
+        self._finish(resumed)
+
+    def _play(
+        self, hosted: HostedLab, rows: list[archive.PendingEntry], numbers: dict[str, int] | None
+    ) -> None:
+        """Run a lab's share of a turn, and leave the results for `_finish`."""
+        try:
+            told = self._serve_one(hosted, rows, numbers)
+            replies = hosted.api.take_replies()
+            self.out += [*replies, *(publisher.encode_message(*each) for each in told)]
+            if told or replies:
+                self.reached[hosted.id] = hosted.universe.now
+        except Exception as problem:
+            # Drop the lab immediately, because it may have applied only some of its commands.
+            self.labs.pop(hosted.id, None)
+            self.troubles.append((hosted.id, hosted.epoch, log_lab_error(hosted.id, problem)))
+
+    def _finish(self, labs: list[str]) -> None:
+        """Publish what jobs produced, then report on and store the labs that aren't suspended."""
+        self._end_work()
+        out, reached, troubles = self.out, self.reached, self.troubles
+        self.out, self.reached, self.troubles = [], {}, []
+        try:
+            publisher.publish(out, reached)
+        finally:
+            for trouble in troubles:
+                self._stop(*trouble)
+        served = [self.labs[lab] for lab in labs if lab in self.labs]
+        now_s = clock.monotonic()
+        status_reports.save_reports([each.reporter for each in served if each.has_to_report(now_s)])
+        for hosted in served:
+            hosted.typed.publish_echoes()
+        self._store(served)
+
+    def _journal(self, rows: list[archive.PendingEntry]) -> dict[str, int] | None:
+        """Write commands down and return their numbers; None if that has to wait."""
+        try:
+            return self.storage.do(partial(archive.append_entries, rows))
+        except DatabaseError:
+            return None
+
+    def _collect(self, due: list[HostedLab]) -> None:
+        """Take messages out of the inboxes; a lab keeps them until its commands are journaled."""
+        pipe = keys.connection().pipeline(transaction=False)
+        for hosted in due:
+            room = max(0, limits.MESSAGES_PER_TURN_MAX - len(hosted.messages) - len(hosted.held))
+            pipe.lpop(keys.inbox(hosted.id), room)
+        for hosted, raw in zip(due, pipe.execute(), strict=True):
+            for each in raw or ():
+                try:
+                    hosted.messages.append(mailbox.decode(each))
+                except msgspec.MsgspecError as problem:
+                    log.warning("Ignoring a malformed message for lab %s: %s", hosted.id, problem)
+
+    def _replay(self, hosted: HostedLab) -> None:
+        """Restore a lab from its journal, under the same lease and epoch. It stays stale if that fails."""
+        hosted.due = clock.monotonic() + STORE_RETRY_S
+        mine = LabRow.objects.filter(id=hosted.id, epoch=hosted.epoch)
+        try:
+            row = self.storage.do(mine.first)
+            if row is None:
+                self.labs.pop(hosted.id, None)
+                return
+            stored = self.storage.do(partial(archive.load_restore_source, row))
+            restored = archive.restore(row, hosted.universe.now, stored)
+        except OUTAGE_ERRORS as problem:
+            log.warning("Could not replay lab %s, will retry: %s", hosted.id, problem)
+            return
+        except Exception as problem:
+            self._trouble(hosted.id, hosted.epoch, problem)
+            return
+        hosted.become(restored, row.head)
+        hosted.due = clock.monotonic()
+
+    def _serve_one(
+        self, hosted: HostedLab, rows: list[archive.PendingEntry], numbers: dict[str, int] | None
+    ) -> list[Outgoing]:
+        lab = hosted.id
+        messages, hosted.messages = hosted.messages, []
+        out: list[Outgoing] = [(lab, refused) for refused in hosted.refusals]
+        mine = [row for row in rows if row.lab == lab]
+        if numbers is None:
+            held = hosted.hold(messages, {row.id for row in mine}, self.storage.is_away)
+            out += [(lab, each) for each in held]
+            numbers, mine = {}, []
+        for row in mine:
+            number = numbers.get(f"{lab} {row.id}")
+            if number is None:
+                # Fenced: another host has this lab, and it will be asked again there.
+                self.labs.pop(lab, None)
+                return out
+            told = self._take_effect(hosted, row, number)
+            if hosted.is_stale:
+                # The journal is ahead of this lab. It is replayed first; then these are known there.
+                hosted.messages = messages
+                return out
+            askers = {
+                each.socket for each in messages if each.kind == "command" and each.id == row.id
+            }
+            for asker in sorted(askers):
+                if number > 0:
+                    out.append((lab, {"t": "journaled", "id": row.id, "socket": asker}))
+                out.append((lab, {**told, "socket": asker}))
+        out += [(lab, told) for told in hosted.deal_with(messages)]
+        hosted.advance()
+        hosted.serve_clients()
+        hosted.type_lines()
+        if hosted.watching.has_news and clock.monotonic() >= hosted.store_at:
+            self._by_itself(hosted, partial(persistence.save_watch, self.storage))
+            if lab not in self.labs:
+                return out
+        out += [(lab, frame) for frame in hosted.frames()]
+        if hosted.snapshot_asked:
+            hosted.snapshot_asked = False
+            out.append((lab, hosted.snapshot()))
+        now_s = clock.monotonic()
+        hosted.due = now_s + hosted.period(now_s)
+        return out
+
+    def _take_effect(
+        self, hosted: HostedLab, row: archive.PendingEntry, number: int
+    ) -> dict[str, Any]:
+        """Apply a row that has a number; negative ones were journaled before, 0 is unwritable."""
+        if number == 0:
+            reason = Reason("message-malformed")
+            return {"t": "refused", "id": row.id, "reason": {"key": reason.key, "params": {}}}
+        if number < 0 and -number <= hosted.seq:
+            return hosted.answer_again(row.id)
+        if number != hosted.seq + 1:
+            hosted.is_stale = True
+            return {}
+        hosted.seq = number
+        return hosted.apply(row)
+
+    # --- what can wait
+
+    def _store(self, due: list[HostedLab]) -> None:
+        """Keep pace, time reached and checkpoints, of those first that have waited longest.
+
+        What fails is tried again later; what does not fit into this turn has the next.
+        """
+        if not self.storage.answers:
+            return
+        begun = now_s = clock.monotonic()
+        for hosted in sorted(due, key=lambda hosted: hosted.reached_at):
+            if hosted.id in self.labs and not hosted.is_stale and hosted.has_to_store(now_s):
+                self._by_itself(hosted, partial(persistence.save_if_due, self.storage))
+                now_s = clock.monotonic()
+                if now_s - begun > limits.STORE_S:
+                    return

@@ -1,0 +1,51 @@
+"""Persistence of a hosted lab's state outside the journal: its time, pace, watch and checkpoints."""
+
+from functools import partial
+
+from clusterlab import clock
+from clusterlab.runtime import limits, pacer
+from clusterlab.runtime.host.hosted_lab import SAVE_TIME_PERIOD_S, HostedLab
+from clusterlab.runtime.models import Lab
+from clusterlab.runtime.storage import archive
+from clusterlab.runtime.storage.database import Storage
+
+
+def save_if_due(storage: Storage, hosted: HostedLab) -> None:
+    """Save whichever parts of a lab's state are due."""
+    if hosted.pace_changed:
+        save_pace(storage, hosted)
+    now_s = clock.monotonic()
+    if hosted.is_checkpoint_due():
+        write_checkpoint(storage, hosted)
+        hosted.reached_at = now_s + SAVE_TIME_PERIOD_S
+    elif now_s >= hosted.reached_at:
+        storage.do(partial(archive.save_lab_time, hosted.id, hosted.epoch, hosted.universe.now))
+        hosted.reached_at = now_s + SAVE_TIME_PERIOD_S
+
+
+def write_checkpoint(storage: Storage, hosted: HostedLab) -> None:
+    """Save a checkpoint, unless the lab hasn't advanced since the last one."""
+    universe = hosted.universe
+    if universe.now == hosted.checkpointed_at:
+        return
+    begun = clock.process_time()
+    content = universe.freeze()
+    what = hosted.id, hosted.epoch, hosted.seq, universe.now, content
+    patience = limits.PATIENCE_S + len(content) / limits.STORED_BYTES_PER_S
+    storage.do(partial(archive.save_checkpoint, *what), patience)
+    hosted.checkpointed(clock.process_time() - begun)
+
+
+def save_pace(storage: Storage, hosted: HostedLab) -> None:
+    """Save a lab's pace."""
+    mine = Lab.objects.filter(id=hosted.id, epoch=hosted.epoch)
+    storage.do(partial(mine.update, pace=pacer.dump_pace(hosted.pace)))
+    hosted.pace_changed = False
+
+
+def save_watch(storage: Storage, hosted: HostedLab) -> None:
+    """Save the conditions that came true in a lab, before any screen shows them."""
+    news = hosted.epoch, pacer.dump_pace(hosted.pace), hosted.universe.now
+    storage.do(hosted.watching.writing(*news))
+    hosted.watching.written()
+    hosted.pace_changed = False

@@ -1,0 +1,138 @@
+"""Lab playback: advances a lab's time at its pace, by one slice in each turn of the host."""
+
+from collections import deque
+from collections.abc import Callable
+from typing import Any, NamedTuple
+
+from clusterlab import clock
+from clusterlab.runtime import jobs, limits, pacer
+from clusterlab.runtime.failover import crashes
+from clusterlab.runtime.host.watches import WatchTracker
+from clusterlab.runtime.messaging.mailbox import Message, refuse_message
+from clusterlab.runtime.models import Lab as LabRow
+from clusterlab.runtime.storage.archive import RestoredLab
+from simulation.kernel.reasons import Reason, Refused
+
+
+class Progress(NamedTuple):
+    """What became of a lab's share of a turn."""
+
+    done: bool
+    notable: bool
+
+
+class Playback:
+    """A lab and its pace."""
+
+    def __init__(self, row: LabRow, restored: RestoredLab, pace: pacer.Pace) -> None:
+        self.universe = restored.universe
+        self.replay_s = restored.replay_s
+        """Seconds of work since the last checkpoint: what it would take to do it once more."""
+        self.pace = pace
+        self.pace_changed = False
+        self.paces: deque[str] = deque(maxlen=limits.PACES_KNOWN)
+        """Wishes about the pace that were fulfilled lately."""
+        self.watching = WatchTracker(row, self.universe)
+        self.last = clock.monotonic()
+        self.owed = 0.0
+        """Milliseconds of lab time that the pace promised and the budget has not yet played."""
+        self.speed = 0.0
+        self.behind = False
+
+    def advance(self) -> None:
+        """Let as much lab time pass as the pace says."""
+        now_s = clock.monotonic()
+        elapsed = min(now_s - self.last, limits.LONGEST_STEP_S)
+        self.last = now_s
+        universe = self.universe
+        if self.pace.stepping and not self.pace.frozen:
+            self._step()
+            return
+        self.speed = pacer.current_speed(self.pace, universe.now, universe.anticipate(), now_s)
+        self.owed += elapsed * 1000 * self.speed
+        target = universe.now + int(self.owed)
+        hurries = self.pace.mode == "auto" and self.speed > 1.5
+        progress = self._slice(target, "notable" if hurries else "")
+        if progress.notable:
+            self.pace.seen_at, self.pace.current = now_s, 1.0
+        self.owed = 0.0 if progress.notable else self.owed - int(self.owed)
+        self.behind = not progress.done and not progress.notable
+
+    def lend_time(self, is_done: Callable[[], bool]) -> None:
+        """Advance by a few milliseconds regardless of the pace, until a real client's write has its result."""
+        ends = self.universe.now + limits.API_LENT_MS
+        while not is_done() and (due := self.universe.next_due()) is not None and due <= ends:
+            self._slice(due, "")
+
+    def _slice(self, until: int, stop_at: str) -> Progress:
+        """Let time pass until an instant, a notable happening, or the end of this turn's share.
+
+        The share is of events and of time. The latter is looked at every few events, and how a lab
+        is cut into slices never changes what happens in it.
+        """
+        ends, begun = clock.monotonic() + limits.SLICE_MS / 1000, jobs.cpu_time()
+        events, notable = 0, False
+        while True:
+            step = min(limits.SLICE_STEP_EVENTS, limits.SLICE_EVENTS_MAX - events)
+            jobs.work_on(crashes.running_session(self.universe))
+            progress = self.universe.advance(until, step, stop_at, self.watching.observer)
+            events += progress.events
+            has_to_pause = self.watching.has_to_pause(progress.came)
+            if has_to_pause:
+                pacer.pause(self.pace)
+            notable = notable or has_to_pause or bool(progress.notable)
+            is_spent = events >= limits.SLICE_EVENTS_MAX or clock.monotonic() >= ends
+            if progress.done or has_to_pause or is_spent or (stop_at and notable):
+                jobs.work_on(None)
+                self.replay_s += jobs.cpu_time() - begun
+                return Progress(progress.done, notable)
+
+    def _step(self) -> None:
+        universe = self.universe
+        if self.pace.is_exact_step:
+            if self._slice(self.pace.step_end, "").done:
+                self.pace.stepping = False
+            return
+        progress = self._slice(self.pace.step_end, "notable")
+        if progress.done or progress.notable:
+            pacer.end_step(self.pace, universe.now, universe.step_end(), progress.notable)
+
+    def change_pace(self, message: Message) -> dict[str, Any]:
+        """Play the lab as a viewer wishes; a step that would lead to nothing is refused."""
+        if message.id in self.paces:
+            # A page that heard no answer asks again under the same name: once is meant.
+            return {"t": "applied", "id": message.id, "again": True}
+        try:
+            self.check_hold(message)
+        except Refused as refused:
+            return refuse_message(message, refused.reason)
+        end = self.universe.step_end() if message.body.get("step") else 0
+        if end is None:
+            return refuse_message(message, Reason("nothing-due"))
+        now, until = self.universe.now, message.body.get("until")
+        if until is not None and not pacer.is_within_reach(until, now):
+            return refuse_message(message, Reason("pace-malformed", {"field": "until"}))
+        wrong = pacer.apply_request(self.pace, message.body)
+        if wrong:
+            return refuse_message(message, Reason("pace-malformed", {"field": wrong}))
+        if until is not None:
+            pacer.run_until(self.pace, now, until)
+        elif message.body.get("step"):
+            pacer.begin_step(self.pace, now, end)
+        elif message.body.get("skip") and not message.socket:
+            pacer.skip_ahead(self.pace, now)
+        self.paces.append(message.id)
+        self.pace_changed = True
+        return {"t": "applied", "id": message.id, "at": self.universe.now}
+
+    def check_hold(self, message: Message) -> None:
+        """Refuse what comes from a viewer while somebody else holds the lab, or it is frozen.
+
+        What the server types has no socket: it is how labs are led.
+        """
+        if message.socket and not pacer.may_act(self.pace, message.actor):
+            raise Refused("lab-frozen" if self.pace.frozen else "lab-held")
+
+    def shown_pace(self) -> dict[str, Any]:
+        """Return the pace as pages read it."""
+        return pacer.to_frame_row(self.pace, self.speed, self.universe.anticipate(), self.behind)

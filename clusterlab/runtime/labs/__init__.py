@@ -1,0 +1,1 @@
+"""Creating labs, forking them and looking back at their past. None of this needs the lab's host."""

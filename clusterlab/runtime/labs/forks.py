@@ -1,0 +1,86 @@
+"""Lab forks: new labs that branch off from a pin in another lab.
+
+Going back in a lesson and starting free play both create forks. A fork starts with the pin as its first
+checkpoint and an empty journal, and continues exactly as its parent would have. Its earlier history is looked
+up in the parent (lookback.py).
+
+An unvisited parent is deleted like any other lab, along with its pins. Otherwise, a course would keep every lab
+that a learner ever went back from. Its forks survive, and their history then starts at the fork point.
+"""
+
+import msgspec
+from django.db import transaction
+
+from clusterlab.runtime import keys, pacer
+from clusterlab.runtime.labs import lifecycle
+from clusterlab.runtime.models import Checkpoint, JournalEntry, Lab, Link, Pin
+from clusterlab.runtime.storage import archive
+from simulation.kernel.reasons import Refused
+
+
+def fork_lab(lab: Lab, pin: str) -> Link:
+    """Create a paused fork of a lab at a pin, and return the owner's link.
+
+    Raise Refused if the pin doesn't exist. It may just not exist yet, because the lab's host saves it on its
+    next turn.
+    """
+    kept = Pin.objects.filter(lab=lab, name=pin).first()
+    if kept is None:
+        raise Refused("moment-unknown")
+    with transaction.atomic():
+        made = Lab.objects.create(
+            seed=lab.seed,
+            scenario=lab.scenario,
+            content=lab.content,
+            born_at=lab.born_at,
+            engine=kept.engine,
+            state=kept.state,
+            pace=pacer.fork_pace(lab.pace),
+            reached=kept.at,
+            watch={"marks": kept.marks},
+            parent=lab,
+            begins_at=kept.at,
+        )
+        Checkpoint.objects.create(
+            lab=made, seq=0, at=kept.at, engine=kept.engine, state=kept.state, content=kept.content
+        )
+        owner = lifecycle.create_links(made)
+    lifecycle.request_host(made)
+    return owner
+
+
+def copy_lab(lab: Lab) -> Link:
+    """Create a paused copy of a lab with every command so far, and return the owner's link.
+
+    Unlike a fork, it needs no pin, so the lab's host isn't involved.
+    """
+    checkpoint, entries = archive.load_restore_source(lab)
+    shared = ("seed", "scenario", "content", "born_at", "engine", "state")
+    with transaction.atomic():
+        made = Lab.objects.create(
+            **{name: getattr(lab, name) for name in shared},
+            pace=pacer.fork_pace(lab.pace),
+            reached=max(lab.reached, int(keys.connection().get(keys.lab_time(lab.id)) or 0)),
+            head=len(entries),
+            parent=lab,
+            begins_at=checkpoint.at if checkpoint else 0,
+        )
+        if checkpoint:
+            Checkpoint.objects.create(lab=made, **msgspec.structs.asdict(checkpoint) | {"seq": 0})
+        for seq, entry in enumerate(entries, 1):
+            entry.pk, entry.lab, entry.seq = None, made, seq
+        JournalEntry.objects.bulk_create(entries)
+        owner = lifecycle.create_links(made)
+    lifecycle.request_host(made)
+    return owner
+
+
+def find_ancestor_at(lab: Lab, at: int) -> tuple[Lab, int]:
+    """Return the lab whose history contains a time, and that time. If that lab was deleted, return the earliest
+    known point.
+    """
+    while at < lab.begins_at:
+        if lab.parent is None:
+            return lab, lab.begins_at
+        lab = lab.parent
+    return lab, at

@@ -1,0 +1,396 @@
+"""Lookback: reconstructs a lab's state at an earlier time, without involving the running lab.
+
+The genesis and the journal determine everything, so any worker can do this. The running lab only confirms that
+the time has passed, which keeps viewers from seeing the future. For time that ran on an earlier ENGINE, the past
+is what was stored then, never what the current engine would make of it.
+
+The work is limited regardless of a lab's age and its number of viewers. Each viewer has one pending request,
+the latest, and requests for the same time are answered together. One task at a time works on a lab. It yields
+after a second and later resumes where it stopped, so a viewer who gives up and retries still makes progress.
+Checkpoints leading up to a time are cached for a while, because dragging along the timeline requests nearby
+times.
+"""
+
+import secrets
+from collections import OrderedDict
+from collections.abc import Iterator
+from functools import lru_cache
+from math import inf
+from threading import Lock, local
+from typing import Any, NamedTuple
+
+import msgspec
+from celery import shared_task
+from django.db import close_old_connections
+
+from clusterlab import clock
+from clusterlab.runtime import keys, limits, models
+from clusterlab.runtime.jobs import Job
+from clusterlab.runtime.labs.forks import find_ancestor_at
+from clusterlab.runtime.messaging import publisher
+from clusterlab.runtime.storage import archive
+from clusterlab.runtime.storage.lab_cache import new_lab
+from simulation.kernel.reasons import Refused
+from simulation.kernel.units import MINUTE, Instant
+from simulation.lab.browser import Navigation
+from simulation.lab.genesis import ENGINE, STATE
+from simulation.lab.inspect.network.page import describe_navigation
+from simulation.lab.lab import Lab
+from simulation.projection.frame import FrameFolder
+from simulation.projection.topics import TOPICS
+
+QUEUE = "replay"
+"""The queue for dedicated lookback workers. The broker keeps its tasks in a Redis list with this name."""
+STEP = 5 * MINUTE
+"""Lab time between two kept checkpoints: replaying that much takes some 20 ms."""
+GIST = {"machine": ("power", "cut"), "office": ("holder",), "pod": ("node",)}
+"""Tables of a frame, and the fields that must be equal where a past is played by another engine. In the
+rest, as in times and rates, most engines differ a little."""
+CHUNK_EVENTS = 1_000
+"""Work between two looks at the clock."""
+PAGE_ROWS = 200
+
+Trail = OrderedDict[Instant, tuple[int, bytes]]
+"""Instant to (latest journal row in it, checkpoint)."""
+
+_trails: OrderedDict[str, Trail] = OrderedDict()
+_lock = Lock()
+
+
+class LookbackRequest(msgspec.Struct):
+    """The lab time that a viewer wants to see, the request's ID, and the Unix time at which it expires."""
+
+    at: Instant
+    id: str
+    until: float
+    navigation: Navigation | None = None
+    """The page to load at that time, for the Open app panel."""
+
+
+# --- wishes
+
+_WISH = """
+if redis.call('HEXISTS', KEYS[1], ARGV[1]) == 0 and
+   redis.call('HLEN', KEYS[1]) >= tonumber(ARGV[3]) then return 'full' end
+redis.call('HSET', KEYS[1], ARGV[1], ARGV[2])
+redis.call('EXPIRE', KEYS[1], ARGV[4])
+if redis.call('SET', KEYS[2], ARGV[5], 'NX', 'EX', ARGV[6]) then return 'first' end
+return 'joined'
+"""
+_GRANT = """
+if redis.call('HGET', KEYS[1], ARGV[1]) ~= ARGV[2] then return 0 end
+return redis.call('HDEL', KEYS[1], ARGV[1])
+"""
+_GO_ON = """
+if redis.call('GET', KEYS[2]) ~= ARGV[1] then return 0 end
+if redis.call('HLEN', KEYS[1]) == 0 then redis.call('DEL', KEYS[2]) return 0 end
+return redis.call('EXPIRE', KEYS[2], ARGV[2])
+"""
+"""Checks for pending requests and unregisters the task in one atomic step. A request either arrives
+earlier and is seen, or arrives later and starts a new task."""
+
+
+def request_frame(
+    lab: str, at: Instant, id: str, socket: str, navigation: Navigation | None = None
+) -> None:
+    """Request a lab's frame at an earlier time, replacing the socket's last request. The result is published
+    later.
+    """
+    client, token = keys.connection(), secrets.token_hex(8)
+    wish = msgspec.msgpack.encode(
+        LookbackRequest(at, id, clock.time() + limits.LOOK_EXPIRES_S, navigation)
+    )
+    answer = client.eval(
+        _WISH, 2, keys.lookback_requests(lab), keys.lookback_task(lab), socket, wish, str(limits.LOOKERS_MAX),
+        str(limits.LOOK_EXPIRES_S), token, str(limits.LOOK_FORGOTTEN_S),
+    )  # fmt: skip
+    if answer == b"full":
+        raise Refused("too-frequent")
+    if answer != b"first":
+        return
+    try:
+        if client.llen(QUEUE) >= limits.LOOKS_WAITING_MAX:
+            raise Refused("too-frequent")
+        _enqueue(lab, token)
+    except Exception:
+        client.delete(keys.lookback_task(lab))
+        raise
+
+
+def _enqueue(lab: str, token: str) -> None:
+    look_back.apply_async((lab, token), queue=QUEUE, retry=False)
+
+
+def _wishes(lab: str) -> Iterator[tuple[str, bytes, LookbackRequest]]:
+    """Yield socket, raw wish and wish of the viewers who still wait, the earliest first."""
+    client = keys.connection()
+    found = [
+        (socket.decode(), raw, msgspec.msgpack.decode(raw, type=LookbackRequest))
+        for socket, raw in client.hgetall(keys.lookback_requests(lab)).items()
+    ]
+    for socket, raw, wish in sorted(found, key=lambda each: each[2].until):
+        if wish.until < clock.time():
+            client.eval(_GRANT, 1, keys.lookback_requests(lab), socket, raw)
+        else:
+            yield socket, raw, wish
+
+
+@shared_task(name="runtime.look_back", ignore_result=True)
+def look_back(lab: str, token: str) -> None:
+    """Replay a lab's past for one time slice, and requeue the task if there is more to do."""
+    close_old_connections()
+    client = keys.connection()
+    if client.get(keys.lookback_task(lab)) != token.encode():
+        # It was given up, and another task does this now.
+        return
+    try:
+        _work(lab, clock.monotonic() + limits.LOOK_BUDGET_S)
+        names = keys.lookback_requests(lab), keys.lookback_task(lab)
+        if client.eval(_GO_ON, 2, *names, token, str(limits.LOOK_FORGOTTEN_S)):
+            _enqueue(lab, token)
+    except Exception:
+        client.delete(keys.lookback_requests(lab), keys.lookback_task(lab))
+        raise
+
+
+def _work(lab: str, deadline: float) -> None:
+    """Answer wishes until the time is up; viewers who have to wait longer get a message."""
+    while True:
+        wish = next((wish for _, _, wish in _wishes(lab)), None)
+        if wish is None:
+            return
+        told = _frame_at_in_slices(lab, wish.at, deadline, wish.navigation)
+        # Reload the requests, because some may have arrived or changed during the replay.
+        same = [
+            each
+            for each in _wishes(lab)
+            if (each[2].at, each[2].navigation) == (wish.at, wish.navigation)
+        ]
+        if told is None:
+            publisher.publish([
+                publisher.encode_message(lab, {"t": "looking", "id": each.id, "socket": socket})
+                for socket, _, each in same
+            ])  # fmt: skip
+            return
+        client = keys.connection()
+        publisher.publish([
+            publisher.encode_message(lab, {**told, "id": each.id, "socket": socket})
+            for socket, raw, each in same
+            if client.eval(_GRANT, 1, keys.lookback_requests(lab), socket, raw)
+        ])  # fmt: skip
+        if clock.monotonic() > deadline:
+            return
+
+
+class _Replay(NamedTuple):
+    """A call of `frame_at` that can be suspended in the middle of a costly line."""
+
+    at: Instant
+    navigation: Navigation | None
+    job: Job
+    result: list[dict[str, Any] | None]
+
+
+class _Suspended(local):
+    """Replays by lab, with when they last ran. A job can only resume in the thread that started it."""
+
+    def __init__(self) -> None:
+        self.replays: dict[str, tuple[float, _Replay]] = {}
+
+
+_suspended = _Suspended()
+
+
+def _frame_at_in_slices(
+    lab: str, at: Instant, deadline: float, navigation: Navigation | None = None
+) -> dict[str, Any] | None:
+    """Like `frame_at`, but one costly line can't keep other labs waiting long past the deadline."""
+    replays, result = _suspended.replays, list[dict[str, Any] | None]()
+    for other, (ran_at, _) in list(replays.items()):
+        if clock.monotonic() - ran_at > limits.LOOK_FORGOTTEN_S:
+            replays.pop(other)[1].job.cancel()
+    if lab in replays:
+        _, replay = replays.pop(lab)
+    else:
+        replay = _Replay(
+            at,
+            navigation,
+            Job(lambda: result.append(frame_at(lab, at, deadline, navigation))),
+            result,
+        )
+    has_room = len(replays) < limits.LOOKS_SUSPENDED_MAX
+    if not replay.job.resume(deadline + limits.LOOK_OVERTIME_S if has_room else inf):
+        replays[lab] = clock.monotonic(), replay
+        return None
+    return replay.result[0] if (replay.at, replay.navigation) == (at, navigation) else None
+
+
+# --- the past
+
+
+def frame_at(
+    lab: str, at: Instant, deadline: float = inf, navigation: Navigation | None = None
+) -> dict[str, Any] | None:
+    """Return a lab's frame at a past time, or None if the deadline passes first.
+
+    In that case, progress is saved and the next call resumes from it. The frame includes the time that it
+    shows, which is a checkpoint's time if only an earlier engine's checkpoint is available.
+    """
+    row, at = find_ancestor_at(models.Lab.objects.get(id=lab), at)
+    lab = row.id
+    universe, seq, can_go_on = _nearest(row, at)
+    if not can_go_on:
+        return _picture(universe, navigation)
+    for entry in _journal(lab, seq, at):
+        if not _advance(lab, universe, max(universe.now, entry.at), seq, at, deadline):
+            return None
+        archive.resubmit(universe, entry)
+        seq = entry.seq
+        if clock.monotonic() > deadline:
+            _save_progress(lab, universe, seq)
+            return None
+    if not _advance(lab, universe, at, seq, at, deadline):
+        return None
+    return _picture(universe, navigation)
+
+
+def _journal(lab: str, seq: int, until: Instant) -> Iterator[models.JournalEntry]:
+    """Yield the rows after `seq` page by page. A cursor wouldn't survive a suspension."""
+    rows = models.JournalEntry.objects.filter(lab_id=lab, at__lte=until).order_by("seq")
+    while page := list(rows.filter(seq__gt=seq)[:PAGE_ROWS]):
+        yield from page
+        seq = page[-1].seq
+
+
+def _picture(universe: Lab, navigation: Navigation | None) -> dict[str, Any]:
+    folder = FrameFolder(universe)
+    folder.subscribe(TOPICS)
+    moment = {"t": "moment", "at": universe.now, "state": folder.snapshot()}
+    return moment | {"page": describe_navigation(universe, navigation)} if navigation else moment
+
+
+class Start(NamedTuple):
+    """A lab at an earlier instant, its journal row, and whether it leads to what came later."""
+
+    universe: Lab
+    seq: int
+    can_go_on: bool = True
+
+
+def _nearest(row: models.Lab, at: Instant) -> Start:
+    """Return the lab at the latest checkpoint before an instant; if none is so early, at the first."""
+    genesis = archive.genesis_of(row)
+    with _lock:
+        trail = _trails.get(row.id, {})
+        kept = [
+            archive.CachedCheckpoint(seq, when, content, STATE, ENGINE)
+            for when, (seq, content) in trail.items()
+        ]
+    raw = keys.connection().get(keys.lookback_progress(row.id))
+    if raw is not None:
+        kept.append(msgspec.msgpack.decode(raw, type=archive.CachedCheckpoint))
+    kept = [each for each in kept if each.at <= at and each.can_be_played]
+    nearest = max(kept, key=lambda each: (each.at, each.seq), default=None)
+    every = archive.readable_checkpoints(row.id)
+    stored = every.filter(at__lte=at).first()
+    if nearest is not None and (stored is None or nearest.at >= stored.at):
+        return Start(archive.thaw(genesis, nearest), nearest.seq)
+    return _behind(row, stored, every.filter(at__gt=at).last())
+
+
+# --- the past of an earlier engine
+
+
+def _behind(
+    row: models.Lab, stored: models.Checkpoint | None, later: models.Checkpoint | None
+) -> Start:
+    """Return the lab at a checkpoint or at its beginning, and whether it can be played up to the next one.
+
+    Another engine could make another past of it. So what an earlier one played is played again only
+    where that leads to what was stored then.
+    """
+    before = stored.id if stored else None
+    is_ours = later is None or ENGINE in (later.engine, stored.engine if stored else None)
+    if not is_ours and not is_reproducible(row.id, before, later.id):
+        return Start(_thawed(row, stored or later), (stored or later).seq, False)
+    universe = _thawed(row, stored)
+    if stored is not None and (later is None or later.engine != stored.engine):
+        universe.update_engine()
+    return Start(universe, stored.seq if stored else 0)
+
+
+@lru_cache(maxsize=limits.PROOFS_KEPT)
+def is_reproducible(lab: str, before: int | None, after: int) -> bool:
+    """Return whether the current engine reproduces a checkpoint from the previous one, or from the start."""
+    row = models.Lab.objects.get(id=lab)
+    start = models.Checkpoint.objects.get(id=before) if before else None
+    end = models.Checkpoint.objects.get(id=after)
+    universe, left = _thawed(row, start), limits.PROOF_EVENTS_MAX
+    if start is not None and start.engine != end.engine:
+        universe.update_engine()
+    rows = row.journal.filter(seq__gt=start.seq if start else 0, seq__lte=end.seq).order_by("seq")
+    for until, entry in [*((each.at, each) for each in rows), (end.at, None)]:
+        progress = universe.advance(max(universe.now, until), left)
+        left -= progress.events
+        if not progress.done:
+            return False
+        if entry:
+            archive.resubmit(universe, entry)
+    then = _thawed(row, end)
+    # It may have been stored between two events of one instant.
+    then.advance(end.at)
+    return _gist(universe) == _gist(then)
+
+
+def _gist(universe: Lab) -> dict[str, dict[str, list[Any]]]:
+    """Return what tells one past from another: what runs, who leads, and where each pod is."""
+    tables = FrameFolder(universe).snapshot()
+    return {
+        name: {key: [row[field] for field in fields] for key, row in tables.get(name, {}).items()}
+        for name, fields in GIST.items()
+    }
+
+
+def _thawed(row: models.Lab, stored: models.Checkpoint | None) -> Lab:
+    genesis = archive.genesis_of(row)
+    if stored is None:
+        return new_lab(genesis).universe
+    return archive.thaw(genesis, archive.to_cached_checkpoint(stored))
+
+
+def _advance(
+    lab: str, universe: Lab, until: Instant, seq: int, goal: Instant, deadline: float
+) -> bool:
+    """Let time pass and leave checkpoints behind near the goal; False if there is no time left."""
+    near = goal - limits.TRAIL_STEPS_KEPT * STEP
+    while universe.now < until:
+        step = min((universe.now // STEP + 1) * STEP, until)
+        while not universe.advance(step, CHUNK_EVENTS).done:
+            if clock.monotonic() > deadline:
+                _save_progress(lab, universe, seq)
+                return False
+        if universe.now % STEP == 0 and universe.now >= near:
+            _cache_checkpoint(lab, universe.now, seq, universe.freeze())
+    universe.advance(until)
+    return True
+
+
+def _save_progress(lab: str, universe: Lab, seq: int) -> None:
+    """Save the replay's progress, for this worker and for the others."""
+    content = universe.freeze()
+    _cache_checkpoint(lab, universe.now, seq, content)
+    cached = msgspec.msgpack.encode(
+        archive.CachedCheckpoint(seq, universe.now, content, STATE, ENGINE)
+    )
+    keys.connection().set(keys.lookback_progress(lab), cached, ex=limits.FORGET_S)
+
+
+def _cache_checkpoint(lab: str, at: Instant, seq: int, content: bytes) -> None:
+    with _lock:
+        trail = _trails.setdefault(lab, OrderedDict())
+        _trails.move_to_end(lab)
+        trail[at] = (seq, content)
+        while len(trail) > limits.TRAIL_STEPS_KEPT:
+            trail.popitem(last=False)
+        while len(_trails) > limits.TRAILS_KEPT:
+            _trails.popitem(last=False)

@@ -1,0 +1,1 @@
+"""Messages between web processes and hosts, over Redis."""

@@ -1,0 +1,348 @@
+"""Journal and checkpoint storage, which lets a lab survive the loss of its host.
+
+A command is written to the journal before it's acknowledged. Checkpoints save time: loading one and replaying
+the later entries gives the same lab, which its digest verifies. For a lab that ran on an earlier ENGINE, the
+checkpoints are also the only record of its past. Such a lab continues from its last checkpoint under the
+current engine's rules.
+"""
+
+import logging
+import math
+from collections.abc import Iterable
+from typing import Any, NamedTuple
+
+import msgspec
+from django.db import DataError, IntegrityError, transaction
+from django.db.models import F, QuerySet
+
+from clusterlab.runtime import jobs, keys, limits, models
+from clusterlab.runtime.failover import crashes
+from clusterlab.runtime.storage import checkpoint_retention
+from clusterlab.runtime.storage.lab_cache import new_lab
+from simulation.lab import commands, migrations
+from simulation.lab.genesis import ENGINE, STATE, Genesis
+from simulation.lab.lab import Lab
+
+log = logging.getLogger(__name__)
+
+UNWRITABLE = (DataError, IntegrityError, ValueError, TypeError, OverflowError)
+"""What a database says of a row that it cannot hold."""
+
+
+class Fenced(Exception):
+    """Another host now owns this lab's journal."""
+
+
+class PendingEntry(msgspec.Struct):
+    """A command that is waiting to be written to the journal."""
+
+    lab: str
+    epoch: int
+    at: int
+    id: str
+    actor: str
+    command: dict[str, Any]
+    taken: int = -1
+    """The latest row that its lab has taken, -1 if that does not matter."""
+
+
+Batch = dict[tuple[str, int], dict[str, PendingEntry]]
+"""Rows by lab and epoch, and then by command id."""
+
+
+class CachedCheckpoint(msgspec.Struct):
+    """A checkpoint in the form that is cached in Redis."""
+
+    seq: int
+    at: int
+    content: bytes
+    state: int
+    engine: int = 0
+
+    @property
+    def can_be_played(self) -> bool:
+        """Tell whether what comes behind it can be played again from here."""
+        return self.engine == ENGINE and self.state in migrations.supported_versions()
+
+
+class RestoredLab(NamedTuple):
+    """A restored lab, and how many seconds it would take to restore it again from its checkpoint."""
+
+    universe: Lab
+    replay_s: float
+
+
+def genesis_of(lab: models.Lab) -> Genesis:
+    """Return what a lab begins with."""
+    return Genesis(lab.seed, lab.scenario, lab.content, lab.born_at, lab.engine, lab.state)
+
+
+def append_entries(rows: list[PendingEntry]) -> dict[str, int]:
+    """Write entries for several labs in one transaction. Return their sequence numbers by lab and command ID.
+
+    If a lab's epoch has changed, its host is fenced and its entries get no numbers. A command that is already
+    in the journal isn't written again, and its number is returned negated. The exception is a command that the
+    lab hasn't applied yet: its host missed the confirmation, so the entry gets a new timestamp and a positive
+    number. An entry that the database rejects gets 0, and doesn't affect the others.
+    """
+    by_lab: Batch = {}
+    for row in rows:
+        by_lab.setdefault((row.lab, row.epoch), {}).setdefault(row.id, row)
+    try:
+        with transaction.atomic():
+            return _written(by_lab)
+    except UNWRITABLE:
+        # It is one of them: each lab by itself, and then each row, shows which.
+        pass
+    numbers: dict[str, int] = {}
+    with transaction.atomic():
+        for lab, mine in sorted(by_lab.items()):
+            numbers.update(_append_to(lab, mine))
+    return numbers
+
+
+def _append_to(lab: tuple[str, int], rows: dict[str, PendingEntry]) -> dict[str, int]:
+    try:
+        with transaction.atomic():
+            return _written({lab: rows})
+    except UNWRITABLE as problem:
+        if len(rows) == 1:
+            log.warning("The database rejected a command for lab %s: %s", lab[0], problem)
+            return {f"{lab[0]} {id}": 0 for id in rows}
+    numbers = {}
+    for id, row in rows.items():
+        numbers.update(_append_to(lab, {id: row}))
+    return numbers
+
+
+def _written(by_lab: Batch) -> dict[str, int]:
+    """Write rows with as many statements for a hundred labs as for one: a class clicks together."""
+    heads = _held(by_lab)
+    ids = {id for lab in heads for id in by_lab[lab]}
+    known = _known([lab for lab, _ in heads], ids)
+    numbers: dict[str, int] = {}
+    fresh: list[models.JournalEntry] = []
+    grown: dict[int, list[str]] = {}
+    for (lab, epoch), head in heads.items():
+        first = len(fresh)
+        for row in by_lab[lab, epoch].values():
+            seq = known.get((lab, row.id))
+            if seq is None:
+                fresh.append(_entry(row, head + 1 + len(fresh) - first))
+                numbers[f"{lab} {row.id}"] = fresh[-1].seq
+            elif 0 <= row.taken < seq:
+                # The lab has advanced since the first write. A replay must use the time at which it's applied.
+                models.JournalEntry.objects.filter(lab_id=lab, seq=seq).update(at=row.at)
+                numbers[f"{lab} {row.id}"] = seq
+            else:
+                numbers[f"{lab} {row.id}"] = -seq
+        grown.setdefault(len(fresh) - first, []).append(lab)
+    models.JournalEntry.objects.bulk_create(fresh)
+    for count, labs in grown.items():
+        if count:
+            models.Lab.objects.filter(id__in=labs).update(head=F("head") + count)
+    return numbers
+
+
+def _held(by_lab: Batch) -> dict[tuple[str, int], int]:
+    """Return the latest rows of labs that are still their hosts'.
+
+    They stay locked, so that no other host writes what is looked up next. SQLite has locked everything.
+    """
+    wanted = models.Lab.objects.filter(id__in=[lab for lab, _ in by_lab]).order_by("id")
+    found = wanted.select_for_update(no_key=True).values_list("id", "epoch", "head")
+    return {(lab, epoch): head for lab, epoch, head in found if (lab, epoch) in by_lab}
+
+
+def _entry(row: PendingEntry, seq: int) -> models.JournalEntry:
+    return models.JournalEntry(
+        lab_id=row.lab,
+        seq=seq,
+        at=row.at,
+        command_id=row.id,
+        actor=row.actor,
+        command=row.command,
+    )
+
+
+def _known(labs: list[str], ids: Iterable[str]) -> dict[tuple[str, str], int]:
+    found = models.JournalEntry.objects.filter(lab_id__in=labs, command_id__in=ids)
+    return {(lab, id): seq for lab, id, seq in found.values_list("lab_id", "command_id", "seq")}
+
+
+_KEEP = """
+local held = redis.call('HGET', KEYS[1], 'epoch')
+if held and tonumber(held) > tonumber(ARGV[1]) then return 0 end
+redis.call('HSET', KEYS[1], 'epoch', ARGV[1], 'content', ARGV[2])
+return redis.call('EXPIRE', KEYS[1], ARGV[3])
+"""
+
+
+def save_checkpoint(lab: str, epoch: int, seq: int, at: int, content: bytes) -> None:
+    """Save a checkpoint to the database and then to Redis. Raise Fenced if the epoch has changed.
+
+    The database comes first, because a host that takes over increments the epoch and then builds on everything
+    that was stored before.
+    """
+    with transaction.atomic():
+        as_mine = models.Lab.objects.filter(id=lab, epoch=epoch)
+        if not as_mine.update(reached=at, engine=ENGINE, state=STATE):
+            raise Fenced(lab)
+        models.Checkpoint.objects.create(
+            lab_id=lab, seq=seq, at=at, state=STATE, engine=ENGINE, content=content
+        )
+        _thin(lab)
+    client = keys.connection()
+    if len(content) > limits.CACHED_BYTES_MAX:
+        client.delete(keys.checkpoint(lab))
+        return
+    cached = msgspec.msgpack.encode(CachedCheckpoint(seq, at, content, STATE, ENGINE))
+    client.eval(_KEEP, 1, keys.checkpoint(lab), str(epoch), cached, str(limits.FORGET_S))
+
+
+def save_lab_time(lab: str, epoch: int, at: int) -> None:
+    """Save a lab's current time. Raise Fenced if the epoch has changed."""
+    if not models.Lab.objects.filter(id=lab, epoch=epoch).update(reached=at):
+        raise Fenced(lab)
+
+
+def _thin(lab: str) -> None:
+    """Delete checkpoints of a lab that has too many, those first that are missed least.
+
+    Those of earlier engines are counted by themselves: they may be all that is left of their time.
+    """
+    every = models.Checkpoint.objects.filter(lab_id=lab)
+    gone = []
+    for some in (every.filter(engine=ENGINE), every.exclude(engine=ENGINE)):
+        kept = list(some.values_list("at", "id"))
+        while len(kept) > limits.CHECKPOINTS_KEPT:
+            _, id = kept.pop(checkpoint_retention.pick_checkpoint_to_drop([at for at, _ in kept]))
+            gone.append(id)
+    models.Checkpoint.objects.filter(id__in=gone).delete()
+
+
+def latest_checkpoint(lab: str, head: int | None = None) -> CachedCheckpoint | None:
+    """Return the latest checkpoint, ignoring any that is ahead of the journal."""
+    cached = None
+    raw = keys.connection().hget(keys.checkpoint(lab), "content")
+    if raw:
+        cached = msgspec.msgpack.decode(raw, type=CachedCheckpoint)
+        if not cached.can_be_played or (head is not None and cached.seq > head):
+            # The database has it too, or a later one.
+            cached = None
+    known = (
+        readable_checkpoints(lab)
+        if head is None
+        else readable_checkpoints(lab).filter(seq__lte=head)
+    )
+    stored = known.first()
+    if stored is not None and (cached is None or stored.at > cached.at):
+        cached = to_cached_checkpoint(stored)
+    return cached
+
+
+def readable_checkpoints(lab: str) -> QuerySet[models.Checkpoint]:
+    """Return the checkpoints of a lab that this release can read, latest first."""
+    return models.Checkpoint.objects.filter(lab_id=lab, state__in=migrations.supported_versions())
+
+
+def to_cached_checkpoint(stored: models.Checkpoint) -> CachedCheckpoint:
+    """Convert a checkpoint's database row to its cached form."""
+    return CachedCheckpoint(
+        stored.seq, stored.at, bytes(stored.content), stored.state, stored.engine
+    )
+
+
+def thaw(genesis: Genesis, checkpoint: CachedCheckpoint) -> Lab:
+    """Load a lab from a checkpoint, whichever release wrote it."""
+    numbers = {"engine": checkpoint.engine, "state": checkpoint.state}
+    return Lab.thaw(msgspec.structs.replace(genesis, **numbers), checkpoint.content)
+
+
+class RestoreSource(NamedTuple):
+    """A lab's latest checkpoint, if it has one, and the journal entries after it."""
+
+    checkpoint: CachedCheckpoint | None
+    rows: list[models.JournalEntry]
+
+
+def load_restore_source(lab: models.Lab) -> RestoreSource:
+    """Load the checkpoint and journal entries that are needed to restore a lab."""
+    checkpoint = latest_checkpoint(lab.id, lab.head)
+    return RestoreSource(checkpoint, _behind(lab.id, checkpoint.seq if checkpoint else 0))
+
+
+def _behind(lab: str, seq: int) -> list[models.JournalEntry]:
+    return list(models.JournalEntry.objects.filter(lab_id=lab, seq__gt=seq).order_by("seq"))
+
+
+def restore(lab: models.Lab, reached: int = 0, stored: RestoreSource | None = None) -> RestoredLab:
+    """Restore a lab to the latest time that viewers saw, so that its clock never goes backward.
+
+    A lab from an earlier engine continues from its last checkpoint under the new rules, and announces the
+    update. It's due for a checkpoint immediately, so that it only announces it once.
+    """
+    told = keys.connection().get(keys.lab_time(lab.id))
+    genesis = genesis_of(lab)
+    checkpoint, rows = stored or load_restore_source(lab)
+    if checkpoint is None:
+        universe, has_copy = new_lab(genesis)
+        begun = jobs.cpu_time() if has_copy else -math.inf
+    else:
+        universe = thaw(genesis, checkpoint)
+        begun = jobs.cpu_time()
+    if universe.update_engine():
+        begun = -math.inf
+    _submit(universe, rows)
+    _advance(universe, max(reached, lab.reached, int(told or 0)))
+    return RestoredLab(universe, jobs.cpu_time() - begun)
+
+
+def replay(universe: Lab, lab: str, after: int) -> int:
+    """Submit the journal entries after a sequence number, and return how many there were."""
+    return _submit(universe, _behind(lab, after))
+
+
+def _submit(universe: Lab, rows: list[models.JournalEntry]) -> int:
+    for row in rows:
+        _advance(universe, row.at)
+        jobs.work_on(crashes.Suspect(crashes.COMMAND, row.command_id))
+        resubmit(universe, row)
+    return len(rows)
+
+
+def _advance(universe: Lab, until: int) -> None:
+    until = max(universe.now, until)
+    while suspect := crashes.running_session(universe):
+        # In steps, so that a command is only a suspect while it runs.
+        jobs.work_on(suspect)
+        if universe.advance(until, limits.SLICE_STEP_EVENTS).done:
+            break
+    jobs.work_on(None)
+    universe.advance(until)
+
+
+def resubmit(universe: Lab, row: models.JournalEntry) -> None:
+    """Apply a journal entry's command again."""
+    universe.submit(commands.parse(row.command), row.command_id, row.actor)
+
+
+class Handoff(NamedTuple):
+    """The state in which an exiting host leaves a lab. The next host replays up to this point."""
+
+    id: str
+    epoch: int
+    reached: int
+    pace: dict[str, Any]
+
+
+def save_handoffs(labs: list[Handoff]) -> None:
+    """Save each lab's time and pace, and mark it as having no host.
+
+    This takes one transaction and writes no checkpoints, because the process is about to exit. Replaying from
+    each lab's last checkpoint is quick anyway.
+    """
+    with transaction.atomic():
+        for lab in labs:
+            mine = models.Lab.objects.filter(id=lab.id, epoch=lab.epoch)
+            mine.update(reached=lab.reached, pace=lab.pace, host="")

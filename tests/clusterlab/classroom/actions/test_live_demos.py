@@ -1,0 +1,174 @@
+"""Live demos and cue navigation: skipping, asking again, bookmarks and copies."""
+
+import pytest
+
+from clusterlab.classroom import retention
+from clusterlab.classroom.permissions import LEARNER
+from clusterlab.content.sheets import limits
+from clusterlab.runtime.models import Lab
+from tests.clusterlab.classroom.school import Hall
+
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
+QUIZ = """
+cue 0
+show Welcome
+cue 1
+ask Will it work?
+answer a Yes
+answer b No
+right a
+cue 2
+show The end
+"""
+
+
+def is_on(hall, node):
+    return hall.hosted.universe.world.machine(node).is_on
+
+
+def copy_of(hall, browser):
+    """Send a student to their own lab, and return it as its host has it."""
+    address = browser.post(f"/class/{hall.id}/own").url
+    lab_id = address.removeprefix("/lab/").partition("?")[0]
+    if lab_id not in hall.host.labs:
+        hall.host._take(lab_id)
+    hall.host._serve([hall.host.labs[lab_id]])
+    return hall.host.labs[lab_id]
+
+
+def answer_and_reveal(hall, student, choice):
+    asked = hall.state()["question"]
+    assert not hall.do("vote", student, question=asked["id"], round=asked["round"], choice=choice)
+    hall.do("next")
+    hall.do("next")
+
+
+def test_skip_fast_forwards_the_cue_and_does_not_start_the_next_one():
+    hall = Hall(
+        "cue\nshow Hi\ncue\npower-off worker-3\nwait 1m at 1\nwait 1m at 1\ncue\nstart-over\n"
+    )
+    hall.do("next")
+    started = hall.hosted.universe.now
+    assert not hall.do("skip", n=hall.room.number)
+    for _ in range(10):
+        hall.serve(seconds=1)
+        state = hall.state()
+
+    assert (state["cue"]["n"], state["running"], state["skipping"]) == (1, False, False)
+    assert hall.hosted.universe.now - started == 120_000
+    assert not is_on(hall, "worker-3")
+    assert hall.hosted.pace.speed == 1
+
+
+def test_a_question_opens_again_after_going_back():
+    hall = Hall(QUIZ)
+    student = hall.join("Mina")
+    hall.do("next")
+    answer_and_reveal(hall, student, "b")
+    hall.do("go", cue=0)
+    hall.do("next")
+
+    asked = hall.state()["question"]
+    assert (asked["stage"], asked["round"], asked["answered"], asked["came"]) == (
+        "asking",
+        2,
+        0,
+        "",
+    )
+
+
+def test_resuming_closes_a_question_that_was_reopened_by_accident():
+    hall = Hall(QUIZ)
+    student = hall.join("Mina")
+    hall.do("next")
+    answer_and_reveal(hall, student, "b")
+    hall.do("next")
+    hall.do("go", cue=1)
+    hall.do("return", n=hall.room.number)
+    hall.do("recall", question="cue-2")
+
+    asked = hall.state()["question"]
+    assert (asked["stage"], asked["came"], asked["spread"]) == ("decided", "a", {"b": 1})
+
+
+def test_a_dismissed_question_leaves_the_screens_and_keeps_its_votes():
+    hall = Hall()
+    student = hall.join("Mina")
+    hall.do("ask", text="Ready?", answers=["Yes", "No"])
+    assert hall.do("dismiss") == "class-went-on"
+    answer_and_reveal(hall, student, "a")
+
+    assert not hall.do("dismiss")
+    assert hall.state(LEARNER)["question"] is None
+    assert hall.room.questions.get().votes.count() == 1
+
+
+def test_a_bookmark_can_be_revisited_twice_and_is_deleted_with_the_class():
+    hall = Hall()
+    hall.do("fault", line="power-off worker-1", to="shared")
+    hall.do("bookmark", name="One down")
+    (moment,) = hall.state()["moments"]
+    for node in ("worker-2", "worker-3"):
+        hall.do("fault", line=f"power-off {node}", to="shared")
+        hall.serve()
+        assert not is_on(hall, node)
+        assert not hall.do("revisit", moment=moment["id"])
+        assert (is_on(hall, "worker-1"), is_on(hall, node)) == (False, True)
+
+    assert moment["name"] == "One down"
+    assert hall.do("revisit", moment=[]) == "bookmark-unknown"
+    retention.delete_class(hall.room)
+    assert not Lab.objects.exists()
+
+
+def test_bookmarks_are_limited(monkeypatch):
+    monkeypatch.setattr(limits, "BOOKMARKS_MAX", 1)
+    hall = Hall()
+    assert [hall.do("bookmark"), hall.do("bookmark")] == ["", "too-many-bookmarks"]
+
+
+@pytest.mark.parametrize("sheet", ["cue\n", "# lesson: a-node-dies\ncue\nquote friday/say\n"])
+def test_each_copy_is_the_shared_lab_as_it_was_then_and_runs(sheet):
+    hall = Hall(sheet)
+    student = hall.join("Mina")
+    hall.do("run", on=False)
+    hall.do("copy", task="Scale `web`")
+    first = copy_of(hall, student)
+    assert not first.pace.paused
+    assert hall.state(LEARNER)["task"] == {"en": [[["text", "Scale "], ["code", "web"]]]}
+
+    hall.do("fault", line="power-off worker-2", to="shared")
+    hall.do("copy", task="Fix it")
+    hall.do("fault", line="power-off worker-3", to="shared")
+    second = copy_of(hall, student)
+    power = [second.universe.world.machine(name).is_on for name in ("worker-2", "worker-3")]
+    assert power == [False, True]
+    assert copy_of(hall, student) is second is not first
+
+
+def test_students_see_a_task_that_was_shown_before_self_paced_work():
+    hall = Hall("cue\nwait 1s\ncue\nshow Scale web to 8\ncue\nown\n")
+    student = hall.join("Mina")
+    hall.wait()
+    hall.do("next")
+    hall.do("next")
+
+    assert hall.state(LEARNER)["task"] == {"en": [[["text", "Scale web to 8"]]]}
+    assert not copy_of(hall, student).pace.paused
+
+
+def test_a_displayed_secret_is_masked():
+    secret = "kind: Secret\nmetadata: {name: db}\nstringData:\n  password: hunter2\n"
+    hall = Hall(f"file db.yaml <<END\n{secret}END\ncue\ndisplay db.yaml at password\n")
+
+    shown = hall.state(LEARNER)["cue"]["display"]
+    assert "password" in shown["text"].splitlines()[shown["lines"][0] - 1]
+    assert "hunter2" not in str(hall.picture().states)
+
+
+def test_fast_forwarding_pauses_where_the_lesson_has_something_to_show():
+    hall = Hall("# lesson: a-node-dies\ncue\ndo plug\nrun wait\n")
+    hall.do("skip", cue=0)
+
+    state = hall.wait()
+    assert (state["next"]["do"], state["skipping"]) == ("go-on", False)

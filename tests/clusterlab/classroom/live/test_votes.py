@@ -1,0 +1,169 @@
+"""A class answers within a second: what comes in together is written together, and nobody's is lost."""
+
+import asyncio
+import itertools
+from typing import Any
+
+import pytest
+from asgiref.sync import sync_to_async
+from django.db import IntegrityError, connection
+from django.test import Client
+from django.test.utils import CaptureQueriesContext
+
+from clusterlab.asgi import application
+from clusterlab.classroom.live import polls, vote_batches
+from clusterlab.classroom.live.vote_batches import Answer
+from clusterlab.classroom.models import Classroom, Question, Vote
+from clusterlab.classroom.permissions import Visitor
+from simulation.kernel.reasons import Refused
+from tests.clusterlab.classroom.school import DEMO, a_browser, an_instructor, heard
+from tests.clusterlab.sockets import Socket
+
+pytestmark = pytest.mark.django_db(transaction=True)
+ids = itertools.count()
+
+
+class Asked:
+    """A class that is asked something."""
+
+    def __init__(self, people: int) -> None:
+        user, _ = an_instructor()
+        self.room = Classroom.objects.create(
+            owner=user, sheet=DEMO, code="K7M2QF", names=Classroom.REAL, asked="own-1"
+        )
+        words = {"en": {"text": [], "answers": [["a", "This"], ["b", "That"]]}}
+        self.question = Question.objects.create(room=self.room, key="own-1", words=words)
+        self.learners = [self._joined(f"learner {number}") for number in range(people)]
+
+    def _joined(self, name: str) -> Client:
+        browser = a_browser()
+        assert browser.post(f"/join/{self.room.code}", {"name": name}).status_code == 302
+        return browser
+
+    def answer(self, who: Client, choice: str, id: str = "", round: int = 1) -> Answer:
+        cookies = {name: each.value for name, each in who.cookies.items()}
+        fields = {"question": self.question.pk, "round": round, "choice": choice}
+        return Answer(id or f"a{next(ids)}", Visitor.of(cookies, ""), fields)
+
+    def take(self, *answers: Answer) -> list[str]:
+        """Count answers that came together; return why each was refused."""
+        problems = vote_batches.record_votes(self.room.id, list(answers))
+        return [each.reason.key if isinstance(each, Refused) else "" for each in problems]
+
+    def votes(self) -> list[str]:
+        return list(Vote.objects.order_by("member").values_list("choice", flat=True))
+
+
+def test_thirty_answers_take_as_many_statements_as_one() -> None:
+    asked = Asked(30)
+
+    with CaptureQueriesContext(connection) as one:
+        asked.take(asked.answer(asked.learners[0], "a"))
+    with CaptureQueriesContext(connection) as many:
+        asked.take(*(asked.answer(each, "b") for each in asked.learners))
+
+    assert asked.votes() == ["b"] * 30
+    assert len(many) == len(one)
+
+
+def test_an_answer_that_does_not_count_takes_no_other_along() -> None:
+    asked = Asked(3)
+    tern, hare, wren = asked.learners
+
+    refused = asked.take(
+        asked.answer(tern, "a"),
+        asked.answer(hare, "a", round=2),
+        asked.answer(a_browser(), "a"),
+        asked.answer(wren, "z"),
+        asked.answer(wren, "b"),
+    )
+
+    assert refused == ["", "question-closed", "not-allowed", "message-malformed", ""]
+    assert asked.votes() == ["a", "b"]
+
+
+def test_an_answer_that_is_said_again_changes_nothing_that_was_said_since() -> None:
+    asked = Asked(2)
+    tern, hare = asked.learners
+    first = asked.answer(tern, "a")
+    asked.take(first)
+    asked.take(asked.answer(tern, "b"))
+
+    again = asked.take(first, asked.answer(hare, "c"))
+
+    assert again == ["", ""]
+    assert asked.votes() == ["b", "c"]
+
+
+def test_an_answer_that_counts_is_not_called_late_when_its_page_says_it_again() -> None:
+    asked = Asked(2)
+    tern, hare = asked.learners
+    first = asked.answer(tern, "a")
+    asked.take(first)
+    polls.close_question(asked.question)
+
+    assert asked.take(first, asked.answer(hare, "b")) == ["", "question-closed"]
+    assert asked.votes() == ["a"]
+
+
+def test_who_is_deleted_meanwhile_takes_no_other_answer_along(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    asked = Asked(3)
+    gone = asked.room.members.get(name="learner 1").pk
+    keep = polls.save_votes
+
+    def without(votes: list[Vote]) -> None:
+        if any(each.member_id == gone for each in votes):
+            raise IntegrityError("no such member")
+        keep(votes)
+
+    monkeypatch.setattr(polls, "save_votes", without)
+    answers = [asked.answer(each, "a") for each in asked.learners]
+    problems = vote_batches.record_votes(asked.room.id, answers)
+
+    assert [type(each) for each in problems] == [type(None), IntegrityError, type(None)]
+    assert asked.votes() == ["a", "a"]
+
+
+@pytest.mark.parametrize("problem", [AssertionError("no such phase"), KeyError("plug")])
+def test_a_lesson_that_cannot_be_read_keeps_no_other_from_answering(
+    monkeypatch: pytest.MonkeyPatch, problem: Exception
+) -> None:
+    asked = Asked(3)
+    spoiled = asked.room.members.get(name="learner 1").pk
+
+    def answer_lesson(lesson: str, key: str, votes: list[Vote]) -> dict[int, Refused]:
+        if any(each.member_id == spoiled for each in votes):
+            raise problem
+        return {}
+
+    monkeypatch.setattr(polls, "answer_lesson", answer_lesson)
+    problems = vote_batches.record_votes(
+        asked.room.id, [asked.answer(each, "a") for each in asked.learners]
+    )
+
+    assert problems == [None, problem, None]
+    assert asked.votes() == ["a", "a"]
+
+
+async def test_answers_of_many_sockets_are_all_counted_and_each_is_told() -> None:
+    asked = await sync_to_async(Asked)(8)
+    headers = [
+        [(b"origin", b"http://localhost"), (b"cookie", f"person={each.cookies['person'].value}".encode())]
+        for each in asked.learners
+    ]  # fmt: skip
+    path = f"/ws/class/{asked.room.id}?as=learner"
+    sockets = [Socket(application, path, headers=each) for each in headers]
+    for each in sockets:
+        assert (await each.connect())[0]
+    vote: dict[str, Any] = {"do": "vote", "question": asked.question.pk, "round": 1}
+
+    for number, each in enumerate(sockets):
+        await each.send_json_to({**vote, "id": f"v{number}", "choice": "abz"[number % 3]})
+    told = await asyncio.gather(*(heard(each, "done", "refused") for each in sockets))
+
+    assert [each["t"] for each in told] == ["done", "done", "refused"] * 2 + ["done", "done"]
+    assert await sync_to_async(asked.votes)() == ["a", "b", "a", "b", "a", "b"]
+    for each in sockets:
+        await each.disconnect()

@@ -1,0 +1,127 @@
+"""A class without browsers: its instructor, learners, and the host of its labs, moved by hand."""
+
+import itertools
+from typing import Any
+
+from django.contrib.auth import get_user_model
+from django.test import Client
+
+from clusterlab import clock
+from clusterlab.classroom import creation
+from clusterlab.classroom.actions import dispatcher
+from clusterlab.classroom.models import Classroom
+from clusterlab.classroom.permissions import INSTRUCTOR, LEARNER, Visitor
+from clusterlab.classroom.screens import snapshots
+from clusterlab.content.sheets import registry
+from clusterlab.runtime.host.loop import Host
+from simulation.kernel.reasons import Refused
+from tests.clusterlab.sockets import Socket
+
+DEMO = "# scenario: default\n\ncue\n"
+ids = itertools.count()
+
+
+def a_browser(language: str = "en") -> Client:
+    return Client(headers={"host": "localhost", "accept-language": language})
+
+
+def an_instructor(name: str = "kim") -> tuple[Any, Client]:
+    """Return an account and a browser that is logged in with it."""
+    user = get_user_model().objects.create_user(name, password="a long enough one")
+    browser = a_browser()
+    browser.force_login(user)
+    return user, browser
+
+
+async def heard(socket: Socket, *kinds: str) -> dict[str, Any]:
+    """Return the next message of a kind."""
+    while True:
+        message = await socket.receive_json_from()
+        if message["t"] in kinds:
+            return message
+
+
+class Hall:
+    """A class that has begun."""
+
+    def __init__(
+        self, sheet: str = DEMO, names: str = Classroom.MADE_UP, instructor: str = "kim"
+    ) -> None:
+        self.user, self.browser = an_instructor(instructor)
+        self.id = creation.open_class(self.user, sheet, names).id
+        self.host = Host("a")
+        self.serve()
+        self.do("next")
+
+    @classmethod
+    def ready(cls) -> "Hall":
+        return cls(registry.read_sources()["a-node-dies"])
+
+    @property
+    def room(self) -> Classroom:
+        return Classroom.objects.get(id=self.id)
+
+    # --- learners
+
+    def join(self, name: str, **more: str) -> Client:
+        """Let somebody in; return their browser."""
+        browser = a_browser()
+        answer = browser.post(f"/join/{self.room.code}", {"name": name, **more})
+        assert answer.status_code == 302, answer.status_code
+        return browser
+
+    def member(self, name: str) -> int:
+        return int(self.room.members.get(name=name).pk)
+
+    # --- what is done
+
+    def do(self, do: str, who: Client | None = None, role: str = "", **fields: Any) -> str:
+        """Do something over a socket; return why it was refused, if it was."""
+        role = role or (LEARNER if who else INSTRUCTOR)
+        browser = who or self.browser
+        cookies = {name: each.value for name, each in browser.cookies.items()}
+        if do in ("next", "go"):
+            fields = {"n": self.room.number, **fields}
+        try:
+            told = {"do": do, "id": f"m{next(ids)}", **fields}
+            dispatcher.perform_action(self.id, Visitor.of(cookies, fields.get("k", "")), role, told)
+        except Refused as refused:
+            return refused.reason.key
+        finally:
+            self.serve()
+        return ""
+
+    def picture(self) -> snapshots.ClassSnapshot:
+        """Return what all screens are told."""
+        found = snapshots.take_snapshot(self.id, has_wall=True)
+        assert found is not None
+        return found
+
+    def state(self, role: str = INSTRUCTOR) -> dict[str, Any]:
+        return self.picture().states[role]
+
+    # --- the shared lab
+
+    @property
+    def hosted(self) -> Any:
+        link = Classroom.objects.select_related("link").get(id=self.id).link
+        assert link is not None
+        if link.lab_id not in self.host.labs:
+            self.host._take(link.lab_id)
+        return self.host.labs[link.lab_id]
+
+    def serve(self, seconds: float = 0.0) -> None:
+        """Let the host of the shared lab have a turn."""
+        hosted = self.hosted
+        if seconds:
+            clock.sleep(seconds)
+        self.host._serve([hosted])
+
+    def wait(self) -> dict[str, Any]:
+        """Watch until the cue needs somebody; return the instructor's state."""
+        for _ in range(900):
+            state = self.state()
+            if not state["running"]:
+                return state
+            self.serve(seconds=1.9)
+        raise AssertionError("the cue never ends")

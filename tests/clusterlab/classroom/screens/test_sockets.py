@@ -1,0 +1,75 @@
+"""Learners lose nothing while a server is busy."""
+
+import contextlib
+import sqlite3
+from collections.abc import Iterator
+
+import pytest
+from asgiref.sync import sync_to_async
+from django.db import connection, connections
+
+from clusterlab.accounts.models import Person
+from clusterlab.asgi import application
+from clusterlab.classroom.models import Classroom, Member
+from tests.clusterlab.classroom.school import DEMO, Hall, an_instructor, heard
+from tests.clusterlab.sockets import Socket
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+@contextlib.contextmanager
+def somebody_else_writes() -> Iterator[None]:
+    """Keep everybody from writing, as a machine does that stores many labs at once."""
+    file = connection.settings_dict["NAME"]
+    with contextlib.closing(sqlite3.connect(file, isolation_level=None)) as other:
+        other.execute("BEGIN IMMEDIATE")
+        yield
+
+
+def a_learner() -> tuple[Classroom, str]:
+    """Return a class, and the cookie of somebody who is in it."""
+    user, _ = an_instructor()
+    room = Classroom.objects.create(owner=user, sheet=DEMO, code="K7M2QF")
+    person, token = Person.new()
+    Member.objects.create(room=room, person=person, name="gold tern")
+    return room, f"person={token}"
+
+
+@pytest.mark.skipif(connection.vendor != "sqlite", reason="others write at the same time")
+async def test_a_question_that_could_not_be_stored_is_taken_when_the_page_says_it_again(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setitem(connections.settings["default"]["OPTIONS"], "timeout", 0.1)
+    room, cookie = await sync_to_async(a_learner)()
+    headers = [(b"origin", b"http://localhost"), (b"cookie", cookie.encode())]
+    path = f"/ws/class/{room.id}?as=learner"
+    socket = Socket(application, path, headers=headers)
+    assert (await socket.connect())[0]
+    question = {"do": "hand", "up": True, "text": "Why is pay still Running?", "id": "h1"}
+
+    with somebody_else_writes():
+        await socket.send_json_to(question)
+        await socket.send_json_to({"do": "here"})
+        # Refused, the page would forget it.
+        assert (await heard(socket, "refused", "done", "here"))["t"] == "here"
+    await socket.send_json_to(question)
+
+    assert (await heard(socket, "refused", "done"))["t"] == "done"
+    assert (await Member.objects.aget()).asks == "Why is pay still Running?"
+    await socket.disconnect()
+
+
+@pytest.mark.slow
+def test_who_goes_on_before_their_lab_can_be_copied_waits_in_the_class(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    hall = Hall("# lesson: a-node-dies\ncue\ncue\nown plug\n")
+    tern = hall.join("gold tern")
+    with monkeypatch.context() as busy:
+        busy.setattr(hall, "serve", lambda: None)
+        hall.do("next")
+        assert tern.post(f"/class/{hall.id}/own").url == f"/class/{hall.id}"
+
+    hall.serve()
+
+    assert tern.post(f"/class/{hall.id}/own").url == "/lesson/a-node-dies"

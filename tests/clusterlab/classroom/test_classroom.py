@@ -1,0 +1,670 @@
+"""A class, from its code to its results."""
+
+from datetime import timedelta
+from typing import Any
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.utils import timezone
+
+from clusterlab.classroom import retention
+from clusterlab.classroom.models import Classroom, Member, Question
+from clusterlab.classroom.permissions import LEARNER, PROJECTOR
+from clusterlab.classroom.screens import snapshots
+from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.content.sheets import generator, loader
+from clusterlab.content.texts import to_plain_text
+from clusterlab.lessons.models import Run
+from clusterlab.runtime.messaging.mailbox import Message, post
+from clusterlab.runtime.models import Lab
+from tests.clusterlab.classroom.school import Hall, an_instructor
+from tests.clusterlab.fake_clock import FakeClock
+from tests.clusterlab.running import ROOT
+
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+
+
+def test_the_ready_class_goes_from_its_code_to_its_results() -> None:
+    hall = Hall.ready()
+    tern, hare = hall.join("gold tern", seat="8"), hall.join("grey hare")
+
+    # A question: what the class said is the instructor's alone until it is shown.
+    assert hall.do("next") == ""
+    asked = hall.state(LEARNER)["question"]
+    assert (asked["stage"], asked["of"], "spread" in asked) == ("asking", 2, False)
+    for who, choice in ((tern, "c"), (hare, "b"), (tern, "a")):
+        vote = {"question": asked["id"], "round": 1, "choice": choice}
+        assert hall.do("vote", who, **vote) == ""
+    assert hall.state()["next"]["do"] == "close"
+    hall.do("next")
+    assert hall.state()["question"]["spread"] == {"a": 1, "b": 1}
+    assert "spread" not in hall.state(PROJECTOR)["question"]
+    assert hall.do("vote", tern, question=asked["id"], round=1, choice="b") == "question-closed"
+
+    # Half of them are right: they talk, and vote again, whether a button or a remote is pressed.
+    assert hall.state()["next"]["do"] == "talk"
+    hall.do("next", role=PROJECTOR, k=hall.room.secret)
+    seen = hall.state(LEARNER)["question"]
+    assert (seen["stage"], seen["round"], "spread" in seen) == (Question.TALKING, 1, False)
+    assert hall.do("vote", hare, question=asked["id"], round=1, choice="a") == "question-closed"
+    hall.do("next")
+    hall.do("vote", hare, question=asked["id"], round=2, choice="a")
+    hall.do("next")
+    hall.do("next")
+    assert hall.state(PROJECTOR)["question"]["spread"] == {"a": 1}
+
+    # The lab decides.
+    hall.do("next")
+    assert hall.state()["running"]
+    decided = hall.wait()
+    assert (decided["question"]["came"], decided["question"]["stage"]) == ("a", Question.DECIDED)
+
+    hall.do("end")
+    answers = {row["name"]: row["answers"] for row in results(hall)["members"]}
+    assert answers == {"gold tern": ["a"], "grey hare": ["a"]}
+    assert (
+        hall.browser.get(f"/class/{hall.id}/results.csv").content.decode("utf-8-sig").count("\n")
+        == 3
+    )
+
+
+def test_a_note_stands_there_before_the_press_that_it_is_about() -> None:
+    hall = Hall(
+        "# scenario: default\ncue\nnote Welcome\nshow Hello\nnote Look\n"
+        "cue\nnote Decide alone\nask Who?\nanswer a I\nanswer b You\nnote Wait for all\n"
+        "cue\nnote Any questions?\n"
+    )
+
+    def notes() -> list[str]:
+        state = hall.state()
+        told = [state["note"], state["next"].get("note", {})]
+        return [to_plain_text(words["en"][0]) if words else "" for words in told]
+
+    assert notes() == ["Look", "Decide alone"]
+    hall.do("next")
+    assert notes() == ["Wait for all", ""]
+    hall.do("next")
+    hall.do("next")
+    # A cue that has nothing but a note is there to say it.
+    assert notes() == ["Wait for all", ""]
+    hall.do("next")
+    assert notes() == ["Any questions?", ""]
+
+
+def test_the_cue_sheet_of_the_manual_can_be_taught() -> None:
+    page = (ROOT / "docs" / "cue-sheets.md").read_text(encoding="utf-8")
+    hall = Hall(page.split("```\n")[1])
+    hall.do("next")
+    hall.do("next")
+    hall.do("next")
+    hall.do("next")
+
+    question = hall.wait()["question"]
+
+    assert (question["came"], hall.state()["right"]) == ("b", "b")
+
+
+def results(hall: Hall) -> dict:
+    from clusterlab.classroom.results.report import build_results
+
+    return build_results(hall.room, "en")
+
+
+def taught(hall: Hall) -> list[str]:
+    """Go through a whole class with the blue button; return the questions that came otherwise."""
+    while (do := hall.state()["next"]["do"]) != "end":
+        if do == "wait":
+            hall.wait()
+        else:
+            assert hall.do("next") == "", hall.state()["cue"]
+    return [each.key for each in hall.room.questions.all() if each.came != each.right]
+
+
+def test_the_ready_class_can_be_taught_to_its_end_and_the_lab_decides_every_question() -> None:
+    hall = Hall.ready()
+    hall.join("gold tern")
+
+    assert taught(hall) == [] and hall.room.questions.count() == 6
+
+
+QUICK_LESSONS = ("container-or-virtual-machine", "who-repairs-it-at-night", "who-decides-who-works")
+"""test_lessons.py plays every lesson. These three show that a class can play them too."""
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        *QUICK_LESSONS,
+        *(
+            pytest.param(name, marks=pytest.mark.soak)
+            for name in all_lessons()
+            if name not in QUICK_LESSONS
+        ),
+    ],
+)
+def test_a_class_can_be_taken_through_every_lesson(name: str) -> None:
+    hall = Hall(generator.generate_for_lesson(all_lessons()[name]))
+
+    assert taught(hall) == []
+    assert hall.room.questions.exists() or name == "project"
+    # Names that a question took from the lab stand in the results, too.
+    assert not [each["text"] for each in results(hall)["questions"] if {*"{…"} & {*each["text"]}]
+
+
+def test_a_lessons_run_stands_still_where_the_lesson_says_and_decides_its_question() -> None:
+    hall = Hall(
+        "# lesson: a-node-dies\ncue\nask wait\ncue\ndo plug\nrun wait\ncue\nquote told/rule\n"
+    )
+    hall.do("next")
+    hall.do("next")
+    hall.do("next")
+
+    stops = []
+    while (state := hall.wait())["next"]["do"] == "go-on":
+        stops.append(state["stop"]["en"][0][0][1])
+        hall.do("next")
+
+    assert len(stops) == 2 and stops[0].startswith("The first timer ran out")
+    assert (state["question"]["came"], state["question"]["took"]) == (
+        "c",
+        pytest.approx(380, abs=15),
+    )
+
+    # One key back leads to any earlier cue, and the lab is as it was then.
+    before = hall.state()["lab"]["id"]
+    assert hall.do("go", cue=1) == ""
+    assert hall.state()["lab"]["id"] != before
+    assert hall.hosted.universe.now < 300_000
+
+
+def test_who_goes_back_by_mistake_goes_on_where_the_class_was(clock: FakeClock) -> None:
+    hall = Hall(
+        "# scenario: default\ncue\ncue\npower-off worker-3\ncue\nwait 5m\ncue\nshow The end.\n"
+    )
+    hall.do("next")
+    hall.do("next")
+    hall.serve(seconds=20)
+    before, at = hall.state(), hall.hosted.universe.now
+    assert before["running"] and before["left"] is None
+
+    # Twice, as it happens with a remote.
+    assert (hall.do("go", cue=1), hall.do("go", cue=0)) == ("", "")
+    hall.host._take(before["lab"]["id"])
+    left = hall.host.labs[before["lab"]["id"]]
+    hall.host._serve([left])
+    clock.advance(60)
+    hall.host._serve([left])
+    state = hall.state()
+    assert (state["cue"]["n"], state["left"]["cue"]) == (0, 2)
+    assert hall.do("return") == "class-went-on"
+    assert hall.do("return", n=state["n"]) == ""
+
+    same = {"n", "begun"}
+    after = hall.state()
+    assert {k: v for k, v in after.items() if k not in same} == {
+        k: v for k, v in before.items() if k not in same
+    }
+    assert hall.hosted.universe.now == pytest.approx(at, abs=2_000)
+    assert hall.hosted.universe.world.machines["worker-3"].power == "off"
+    assert not hall.wait()["running"]
+    assert hall.do("return", n=hall.state()["n"]) == "class-went-on"
+
+
+def test_a_class_is_deleted_with_the_lab_that_it_left_on_its_way_back() -> None:
+    hall = Hall("# scenario: default\ncue\ncue\nstart-over\n")
+    hall.do("next")
+    labs = [hall.state()["lab"]["id"]]
+    hall.do("go", cue=0)
+    labs.append(hall.state()["lab"]["id"])
+
+    retention.delete_class(hall.room)
+
+    assert not Lab.objects.filter(id__in=labs).exists()
+
+
+def test_a_class_that_is_further_than_it_was_has_nowhere_to_go_back_on() -> None:
+    hall = Hall("# scenario: default\ncue\ncue\ncue\n")
+    hall.do("next")
+    hall.do("go", cue=0)
+    assert hall.state()["left"]["cue"] == 1
+
+    hall.do("next")
+
+    assert hall.state()["left"] is None
+
+
+def test_a_shared_lab_is_handed_over_and_taken_back() -> None:
+    hall = Hall()
+    tern = hall.join("gold tern")
+    hall.do("lead", member=hall.member("gold tern"))
+    link = hall.picture().yous[hall.member("gold tern")]["lab"]
+    room = hall.room
+    actor = room.lead_link.actor
+
+    assert power_off(hall, actor, "worker-2") and power_off(hall, room.link.actor, "worker-1")
+    hall.do("lead", member=None)
+    assert not power_off(hall, actor, "worker-4") and power_off(hall, room.link.actor, "worker-3")
+    assert tern.get(link["page"]).status_code == 200
+
+    hall.do("freeze", on=True)
+    assert not power_off(hall, room.link.actor, "worker-4")
+    assert hall.state(LEARNER)["frozen"]
+
+
+def power_off(hall: Hall, actor: str, node: str) -> bool:
+    """Press a button in the shared lab; tell whether it did anything."""
+    body = {"do": "power-off", "node": node}
+    post(hall.hosted.id, Message("command", f"off-{actor}-{node}"[-60:], actor, "a socket", body))
+    hall.serve()
+    hall.serve()
+    return hall.hosted.universe.world.machines[node].power == "off"
+
+
+def test_learners_go_on_by_themselves_from_where_the_class_is_and_keep_their_lab() -> None:
+    hall = Hall()
+    tern = hall.join("gold tern")
+    hall.do("fault", line="power-off worker-3", to="shared")
+    assert tern.post(f"/class/{hall.id}/own").url == f"/class/{hall.id}"
+    hall.do("mode", mode="own")
+
+    address = tern.post(f"/class/{hall.id}/own").url
+
+    assert address.startswith("/lab/") and tern.get(address).status_code == 200
+    own = hall.room.members.get().link.lab_id
+    hall.host._take(own)
+    assert hall.host.labs[own].universe.world.machines["worker-3"].power == "off"
+
+    # The instructor looks in, takes over, and gives back; the learner is told each time.
+    me = hall.member("gold tern")
+    seen = hall.browser.post(f"/class/{hall.id}/look/{me}")
+    assert seen.url.startswith(f"/lab/{own}?k=") and hall.picture().yous[me]["help"] == "looking"
+    hall.do("take", member=me)
+    assert hall.picture().yous[me]["help"] == "taken"
+    hall.host._serve([hall.host.labs[own]])
+    assert hall.host.labs[own].pace.holders
+    hall.do("end")
+    hall.host._serve([hall.host.labs[own]])
+    assert not hall.host.labs[own].pace.holders
+
+    hall.browser.post(f"/class/{hall.id}/delete")
+    assert not Classroom.objects.exists() and not Member.objects.exists()
+    assert tern.get(address).status_code == 200
+
+
+def test_what_learners_call_themselves_stays_text_in_a_spreadsheet() -> None:
+    hall = Hall()
+    hall.join("=1+1", seat="@2")
+
+    table = hall.browser.get(f"/class/{hall.id}/results.csv").content.decode("utf-8-sig")
+
+    assert table.splitlines()[1].startswith("'=1+1,'@2,")
+
+
+def test_who_waited_for_a_class_that_ended_can_go_on() -> None:
+    hall = Hall("# lesson: a-node-dies\ncue\nown friday until friday/say\n")
+    tern = hall.join("gold tern")
+    tern.post(f"/class/{hall.id}/own")
+    told = {"do": "next", "at": "friday/say"}
+    here = tern.post("/lesson/a-node-dies/act", told, content_type="application/json").json()
+    assert here["waits"]
+
+    hall.do("end")
+
+    assert '"waits": false' in tern.get("/lesson/a-node-dies").content.decode()
+
+
+def test_a_frozen_class_holds_the_incident_of_a_learner_who_was_early_too() -> None:
+    hall = Hall("# lesson: a-node-dies\ncue\nown friday until friday/say\n")
+    tern = hall.join("gold tern")
+    tern.post(f"/class/{hall.id}/own")
+    incident = tern.get("/incident").url
+    tern.post(f"{incident}/start")
+    run = Run.objects.exclude(lesson="a-node-dies").get()
+    lab = run.link.lab_id
+    hall.host._take(lab)
+    hall.host._serve([hall.host.labs[lab]])
+
+    hall.do("freeze", on=True)
+    hall.host._serve([hall.host.labs[lab]])
+
+    told = {"do": "next", "at": f"{run.step}/{run.phase}"}
+    said = tern.post(f"{incident}/act", told, content_type="application/json")
+    assert (said.status_code, hall.host.labs[lab].pace.frozen) == (409, True)
+    assert tern.post(f"{tern.get('/incident').url}/start").url
+    assert Run.objects.count() == 2
+    hall.do("freeze", on=False)
+    hall.host._serve([hall.host.labs[lab]])
+    assert not hall.host.labs[lab].pace.frozen
+
+
+def test_who_gets_no_further_is_seen_also_if_the_whole_class_does_not() -> None:
+    hall = Hall("# lesson: a-node-dies\ncue\nown friday until plug/do\n")
+    for name in ("gold tern", "grey hare"):
+        hall.join(name).post(f"/class/{hall.id}/own")
+    assert {row["need"] for row in hall.picture().rows.values()} == {""}
+
+    Run.objects.update(changed_at=timezone.now() - timedelta(minutes=6))
+
+    assert {row["need"] for row in hall.picture().rows.values()} == {"stuck"}
+
+
+def test_an_answer_counts_in_lesson_and_class_alike() -> None:
+    hall = Hall("# lesson: a-node-dies\ncue\nown friday until plug/predict\ncue\nask plug\n")
+    tern = hall.join("gold tern")
+    assert tern.post(f"/class/{hall.id}/own").url == "/lesson/a-node-dies"
+
+    def say(do: str, at: str, **more: str) -> dict:
+        told = {"do": do, "at": at, **more}
+        return tern.post("/lesson/a-node-dies/act", told, content_type="application/json").json()
+
+    say("next", "friday/say")
+    say("answer", "friday/recall", choice="a")
+    assert say("next", "friday/recall")["at"] == "plug/predict"
+    here = say("answer", "plug/predict", choice="b")
+    assert (here["at"], here["waits"]) == ("plug/predict", True)
+
+    hall.do("next")
+    question = hall.state()["question"]
+    assert question["answered"] == 1
+    hall.do("vote", tern, question=question["id"], round=1, choice="d")
+    assert say("next", "plug/predict")["answers"]["plug/predict"]["choice"] == "d"
+    hall.do("until", place="")
+    assert say("next", "plug/predict")["at"] == "plug/do"
+    row = hall.picture().rows[hall.member("gold tern")]
+    assert (row["step"], row["phase"], row["waits"]) == (2, "do", False)
+
+
+@pytest.mark.parametrize(
+    ("sheet", "told"),
+    [
+        (
+            "# lesson: a-node-dies\ncue\nask plgu/predict\nrun plgu\n",
+            "4: The lesson has no step &quot;plgu",
+        ),
+        (
+            "cue\npowerof worker-3\n",
+            "2: Unknown command &quot;powerof&quot;. Did you mean &quot;power-off&quot;?",
+        ),
+        ("cue\nxyzzy\n", "Cue commands: cue, note, show, quote, ask"),
+        ("cue\nask What now?\n", "1: This question has no answers"),
+        ("cue\nwait 1m at 7\n", "2: Invalid speed"),
+        ("cue 1\nrecall 1\n", "2: No earlier question is named &quot;1&quot;"),
+        ("note Hello\n", "1: This line is not part of a cue"),
+        ("", "Choose what to teach"),
+    ],
+)
+def test_a_cue_sheet_that_cannot_be_read_says_where_and_why(sheet: str, told: str) -> None:
+    _, browser = an_instructor()
+
+    answer = browser.post("/teach", {"what": "file", "text": sheet})
+
+    assert (answer.status_code, told in answer.content.decode()) == (400, True)
+
+
+def test_a_valid_cue_sheet_opens_a_class() -> None:
+    _, browser = an_instructor()
+
+    answer = browser.post("/teach", {"what": "file", "text": "cue\nnote Hello\n"})
+
+    assert ">Class</h1>" in browser.get(answer.url).content.decode()
+
+
+def test_the_wall_says_in_one_line_what_went_wrong_in_a_learners_lab(clock: FakeClock) -> None:
+    hall = Hall("# lesson: a-node-dies\ncue\nown friday\n")
+    tern = hall.join("gold tern")
+    tern.post(f"/class/{hall.id}/own")
+    for told in (
+        {"do": "next", "at": "friday/say"},
+        {"do": "answer", "at": "friday/recall", "choice": "a"},
+        {"do": "next", "at": "friday/recall"},
+        {"do": "answer", "at": "plug/predict", "choice": "b"},
+    ):
+        here = tern.post("/lesson/a-node-dies/act", told, content_type="application/json").json()
+    assert here["at"] == "plug/do"
+    snapshots.request_lab_reports(hall.id)
+    hall.host._take(here["lab"]["id"])
+    own = hall.host.labs[here["lab"]["id"]]
+    hall.host._check_leases()
+
+    body = {"do": "power-off", "node": "worker-2"}
+    post(own.id, Message("command", "wrong", "me", "a socket", body))
+    for _ in range(4):
+        clock.advance(2)
+        hall.host._serve([own])
+
+    row = hall.picture().rows[hall.member("gold tern")]
+    assert row["last"] == {"act": body, "refused": False, "n": 1}
+    assert row["near"]["text"]["en"][0][0][1].startswith("You powered off ")
+    assert row["near"]["values"]["plug"] == {"off": ["worker-2"]}
+
+
+def test_the_projector_shows_what_a_terminal_says_and_the_pods_that_a_question_is_about() -> None:
+    hall = Hall("# lesson: a-node-dies\ncue\ndo ask\ncue\nask wait/see\n")
+    assert hall.wait()["cue"]["terminal"] == "kubectl get pods"
+
+    hall.do("next")
+
+    seen = hall.state(PROJECTOR)
+    assert seen["cue"]["terminal"] == ""
+    assert "heartbeats worker-3 pay" in seen["picture"]["figures"]
+
+
+def test_what_was_answered_is_shown_again_until_the_class_goes_on() -> None:
+    hall = Hall(
+        "# scenario: default\ncue 0\nask Who?\nanswer a I\nanswer b You\nright b\n"
+        "cue 3\nshow Look\ncue 5\nrecall 0\ncue 6\nask When?\nanswer a Now\nanswer b Later\n"
+    )
+    tern = hall.join("gold tern")
+    asked = hall.state()["question"]
+    assert hall.do("recall", question=asked["key"]) == "class-went-on"
+    hall.do("vote", tern, question=asked["id"], round=1, choice="a")
+    for _ in ("close", "show", "the next cue"):
+        hall.do("next")
+    assert hall.state(PROJECTOR)["question"] is None
+
+    # On the spot, and as the sheet has it; each learner sees their own answer again.
+    hall.do("recall", question=asked["key"])
+    assert hall.state(PROJECTOR)["question"]["spread"] == {"a": 1}
+    assert hall.picture().yous[hall.member("gold tern")]["choice"] == "a"
+    hall.do("recall", question=None)
+    assert hall.state(PROJECTOR)["question"] is None
+    hall.do("next")
+    assert hall.state(PROJECTOR)["question"]["came"] == "b"
+
+    hall.do("next")
+    assert hall.state(PROJECTOR)["question"]["stage"] == Question.ASKING
+
+
+def test_the_projector_says_what_learners_do_on_their_own() -> None:
+    hall = Hall("# lesson: a-node-dies\ncue\nown again until again/after\ncue\ntogether\n")
+
+    task = hall.state(PROJECTOR)["task"]
+
+    assert to_plain_text(task["en"][0]).startswith("Get through the same outage")
+    hall.do("next")
+    assert hall.state(PROJECTOR)["task"] is None
+
+
+def test_who_can_only_try_again_needs_the_instructor() -> None:
+    hall = Hall("# lesson: a-node-dies\ncue\nown again until again/after\n")
+    hall.join("gold tern")
+    member = hall.room.members.get()
+    tried = {"step": "again", "phase": "do"}
+    run = Run.objects.create(person=member.person, lesson="a-node-dies", **tried)
+    assert hall.picture().rows[member.pk]["need"] == ""
+
+    run.read = ["retry"]
+    run.save()
+
+    assert hall.picture().rows[member.pk]["need"] == "failed"
+
+
+def test_a_class_can_be_read_before_it_is_opened_and_while_it_goes_on() -> None:
+    hall = Hall.ready()
+
+    for path in ("/teach/notes/a-node-dies", f"/class/{hall.id}/notes"):
+        page = hall.browser.get(path).content.decode()
+        assert page.count('<p class="minute num">') == len(loader.parse_sheet(hall.room.sheet).cues)
+        assert "Point out each of the five pods on worker-3." in page
+        assert "power-off worker-3" in page
+    assert hall.browser.get("/teach/notes/nothing").status_code == 404
+
+
+def test_who_comes_back_finds_the_class_and_who_comes_late_learns_that_it_is_over() -> None:
+    hall = Hall.ready()
+    tern, code = hall.join("gold tern"), hall.room.code
+    assert f'href="/class/{hall.id}">Back to your class' in tern.get("/").content.decode()
+
+    hall.do("end")
+
+    assert "Back to your class" not in tern.get("/").content.decode()
+    for answer in (tern.post("/join", {"code": code}), tern.get(f"/join/{code}")):
+        assert (answer.status_code, "has ended" in answer.content.decode()) == (404, True)
+    assert "find a class with that code" in tern.post("/join", {"code": "222222"}).content.decode()
+
+
+def test_a_learner_gets_no_other_lab_while_the_instructor_works_in_theirs() -> None:
+    hall = Hall("# lesson: a-node-dies\ncue\nown again until again/after\n")
+    tern = hall.join("gold tern")
+    tern.post(f"/class/{hall.id}/own")
+    me, run = hall.member("gold tern"), Run.objects.get()
+    lab = run.link.lab_id
+    hall.host._take(lab)
+    hall.host._serve([hall.host.labs[lab]])
+
+    def try_again() -> tuple[int, str]:
+        told = {"do": "back", "at": "again/do", "step": "again"}
+        said = tern.post("/lesson/a-node-dies/act", told, content_type="application/json")
+        return said.status_code, said.json().get("refused", {}).get("key", "")
+
+    hall.browser.post(f"/class/{hall.id}/look/{me}", {"take": "1"})
+    assert try_again() == (409, "lab-held")
+    tern.post("/lesson/a-node-dies/start")
+    assert Run.objects.get().link.lab_id == lab
+
+    hall.do("give-back", member=me)
+    assert try_again() == (200, "")
+    assert Run.objects.get().link.lab_id != lab
+
+
+def test_who_is_in_a_learners_lab_sees_whose_it_is_and_what_their_screen_says() -> None:
+    hall = Hall("# lesson: a-node-dies\ncue\nown again until again/after\n")
+    tern = hall.join("gold tern")
+    tern.post(f"/class/{hall.id}/own")
+    me = hall.member("gold tern")
+    assert hall.picture().rows[me]["screen"] is None
+
+    address = hall.browser.post(f"/class/{hall.id}/look/{me}", {"take": "1"}).url
+
+    assert 'data-name="gold tern"' in hall.browser.get(address).content.decode()
+    assert 'data-name="gold tern"' not in tern.get(address).content.decode()
+    screen = hall.picture().rows[me]["screen"]
+    assert to_plain_text(screen["text"]["en"][0]).startswith("Get through the same outage")
+    # What was opened to work there only looks on once the lab was given back.
+    hall.do("give-back", member=me)
+    assert 'data-role="viewer"' in hall.browser.get(address).content.decode()
+
+
+def test_a_file_that_was_sent_is_the_class_that_is_opened_and_stays_chosen() -> None:
+    _, browser = an_instructor()
+
+    def send(text: str) -> Any:
+        file = SimpleUploadedFile("own.txt", text.encode())
+        return browser.post("/teach", {"what": "sheet:a-node-dies", "names": "real", "cues": file})
+
+    page = send("cue\npowerof worker-3\n").content.decode()
+    assert "2: Unknown command" in page and 'value="real" checked' in page
+    assert "The file is empty." in send("\n").content.decode()
+
+    assert send("# title: My own\ncue\n").status_code == 302
+    assert loader.parse_sheet(Classroom.objects.get().sheet).title["en"] == "My own"
+
+
+OWN_QUESTION = "ask Who?\nanswer a I\nanswer b You\nright b\n"
+
+
+def test_what_a_cue_shows_is_seen_though_a_question_was_asked_before() -> None:
+    hall = Hall(
+        f"# lesson: a-node-dies\ncue 0\n{OWN_QUESTION}cue 3\nstart-over\nquote friday/say\n"
+        "cue 5\nshow And you?\nrecall 0\ncue 7\nask wait\ncue 8\nshow Look\ndo plug\n"
+        "cue 9\nrun wait\n"
+    )
+    for _ in ("close", "show", "the next cue"):
+        hall.do("next")
+    seen = hall.state(PROJECTOR)
+    assert (seen["question"], seen["picture"]["light"]) == (None, ["worker-3"])
+
+    # A question that is shown again stands above it.
+    hall.do("next")
+    seen = hall.state(PROJECTOR)
+    assert (seen["question"]["came"], seen["cue"]["beside"]) == ("b", True)
+
+    # One that the lab has still to decide comes back with its answer.
+    for _ in ("the next cue", "close", "show", "the next cue"):
+        hall.do("next")
+    assert hall.wait()["question"] is None
+    hall.do("next")
+    while hall.wait()["next"]["do"] == "go-on":
+        hall.do("next")
+    assert hall.state(PROJECTOR)["question"]["came"] == "c"
+
+
+def test_the_wall_has_the_cluster_that_learners_begin_with_on_their_own() -> None:
+    hall = Hall("# lesson: a-node-dies\ncue\npower-off worker-3\ncue\nown again\n")
+    hall.serve()
+    hall.serve()
+    assert hall.hosted.universe.world.machines["worker-3"].power == "off"
+
+    hall.do("next")
+
+    assert hall.hosted.universe.world.machines["worker-3"].power == "on"
+
+
+def test_time_goes_on_for_who_is_handed_the_shared_lab() -> None:
+    hall = Hall(f"# scenario: default\ncue\n{OWN_QUESTION}")
+    hall.join("gold tern")
+    assert hall.hosted.pace.paused
+
+    hall.do("lead", member=hall.member("gold tern"))
+
+    assert not hall.hosted.pace.paused
+
+
+def test_going_back_shows_the_question_that_stood_there_then() -> None:
+    hall = Hall(f"# scenario: default\ncue 0\n{OWN_QUESTION}cue 3\nwait 1s\ncue 5\nshow Look\n")
+    for _ in ("close", "show", "the next cue"):
+        hall.do("next")
+    hall.wait()
+    hall.do("next")
+    assert hall.state(PROJECTOR)["question"] is None
+
+    assert hall.do("go", cue=1) == ""
+
+    assert hall.state(PROJECTOR)["question"]["came"] == "b"
+
+
+def test_results_tell_how_many_gave_each_answer_where_none_was_right() -> None:
+    hall = Hall()
+    tern = hall.join("gold tern")
+    hall.do("ask", text="What surprised you?", answers=["The wait", "The names"])
+    question = hall.state()["question"]
+    hall.do("vote", tern, question=question["id"], round=1, choice="b")
+
+    page = hall.browser.get(f"/class/{hall.id}/results").content.decode()
+
+    assert '<span>The names</span><progress max="1" value="1"' in page
+
+
+def test_the_wall_has_the_address_that_phones_reach_and_none_that_they_do_not(
+    settings: Any,
+) -> None:
+    hall, settings.ALLOWED_HOSTS = Hall(), ["localhost", "class.example.org"]
+    address = hall.state()["projector"]
+
+    pages = [
+        hall.browser.get(address, headers={"host": host}).content.decode()
+        for host in settings.ALLOWED_HOSTS
+    ]
+
+    assert ['"join": ""' in page for page in pages] == [True, False]
+    assert '"join": "http://class.example.org/join"' in pages[1]

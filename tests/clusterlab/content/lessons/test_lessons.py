@@ -1,0 +1,112 @@
+"""Every lesson is proved, as `make lessons` does it; and the proof finds what it is there for."""
+
+from pathlib import Path
+
+import pytest
+
+from clusterlab.content.lessons import proof, registry
+from clusterlab.content.prove import prove
+from tests.clusterlab.lesson_copies import copied, edit
+
+pytestmark = pytest.mark.slow
+
+LESSONS = list(registry.course_folders())
+SEEDS = [
+    proof.SEEDS[0],
+    *(pytest.param(seed, marks=pytest.mark.soak) for seed in proof.SEEDS[1:]),
+]
+"""Learners' labs all have the first seed."""
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("folder", LESSONS, ids=lambda folder: folder.name)
+def test_every_lesson_is_proved(folder: Path, seed: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(proof, "SEEDS", (seed,))
+
+    assert prove(folder, lambda line: None) == []
+
+
+class Found(BaseException):
+    """Ends a proof at the expected problem, because playing the rest of the lesson takes seconds."""
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "said"),
+    [
+        (
+            "right: b\n      decided",
+            "right: a\n      decided",
+            "Only answer a should come true, but b did",
+        ),
+        (
+            "[power-off worker-2]",
+            "[power-off worker-3]",
+            "reaches the goal, but it should not",
+        ),
+        (
+            "[cut worker-3]",
+            "[cut worker-2]",
+            'do not cause near miss "cables"',
+        ),
+        (
+            "[shut-down worker-3, wait 60s]",
+            "[cut worker-3]",
+            "does not reach the goal",
+        ),
+        (
+            "solution: [power-off worker-3]",
+            "solution: [power-on worker-3]",
+            "The solution does not reach the goal",
+        ),
+        (
+            "'!machine(\"worker-3\").on'\n      near",
+            "'true'\n      near",
+            "already true",
+        ),
+        (
+            'status == "NotReady"',
+            'status == "Lost"',
+            'never reaches the stop "not-ready"',
+        ),
+        ("limit: 10m", "limit: 5m", "still false at the time limit"),
+    ],
+)
+def test_a_lesson_that_does_not_do_what_it_says_is_found(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, old: str, new: str, said: str
+) -> None:
+    def stop_if_expected(_: proof.Playthrough, text: str, *path: str | int) -> None:
+        if said in text:
+            raise Found
+
+    monkeypatch.setattr(proof.Playthrough, "_wrong", stop_if_expected)
+    folder = copied(tmp_path)
+    edit(folder / "lesson.yaml", old, new)
+
+    with pytest.raises(Found):
+        prove(folder, lambda line: None)
+
+
+@pytest.mark.parametrize(
+    ("file", "old", "new", "said"),
+    [
+        ("lesson.yaml", ".cut'", ".cutt'", "Invalid expression at 'cutt'"),
+        ("en.md", "### rule\n", "### rule\n" + "word " * 56, "Shorten it to 55"),
+        (
+            "en.md",
+            "\n- b. Four",
+            "\n- b. Four of the five, namely those that belong to a Deployment. Four",
+            "by far the longest",
+        ),
+    ],
+    ids=["an invalid expression", "too many words", "the right answer is the longest"],
+)
+def test_a_mistake_in_the_text_is_found_without_playing(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, file: str, old: str, new: str, said: str
+) -> None:
+    monkeypatch.setattr(proof, "SEEDS", ())
+    folder = copied(tmp_path)
+    edit(folder / file, old, new)
+
+    problems = [str(problem) for problem in prove(folder, lambda line: None)]
+
+    assert any(said in problem for problem in problems), problems

@@ -1,0 +1,22 @@
+"""The lessons about Services and Ingress."""
+
+from clusterlab.content.lessons.loader import lesson_scenario, load_lesson
+from simulation.lab import queries
+from simulation.lab.genesis import Genesis
+from simulation.scenarios.player import CREATED_AT
+from simulation.scenarios.script import SEED
+from tests.clusterlab.running import ROOT
+from tests.simulation.kubectl.terminals import open_lab
+
+
+def test_the_random_replies_reach_every_pod_and_never_look_like_a_rotation():
+    lesson = load_lesson(ROOT / "lessons" / "10-one-name-for-many", "course", try_labs=False)
+    setup, step = lesson.structure.lab, lesson.structure.step("eight")
+    lab = open_lab(Genesis(SEED, setup.scenario, lesson_scenario(lesson, setup), CREATED_AT))
+
+    output = queries.answer(lab, {"ask": "line", "line": step.do.terminal})["stdout"]
+    pods = [line.split()[0] for line in output.splitlines()]
+
+    assert step.start == "first", "otherwise the replies depend on how long the learner took"
+    assert (len(pods), len(set(pods))) == (8, 4)
+    assert all(pods[:3] != pods[period : period + 3] for period in (2, 3, 4))

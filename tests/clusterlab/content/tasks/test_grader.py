@@ -1,0 +1,87 @@
+"""The grader tests behavior on copies of a lab, whatever state the learner left the terminal in."""
+
+import msgspec
+import pytest
+
+from clusterlab.content import limits
+from clusterlab.content.tasks import proof, registry
+from clusterlab.content.tasks.grader import Snapshot, grade
+from clusterlab.content.tasks.sandbox import Sandbox, TooMuchWork
+from clusterlab.content.tasks.schema import Task
+
+pytestmark = pytest.mark.slow
+
+NAMES = {"ns": "orders", "app": "billing", "client": "checkout", "port": "9000", "replicas": "2"}
+SELECTOR = "kubectl -n orders set selector service billing app=billing"
+
+
+@pytest.fixture(scope="module")
+def task():
+    return registry.find_task("fix-a-service", 1, NAMES | {"selector": "{app: wrong}"})
+
+
+@pytest.fixture(scope="module")
+def start(task):
+    return proof.open_task(task)
+
+
+def test_a_near_miss_explains_a_failed_check(task, start):
+    result, _ = proof.try_commands(task, start, [SELECTOR])
+
+    assert result.points == 2
+    assert result.checks["endpoints"].values == {"count": "2"}
+    assert result.checks["request"].found == "no-response"
+    assert result.checks["request"].values["ports"] == "9000 → 9000"
+
+
+def test_a_failed_requirement_cancels_the_points(task, start):
+    change = "kubectl -n orders set env deployment/billing MODE=debug"
+
+    result, _ = proof.try_commands(task, start, [*task.definition.solution, change])
+
+    assert [name for name, each in result.checks.items() if not each.passed] == ["deployment"]
+    assert result.points == 0
+
+
+def test_restarting_a_deployment_does_not_count_as_changing_it(task, start):
+    result, _ = proof.try_commands(
+        task, start, ["kubectl -n orders rollout restart deploy/billing"]
+    )
+
+    assert result.checks["deployment"].passed
+
+
+def test_the_learners_terminal_settings_do_not_affect_the_checks(task, start):
+    sandbox = Sandbox(*start, {})
+    sandbox.run(["kubectl config set-context --current --namespace=orders"])
+    assert "billing" in sandbox.run(["kubectl get deployments"])[0][1]
+
+    sandbox.settle()
+
+    assert "billing" not in sandbox.run(["kubectl get deployments"])[0][1]
+
+
+def test_a_command_that_is_still_running_gets_to_finish(task, start):
+    result, _ = proof.try_commands(task, start, [f"bash -c 'sleep 40; {SELECTOR}' &"])
+
+    assert result.points == 2
+
+
+def test_the_setup_files_are_hidden_from_the_learner(start):
+    assert "setup.yaml" not in Sandbox(*start, {}).lab.world.outside.files
+
+
+def test_a_stored_variant_gives_the_same_grade(task, start):
+    sandbox = Sandbox(*start, {})
+    sandbox.run([SELECTOR])
+    final = Snapshot.of(sandbox.lab)
+    stored = msgspec.json.decode(msgspec.json.encode(task), type=Task)
+
+    assert grade(stored, start, final) == grade(task, start, final)
+
+
+def test_a_lab_that_is_too_busy_gets_no_grade(task, start, monkeypatch):
+    monkeypatch.setattr(limits, "SANDBOX_EVENTS_MAX", 5)
+
+    with pytest.raises(TooMuchWork):
+        grade(task, start, start)

@@ -1,0 +1,62 @@
+"""The bundled tasks are complete, and the tester proves each of them."""
+
+from collections import Counter
+
+import pytest
+
+from clusterlab.content.lessons import registry as lessons
+from clusterlab.content.tasks import proof, registry
+from clusterlab.content.tasks.incident import POINTS, incident_names
+from clusterlab.content.tasks.loader import load_task
+from clusterlab.content.tasks.schema import LEVELS, TOPICS
+
+pytestmark = pytest.mark.slow
+
+FOLDERS = registry.task_folders(registry.TASKS_DIR)
+each_task = pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: folder.name)
+
+
+def test_the_catalog_covers_every_topic_and_level():
+    definitions = [each.definition for each in registry.all_tasks().values()]
+
+    assert len(definitions) == len(FOLDERS) >= 30
+    assert {each.level for each in definitions} == set(LEVELS)
+    topics = Counter(each.topic for each in definitions)
+    assert min(topics[name] for name in TOPICS) >= 3
+
+
+@each_task
+def test_a_bundled_task_is_complete(folder):
+    task, *others = [load_task(folder, seed) for seed in range(1, 6)]
+    definition = task.definition
+
+    assert task.points == {"easy": 4, "medium": 6, "hard": 8}[definition.level]
+    assert sum(check.points > 0 for check in definition.checks.values()) >= 2
+    assert definition.also
+    assert any(each.earns for each in definition.partial.values())
+    names = {each.name.split("-", 1)[-1] for each in lessons.course_folders()}
+    assert not definition.lesson or definition.lesson in names
+    assert any(each.texts["en"].task != task.texts["en"].task for each in others)
+    for language, text in task.texts.items():
+        assert {(each.texts[language].title, each.texts[language].summary) for each in others} == {
+            (text.title, text.summary)
+        }
+
+
+@each_task
+def test_a_task_grades_its_solutions_as_stated(folder):
+    assert proof.prove_task(folder, lambda line: None) == []
+
+
+@pytest.mark.soak
+@each_task
+def test_a_task_grades_its_solutions_as_stated_on_a_hundred_seeds(folder):
+    assert proof.prove_task(folder, lambda line: None, seeds=100) == []
+
+
+@pytest.mark.parametrize("name", incident_names())
+def test_an_incident_is_graded_like_any_other_task(name):
+    task = registry.find_task(name, 1)
+
+    assert task.points == POINTS
+    assert list(proof.find_mistakes(task)) == []

@@ -1,0 +1,96 @@
+"""What keeps an exam's tasks private: unreleased results and unlisted tasks."""
+
+import shutil
+
+import pytest
+
+from clusterlab.content.tasks.registry import TASKS_DIR
+from clusterlab.courses.lifecycle.creation import copy_course
+from clusterlab.courses.models import ASSISTANT, EXAM
+from clusterlab.practice import limits, selection
+from tests.clusterlab.courses.assignments.test_assigned_work import OTHER, Learner
+from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
+from tests.clusterlab.practice.candidate import TASK, run_jobs
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+def test_students_only_see_their_score_until_the_results_are_released():
+    learner = Learner(kind=EXAM, items=(TASK, OTHER), minutes=30).start().open()
+    course, client = learner.student.course, learner.client
+    instructor, assistant = staff_client(course), staff_client(course, ASSISTANT)
+    release = f"{course.url}/assignments/{learner.assignment.pk}/release"
+    learner.run("kubectl create namespace mine")
+    tasks = learner.act("command", line="kubectl create namespace mine")["tasks"]
+    assert [(each["is_opened"], each["has_commands"]) for each in tasks] == [
+        (True, True),
+        (False, False),
+    ]
+    learner.act("submit")
+    run_jobs("tasks")
+
+    def revealed():
+        page = learner.read(f"{learner.url}/results")
+        assert "0 of 8 points" in page
+        assert learner.state()["checks"] == []
+        drill = client.post("/tasks/start", {"mode": "drill", "from": learner.id})
+        learner.student.person.attempts.filter(mode="drill").delete()
+        return {
+            learner.row.task.texts["en"].title in page,
+            "when your instructor releases the results" not in page,
+            TASK in learner.read(f"/courses/{course.id}/data"),
+            client.post(f"{learner.url}/1/reopen").status_code != 403,
+            drill.status_code != 403,
+        }
+
+    assert assistant.post(release).status_code == 403
+    client.post(release)
+    assert revealed() == {False}
+    grade = f"{course.url}/grades/{learner.student.pk}/{learner.assignment.pk}"
+    assert "One way to solve it" in assistant.get(grade).text
+    assert "Release results" in instructor.get(f"{course.url}/assignments").text
+    instructor.post(release)
+    instructor.post(release)
+    assert revealed() == {True}
+    instructor.post(release, {"hide": ""})
+    assert revealed() == {False}
+    log = instructor.get(f"{course.url}/log").text
+    assert (log.count("released the results"), log.count("hid the results")) == (1, 1)
+
+
+def test_a_copied_exam_starts_unreleased():
+    course = new_course()
+    assign(course, EXAM, is_released=True)
+    assert not copy_course(None, course, "Next term", 180).assignments.get().is_released
+
+
+def test_an_unlisted_task_only_starts_from_an_assignment(client, settings, tmp_path, monkeypatch):
+    definition = shutil.copytree(TASKS_DIR / TASK, tmp_path / "ours") / "task.yaml"
+    definition.write_text(f"listed: false\n{definition.read_text()}")
+    settings.LESSONS_DIR = tmp_path
+    monkeypatch.setattr(limits, "DRILL_TASKS", 1000)
+    assert "ours" not in selection.pick_drill(None)
+    assert 'value="ours"' not in client.get("/tasks").text
+    assert client.post("/tasks/start", {"mode": "practice", "task": "ours"}).status_code == 404
+    learner = Learner(items=("ours",)).start("ours")
+    learner.act("submit")
+    assert "Try another variant" in learner.read(f"{learner.url}/results")
+    settings.LESSONS_ARE_TRIED = True
+    assert 'value="ours"' in client.get("/tasks").text
+
+
+def test_releasing_results_early_needs_a_confirmation(clock) -> None:
+    course = new_course()
+    enroll(course)
+    instructor, exam = staff_client(course), assign(course, EXAM, accepts_late=False)
+
+    def release(**fields):
+        page = instructor.post(f"{course.url}/assignments/{exam.pk}/release", fields)
+        exam.refresh_from_db()
+        return exam.is_released, "can still take this exam: 1" in page.text
+
+    assert release() == (False, True)
+    assert release(anyway="") == (True, False)
+    assert release(hide="") == (False, False)
+    clock.advance(8 * 86_400)
+    assert release() == (True, False)

@@ -1,0 +1,156 @@
+"""Roster files are read as spreadsheets and LMSs really save them."""
+
+import pytest
+from django.core.exceptions import ValidationError
+
+from clusterlab.courses.roster.csv_file import decode
+from clusterlab.courses.roster.entries import read_roster
+
+CANVAS = """Student,ID,SIS User ID,SIS Login ID,Section,Quiz 1 (2010509),Current Score
+,,,,,Manual Posting,
+    Points Possible,,,,,10.00,(read only)
+"01, Student",11,00123,s1@example.edu,Section A,9,90
+"학, 생둘",12,,login2,Section B,,
+"Student, Test",14,,3f0c9a,Section A,,
+"""
+
+
+def students(text):
+    return [(e.name, e.school_id, e.email) for e in read_roster(text).entries if not e.problem]
+
+
+def problems(text):
+    return {each.row: each.problem for each in read_roster(text).entries if each.problem}
+
+
+@pytest.mark.parametrize("separator", [",", ";", "\t"])
+@pytest.mark.parametrize(
+    "encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp949"]
+)
+def test_a_korean_roster_with_a_title(encoding, separator):
+    text = '※ 2026학년도 名單|||\r\n|||\r\n번호|학 번|성명(한글)|이메일\r\n1|00123|학생가|a@example.edu\r\n\r\n2|="00124"|학생나|\r\n'
+
+    found = students(decode(text.replace("|", separator).encode(encoding)))
+
+    assert found == [("학생가", "00123", "a@example.edu"), ("학생나", "00124", "")]
+
+
+@pytest.mark.parametrize("name", ["Étudiant Un", "Schüler Groß", "INSCRIÇÃO UM", "O’Student"])
+def test_western_names_from_windows(name):
+    assert students(decode(f"NAME;ID\r{name};7\r".encode("cp1252"))) == [(name, "7", "")]
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("sep=|\nName|ID\n01, Student|7", ("01, Student", "7", "")),
+        ("Name;ID\n01, Student, Jr;7", ("01, Student, Jr", "7", "")),
+        (
+            '"First name","Last name","ID number","Email address",Groups\nStudent,01,07,a@b.edu,"A, B"',
+            ("Student 01", "07", "a@b.edu"),
+        ),
+        (
+            '"First name",Surname,"ID number",Institution,"Email address","Course total (Real)"\n생일,학,,,a@b.edu,-',
+            ("학생일", "", "a@b.edu"),
+        ),
+        ("이름,성,ID 번호\n생일,학,7", ("학생일", "7", "")),
+        ("Student,ID,Section\nStudent 01,7,A", ("Student 01", "7", "")),
+        ("Name,ID\nStudent 01,'007\nName,ID", ("Student 01", "007", "")),
+        ("1\t2026001\tStudent 01\ta@b.edu\tStudent", ("Student 01", "2026001", "a@b.edu")),
+        ("Student,One,s2026001", ("Student One", "s2026001", "")),
+        ("Student 01", ("Student 01", "", "")),
+    ],
+)
+def test_layouts(text, expected):
+    assert students(text) == [expected]
+    assert not problems(text)
+
+
+def test_a_canvas_gradebook():
+    first, second = read_roster(CANVAS).entries
+
+    assert first[:4] == (4, "Student 01", "00123", "s1@example.edu")
+    assert second[:4] == (5, "학생둘", "", "")
+    assert second.lms_columns == {
+        "ID": "12",
+        "SIS User ID": "",
+        "SIS Login ID": "login2",
+        "Section": "Section B",
+    }
+
+
+def test_an_unknown_header_does_not_become_a_student():
+    text = "Nom;Matricule\nStudent 01;2026001\nStudent 02;2026002"
+
+    assert "header" in problems(text)[1]
+    assert len(students(text)) == 2
+
+
+def test_each_problem_names_its_spreadsheet_row():
+    text = f"""sep=,
+Fall term
+
+Name,ID,Email,Notes
+Student 01,1,a@b.edu,"two
+lines"
+Student 02,1,
+Student 03,3,A@B.edu
+,4,
+{"x" * 201},5,
+Student 06,2.02601E+09,
+"Student 07,7,
+"08, Student",8,
+Student\0 09,9,
+Student 10,10,nowhere
+"""
+    expected = {
+        5: "Row 4 has the same student ID",
+        6: "Row 4 has the same email",
+        7: "name is missing",
+        8: "too long",
+        9: "Excel rounded",
+        10: "quotation mark",
+        12: "invisible",
+        13: "email address should",
+    }
+
+    found = problems(text)
+
+    assert found.keys() == expected.keys()
+    assert all(words in found[row] for row, words in expected.items())
+    assert [name for name, *_ in students(text)] == ["Student 01", "08, Student"]
+
+
+@pytest.mark.parametrize(
+    ("content", "words"),
+    [
+        (b"PK\x03\x04rest", "Save As"),
+        (b"%PDF\x81\x8d\xff", "can’t read"),
+        (b"", "No students"),
+        (b"Name,ID\n", "No students"),
+        (b"Student\n" * 6_000, "too long"),
+    ],
+    ids=["workbook", "binary", "empty", "header", "long"],
+)
+def test_unusable_files(content, words):
+    with pytest.raises(ValidationError, match=words):
+        read_roster(decode(content))
+
+
+@pytest.mark.parametrize(
+    "header", ["Student #,Last Name,First Name", "ID #,Name (Last),Name (First)"]
+)
+def test_headers_with_symbols(header):
+    assert students(f"{header}\n00123,01,Student") == [("Student 01", "00123", "")]
+
+
+def test_a_row_with_too_many_cells_is_reported():
+    text = "Name,Student ID\n01, Student,001\nStudent 02,002,,"
+
+    assert list(problems(text)) == [2]
+    assert students(text) == [("Student 02", "002", "")]
+
+
+@pytest.mark.parametrize("footer", ["Total: 1 student", "총 1명", "Printed: Dec 27"])
+def test_a_footer_is_not_a_student(footer):
+    assert list(problems(f"Name;ID\nStudent 01;001\n{footer};")) == [3]

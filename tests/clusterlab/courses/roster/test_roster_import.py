@@ -1,0 +1,159 @@
+"""Importing a roster shows a preview, and can be repeated safely."""
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+
+from clusterlab.courses import limits
+from clusterlab.courses.roster import importer
+from clusterlab.courses.roster.entries import read_roster
+from clusterlab.labs import limits as web_limits
+from tests.clusterlab.courses.school import enroll, new_course, staff_client
+from tests.clusterlab.labs.test_request_bodies import asked
+
+pytestmark = pytest.mark.django_db
+
+
+class Importer:
+    def __init__(self):
+        self.course = new_course()
+        self.client, self.url = staff_client(self.course), f"{self.course.url}/people/import"
+
+    def preview(self, text):
+        return self.client.post(self.url, {"file": SimpleUploadedFile("a.csv", text.encode())})
+
+    def confirm(self, preview):
+        return self.client.post(self.url, {"entries": preview.context["entries"]})
+
+    def run(self, text):
+        preview = self.preview(text)
+        self.confirm(preview)
+        return {step.entry.row: step.problem or step.outcome for step in preview.context["steps"]}
+
+    def roster(self):
+        return list(self.course.students.values_list("name", "school_id", "email"))
+
+
+@pytest.fixture
+def site():
+    return Importer()
+
+
+def test_a_preview_saves_nothing_and_a_double_click_imports_once(site):
+    preview = site.client.post(site.url, {"text": "Student 01\nStudent <b>\nstudent 01"})
+
+    assert "guessed the columns" in preview.text
+    assert "Row 1 has the same name" in preview.text
+    assert "Student &lt;b&gt;" in preview.text
+    assert site.roster() == []
+    site.confirm(preview)
+    site.confirm(preview)
+    assert site.roster() == [("Student 01", "", ""), ("Student <b>", "", "")]
+
+
+def test_an_import_that_another_one_overtakes_adds_nobody_twice(site, monkeypatch):
+    entries, plan = read_roster("Name\nA\nB").entries, importer.plan_import
+
+    def plan_and_fall_behind(*arguments):
+        steps = plan(*arguments)
+        monkeypatch.setattr(importer, "plan_import", plan)
+        importer.apply_import(site.course, entries[:1])
+        return steps
+
+    monkeypatch.setattr(importer, "plan_import", plan_and_fall_behind)
+    importer.apply_import(site.course, entries)
+
+    assert site.roster() == [("A", "", ""), ("B", "", "")]
+
+
+def test_importing_again_updates_students_and_keeps_their_links(site):
+    site.run("Name,ID,Email\nA,001,\nB,,b@x.edu\nC,,\nD,004,d@x.edu\nE,005,")
+    links = set(site.course.students.values_list("secret"))
+
+    outcomes = site.run("Name,ID,Email\nA2,001,a@x.edu\nB2,002,B@x.edu\nC,003,\nD,4,\nF,006,")
+
+    assert outcomes == {2: "updated", 3: "updated", 4: "updated", 5: "unchanged", 6: "new"}
+    assert site.roster() == [
+        ("A2", "001", "a@x.edu"),
+        ("B2", "002", "B@x.edu"),
+        ("C", "003", ""),
+        ("D", "004", "d@x.edu"),
+        ("E", "005", ""),
+        ("F", "006", ""),
+    ]
+    assert links < set(site.course.students.values_list("secret"))
+
+
+def test_students_with_the_same_name_stay_apart(site):
+    site.run("Name,ID\nA,1")
+
+    assert site.run("Name,ID\nA,2") == {2: "new"}
+    assert "Several students" in site.run("Name\nA")[2]
+    assert len(site.roster()) == 2
+
+
+def test_an_email_address_does_not_turn_one_student_into_another(site):
+    site.run("Name,ID,Email\nA,1,a@x.edu")
+
+    assert "Another student" in site.run("Name,ID,Email\nB,2,a@x.edu")[2]
+    assert "row 3" in site.run("Name,ID,Email\nB,2,a@x.edu\nA,1,")[2]
+    assert site.roster() == [("A", "1", "a@x.edu")]
+
+
+def test_typing_an_id_does_not_earn_its_identity(site):
+    site.course.students.create(name="Someone else", school_id="1", is_self_enrolled=True)
+    site.course.students.create(name="02 stüdent", school_id="2", is_self_enrolled=True)
+
+    outcomes = site.run("Name,ID,Email\nStudent 01,1,a@x.edu\nStudent 02,2,b@x.edu")
+
+    assert "under a different name" in outcomes[2]
+    assert site.roster() == [("Someone else", "1", ""), ("Student 02", "2", "b@x.edu")]
+
+
+@pytest.mark.parametrize("typed_id", ["", "1"])
+def test_typing_a_classmates_name_does_not_get_their_link(site, typed_id):
+    typed, impostor = enroll(site.course, "Student 01", typed_id)
+    site.course.students.update(is_self_enrolled=True)
+
+    preview = site.preview("Name,ID\nStudent 01,1")
+    assert 'name="new_links" form="confirm" checked' in preview.text
+    site.client.post(site.url, {"entries": preview.context["entries"], "new_links": "on"})
+
+    assert site.course.students.get().secret != typed.secret
+    assert impostor.get(f"/courses/{site.course.id}").status_code == 404
+    assert "new_links" not in site.preview("Name,ID\nStudent 01,1").text
+
+
+def test_a_preview_only_works_in_its_own_course(site):
+    other = Importer()
+
+    other.confirm(site.preview("Student 01"))
+
+    assert other.roster() == []
+
+
+def test_an_error_keeps_the_pasted_text(site):
+    response = site.client.post(site.url, {"text": "Name,Matriculation"})
+
+    assert response.status_code == 400
+    assert "Name,Matriculation</textarea>" in response.text
+
+
+def test_the_largest_roster(site):
+    rows = (f"Student {n},{n:08},s{n}@example.edu\n" for n in range(limits.STUDENTS_MAX + 1))
+    text = "Name,ID,Email\n" + "".join(rows)
+
+    preview = site.preview(text)
+    site.confirm(preview)
+    site.run(text.replace("example", "school"))
+
+    assert len(preview.context["entries"]) < web_limits.ROSTER_BODY_BYTES_MAX / 4
+    assert "The course is full" in preview.text
+    assert site.course.students.count() == limits.STUDENTS_MAX
+    assert not site.course.students.filter(email__contains="example").exists()
+
+
+async def test_only_the_import_accepts_a_large_request():
+    body = [b"x" * 1_000_000]
+
+    assert (await asked(b"1000000", body, "/teach/courses/a/people/import"))[0] != 413
+    assert (await asked(b"1000000", body, "/teach/courses/a/people/add"))[0] == 413

@@ -1,0 +1,185 @@
+"""The two built-in courses: their order, the next step on the home page, and what endings offer."""
+
+import re
+import shutil
+from collections.abc import Iterable
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+
+import pytest
+from django.test import Client
+from django.utils import timezone
+
+from clusterlab.accounts.models import Person
+from clusterlab.content import incidents
+from clusterlab.content.lessons import courses, registry
+from clusterlab.content.lessons.loader import BASICS, REAL_APPS, SCHOOL
+from clusterlab.lessons.management.commands.lesson import STARTER
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.pages import home
+from clusterlab.lessons.pages.lesson_page import serialize_lesson, serialize_run
+from tests.clusterlab.learner import Learner
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+FIRST, SECOND = (
+    [each.name for each in courses.lessons_of(course)] for course in (BASICS, REAL_APPS)
+)
+
+
+@pytest.fixture
+def person() -> Person:
+    return Person.objects.create()
+
+
+def record(person: Person, names: Iterable[str], is_done: bool = True) -> None:
+    """Store runs of these lessons, each one more recent than all before it."""
+    for name in names:
+        step = "" if is_done else registry.all_lessons()[name].structure.steps[0].id
+        now = timezone.now()
+        run = Run.objects.create(
+            person=person, lesson=name, step=step, done_at=now if is_done else None
+        )
+        Run.objects.filter(pk=run.pk).update(changed_at=now + timedelta(seconds=run.pk))
+
+
+def suggestion(person: Person) -> str | None:
+    context = home.build_context(person, "en")
+    return (context["here"] or context["next"] or {}).get("name")
+
+
+def serialized(name: str) -> dict[str, Any]:
+    return serialize_lesson(registry.all_lessons()[name], "en")
+
+
+def test_a_newcomer_sees_both_courses_and_a_link_to_the_second() -> None:
+    page = Client().get("/").content.decode()
+
+    parts = ("Kubernetes basics", "/lesson/project", "Running real applications")
+    assert [page.index(each) for each in parts] == sorted(page.index(each) for each in parts)
+    assert f'Already know the basics? <a href="/lesson/{SECOND[0]}">' in page
+
+
+def test_the_second_course_follows_the_project(person: Person) -> None:
+    record(person, FIRST)
+
+    assert FIRST[-1] == "project"
+    assert suggestion(person) == SECOND[0]
+    assert serialized("project")["offer"]["href"] == f"/lesson/{SECOND[0]}"
+    assert serialized(SECOND[-1])["next"] is None
+
+
+def test_a_lesson_is_numbered_up_to_the_end_of_its_course() -> None:
+    assert serialized("a-node-dies")["of"] == 12
+    assert serialized(SECOND[0])["of"] == serialized(SECOND[-1])["number"] > 12
+
+
+@pytest.mark.parametrize("abandoned", [[], FIRST[:1]])
+def test_starting_with_the_second_course_does_not_lead_back_to_the_first(
+    person: Person, abandoned: list[str]
+) -> None:
+    record(person, abandoned, is_done=False)
+    record(person, SECOND[:1])
+
+    context = home.build_context(person, "en")
+
+    assert suggestion(person) == SECOND[1]
+    assert [each["is_folded"] for each in context["courses"]] == [True, False]
+    assert context["may_repair"]
+
+
+def test_going_back_to_the_first_course_continues_it(person: Person) -> None:
+    record(person, [SECOND[0], FIRST[0]])
+
+    assert suggestion(person) == FIRST[1]
+
+
+def test_a_skipped_first_course_is_not_suggested_after_the_second(person: Person) -> None:
+    record(person, SECOND)
+
+    assert suggestion(person) is None
+    assert home.build_context(person, "en")["skipped"]
+
+
+def test_an_unfinished_first_course_is_suggested_after_the_second(person: Person) -> None:
+    record(person, [FIRST[0], *SECOND])
+
+    assert suggestion(person) == FIRST[1]
+    assert not home.build_context(person, "en")["courses"][0]["is_folded"]
+
+
+def test_a_question_about_a_skipped_lesson_is_not_called_a_review(person: Person) -> None:
+    lesson = registry.all_lessons()[SECOND[0]]
+    step = next(each for each in lesson.structure.steps if each.recall)
+    assert step.recall
+    run = Run(person=person, lesson=lesson.name, step=step.id, phase="recall")
+
+    before = serialize_run(run, lesson, "en")["recall"]["from"]
+    record(person, [step.recall.about.partition("/")[0]])
+    after = serialize_run(run, lesson, "en")["recall"]["from"]
+
+    assert before == after | {"skipped": True} != after
+
+
+# --- incidents
+
+
+def kind_at(client: Client, url: str) -> int:
+    return int(re.findall(r"incident-(\d+)-", client.get(url).headers["Location"])[0])
+
+
+def test_an_incident_names_a_lesson_that_exists() -> None:
+    numbers = [int(folder.name[:2]) for folder in incidents.incident_folders()]
+
+    assert incidents.kinds_for(registry.course_lessons()) == numbers
+
+
+def test_a_lessons_ending_offers_its_incident() -> None:
+    assert kind_at(Client(), serialized("change-a-configmap")["offer"]["href"]) == 11
+    assert serialized("a-node-dies")["offer"] is None
+
+
+def test_a_random_incident_waits_for_its_lesson() -> None:
+    learner = Learner()
+    learner.begin()
+    person = Run.objects.get().person
+    Run.objects.bulk_create(
+        Run(person=person, lesson=f"incident-{folder.name[:2].lstrip('0')}-1")
+        for folder in incidents.incident_folders()
+        if not folder.name.startswith("11-")
+    )
+
+    before = kind_at(learner.client, "/incident")
+    record(person, ["change-a-configmap"])
+
+    assert before != 11
+    assert kind_at(learner.client, "/incident") == 11
+
+
+# --- a school's lesson with the name of a built-in one
+
+
+@pytest.fixture
+def namesake(tmp_path: Path, settings: Any, monkeypatch: pytest.MonkeyPatch) -> Path:
+    settings.LESSONS_DIR = tmp_path
+    monkeypatch.setattr(registry, "_known", registry.ScanResult())
+    return Path(shutil.copytree(STARTER, tmp_path / f"01-{SECOND[0]}"))
+
+
+def test_a_schools_lesson_keeps_its_name_and_progress(namesake: Path, person: Person) -> None:
+    record(person, SECOND[:1], is_done=False)
+
+    context = home.build_context(person, "en")
+
+    assert registry.all_lessons()[SECOND[0]].source == SCHOOL
+    assert [each["state"] for each in context["school"]] == [home.HERE]
+    assert context["shortcut"]["name"] == SECOND[1]
+    (problem,) = registry.school_problems()
+    assert "hides built-in lesson" in problem.text
+
+
+def test_an_invalid_school_lesson_keeps_its_name_reserved(namesake: Path) -> None:
+    (namesake / "lesson.yaml").write_text("minutes: some\n")
+
+    assert SECOND[0] not in registry.all_lessons()

@@ -1,0 +1,293 @@
+"""A lesson on the server: what a learner does, and what follows from what the lab does."""
+
+import json
+
+import pytest
+
+from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.labs import limits
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.pages import lesson_page as page
+from clusterlab.runtime import keys
+from clusterlab.runtime.models import JournalEntry, Lab
+from tests.clusterlab.learner import Learner
+
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+
+
+def at_the_plug() -> Learner:
+    """A learner who is about to pull the plug, and was sure of a wrong answer."""
+    learner = Learner()
+    learner.begin()
+    learner.act("next")
+    learner.answer("b")
+    learner.act("next")
+    learner.answer("a", sure=True)
+    assert learner.state["at"] == "plug/do"
+    return learner
+
+
+def at_the_wait() -> Learner:
+    learner = at_the_plug()
+    learner.command("power-off", node="worker-3")
+    learner.act("next")
+    learner.wait()
+    learner.act("next")
+    learner.answer("a", sure=False)
+    learner.act("looked")
+    learner.answer("a")
+    learner.act("next")
+    learner.act("next")
+    assert learner.state["at"] == "wait/predict"
+    return learner
+
+
+def test_a_lesson_is_learned_from_its_first_word_to_its_last() -> None:
+    learner = at_the_wait()
+    learner.answer("c", sure=True)
+
+    learner.wait()
+    learner.act("next")
+    assert learner.state["at"] == "wait/run/not-ready"
+    learner.act("next")
+    learner.wait()
+    learner.act("next")
+    assert learner.state["at"] == "wait/run/given-up"
+    learner.act("next")
+    learner.wait()
+    learner.act("next")
+    assert learner.state["at"] == "wait/see"
+    learner.answer("d")
+
+    told = learner.state["debrief"]
+    assert [(each["step"], each["result"]) for each in told] == [
+        ("plug", "wrong"),
+        ("ask", "correct"),
+        ("wait", "correct"),
+    ]
+    assert learner.state["values"]["wait"]["took"] == {"seconds": 380}
+    assert learner.state["missed"] == ["plug"]
+
+    learner.act("next")
+    learner.act("next")
+    assert learner.state["at"] == "again/do"
+    assert learner.hosted.universe.world.machines["worker-3"].is_on
+    learner.act("hint", n=3)
+    learner.wait()
+    learner.act("next")
+    assert learner.state["at"] == "again/after"
+
+    learner.act("next")
+    learner.answer("?")
+    assert learner.state["at"] == "other/run"
+    assert learner.hosted.pace.paused, "it is offered, not forced"
+    learner.act("next")
+    learner.wait()
+    learner.act("next")
+    learner.act("next")
+    learner.answer("b")
+    learner.wait()
+    for _ in range(3):
+        learner.act("next")
+    assert learner.state["at"] == "hundreds/predict"
+    assert len(learner.hosted.universe.world.workers()) == 300
+    learner.answer("b")
+    learner.command("power-off", node="worker-57")
+    learner.act("next")
+    learner.wait()
+    learner.act("next")
+    assert learner.state["at"] == "hundreds/run/noticed"
+    learner.act("next")
+    learner.wait()
+    learner.act("next")
+    assert learner.state["at"] == "hundreds/after"
+    learner.act("next")
+    learner.act("next")
+    assert learner.state["done"]
+    assert learner.state["missed"] == ["other", "plug"]
+    assert Run.objects.get().done_at is not None
+
+
+def test_a_second_tap_does_no_harm() -> None:
+    learner = Learner()
+    learner.begin()
+
+    learner.act("next", at="friday/say")
+    learner.act("next", at="friday/say")
+
+    assert learner.state["at"] == "friday/recall"
+
+
+def test_a_review_question_can_come_before_the_story() -> None:
+    learner = Learner("one-name-for-many")
+    learner.begin()
+    assert learner.state["at"] == "lost/recall"
+
+    learner.answer("c")
+    learner.act("next")
+    assert learner.state["at"] == "lost/say"
+
+    learner.act("next")
+    assert learner.state["at"] == "name/say"
+
+
+def test_nothing_goes_on_before_it_came_true() -> None:
+    learner = at_the_plug()
+
+    learner.act("next")
+    learner.command("power-off", node="worker-2")
+    learner.act("next")
+
+    assert learner.state["at"] == "plug/do"
+
+
+def test_a_wrong_look_is_asked_again_and_gives_the_answer_away_to_nobody() -> None:
+    learner = at_the_plug()
+    learner.command("power-off", node="worker-3")
+    learner.act("next")
+    learner.wait()
+    learner.act("next")
+    learner.answer("b")
+    learner.act("looked")
+
+    learner.answer("c")
+    assert (learner.state["at"], learner.state["wrong"]) == ("ask/see", True)
+    learner.answer("a")
+    assert learner.state["at"] == "ask/after"
+
+
+def test_who_comes_back_is_where_they_were() -> None:
+    learner = at_the_plug()
+    lab = learner.state["lab"]
+
+    learner.look()
+
+    assert (learner.state["at"], learner.state["lab"]) == ("plug/do", lab)
+
+
+def test_back_is_a_new_lab_as_it_was_when_the_step_began() -> None:
+    learner = at_the_plug()
+    old = learner.state["lab"]["id"]
+    learner.command("power-off", node="worker-3")
+
+    learner.act("back", step="plug")
+
+    assert learner.state["at"] == "plug/predict"
+    assert learner.state["lab"]["id"] != old
+    assert learner.hosted.universe.world.machines["worker-3"].is_on
+    assert learner.state["answers"]["plug/predict"]["choice"] == "a"
+
+
+def test_who_does_it_another_way_is_told_what_came_of_that() -> None:
+    learner = at_the_wait()
+    learner.answer("c")
+    learner.wait()
+    learner.act("next")
+    learner.act("next")
+    learner.command("power-on", node="worker-3")
+    learner.wait()
+
+    learner.act("next")
+    assert learner.state["at"] == "wait/run/returned"
+    learner.act("next")
+
+    assert learner.state["at"] == "told/debrief", "what was to be seen did not happen"
+    results = {each["step"]: each["result"] for each in learner.state["debrief"]}
+    assert results["wait"] == "untested"
+
+
+def test_a_goal_that_is_out_of_reach_says_so() -> None:
+    learner = at_the_plug()
+    for step in ("ask", "wait", "told", "again"):
+        while learner.state["step"] != step:
+            do = {"predict": "answer", "see": "answer", "do": "skip", "run": "skip"}
+            right = {"ask/see": "a", "wait/see": "d"}.get(learner.state["at"], "a")
+            learner.act(do.get(learner.state["phase"], "next"), choice=right)
+    learner.command("power-off", node="worker-3")
+
+    learner.wait()
+    learner.act("next")
+
+    assert (learner.state["at"], learner.state["retry"]) == ("again/do", True)
+    learner.act("back", step="again")
+    assert (learner.state["at"], learner.state["retry"]) == ("again/do", False)
+
+
+def test_free_play_goes_off_from_here_and_shows_the_way_back() -> None:
+    learner = at_the_plug()
+    learner.command("power-off", node="worker-3")
+
+    def host_comes(*_: object) -> None:
+        learner.serve()
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("clusterlab.clock.sleep", host_comes)
+        address = learner.act("free").json()["to"]
+
+    page = learner.client.get(address)
+    assert page.status_code == 200
+    assert page.context["lesson"] == {"href": "/lesson/a-node-dies", "number": 2, "of": 10}
+    learner.look()
+    assert learner.state["at"] == "plug/do"
+
+
+def test_a_lab_that_was_cleared_away_begins_again_where_it_can() -> None:
+    learner = at_the_wait()
+    Lab.objects.all().delete()
+    learner.host.labs.clear()
+
+    learner.look()
+
+    assert learner.state["at"] == "friday/say"
+
+
+def test_a_class_behind_one_router_goes_back_as_often_as_it_likes_and_a_flood_does_not(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    learner = at_the_plug()
+    monkeypatch.setattr(limits, "LESSON_LABS_PER_HOUR", 0)
+
+    answer = learner.act("back", step="plug")
+
+    assert (answer.status_code, answer.json()["refused"]["key"]) == (429, "too-frequent")
+    learner.look()
+    assert learner.state["at"] == "plug/do", "nothing changed"
+
+
+@pytest.mark.parametrize("body", ["", "[]", '{"do": 5}', '{"do": "fly", "at": "friday/say"}'])
+def test_what_is_no_act_is_refused(body: str) -> None:
+    learner = Learner()
+    learner.begin()
+
+    answer = learner.client.post("/lesson/a-node-dies/act", body, content_type="text/json")
+
+    assert answer.status_code in (400, 409)
+
+
+def test_a_scene_that_got_lost_is_posted_again_and_happens_once() -> None:
+    learner = at_the_wait()
+    while learner.state["at"] != "other/run":
+        do = {"predict": "answer", "see": "answer", "do": "skip", "run": "skip"}
+        learner.act(do.get(learner.state["phase"], "next"), choice="d")
+    lost = keys.connection()
+    learner.act("next", serve=False)
+    lost.delete(keys.inbox(learner.state["lab"]["id"]))
+
+    learner.act("next")
+    learner.act("next")
+
+    cuts = JournalEntry.objects.filter(lab=learner.state["lab"]["id"], command__do="cut")
+    assert cuts.count() == 3
+
+
+def test_the_page_is_not_told_what_is_right_before_it_may_be_known() -> None:
+    lesson = all_lessons()["a-node-dies"]
+    learner = at_the_plug()
+
+    told = json.dumps([page.serialize_lesson(lesson, "en"), learner.state])
+
+    assert '"right"' not in told
+    assert "machine(" not in told
+    for step in ("plug", "ask", "wait"):
+        said = lesson.words["en"].steps[step].parts["predict"].parts["said"]
+        assert not any(json.dumps(text) in told for text in said.answers.values())

@@ -1,0 +1,146 @@
+"""The final project: its place in the course, its starting files, the lab that the learner keeps, and the download."""
+
+from io import BytesIO
+from zipfile import ZipFile
+
+import pytest
+from django.utils import timezone
+
+from clusterlab.content.lessons import courses, registry
+from clusterlab.content.lessons.loader import BASICS, lesson_scenario
+from clusterlab.labs import limits
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.pages.lesson_page import serialize_lesson
+from clusterlab.lessons.runs import project
+from simulation.lab.genesis import Genesis
+from simulation.lab.lab import Lab
+from simulation.scenarios.player import CREATED_AT, Player
+from simulation.scenarios.script import parse_script
+from tests.clusterlab.learner import Learner
+
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+
+BAKERY = """from flask import Flask
+app = Flask(__name__)
+@app.route("/")
+def home():
+    return "<h1>Café & bakery</h1>"
+app.run(host="0.0.0.0", port=8080)
+"""
+
+
+def start_project(source: str = "", language: str = "en") -> Learner:
+    """Start the project, after saving a shop in lesson 2 if there's a source."""
+    learner = Learner("project", language)
+    learner.begin()
+    if source:
+        person = Run.objects.get().person
+        Run.objects.create(person=person, lesson=project.SOURCE_LESSON, files={"shop.py": source})
+        learner.begin()
+    return learner
+
+
+def finish(learner: Learner) -> None:
+    Run.objects.filter(lesson="project").update(step="morning", phase="simplified")
+    learner.act("next", at="morning/simplified")
+
+
+def test_the_project_follows_lesson_12_without_being_a_lesson() -> None:
+    learner = start_project()
+    person = Run.objects.get().person
+    Run.objects.all().delete()
+    lessons = [each for each in courses.lessons_of(BASICS) if each.number]
+    Run.objects.bulk_create(
+        Run(person=person, lesson=each.name, done_at=timezone.now()) for each in lessons
+    )
+
+    page = learner.client.get("/").content.decode()
+
+    assert "12 of 12 completed" in page
+    assert "Start your project</button>" in page
+    assert 'action="/lesson/project/start"' in page
+    assert serialize_lesson(lessons[-1], "en")["next"]["href"] == "/lesson/project"
+
+
+@pytest.mark.parametrize(
+    ("source", "expected"),
+    [
+        (BAKERY, "Café & bakery"),
+        ("", "My shop"),
+        (BAKERY.replace("8080", "5000"), "My shop"),
+        ("def (", "My shop"),
+    ],
+    ids=["their own", "none", "wrong port", "syntax error"],
+)
+def test_it_starts_from_the_learners_shop_if_that_works(source: str, expected: str) -> None:
+    files = start_project(source).hosted.universe.world.outside.files
+
+    assert expected in files["shop.py"]
+    assert "COPY shop.py" in files["Dockerfile"]
+
+
+def test_the_finished_lab_is_listed_even_after_starting_over() -> None:
+    learner = start_project()
+    assert learner.client.get("/").context["labs"] == []
+
+    finish(learner)
+    links = learner.state["keep"]
+    learner.begin()
+
+    (listed,) = learner.client.get("/").context["labs"]
+    assert (listed["url"], listed["download"]) == (links["lab"], links["download"])
+    assert learner.client.get(links["lab"]).status_code == 200
+
+
+def test_the_download_has_the_lab_as_it_is_now_and_names_the_image_to_replace() -> None:
+    learner = start_project(BAKERY, "ko")
+    finish(learner)
+    learner.hosted.pace.paused = False
+    for line in (
+        "kubectl create deployment shop --image=shop.local/bakery:7 --replicas=3",
+        "bash -c echo>../outside.txt",
+    ):
+        learner.command("kubectl", argv=line.split())
+        learner.serve(seconds=1.9)
+
+    response = learner.client.get(learner.state["keep"]["download"])
+
+    zipped = ZipFile(BytesIO(response.content))
+    files = {name: zipped.read(name).decode() for name in zipped.namelist()}
+    names = ("Dockerfile", "shop.py", "kubernetes.yaml", "README.md")
+    assert files.keys() == {f"shop/{name}" for name in names}
+    assert files["shop/shop.py"] == BAKERY
+    assert "replicas: 3" in files["shop/kubernetes.yaml"]
+    assert "이미지 이름(`shop.local/bakery:7`)" in files["shop/README.md"]
+
+
+def test_only_the_owner_can_download_and_not_too_often(monkeypatch: pytest.MonkeyPatch) -> None:
+    learner = start_project()
+    finish(learner)
+    url = learner.state["keep"]["download"]
+
+    assert Learner().client.get(url).status_code == 404
+    assert start_project().client.get(url).status_code == 404
+    monkeypatch.setattr(limits, "LESSON_LABS_PER_HOUR", 0)
+    assert learner.client.get(url).status_code == 429
+
+
+def test_the_outage_hits_the_worker_with_most_of_the_shops_pods() -> None:
+    lesson = registry.all_lessons()["project"]
+    lab = Lab.create(
+        Genesis(7, "default", lesson_scenario(lesson, lesson.structure.lab), CREATED_AT)
+    )
+    script = """
+        kubectl cordon worker-2 worker-3
+        kubectl create deployment shop --image=nginx
+        wait 5s
+        kubectl cordon worker-1
+        kubectl uncordon worker-3
+        kubectl scale deployment shop --replicas=3
+        wait 5s
+        power-off pod/shop
+    """
+
+    Player(parse_script(script), lambda name: None, lambda line: None, lab=lab).play()
+
+    assert [name for name, each in lab.world.machines.items() if not each.is_on] == ["worker-3"]

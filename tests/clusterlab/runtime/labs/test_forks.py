@@ -1,0 +1,134 @@
+"""Going back and free play: labs that go off from a pinned moment of another one."""
+
+from datetime import date, timedelta
+
+import pytest
+
+from clusterlab.runtime.host.hosted_lab import HostedLab
+from clusterlab.runtime.host.loop import Host
+from clusterlab.runtime.labs import lookback
+from clusterlab.runtime.labs.forks import fork_lab
+from clusterlab.runtime.labs.lifecycle import open_lab
+from clusterlab.runtime.messaging.mailbox import Message, post
+from clusterlab.runtime.models import Checkpoint, JournalEntry, Lab, Link, Pin
+from clusterlab.runtime.storage import archive, retention
+from simulation.kernel.reasons import Refused
+from simulation.kernel.units import SECOND
+from simulation.lab import commands
+from simulation.scenarios import catalogue
+
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+OFF = {"do": "power-off", "node": "worker-3"}
+
+
+def a_pinned_lab() -> tuple[Host, HostedLab]:
+    """Return a lab that lost a worker five seconds ago and was pinned there as `plug`."""
+    lab = open_lab().lab
+    host = Host("a")
+    host._take(lab.id)
+    hosted = host.labs[lab.id]
+    goal = {"when": '!machine("worker-3").on', "mark": "plug"}
+    told(host, hosted, Message("scene", "s1", body={"watch": {"id": "1", "stops": {"goal": goal}}}))
+    told(host, hosted, Message("command", "c1", "owner", "", OFF))
+    hosted.universe.advance(hosted.universe.now + 5 * SECOND)
+    told(host, hosted, Message("scene", "s2", body={"pin": "plug", "pace": {"paused": True}}))
+    return host, hosted
+
+
+def told(host: Host, hosted: HostedLab, message: Message) -> None:
+    post(hosted.id, message)
+    host._serve([hosted])
+
+
+def test_a_fork_goes_on_exactly_as_the_other_lab_would_have() -> None:
+    host, parent = a_pinned_lab()
+
+    link = fork_lab(Lab.objects.get(id=parent.id), "plug")
+    host._take(link.lab_id)
+    forked = host.labs[link.lab_id]
+
+    assert forked.pace.paused
+    assert forked.universe.now == parent.universe.now
+    for hosted in (parent, forked):
+        hosted.universe.advance(hosted.universe.now + 30 * SECOND)
+        power_on = commands.parse({"do": "power-on", "node": "worker-3"})
+        hosted.universe.submit(power_on, "c2", "owner")
+        hosted.universe.advance(hosted.universe.now + 400 * SECOND)
+    assert forked.universe.digest() == parent.universe.digest()
+
+
+def test_a_fork_has_its_own_journal_and_links_and_counts_from_the_same_marks() -> None:
+    host, parent = a_pinned_lab()
+    row = Lab.objects.get(id=parent.id)
+
+    link = fork_lab(row, "plug")
+    host._take(link.lab_id)
+    forked = host.labs[link.lab_id]
+    reads = {"took": 'seconds("plug")', "lost": 'failed("pay", "plug")'}
+    watch = {"id": "2", "stops": {"now": {"after": 0}}, "reads": reads}
+    told(host, forked, Message("scene", "s1", body={"watch": watch}))
+
+    assert forked.watching.watch.came["now"].read == {"took": 5, "lost": 210}
+    assert not JournalEntry.objects.filter(lab=link.lab).exists()
+    assert {each.role for each in Link.objects.filter(lab=link.lab)} == {
+        "owner", "operator", "viewer",
+    }  # fmt: skip
+    assert link.role == Link.OWNER
+
+
+def test_the_past_before_a_fork_is_its_parents() -> None:
+    _, parent = a_pinned_lab()
+    link = fork_lab(Lab.objects.get(id=parent.id), "plug")
+    pinned = Pin.objects.get(lab=parent.id)
+    before = pinned.at - 5 * SECOND - 1
+
+    then = lookback.frame_at(link.lab_id, before)
+    there = lookback.frame_at(link.lab_id, pinned.at)
+
+    assert then == lookback.frame_at(parent.id, before)
+    assert then["state"]["machine"]["worker-3"]["power"] == "on"
+    assert there["state"]["machine"]["worker-3"]["power"] == "off"
+
+
+def test_a_fork_lives_on_when_its_parent_is_forgotten() -> None:
+    _, parent = a_pinned_lab()
+    link = fork_lab(Lab.objects.get(id=parent.id), "plug")
+    begins_at = link.lab.begins_at
+    Lab.objects.filter(id=parent.id).update(visited_on=date(2020, 1, 1))
+
+    assert retention.delete_stale_labs(date(2020, 1, 1) + timedelta(days=1_000)) == 1
+    then = lookback.frame_at(link.lab_id, 1_000)
+    restored = archive.restore(Lab.objects.get(id=link.lab_id)).universe
+
+    assert not Pin.objects.exists()
+    assert then["at"] == restored.now == begins_at
+
+
+def test_however_long_a_fork_lives_it_can_be_born_again() -> None:
+    _, parent = a_pinned_lab()
+    lab = fork_lab(Lab.objects.get(id=parent.id), "plug").lab
+    content = bytes(Checkpoint.objects.get(lab=lab).content)
+    for number in range(40):
+        archive.save_checkpoint(lab.id, 0, 0, lab.begins_at + number * 60 * SECOND, content)
+
+    assert Checkpoint.objects.filter(lab=lab).last().at == lab.begins_at
+
+
+def test_a_moment_that_was_not_pinned_cannot_be_returned_to() -> None:
+    lab = open_lab().lab
+
+    with pytest.raises(Refused) as refused:
+        fork_lab(lab, "plug")
+
+    assert refused.value.reason.key == "moment-unknown"
+    assert Lab.objects.count() == 1
+
+
+def test_a_lab_can_be_opened_with_a_text_of_its_own() -> None:
+    content = catalogue.with_control_plane(catalogue.content_of("default"), 1)
+
+    link = open_lab(content=content)
+    host = Host("a")
+    host._take(link.lab_id)
+
+    assert host.labs[link.lab_id].universe.world.control_plane() == ["cp-1"]

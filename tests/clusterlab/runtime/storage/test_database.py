@@ -1,0 +1,157 @@
+"""What a host waits for its database: a moment, and not at all after it failed."""
+
+import contextlib
+import threading
+from collections.abc import Iterator
+from functools import partial
+
+import pytest
+from django.db import OperationalError
+
+from clusterlab.runtime import limits
+from clusterlab.runtime.storage import database as storage
+from clusterlab.runtime.storage.database import DatabaseUnavailable, Storage
+from tests.clusterlab.fake_clock import FakeClock
+from tests.clusterlab.running import PATIENCE_S
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+@pytest.fixture
+def database(monkeypatch: pytest.MonkeyPatch) -> Iterator[Storage]:
+    """A host's way to the database. It waits for its thread for as long as a busy machine takes."""
+    monkeypatch.setattr(limits, "PATIENCE_S", PATIENCE_S)
+    monkeypatch.setattr(limits, "PATIENCE_MAX_S", PATIENCE_S)
+    found = Storage()
+    found.start()
+    yield found
+    found.stop()
+
+
+def fail() -> None:
+    """Stand in for an act that the database does not take."""
+    raise OperationalError("disk full")
+
+
+def wait_for(database: Storage) -> None:
+    """Wait until an act that took too long has ended."""
+    under_way = database._under_way
+    if under_way is not None:
+        under_way.exception(PATIENCE_S)
+
+
+def test_what_takes_too_long_goes_on_without_the_host(
+    database: Storage,
+) -> None:
+    database._patience_s = 0.01
+    is_let_go, done = threading.Event(), []
+
+    with pytest.raises(DatabaseUnavailable):
+        database.do(lambda: done.append(is_let_go.wait(PATIENCE_S)))
+    with pytest.raises(DatabaseUnavailable):
+        database.do(lambda: done.append("asked meanwhile"))
+    assert not database.answers
+    is_let_go.set()
+    wait_for(database)
+
+    assert database.answers
+    assert done == [True]
+
+
+def test_a_database_that_is_only_slow_is_not_said_to_be_away(
+    database: Storage, clock: FakeClock
+) -> None:
+    database._patience_s = 0.01
+    is_let_go = threading.Event()
+
+    with pytest.raises(DatabaseUnavailable):
+        database.do(lambda: is_let_go.wait(PATIENCE_S))
+    assert not database.answers
+    clock.advance(limits.AWAY_S - 1)
+    assert not database.is_away, "a busy machine takes a moment"
+    clock.advance(1)
+    assert database.is_away
+    is_let_go.set()
+    wait_for(database)
+
+    assert not database.is_away
+
+
+def test_an_act_that_may_take_its_time_is_waited_for(database: Storage) -> None:
+    database._patience_s = 0.01
+    is_late = threading.Event()
+
+    assert not database.do(lambda: is_late.wait(0.1), PATIENCE_S)
+
+
+def test_after_a_failure_it_is_only_asked_now_and_then_whether_it_takes_writes(
+    database: Storage, monkeypatch: pytest.MonkeyPatch, clock: FakeClock
+) -> None:
+    with pytest.raises(OperationalError, match="disk full"):
+        database.do(fail)
+    with pytest.raises(DatabaseUnavailable):
+        database.do(lambda: None)
+    asked: list[str] = []
+    monkeypatch.setattr(storage, "probe", lambda: asked.append("?"))
+    assert not database.answers
+    wait_for(database)
+    assert not asked
+
+    clock.advance(limits.PROBE_S)
+    assert not database.answers, "the answer is not there yet"
+    wait_for(database)
+
+    assert database.answers
+    assert asked == ["?"]
+    assert database.do(lambda: "written") == "written"
+
+
+def test_an_outage_ends_when_the_write_that_failed_succeeds(
+    database: Storage, clock: FakeClock, caplog: pytest.LogCaptureFixture
+) -> None:
+    def save(lab: str, fits: bool) -> None:
+        if not fits:
+            fail()
+
+    def logged_after(seconds: float, lab: str, fits: bool) -> str:
+        caplog.clear()
+        clock.advance(seconds)
+        while not database.answers:
+            wait_for(database)
+        with contextlib.suppress(OperationalError):
+            database.do(partial(save, lab, fits))
+        return caplog.text
+
+    assert "is unavailable" in logged_after(1, "large", fits=False)
+    assert logged_after(1, "small", fits=True) == ""
+    assert logged_after(limits.AWAY_S, "large", fits=False) == ""
+    assert not database.is_away
+    for _ in range(2):
+        assert logged_after(limits.AWAY_S - 1, "large", fits=False) == ""
+    assert database.is_away
+    assert "is unavailable" in logged_after(limits.OUTAGE_GAP_S + 1, "large", fits=False)
+    assert "available again" in logged_after(1, "large", fits=True)
+    assert not database.is_away
+
+
+def test_a_mistake_of_ours_is_no_outage(database: Storage) -> None:
+    with pytest.raises(ZeroDivisionError):
+        database.do(lambda: 1 // 0)
+
+    assert database.answers
+
+
+@pytest.mark.parametrize(("took_s", "patience_s"), [(0.0, 100), (75.0, 150), (900.0, 200)])
+def test_a_slow_database_is_given_twice_as_long_as_it_last_took(
+    database: Storage,
+    monkeypatch: pytest.MonkeyPatch,
+    clock: FakeClock,
+    took_s: float,
+    patience_s: int,
+) -> None:
+    monkeypatch.setattr(limits, "PATIENCE_S", 100)
+    monkeypatch.setattr(limits, "PATIENCE_MAX_S", 200)
+
+    database.do(lambda: clock.advance(took_s))
+
+    assert round(database._patience_s) == patience_s

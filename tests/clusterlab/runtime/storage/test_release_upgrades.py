@@ -1,0 +1,295 @@
+"""A lab that an earlier release stored goes on in a later one, with its present and its past."""
+
+from typing import Any
+
+import pytest
+from django.utils import timezone
+
+from clusterlab.runtime import keys, limits
+from clusterlab.runtime.failover import ownership
+from clusterlab.runtime.host import persistence
+from clusterlab.runtime.host.hosted_lab import HostedLab
+from clusterlab.runtime.host.loop import Host
+from clusterlab.runtime.labs import forks, lifecycle, lookback
+from clusterlab.runtime.models import Checkpoint, JournalEntry, Lab, Pin
+from clusterlab.runtime.storage import archive, lab_cache
+from simulation.kernel.dice import Dice
+from simulation.kernel.reasons import Refused
+from simulation.kernel.units import MINUTE, SECOND
+from simulation.lab import genesis, migrations
+from simulation.lab import lab as lab_module
+from simulation.lab.migrations import Tree
+from simulation.lab.setup.initial_world import OPENS_AT
+from tests.stored import SAMPLES, Sample, StoredLab
+
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+LABS = [
+    pytest.param(sample, name, id=f"{sample.folder.name} {name}")
+    for sample in SAMPLES
+    for name in sample.release.labs
+]
+MIGRATED = "went through the migration"
+
+
+def restore(sample: Sample, name: str) -> tuple[str, StoredLab]:
+    """Put a lab of a sample into the database, as its release left it; return its id."""
+    release, stored = sample.release, sample.release.labs[name]
+    row = Lab.objects.create(
+        seed=stored.seed, scenario=stored.scenario, content=release.scenarios[stored.scenario],
+        born_at=stored.born_at, engine=release.engine, state=release.state, epoch=3,
+        head=len(stored.journal), reached=stored.reached, pace={"paused": True},
+        visited_on=timezone.localdate(),
+    )  # fmt: skip
+    JournalEntry.objects.bulk_create(
+        JournalEntry(lab=row, seq=each.seq, at=each.at, command_id=each.id, actor=each.actor,
+                     command=each.command)
+        for each in stored.journal
+    )  # fmt: skip
+    for each in stored.checkpoints:
+        Checkpoint.objects.create(
+            lab=row, seq=each.seq, at=each.at, engine=release.engine, state=release.state,
+            content=sample.content(each),
+        )  # fmt: skip
+    return row.id, stored
+
+
+def update(monkeypatch: pytest.MonkeyPatch, engine: int = 1, state: int = 1) -> None:
+    """Go on as a later release, which has other numbers and a migration."""
+    now = {"ENGINE": genesis.ENGINE + engine, "STATE": genesis.STATE + state}
+    for module in (
+        genesis,
+        lab_module,
+        migrations,
+        archive,
+        lookback,
+        lab_cache,
+        lifecycle,
+        ownership,
+    ):
+        for name, number in now.items():
+            monkeypatch.setattr(module, name, number, raising=False)
+
+    def step(tree: Tree) -> Tree:
+        assert MIGRATED not in tree["refusals"], "each step is gone once"
+        tree["refusals"][MIGRATED] = {"key": "nothing-due", "params": {}}
+        return tree
+
+    if state:
+        steps = {**migrations.MIGRATIONS, now["STATE"] - 1: step}
+        monkeypatch.setattr(migrations, "MIGRATIONS", steps)
+    lookback._trails.clear()
+    lookback.is_reproducible.cache_clear()
+
+
+def taken(host: Host, lab: str) -> HostedLab:
+    """Let a host take a lab, as it does when it looks for labs that are wanted."""
+    host._take(lab)
+    host._keep_if_due(lab)
+    return host.labs[lab]
+
+
+def notices(hosted: HostedLab) -> list[int]:
+    """Return when the lab said that it goes by new rules."""
+    rows = hosted.told.folder.snapshot()["story"].values()
+    return [row["at"] for row in rows if row["reason"]["key"] == "lab-updated"]
+
+
+@pytest.mark.parametrize(("sample", "name"), LABS)
+def test_a_stored_lab_goes_on_where_it_was_and_says_once_that_the_rules_are_new(
+    sample: Sample, name: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    lab, stored = restore(sample, name)
+    update(monkeypatch)
+    taken_in: list[tuple[int, str]] = []
+    submit = archive.Lab.submit
+
+    def note(universe: archive.Lab, command: Any, id: str, actor: str) -> Any:
+        taken_in.append((universe.now, id))
+        return submit(universe, command, id, actor)
+
+    monkeypatch.setattr(archive.Lab, "submit", note)
+    first = taken(Host("first"), lab)
+    behind = stored.journal[stored.checkpoints[-1].seq :]
+
+    assert first.universe.now == stored.reached
+    assert taken_in == [(each.at, each.id) for each in behind], "nothing acknowledged is lost"
+    assert first.universe.refusal_of(MIGRATED), "its checkpoint was migrated"
+    assert notices(first) == [stored.checkpoints[-1].at]
+    row = Lab.objects.get(id=lab)
+    assert (row.engine, row.state, row.trouble) == (genesis.ENGINE, genesis.STATE, "")
+
+    keys.connection().delete(keys.lease(lab))
+    second = taken(Host("second"), lab)
+
+    assert notices(second) == notices(first)
+    assert len(taken_in) == len(behind), "from now on its own checkpoints are there"
+
+
+def seen(moment: dict[str, Any] | None) -> tuple[Any, ...]:
+    """Return which instant is shown, which machines run then, and where the pods are."""
+    assert moment is not None
+    state = moment["state"]
+    power = {name: row["power"] for name, row in state["machine"].items()}
+    return moment["at"], power, {key: row["node"] for key, row in state["pod"].items()}
+
+
+def other_dice(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let the later release come to other results than the earlier one did."""
+    roll, series = Dice.roll, Dice.series
+    monkeypatch.setattr(Dice, "roll", lambda dice, purpose, *key: roll(dice, purpose, "new", *key))
+    monkeypatch.setattr(
+        Dice, "series", lambda dice, count, purpose, *key: series(dice, count, purpose, "new", *key)
+    )
+    name_of = lab_cache.cache_key
+    monkeypatch.setattr(lab_cache, "cache_key", lambda genesis: f"other dice {name_of(genesis)}")
+
+
+@pytest.mark.parametrize(("sample", "name"), LABS)
+def test_the_past_is_what_the_earlier_release_showed_of_it(
+    sample: Sample, name: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    lab, stored = restore(sample, name)
+    first, *_, last = stored.checkpoints
+    instants = [first.at, first.at + 9 * SECOND, last.at - SECOND, last.at]
+    shown = [lookback.frame_at(lab, at) for at in instants]
+    update(monkeypatch)
+    taken(Host("a"), lab)
+
+    told = [lookback.frame_at(lab, at) for at in instants]
+
+    assert told[:3] == shown[:3]
+    assert told[3] and told[3]["at"] == last.at, "from here on the rules are new"
+
+
+def test_a_past_that_today_s_rules_do_not_lead_to_is_shown_where_it_was_stored(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    lab, stored = restore(SAMPLES[0], "killed")
+    instants = [each.at for each in stored.checkpoints]
+    shown = [lookback.frame_at(lab, at) for at in instants]
+    update(monkeypatch)
+    other_dice(monkeypatch)
+    hosted = taken(Host("a"), lab)
+    hosted.universe.advance(stored.reached + MINUTE)
+
+    told = [lookback.frame_at(lab, later - 1) for later in instants[1:]]
+    before = lookback.frame_at(lab, instants[0] - SECOND)
+    after = lookback.frame_at(lab, stored.reached + 30 * SECOND)
+
+    assert [seen(each) for each in told] == [seen(each) for each in shown[:-1]]
+    assert seen(before) == seen(shown[0]), "there is none so early"
+    assert after and after["at"] == stored.reached + 30 * SECOND
+    said = [row["reason"]["key"] for row in after["state"]["story"].values()]
+    assert said.count("lab-updated") == 1
+
+
+def test_a_past_before_the_first_checkpoint_is_played_if_it_leads_there(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    lab, stored = restore(SAMPLES[0], "killed")
+    first, second, _ = stored.checkpoints
+    Checkpoint.objects.get(lab_id=lab, at=first.at).delete()
+    shown = lookback.frame_at(lab, 3 * MINUTE)
+    update(monkeypatch)
+    taken(Host("a"), lab)
+
+    same = lookback.frame_at(lab, 3 * MINUTE)
+    lookback.is_reproducible.cache_clear()
+    other_dice(monkeypatch)
+    other = lookback.frame_at(lab, 3 * MINUTE)
+
+    assert same == shown
+    assert other and other["at"] == second.at, "the first that is known"
+
+
+def test_a_long_past_is_not_played_to_see_whether_it_can_be(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    lab, stored = restore(SAMPLES[0], "killed")
+    update(monkeypatch)
+    taken(Host("a"), lab)
+    first, second, _ = stored.checkpoints
+    monkeypatch.setattr(limits, "PROOF_EVENTS_MAX", 100)
+
+    told = lookback.frame_at(lab, second.at - 1)
+
+    assert told and told["at"] == first.at
+    assert lookback.is_reproducible.cache_info().maxsize == limits.PROOFS_KEPT
+
+
+def test_a_new_schema_alone_changes_no_rules(monkeypatch: pytest.MonkeyPatch) -> None:
+    lab, stored = restore(SAMPLES[0], "killed")
+    for rows in (Lab.objects.filter(id=lab), Checkpoint.objects.filter(lab_id=lab)):
+        rows.update(engine=genesis.ENGINE)
+    update(monkeypatch, engine=0)
+    hosted = taken(Host("a"), lab)
+    at = stored.checkpoints[-2].at + 20 * SECOND
+
+    told = lookback.frame_at(lab, at)
+
+    assert notices(hosted) == []
+    assert told and told["at"] == at, "its past is played as before"
+
+
+def test_a_lab_that_was_never_stored_is_born_by_new_rules_and_says_so(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    lab, _ = restore(SAMPLES[0], "killed")
+    Checkpoint.objects.filter(lab_id=lab).delete()
+    update(monkeypatch)
+
+    hosted = taken(Host("a"), lab)
+    told = lookback.frame_at(lab, 5 * MINUTE)
+
+    assert notices(hosted) == [OPENS_AT]
+    assert told and told["at"] == 5 * MINUTE
+
+
+def test_what_is_left_of_the_time_before_an_update_stays_however_long_the_lab_goes_on(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(limits, "CHECKPOINTS_KEPT", 4)
+    lab, stored = restore(SAMPLES[0], "killed")
+    update(monkeypatch)
+    host = Host("a")
+    hosted = taken(host, lab)
+
+    for _ in range(12):
+        hosted.universe.advance(hosted.universe.now + 10 * SECOND)
+        persistence.write_checkpoint(host.storage, hosted)
+
+    kept = Checkpoint.objects.filter(lab_id=lab)
+    earlier, later = kept.exclude(engine=genesis.ENGINE), kept.filter(engine=genesis.ENGINE)
+    assert [each.at for each in earlier][::-1] == [each.at for each in stored.checkpoints]
+    assert later.count() == 4
+
+
+def test_a_lab_of_a_newer_release_says_so_and_is_not_told_to_go_on() -> None:
+    lab = lifecycle.open_lab().lab
+    Lab.objects.filter(id=lab.id).update(state=genesis.STATE + 1)
+    lab.refresh_from_db()
+
+    reason = ownership.stop_reason(lab)
+
+    assert reason and reason.key == "needs-newer-release"
+    assert reason.params == {"engine": genesis.ENGINE, "state": genesis.STATE + 1}
+    assert ownership.claim(lab.id, "old") is None
+    with pytest.raises(Refused, match="needs-newer-release"):
+        lifecycle.restart(lab.id)
+
+
+def test_a_lab_that_goes_off_from_a_moment_before_an_update_goes_by_new_rules_too(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    sample = SAMPLES[0]
+    lab, stored = restore(sample, "killed")
+    kept = stored.checkpoints[1]
+    Pin.objects.create(
+        lab_id=lab, name="step", seq=kept.seq, at=kept.at, engine=sample.release.engine,
+        state=sample.release.state, content=sample.content(kept), marks={},
+    )  # fmt: skip
+    update(monkeypatch)
+
+    made = forks.fork_lab(Lab.objects.get(id=lab), "step").lab_id
+
+    assert notices(taken(Host("a"), made)) == [kept.at]
