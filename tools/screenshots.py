@@ -72,12 +72,12 @@ def record_node_failure(page: Page) -> list[Image.Image]:
     expect(page.locator("body.lab:not(.loading)")).to_be_attached()
     speed, clock = page.locator("#controls .speed"), page.locator("#labclock")
     expect(speed).to_contain_text("×")
-    page.locator("#controls .play").click()
+    page.locator("#play").click()
     expect(speed).not_to_contain_text("×")
     frames = [capture(page)]
     page.locator('#scene [data-kind="Node"][data-key="worker-3"]').first.press("Enter")
     page.locator('[data-command="power-off worker-3"]:visible').first.click()
-    expect(page.locator("#lesson .story > ol > li").first).to_be_attached()
+    expect(page.locator("#pane-story .story > ol > li").first).to_be_attached()
     page.keyboard.press("Escape")
     frames.append(capture(page))
     while True:
@@ -96,7 +96,7 @@ def capture_apps(page: Page) -> Image.Image:
     """Break two of the shop's apps from the terminal, and follow a request in the Apps view."""
     page.goto("/")
     page.locator("main form button.open").click()
-    page.locator("[data-shows=apps]").click()
+    page.locator("[data-tab=apps]").click()
     page.locator("[data-tab=terminal]").click()
     for count, line in enumerate(BREAK_APPS, 1):
         page.locator("#terminal textarea").focus()

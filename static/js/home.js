@@ -1,7 +1,8 @@
 // Home and the covers of lessons: pages that work without this. Here terms get their explanations, and the
 // card about one's progress goes away as menus do.
 
-import { startShare } from "./panels/share.js";
+import { startCopyButtons } from "./ui/clipboard.ts";
+import { closeMenusOnLeave } from "./ui/menu.ts";
 import { startTooltips } from "./panels/tooltip.js";
 import { glossary, parts } from "./state/glossary.js";
 
@@ -22,5 +23,5 @@ function term(text, name) {
 
 startTooltips();
 glossary().then(() => document.querySelectorAll("[data-terms]").forEach(mark));
-const me = document.getElementById("me");
-if (me) startShare(me);
+startCopyButtons();
+closeMenusOnLeave();

@@ -17,7 +17,7 @@ def test_axe_finds_no_violations_in_a_lab(visit: Visit, lang: str, scheme: str) 
     expect(visitor.page.locator("#terminal textarea")).to_be_attached()
     assert visitor.axe_violations() == []
 
-    visitor.page.get_by_role("button", name="앱 열기" if lang == "ko" else "Open app").click()
+    visitor.page.locator("[data-tab=browser]").click()
     expect(visitor.page.locator("#browser").get_by_role("status")).to_have_text("200 OK")
     assert visitor.axe_violations() == []
 

@@ -44,7 +44,7 @@ def play(visitor: Visitor, steps: list) -> None:
 
 
 def show_apps(visitor: Visitor) -> Locator:
-    visitor.page.locator("[data-shows=apps]").click()
+    visitor.page.locator("[data-tab=apps]").click()
     apps = visitor.page.locator(".apps")
     apps.wait_for()
     return apps
@@ -128,7 +128,7 @@ def test_scaling_shows_more_pods_and_looking_back_shows_the_old_ones(visit: Visi
     visitor.advance_until(pay.get_by_text("2/2 pods ready"))
     play(visitor, CASES["selector"].fixes)
     expect(visitor.page.locator("#problem-list")).to_be_hidden()
-    visitor.page.locator("#timeline [role=slider]").press("Home")
+    visitor.page.locator("#timeline").press("Home")
 
     expect(pay.locator("[data-kind=Pod]")).to_have_count(1)
     expect(pay.get_by_role("button", name="Scale pay up")).to_be_disabled()

@@ -26,7 +26,7 @@ def drag(page: Page, start: str, end: str) -> None:
 
 def test_dragging_cuts_a_cable_and_dragging_again_heals_it(visit: Visit) -> None:
     page = visit().open_lab().page
-    story = page.locator("#lesson")
+    story = page.locator("#pane-story")
     cable = page.locator('#scene [data-kind="Cable"]')
 
     drag(page, "cp-1", "cp-2")
@@ -112,4 +112,4 @@ def test_a_provoked_split_vote_appears_in_the_story(visit: Visit) -> None:
     learner.page.locator("button[data-do=provoke-split-vote]").click()
     learner.advance(10)
 
-    expect(learner.page.locator("#lesson")).to_contain_text("The vote in term 2 was split")
+    expect(learner.page.locator("#pane-story")).to_contain_text("The vote in term 2 was split")

@@ -219,23 +219,23 @@ def test_a_double_click_powers_a_machine_off_once(visit: Visit) -> None:
     learner.sync()
 
     assert row.locator(".state").inner_text() == "off"
-    events = learner.page.locator("#lesson .story li").filter(has_text="worker-2 was powered off")
+    events = learner.story(".story li").filter(has_text="worker-2 was powered off")
     expect(events).to_have_count(1)
 
 
 def test_the_toolbar_plays_speeds_up_and_pauses_the_lab(visit: Visit) -> None:
     learner = visit().open_lab()
-    page, speed = learner.page, learner.page.locator(".speed")
-    expect(speed).to_have_text("paused")
+    page, speed = learner.page, learner.page.locator("#pace")
+    expect(speed).to_have_text("Paused")
 
-    page.locator("#controls .play").click()
+    page.locator("#play").click()
     learner.wait_until(lambda: learner.lab_seconds() > 0, learner.lab_seconds)
     for faster in ("2×", "4×"):
-        page.get_by_role("button", name="Faster").click()
-        expect(speed).to_have_text(faster)
-    page.locator("#controls .play").click()
+        page.get_by_label("Lab speed").select_option(label=faster)
+        expect(speed).to_have_text(f"Lab speed {faster}")
+    page.locator("#play").click()
 
-    expect(speed).to_have_text("paused")
+    expect(speed).to_have_text("Paused")
     assert learner.sync() == learner.sync()
 
 
@@ -280,7 +280,7 @@ def test_everything_works_without_a_mouse(visit: Visit) -> None:
             break
     page.keyboard.press("Enter")
 
-    expect(page.locator("#lesson .clocks")).to_be_visible()
+    expect(page.locator("#clocks")).to_be_attached()
     expect(page.locator("#inspector button[data-do=power-on]").first).to_be_visible()
     page.keyboard.press("Escape")
     expect(page.locator("#inspector header")).to_have_count(0)
@@ -294,7 +294,7 @@ def test_pods_keep_serving_when_their_kubelet_is_killed(visit: Visit) -> None:
     page.locator("#inspector details").filter(has_text="process").locator("summary").click()
 
     page.locator("#inspector button[data-do=kill-process]").filter(has_text="kubelet").click()
-    expect(page.locator("#lesson .clocks")).to_contain_text("kubelet stopped")
+    expect(page.locator("#clocks")).to_contain_text("kubelet stopped")
     learner.advance_until_not_ready("worker-2")
     assert learner.error_percent() == 0
     page.locator("#inspector button[data-do=start-process]").click()

@@ -28,7 +28,7 @@ def open_experiments(learner: Visitor) -> Page:
     """Open a lab and its Experiments panel, which starts closed."""
     page = learner.open_lab().page
     expect(page.locator(".experiments")).to_have_count(0)
-    page.locator(".besides [data-opens=experiments]").click()
+    page.locator("[data-tab=experiments]").click()
     return page
 
 
@@ -71,11 +71,12 @@ def test_an_experiment_reports_its_result_and_its_undo_button_stays_visible(visi
     page.reload()
     learner.wait_for_lab()
     page.get_by_role("button", name="Cut a cable").click()
-    way = page.locator("#lesson .ways .act")
+    way = learner.story(".ways .act")
     expect(way).to_contain_text("Scale cart back to 4")
     way.click()
     learner.advance(5)
     expect(way).to_have_count(0)
+    learner.show_tab("experiments")
     page.get_by_role("button", name="Run out of capacity").click()
     expect(came).to_contain_text("That’s not what you predicted.")
 
@@ -95,7 +96,7 @@ def test_a_double_click_does_not_undo_the_experiment(visit: Visit) -> None:
     learner.advance(10)
 
     expect(button.locator("code")).to_have_text("start-process worker-3 kubelet")
-    expect(page.locator("#lesson .clocks")).to_contain_text("kubelet stopped")
+    expect(page.locator("#clocks")).to_contain_text("kubelet stopped")
     expect(page.locator("#experiment .came")).to_contain_text("Your prediction was right.")
     button.click()
     learner.advance_until_calm()

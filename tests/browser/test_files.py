@@ -174,13 +174,11 @@ def test_vim_keys_write_discard_and_return_to_the_shells_history(visit):
 
     run(learner, "vim list.txt")
     expect(editor).to_be_focused()
-    expect(page.locator("#taller")).to_have_attribute("aria-pressed", "true")
     page.keyboard.type("ione")
     expect(page.locator(".vim-bar")).to_contain_text("INSERT")
     page.keyboard.press("Escape")
     page.keyboard.type("yyp:wq\n")
     expect(terminal).to_be_focused()
-    expect(page.locator("#taller")).to_have_attribute("aria-pressed", "false")
     page.keyboard.type("!!\n")
     expect(editor).to_be_focused()
     page.keyboard.type("dd:q\n")

@@ -8,10 +8,6 @@ from playwright.sync_api import Page, expect
 from tests.browser.visitor import ALL_PANELS, Visit
 from tests.clusterlab.running import Site
 
-SLOW_IN_TIMELINE = """() => {
-  const drawn = document.querySelector("#timeline path[fill='var(--warn)']");
-  return drawn ? drawn.getBBox().height : 0;
-}"""
 INKED = """() => {
   const canvas = document.querySelector("#charts canvas");
   if (!canvas?.width) return 0;
@@ -24,12 +20,13 @@ INKED = """() => {
 
 def story_lines(page: Page) -> list[str]:
     """Return the story without its times."""
-    return page.locator("#lesson .story > ol > li > :nth-child(2)").all_inner_texts()
+    return page.locator("#story > ol > li > :nth-child(2)").all_text_contents()
 
 
 def expect_outage_in_charts(page: Page) -> None:
     """Wait until the timeline shows slow requests and the chart has more than one color."""
-    page.wait_for_function(f"() => ({SLOW_IN_TIMELINE})() > 1 && ({INKED})() > 3")
+    expect(page.locator("#timeline [data-period=slow]").first).to_be_visible()
+    page.wait_for_function(f"() => ({INKED})() > 3")
 
 
 def test_the_story_is_the_same_after_a_reload_and_for_a_late_viewer(visit: Visit) -> None:
@@ -48,7 +45,7 @@ def test_the_story_is_the_same_after_a_reload_and_for_a_late_viewer(visit: Visit
         assert story_lines(each.page) == before
         expect_outage_in_charts(each.page)
         # A long timeline drops marks that are close together, but never all of them.
-        expect(each.page.locator("#timeline svg path[d^='M0 -5.2']").first).to_be_attached()
+        expect(each.page.locator("#timeline [data-term=mark-bad]").first).to_be_attached()
         expect(each.page.locator(".norecord")).to_have_count(0)
 
 
@@ -56,13 +53,13 @@ def test_a_late_viewer_sees_charts_in_the_present_and_the_past(visit: Visit) -> 
     learner = visit().open_lab()
     learner.power_off("worker-3")
     learner.advance_until_not_ready("worker-3")
-    page = visit(panels="charts timeline").open_lab(learner.page.url).page
+    page = visit(panels="charts").open_lab(learner.page.url).page
     expect_outage_in_charts(page)
 
-    page.locator("#timeline svg").focus()
+    page.locator("#timeline").focus()
     page.keyboard.press("PageUp")
 
-    expect(page.locator(".looking.on")).to_be_visible()
+    expect(page.get_by_role("button", name="Back to now")).to_be_visible()
     expect_outage_in_charts(page)
 
 
@@ -92,28 +89,27 @@ def test_the_toolbar_and_the_clocks_show_the_same_deadline(visit: Visit) -> None
     expect(page.locator("#pace")).to_contain_text(left)
     found = left.search(page.locator("#pace").inner_text())
     assert found is not None
-    expect(page.locator("#lesson .clocks")).to_contain_text(
+    expect(learner.story(".clocks")).to_contain_text(
         re.compile(rf"mark the node NotReady in {found[1]}\ss")
     )
 
 
 def test_the_clocks_card_shows_the_latest_fault(visit: Visit) -> None:
     learner = visit().open_lab()
-    page = learner.page
-    card = page.locator("#lesson .clocks")
+    card = learner.story(".clocks")
     learner.power_off("worker-3")
     expect(card.locator("h2")).to_contain_text("worker-3")
     learner.power_off("worker-1")
 
     expect(card.locator("h2")).to_contain_text("worker-1")
     expect(card).to_contain_text("worker-3 is still off")
-    expect(page.locator("#lesson button[data-do=power-off]")).to_have_count(0)
+    expect(learner.story("button[data-do=power-off]")).to_have_count(0)
 
 
 def test_the_cluster_recovers_after_a_cable_is_healed(visit: Visit) -> None:
     learner = visit().open_lab()
     page = learner.page
-    card = page.locator("#lesson .clocks")
+    card = learner.story(".clocks")
     learner.select("Node", "worker-2")
     page.locator("#inspector button[data-do=cut]").first.click()
     learner.advance(5)
@@ -142,9 +138,9 @@ def test_without_a_quorum_the_page_says_that_waiting_does_not_help(visit: Visit)
 
         learner.advance_until(web.locator(".refusal", has_text="the control plane has no quorum"))
         learner.advance_until(web.locator(".refusal", has_text="timed out"), step_s=5)
-    ending = page.locator("#lesson .ending")
+    ending = learner.story(".ending")
     expect(ending).to_contain_text("Running pods don’t need a quorum")
-    page.locator("#lesson .ways").get_by_role("button", name="Power them back on").click()
+    learner.story(".ways").get_by_role("button", name="Power them back on").click()
     learner.advance(120)
     expect(page.locator("#scene")).to_contain_text("3/3 members up")
     expect(ending).to_contain_text("Was any data lost while cp-2 was down?")
@@ -152,24 +148,23 @@ def test_without_a_quorum_the_page_says_that_waiting_does_not_help(visit: Visit)
 
 def test_similar_events_are_grouped_into_one_expandable_line(visit: Visit) -> None:
     learner = visit().open_lab()
-    page = learner.page
     learner.power_off("worker-3")
     learner.advance_until_calm()
 
-    group = page.locator("#lesson .story .many").filter(has_text="were marked not ready")
+    group = learner.story(".story .many").filter(has_text="were marked not ready")
     expect(group).to_have_count(1)
-    expect(page.locator("#lesson .story")).not_to_contain_text("kindnet")
+    expect(learner.story(".story")).not_to_contain_text("kindnet")
     group.locator("summary").click()
     expect(group.locator("li").first).to_be_visible()
-    expect(page.locator("#lesson .ending details")).not_to_have_count(0)
-    expect(page.locator("#lesson .ending details[open]")).to_have_count(0)
+    expect(learner.story(".ending details")).not_to_have_count(0)
+    expect(learner.story(".ending details[open]")).to_have_count(0)
 
 
 SILENCE = r"""() => {
   const said = [document.querySelector("[data-term=belief-clock] dd span"), document.querySelector("#scene")]
     .map((place) => place?.textContent.match(/(?<=silent for |no heartbeat for )\d+|\d+(?=초째 (?:응답|하트비트))/i)?.[0] ?? "");
   const lines = (each) => each.getClientRects().length;
-  const names = [...document.querySelectorAll("#lesson .story span.name")];
+  const names = [...document.querySelectorAll("#pane-story .story span.name")];
   return { said, names: names.length, broken: names.filter((each) => lines(each) > 1).length };
 }"""
 
@@ -178,10 +173,11 @@ SILENCE = r"""() => {
 def test_the_clock_and_the_diagram_agree_on_the_silence_and_names_do_not_wrap(
     visit: Visit, lang: str
 ) -> None:
-    learner = visit(lang, panels="machines timeline").open_lab()
+    learner = visit(lang, panels="machines").open_lab()
     page = learner.page
     learner.power_off("worker-3")
     learner.advance(20)
+    learner.show_tab("story")
 
     seen = page.wait_for_function(
         f"() => {{ const seen = ({SILENCE})(); return seen.said.every(Boolean) && seen; }}"
@@ -189,5 +185,5 @@ def test_the_clock_and_the_diagram_agree_on_the_silence_and_names_do_not_wrap(
 
     assert seen["said"][0] == seen["said"][1]
     assert seen["names"] and not seen["broken"]
-    mark = page.locator("#timeline g[data-term=mark-bad]").first
+    mark = page.locator("#timeline [data-term=mark-bad]").first
     expect(mark).to_have_attribute("data-more", re.compile(r"^\d\d:\d\d:\d\d .*worker-3"))

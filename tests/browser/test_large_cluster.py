@@ -82,13 +82,13 @@ def test_problems_are_listed_beside_the_diagram_when_the_machines_panel_is_close
 def test_on_a_phone_the_heading_leads_to_the_silent_worker(visit: Visit) -> None:
     visitor = visit(width=390, height=844)
     page = open_large(visitor)
-    page.locator(".parts [data-opens=terminal]").click()
+    page.locator("[data-tab=terminal]").click()
     visitor.enter_command(f"power-off {BROKEN}")
     visitor.wait_for_output("done")
     visitor.advance(20)
     silent = page.get_by_role("button", name="1 of 33 workers silent")
     expect(silent).to_be_attached()
-    page.locator(".parts [data-opens=terminal]").click()
+    page.locator("[data-tab=story]").click()
     silent.click()
 
     expect(page.locator("#inspector header")).to_contain_text(BROKEN)
@@ -163,7 +163,7 @@ COUNT_PAINTS = """() => {
 def test_a_zone_outage_repaints_tiles_only_while_they_change(visit: Visit) -> None:
     visitor = visit()
     page = open_large(visitor)
-    page.locator(".besides [data-opens=experiments]").click()
+    page.locator("[data-tab=experiments]").click()
     page.locator(".try").first.click()
     page.locator("#experiment .opt").first.click()
     page.evaluate(COUNT_PAINTS)

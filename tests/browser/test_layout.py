@@ -1,13 +1,9 @@
 """Nothing moves under the pointer or overflows its frame, on any screen."""
 
-import re
-
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.visitor import ALL_PANELS, PHONE, Visit, Visitor, replace_text
-
-NAV_PX = 56
+from tests.browser.visitor import ALL_PANELS, Visit, Visitor, replace_text
 
 BUTTONS = """() => Object.fromEntries(
   [...document.querySelectorAll("#inspector button[aria-label], #inspector .acts button")].map((button) => {
@@ -102,13 +98,13 @@ def test_looking_back_keeps_the_diagrams_size_and_shows_the_playhead(visit: Visi
     picture = page.locator("#diagram")
     before = picture.bounding_box()
 
-    page.locator("#timeline svg").focus()
+    page.locator("#timeline").focus()
     page.keyboard.press("Home")
 
-    expect(page.locator(".looking.on")).to_be_visible()
+    expect(page.get_by_role("button", name="Back to now")).to_be_visible()
     assert picture.bounding_box() == before
-    strip = page.locator("#timeline svg").bounding_box()
-    hand = page.locator("#timeline path[stroke-width='3']").bounding_box()
+    strip = page.locator("#timeline").bounding_box()
+    hand = page.locator("#timeline [data-playhead]").bounding_box()
     assert strip and hand and strip["x"] <= hand["x"] + 2 <= strip["x"] + strip["width"]
 
 
@@ -152,37 +148,6 @@ def test_labels_in_the_diagram_stay_in_their_frames(visit: Visit, lang: str) -> 
     expect_labels_in_frames(learner)
 
 
-@pytest.mark.parametrize("lang", ["ko", pytest.param("en", marks=pytest.mark.soak)])
-def test_a_phone_shows_every_worker_and_what_the_cluster_is_waiting_for(
-    visit: Visit, lang: str
-) -> None:
-    learner = visit(lang, **PHONE).open_lab()
-    page = learner.page
-    for number in range(1, 5):
-        worker = page.locator(f'#scene [data-kind=Node][data-key="worker-{number}"]').bounding_box()
-        assert worker and worker["x"] >= 0 and worker["x"] + worker["width"] <= 390
-    expect(page.locator(".pill.role")).to_be_visible()
-    expect(page.locator("#share summary")).to_be_visible()
-    page.locator('#scene [data-kind=Node][data-key="worker-3"]').tap()
-    page.locator("#inspector button[data-do=power-off]").tap()
-    page.locator("#inspector > section > .close").tap()
-
-    pace = page.locator("#pace")
-    expect(pace).to_contain_text({"ko": "하트비트", "en": "waiting for a heartbeat"}[lang])
-    expect(pace).to_contain_text(re.compile(r"\d\d:\d\d:\d\d"))
-    box = pace.bounding_box()
-    assert box and box["y"] + box["height"] <= 844 - NAV_PX
-    pause = pace.locator(".play")
-    size = pause.bounding_box()
-    assert size and min(size["width"], size["height"]) >= 40 and box["height"] <= 52
-    expect(page.locator(".play:visible")).to_have_count(1)
-    paused = {"ko": "일시 정지", "en": "Paused"}[lang]
-    pause.tap()
-    expect(pace).not_to_contain_text(paused)
-    pause.tap()
-    expect(pace).to_contain_text(paused)
-
-
 def test_the_ending_starts_with_its_action_and_leaves_the_story_visible(
     visit: Visit,
 ) -> None:
@@ -192,14 +157,14 @@ def test_the_ending_starts_with_its_action_and_leaves_the_story_visible(
     page.locator("#inspector button[data-do=power-off]").click()
     page.keyboard.press("Escape")
     learner.advance_until_calm()
-    clocks = page.locator("#lesson .clocks.calm")
+    clocks = learner.story(".clocks.calm")
     expect(clocks).to_be_visible()
 
-    back = page.locator(".ending > :first-child")
+    back = learner.story(".ending > :first-child")
     expect(back).to_contain_text("Power worker-3 back on")
     box = back.bounding_box()
     assert box and box["y"] + box["height"] < 900
-    expect(page.locator("#lesson .story h2")).to_be_in_viewport()
+    expect(learner.story(".story li").first).to_be_in_viewport()
     expect(clocks.locator("dl")).to_be_hidden()
     clocks.locator("summary").click()
     expect(clocks.locator("dl")).to_be_visible()
@@ -292,6 +257,6 @@ def test_the_editor_says_how_to_leave_it_and_keeps_its_row(visit: Visit) -> None
 
     learner.advance_until(page.locator("#editor .said", has_text="created"))
     assert apply.bounding_box() == before
-    right = page.locator(".side").bounding_box()
+    right = page.locator("#picture").bounding_box()
     line = page.locator("#editor .cm-scroller").bounding_box()
     assert right and line and line["x"] + line["width"] <= right["x"]

@@ -36,7 +36,7 @@ def test_a_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
     expect(learner.page.locator("#terminal")).to_contain_text("kubectl get pods")
     learner.press("Tab", "Enter")
     learner.wait_for_phase("see")
-    learner.page.locator("#dock .close").click()
+    learner.page.locator("#fold").click()
     learner.column.locator(".offer").click()
     learner.page.reload()
     expect(learner.page.locator("#terminal")).to_contain_text("STATUS")
@@ -157,7 +157,7 @@ def test_back_and_free_play_leave_the_lesson_as_it_was(visit: Visit) -> None:
     learner.wait_for_phase("predict")
     worker = page.locator('#place [data-name~="worker-3"]').first
     expect(worker).to_contain_text(POWERED_OFF)
-    outage = page.locator('#strip rect[fill="var(--bad)"]').first
+    outage = page.locator("#timeline [data-period=failing]").first
 
     page.get_by_role("button", name="Back", exact=True).click()
     expect(worker).not_to_contain_text(POWERED_OFF)

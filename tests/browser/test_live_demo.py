@@ -71,7 +71,7 @@ def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(v
     pods = lab.pod_names()
     assert {name.partition("-")[0] for name in pods} >= {"cart", "hello"}
 
-    lab.frame.locator("[data-shows=apps]").click()
+    lab.frame.locator("[data-tab=apps]").click()
     lab.frame.locator('.apps-place [data-key="default/hello"]').first.click(modifiers=["Alt"])
     for screen in screens:
         expect(screen.locator(".shows-apps")).to_be_visible()

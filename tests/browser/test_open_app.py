@@ -52,7 +52,7 @@ def serve(learner: Visitor, index: str) -> Locator:
     learner.kubectl("expose pod site --port=80")
     learner.kubectl("create ingress site --class=nginx --rule=site.local/*=site:80")
     learner.advance(60)
-    learner.page.get_by_role("button", name="Open app").click()
+    learner.page.get_by_role("tab", name="Browser").click()
     panel = learner.page.locator("#browser")
     expect(panel.get_by_role("status")).to_have_text("200 OK")
     panel.get_by_role("button", name="Addresses in this lab").click()
@@ -138,7 +138,7 @@ def test_an_order_is_placed_in_korean_and_a_failing_call_is_explained(visit: Vis
     expect(page.locator("table")).to_contain_text("김하늘")
 
     learner.kubectl("delete service cart")
-    learner.page.locator("[data-shows=apps]").click()
+    learner.page.locator("[data-tab=apps]").click()
     panel.get_by_role("button", name="이전").click()
     expect(panel).to_contain_text("이름이 cart인 서비스가 없어요")
     panel.get_by_role("button", name="요청 따라가기").click()

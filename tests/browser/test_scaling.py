@@ -25,7 +25,7 @@ def test_the_inspector_shows_the_autoscalers_formula_after_a_load_change(visit: 
     for _ in range(5):
         page.keyboard.press("ArrowLeft")
     expect(page.locator(".inspector .line .rate").first).to_have_text("360/s")
-    expect(page.locator("#lesson .story")).to_contain_text("to 360 requests per second")
+    expect(page.locator("#story")).to_contain_text("to 360 requests per second")
     learner.advance(60)
 
     page.locator("#inspector .close").click()

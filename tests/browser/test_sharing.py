@@ -31,8 +31,8 @@ def test_a_view_only_link_follows_the_lab_and_cannot_change_it(visit: Visit) -> 
     assert (told["t"], told["reason"]["key"]) == ("refused", "only-looking")
 
     visit().open_lab(teacher.share_link("operator")).power_off("worker-1")
-    expect(viewer.page.locator("#lesson .clocks")).to_be_visible()
-    expect(teacher.page.locator("#lesson .clocks")).to_be_visible()
+    expect(viewer.story(".clocks")).to_be_visible()
+    expect(teacher.story(".clocks")).to_be_visible()
 
 
 @pytest.mark.parametrize("lang", ["ko", pytest.param("en", marks=pytest.mark.soak)])
@@ -53,7 +53,7 @@ def test_a_lost_connection_is_reported_and_restored(visit: Visit, site: Site) ->
     learner = visit().open_lab()
     page = learner.page
     learner.power_off("worker-3")
-    expect(page.locator("#lesson .clocks")).to_be_visible()
+    expect(learner.story(".clocks")).to_be_visible()
 
     with site.without("daphne"):
         expect(page.locator("#banner")).to_be_visible()
@@ -61,7 +61,7 @@ def test_a_lost_connection_is_reported_and_restored(visit: Visit, site: Site) ->
     expect(page.locator("#banner")).to_be_hidden()
     learner.advance(5)
     assert learner.lab_seconds() == 5
-    expect(page.locator("#lesson .clocks")).to_be_visible()
+    expect(learner.story(".clocks")).to_be_visible()
 
 
 def test_a_click_while_valkey_is_down_takes_effect_when_it_is_back(
@@ -241,7 +241,7 @@ def test_nothing_is_cut_off(visit: Visit, lang: str, width: int, height: int, sc
     page.locator("#inspector button[data-do=power-off]").click()
     page.locator("#inspector > section > .close").click()
     # On a phone, the clocks are hidden until their panel is opened.
-    expect(page.locator("#lesson .clocks")).to_be_attached()
+    expect(learner.story(".clocks")).to_be_attached()
     assert page.evaluate(CUT_OFF) == []
     learner.select("Node", "worker-1")
     expect(page.locator("#inspector header")).to_contain_text("worker-1")

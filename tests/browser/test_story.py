@@ -14,7 +14,6 @@ OFF = {"ko": "전원이 꺼졌어요", "en": "was powered off"}
 @pytest.mark.parametrize("lang", ["ko", pytest.param("en", marks=pytest.mark.soak)])
 def test_the_story_follows_a_dead_worker_from_outage_to_recovery(visit: Visit, lang: str) -> None:
     learner = visit(lang, panels=ALL_PANELS).open_lab()
-    page = learner.page
     name = "worker-3"
     assert learner.error_percent() == 0
 
@@ -25,7 +24,7 @@ def test_the_story_follows_a_dead_worker_from_outage_to_recovery(visit: Visit, l
     learner.wait_until(lambda: learner.error_percent() > 0, learner.error_percent)
     expect(learner.node(name)).not_to_contain_text("NotReady")
     learner.advance_until_not_ready(name)
-    expect(page.locator("#lesson [data-term=users-clock] b")).to_contain_text(re.compile(r"\d"))
+    expect(learner.story("[data-term=users-clock] b")).to_contain_text(re.compile(r"\d"))
     at = learner.story_seconds(name, OFF[lang])
     assert GRACE_S - 12 <= learner.story_seconds(name, "NotReady") - at <= GRACE_S + 12
 
@@ -40,7 +39,7 @@ def test_the_story_follows_a_dead_worker_from_outage_to_recovery(visit: Visit, l
     assert len([each for each in running if each != name]) == 11
 
     # The page explains the outcome before and after the node returns.
-    ending = page.locator("#lesson .ending")
+    ending = learner.story(".ending")
     expect(ending.locator("details")).to_have_count(2)
     ending.locator("button").click()
     learner.advance(120)
@@ -52,8 +51,7 @@ def test_why_traces_an_event_back_to_its_first_cause(visit: Visit) -> None:
     learner = visit().open_lab()
     learner.power_off("worker-3")
     learner.advance_until_calm()
-    page = learner.page
-    group = page.locator("#lesson .story .many").filter(has_text="scheduled to").last
+    group = learner.story(".story .many").filter(has_text="scheduled to").last
     expect(group).to_be_visible()
     group.locator("summary").click()
     row = group.locator("details > ol > li").last
@@ -66,22 +64,22 @@ def test_why_traces_an_event_back_to_its_first_cause(visit: Visit) -> None:
 
 
 def test_looking_back_shows_the_past_while_the_lab_advances(visit: Visit) -> None:
-    learner = visit(panels="machines timeline").open_lab()
+    learner = visit(panels="machines").open_lab()
     learner.power_off("worker-3")
     page = learner.page
     worker = learner.node("worker-3")
     learner.advance_until_not_ready("worker-3")
     live = learner.lab_seconds()
 
-    page.locator("#timeline svg").focus()
+    page.locator("#timeline").focus()
     page.keyboard.press("Home")
 
-    expect(page.locator(".looking.on")).to_be_visible()
+    expect(page.get_by_role("button", name="Back to now")).to_be_visible()
     learner.advance(5)
     expect(page.locator("#labclock")).to_have_text("00:00:00")
     expect(worker).not_to_contain_text("NotReady")
     expect(page.locator("#inspector .machines button[data-do=power-off]").first).to_be_disabled()
-    page.locator(".looking .primary").click()
+    page.get_by_role("button", name="Back to now").click()
     expect(worker).to_contain_text("NotReady")
     assert learner.lab_seconds() == live + 5
 
@@ -92,7 +90,7 @@ def test_auto_plays_an_outage_with_animations(visit: Visit) -> None:
     learner.advance(35)
 
     with learner.expect_briefly("#motion > *", ""):
-        learner.page.get_by_role("button", name="Auto", exact=True).click()
+        learner.page.get_by_label("Lab speed").select_option("auto")
 
     expect(learner.node("worker-3")).to_contain_text("NotReady")
     expect(learner.page.locator("#pace")).to_contain_text("Auto")

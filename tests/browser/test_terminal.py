@@ -12,7 +12,7 @@ def open_terminal(visit: Visit, lang: str = "en", **more: object) -> Visitor:
     """Open a lab and focus its terminal."""
     learner = visit(lang, panels="terminal", **more).open_lab()
     if more.get("is_mobile"):
-        learner.page.locator(".parts [data-opens=terminal]").tap()
+        learner.page.locator("[data-tab=terminal]").tap()
     learner.page.locator("#terminal").scroll_into_view_if_needed()
     expect(learner.page.locator("#terminal textarea")).to_be_attached()
     learner.page.locator("#terminal textarea").focus()
@@ -337,7 +337,7 @@ def test_a_viewers_command_is_refused_in_the_terminal(visit: Visit) -> None:
 def test_on_a_phone_the_terminal_takes_focus_fits_the_screen_and_scrolls(visit: Visit) -> None:
     learner = visit(**PHONE).open_lab()
     page = learner.page
-    page.locator(".parts [data-opens=terminal]").tap()
+    page.locator("[data-tab=terminal]").tap()
     expect(page.locator("#terminal textarea")).to_be_attached()
 
     page.locator("#terminal").tap()

@@ -14,12 +14,10 @@ PODS = re.compile("^(pods|파드)$")
 def test_a_command_waits_for_the_connection_without_moving_its_button(
     visit: Visit, site: Site
 ) -> None:
-    learner = visit(panels="charts machines").open_lab()
+    learner = visit().open_lab()
     page = learner.page
     learner.select("Node", "worker-2")
     press = page.locator("#inspector button[data-do=power-off]")
-    # The charts load after the diagram and push the inspector down.
-    expect(page.locator("#charts figure")).to_have_count(2)
     before = press.bounding_box()
     banner = page.locator("#banner")
     with site.without("daphne"):
@@ -49,14 +47,14 @@ def assert_tip_settles(visitor: Visitor, is_visible: bool) -> None:
 
 def wait_for_terms(visitor: Visitor) -> None:
     """Wait until the glossary has loaded and the terms in the story are marked."""
-    expect(visitor.page.locator("#lesson .term").first).to_be_attached()
+    expect(visitor.story(".term").first).to_be_attached()
 
 
 def lose_a_worker(learner: Visitor) -> None:
     """Power off worker-3 and advance until the page has something to say about its pods."""
     learner.power_off("worker-3")
     learner.advance_until_not_ready("worker-3")
-    expect(learner.page.locator("#lesson .clocks .term", has_text=PODS).first).to_be_visible()
+    expect(learner.story(".clocks .term", has_text=PODS).first).to_be_visible()
 
 
 @pytest.mark.parametrize(("lang", "word"), [("en", "pod"), ("ko", "파드")])
@@ -65,10 +63,10 @@ def test_terms_in_sentences_are_marked_and_explained(visit: Visit, lang: str, wo
     page = learner.page
     lose_a_worker(learner)
 
-    page.locator("#lesson .story .term", has_text=word).first.hover()
+    learner.story(".story .term", has_text=word).first.hover()
 
     expect(page.locator("#tip b")).to_have_text(word, ignore_case=True)
-    assert page.locator("#lesson .term[tabindex]").count() == 0
+    assert learner.story(".term[tabindex]").count() == 0
 
 
 def test_a_tooltip_stays_when_the_focused_button_is_removed(
@@ -76,12 +74,12 @@ def test_a_tooltip_stays_when_the_focused_button_is_removed(
 ) -> None:
     learner = open_with_fake_timers(visit())
     page = learner.page
-    learner.power_off("worker-3")
-    pressed = learner.machine_row("worker-3").locator("button.act")
+    page.locator("#picture").get_by_role("button", name="Power off worker-3").click()
+    pressed = page.locator("#picture").get_by_role("button", name="Power on worker-3")
     expect(pressed).to_be_focused()
 
     wait_for_terms(learner)
-    page.locator("#lesson .clock dt").first.hover()
+    learner.story(".clock dt").first.hover()
     expect(page.locator("#tip")).to_be_visible()
     pressed.evaluate("button => button.remove()")
 
@@ -95,7 +93,7 @@ def test_clicking_a_term_shows_its_tooltip_and_clicking_elsewhere_hides_it(
     page = learner.page
     lose_a_worker(learner)
     # In the story, clicking a term in a group's title would open the group.
-    word = page.locator("#lesson .clocks .term", has_text=PODS).first
+    word = learner.story(".clocks .term", has_text=PODS).first
     tip = page.locator("#tip")
 
     word.click()
@@ -115,9 +113,9 @@ def test_tapping_a_term_shows_its_tooltip_and_tapping_elsewhere_hides_it(visit: 
 
     page.locator("#scene [data-term=phase-ghost]").tap()
     expect(tip).to_contain_text("Ghost")
-    page.locator(".top .pill.role").tap()
+    page.locator("[data-tab=story]").tap()
     expect(tip).to_be_hidden()
-    page.locator("#pace .play").tap()
+    page.locator("#play").tap()
 
     assert_tip_settles(learner, is_visible=False)
 
@@ -126,7 +124,7 @@ def test_a_long_press_explains_a_button_and_does_not_press_it(visit: Visit) -> N
     learner = visit(**PHONE).open_lab()
     page = learner.page
     expect(page.locator("#tip")).to_be_attached()
-    button = page.get_by_role("button", name="Auto", exact=True)
+    button = page.get_by_role("button", name="Play", exact=True)
     button.scroll_into_view_if_needed()
     learner.wait_for_redraw()
     box = button.bounding_box()
@@ -135,12 +133,12 @@ def test_a_long_press_explains_a_button_and_does_not_press_it(visit: Visit) -> N
     at = [{"x": box["x"] + 10, "y": box["y"] + 10}]
 
     tool.send("Input.dispatchTouchEvent", {"type": "touchStart", "touchPoints": at})
-    expect(page.locator("#tip b")).to_have_text("Auto")
+    expect(page.locator("#tip b")).to_contain_text("Pause")
     tool.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
 
     learner.sync()
     expect(page.locator("#tip")).to_be_visible()
-    # Pressing Auto would have started the lab.
+    # Pressing Play would have started the lab.
     expect(page.locator("#pace")).to_contain_text("Paused")
 
 
@@ -155,12 +153,12 @@ def test_no_tooltip_opens_under_a_pointer_that_rests_after_a_click(visit: Visit)
     page.mouse.move(box["x"] + 10, box["y"] + 10)
     page.mouse.down()
     page.mouse.up()
-    expect(page.locator("#lesson .clocks")).to_be_visible()
+    expect(learner.story(".clocks")).to_be_visible()
     wait_for_terms(learner)
     page.mouse.move(box["x"] + 11, box["y"] + 11)
 
     assert_tip_settles(learner, is_visible=False)
-    page.locator("#lesson .clock dt").first.hover()
+    learner.story(".clock dt").first.hover()
 
     expect(page.locator("#tip")).to_be_visible()
 
@@ -171,7 +169,7 @@ def test_the_focus_moves_to_the_clocks_when_its_button_disappears(visit: Visit) 
     place = "document.activeElement.getAttribute('aria-label')"
     learner.power_off("worker-3")
     learner.advance_until_calm()
-    back = page.locator(".ending > .act")
+    back = learner.story(".ending > .act")
     expect(back).to_have_text(re.compile("Power worker-3 back on"))
     back.focus()
 

@@ -67,7 +67,7 @@ def test_a_service_account_leads_to_its_binding_and_a_missing_object_can_be_crea
         """create rolebinding team --role=reader --serviceaccount=default:ci --user="o'neil x" """
     )
     learner.kubectl("apply -f app.yaml", ROBOT_POD)
-    page.locator("#views").get_by_text("Apps").click()
+    page.get_by_role("tab", name="Apps").click()
 
     page.locator('[data-kind=ServiceAccount][data-key="default/ci"]').click()
 

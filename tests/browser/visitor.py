@@ -17,7 +17,7 @@ from playwright.sync_api import ConsoleMessage, Locator, Page, expect
 from tests.clusterlab.running import PATIENCE_S, Site
 
 POLL_MS = 50
-ALL_PANELS = "timeline charts machines terminal"
+ALL_PANELS = "charts machines terminal"
 PHONE = {"width": 390, "height": 844, "has_touch": True, "is_mobile": True}
 WATCH_FOR_TEXT = """([selector, text]) => {
   const seen = { isSeen: false };
@@ -216,8 +216,18 @@ class Visitor:
         """Click an object in the diagram."""
         self.page.locator(f'#scene [data-kind="{kind}"][data-key="{key}"]').first.click()
 
+    def show_tab(self, name: str) -> None:
+        """Open a tab of the workspace without moving the pointer or the focus."""
+        self.page.locator(f"[data-tab={name}]").dispatch_event("click")
+
+    def story(self, selector: str) -> Locator:
+        """Open the Story tab, and return something in it."""
+        self.show_tab("story")
+        return self.page.locator(f"#pane-story {selector}")
+
     def machine_row(self, name: str) -> Locator:
-        """Return a machine's row in the Machines panel."""
+        """Open the Inspector tab, and return a machine's row in it."""
+        self.show_tab("inspector")
         return self.page.locator("#inspector .machines .line").filter(has_text=name)
 
     def power_off(self, name: str) -> None:
@@ -241,11 +251,11 @@ class Visitor:
 
     def advance_until_calm(self) -> None:
         """Run the lab until it has recovered from a fault."""
-        self.advance_until(self.page.locator("#lesson .clocks.calm"), step_s=30)
+        self.advance_until(self.page.locator("#pane-story .clocks.calm"), step_s=30)
 
     def story_seconds(self, *words: str) -> int:
         """Return the time of the earliest event in the story that contains all of these words."""
-        events = self.page.locator("#lesson .story > ol > li")
+        events = self.story(".story > ol > li")
         for word in words:
             events = events.filter(has_text=word)
         return parse_clock(events.last.locator("time").inner_text())

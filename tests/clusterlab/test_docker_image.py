@@ -33,7 +33,7 @@ PLANTED = (
 )  # fmt: skip
 """What lies about on a developer's machine."""
 NEEDED = (
-    "manage.py", "clusterlab/settings.py", "simulation/lab/lab.py", "static/js/main.js",
+    "manage.py", "clusterlab/settings.py", "simulation/lab/lab.py", "static/js/words.js",
     "templates/lab.html", "locale/ko/LC_MESSAGES/django.po", "tools/words.py", "tools/vendor.mjs",
     "package-lock.json", "requirements.txt", "requirements-node.txt",
 )  # fmt: skip
@@ -92,7 +92,7 @@ def test_collecting_the_page_s_files_leaves_no_secret_in_a_layer(tmp_path: Path)
     )  # fmt: skip
 
     assert list((folder / ".run").iterdir()) == [folder / ".run" / "staticfiles"]
-    assert (folder / ".run" / "staticfiles" / "js" / "main.js").exists()
+    assert (folder / ".run" / "staticfiles" / "js" / "words.js").exists()
     assert [path for path in tmp_path.rglob("secret") if path.is_file()] == []
 
 

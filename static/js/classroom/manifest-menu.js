@@ -1,6 +1,6 @@
 // "Open a manifest" in the console's lab, which loads a file from the instructor's library into the YAML editor.
 
-import { loadStylesheet } from "../stylesheet.js";
+import "../../css/manifest-menu.css";
 import { t } from "../words.js";
 import { element } from "./page-controls.js";
 
@@ -10,7 +10,6 @@ import { element } from "./page-controls.js";
  * @param {(name: string, text: string) => void} write opens a file in the editor
  */
 export function startManifestMenu(place, write) {
-  loadStylesheet("manifest-menu");
   const content = element("div", {});
   const library = element("a", { href: "/teach#library", target: "_blank", rel: "noopener" }, t("My library"));
   const close = element("button", { type: "button", className: "tool", onclick: () => dialog.close() }, t("Close"));

@@ -12,8 +12,6 @@ import { LED, said, spread } from "./shown.js";
 /** So long it can be read why the page changes. */
 const READ_S = 5;
 const NEW_COPY_READ_S = 2;
-/** Room for a node's name and meters above its pods. */
-const NODE_HEADING_PX = 72;
 
 const place = document.getElementById("class-bar");
 const changed = keepDrawn(draw);
@@ -30,12 +28,10 @@ const LEFT_AT = `clusterlab.left-at ${place.dataset.url}`;
 let hasGoneOn = false;
 const isCopy = place.classList.contains("in-copy");
 let isTaskExpanded = false;
-let hasArrived = false;
 let firstSharedSecret = null;
 let pageSecret = new URLSearchParams(location.search).get("k");
 
 if (isCopy) document.addEventListener("command-sent", () => room.act("ran"));
-if (isCopy) document.querySelector(".parts [data-opens=terminal]")?.addEventListener("click", () => requestAnimationFrame(showPods));
 
 function draw() {
   const { state, you } = room;
@@ -63,7 +59,6 @@ function draw() {
     // The class page would send a student in their copy straight back.
     !(isCopy && state.mode === "own") && h("a", { class: "small to-class", href: place.dataset.url }, t("Back to class")),
   ], place);
-  if (isCopy && !hasArrived && !document.body.classList.contains("loading")) arrive();
 }
 
 /** Keep a student in the shared lab when the class replaces its links. */
@@ -74,21 +69,6 @@ function followNewLink(state, you) {
   if (secretOf(state.lab) === firstSharedSecret || secretOf(lab) === pageSecret) return;
   pageSecret = secretOf(lab);
   location.replace(lab.page);
-}
-
-/** On a phone, the Nodes view starts with the control plane. Scroll to the Services and workers that the class saw. */
-function arrive() {
-  hasArrived = true;
-  const tops = [...document.querySelectorAll("#diagram [data-kind=Service]")].map((each) => each.getBoundingClientRect().top);
-  if (!tops.length || document.body.classList.contains("in-apps") || scrollY > 0 || !matchMedia("(max-width: 700px)").matches) return;
-  scrollTo({ top: Math.min(...tops) - place.offsetHeight - 16, behavior: matchMedia("(prefers-reduced-motion)").matches ? "auto" : "smooth" });
-}
-
-/** A phone's terminal leaves little of the diagram in view, and commands mostly change pods. */
-function showPods() {
-  if (document.body.dataset.beside !== "terminal" || document.body.classList.contains("in-apps")) return;
-  const pods = [...document.querySelectorAll("#diagram [data-kind=Pod]")].map((each) => each.getBoundingClientRect()).filter((box) => box.height);
-  if (pods.length) scrollBy({ top: Math.min(...pods.map((box) => box.top)) - place.offsetHeight - NODE_HEADING_PX });
 }
 
 const hasNewCopy = (state) => state.mode === "own" && state.copies > Number(place.dataset.copies);

@@ -1,8 +1,6 @@
-import { say } from "../panels/notice.js";
-import { t } from "../words.js";
+import { openDialog } from "./dialog.js";
 
 /** Make every `data-connect` button open the Connect kubectl dialog. */
 export function startConnect(getLab) {
-  document.addEventListener("click", ({ target }) => target.closest("[data-connect]") && import("./dialog.js")
-    .then(({ openDialog }) => openDialog(getLab), () => say(t("The dialog didn’t load. Reload the page."))));
+  document.addEventListener("click", ({ target }) => target.closest("[data-connect]") && openDialog(getLab));
 }

@@ -3,7 +3,7 @@
 import { Component, h, render } from "preact";
 import { copyText, saveYaml } from "../export.js";
 import { lasting } from "../storage.js";
-import { loadStylesheet } from "../stylesheet.js";
+import "../../css/connect.css";
 import { language, listed, t } from "../words.js";
 import { keyList } from "./key-list.js";
 import { Kubeconfigs } from "./kubeconfigs.js";
@@ -20,7 +20,6 @@ let kubeconfigs = null;
 
 /** @param {() => import("../net/lab.js").Lab} getLab */
 export async function openDialog(getLab) {
-  await loadStylesheet("connect");
   if (document.getElementById("connect")) return;
   kubeconfigs ??= new Kubeconfigs(getLab);
   const dialog = Object.assign(document.createElement("dialog"), { id: "connect" });

@@ -6,7 +6,7 @@ import { Prec } from "@codemirror/state";
 import { EditorView, ViewPlugin, activateHover, hoverTooltip, keymap, showPanel, tooltips } from "@codemirror/view";
 import { h, render } from "preact";
 
-import { loadStylesheet } from "../stylesheet.js";
+import "../../css/editor-help.css";
 import { check } from "./check.js";
 import { complete } from "./complete.js";
 import { explain } from "./explain.js";
@@ -15,8 +15,6 @@ import { isGap } from "./schema.js";
 
 const CHECK_DELAY_MS = 600;
 const MARGIN_PX = 6;
-
-await loadStylesheet("editor-help");
 
 async function suggest({ state, pos, explicit }) {
   const found = await complete(state.doc.toString(), pos, explicit);

@@ -58,7 +58,7 @@ class LiveBrowser extends Component {
 
   componentDidMount() {
     const { store, lab: { classSize = 0 } } = this.props.view;
-    const interval = store.mayEver ? REFRESH_MS.own : Math.max(REFRESH_MS.shared, classSize * REFRESH_MS.perStudent);
+    const interval = store.mayEver || store.isLocked ? REFRESH_MS.own : Math.max(REFRESH_MS.shared, classSize * REFRESH_MS.perStudent);
     this.timer = setInterval(() => document.hidden || this.tab.refresh(), interval);
     this.resizes = new ResizeObserver(([{ target }]) =>
       target.style.setProperty("--scale", parseFloat(getComputedStyle(target).fontSize) / PAGE_FONT_PX));

@@ -17,5 +17,5 @@ export const commandsOf = ({ phase, told }) => (phase.commands ?? []).map((line)
 /** Draw a button for each command, which runs it in the terminal. */
 export function chips(page, lines) {
   return lines.length > 0 && h("div", { class: "command-chips", role: "group", "aria-label": t("Commands") }, lines.map((line) =>
-    h("button", { type: "button", key: line, title: t("Run in the terminal"), onclick: () => page.runInTerminal(line) }, command(line))));
+    h("button", { type: "button", key: line, title: t("Run in the terminal"), onclick: () => page.dock.run(line) }, command(line))));
 }

@@ -1,40 +1,27 @@
 // The words beside the picture: one thing at a time, and one button.
 
 import { h } from "preact";
-import { later } from "../later.js";
 import { many, t } from "../words.js";
-import { reopenButton } from "./dock.js";
+import { reopenButton } from "../pages/lesson/tool-buttons.tsx";
+import { creditAfterTask } from "./credit.js";
+import { debrief } from "./debrief.js";
+import { ending } from "./ending.js";
 import { assigned } from "./help.js";
 import { goOn, paragraphs, sentence } from "./parts.js";
 import { question } from "./question.js";
+import { StageStill } from "./still.js";
 import { task } from "./task.js";
 import { written } from "./texts.js";
 import { firstUsesOnly } from "./underlines.js";
 import { verdicts } from "./verdict.js";
 import { waiting } from "./waiting.js";
 
-let loaders = null;
-
-/** Most steps need no scorecard or still picture, so their code loads on demand. */
-function modules({ changed }) {
-  return (loaders ??= {
-    debrief: later(() => import("./debrief.js"), changed),
-    still: later(() => import("./still.js"), changed),
-    credit: later(() => import("./credit.js"), changed),
-    ending: later(() => import("./ending.js"), changed),
-  });
-}
-
 /** Draw what the learner's place in the lesson says. It fades in anew with each place. */
 export function column(page) {
   const { run } = page;
-  const draw = run.told.done ? ending : run.told.waits ? ahead : PHASES[run.told.phase];
-  // Load the code for the scorecard and the ending before it's needed.
-  if (run.told.number > 1) modules(page).debrief();
-  if (run.told.number === run.told.of) modules(page).ending();
+  const draw = run.told.done ? () => ending(run) : run.told.waits ? ahead : PHASES[run.told.phase];
   return [
-    h("button", { type: "button", class: "grip", key: "grip", "aria-expanded": String(!page.isAside), "aria-label": page.isAside ? t("Show text") : t("Show diagram"), onclick: () => page.turn("isAside") }),
-    assigned() && modules(page).credit()?.creditAfterTask(page),
+    assigned() && creditAfterTask(page),
     h("div", { class: `phase ${run.told.phase}`, key: page.moment },
       !run.told.done && [verdicts(run.told), resetNote(run)], firstUsesOnly(draw(page))),
     reviewPicture(page),
@@ -96,14 +83,5 @@ function simplified(page) {
 
 function reviewPicture(page) {
   const { picture, from } = page.run.told.recall ?? {};
-  const module = picture && modules(page).still();
-  return module && h(module.StageStill, { key: picture.url, picture, from });
-}
-
-function debrief(page) {
-  return modules(page).debrief()?.debrief(page);
-}
-
-function ending(page) {
-  return modules(page).ending()?.ending(page.run);
+  return picture && h(StageStill, { key: picture.url, picture, from });
 }

@@ -26,7 +26,7 @@ export function helpBar(page) {
   return [
     page.isDoing && needsSolving(run) && h("p", { class: "credit-warning" }, assigned().warning),
     button(t("Hint"), () => page.showHint(page.hint ? 0 : Math.max(1, hintsSeen(run))), { class: "hint-button", "aria-expanded": String(page.hint > 0) }),
-    page.free && button(t("Terminal"), () => dock.turn(), { "aria-pressed": String(dock.shown === "terminal") }),
+    page.free && button(t("Terminal"), () => dock.toggleTerminal(), { "aria-pressed": String(dock.shown === "terminal") }),
     button(t("Reset step"), () => page.act("reset"), { class: "quiet reset" }),
     button(isBusy ? t("Skipping…") : t("Skip"), () => isBusy || skip(page), { "aria-disabled": isBusy ? "true" : undefined }),
   ];
@@ -43,7 +43,7 @@ function skip(page) {
   page.helpedAt = performance.now();
   if (run.told.solved) page.act("pass");
   // The next question may be about the command's output, so it runs in the terminal.
-  else if (page.isLooking && !dock.isRunning) dock.enter(dock.offered);
+  else if (page.isLooking && !dock.isRunning) dock.run(dock.offered);
   else page.act("skip");
 }
 

@@ -23,16 +23,16 @@ function typeInTerminal(event, page) {
   if (!event.target.matches?.("body, .sentence")) return;
   if (event.key === "Enter" && page.dock.line) {
     event.preventDefault();
-    page.dock.run();
+    page.dock.submit();
     // It may have to be changed.
-    if (page.run.phase.draft) page.dock.focus();
-  } else if (event.key.length === 1 || event.key === "ArrowLeft" || event.key === "ArrowUp") page.dock.focus();
+    if (page.run.phase.draft) page.dock.focusTerminal();
+  } else if (event.key.length === 1 || event.key === "ArrowLeft" || event.key === "ArrowUp") page.dock.focusTerminal();
 }
 
 /** A gap in the editor looks selected, so typing replaces it. */
 function typeInGap(event, page) {
   if (!page.isDoing || page.dock.shown !== "editor" || event.ctrlKey || event.metaKey || event.altKey) return;
-  if (event.target.matches?.("body, .sentence") && /^(\S|Backspace|Delete)$/.test(event.key)) page.dock.sheet?.view?.focusGap();
+  if (event.target.matches?.("body, .sentence") && /^(\S|Backspace|Delete)$/.test(event.key)) page.dock.editor.view?.focusGap();
 }
 
 /** An answer's letter chooses it, wherever the focus is. Escape clears the selection. */

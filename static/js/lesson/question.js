@@ -2,7 +2,7 @@
 
 import { h } from "preact";
 import { t } from "../words.js";
-import { reopenButton } from "./dock.js";
+import { reopenButton } from "../pages/lesson/tool-buttons.tsx";
 import { evidence } from "./evidence.js";
 import { goOn, mainButton, paragraphs } from "./parts.js";
 import { UNKNOWN, isShort } from "./sentences.js";

@@ -2,13 +2,11 @@
 
 import { h } from "preact";
 import { command } from "../panels/terms.js";
-import { loadStylesheet } from "../stylesheet.js";
+import "../../css/recap.css";
 import { t } from "../words.js";
 import { Still } from "./still.js";
 import { written } from "./texts.js";
 import { mark, score } from "./verdict.js";
-
-await loadStylesheet("recap");
 
 /** Draw the lesson's picture beside its rule. `before` and `after` go around the rule. */
 export function summary({ rule, also, picture, values }, before, after) {

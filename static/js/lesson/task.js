@@ -5,7 +5,7 @@ import { t } from "../words.js";
 import { mainButton, paragraphs, reveal } from "./parts.js";
 import { chips, commandsOf } from "./chips.js";
 import { isControlBelowText, underThumb } from "./control.js";
-import { reopenButton, runButton } from "./dock.js";
+import { reopenButton, runButton } from "../pages/lesson/tool-buttons.tsx";
 import { hintCard, solvedCard } from "./help.js";
 import { written } from "./texts.js";
 

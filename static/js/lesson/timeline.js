@@ -24,7 +24,7 @@ export class Timeline {
 
   read() {
     const { store: { history }, inherited } = this;
-    const marks = history.marks.filter(({ level }) => level !== "info").map(({ id, at, level }) => ({ id, at, level }));
+    const marks = history.marks.filter(({ level }) => level !== "info");
     return {
       outages: [...inherited.outages, ...failures(history.samples, this.store.liveNow())],
       marks: [...inherited.marks.filter(({ id }) => !history.seen.has(id)), ...marks].sort((a, b) => a.at - b.at),

@@ -35,7 +35,7 @@ let running = { moment: "", at: 0 };
 function resumeButton(page) {
   const { moment, lab: { store } } = page;
   if (moment !== running.moment || !store.pace?.paused) running = { moment, at: performance.now() };
-  return performance.now() - running.at > STALLED_MS && h("button", { type: "button", class: "offer", onclick: () => page.pause(false) }, t("The lab is paused. Resume"));
+  return performance.now() - running.at > STALLED_MS && h("button", { type: "button", class: "offer", onclick: () => page.lab.order({ pace: { paused: false } }).catch(page.changed) }, t("The lab is paused. Resume"));
 }
 
 /** The step ended in another way than the lesson intends. */

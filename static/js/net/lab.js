@@ -18,7 +18,6 @@ export class Lab {
    * @param {() => void} page.changed there is something new to draw
    * @param {(id: string) => void} page.moved another lab has taken its place
    * @param {string} [page.role] what this reader may do in it, until the lab says so itself; else all
-   * @param {() => void} [page.returned] the connection is back
    * @param {() => void} [page.pressed] a button sent a command
    * @param {() => void} [page.gone] it is gone, and that could be read
    * @param {(watch: any) => void} [page.watched] what the lab watches for a lesson
@@ -50,7 +49,7 @@ export class Lab {
     const { page, store } = this;
     const isBack = state === "open" && store.connection !== "open" && store.loaded;
     store.connected(state);
-    if (isBack) page.returned?.();
+    if (isBack && !this.isExam) this.learn();
     if (isBack) this.subscription.renew();
     if (state === "gone" && page.gone) setTimeout(page.gone, READ_MS);
   }

@@ -84,6 +84,6 @@ export function outcomeText({ state, reason, waiting, isUnanswered, said: told }
 /** Below the last button there may be no room: then it lies over the button, and nothing is scrolled. */
 function keepInSight(node) {
   if (!node) return;
-  const end = innerHeight - (document.querySelector(".parts")?.offsetHeight ?? 0);
+  const end = node.closest("[data-scrolls], #picture")?.getBoundingClientRect().bottom ?? innerHeight;
   node.classList.toggle("above", node.getBoundingClientRect().bottom > end);
 }

@@ -2,11 +2,9 @@
 
 import { h } from "preact";
 import { namesOf, noticeFor } from "../state/clients.js";
-import { loadStylesheet } from "../stylesheet.js";
+import "../../css/clients.css";
 import { t } from "../words.js";
 import { icon } from "./time-parts.js";
-
-await loadStylesheet("clients");
 
 /** The notice that was closed. It stays closed while the same clients wait, because a lesson pauses at every step. */
 let closed = "";

@@ -195,7 +195,6 @@ export class Editor {
 
   showList(isShown) {
     this.hasList = isShown;
-    if (isShown) this.lab.expand?.();
     this.listToggle.setAttribute("aria-expanded", String(isShown));
     this.draw("status");
   }
@@ -327,7 +326,7 @@ export class Editor {
     } catch (problem) {
       if (this.run !== run) return;
       this.note(t("rejected"), "bad");
-      this.problems(problem.reason ? because(problem.reason) : String(problem.message ?? problem), problem.reason?.params);
+      this.problems(explain(problem), problem.reason?.params);
     } finally {
       if (this.runs.get(run.name) === run) this.runs.delete(run.name);
     }

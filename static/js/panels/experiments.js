@@ -30,8 +30,6 @@ export function experiments(store, actions) {
   if (!store.loaded || !store.mayEver) return null;
   const title = t("Experiments");
   return h("section", { key: "experiments", class: "card experiments", "aria-label": title },
-    h("button", { class: "close", "aria-label": t("Close experiments"), onclick: () => store.beside.turn("experiments", false) }, "×"),
-    h("h2", null, title),
     chips(store, actions));
 }
 
@@ -81,11 +79,10 @@ function listed(store, actions) {
   return found;
 }
 
-/** Draw the ways back that no open experiment shows; an ending has those of machines that are missed. */
+/** Draw the ways back; an ending has those of machines that are missed. */
 export function waysBack(store, actions) {
   if (!store.loaded || !store.mayEver) return null;
-  const open = store.beside.has("experiments") ? store.experiment : "";
-  const ways = listed(store, actions).filter(({ key, back }) => back && key !== open);
+  const ways = listed(store, actions).filter(({ back }) => back);
   return ways.length > 0 && h("section", { key: "ways", class: "card ways", "aria-label": t("Undo your experiments") },
     ways.map(({ key, back, undo }) => [h("div", { key }, back), outcome(store, undo)]));
 }

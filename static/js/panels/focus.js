@@ -2,8 +2,8 @@
 // focus goes to what it stood in.
 
 /** Their buttons act upon what the clocks tell about: the focus goes on there. */
-const TOLD_BY_CLOCKS = ".ending, .ways, .experiments";
-const PANELS = "#lesson, #inspector, #controls, #looking";
+const TOLD_BY_CLOCKS = ".ending, .ways";
+const PANELS = "#pane-story, #pane-experiments, #inspector, #controls";
 
 /** Draw, and hand the focus on if its element is gone. */
 export function keepFocus(drawAll) {

@@ -3,23 +3,26 @@
 import { h } from "preact";
 import { t } from "../words.js";
 import { selectionProblems } from "../apps/problems.js";
-import { deferred } from "../inspect/deferred.js";
 import { manifest } from "../inspect/manifest.js";
+import { gateway, httpRoute, ingress, service, users } from "../inspect/network.js";
+import { newApp } from "../inspect/new-app.js";
 import { node } from "../inspect/node.js";
+import { object } from "../inspect/object.js";
 import { origin } from "../inspect/origin.js";
 import { overview } from "../inspect/overview.js";
 import { events, seeWithKubectl } from "../inspect/parts.js";
+import { subject } from "../inspect/permissions.js";
+import { pod } from "../inspect/pod.js";
+import { networkPolicy } from "../inspect/policy.js";
 import { queue } from "../inspect/queue.js";
+import { request } from "../inspect/request.js";
 import { why } from "../inspect/why.js";
 import { workload } from "../inspect/workload.js";
 import { describeCommand } from "../state/commands.js";
 import { isApiObject } from "../state/detail.js";
+import { group } from "../tiles/group.js";
 import { cable } from "./cable.js";
 import { entry } from "./entry.js";
-
-const network = (name) => deferred(() => import("../inspect/network.js"), name);
-const object = deferred(() => import("../inspect/object.js"), "object");
-const subject = deferred(() => import("../inspect/permissions.js"), "subject");
 
 /** Each panel returns a list that starts with its header, or null if the object no longer exists. */
 const PANELS = {
@@ -28,46 +31,47 @@ const PANELS = {
   DaemonSet: workload,
   Deployment: workload,
   Entry: entry,
-  Gateway: network("gateway"),
-  HTTPRoute: network("httpRoute"),
-  Ingress: network("ingress"),
+  Gateway: gateway,
+  Group: group,
+  HTTPRoute: httpRoute,
+  Ingress: ingress,
   Job: workload,
-  NetworkPolicy: deferred(() => import("../inspect/policy.js"), "networkPolicy"),
-  NewApp: deferred(() => import("../inspect/new-app.js"), "newApp"),
+  NetworkPolicy: networkPolicy,
+  NewApp: newApp,
   Node: node,
-  Pod: deferred(() => import("../inspect/pod.js"), "pod"),
+  Pod: pod,
   Queue: queue,
   ReplicaSet: workload,
   ReplicationController: workload,
-  Request: deferred(() => import("../inspect/request.js"), "request"),
-  Service: network("service"),
+  Request: request,
+  Service: service,
   StatefulSet: workload,
   User: subject,
   UserGroup: subject,
-  Users: network("users"),
+  Users: users,
 };
 
 /**
  * Draw the selection.
  * @param {object} options
- * @param {Function} [options.group] the panel for a zone or pool, which only large labs load
+ * @param {boolean} [options.explains] whether to explain the object's problems
  * @param {boolean} [options.hasOverview] whether to draw the Machines panel when there's no object to show
  * @param {any} [options.extra] content for below an object's header
  */
-export function inspector(store, actions, now, { group, hasOverview = true, extra } = {}) {
+export function inspector(store, actions, now, { explains = true, hasOverview = true, extra = undefined } = {}) {
   const { kind, key } = store.selection ?? {};
-  const draw = kind === "Group" ? group : kind && (PANELS[kind] ?? object);
+  const draw = kind && (PANELS[kind] ?? object);
   const content = draw?.(store, actions, key, now);
   if (!content) return hasOverview ? overview(store, actions, now, kind ? key : "") : null;
   return h("section", { class: "inspector", "aria-label": t("Inspector") },
     h("button", { class: "close", "aria-label": t("Close"), onclick: () => actions.select(null) }, "×"),
-    isApiObject(kind) ? withCommonSections(store, actions, now, content, extra) : content);
+    isApiObject(kind) ? withCommonSections(store, actions, now, content, extra, explains) : content);
 }
 
 /** Add the sections that every Kubernetes object has. */
-function withCommonSections(store, actions, now, [header, ...body], extra) {
+function withCommonSections(store, actions, now, [header, ...body], extra, explains) {
   const { kind, key } = store.selection;
-  const diagnoses = h("div", { class: "diagnoses", key: "diagnoses" }, selectionProblems(store, actions, now));
+  const diagnoses = h("div", { class: "diagnoses", key: "diagnoses" }, explains && selectionProblems(store, actions, now));
   // The object doesn't exist, such as a ConfigMap that a pod refers to.
   if (store.detailRefused) return [header, [[diagnoses], body]];
   const reasons = [diagnoses, origin(store, actions), why(store, actions)];

@@ -9,8 +9,6 @@ import { verdicts } from "./verdicts.js";
 const SHOWN_MAX = 60;
 /** STORY_MAX of the lab. */
 const KEPT_MAX = 200;
-/** A phone shows so many until it is asked for more; phone.css hides the others. */
-const PHONE_MAX = 8;
 
 /** Return the rows of the story since the lab opened, newest first. */
 export function told(store) {
@@ -23,19 +21,11 @@ export function told(store) {
 /** Draw the list. */
 export function story(store, actions) {
   const lines = grouped(told(store)).slice(0, SHOWN_MAX);
-  return h("section", { class: `card story ${store.isStoryWhole ? "all" : ""}`, id: "story", "aria-label": t("Story") },
-    h("h2", null, t("Story"), h("span", { class: "tag" }, t("newest first"))),
+  return h("section", { class: "card story", id: "story", "aria-label": t("Story") },
     lines.length === 0 && h("p", { class: "quiet" }, store.mayEver
       ? t("Nothing has happened yet. Turn off a node with its power button, or scale a Deployment with + and −.")
       : t("Nothing has happened yet. Your instructor’s actions and their effects will appear here.")),
-    h("ol", null, lines.map((each) => (each.rows ? many(store, actions, each) : line(store, actions, each.id, each.row)))),
-    lines.length > PHONE_MAX && !store.isStoryWhole && h("button", {
-      class: "tool more",
-      onclick: () => {
-        store.isStoryWhole = true;
-        store.changed();
-      },
-    }, t("Show more")));
+    h("ol", null, lines.map((each) => (each.rows ? many(store, actions, each) : line(store, actions, each.id, each.row)))));
 }
 
 function line(store, actions, id, row) {

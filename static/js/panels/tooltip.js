@@ -121,10 +121,9 @@ const termOf = (event) => event.target.closest?.("[data-term]") ?? null;
 function place(tip, target) {
   const box = target.getBoundingClientRect();
   const mine = tip.getBoundingClientRect();
-  const end = innerHeight - (document.querySelector(".parts")?.offsetHeight ?? 0);
   const x = Math.max(8, Math.min(innerWidth - mine.width - 8, box.left + box.width / 2 - mine.width / 2));
   const below = box.bottom + 8;
-  const y = below + mine.height < end ? below : Math.max(8, box.top - mine.height - 8);
+  const y = below + mine.height < innerHeight ? below : Math.max(8, box.top - mine.height - 8);
   tip.style.transform = `translate(${Math.round(x)}px, ${Math.round(y)}px)`;
 }
 

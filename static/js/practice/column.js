@@ -63,8 +63,8 @@ export function column(task, attempt, confirm) {
   const isPractice = attempt.state.mode === "practice";
   return [
     !isPractice && numbers(attempt),
-    h("div", { class: "task-body", tabindex: 0, role: "group", "aria-labelledby": "task-title" },
-      statement(task, attempt.state), isPractice && [hints(attempt, task.language), checks(attempt, task.language)]),
-    h("div", { class: "task-foot" }, isPractice && [score(attempt), credit(attempt)], tools(attempt, confirm), !isPractice && nextStep(attempt, confirm)),
+    h("div", { class: "task-body", "data-scrolls": "", tabindex: 0, role: "group", "aria-labelledby": "task-title" },
+      statement(task, attempt.state), isPractice && [hints(attempt, task.language), checks(attempt, task.language), tools(attempt, confirm)]),
+    h("div", { class: "task-foot" }, isPractice ? [score(attempt), credit(attempt)] : [tools(attempt, confirm), nextStep(attempt, confirm)]),
   ];
 }

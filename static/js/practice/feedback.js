@@ -58,9 +58,13 @@ function scoreSentence(attempt) {
   return points === null ? t("Checks run after each change.") : t("{points} of {max} points so far", { points, max });
 }
 
+/** Draw the score with the first failing check, because the list of checks is often scrolled out of view. */
 export function score(attempt) {
+  const failed = !attempt.isChecking && attempt.state.checks.find((check) => check.passed === false);
   return h("div", { class: `task-score ${isSolved(attempt) ? "solved" : ""}` },
     h("p", { role: "status" }, scoreSentence(attempt)),
+    failed && h("small", null, pressed(failed.expected), " ", failed.found && pressed(failed.found)),
+    !isSolved(attempt) && actionButton(t("Hints and checks"), () => document.querySelector(".task-body section").scrollIntoView()),
     isSolved(attempt) && actionButton(t("Finish"), () => attempt.act("submit"), attempt.pending.includes("submit"), { class: "task-button filled" }));
 }
 

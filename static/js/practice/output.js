@@ -1,4 +1,4 @@
-// The terminal's output in a task: it survives a page load, and shows when there's more to the right.
+// The terminal's output in a task: it survives a page load.
 
 import { storage } from "../storage.js";
 
@@ -20,12 +20,4 @@ function recentEntries(log) {
 export function keepOutput(screen, key) {
   for (const entry of JSON.parse(storage.getItem(key)) ?? []) screen.print(entry);
   addEventListener("pagehide", () => storage.setItem(key, JSON.stringify(recentEntries(screen.log))));
-}
-
-/** Phones hide scrollbars, so the style sheet draws an arrow until the output is scrolled to its right edge. */
-export function trackRightEdge({ place }) {
-  place.addEventListener("scroll", () => {
-    const { scrollLeft, clientWidth, scrollWidth } = place;
-    place.classList.toggle("at-edge", scrollLeft > 0 && scrollLeft + clientWidth >= scrollWidth - 2);
-  });
 }

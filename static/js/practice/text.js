@@ -3,18 +3,11 @@
 import { h } from "preact";
 import { pressed } from "../lesson/texts.js";
 import { say } from "../panels/notice.js";
+import { copyText } from "../ui/clipboard.ts";
 import { isName, t } from "../words.js";
 
 async function copy({ currentTarget: code }) {
-  const text = code.textContent;
-  try {
-    await navigator.clipboard.writeText(text);
-  } catch {
-    // A site without HTTPS has no Clipboard API. If this fails too, the text stays selected.
-    getSelection().selectAllChildren(code);
-    if (!document.execCommand("copy")) return;
-  }
-  say(t("Copied: {text}", { text }));
+  if (await copyText(code)) say(t("Copied: {text}", { text: code.textContent }));
 }
 
 function copyByKey(event) {

@@ -43,6 +43,7 @@ export async function learnDetail(lab) {
 export async function learnVerdicts(lab) {
   const { store } = lab;
   const pod = store.judged;
+  store.judged = null;
   const { key, at } = store.verdicts ?? {};
   if (!pod || store.connection !== "open" || (key === pod && performance.now() - at < DETAIL_MS)) return;
   const before = key === pod ? store.verdicts : {};

@@ -85,10 +85,10 @@ export class History {
 const FAILS = 0.5;
 
 /** Return the times in which requests failed, each from instant to instant; the latest sample holds until now. */
-export function failures(samples, now) {
+export function failures(samples, now, fate = "errors") {
   const found = [];
   samples.forEach((sample, i) => {
-    if (sample.errors < FAILS) return;
+    if (sample[fate] < FAILS) return;
     const until = samples[i + 1]?.at ?? now;
     const last = found.at(-1);
     if (last?.[1] === sample.at) last[1] = until;

@@ -20,8 +20,11 @@ export class Store {
     this.live = {};
     this.past = null;
     this.pace = null;
-    /** The change of pace that was asked for last and is not answered yet, or null. */
-    this.wish = null;
+    /** Whether the page forbids changes for now, as a lesson does between its tasks. */
+    this.isLocked = false;
+    /** How many frames have changed something. */
+    this.frames = 0;
+    this.selectionListeners = [];
     this.connection = "connecting";
     this.trouble = null;
     this.playhead = new Playhead();
@@ -60,7 +63,7 @@ export class Store {
   }
 
   get mayEver() {
-    return ["owner", "operator", "examinee"].includes(this.role);
+    return !this.isLocked && ["owner", "operator", "examinee"].includes(this.role);
   }
 
   table(name) {
@@ -103,6 +106,7 @@ export class Store {
     this.playhead.thaw();
     this.playhead.sync(frame.at, performance.now(), frame.pace);
     if (frame.t === "snapshot" || frame.d.length) {
+      this.frames += 1;
       this.liveReadAt = frame.at;
       this.history.take(frame.at, tables);
     }
@@ -188,7 +192,7 @@ export class Store {
     this.selection = kind ? { kind, key } : null;
     this.detail = this.detailRefused = null;
     this.changed();
-    for (const listener of this.selectionListeners ?? []) listener();
+    for (const listener of this.selectionListeners) listener();
   }
 
   onChange(listener) {

@@ -16,7 +16,7 @@ MARKED = re.compile(r"""data-term["']?\s*[:=,]\s*["']([a-z-]+)["']|\bterm: "([a-
 
 
 def marked() -> set[str]:
-    sources = [*(ROOT / "static" / "js").rglob("*.js"), *(ROOT / "templates").rglob("*.html")]
+    sources = [*(ROOT / "static" / "js").rglob("*.[jt]s*"), *(ROOT / "templates").rglob("*.html")]
     found = (MARKED.findall(path.read_text(encoding="utf-8")) for path in sources)
     return {one or other for pairs in found for one, other in pairs}
 

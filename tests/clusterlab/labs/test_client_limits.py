@@ -3,20 +3,30 @@
 import re
 
 from clusterlab.labs import close_codes, limits
+from clusterlab.lessons.limits import SAVED_FILE_BYTES_MAX
+from simulation.lab.limits import FILES_BYTES_MAX
 from tests.clusterlab.running import ROOT
 
 SOCKET = (ROOT / "static" / "js" / "net" / "socket.js").read_text(encoding="utf-8")
 
 
-def number(name: str) -> int:
-    """Return a constant of the page's socket."""
-    found = re.search(rf"^(?:export )?const {name} = ([0-9_]+);$", SOCKET, re.MULTILINE)
-    assert found is not None, f"socket.js has no {name}"
+def number(name: str, script: str = SOCKET) -> int:
+    """Return a constant of a script."""
+    found = re.search(rf"^(?:export )?const {name} = ([0-9_]+);$", script, re.MULTILINE)
+    assert found is not None, f"the script has no {name}"
     return int(found[1])
 
 
 def test_the_page_sends_nothing_that_the_server_would_not_read() -> None:
     assert number("MESSAGE_BYTES_MAX") == limits.MESSAGE_BYTES_MAX
+
+
+def test_the_page_knows_how_large_a_file_can_be() -> None:
+    upload = (ROOT / "static/js/workspace/editor/upload.ts").read_text(encoding="utf-8")
+    lesson = (ROOT / "static/js/pages/lesson/tools.ts").read_text(encoding="utf-8")
+
+    assert number("FILE_BYTES_MAX", upload) == FILES_BYTES_MAX
+    assert number("SAVED_FILE_BYTES_MAX", lesson) == SAVED_FILE_BYTES_MAX
 
 
 def test_the_page_acknowledges_before_the_server_waits_for_it() -> None:

@@ -79,7 +79,7 @@ async def test_what_is_named_by_its_content_is_kept_for_good() -> None:
 
     kept = [
         (await asked(files, f"/static/{path.relative_to(STATIC)}"))[1]["cache-control"]
-        for path in (next((STATIC / "vendor").glob("*.js")), STATIC / "js" / "main.js")
+        for path in (next((STATIC / "vendor").glob("*.js")), STATIC / "js" / "words.js")
     ]
 
     assert ["immutable" in each for each in kept] == [True, False]

@@ -4,7 +4,7 @@ import { t } from "../../words.js";
 import { type LabFiles, type Rejection, explain } from "./files.ts";
 
 /** FILES_BYTES_MAX in simulation/lab/limits.py. A larger file isn't even read. */
-const FILE_BYTES_MAX = 512 * 1024;
+const FILE_BYTES_MAX = 524_288;
 /** Ten times what a lab holds, so that dropping a whole disk ends quickly. */
 const FILES_MAX = 1_000;
 const SKIPPED = [".DS_Store", ".git", ".venv", "__pycache__", "node_modules"];

@@ -1,0 +1,30 @@
+// The free lab, and its projector view.
+
+import { Lab } from "../../net/lab.js";
+import { startTooltips } from "../../panels/tooltip.js";
+import { startRemote } from "../../stage.js";
+import { Button } from "../../ui/button.tsx";
+import { startCopyButtons } from "../../ui/clipboard.ts";
+import { t } from "../../words.js";
+import { Banner } from "../../workspace/banner.tsx";
+import { FreeLab } from "../../workspace/lab/free-lab.tsx";
+import { LabSession } from "../../workspace/lab/session.ts";
+import { startPage } from "../../workspace/page.tsx";
+import { ProjectorView } from "./projector-view.tsx";
+import "./header.css";
+
+const { dataset } = document.body;
+const isProjector = dataset.view === "stage";
+const redraw = startPage(() => lab, () => (
+  <>
+    <Banner lab={lab} whenGone={<Button type="submit" form="another">{t("Open a new lab")}</Button>} />
+    {isProjector ? <ProjectorView session={session} /> : <FreeLab session={session} />}
+  </>
+));
+const lab: Lab = new Lab(dataset.ws!, { role: dataset.role, changed: redraw.soon, moved: (id) => location.replace(`/lab/${id}${location.search}`) });
+const session: LabSession = new LabSession(dataset.lab!, lab, redraw, new URLSearchParams(location.search).get("picture"));
+session.rememberPanels();
+redraw.now();
+if (isProjector) startRemote(lab.store, session.actions, () => session.actions.view(session.view === "apps" ? "nodes" : "apps"));
+else startTooltips();
+startCopyButtons();

@@ -1,0 +1,39 @@
+// A lesson's title and progress, with the ways back and out.
+
+import type { VNode } from "preact";
+import { Button } from "../../ui/button.tsx";
+import { clock, language, t } from "../../words.js";
+import styles from "./lesson.module.css";
+import type { Player } from "./player.ts";
+
+export function LessonBar({ player }: { player: Player }): VNode {
+  const { lesson, told: { number, of, done, visited, back, forward } } = player.run;
+  const goTo = (index: number) => t("Go to step {n}", { n: index + 1 });
+  const note = lesson.number ? t("Lesson {n} of {of}", { n: lesson.number, of: lesson.of }) : lesson.only !== language && { ko: t("Korean only"), en: t("English only") }[lesson.only];
+  return (
+    <nav id="head" class={styles.bar} aria-label={t("Lesson navigation")}>
+      <Button look="plain" data-go="back" disabled={!back} onClick={() => player.act("back", back)}>{t("Back")}</Button>
+      <div class={styles.title}>
+        <h1 lang={lesson.only || undefined}>{lesson.title}</h1>
+        <small id="which">{note}</small>
+      </div>
+      <div id="views" />
+      <ol class={styles.steps} aria-label={t("Steps")}>
+        {lesson.steps.map((step, index) => {
+          const isCurrent = !done && index === number - 1;
+          const isVisited = visited.includes(step.id);
+          return (
+            <li key={step.id} aria-current={isCurrent ? "step" : undefined} data-done={isVisited || index < number} data-ends-part={Boolean(step.rule?.next.length)}>
+              {isVisited && !isCurrent
+                ? <button type="button" aria-label={goTo(index)} title={goTo(index)} onClick={() => player.act("back", { step: step.id })} />
+                : <i role="img" aria-label={t("Step {n} of {of}", { n: index + 1, of })} />}
+            </li>
+          );
+        })}
+      </ol>
+      <small aria-hidden="true">{player.isPhone ? clock(player.lab.store.now()) : `${number} / ${of}`}</small>
+      {forward && <Button look="plain" data-go="forward" onClick={() => player.act("back", forward)}>{goTo(lesson.steps.findIndex(({ id }) => id === forward.step))}</Button>}
+      <Button look="plain" onClick={() => player.openFreePlay()}>{t("Free play")}</Button>
+    </nav>
+  );
+}

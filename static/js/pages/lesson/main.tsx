@@ -1,0 +1,35 @@
+// The page of a lesson or an incident.
+
+import "./styles.ts";
+import { startConnect } from "../../connect/button.js";
+import { csrfToken, pageData } from "../../core/lab.ts";
+import { startKeys } from "../../lesson/keys.js";
+import { Run } from "../../lesson/run.js";
+import { startTooltips } from "../../panels/tooltip.js";
+import { because, t } from "../../words.js";
+import { Banner } from "../../workspace/banner.tsx";
+import { startPage } from "../../workspace/page.tsx";
+import { LessonWorkspace } from "./lesson-workspace.tsx";
+import { type LessonRun, Player } from "./player.ts";
+
+const redraw = startPage(() => player.lab, () => {
+  player.prepare();
+  // A review question is about another cluster than the one in the picture.
+  document.body.classList.toggle("recalling", run.told.phase === "recall");
+  return (
+    <>
+      <Banner key={player.lab.address} lab={player.lab} message={run.isOut ? t("Connection lost. Reconnecting…") : run.refused ? because(run.refused) : ""} />
+      <LessonWorkspace player={player} />
+    </>
+  );
+});
+const run = new Run(pageData("lesson"), pageData("run"), { changed: redraw.soon, token: csrfToken() }) as LessonRun;
+const player: Player = new Player(run, redraw);
+
+// A student who was waiting for the class continues with it (classroom/strip.js).
+document.addEventListener("class-went-on", () => run.told.waits && player.act("next"));
+addEventListener("pagehide", () => player.timeline.save());
+startKeys(player);
+startConnect(() => player.lab);
+startTooltips();
+redraw.now();

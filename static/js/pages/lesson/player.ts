@@ -1,0 +1,215 @@
+// The state that a lesson's parts share: the run, its lab, and what the learner is about to answer.
+//
+// The server knows where the learner is, and the lab reports what has come true. The page asks to continue, and
+// never moves ahead by itself.
+
+import { hasServers } from "../../core/lab.ts";
+import type { Redraw } from "../../core/redraw.ts";
+import { phone } from "../../core/screen.ts";
+import { commandsOf } from "../../lesson/chips.js";
+import { hintsSeen } from "../../lesson/help.js";
+import { reveal } from "../../lesson/parts.js";
+import type { Run } from "../../lesson/run.js";
+import type { Stage } from "../../lesson/stage.js";
+import { Timeline } from "../../lesson/timeline.js";
+import { Lab } from "../../net/lab.js";
+import { timeActions } from "../../workspace/actions.ts";
+import { LessonSelection } from "./selection.tsx";
+import { LessonTools } from "./tools.ts";
+
+/** A replay starts a little after its event, because the event's effects take a moment to be written. */
+const REPLAY_DELAY_MS = 1_000;
+
+export interface Lesson {
+  title: string;
+  source: string;
+  /** Only the lessons of the built-in courses have numbers. */
+  number: number | null;
+  of: number;
+  /** The lesson's language, if it has only one. */
+  only: string;
+  steps: { id: string; do?: { control?: string }; rule?: { next: unknown[] } }[];
+}
+
+export type LessonRun = Run & { lesson: Lesson };
+
+export class Player {
+  lab!: Lab;
+  timeline!: Timeline;
+  /** Null until the page has a place for the picture. */
+  stage: Stage | null = null;
+  readonly selection = new LessonSelection(this);
+  readonly dock: LessonTools;
+  /** The lab's latest report on what the lesson waits for. */
+  watch: unknown = null;
+  /** The answer that is chosen but not submitted. */
+  chosen = "";
+  /** The terminal's latest line, if it failed. */
+  failed = "";
+  /** The number of the hint that's open, or 0. */
+  hint = 0;
+  /** When the learner last asked the lesson to solve or skip something. */
+  helpedAt = -Infinity;
+  /** The step that the learner has chosen to do again. */
+  resetStep = "";
+  /** Whether the task's file was saved without any change. */
+  savedUnchanged = false;
+  /** Whether the learner ran another command than the one that the step waits for. */
+  ranOther = false;
+  #wrongAnswers = 0;
+  #labId = "";
+  #begun = "";
+
+  constructor(readonly run: LessonRun, readonly redraw: Redraw) {
+    this.#connect();
+    this.dock = new LessonTools(this, redraw);
+  }
+
+  changed = (): void => this.redraw.soon();
+
+  get isPhone(): boolean {
+    return phone.matches;
+  }
+
+  /** In an incident, the learner chooses the view. */
+  get hasSwitch(): boolean {
+    return this.run.lesson.source === "incident";
+  }
+
+  /** Names the screen that the learner is reading. */
+  get moment(): string {
+    const { lab, stop, wrong, recall, done, waits } = this.run.told;
+    return [lab?.id, this.run.place, stop, waits && "waits", wrong && `again ${this.#wrongAnswers}`, recall?.after && "after", done && "done"].filter(Boolean).join(" ");
+  }
+
+  get isDoing(): boolean {
+    return this.run.told.phase === "do" && !this.run.told.done;
+  }
+
+  /** Whether the task lets the learner act on anything in the picture. */
+  get free(): boolean {
+    return this.isDoing && this.run.phase.control === "any";
+  }
+
+  /** Whether the task is only to run a prefilled command. */
+  get isLooking(): boolean {
+    return this.isDoing && Boolean(this.run.phase.terminal);
+  }
+
+  /** Whether the learner may change the lab. At any other time, that would break the steps that follow. */
+  get mayChange(): boolean {
+    return this.isDoing && !this.isLooking && !this.run.told.waits;
+  }
+
+  /** Whether selecting an object opens the inspector, which could give away an open question. */
+  get mayInspect(): boolean {
+    return !this.run.isQuestion && !hasServers(this.lab.store);
+  }
+
+  get mayPause(): boolean {
+    return (this.isDoing && !this.isLooking) || (this.run.told.phase === "run" && !this.run.told.stop);
+  }
+
+  /** Send an action to the server, and return the run's new state. */
+  async act(action: string, fields?: Record<string, unknown>): Promise<{ to?: string } | null> {
+    const { run, dock } = this;
+    if (action === "reset" || action === "back") this.resetStep = action === "reset" ? run.told.step : "";
+    // Starting over or asking for the solution gives up the edits to the step's file.
+    const givenUp = ["reset", "skip"].includes(action) || (action === "hint" && fields?.n === run.phase.hints.length) ? dock.file : null;
+    const response = run.act(action, fields);
+    this.redraw.now();
+    const state = await response;
+    if (action === "answer" && state?.wrong) this.#wrongAnswers += 1;
+    if (state && givenUp) dock.files.discard(givenUp.name);
+    if (state?.lab && state.lab.ws !== this.lab.address) this.#connect();
+    this.#continueIfReached();
+    return state;
+  }
+
+  choose(letter: string): void {
+    if (!this.run.told.answered) this.chosen = letter;
+    // The next key may be for the button that this enables.
+    this.redraw.now();
+    reveal(document.querySelector("#column .main"));
+  }
+
+  showHint(n: number): void {
+    this.hint = n;
+    if (this.isPhone) this.lab.store.select(null);
+    // The server would run the last hint, so it only hears of that one when the learner asks for it.
+    if (n && n < this.run.phase.hints.length) this.act("hint", { n });
+    this.changed();
+  }
+
+  async openFreePlay(): Promise<void> {
+    const state = await this.act("free");
+    if (state?.to) location.assign(state.to);
+  }
+
+  /** Report a command to the server, because one that only reads leaves no trace in the lab. */
+  ran(line: string, hasFailed: boolean): void {
+    const { run, dock } = this;
+    // A table needs its headings. Other output ends with its result.
+    if (/^kubectl (get|top) /.test(line)) dock.loadTerminal().then((terminal) => terminal?.screen?.showLatest());
+    this.failed = hasFailed ? line : "";
+    this.changed();
+    if (this.isDoing && run.phase.draft) dock.offerAgain(line, hasFailed);
+    if (!hasFailed) this.act("ran", { text: line });
+    if (!this.isLooking) return;
+    // If the step goes on to wait for the command's effect, no other command will do.
+    this.ranOther = Boolean(run.step.run) && ![dock.offered, ...commandsOf(run)].includes(line);
+    if (this.ranOther) dock.prefill(dock.offered);
+    else this.act("looked");
+  }
+
+  /** Bring the tools and the picture up to date. The text has a button for whatever the picture can't show, so it's drawn afterward. */
+  prepare(): void {
+    const { store } = this.lab;
+    if (this.moment !== this.#begun) this.#begin();
+    store.isLocked = !this.mayChange;
+    this.stage?.draw(store, store.now());
+    this.dock.files.followLab();
+    if (this.isPhone && this.stage?.isCramped && !store.selection) this.dock.makeRoom();
+  }
+
+  /** Reset the page's own state at a new position in the lesson. */
+  #begin(): void {
+    const { run, run: { told } } = this;
+    this.#begun = this.moment;
+    // After going back, a question shows the learner's answer.
+    this.chosen = told.wrong ? "" : told.answers[run.place]?.choice ?? "";
+    this.failed = "";
+    this.savedUnchanged = this.ranOther = false;
+    this.hint = told.solved || told.stop ? 0 : hintsSeen(run);
+    this.lab.store.selection = null;
+    const replayed = told.wrong ? told.marks?.[run.phase.replay] : undefined;
+    timeActions(this.lab).look(replayed === undefined ? null : replayed + REPLAY_DELAY_MS);
+    this.dock.follow();
+  }
+
+  #connect(): void {
+    const { told } = this.run;
+    this.timeline?.save();
+    this.lab?.leave();
+    this.watch = null;
+    // If the lab was cleaned up, the server starts the step in a new one.
+    const reload = () => location.reload();
+    const watched = (watch: unknown) => {
+      this.watch = watch;
+      this.#continueIfReached();
+    };
+    this.lab = new Lab(told.lab.ws, { changed: this.changed, watched, moved: reload, gone: reload });
+    if (this.#labId && this.#labId !== told.lab.id) this.dock.moveEdits(this.#labId, told.lab.id);
+    this.#labId = told.lab.id;
+    this.timeline = new Timeline(told, this.lab.store);
+  }
+
+  /** Ask the server to continue once the lab reports a goal. The server checks that for itself. */
+  async #continueIfReached(): Promise<void> {
+    const { moment, watch, run } = this;
+    if (!run.hears(watch)) return;
+    await this.act("next");
+    const delay = this.moment === moment ? run.again(watch) : null;
+    if (delay !== null) setTimeout(() => this.#continueIfReached(), delay);
+  }
+}

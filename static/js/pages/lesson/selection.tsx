@@ -1,0 +1,65 @@
+// What the learner selected in a lesson's picture, and the inspector for it.
+
+import type { ComponentChildren } from "preact";
+import type { Selection, Store } from "../../core/lab.ts";
+import { SCALABLE_KINDS, scaler } from "../../inspect/scaler.js";
+import { inspector } from "../../panels/inspector.js";
+import { learnVerdicts } from "../../state/detail.js";
+import { t } from "../../words.js";
+import { type ObjectActions, objectActions } from "../../workspace/actions.ts";
+import { SelectionFocus } from "../../workspace/inspector/inspector.tsx";
+import type { Player } from "./player.ts";
+
+/** These have no panel in the inspector. In a task, they get a menu of actions instead. */
+const MENU_KINDS = ["Cluster", "Container", "Group", "Machine"];
+
+export class LessonSelection {
+  /** Whether the inspector covers the other tools. */
+  isInFront = false;
+  #hasMenu = false;
+  readonly #focus = new SelectionFocus();
+
+  constructor(private readonly player: Player) {}
+
+  /** Whether the selection gets a menu instead of the inspector. */
+  get hasMenu(): boolean {
+    return this.#hasMenu && Boolean(this.player.lab.store.selection);
+  }
+
+  select = (kind: string | null, key = "", byKey = false): void => {
+    const { lab: { store }, free, hasSwitch, redraw } = this.player;
+    // In a lesson's task, a node that is off only needs its power switch.
+    const isOff = kind === "Node" && store.table("machine")[key]?.power === "off";
+    this.#hasMenu = MENU_KINDS.includes(kind ?? "") || (isOff && free && !hasSwitch);
+    this.isInFront = Boolean(kind);
+    this.#focus.around(Boolean(kind), byKey, () => {
+      store.select(kind, key);
+      redraw.now();
+    });
+  };
+
+  /** Return the inspector's content, or null if there's nothing to inspect. */
+  details(): ComponentChildren {
+    const { lab, lab: { store }, run, dock, mayChange, mayInspect } = this.player;
+    if (!store.selection || !mayInspect || this.hasMenu) return null;
+    const actions = objectActions(lab, dock, this.select);
+    const content = inspector(store, actions, store.now(), { hasOverview: false, explains: run.explains, extra: mayChange && ownerScaler(store, store.selection, actions) });
+    learnVerdicts(lab);
+    // The object no longer exists.
+    if (!content) this.select(null);
+    return content;
+  }
+}
+
+/** Not every picture draws workloads, so the panel of a pod or a Service can scale the workload behind it. */
+function ownerScaler(store: Store, { kind, key }: Selection, actions: ObjectActions): ComponentChildren {
+  const pods: string[] = { Pod: [key], Service: store.table("service")[key]?.endpoints }[kind] ?? [];
+  const [workload, ...others] = new Set(pods.map((each) => store.table("pod")[each]?.workload));
+  const owner = !others.length && store.table("workload")[workload];
+  return SCALABLE_KINDS.includes(owner?.kind) && (
+    <div class="line" key="owner">
+      <button type="button" class="name" onClick={() => actions.select(owner.kind, `${owner.ns}/${owner.name}`)}><b>{t("Number of {name} pods", { name: owner.name })}</b></button>
+      {scaler(store, actions, owner)}
+    </div>
+  );
+}

@@ -1,0 +1,200 @@
+// The terminal and the editor of a lesson. Each step opens the tool that it needs, with its command or its file.
+
+import type { Redraw } from "../../core/redraw.ts";
+import { hasKeyboard } from "../../core/screen.ts";
+import { filled } from "../../lesson/sentences.js";
+import { storage } from "../../storage.js";
+import { t } from "../../words.js";
+import { Tools, report } from "../../workspace/tools.tsx";
+import type { Player } from "./player.ts";
+
+const OUTPUT_KEY = "clusterlab.output";
+const OUTPUT_MAX = 4_000;
+/** A larger file is only kept in the lab, and not with the learner's progress. */
+const SAVED_FILE_BYTES_MAX = 20_000;
+
+/** Return a line's first two words, such as "kubectl get". */
+const commandName = (line: string) => line.split(" ", 2).join(" ");
+
+export class LessonTools extends Tools {
+  /** The command that is prefilled at the prompt, or "". */
+  line = "";
+  /** The step's file while the editor holds it. */
+  file: { name: string; original: string | null } | null = null;
+  /** The tools that the learner has met. Only these get a tab. */
+  readonly introduced = new Set<string>();
+  #labId = "";
+  /** Names the step whose output the terminal shows. */
+  #outputKey = "";
+  #mayYield = false;
+
+  constructor(private readonly player: Player, redraw: Redraw) {
+    super(player.run.told.lab.id, () => player.lab, redraw);
+    const { host } = this;
+    // A lesson runs its lab by itself, and a command mustn't replace the step's file.
+    Object.assign(host, { wraps: true, hasGaps: true, autosaves: false, isPaused: undefined, preload: undefined });
+    host.maySave = () => this.#mayChangeLab;
+    host.ran = (line, hasFailed) => player.ran(line, hasFailed);
+    host.saved = (name, text) => this.#noteSubmission(name, text);
+    host.order = async (command) => {
+      if (this.#mayChangeLab || command.do === "cancel") return player.lab.order(command);
+      throw new Error(t("You can only change the lab during a task. To experiment, open Free play."));
+    };
+    host.stored = (file, text) => {
+      if (this.#isStepFile(file) && new Blob([text]).size <= SAVED_FILE_BYTES_MAX) player.act("saved", { file, text });
+    };
+    this.onShow = (id) => {
+      this.introduced.add(id);
+      player.selection.isInFront = false;
+    };
+    addEventListener("pagehide", () => {
+      const output = this.terminalElement.querySelector("[role=log]")?.textContent;
+      if (output) storage.setItem(OUTPUT_KEY, this.#outputKey + output.slice(-OUTPUT_MAX));
+    });
+  }
+
+  override get mayCommand(): boolean {
+    return true;
+  }
+
+  get isRunning(): boolean {
+    return Boolean(this.terminal?.running);
+  }
+
+  /** The command that the step prefills, or "". */
+  get offered(): string {
+    const { phase, told } = this.player.run;
+    return filled(phase.terminal || phase.draft || "", told.values, told.step);
+  }
+
+  /** The tool that the step opens by itself. */
+  get wanted(): { id: string; file?: string } {
+    const { told, phase, step } = this.player.run;
+    const [control, file] = (phase.control ?? "").split(" ");
+    if (told.done) return { id: "" };
+    if (phase.terminal || control === "terminal" || (!control && phase.commands?.length)) return { id: "terminal" };
+    if (control === "editor") return { id: "editor", file };
+    // The next question is about the command's output.
+    const showsOutput = step.do?.terminal || (step.do?.draft && !step.run);
+    return { id: showsOutput && ["run", "see", "after"].includes(told.phase) ? "terminal" : "" };
+  }
+
+  /** Whether the step's own terminal or file is open. */
+  get showsWanted(): boolean {
+    const { id, file } = this.wanted;
+    return !id || (this.shown === id && (!file || !this.file || this.editor.name === file));
+  }
+
+  get #mayChangeLab(): boolean {
+    const { isDoing, run: { told, step } } = this.player;
+    return isDoing || (told.phase === "run" && Boolean(step.do?.terminal));
+  }
+
+  /** Open or close the tools for the lesson's position. */
+  follow(): void {
+    const { told } = this.player.run;
+    const { id, file } = this.wanted;
+    const isFirst = !this.#labId;
+    const outputKey = id === "terminal" ? `${told.lab.id} ${told.step}\n` : this.#outputKey;
+    // An earlier step's output would distract from this one's.
+    if (outputKey !== this.#outputKey || this.#labId !== told.lab.id) this.terminal?.restart();
+    this.#outputKey = outputKey;
+    this.#labId = told.lab.id;
+    this.#mayYield = told.phase === "after";
+    this.file = null;
+    this.isExpanded = false;
+    this.show(id);
+    if (this.line || (id === "terminal" && this.offered)) this.prefill(this.offered);
+    if (id === "terminal" && isFirst && told.phase !== "do") this.#restoreOutput();
+    if (file) this.#openFile(file);
+  }
+
+  reopen(): void {
+    const { id, file } = this.wanted;
+    this.show(id);
+    if (file && this.editor.name !== file) this.#openFile(file);
+  }
+
+  /** Give the picture the tools' room once their output has been discussed. */
+  makeRoom(): void {
+    if (this.#mayYield && this.shown) this.show("");
+    this.#mayYield = false;
+  }
+
+  toggleTerminal(): void {
+    this.show(this.shown === "terminal" && !this.player.selection.isInFront ? "" : "terminal");
+    if (this.shown && hasKeyboard()) this.focusTerminal();
+  }
+
+  async prefill(line: string): Promise<void> {
+    this.line = line;
+    const terminal = await this.loadTerminal();
+    if (this.line === line) terminal?.put(line);
+  }
+
+  /** Run what's at the prompt. */
+  async submit(): Promise<void> {
+    const terminal = await this.loadTerminal();
+    if (terminal?.submit(terminal.line.text || this.line)) this.line = "";
+    this.player.changed();
+  }
+
+  override run(line: string): Promise<void> {
+    if (line === this.line) this.line = "";
+    return super.run(line);
+  }
+
+  /** Bring back a command that failed, so that the learner can fix it. After a different command, the draft comes back. */
+  async offerAgain(line: string, hasFailed: boolean): Promise<void> {
+    if ((await this.loadTerminal())?.line.text) return;
+    this.line = "";
+    if (hasFailed) this.prefill(line);
+    else if (commandName(line) !== commandName(this.offered)) this.prefill(this.offered);
+    this.player.changed();
+  }
+
+  /** Bring the learner's edits to the lesson's next lab. Earlier steps expect a step's file as it was, so its edits wait until it opens. */
+  moveEdits(fromId: string, toId: string): void {
+    this.files.move(fromId, toId, (name, { isOutdated }) => (this.#isStepFile(name) ? "held" : isOutdated ? null : "unsaved"));
+  }
+
+  /** After a reload, print the output that the question is about again. */
+  async #restoreOutput(): Promise<void> {
+    const [saved, key] = [storage.getItem(OUTPUT_KEY), this.#outputKey];
+    if (saved?.startsWith(key)) (await this.loadTerminal())?.screen?.print(saved.slice(key.length));
+  }
+
+  /** Open the step's file at the line in question. It's one of the lesson's manifests, or else a file in the lab. */
+  async #openFile(name: string): Promise<void> {
+    const { editor, files, player: { run: { phase, told } } } = this;
+    const manifest = phase.files[name];
+    editor.onlySaves = manifest === undefined ? name : "";
+    try {
+      await files.open({ name, starter: told.files[name] ?? manifest });
+    } catch (problem) {
+      return report(problem);
+    }
+    // A page from an earlier release may have left a draft.
+    const draftKey = `clusterlab.draft.${told.lab.id}.${told.step}`;
+    const draft = storage.getItem(draftKey);
+    if (draft) {
+      files.edit(draft);
+      storage.setItem(draftKey, "");
+      editor.draw("opened");
+    }
+    this.file = { name, original: files.status === "saved" ? files.text : null };
+    await editor.showLine(phase.line);
+  }
+
+  #isStepFile(name: string): boolean {
+    return this.player.run.lesson.steps.some((step) => step.do?.control === `editor ${name}`);
+  }
+
+  /** Notice when the learner submits the step's file without editing it. */
+  #noteSubmission(name: string, text: string): void {
+    if (!this.#isStepFile(name)) return;
+    const { needs_edit: needsEdit, files } = this.player.run.phase;
+    this.player.savedUnchanged = this.editor.isFile ? text === this.file?.original : Boolean(needsEdit) && text === files[name];
+    this.player.changed();
+  }
+}

@@ -1,0 +1,88 @@
+// The lab inside the instructor's console. It reports what the instructor does (classroom/mirror-relay.js), and follows
+// what the class sees. Only the instructor's own actions are reported, so opening the page never changes a screen.
+
+import { Highlighter, isObject } from "../../classroom/highlighter.js";
+import { startManifestMenu } from "../../classroom/manifest-menu.js";
+import { Reporter } from "../../classroom/reporter.js";
+import { Lab } from "../../net/lab.js";
+import { startTooltips } from "../../panels/tooltip.js";
+import { storage } from "../../storage.js";
+import { Banner } from "../../workspace/banner.tsx";
+import { FreeLab } from "../../workspace/lab/free-lab.tsx";
+import { LabSession } from "../../workspace/lab/session.ts";
+import { startPage } from "../../workspace/page.tsx";
+import { mount } from "../../workspace/tools.tsx";
+import "./presenter.css";
+
+const LAST_LAB_KEY = `clusterlab.last-lab.${location.pathname}`;
+
+const { dataset } = document.body;
+const highlightButtons = Object.assign(document.createElement("div"), { id: "highlighter" });
+const redraw = startPage(() => lab, () => (
+  <>
+    <Banner lab={lab} />
+    <FreeLab session={session} buttons={<div ref={mount(highlightButtons)} />} />
+  </>
+));
+const lab: Lab = new Lab(dataset.ws!, { role: dataset.role, changed: redraw.soon, moved: () => location.reload() });
+const session: LabSession = new LabSession(dataset.lab!, lab, redraw);
+const { store } = lab;
+const { tools } = session;
+const send = (mirror: object) => parent.postMessage({ mirror }, location.origin);
+const reporter = new Reporter(send, () => tools.editor);
+const highlighter = new Highlighter(highlightButtons, store, (highlight) => send({ highlight }));
+
+function reportToClass(): void {
+  tools.host.listener = reporter;
+  tools.onShow = (panel) => (panel ? reporter.opened(panel) : reporter.closed("terminal", "editor", "browser"));
+  session.onView = (view) => send({ view });
+  session.onVisit = (url) => {
+    reporter.visited(url);
+    if (tools.shown === "browser") reporter.opened("browser");
+  };
+  store.selectionListeners.push(() => send({ selection: isObject(store.selection) ? store.selection : null }));
+  // Capturing comes first, so a key that opens another panel has the last word.
+  for (const type of ["keydown", "pointerdown", "paste", "input"]) {
+    document.addEventListener(type, ({ target }) => (target as Element).closest("#dock [role=tabpanel]") && reporter.opened(tools.shown), true);
+  }
+  addEventListener("pagehide", () => reporter.left());
+}
+
+/** A cue or another console may change what the class sees. */
+function followClass(): void {
+  let isFirst = true;
+  addEventListener("message", ({ source, data }) => {
+    if (source !== parent || !data?.screens) return;
+    const { view, panel, selection, highlight, cueHighlight } = data.screens;
+    if (isFirst) session.isInspecting = Boolean(store.selection ??= selection);
+    isFirst = false;
+    reporter.panel = panel;
+    highlighter.follow(highlight, cueHighlight);
+    session.view = view === "apps" ? "apps" : "nodes";
+    redraw.soon();
+  });
+  const consoleRoot = parent.document.documentElement;
+  const followTheme = () => (document.documentElement.dataset.theme = consoleRoot.dataset.theme);
+  if (parent !== window) new MutationObserver(followTheme).observe(consoleRoot, { attributeFilter: ["data-theme"] });
+  followTheme();
+}
+
+/** The page reloads whenever the class switches labs, and the editor keeps its text. */
+function keepEdits(): void {
+  const previous = storage.getItem(LAST_LAB_KEY);
+  storage.setItem(LAST_LAB_KEY, session.id);
+  if (previous && previous !== session.id) {
+    tools.files.move(previous, session.id, (_, draft, isOpen) => ((isOpen && !draft.isOutdated) || draft.state === "unsaved" ? "unsaved" : null));
+  }
+  tools.keepTab(`clusterlab.draft.${location.pathname}`);
+  // The browser reports each page that it loads, which would take over the class's screens.
+  if (tools.shown === "browser") tools.shown = "terminal";
+}
+
+reportToClass();
+followClass();
+keepEdits();
+startTooltips();
+const manifestButton = document.createElement("div");
+tools.editor.apply.before(manifestButton);
+startManifestMenu(manifestButton, session.actions.write);

@@ -1,0 +1,84 @@
+// The page of a task, a drill or an exam. It shows the text right away, and opens the lab when it's ready.
+
+import { type VNode, render } from "preact";
+import { csrfToken, pageData } from "../../core/lab.ts";
+import { phone } from "../../core/screen.ts";
+import { say } from "../../panels/notice.js";
+import { startTooltips } from "../../panels/tooltip.js";
+import { Attempt } from "../../practice/attempt.js";
+import { attemptBar } from "../../practice/bar.js";
+import { column } from "../../practice/column.js";
+import { Confirmation } from "../../practice/confirmation.js";
+import { mayExplain } from "../../practice/feedback.js";
+import { t } from "../../words.js";
+import { Banner } from "../../workspace/banner.tsx";
+import { Waiting, labAreas } from "../../workspace/lab/areas.tsx";
+import type { LabSession } from "../../workspace/lab/session.ts";
+import { startPage } from "../../workspace/page.tsx";
+import { Workspace, type WorkspaceProps } from "../../workspace/workspace.tsx";
+import { openLab } from "./lab.ts";
+import "./task.css";
+
+const CLOCK_MS = 250;
+/** Edits are saved every second when this little time is left. */
+const LAST_SAVES_S = 5;
+
+const { url, state, task } = pageData<{ url: string; state: { mode: string; left_s: number | null }; task: { view: string } }>("task-page");
+let session: LabSession | undefined;
+let isLeaving = false;
+/** The action that waits for confirmation: "submit", "reset" or "". */
+let asking = "";
+const redraw = startPage(() => session?.lab, () => <TaskPage />);
+const attempt = new Attempt(url, state, { token: csrfToken(), changed: followAttempt, failed: say });
+
+function confirm(action: string): void {
+  asking = action;
+  redraw.now();
+}
+
+function areas(): WorkspaceProps {
+  const panels = [{ id: "task", label: t("Task"), content: <section id="task" aria-labelledby="task-title">{column(task, attempt, confirm)}</section> }];
+  const guide = { panels, shown: "task", isPinned: true };
+  if (!session) return { guide, picture: { content: <Waiting>{attempt.state.lab_error || t("Preparing your cluster…")}</Waiting> } };
+  if (state.mode === "exam") {
+    if (!phone.matches) session.tools.shown ||= "terminal";
+    return { guide, tools: session.tools.area() };
+  }
+  const all = labAreas(session, { panels, explains: mayExplain(attempt.state) });
+  return { ...all, guide: { ...all.guide, isPinned: true } };
+}
+
+function TaskPage(): VNode {
+  return (
+    <>
+      {session && <Banner lab={session.lab} />}
+      <Workspace {...areas()} />
+      <Confirmation attempt={attempt} action={asking} onClose={() => confirm("")} />
+    </>
+  );
+}
+
+const drawClock = () => render(attemptBar(attempt, confirm), document.getElementById("attempt-bar")!);
+
+function followAttempt(): void {
+  if (isLeaving) return;
+  const { lab, is_finished: isFinished, results_url: resultsUrl } = attempt.state;
+  const wasReset = Boolean(session) && lab?.id !== session?.id;
+  isLeaving = isFinished || wasReset;
+  if (isFinished) location.replace(resultsUrl);
+  else if (wasReset) location.reload();
+  else if (lab) session ??= openLab(attempt, redraw, task.view);
+  document.body.classList.toggle("preparing", !session);
+  drawClock();
+  redraw.now();
+}
+
+followAttempt();
+if (state.mode !== "exam") startTooltips();
+if (state.left_s !== null) {
+  setInterval(drawClock, CLOCK_MS);
+  setInterval(() => attempt.secondsLeft <= LAST_SAVES_S && session?.tools.files.save(), 1_000);
+}
+document.addEventListener("visibilitychange", () => document.hidden || attempt.poll());
+// The server has to know which task is open, also after the Back button.
+addEventListener("pageshow", ({ persisted }) => persisted && location.reload());

@@ -1,0 +1,33 @@
+// Saves the editor's files before a task is graded. Leaving a task grades it too.
+
+import { say } from "../../panels/notice.js";
+import { t } from "../../words.js";
+import type { LabFiles } from "../../workspace/editor/files.ts";
+
+const SAVE_TIMEOUT_MS = 10_000;
+
+/**
+ * Hold back links until the edits are saved, and return a function that does the same for other actions. If a save
+ * fails, only the first try is stopped, so that a learner can always submit.
+ */
+export function guardUnsavedEdits(files: LabFiles, showEditor: () => void): () => Promise<boolean> {
+  let warnedText: string | null = null;
+
+  async function mayProceed(): Promise<boolean> {
+    if (!files.unsavedNames.length) return true;
+    await Promise.race([files.save(), new Promise((resolve) => setTimeout(resolve, SAVE_TIMEOUT_MS))]);
+    if (!files.unsavedNames.length || warnedText === files.text) return true;
+    warnedText = files.text;
+    showEditor();
+    say(t("Your edits to {name} aren’t saved, so they won’t be graded. Check the editor, or try again to continue without them.", { name: files.unsavedNames.join(", ") }));
+    return false;
+  }
+
+  document.addEventListener("click", async (event) => {
+    const link = (event.target as Element).closest<HTMLAnchorElement>("a[href]:not([target], [download])");
+    if (!link || event.ctrlKey || event.metaKey || event.shiftKey || !files.unsavedNames.length) return;
+    event.preventDefault();
+    if (await mayProceed()) location.assign(link.href);
+  });
+  return mayProceed;
+}

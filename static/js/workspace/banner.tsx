@@ -1,0 +1,45 @@
+// Reports a problem with the connection or the lab, and offers the way out of it.
+
+import type { ComponentChildren, VNode } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import type { Lab } from "../core/lab.ts";
+import { say } from "../panels/notice.js";
+import { Button } from "../ui/button.tsx";
+import { because, many, t } from "../words.js";
+import { report } from "./tools.tsx";
+
+function labProblem({ store, socket }: Lab): string {
+  if (store.connection === "gone") return because({ key: "lab-gone" });
+  if (store.trouble) return because(store.trouble);
+  if (store.connection === "lost" || (store.isUnheard && !navigator.onLine)) {
+    const held = socket.held() && many("{n} command will be sent when you reconnect.", "{n} commands will be sent when you reconnect.", socket.held());
+    return [t("Connection lost. Reconnecting…"), held].filter(Boolean).join(" ");
+  }
+  if (store.isUnheard) return t("The lab isn’t responding. If its host went down, another host will take over, and no accepted changes will be lost.");
+  return store.heldFor ? because(store.heldFor) : "";
+}
+
+interface Props {
+  lab: Lab;
+  /** The page's own problem, which shows if the lab has none. */
+  message?: string;
+  /** What to offer once the lab no longer exists. */
+  whenGone?: ComponentChildren;
+}
+
+export function Banner({ lab, message, whenGone }: Props): VNode {
+  const { store } = lab;
+  const problem = labProblem(lab);
+  const hadProblem = useRef(false);
+  useLayoutEffect(() => {
+    if (hadProblem.current && !problem && store.connection === "open") say(t("Reconnected."));
+    hadProblem.current = Boolean(problem);
+  }, [problem]);
+  const mayResume = store.trouble?.key === "lab-stopped" && store.role === "owner";
+  return (
+    <p id="banner" role="status" hidden={!problem && !message}>
+      {problem || message}
+      {store.connection === "gone" ? whenGone : mayResume && <Button onClick={() => lab.order({ restart: true }).catch(report)}>{t("Resume from the last checkpoint")}</Button>}
+    </p>
+  );
+}

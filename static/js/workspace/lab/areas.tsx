@@ -1,0 +1,94 @@
+// Fills a workspace from a lab session. A page adds the first tabs of the guide.
+
+import type { ComponentChildren, VNode } from "preact";
+import { appsTools } from "../../apps/tools.js";
+import { AppBrowser } from "../../browser/panel.js";
+import { hasServers } from "../../core/lab.ts";
+import { charts } from "../../panels/charts.js";
+import { inspector } from "../../panels/inspector.js";
+import { serversInspector } from "../../panels/servers.js";
+import { paceSentence } from "../../panels/toolbar.js";
+import { learnVerdicts } from "../../state/detail.js";
+import { Button } from "../../ui/button.tsx";
+import { Tabs } from "../../ui/tabs.tsx";
+import { ClusterPicture } from "../../views/cluster-picture.tsx";
+import { t } from "../../words.js";
+import { Inspector } from "../inspector/inspector.tsx";
+import { Clients, TimeBar } from "../time/time-bar.tsx";
+import type { Panel, WorkspaceProps } from "../workspace.tsx";
+import styles from "./lab.module.css";
+import { ProblemMenu } from "./problem-menu.tsx";
+import type { LabSession, View } from "./session.ts";
+
+interface Options {
+  /** The inspector's tab goes after the first of these. */
+  panels: Panel[];
+  /** False while explaining a problem would give away a task's answer. */
+  explains?: boolean;
+  /** More buttons for the bar above the picture. */
+  buttons?: ComponentChildren;
+}
+
+export function labAreas(session: LabSession, { panels: [first, ...others], explains = true, buttons }: Options): WorkspaceProps {
+  const { lab, lab: { store }, actions, tools } = session;
+  const now = store.now();
+  const isCluster = store.loaded && !hasServers(store);
+  const wanted = session.isInspecting && store.selection ? "inspector" : session.tab;
+  const details = store.loaded && wanted === "inspector" && (isCluster ? inspector(store, actions, now, { explains }) : serversInspector(store, actions));
+  learnVerdicts(lab);
+  const panels = [first, { id: "inspector", label: t("Inspector"), content: <Inspector lab={lab}>{details}</Inspector> }, ...others];
+  if (tools.shown === "browser") session.opening ??= {};
+  const browser = (
+    <div id="browser" data-fills>
+      {store.loaded && session.opening && <AppBrowser lab={lab} actions={actions} opening={session.opening} isHidden={tools.shown !== "browser"} />}
+    </div>
+  );
+  const toolArea = tools.area([{ id: "browser", label: t("Browser"), content: browser }], isCluster && <Button look="plain" data-connect aria-haspopup="dialog">{t("Connect kubectl")}</Button>);
+  const [terminal] = toolArea.panels;
+  terminal.content = <>{terminal.content}<FirstCommands isCluster={!hasServers(store)} /></>;
+  const time = { store, actions, mayPause: store.mayEver, hasSpeed: true };
+  return {
+    guide: { panels, shown: panels.some(({ id }) => id === wanted) ? wanted : first.id, onShow: (id) => session.showTab(id) },
+    tools: toolArea,
+    picture: {
+      bar: store.loaded && <ViewBar session={session} explains={explains}>{buttons}</ViewBar>,
+      content: store.loaded ? (
+        <>
+          {isCluster && session.view === "apps" && <div id="apps-tools" class={styles.appsTools}>{appsTools(store, actions)}</div>}
+          <div data-fills><ClusterPicture lab={lab} now={now} actions={actions} view={session.view} explains={explains} sought={session.sought} /></div>
+          {session.hasCharts && <div id="charts" class={styles.charts}>{charts(store, now)}</div>}
+          <Clients {...time} />
+        </>
+      ) : store.connection !== "gone" && !store.trouble && <Waiting>{document.getElementById("main")!.dataset.loading}</Waiting>,
+      footer: store.loaded && <TimeBar {...time} status={paceSentence(store, now)} />,
+    },
+  };
+}
+
+/** Suggests what to type, until the terminal has printed something. */
+function FirstCommands({ isCluster }: { isCluster: boolean }): VNode {
+  return (
+    <p class={styles.firstCommands}>
+      {isCluster ? t("Run kubectl commands here. Try:") : t("Run docker commands here. Try:")} <code>{isCluster ? "kubectl get pods" : "docker ps"}</code> · <code>help</code>
+    </p>
+  );
+}
+
+export function Waiting({ children }: { children: ComponentChildren }): VNode {
+  return <p class={styles.waiting} role="status" data-waiting>{children}</p>;
+}
+
+function ViewBar({ session, explains, children }: { session: LabSession; explains: boolean; children: ComponentChildren }): VNode {
+  const { lab: { store }, actions } = session;
+  const isCluster = !hasServers(store);
+  const views = isCluster ? [{ id: "nodes", label: t("Nodes") }, { id: "apps", label: t("Apps") }] : [{ id: "nodes", label: t("Machines") }];
+  return (
+    <>
+      <Tabs label={t("View")} tabs={views} selected={isCluster ? session.view : "nodes"} onSelect={(view) => actions.view(view as View)} />
+      {isCluster && <ProblemMenu session={session} explains={explains} />}
+      {children}
+      <Button look="plain" id="show-charts" aria-pressed={session.hasCharts} onClick={() => session.toggleCharts()}>{t("Charts")}</Button>
+      {isCluster && <Button look="plain" id="system" aria-pressed={store.showSystem} onClick={actions.toggleSystem}>{t("System pods")}</Button>}
+    </>
+  );
+}

@@ -1,0 +1,69 @@
+// The workspace of a lab without a task. Its guide has the story and the experiments.
+
+import type { ComponentChildren, VNode } from "preact";
+import { useState } from "preact/hooks";
+import { hasServers } from "../../core/lab.ts";
+import { phone } from "../../core/screen.ts";
+import { clocksCard } from "../../panels/clocks.js";
+import { ending } from "../../panels/ending.js";
+import { experiments, waysBack } from "../../panels/experiments.js";
+import { firstLooksBeside } from "../../panels/first.js";
+import { story } from "../../panels/story.js";
+import { storage } from "../../storage.js";
+import { isMany } from "../../tiles/size.js";
+import { IconButton } from "../../ui/button.tsx";
+import { t } from "../../words.js";
+import { type Panel, Workspace } from "../workspace.tsx";
+import { labAreas } from "./areas.tsx";
+import styles from "./lab.module.css";
+import type { LabSession } from "./session.ts";
+
+export function FreeLab({ session, buttons }: { session: LabSession; buttons?: ComponentChildren }): VNode {
+  const { lab: { store }, actions } = session;
+  const isCluster = store.loaded && !hasServers(store);
+  const events = store.loaded && (
+    <div class={styles.cards} data-scrolls tabIndex={0}>
+      {isCluster && clocksCard(store, store.now(), true)}
+      {isCluster && waysBack(store, actions)}
+      {isCluster && (isMany(store) ? firstLooksBeside(store, actions) : ending(store, actions))}
+      {!store.clocks && <Suggestion session={session} />}
+      {story(store, actions)}
+    </div>
+  );
+  const panels: Panel[] = [{ id: "story", label: t("Story"), content: events }];
+  if (isCluster && store.mayEver) {
+    panels.push({ id: "experiments", label: t("Experiments"), content: session.tab === "experiments" && <div class={styles.cards} data-scrolls>{experiments(store, actions)}</div> });
+  }
+  return (
+    <>
+      <h1 class="unseen">{t("Lab")}</h1>
+      <Workspace {...labAreas(session, { panels, buttons })} />
+    </>
+  );
+}
+
+/** The starting point's one thing to try. */
+function Suggestion({ session: { id, tools } }: { session: LabSession }): VNode | null {
+  const key = `clusterlab.suggestion.${id}`;
+  const [isHidden, setIsHidden] = useState(() => storage.getItem(key) !== null);
+  const { before, command, after } = document.getElementById("starting-point")?.dataset ?? {};
+  if (!command || isHidden) return null;
+
+  async function run(line: string): Promise<void> {
+    // A fault prints nothing, and a phone's terminal would take the place of the story.
+    if (phone.matches && line.startsWith("power-off")) (await tools.loadTerminal())?.enterOutside(line);
+    else await tools.run(line);
+  }
+
+  function hide(): void {
+    storage.setItem(key, "hidden");
+    setIsHidden(true);
+  }
+
+  return (
+    <div id="suggestion" class={styles.suggestion}>
+      <p><b>{t("Try this")}:</b> {before}<button type="button" title={t("Run in the terminal")} onClick={() => run(command)}>{command}</button>{after}</p>
+      <IconButton icon="close" label={t("Hide this suggestion")} onClick={hide} />
+    </div>
+  );
+}

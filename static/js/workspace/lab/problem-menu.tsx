@@ -1,0 +1,51 @@
+// The count of problems above the picture, and the list that it opens.
+
+import type { VNode } from "preact";
+import { explanation, nameOf } from "../../apps/problems.js";
+import type { Reason, Store } from "../../core/lab.ts";
+import { headline } from "../../state/headline.js";
+import { rates } from "../../state/history.js";
+import { because, many, number, t } from "../../words.js";
+import styles from "./lab.module.css";
+import type { LabSession, Problem } from "./session.ts";
+
+type Row = Problem & { level: string; symptom: Reason };
+
+export function ProblemMenu({ session: { lab: { store }, actions }, explains }: { session: LabSession; explains: boolean }): VNode | null {
+  const now = store.now();
+  const problems = Object.entries<Row>(explains ? store.table("problem") : {}).sort(([a, one], [b, other]) => one.level.localeCompare(other.level) || a.localeCompare(b));
+  const outage = outageLabel(store, problems.length);
+  if (!problems.length && !outage) return null;
+  return (
+    <details id="problem-list" class={styles.problems} data-menu>
+      <summary data-level={outage ? "bad" : problems[0][1].level}>{outage || many("{n} problem", "{n} problems", problems.length)}</summary>
+      <ul onClick={({ currentTarget }) => currentTarget.parentElement!.removeAttribute("open")}>
+        {outage && <li><button type="button" onClick={() => actions.view("nodes")}><b>{outage}</b><span>{headline(store, now)}</span></button></li>}
+        {problems.map(([id, problem]) => (
+          <li key={id}>
+            <button type="button" onClick={(event) => actions.showProblem(problem, event.detail === 0)}>{heading(problem)}{explanation(problem, now)}</button>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+/** The cluster can't report a lost quorum, and needs a minute to notice a dead node. The page shows both right away. */
+function outageLabel(store: Store, problemCount: number): string {
+  if (store.table("office").etcd?.writes === false) return t("No quorum");
+  const { errors } = rates(store.tables);
+  return !problemCount && errors >= 0.5 ? t("{n}/s failing", { n: number(errors) }) : "";
+}
+
+/** Lead with the app, because that's what the learner knows. Then name the object at fault and its symptom. */
+function heading({ app, object, symptom }: Row): VNode {
+  const [namespace, , name] = app.split("/");
+  const isOwn = !app || object.kind === "Pod" || app === object.key.replace("/", `/${object.kind}/`);
+  return (
+    <span>
+      <b>{app ? `${namespace === "default" ? "" : `${namespace}/`}${name}` : nameOf(object)}</b>
+      <small> · {!isOwn && `${object.kind} ${object.key.split("/").at(-1)}: `}{because(symptom)}</small>
+    </span>
+  );
+}

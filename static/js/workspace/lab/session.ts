@@ -1,0 +1,140 @@
+// A lab that the user controls freely, and what they have open in it. The free lab, tasks and the console share it.
+
+import { startConnect } from "../../connect/button.js";
+import { type Lab, type Selection, pageData } from "../../core/lab.ts";
+import type { Redraw } from "../../core/redraw.ts";
+import { phone } from "../../core/screen.ts";
+import { Trials } from "../../state/trials.js";
+import { lasting, storage } from "../../storage.js";
+import { isMany } from "../../tiles/size.js";
+import { objectActions, timeActions } from "../actions.ts";
+import { SelectionFocus } from "../inspector/inspector.tsx";
+import { Tools, report } from "../tools.tsx";
+
+const PANELS_KEY = "clusterlab.beside";
+/** The stored name of each guide tab. */
+const STORED_TABS: Record<string, string> = { experiments: "experiments", inspector: "machines" };
+
+export type View = "nodes" | "apps";
+
+export interface Problem {
+  at: string;
+  app: string;
+  object: Selection;
+}
+
+export class LabSession {
+  view: View;
+  /** The guide's tab that the user chose, or "" for the first one. */
+  tab = "";
+  /** Whether the inspector covers that tab, because something was just selected. */
+  isInspecting = false;
+  hasCharts = false;
+  /** The problem that the picture scrolls to. */
+  sought: Problem | null = null;
+  /** The last request to show a URL in the browser panel. Null until that panel opens. */
+  opening: { url?: string } | null = null;
+  readonly tools: Tools;
+  readonly actions;
+  /** The console passes these on to the class. */
+  onView: (view: View) => void = () => {};
+  onVisit: (url: string) => void = () => {};
+  readonly #focus = new SelectionFocus();
+  #remembersPanels = false;
+
+  constructor(readonly id: string, readonly lab: Lab, readonly redraw: Redraw, firstView?: string | null) {
+    const { store } = lab;
+    Object.assign(store, { labId: id, trials: new Trials(id, storage) });
+    this.view = (storage.getItem(`clusterlab.view.${id}`) ?? firstView) === "apps" ? "apps" : "nodes";
+    this.tools = new Tools(id, () => lab, redraw);
+    this.tools.shown = phone.matches ? "" : "terminal";
+    // A student's copy of a lab starts with the instructor's latest file.
+    queueMicrotask(() => this.tools.editor.restore(pageData("lab-file")));
+    store.onChange(() => this.tools.files.followLab());
+    const update = (fields: object) => Object.assign(store, fields).changed();
+    this.actions = {
+      ...timeActions(lab),
+      ...objectActions(lab, this.tools, (kind, key, byKey) => this.#select(kind, key, byKey)),
+      view: (view: View) => this.#showView(view),
+      why: (entry: string) => this.#explain(entry),
+      search: (search: string) => update({ search }),
+      follow: (follow: string) => update({ follow }),
+      toggleSystem: () => update({ showSystem: !store.showSystem }),
+      onVisit: (url: string) => this.onVisit(url),
+      showProblem: (problem: Problem, byKey: boolean) => {
+        store.search = "";
+        this.sought = { ...problem };
+        this.#showView(problem.at === "node" ? "nodes" : "apps");
+        this.#select(problem.object.kind, problem.object.key, byKey);
+      },
+      openApp: (url: string) => {
+        this.opening = { url };
+        this.tools.show("browser");
+      },
+    };
+    startConnect(() => lab);
+    document.addEventListener("keydown", ({ key, target }) => {
+      if (key === "Escape" && store.selection && !(target as Element).closest("input, textarea, select, dialog")) this.#select(null, "", true);
+    });
+  }
+
+  /** Open the panels that were open in the last lab, and remember them for the next. Phones always start with the story. */
+  rememberPanels(): void {
+    if (phone.matches) return;
+    const names = (lasting.getItem(PANELS_KEY) ?? "terminal").split(" ");
+    this.#remembersPanels = true;
+    this.tools.shown = names.includes("terminal") ? "terminal" : "";
+    this.hasCharts = names.includes("charts");
+    this.tab = Object.keys(STORED_TABS).find((tab) => names.includes(STORED_TABS[tab])) ?? "";
+    this.tools.onShow = () => this.#savePanels();
+  }
+
+  showTab(tab: string): void {
+    this.tab = tab;
+    this.isInspecting = false;
+    this.#savePanels();
+    this.redraw.now();
+  }
+
+  toggleCharts(): void {
+    this.hasCharts = !this.hasCharts;
+    this.#savePanels();
+    this.redraw.soon();
+  }
+
+  #savePanels(): void {
+    const names = [this.tools.shown && "terminal", this.hasCharts && "charts", STORED_TABS[this.tab]];
+    if (this.#remembersPanels) lasting.setItem(PANELS_KEY, names.filter(Boolean).join(" "));
+  }
+
+  #showView(view: View): void {
+    this.view = view;
+    storage.setItem(`clusterlab.view.${this.id}`, view);
+    this.onView(view);
+    this.redraw.soon();
+  }
+
+  #select(kind: string | null, key?: string, byKey = false): void {
+    const { store } = this.lab;
+    // In a large cluster, closing a pod leads back to its worker.
+    if (!kind && store.selection?.kind === "Pod" && isMany(store) && this.view === "nodes" && store.opened.name) [kind, key] = ["Node", store.opened.name];
+    this.isInspecting = Boolean(kind);
+    this.#focus.around(this.isInspecting, byKey, () => {
+      store.select(kind, key);
+      if (kind) this.tools.isExpanded = false;
+      if (kind && phone.matches) this.tools.show("");
+      else this.redraw.now();
+    });
+  }
+
+  /** Show or hide the causes of an entry in the story. */
+  async #explain(id: string): Promise<void> {
+    const { store } = this.lab;
+    store.why = store.why?.id === id ? null : { id, chain: null };
+    store.changed();
+    const { why } = store;
+    if (!why) return;
+    why.chain = (await this.lab.ask({ ask: "why", entry: Number(id) }).catch(report))?.chain ?? [];
+    store.changed();
+  }
+}

@@ -1,0 +1,77 @@
+// A slider over the lab's past, with its events and the periods in which requests were slow or failed.
+
+import type { VNode } from "preact";
+import type { Mark, Store } from "../../core/lab.ts";
+import { failures } from "../../state/history.js";
+import { thinned } from "../../state/past.js";
+import { because, clock, t } from "../../words.js";
+import type { TimeActions } from "../actions.ts";
+import styles from "./time.module.css";
+
+const WINDOW_MS = 8 * 60_000;
+const SHORTEST_MS = 60_000;
+/** Room to the left of the playhead, so that it can be dragged further. */
+const BEFORE_PLAYHEAD_MS = 30_000;
+const KEY_STEP_MS = 5_000;
+/** Marks that are closer than this share of the width are merged. */
+const MARK_GAP_PERCENT = 1.5;
+
+export interface History {
+  outages: number[][];
+  marks: Mark[];
+}
+
+interface Props {
+  store: Store;
+  actions: TimeActions;
+  /** A whole history to show, instead of the lab's last few minutes. */
+  history?: History;
+}
+
+export function Timeline({ store, actions, history }: Props): VNode {
+  const { past, settings: { opened }, history: { samples } } = store;
+  const now = store.liveNow();
+  // The range only grows during one look back, so the marks don't slide away from the pointer.
+  if (store.isPast) past.reach = Math.min(past.reach ?? now, past.at);
+  const from = history ? opened : Math.max(opened, Math.min(now - WINDOW_MS, store.isPast ? past.reach - BEFORE_PLAYHEAD_MS : now));
+  const length = Math.max(SHORTEST_MS, now - from);
+  const shown = past.place ?? now;
+  const { outages, marks }: History = history ?? { outages: failures(samples, now), marks: store.history.marks };
+  const x = (at: number) => Math.round(1000 * Math.max(0, Math.min(1, (at - from) / length))) / 10;
+  const periods = (kind: string, spans: number[][]) => spans.filter(([, end]) => end >= from).map(([start, end]) =>
+    <i data-period={kind} style={{ left: `${x(start)}%`, width: `${x(end) - x(start)}%` }} />);
+
+  function onPointer(event: PointerEvent): void {
+    const slider = event.currentTarget as HTMLElement;
+    if (event.type === "pointerdown") slider.setPointerCapture(event.pointerId);
+    if (!slider.hasPointerCapture(event.pointerId)) return;
+    const box = slider.getBoundingClientRect();
+    actions.look(from + length * Math.max(0, (event.clientX - box.left) / box.width));
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    const at = past.at ?? store.liveNow();
+    const target = { ArrowLeft: at - KEY_STEP_MS, ArrowRight: at + KEY_STEP_MS, Home: opened, End: null, Escape: null }[event.key];
+    if (target !== undefined) actions.look(target);
+    else if (event.key === "PageUp" || event.key === "PageDown") actions.lookBeside(event.key === "PageUp" ? -1 : 1);
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  return (
+    <div
+      id="timeline" class={styles.timeline} role="slider" tabIndex={0} onPointerDown={onPointer} onPointerMove={onPointer} onKeyDown={onKeyDown}
+      aria-label={t("Timeline of requests and events. Red diamonds mark problems, green triangles mark recoveries, and purple squares mark other events.")}
+      aria-valuemin={Math.round(from)} aria-valuemax={Math.round(now)} aria-valuenow={Math.round(shown)} aria-valuetext={store.isPast ? clock(shown) : t("now")}
+    >
+      {periods("recorded", [[history ? from : store.history.from ?? from, now]])}
+      {periods("slow", failures(samples, now, "slow"))}
+      {periods("failing", outages)}
+      {(thinned(marks.filter((mark) => mark.at >= from), x, MARK_GAP_PERCENT) as Mark[]).map((mark) => (
+        <b key={mark.id} style={{ left: `${x(mark.at)}%` }} data-term={`mark-${mark.level}`} data-more={`${clock(mark.at)} ${mark.reason ? because(mark.reason) : ""}`} />
+      ))}
+      <u data-playhead style={{ left: `${x(shown)}%` }} />
+    </div>
+  );
+}

@@ -1,0 +1,189 @@
+// The terminal and the editor of a workspace: which one is open, and how they reach the lab and each other.
+
+import type { ComponentChildren } from "preact";
+import type { Lab } from "../core/lab.ts";
+import type { Redraw } from "../core/redraw.ts";
+import { hasKeyboard } from "../core/screen.ts";
+import { Editor } from "../panels/editor.js";
+import { say } from "../panels/notice.js";
+import { Terminal } from "../panels/terminal.js";
+import { storage } from "../storage.js";
+import { t } from "../words.js";
+import { LabFiles, explain } from "./editor/files.ts";
+import type { Panel, ToolArea } from "./workspace.tsx";
+import "./terminal/pane.css";
+import "./editor/editor.css";
+
+/** Hears what happens in the tools, for a class's screens or a task's record. */
+export interface ToolListener {
+  typed(text: string, prompt: string): void;
+  printed(command: object, text: string): void;
+  ended(command: { line: string; isReadOnly?: boolean }, hasFailed: boolean): void;
+  cleared(): void;
+  edited(): void;
+}
+
+/** What a page can add to the tools' behavior. */
+interface Hooks {
+  isExam?: boolean;
+  wraps?: boolean;
+  hasGaps?: boolean;
+  listener?: ToolListener;
+  isPaused?(): boolean;
+  preload?(name: string): Promise<void>;
+  loaded?(screen: unknown): void;
+  ran?(line: string, hasFailed: boolean): void;
+  sent?(line: string, text: string): void;
+  saved?(name: string, text: string): void;
+  stored?(name: string, text: string): void;
+}
+
+export const report = (problem: unknown): void => say(explain(problem));
+
+/** `getLab` is a function because a lesson moves to another lab when the learner goes back. */
+function createHost(tools: Tools, getLab: () => Lab) {
+  const hooks: Hooks = {
+    isPaused: () => Boolean(getLab().store.pace?.paused),
+    async preload(name) {
+      if (name !== tools.files.target.name) await tools.files.open({ name }).catch(report);
+    },
+  };
+  return {
+    ...hooks,
+    get files(): LabFiles {
+      return tools.files;
+    },
+    get mayCommand(): boolean {
+      return tools.mayCommand;
+    },
+    autosaves: true,
+    say,
+    maySave: (): boolean => getLab().store.mayEver,
+    ask: (question: object) => getLab().ask(question),
+    order: (command: { do?: string }) => getLab().order(command),
+    play: () => getLab().order({ pace: { paused: false } }).catch(report),
+    now: (): number => getLab().store.now(),
+    table: (name: string) => Reflect.get(getLab().store.live, name) ?? {},
+    reveal: (): void => tools.show("editor"),
+    edit: (kind: string, key: string, target?: object): Promise<void> => tools.edit(kind, key, target),
+    async showTerminal(output: string): Promise<void> {
+      tools.show("terminal");
+      (await tools.loadTerminal())?.resumeAfterEditor(output);
+    },
+  };
+}
+
+/** Return a ref that puts an element into the page. The tools draw into their elements themselves. */
+export const mount = (element: HTMLElement) => (parent: HTMLElement | null): void => {
+  if (parent && element.parentElement !== parent) parent.append(element);
+};
+
+export class Tools {
+  /** The id of the open panel, or "". */
+  shown = "";
+  isExpanded = false;
+  onShow: (id: string) => void = () => {};
+  /** Null until it has loaded. */
+  terminal: Terminal | null = null;
+  readonly files: LabFiles;
+  /** Everything that the terminal and the editor call. */
+  readonly host: ReturnType<typeof createHost>;
+  readonly terminalElement = Object.assign(document.createElement("div"), { id: "terminal" });
+  readonly editorElement = Object.assign(document.createElement("div"), { id: "editor" });
+  readonly editor: Editor;
+  #loading: Promise<Terminal | null> | null = null;
+
+  constructor(labId: string, private readonly getLab: () => Lab, private readonly redraw: Redraw) {
+    this.host = createHost(this, getLab);
+    this.files = new LabFiles(labId, this.host);
+    this.editor = new Editor(this.editorElement, this.host);
+    const autosave = () => this.host.autosaves && this.files.save();
+    addEventListener("blur", autosave);
+    document.addEventListener("visibilitychange", () => document.hidden && autosave());
+  }
+
+  get mayCommand(): boolean {
+    return this.getLab().store.mayCommand;
+  }
+
+  /** Open a panel, or fold the tools away with "". */
+  show(id: string): void {
+    this.shown = id;
+    this.isExpanded &&= Boolean(id);
+    this.onShow(id);
+    this.redraw.now();
+  }
+
+  loadTerminal(): Promise<Terminal | null> {
+    // The terminal measures its element, so it waits for a draw that is under way.
+    this.#loading ??= Promise.resolve().then(async () => {
+      const terminal = new Terminal(this.terminalElement, this.host);
+      await terminal.load();
+      return (this.terminal = terminal);
+    }).catch(() => {
+      this.terminalElement.textContent = t("The terminal didn’t load. Reload the page.");
+      return null;
+    });
+    return this.#loading;
+  }
+
+  /** Focus the terminal, unless the user has moved on while it was loading. */
+  async focusTerminal(): Promise<void> {
+    const before = document.activeElement;
+    const terminal = await this.loadTerminal();
+    if ([before, document.body].includes(document.activeElement)) terminal?.screen?.focus();
+  }
+
+  /** Open the terminal and run a line in it. */
+  async run(line: string): Promise<void> {
+    this.show("terminal");
+    (await this.loadTerminal())?.enterOutside(line);
+    if (hasKeyboard()) await this.focusTerminal();
+  }
+
+  /** Open an object or a file of the lab in the editor. `target` is what to point out: see Editor.show. */
+  async edit(kind: string, key: string, target?: object): Promise<void> {
+    try {
+      const answer = kind === "File" ? {} : await this.host.ask({ ask: "yaml", kind, key });
+      await this.editor.show(kind, key, answer, target);
+    } catch (problem) {
+      report(problem);
+    }
+  }
+
+  /** Open text as a new file in the editor. */
+  write(name: string, text: string): Promise<void> {
+    return this.editor.create(name, text).catch(report);
+  }
+
+  /** Remember the open tab across reloads. Earlier releases also kept the editor's text under this key. */
+  keepTab(key: string): void {
+    const { tab, name, text, saved } = JSON.parse(storage.getItem(key) ?? "null") ?? {};
+    this.shown &&= tab || this.shown;
+    addEventListener("pagehide", () => storage.setItem(key, JSON.stringify({ tab: this.shown })));
+    if (text && text !== saved) this.files.create({ name, starter: text }).catch(report);
+  }
+
+  /** Return the workspace's `tools` prop, with any further panels and buttons. */
+  area(panels: Panel[] = [], buttons?: ComponentChildren): ToolArea {
+    if (this.shown === "terminal") this.loadTerminal();
+    return {
+      panels: [
+        { id: "terminal", label: t("Terminal"), content: <div data-fills ref={mount(this.terminalElement)} /> },
+        { id: "editor", label: t("Editor"), content: <div data-fills ref={mount(this.editorElement)} /> },
+        ...panels,
+      ],
+      buttons,
+      shown: this.shown,
+      isExpanded: this.isExpanded,
+      onShow: (id, isPointer) => {
+        this.show(id);
+        if (id === "terminal" && isPointer && hasKeyboard()) this.focusTerminal();
+      },
+      onExpand: (isExpanded) => {
+        this.isExpanded = isExpanded;
+        this.redraw.now();
+      },
+    };
+  }
+}

@@ -1,0 +1,142 @@
+// The layout of every page with a lab: a guide above the tools, and the picture beside them.
+// On a phone, the picture is on top, and the guide and the tools share one sheet below it.
+
+import type { ComponentChildren, VNode } from "preact";
+import { useState } from "preact/hooks";
+import { phone, useIsTyping } from "../core/screen.ts";
+import { lasting } from "../storage.js";
+import { IconButton } from "../ui/button.tsx";
+import { Divider } from "../ui/divider.tsx";
+import { type Tab, Tabs } from "../ui/tabs.tsx";
+import { t } from "../words.js";
+import styles from "./workspace.module.css";
+
+const WIDTH_KEY = "clusterlab.sidebar-width";
+
+export interface Panel extends Tab {
+  content: ComponentChildren;
+  /** Keeps the panel mounted without offering a tab for it. */
+  isUnlisted?: boolean;
+}
+
+export interface Guide {
+  panels: Panel[];
+  shown: string;
+  onShow?(id: string): void;
+  /** Whether the guide has instructions, which stay visible beside a tool even on a phone. */
+  isPinned?: boolean;
+  /** Take room from the tools until the guide fits. "text" leaves them usable, and "question" may fold them away. */
+  fits?: "text" | "question";
+}
+
+export interface ToolArea {
+  panels: Panel[];
+  /** Empty while the tools are folded away. */
+  shown: string;
+  onShow(id: string, isPointer: boolean): void;
+  isExpanded: boolean;
+  onExpand(isExpanded: boolean): void;
+  buttons?: ComponentChildren;
+}
+
+export interface WorkspaceProps {
+  guide: Guide;
+  tools?: ToolArea;
+  /** An exam has no picture, so its tools take that side. */
+  picture?: { bar?: ComponentChildren; content: ComponentChildren; footer?: ComponentChildren };
+}
+
+const listed = (panels: Panel[] = []) => panels.filter((panel) => !panel.isUnlisted);
+const percent = (value?: number | null) => (value ? `${value}%` : undefined);
+
+export function Workspace({ guide, tools, picture }: WorkspaceProps): VNode {
+  const [width, setWidth] = useState<number | null>(() => Number(lasting.getItem(WIDTH_KEY)));
+  /** Where the user dragged the horizontal divider while each tool was open. */
+  const [splits, setSplits] = useState<Record<string, number | null>>({});
+  const isTyping = useIsTyping();
+  const isPhone = phone.matches;
+  const tool = tools?.shown ?? "";
+  const hasGuideTabs = guide.panels.length > 1;
+  const sharesTabs = isPhone && hasGuideTabs;
+  const splitKey = `${isPhone} ${tool} ${guide.fits}`;
+  const split = isTyping || tools?.isExpanded ? null : splits[splitKey];
+
+  function moveSide(position: number | null): void {
+    setWidth(position);
+    lasting.setItem(WIDTH_KEY, String(position ?? ""));
+  }
+
+  function moveSplit(position: number | null): void {
+    setSplits({ ...splits, [splitKey]: position });
+    if (tools?.isExpanded) tools.onExpand(false);
+  }
+
+  function showTab(id: string, isPointer: boolean): void {
+    const isGuide = guide.panels.some((panel) => panel.id === id);
+    if (sharesTabs) tools?.onShow(isGuide ? "" : id, isPointer);
+    if (isGuide) guide.onShow?.(id);
+  }
+
+  const sideDivider = !isPhone && <Divider label={t("Resize the columns")} orientation="vertical" onMove={moveSide} />;
+  const splitDivider = <Divider label={t("Resize the panels")} orientation="horizontal" onMove={moveSplit} />;
+  return (
+    <div
+      class={styles.workspace} style={{ "--side": percent(width), "--split": percent(split) }}
+      data-tool={tool || undefined} data-guide={guide.shown} data-fits={guide.fits} data-pinned={guide.isPinned || undefined}
+      data-dragged={split ? true : undefined} data-expanded={(tool && tools?.isExpanded) || undefined} data-picture={Boolean(picture)}
+    >
+      <div class={styles.side}>
+        <div class={styles.guide}>
+          {hasGuideTabs && (
+            <div class={styles.bar}>
+              <Tabs label={t("Panels")} tabs={[...guide.panels, ...listed(sharesTabs ? tools?.panels : [])]} selected={(sharesTabs && tool) || guide.shown} onSelect={showTab} />
+            </div>
+          )}
+          <Panels panels={guide.panels} shown={sharesTabs && tool ? guide.isPinned && guide.panels[0].id : guide.shown} hasTabs={hasGuideTabs} />
+        </div>
+        {picture ? !isPhone && tool && splitDivider : sideDivider}
+        {tools && (
+          <div id="dock" class={styles.tools} hidden={!listed(tools.panels).length}>
+            {!sharesTabs && <ToolBar tools={tools} canFold={isPhone || Boolean(picture)} />}
+            <Panels panels={tools.panels} shown={tool} hasTabs />
+          </div>
+        )}
+      </div>
+      {picture && (isPhone ? splitDivider : sideDivider)}
+      {picture && (
+        <div class={styles.picture}>
+          <div class={styles.bar}>{picture.bar}</div>
+          <div id="picture" class={styles.canvas}>{picture.content}</div>
+          <div class={styles.footer}>{picture.footer}</div>
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** Hidden panels stay mounted, so that they keep their text and their scroll position. */
+function Panels({ panels, shown, hasTabs }: { panels: Panel[]; shown?: string | false; hasTabs: boolean }): VNode[] {
+  return panels.map(({ id, label, content }) => (
+    <div key={id} id={`pane-${id}`} class={styles.panel} hidden={id !== shown} {...(hasTabs && { role: "tabpanel", "aria-label": label })}>{content}</div>
+  ));
+}
+
+function ToolBar({ tools, canFold }: { tools: ToolArea; canFold: boolean }): VNode {
+  function fold(): void {
+    document.querySelector<HTMLElement>("#dock [role=tab]")!.focus();
+    tools.onShow("", false);
+  }
+
+  return (
+    <div class={styles.bar}>
+      <Tabs label={t("Tools")} tabs={listed(tools.panels)} selected={tools.shown} onSelect={tools.onShow} />
+      {tools.buttons}
+      {canFold && tools.shown && (
+        <>
+          <IconButton id="taller" icon="expand" label={t("Expand")} aria-pressed={tools.isExpanded} onClick={() => tools.onExpand(!tools.isExpanded)} />
+          <IconButton id="fold" icon="close" label={t("Close")} onClick={fold} />
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,140 @@
+"""The workspace keeps the picture, the guide and the tools usable together, on laptops and phones."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.learner import Learner
+from tests.browser.visitor import PHONE, replace_text
+
+SMALL_PHONE = {**PHONE, "height": 664}
+SMALLEST_TEXT_PX = """() => Math.min(...[...document.querySelectorAll("#diagram *")]
+  .filter((each) => each.checkVisibility() && [...each.childNodes].some((node) => node.data?.trim()))
+  .map((each) => parseFloat(getComputedStyle(each).fontSize)))"""
+COUNT_DRAWING = """() => {
+  const counts = { frames: 0, mutations: 0 };
+  const request = requestAnimationFrame;
+  window.requestAnimationFrame = (callback) => (counts.frames += 1, request(callback));
+  new MutationObserver((changes) => (counts.mutations += changes.length))
+    .observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });
+  return counts;
+}"""
+
+
+def expect_all_in_view(locator, at_least):
+    assert locator.count() >= at_least
+    for each in locator.all():
+        expect(each).to_be_in_viewport(ratio=0.99)
+
+
+def drag(page, label, dx, dy):
+    box = page.get_by_role("separator", name=label).bounding_box()
+    x, y = box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
+    page.mouse.move(x, y)
+    page.mouse.down()
+    page.mouse.move(x + dx, y + dy)
+    page.mouse.up()
+
+
+@pytest.mark.parametrize("lang", ["ko", "en"])
+def test_a_small_laptop_shows_the_whole_cluster_beside_the_tools(visit, lang):
+    learner = visit(lang, 1280, 630, panels="terminal").open_lab()
+    page = learner.page
+
+    learner.enter_command("kubectl get pods")
+    learner.wait_for_output("report")
+
+    expect_all_in_view(page.locator("#picture [data-kind=Node]"), at_least=7)
+    expect_all_in_view(page.locator("#picture [data-kind=Pod]"), at_least=12)
+    assert page.evaluate(SMALLEST_TEXT_PX) >= 10.99
+    screen = page.locator("#terminal .screen")
+    assert screen.evaluate("screen => screen.scrollWidth <= screen.clientWidth")
+    picture = page.locator("#picture").bounding_box()
+
+    replace_text(learner.open_editor(), "\n".join(f"# line {n}" for n in range(16)))
+    expect_all_in_view(page.locator("#editor .cm-line"), at_least=16)
+    learner.select("Node", "worker-1")
+    expect(page.locator("#inspector header")).to_contain_text("worker-1")
+    assert page.locator("#picture").bounding_box() == picture
+    page.keyboard.press("Escape")
+    expect(page.locator("#story")).to_be_visible()
+
+
+def test_dividers_move_and_the_next_lab_remembers_the_layout(visit):
+    learner = visit(panels="").open_lab()
+    page, tools = learner.page, learner.page.locator("#dock")
+    expect(page.locator("#terminal")).to_be_hidden()
+    page.get_by_role("tab", name="Terminal").click()
+    page.get_by_role("button", name="Charts").click()
+    before = tools.bounding_box()
+
+    drag(page, "Resize the columns", 100, 0)
+    drag(page, "Resize the panels", 0, -80)
+    assert tools.bounding_box()["height"] == pytest.approx(before["height"] + 80, abs=2)
+    learner.open_lab()
+
+    expect(page.locator("#terminal")).to_be_visible()
+    expect(page.get_by_role("img", name="Requests per second")).to_be_visible()
+    assert tools.bounding_box()["width"] == pytest.approx(before["width"] + 100, abs=2)
+    divider = page.get_by_role("separator", name="Resize the columns")
+    divider.press("Enter")
+    assert tools.bounding_box() == before
+    divider.press("ArrowLeft")
+    assert tools.bounding_box()["width"] < before["width"]
+    tools.get_by_role("button", name="Close").click()
+    expect(page.locator("#terminal")).to_be_hidden()
+
+
+def test_a_phone_shows_a_worker_die_and_its_pods_return_without_scrolling(visit):
+    learner = visit("ko", **SMALL_PHONE).open_lab()
+    page, picture = learner.page, learner.page.locator("#picture")
+    expect_all_in_view(picture.locator("[data-do=power-off][aria-label*=worker]"), at_least=4)
+
+    page.get_by_role("button", name="power-off worker-3").tap()
+    expect(page.locator("#pace")).to_contain_text("하트비트")
+    expect(page.locator("#clocks")).to_be_in_viewport()
+    expect(page.locator("#play")).to_be_in_viewport(ratio=1)
+    learner.advance_until_calm()
+
+    expect_all_in_view(picture.locator("[data-kind=Pod]"), at_least=11)
+    assert page.evaluate("document.documentElement.scrollWidth") <= 390
+    for name in ("inspector", "experiments", "terminal", "editor", "browser", "story"):
+        page.locator(f"[data-tab={name}]").tap()
+        expect(page.get_by_role("tabpanel")).to_have_id(f"pane-{name}")
+    learner.select("Node", "worker-4")
+    expect(page.locator("#inspector [data-do=power-off]")).to_be_in_viewport()
+    expect(learner.node("worker-4")).to_be_in_viewport()
+
+
+def test_the_instruction_and_the_picture_stay_above_a_phones_keyboard(visit):
+    learner = Learner(visit(**SMALL_PHONE), "incident-10-7")
+    page = learner.page
+    page.get_by_role("button", name="Terminal").tap()
+    field = page.locator("#terminal").get_by_role("textbox")
+
+    field.tap()
+    learner.visitor.resize(390, 360)
+
+    expect(page.locator(".top")).to_be_hidden()
+    for each in (field, learner.column.locator(".sentence"), page.locator("#place")):
+        expect(each).to_be_in_viewport(ratio=0.99)
+    assert page.locator("#place").bounding_box()["height"] >= 80
+    learner.visitor.resize(390, 664)
+    expect(page.get_by_role("button", name="Hint")).to_be_in_viewport()
+
+
+def test_a_paused_lab_draws_no_frames(visit):
+    learner = visit(animated=True, panels="")
+    page = learner.page
+    page.clock.install()
+    learner.open_lab()
+    page.wait_for_load_state("networkidle")
+    learner.sync()
+    page.clock.run_for(2_000)
+    counts = page.evaluate_handle(COUNT_DRAWING)
+
+    page.clock.run_for(2_000)
+
+    assert counts.json_value() == {"frames": 0, "mutations": 0}
+    page.wait_for_function("() => document.getAnimations().every((a) => a.playState !== 'running')")
+    learner.advance(1)
+    assert counts.json_value()["frames"] > 0
