@@ -23,6 +23,7 @@ urlpatterns = [
     path("course/leave", lessons.leave, name="course-leave"),
     path("course/forget", lessons.forget, name="course-forget"),
     path("gallery", views.gallery, name="gallery"),
+    path("lab", lessons.latest_lab, name="latest-lab"),
     path("lab/<str:lab_id>", lessons.lab, name="lab"),
     path("lab/<str:lab_id>/start-over", lessons.start_over, name="start-over"),
     path("lab/<str:lab_id>/shop.zip", project_download.download, name="project-download"),

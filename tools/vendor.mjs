@@ -1,5 +1,5 @@
-// Bundles the pages' scripts, their npm packages and the fonts into files with hashed names, and lists them in built.json.
-// `python -m tools.vendor` runs it, with the pages' entry points as arguments.
+// Bundles the pages' scripts, styles, npm packages and fonts into files with hashed names, and lists them in built.json.
+// `python -m tools.vendor` runs it, and passes what the templates ask for as JSON.
 
 import { build } from "esbuild";
 import { copyFile, rm, writeFile } from "node:fs/promises";
@@ -17,16 +17,30 @@ JetBrains Mono, Copyright 2020 The JetBrains Mono Project Authors: SIL Open Font
 
 const staticPath = (file) => `vendor/${basename(file)}`;
 
-/** Bundle the fonts, and return their stylesheet. */
-async function bundleFonts() {
+/** Bundle a stylesheet, and return its file. */
+async function bundleCss(name, contents) {
   const { metafile } = await build({
     ...OPTIONS,
-    stdin: { contents: FONTS, resolveDir: ".", sourcefile: "fonts.css", loader: "css" },
-    entryNames: "fonts-[hash]",
+    stdin: { contents, resolveDir: ".", loader: "css" },
+    entryNames: `${name}-[hash]`,
     assetNames: "[name]-[hash]",
     loader: { ".woff2": "file" },
   });
   return staticPath(Object.keys(metafile.outputs).find((file) => file.endsWith(".css")));
+}
+
+/** Make one stylesheet for each `styles` tag, and return the files by the tags' arguments. */
+async function bundleStyles(lists) {
+  return Object.fromEntries(await Promise.all(lists.map(async (list) => {
+    const names = list.split(" ");
+    return [list, await bundleCss(basename(names.at(-1)), names.map((name) => `@import "./static/css/${name}.css";`).join(""))];
+  })));
+}
+
+/** This script warns about old browsers, so they have to be able to parse it. */
+async function bundleSiteScript() {
+  const { metafile } = await build({ ...OPTIONS, entryPoints: ["static/js/pages/site.ts"], entryNames: "site-[hash]", target: "es2017" });
+  return staticPath(Object.keys(metafile.outputs)[0]);
 }
 
 /** Bundle the pages together, so that a shared module runs once. Return each page's file, followed by its imports and styles. */
@@ -51,6 +65,12 @@ async function bundlePages(entries) {
 }
 
 await rm(FOLDER, { recursive: true, force: true });
-const [fonts, scripts] = await Promise.all([bundleFonts(), bundlePages(process.argv.slice(2))]);
+const wanted = JSON.parse(process.argv[2]);
+const manifest = {
+  fonts: await bundleCss("fonts", FONTS),
+  site_script: await bundleSiteScript(),
+  styles: await bundleStyles(wanted.styles),
+  scripts: await bundlePages(wanted.scripts),
+};
 await copyFile(LICENCE, `${FOLDER}/OFL.txt`);
-await writeFile(`${FOLDER}/built.json`, `${JSON.stringify({ fonts, scripts }, null, 2)}\n`);
+await writeFile(`${FOLDER}/built.json`, JSON.stringify(manifest));

@@ -25,7 +25,6 @@ ROOT = Path(__file__).resolve().parents[1]
 BUILT = ROOT / "static" / "vendor"
 STAMP = BUILT / ".stamp"
 SOURCES = ("package.json", "package-lock.json", "tools/vendor.mjs", "tsconfig.json")
-SCRIPT_TAG = re.compile(r'{% script "([^"]+)" %}')
 NODE_MIN = 20
 """The oldest major version that works with esbuild and our lock file."""
 INSTALL_TIMEOUT_S = 300
@@ -48,18 +47,22 @@ def strings() -> list[str]:
     return list(dict.fromkeys(texts))
 
 
+def tag_arguments(tag: str) -> list[str]:
+    """Return every argument that the templates pass to a tag."""
+    texts = (path.read_text("utf-8") for path in (ROOT / "templates").rglob("*.html"))
+    return sorted({each for text in texts for each in re.findall(f'{{% {tag} "([^"]+)" %}}', text)})
+
+
 def entry_points() -> dict[str, Path]:
     """Return the modules that templates load, by the name in their `script` tag."""
-    templates = (ROOT / "templates").rglob("*.html")
-    names = {name for each in templates for name in SCRIPT_TAG.findall(each.read_text("utf-8"))}
     folder = ROOT / "static" / "js"
     paths = {str(path.relative_to(folder).with_suffix("")): path for path in modules()}
-    return {name: paths[name] for name in sorted(names)}
+    return {name: paths[name] for name in tag_arguments("script")}
 
 
 def digest() -> str:
     """Return a hash of the bundles' sources."""
-    whole = hashlib.sha256(" ".join(entry_points()).encode())
+    whole = hashlib.sha256(",".join([*entry_points(), *tag_arguments("styles")]).encode())
     styles = sorted(path for path in (ROOT / "static").rglob("*.css") if path.parent != BUILT)
     for path in [*(ROOT / name for name in SOURCES), *modules(), *styles]:
         whole.update(path.read_bytes())
@@ -149,7 +152,8 @@ def build() -> None:
     print("Building browser packages...", flush=True)
     install_packages(node, ROOT)
     entries = [str(path.relative_to(ROOT)) for path in entry_points().values()]
-    bundle = [str(node / "node"), "tools/vendor.mjs", *entries]
+    wanted = json.dumps({"scripts": entries, "styles": tag_arguments("styles")})
+    bundle = [str(node / "node"), "tools/vendor.mjs", wanted]
     run(BUNDLE_STEP, bundle, _path_with(node))
     manifest = BUILT / "built.json"
     manifest.write_text(json.dumps(json.loads(manifest.read_bytes()) | {"strings": strings()}))

@@ -18,6 +18,8 @@ class Manifest(msgspec.Struct):
     """The bundles' static paths, and the English strings that the scripts show."""
 
     fonts: str = ""
+    site_script: str = ""
+    styles: dict[str, str] = {}
     scripts: dict[str, Script] = {}
     strings: tuple[str, ...] = ()
 

@@ -12,7 +12,7 @@ from clusterlab.lessons.runs.actions import Action
 from clusterlab.practice import attempts
 from clusterlab.practice.catalog_views import resume_exam_page
 
-OPENS_LAB = ("landing", "start-over")
+OPENS_LAB = ("landing", "latest-lab", "start-over")
 """The names of the routes that open a free lab when they get a POST."""
 KUBECONFIG, LESSON_ACTION = "kubeconfig", "lesson-act"
 

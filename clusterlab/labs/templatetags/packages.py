@@ -1,4 +1,4 @@
-"""Template tags for a page's scripts, translated strings and bundled fonts."""
+"""Template tags for a page's bundled scripts, styles and fonts."""
 
 import logging
 
@@ -21,6 +21,23 @@ def fonts() -> SafeString:
     """Return the link to the fonts; none when nothing is built, and then those of the system serve."""
     path = load_manifest().fonts
     return format_html('<link rel="stylesheet" href="{}">', static(path)) if path else SafeString()
+
+
+@register.simple_tag
+def styles(names: str) -> SafeString:
+    """Return the link to one bundle of the named files in static/css, such as "landing drawings"."""
+    path = load_manifest().styles.get(names)
+    if path is None:
+        log.error("The styles %s aren't built. Run: python -m tools.vendor", names)
+        return SafeString()
+    return format_html('<link rel="stylesheet" href="{}">', static(path))
+
+
+@register.simple_tag
+def site_script() -> SafeString:
+    """Return the script that every page runs before its first paint."""
+    path = load_manifest().site_script
+    return format_html('<script src="{}"></script>', static(path)) if path else SafeString()
 
 
 @register.simple_tag

@@ -49,6 +49,17 @@ def landing(request: HttpRequest) -> HttpResponse:
     return _home(request)
 
 
+@require_http_methods(["GET", "HEAD", "POST"])
+def latest_lab(request: HttpRequest) -> HttpResponse:
+    """Go to the visitor's latest free lab. If there is none, a POST opens one."""
+    owned = OwnedLab.objects.filter(person=identity.get_person(request), lesson="").first()
+    if owned is not None:
+        return _unkept(redirect(f"/lab/{owned.link.lab_id}?k={owned.link.secret}"))
+    if request.method == "POST":
+        return _or_home(request, labs.new_lab(request))
+    return _unkept(redirect("gallery"))
+
+
 @require_POST
 def start_over(request: HttpRequest, lab_id: str) -> HttpResponse:
     """Replace a lab with a fresh one for everyone who has a link to it."""
