@@ -4,7 +4,7 @@ from clusterlab.runtime.messaging.mailbox import Message
 from simulation.kernel.reasons import Refused
 from simulation.lab.commands import FAULTS
 
-QUERIES = ("faults", "line", "replacement", "session", "yaml")
+QUERIES = ("faults", "kinds", "line", "replacement", "session", "yaml")
 COMMANDS = ("apply", "cancel", "kubectl", "save-file", *FAULTS)
 """Faults such as `load` and `power-on` are terminal commands too."""
 

@@ -210,6 +210,11 @@ def _faults(lab: Lab, question: dict[str, Any]) -> Any:
     }
 
 
+def _kinds(lab: Lab, question: dict[str, Any]) -> Any:
+    """Return the other names of each built-in kind by its plural, for tab completion."""
+    return {each.plural: [each.singular, *each.short_names] for each in KINDS.own.values()}
+
+
 def _line(lab: Lab, question: dict[str, Any]) -> Any:
     inside = tuple(str(word) for word in question.get("inside") or ())
     status = int(question.get("status") or 0) % 256
@@ -241,6 +246,7 @@ _QUESTIONS: dict[str, Callable[[Lab, dict[str, Any]], Any]] = {
     "permissions": explain_permissions,
     "kubectl": _kubectl,
     "faults": _faults,
+    "kinds": _kinds,
     "request": follow_request,
     "page": show_page,
     "senders": find_senders,

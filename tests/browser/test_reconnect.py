@@ -96,7 +96,7 @@ def test_a_browser_that_blocks_cookies_shows_a_lab(
         )
         guest.wait_for_lab()
         guest.page.locator("[data-tab=terminal]").click()
-        expect(guest.page.locator("#terminal .xterm")).to_be_visible()
+        expect(guest.page.locator("#terminal textarea")).to_be_visible()
     finally:
         context.close()
 

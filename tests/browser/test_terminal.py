@@ -48,7 +48,7 @@ def swipe(page: Page, target: Locator, down: int) -> None:
     box = target.bounding_box()
     assert box
     tool = page.context.new_cdp_session(page)
-    at = {"x": box["x"] + 60, "y": box["y"] + 60}
+    at = {"x": box["x"] + 60, "y": box["y"] + box["height"] / 2}
     tool.send("Input.dispatchTouchEvent", {"type": "touchStart", "touchPoints": [at]})
     for step in range(1, 6):
         there = {**at, "y": at["y"] + down * step / 5}
@@ -209,39 +209,26 @@ def test_exit_leaves_a_chroot_before_the_node_shell(visit: Visit) -> None:
     advance_until_prompt(learner, "$")
 
 
-CURSOR = """() => {
-  const cursor = document.querySelector("#terminal .xterm-cursor")?.getBoundingClientRect();
-  const screen = document.querySelector("#terminal .xterm-screen").getBoundingClientRect();
-  return cursor ? (cursor.left - screen.left) / 7.2 : -1;
-}"""
-
-
-def test_korean_takes_two_cells_and_the_cursor_knows_it(visit: Visit) -> None:
+def test_korean_can_be_composed_and_gets_a_hint_as_a_command(visit: Visit) -> None:
     learner = open_terminal(visit, "ko")
     page = learner.page
-    page.keyboard.insert_text("파드 목록")
-    press(page, "ArrowLeft", "Backspace", "Home")
-    page.keyboard.type("# ")
-    learner.wait_for_prompt("# 파드 록")
+    hint, ime = page.get_by_text("한/영"), page.context.new_cdp_session(page)
+    for text in "ㅎ하한":
+        ime.send("Input.imeSetComposition", {"text": text, "selectionStart": 1, "selectionEnd": 1})
+    page.keyboard.insert_text("한")
+    # Apple's keyboards send no composition events. They rewrite the last character instead.
+    page.keyboard.insert_text("ㄱ")
+    page.locator("#terminal textarea").evaluate("""(field) => {
+      field.setRangeText("글", 1, 2, "end");
+      field.dispatchEvent(new InputEvent("input", { inputType: "insertReplacementText", data: "글" }));
+    }""")
+    expect(hint).to_be_visible()
 
-    def cells() -> float:
-        return float(page.evaluate(CURSOR))
+    press(page, "Home", *"echo ")
+    expect(hint).to_be_hidden()
+    press(page, "Enter")
 
-    learner.wait_until(lambda: cells() == pytest.approx(4, abs=0.3), cells)
-
-
-def test_korean_characters_have_no_gaps_between_them(visit: Visit) -> None:
-    learner = open_terminal(visit, "ko")
-    page = learner.page
-    page.keyboard.insert_text("파드")
-    learner.wait_for_prompt("파드")
-
-    # A character nearly fills its two cells, whichever fonts are installed.
-    gap = """() => {
-      const row = [...document.querySelectorAll("#terminal .xterm-rows span")].find((each) => each.textContent.includes("파"));
-      return parseFloat(getComputedStyle(row).letterSpacing) || 0;
-    }"""
-    learner.wait_until(lambda: abs(page.evaluate(gap)) < 3, lambda: page.evaluate(gap))
+    learner.wait_for_output(r"echo 한글\n한글\n")
 
 
 def test_help_is_in_korean_on_a_korean_page(visit: Visit) -> None:
@@ -255,39 +242,28 @@ def test_help_is_in_korean_on_a_korean_page(visit: Visit) -> None:
 def test_a_wide_table_scrolls_sideways_and_other_lines_are_folded(visit: Visit) -> None:
     learner = open_terminal(visit, **PHONE)
     page = learner.page
-    screen = page.locator("#terminal .screen")
+    screen = page.get_by_role("log")
     overflow = "(screen) => screen.scrollWidth - screen.clientWidth"
     assert screen.evaluate(overflow) <= 0
 
     learner.enter_command("kubectl get pods -o wide")
     learner.wait_for_output("NOMINATED NODE")
     learner.wait_until(lambda: screen.evaluate(overflow) > 200, lambda: screen.evaluate(overflow))
-    learner.enter_command("power-off a-machine-that-nobody-knows-and-whose-name-is-long")
-    learner.wait_for_output("There is no machine")
+    learner.enter_command("clear")
+    learner.enter_command(f"echo {'x' * 45} worker-3 {'y' * 80}")
+    learner.wait_for_output(r"\nx+ worker-3")
 
-    edge = screen.evaluate("(screen) => screen.getBoundingClientRect().right")
-    row = (
-        page.locator("#terminal .xterm-rows > *")
-        .filter(has_text="There is no")
-        .locator("span")
-        .last
-    )
-
-    def is_folded() -> bool:
-        box = row.bounding_box()
-        return bool(box and box["x"] + box["width"] <= edge + 1)
-
-    learner.wait_until(is_folded, row.bounding_box)
+    assert screen.evaluate(overflow) <= 0
+    assert screen.get_by_text("worker-3").last.evaluate("word => word.getClientRects().length") == 1
 
 
 def test_control_c_copies_the_selection_or_else_interrupts(visit: Visit) -> None:
     learner = open_terminal(visit, permissions=["clipboard-read", "clipboard-write"])
     page = learner.page
+    learner.enter_command("echo kubectl")
+    learner.wait_for_prompt()
     page.keyboard.type("kubectl")
-    learner.wait_for_prompt("kubectl")
-    row = page.locator("#terminal .xterm-rows > *").filter(has_text="kubectl").last.bounding_box()
-    assert row
-    page.mouse.dblclick(row["x"] + 7.2 * 5, row["y"] + row["height"] / 2)
+    page.get_by_role("log").get_by_text("kubectl", exact=True).dblclick(position={"x": 9, "y": 9})
 
     press(page, "Control+c")
     learner.wait_until(
@@ -295,6 +271,7 @@ def test_control_c_copies_the_selection_or_else_interrupts(visit: Visit) -> None
         lambda: page.evaluate("navigator.clipboard.readText()"),
     )
     learner.wait_for_prompt("kubectl")
+    expect(page.locator("#terminal textarea")).to_be_focused()
     press(page, "Control+c")
 
     learner.wait_for_prompt()
@@ -334,23 +311,31 @@ def test_a_viewers_command_is_refused_in_the_terminal(visit: Visit) -> None:
     viewer.wait_for_prompt()
 
 
-def test_on_a_phone_the_terminal_takes_focus_fits_the_screen_and_scrolls(visit: Visit) -> None:
-    learner = visit(**PHONE).open_lab()
+def test_on_a_phone_commands_are_tapped_together_and_output_is_swiped(visit: Visit) -> None:
+    learner = open_terminal(visit, **PHONE)
     page = learner.page
-    page.locator("[data-tab=terminal]").tap()
-    expect(page.locator("#terminal textarea")).to_be_attached()
+    terminal, log = page.locator("#terminal"), page.get_by_role("log")
+    terminal.evaluate("box => box.style.cssText = 'flex: none; height: 150px'")
 
-    page.locator("#terminal").tap()
+    def tap(*names: str) -> None:
+        for name in names:
+            terminal.get_by_role("button", name=name, exact=True).tap()
 
-    expect(page.locator("#terminal textarea")).to_be_focused()
-    learner.enter_command("kubectl get pods -o wide")
-    learner.wait_for_output("NOMINATED NODE")
-    assert page.evaluate("document.documentElement.scrollWidth") <= 390
-    learner.enter_command("help")
-    learner.wait_for_output("start-process")
-    # Output that doesn't fit is shown from its first line.
-    expect(page.locator("#terminal .xterm-rows > *").first).to_have_text("$ help")
-    first = page.locator("#terminal .xterm-rows > *").first
-    before = first.inner_text()
-    swipe(page, page.locator("#terminal"), 150)
-    expect(first).not_to_have_text(before)
+    tap("kubectl", "describe", "deployments", "pay", "Run")
+
+    learner.wait_for_output("Replicas:")
+    expect(terminal.locator("textarea")).to_be_focused()
+    expect(terminal.locator("textarea")).to_have_css("font-size", "16px")
+    assert log.evaluate("log => log.clientHeight") >= 3 * 18
+    past_first_line = "log => log.scrollTop - log.lastChild.offsetTop"
+    assert log.evaluate(past_first_line) == 0
+
+    tap("Previous command", "-")
+    learner.wait_for_prompt("kubectl describe deployments pay -")
+    swipe(page, log, -100)
+    learner.wait_until(lambda: log.evaluate(past_first_line) > 40, lambda: "It didn't scroll")
+    # A tap would only stop the scrolling.
+    terminal.get_by_role("button", name="^C").click()
+    page.keyboard.type("kubectl get networkp")
+    terminal.get_by_role("button", name="Tab").click()
+    learner.wait_for_prompt("kubectl get networkpolicies")

@@ -181,12 +181,12 @@ class Visitor:
 
     def terminal_text(self) -> str:
         """Return everything that the terminal has printed."""
-        return self.page.get_by_role("log").inner_text()
+        return self.page.get_by_role("log").text_content() or ""
 
     def prompt(self) -> str:
         """Return the terminal's last row: the prompt and the line that is being typed."""
-        rows = self.page.locator("#terminal .xterm-accessibility-tree > *").all_inner_texts()
-        return next((row.rstrip() for row in reversed(rows) if row.strip()), "")
+        read = "prompt => prompt.textContent + prompt.parentNode.querySelector('textarea').value"
+        return str(self.page.locator("#terminal [data-prompt]").evaluate(read)).rstrip()
 
     def wait_for_prompt(self, line: str = "", prompt: str = "$") -> None:
         """Wait until the terminal's last row is this prompt and line."""

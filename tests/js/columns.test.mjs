@@ -1,19 +1,19 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { folded, tableWidth, wrapped } from "../../static/js/panels/columns.js";
+import { folded, isTableHeading, isTableRow, wrapped } from "../../static/js/panels/columns.js";
 
 const TABLE = "NAME   READY   NOMINATED NODE\nweb-1  1/1     <none>-and-a-long-name\n";
 
-test("a table has a width, and other lines have none", () => {
-  assert.equal(tableWidth(TABLE), 38);
-  assert.equal(tableWidth("Error from server (NotFound): pods \"x\" not found\n"), 0);
+test("a table's lines are told apart from other lines", () => {
+  const lines = `${TABLE}Error from server (NotFound): pods "x" not found`.split("\n");
+  assert.deepEqual(lines.map(isTableHeading), [true, false, false]);
+  assert.deepEqual(lines.map(isTableRow), [true, true, false]);
 });
 
-test("an event's row wraps between words on a screen that doesn't scroll sideways", () => {
+test("a row without a heading isn't folded", () => {
   const event = "Warning  Failed  kubelet  no such host";
   assert.equal(folded(event, 20), event);
-  assert.equal(folded(event, 20, false), "Warning  Failed \nkubelet  no such\nhost");
 });
 
 test("what stands beside a table is folded at its spaces, the table is not", () => {

@@ -17,7 +17,8 @@ const FAULTS = {
   "kill-process": { labs: ["kubernetes"], kinds: ["machine", "process"] },
   "add-vm": { labs: ["docker"], kinds: ["server", "image"] },
 };
-const WORLD = { table: (name) => TABLES[name] ?? {}, files: ["web.yaml"], faults: FAULTS };
+const KINDS = { pods: ["pod", "po"], deployments: ["deployment", "deploy"], daemonsets: ["ds"], services: ["svc"], nodes: ["node"] };
+const WORLD = { kinds: KINDS, table: (name) => TABLES[name] ?? {}, files: ["web.yaml"], faults: FAULTS };
 
 test("each place of a line has its own words", () => {
   const cases = [

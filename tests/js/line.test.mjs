@@ -1,6 +1,8 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { LINE_MAX, afresh, cellsOf, empty, entered, hasGap, keysOf, offering, paste, placeAfter, plain, press, withoutGap } from "../../static/js/panels/line.js";
+import { LINE_MAX, afresh, cellsOf, empty, entered, hasGap, offering, paste, plain, press, withoutGap } from "../../static/js/panels/line.js";
+import { shortcutOf } from "../../static/js/workspace/terminal/keys.ts";
+import { keysOf } from "./keyboard.mjs";
 
 /** A line where `|` is the cursor. */
 const at = (marked, history = []) => ({ ...empty(history), text: marked.replace("|", ""), at: marked.indexOf("|") });
@@ -9,13 +11,13 @@ const typed = (line, data) => keysOf(data).reduce(press, line);
 
 test("each key does to the line what a shell's would", () => {
   const cases = [
-    ["get |pods", "\x1b[D", "get| pods"], ["get |pods", "\x1b[C", "get p|ods"],
-    ["get |pods", "\x1b[H", "|get pods"], ["get |pods", "\x05", "get pods|"],
-    ["get pods|", "\x1b[1;5D", "get |pods"], ["|get pods", "\x1bf", "get| pods"],
-    ["get |pods", "\x7f", "get|pods"], ["get |pods", "\x1b[3~", "get |ods"],
-    ["get |pods", "\x15", "|pods"], ["get |pods", "\x0b", "get |"],
-    ["get deployment/web|", "\x17", "get |"], ["get deployment/web|", "\x1b\x7f", "get deployment/|"],
-    ["|get pods", "\x1bd", "| pods"], ["|", "\x7f", "|"], ["|", "\x1b[3~", "|"],
+    ["get |pods", "<ArrowLeft>", "get| pods"], ["get |pods", "<ArrowRight>", "get p|ods"],
+    ["get |pods", "<Home>", "|get pods"], ["get |pods", "<C-e>", "get pods|"],
+    ["get pods|", "<C-ArrowLeft>", "get |pods"], ["|get pods", "<A-f>", "get| pods"],
+    ["get |pods", "<Backspace>", "get|pods"], ["get |pods", "<C-d>", "get |ods"],
+    ["get |pods", "<C-u>", "|pods"], ["get |pods", "<C-k>", "get |"],
+    ["get deployment/web|", "<C-w>", "get |"], ["get deployment/web|", "<A-Backspace>", "get deployment/|"],
+    ["|get pods", "<A-d>", "| pods"], ["|", "<Backspace>", "|"], ["|", "<C-d>", "|"],
   ];
   for (const [before, data, after] of cases) assert.equal(shown(typed(at(before), data)), after, JSON.stringify(data));
 });
@@ -29,18 +31,18 @@ test("a command that is typed behind an offered line takes its place, and a chan
 });
 
 test("what was cut comes back where the cursor is", () => {
-  assert.equal(shown(typed(at("web |pods"), "\x0b\x01\x19")), "pods|web ");
+  assert.equal(shown(typed(at("web |pods"), "<C-k><C-a><C-y>")), "pods|web ");
 });
 
 test("a letter of several code points is one letter", () => {
-  assert.equal(shown(typed(at("e\u0301👩‍💻|"), "\x7f")), "e\u0301|");
-  assert.equal(shown(typed(at("e\u0301|"), "\x1b[D")), "|e\u0301");
+  assert.equal(shown(typed(at("e\u0301👩‍💻|"), "<Backspace>")), "e\u0301|");
+  assert.equal(shown(typed(at("e\u0301|"), "<ArrowLeft>")), "|e\u0301");
 });
 
 test("earlier lines are found, and the one that was begun is kept", () => {
-  const line = typed(at("beg|", ["one", "two"]), "\x1b[A\x1b[A\x1b[A");
+  const line = typed(at("beg|", ["one", "two"]), "<ArrowUp><ArrowUp><ArrowUp>");
   assert.equal(shown(line), "one|");
-  assert.equal(shown(typed(line, "\x1b[B\x1b[B")), "beg|");
+  assert.equal(shown(typed(line, "<ArrowDown><ArrowDown>")), "beg|");
 });
 
 test("a line is remembered once, and an empty one never", () => {
@@ -64,15 +66,14 @@ test("a line has a bound", () => {
   assert.equal(typed(empty(), "x".repeat(LINE_MAX + 50)).text.length, LINE_MAX);
 });
 
-test("keys that are not known type nothing", () => {
-  assert.deepEqual(keysOf("\x1b[15~\x1b[1;2P\x00\x1ba"), []);
+test("shortcuts work with a Korean layout and a Mac's Option key, and other keys are the browser's", () => {
+  assert.equal(shortcutOf({ key: "ㅊ", code: "KeyC", ctrlKey: true }), "interrupt");
+  assert.equal(shortcutOf({ key: "≥", code: "Period", altKey: true }), "last-argument");
+  for (const event of [{ key: "F5" }, { key: "v", ctrlKey: true }, { key: "b", ctrlKey: true, altKey: true }]) assert.equal(shortcutOf(event), undefined);
 });
 
 test("Korean takes two cells, and one that does not fit goes to the next row whole", () => {
   assert.deepEqual(["a", "가", "ｱ", "́"].map(cellsOf), [1, 2, 1, 0]);
-  assert.deepEqual(placeAfter("파드", 3), { row: 1, column: 2 });
-  assert.deepEqual(placeAfter("abc", 3), { row: 1, column: 0 });
-  assert.deepEqual(placeAfter("$ 파드", 80), { row: 0, column: 6 });
 });
 
 test("typing takes the place of an offered command's gap", () => {

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { empty, keysOf, press } from "../../static/js/panels/line.js";
+import { empty, press } from "../../static/js/panels/line.js";
+import { keysOf } from "./keyboard.mjs";
 import { HistoryKeys, expandHistory } from "../../static/js/workspace/terminal/history.ts";
 
 function type(data) {
@@ -11,21 +12,21 @@ function type(data) {
 }
 
 test("Ctrl-R finds the newest match, and then older ones", () => {
-  assert.equal(type("\x12get"), "(reverse-i-search)`get': k get svc >out.txt");
-  assert.equal(type("\x12get\x12"), "(reverse-i-search)`get': k get pods");
-  assert.equal(type("\x12get\x12\x12"), "(failed reverse-i-search)`get': k get pods");
-  assert.equal(type("\x12podx\x7f"), "(reverse-i-search)`pod': k get pods");
+  assert.equal(type("<C-r>get"), "(reverse-i-search)`get': k get svc >out.txt");
+  assert.equal(type("<C-r>get<C-r>"), "(reverse-i-search)`get': k get pods");
+  assert.equal(type("<C-r>get<C-r><C-r>"), "(failed reverse-i-search)`get': k get pods");
+  assert.equal(type("<C-r>podx<Backspace>"), "(reverse-i-search)`pod': k get pods");
 });
 
 test("another key accepts a search's result, and Ctrl-G gives it up", () => {
-  assert.equal(type("\x12pods\x05 -A"), "k get pods -A");
-  assert.equal(type("\x12pods\x1b"), "k get pods");
-  assert.equal(type("ls\x12pods\x07"), "ls");
+  assert.equal(type("<C-r>pods<C-e> -A"), "k get pods -A");
+  assert.equal(type("<C-r>pods<Escape>"), "k get pods");
+  assert.equal(type("ls<C-r>pods<C-g>"), "ls");
 });
 
 test("Alt+period inserts the last argument of earlier and earlier commands", () => {
-  assert.equal(type("cat \x1b."), "cat out.txt");
-  assert.equal(type("cat \x1b.\x1b. \x1b."), "cat 'my app.yaml' out.txt");
+  assert.equal(type("cat <A-.>"), "cat out.txt");
+  assert.equal(type("cat <A-.><A-.> <A-.>"), "cat 'my app.yaml' out.txt");
 });
 
 test("!! and !$ expand unless they are escaped or in single quotes", () => {

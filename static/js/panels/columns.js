@@ -14,7 +14,7 @@ function blocks(text) {
   const found = [];
   let isTable = false;
   for (const line of text.split("\n")) {
-    if (HEADING.test(line.trimEnd())) isTable = true;
+    if (isTableHeading(line)) isTable = true;
     else if (!line.trim()) isTable = false;
     if (found.at(-1)?.[0] === isTable) found.at(-1)[1].push(line);
     else found.push([isTable, [line]]);
@@ -24,15 +24,14 @@ function blocks(text) {
 
 const widthOf = (line) => Array.from(line).reduce((sum, letter) => sum + cellsOf(letter), 0);
 
-/** Return how many columns the widest table of a text needs; none without a table. */
-export function tableWidth(text) {
-  const tables = blocks(text).filter(([isTable]) => isTable).flatMap(([, lines]) => lines);
-  return Math.min(TABLE_MAX, Math.max(0, ...tables.map((line) => widthOf(line.trimEnd()) + 1)));
-}
+export const isTableHeading = (line) => HEADING.test(line.trimEnd());
 
-/** Fold the lines that belong to no table at their last space before a column. Without `canScroll`, fold lone rows too. */
-export function folded(text, columns, canScroll = true) {
-  return blocks(text).flatMap(([isTable, lines]) => (isTable ? lines : lines.flatMap((line) => (canScroll && ROW.test(line) ? line : fold(line, columns))))).join("\n");
+/** Return whether a line below a table's heading is a row that should stay on one line. */
+export const isTableRow = (line) => line.length <= TABLE_MAX && line.includes("  ");
+
+/** Fold the lines that belong to no table at their last space before a column. */
+export function folded(text, columns) {
+  return blocks(text).flatMap(([isTable, lines]) => (isTable ? lines : lines.flatMap((line) => (ROW.test(line) ? line : fold(line, columns))))).join("\n");
 }
 
 /** Fit ClusterLab's own messages to a narrow screen. A description in `help` moves below its command. */

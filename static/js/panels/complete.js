@@ -2,20 +2,10 @@
 
 import { paths } from "./paths.js";
 
-const KINDS = {
-  pods: ["pod", "po"], deployments: ["deployment", "deploy"], services: ["service", "svc"], nodes: ["node", "no"],
-  ingresses: ["ingress", "ing"], replicasets: ["replicaset", "rs"], daemonsets: ["daemonset", "ds"],
-  statefulsets: ["statefulset", "sts"], jobs: ["job"], cronjobs: ["cronjob", "cj"], namespaces: ["namespace", "ns"],
-  configmaps: ["configmap", "cm"], secrets: ["secret"], events: ["event", "ev"], endpoints: ["ep"],
-  endpointslices: ["endpointslice"], leases: ["lease"], persistentvolumeclaims: ["persistentvolumeclaim", "pvc"],
-  persistentvolumes: ["persistentvolume", "pv"], storageclasses: ["storageclass", "sc"], serviceaccounts: ["serviceaccount", "sa"],
-  horizontalpodautoscalers: ["horizontalpodautoscaler", "hpa"], poddisruptionbudgets: ["poddisruptionbudget", "pdb"],
-  priorityclasses: ["priorityclass", "pc"], resourcequotas: ["resourcequota", "quota"], limitranges: ["limitrange", "limits"],
-};
 const WORKLOADS = {
   deployments: "Deployment", replicasets: "ReplicaSet", daemonsets: "DaemonSet", statefulsets: "StatefulSet", jobs: "Job", cronjobs: "CronJob",
 };
-const canonical = (word) => Object.keys(KINDS).find((kind) => kind === word || KINDS[kind].includes(word));
+const canonical = (word, { kinds }) => Object.keys(kinds).find((kind) => kind === word || kinds[kind].includes(word));
 
 const PROCESSES = ["kubelet", "container-runtime", "kube-proxy", "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
 /** The kind of each argument of the programs that aren't faults. The lab reports the faults' kinds. */
@@ -59,7 +49,7 @@ const LONG = { "--output": "-o", "--namespace": "-n", "--filename": "-f", "--kus
 /**
  * Return what could stand at the end of a text, and where that begins.
  * @param {string} text the line up to the cursor
- * @param {{table: (name: string) => Object<string, any>, files: string[], faults?: Object<string, {labs: string[], kinds: string[]}>}} world
+ * @param {{table: (name: string) => Object<string, any>, files: string[], kinds: Object<string, string[]>, faults?: Object<string, {labs: string[], kinds: string[]}>}} world
  * @returns {{from: number, options: string[]}}
  */
 export function complete(text, world) {
@@ -130,7 +120,7 @@ function ofKubectl(words, last, world) {
   if (SECOND[verb] && said.length === 1) return SECOND[verb];
   if (OF_NOTHING.has(verb)) return [];
   const ns = namespaceOf(words);
-  if (verb === "top") return names(canonical(second), ns, world);
+  if (verb === "top") return names(canonical(second, world), ns, world);
   if (OF_NODES.has(verb)) return names("nodes", ns, world);
   if (OF_PODS.has(verb)) return [...names("pods", ns, world), ...slashed(last, ns, world)];
   const objects = SECOND[verb] ? said.slice(2) : said.slice(1);
@@ -140,13 +130,13 @@ function ofKubectl(words, last, world) {
 /** A kind and then names, or kind/name in one word. */
 function ofObjects(objects, last, ns, world) {
   if (last.includes("/")) return slashed(last, ns, world);
-  if (objects.length === 0) return [...Object.keys(KINDS), ...Object.values(KINDS).flat().filter((each) => last && each === last)];
-  return objects[0].includes("/") ? [] : names(canonical(objects[0]), ns, world);
+  if (objects.length === 0) return [...Object.keys(world.kinds), ...Object.values(world.kinds).flat().filter((each) => last && each === last)];
+  return objects[0].includes("/") ? [] : names(canonical(objects[0], world), ns, world);
 }
 
 function slashed(last, ns, world) {
   const [kind, name] = last.split("/");
-  return name === undefined ? [] : names(canonical(kind), ns, world).map((each) => `${kind}/${each}`);
+  return name === undefined ? [] : names(canonical(kind, world), ns, world).map((each) => `${kind}/${each}`);
 }
 
 function namespaceOf(words) {

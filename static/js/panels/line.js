@@ -1,8 +1,5 @@
 // The line that is being typed: (line, key) → line, and what the key asks for. Knows letters, words, what
 // was typed before and how many cells a letter takes; knows neither the screen nor the lab.
-//
-// xterm has no line editor. xterm-readline 1.2 was looked at: it moves letter by letter and has no words,
-// no completion and nothing to bring back what was cut.
 
 /** As many characters as the simulated shell takes. */
 export const LINE_MAX = 8_000;
@@ -17,31 +14,6 @@ const HISTORY_MAX = 200;
 /** @returns {Line} */
 export function empty(history = []) {
   return { text: "", at: 0, cut: "", history, recalled: history.length, draft: "" };
-}
-
-/** What xterm sends for a key, by its name here. */
-const NAMES = {
-  "\r": "enter", "\t": "complete", "\x03": "interrupt", "\x0c": "clear",
-  "\x1b[D": "left", "\x1bOD": "left", "\x02": "left", "\x1b[C": "right", "\x1bOC": "right", "\x06": "right",
-  "\x1b[A": "earlier", "\x1bOA": "earlier", "\x10": "earlier", "\x1b[B": "later", "\x1bOB": "later", "\x0e": "later",
-  "\x1b[H": "home", "\x1bOH": "home", "\x01": "home", "\x1b[F": "end", "\x1bOF": "end", "\x05": "end",
-  "\x1b[1;5D": "word-left", "\x1b[1;3D": "word-left", "\x1bb": "word-left",
-  "\x1b[1;5C": "word-right", "\x1b[1;3C": "word-right", "\x1bf": "word-right",
-  "\x7f": "backspace", "\x1b[3~": "delete", "\x04": "delete",
-  "\x08": "cut-word-left", "\x1b\x7f": "cut-word-left", "\x1bd": "cut-word-right", "\x1b[3;5~": "cut-word-right",
-  "\x17": "cut-argument", "\x15": "cut-left", "\x0b": "cut-right", "\x19": "bring-back",
-  "\x12": "search", "\x07": "abort", "\x1b": "escape", "\x1b.": "last-argument",
-};
-const SEQUENCE = /\x1b(?:\[[0-9;]*[A-Za-z~]|O[A-Za-z]|[^[O])?|[\x00-\x1f\x7f]|[^\x00-\x1f\x7f]+/g;
-
-/** Split what xterm sends into keys: {name} for those that have one, {text} for letters. */
-export function keysOf(data) {
-  const keys = [];
-  for (const [each] of data.matchAll(SEQUENCE)) {
-    if (NAMES[each]) keys.push({ name: NAMES[each] });
-    else if (each >= " " && each !== "\x7f") keys.push({ text: each });
-  }
-  return keys;
 }
 
 const LETTERS = new Intl.Segmenter();
@@ -94,7 +66,7 @@ export function afresh(line, offered) {
   return isOwn ? { ...line, text: rest, at: rest.length } : line;
 }
 
-const GAP = "___";
+export const GAP = "___";
 
 /** Return a line that offers a command. If the command has a gap, the cursor is right after it. */
 export function offering(history, text) {
@@ -178,19 +150,8 @@ export function plain(text) {
 }
 
 const NOTHING = /[\p{M}\u1160-\u11ff\u200b-\u200f\ufeff]/u;
-// As xterm counts them: Hangul, Chinese, Japanese and full-width letters take two.
+// Hangul, Chinese, Japanese and full-width letters take two.
 const TWO = /[\u1100-\u115f\u2329\u232a\u2e80-\u303e\u3040-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe10-\ufe19\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{20000}-\u{2fffd}\u{30000}-\u{3fffd}]/u;
 
 /** Return how many cells a letter takes. */
 export const cellsOf = (letter) => (NOTHING.test(letter) ? 0 : TWO.test(letter) ? 2 : 1);
-
-/** Return where the next letter goes after a text that begins in the first cell of a row. */
-export function placeAfter(text, columns) {
-  let [row, column] = [0, 0];
-  for (const letter of text) {
-    const cells = cellsOf(letter);
-    if (column + cells > columns) [row, column] = [row + 1, 0];
-    column += cells;
-  }
-  return column >= columns ? { row: row + 1, column: 0 } : { row, column };
-}

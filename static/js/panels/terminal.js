@@ -5,12 +5,12 @@
 import { storage } from "../storage.js";
 import { because, t } from "../words.js";
 import { HistoryKeys, expandHistory } from "../workspace/terminal/history.ts";
+import { MORE, PROMPT, Screen } from "../workspace/terminal/screen.tsx";
 import { wrapped } from "./columns.js";
 import { common, complete } from "./complete.js";
-import { afresh, empty, entered, hasGap, keysOf, offering, paste, press, withoutGap, write } from "./line.js";
+import { GAP, afresh, empty, entered, hasGap, offering, paste, plain, press, withoutGap, write } from "./line.js";
 import { here } from "./paths.js";
 import { printed } from "./printed.js";
-import { MORE, openScreen, PROMPT } from "./screen.js";
 
 const HISTORY = "clusterlab.history";
 const EDITOR = "clusterlab.editor";
@@ -45,48 +45,27 @@ export class Terminal {
     this.translate = (text) => text;
     /** The lab commands that Tab completes, by verb. */
     this.faults = {};
-    this.place = element("div", "screen");
-    this.stop = element("button", "waiting");
-    this.stop.type = "button";
-    this.stop.hidden = true;
-    this.stop.onclick = () => {
-      this.interrupt();
-      this.screen.focus();
-    };
-    this.resume = element("button", "resume");
-    this.resume.type = "button";
-    this.resume.hidden = true;
-    this.resume.textContent = t("The lab is paused. Click here to run it.");
-    this.resume.onclick = () => {
-      lab.play();
-      this.screen.focus();
-    };
-    place.replaceChildren(this.place, this.stop, this.resume);
-    place.onclick = () => getSelection()?.isCollapsed && this.screen?.focus();
+    /** The other names of each kind, by its plural. */
+    this.kinds = {};
+    this.screen = new Screen(place, this);
   }
 
   async load() {
-    this.lab.ask({ ask: "faults" }).then((faults) => { this.faults = faults; }, () => {});
-    const words = printed().catch(() => this.translate);
-    this.screen = await openScreen(this.place, {
-      data: (sent) => this.typed(sent),
-      paste: (text) => this.pasted(text),
-      isEmpty: () => !this.line.text,
-    });
+    for (const ask of ["faults", "kinds"]) this.lab.ask({ ask }).then((answer) => { this[ask] = answer; }, () => {});
     this.lab.loaded?.(this.screen);
-    this.translate = await words;
-    this.screen.prompt(this.line);
     // Who comes back may have left the terminal in another folder.
     const body = await this.lab.ask({ ask: "line", line: "" }).catch(() => ({}));
     this.stand(body.folder);
-    if (!this.running) this.screen.prompt(this.line);
   }
 
-  /** Show the line that is being typed, unless a command is running. */
+  play() {
+    this.lab.play();
+  }
+
+  /** Show the line that is being typed, and report it unless a command is running. */
   prompt() {
+    this.draw();
     if (this.running) return;
-    this.showSign();
-    this.screen.prompt(this.line);
     this.lab.listener?.typed(this.begun ? `${this.begun}\n${this.line.text}` : this.line.text, this.inside?.prompt ?? "");
   }
 
@@ -102,38 +81,29 @@ export class Terminal {
 
   localize(content, messages) {
     const isOurs = messages?.some((message) => content.includes(message.text));
-    return isOurs ? wrapped(this.translate(content, messages), this.screen.seen) : content;
+    return isOurs ? wrapped(this.translate(content, messages), this.screen.columns) : content;
   }
 
-  typed(sent) {
-    if (sent === "\x04" && this.inside && !this.line.text) {
-      this.enter("exit");
-      return;
-    }
-    for (const key of keysOf(sent)) {
-      const recalled = this.historyKeys.press(this.line, key);
-      if (recalled) {
-        this.line = recalled;
-        continue;
-      }
-      if (key.text) this.clearGap();
-      this.showSign();
-      if (key.name === "enter") this.submit(this.line.text);
-      else if (key.name === "interrupt") this.interrupt();
-      else if (key.name === "clear") this.clear();
-      else if (key.name === "complete") this.complete();
-      else if (key.name === "backspace" && hasGap(this.line, this.offered)) this.clearGap();
-      else this.line = afresh(press(this.line, key), this.offered);
-    }
+  press(key) {
+    const recalled = this.historyKeys.press(this.line, key);
+    if (key.text && !recalled) this.clearGap();
+    this.draw();
+    if (recalled) this.line = recalled;
+    else if (key.name === "delete" && this.inside && !this.line.text) this.enter("exit");
+    else if (key.name === "enter") this.submit(this.line.text);
+    else if (key.name === "interrupt") this.interrupt();
+    else if (key.name === "clear") this.clear();
+    else if (key.name === "complete") this.complete();
+    else this.line = afresh(press(this.line, key), this.offered);
     this.prompt();
   }
 
-  pasted(text) {
-    this.clearGap();
-    const [line, whole] = paste(this.line, text);
+  /** Take over the text field's content. If several lines were pasted, run all but the last. */
+  edit(text, at) {
+    if (hasGap(this.line, this.offered) && text !== this.offered) this.offered = this.offered.replace(GAP, "");
+    const [line, whole] = paste({ ...this.line, text: plain(text.slice(at)), at: 0 }, text.slice(0, at));
     this.line = afresh(line, this.offered);
     this.keep(whole);
-    this.prompt();
   }
 
   /** Let a line stand there as if it had been typed. */
@@ -156,7 +126,7 @@ export class Terminal {
       this.enterExpanded(text);
       return true;
     }
-    this.screen.commit(this.line);
+    this.screen.commit(this.line.text);
     this.screen.print(t("Type your answer to replace ___, and then run the command."), "m");
     this.prompt();
     this.screen.focus();
@@ -169,7 +139,7 @@ export class Terminal {
     try {
       if (!this.begun) text = expandHistory(typed, this.line.history.at(-1));
     } catch ({ message }) {
-      this.screen.commit(this.line);
+      this.screen.commit(this.line.text);
       this.screen.print(message, "r");
       this.line = empty(this.line.history);
       return;
@@ -191,7 +161,7 @@ export class Terminal {
 
   keep(lines) {
     this.historyKeys.reset();
-    this.showSign();
+    this.draw();
     if (lines.length) storage.setItem(HISTORY, JSON.stringify(this.line.history));
     this.waitingLines.push(...lines);
     if (!this.running) this.next();
@@ -201,10 +171,11 @@ export class Terminal {
   async next() {
     while (!this.running && this.waitingLines.length) {
       const text = this.waitingLines.shift();
-      this.screen.commit({ ...this.line, text });
+      this.screen.commit(text);
       const line = this.begun ? `${this.begun}\n${text}` : text.trim();
       const running = { line, prompt: this.inside?.prompt ?? "", session: null, since: performance.now() };
       this.running = running;
+      this.draw();
       const say = (content, tone, messages) => {
         if (this.running !== running) return;
         this.screen.print(this.localize(content, messages), tone);
@@ -218,7 +189,6 @@ export class Terminal {
       }
       if (this.running !== running) return;
       this.running = null;
-      this.stop.hidden = true;
       if (text.trim()) this.lab.ran?.(text.trim(), Boolean(status));
       if (line && line !== "clear" && !this.begun) this.lab.listener?.ended(running, Boolean(status));
     }
@@ -238,10 +208,9 @@ export class Terminal {
       return;
     }
     if (running) this.screen.print("^C", "m");
-    else this.screen.commit(this.line, "^C");
+    else this.screen.commit(`${this.line.text}^C`);
     if (running) this.lab.listener?.ended(running, false, "^C");
     this.running = null;
-    this.stop.hidden = true;
     this.line = { ...empty(this.line.history), cut: this.line.cut };
     this.prompt();
     if (running?.session) this.lab.order({ do: "cancel", session: running.session }).catch(() => {});
@@ -250,39 +219,49 @@ export class Terminal {
   /** Start again with an empty screen, because the page has moved to another lab. */
   restart() {
     Object.assign(this, { running: null, inside: null, waitingLines: [], forwards: [], line: empty(this.line.history) });
-    this.stop.hidden = true;
     this.stand();
     this.whole();
     this.screen.clear();
-    this.screen.prompt(this.line);
+  }
+
+  completions() {
+    const { lab: { table, files }, line, faults, kinds } = this;
+    return complete(line.text.slice(0, line.at), { table, files: files.text && !files.target.object ? [files.target.name] : [], faults, kinds });
+  }
+
+  /** Replace the word before the cursor with one of its completions. */
+  choose(word) {
+    this.line = write(this.line, /[=/]$/.test(word) ? word : `${word} `, this.completions().from);
+    this.prompt();
   }
 
   /** Complete the word before the cursor as far as there is one way only; else say which ways there are. */
   complete() {
-    const { text, at } = this.line;
-    const world = { table: this.lab.table, files: this.lab.files.text && !this.lab.files.target.object ? [this.lab.files.target.name] : [], faults: this.faults };
-    const { from, options } = complete(text.slice(0, at), world);
+    const { from, options } = this.completions();
     const shared = common(options);
-    if (options.length === 1) this.line = write(this.line, /[=/]$/.test(shared) ? shared : `${shared} `, from);
-    else if (shared.length > at - from) this.line = write(this.line, shared, from);
+    if (options.length === 1) this.choose(shared);
+    else if (shared.length > this.line.at - from) this.line = write(this.line, shared, from);
     else if (options.length && !this.running) this.offer(options);
   }
 
   offer(options) {
     const rest = options.length - OPTIONS_MAX;
-    this.screen.commit(this.line);
+    this.screen.commit(this.line.text);
     this.screen.print(options.slice(0, OPTIONS_MAX).join("  ") + (rest > 0 ? `  … +${rest}` : ""), "m");
   }
 
   /** The next line is one of its own. */
   whole() {
     this.begun = "";
-    this.showSign();
+    this.draw();
   }
 
-  showSign() {
+  draw() {
     const usual = this.begun ? MORE : this.inside?.prompt ?? `${here.folder && `${here.folder} `}${PROMPT}`;
-    this.screen.ask(this.historyKeys.prompt ?? usual);
+    const { line, running, historyKeys: { prompt } } = this;
+    this.screen.update({
+      prompt: prompt ?? usual, line, hasGap: hasGap(line, this.offered), isSearching: Boolean(prompt), isRunning: Boolean(running), waiting: running?.waiting ?? null,
+    });
   }
 
   /** Let the prompt say where the terminal stands. */
@@ -308,13 +287,15 @@ export class Terminal {
       }
       return;
     }
+    this.translations ??= printed().then((translate) => (this.translate = translate), () => (this.translations = null));
     for (const warning of await this.lab.files.save(line)) if (!this.begun) say(warning, "r");
     const body = await this.lab.ask({ ask: "line", line, status: this.status, ...(this.inside && { inside: this.inside.argv }) });
+    await this.translations;
     if (this.running !== running) return;
     // A quote that was forgotten is told at once; one that was pasted goes on.
     if (body.more === "line" || (body.more && (this.begun || this.waitingLines.length))) {
       this.begun = line;
-      this.screen.ask(MORE);
+      this.draw();
       return;
     }
     running.isReadOnly = !(this.inside || body.waits || body.records || body.orders || body.edit || body.enters);
@@ -390,7 +371,9 @@ export class Terminal {
       }
       if (body.waiting?.key === "forwarding") {
         this.forwards.push(session);
-        say(t("Port forwarding continues in the background. To stop it, press Ctrl-C on an empty line."), "m");
+        say(this.screen.hasKeyRow
+          ? t("Port forwarding continues in the background. To stop it, tap ^C on an empty line.")
+          : t("Port forwarding continues in the background. To stop it, press Ctrl-C on an empty line."), "m");
         return;
       }
       this.wait(body, running);
@@ -399,21 +382,15 @@ export class Terminal {
   }
 
   /** Say what a command waits for, or a learner thinks that the page froze; pressed, it ends the command. */
-  wait({ waiting, started }, { since }) {
+  wait({ waiting, started }, running) {
     const seconds = Math.max(0, Math.round((this.lab.now() - started) / 1000));
     const isWatch = waiting?.key === "watching";
     const lasted = isWatch ? "" : `, ${t("{n} s", { n: seconds })}`;
-    this.resume.hidden = !(this.lab.mayCommand && this.lab.isPaused?.());
     // In a paused lab, a healthy etcd can't respond either.
     const isOnlyPaused = this.lab.isPaused?.() && waiting?.key === "waiting-for-answer";
-    const said = [waiting && !isOnlyPaused && `${because(waiting)}${lasted}`, t("Ctrl-C to stop")];
-    this.stop.textContent = said.filter(Boolean).join(" · ");
-    this.stop.hidden = !waiting && performance.now() - since < SHORT_MS;
+    const reason = waiting && !isOnlyPaused ? `${because(waiting)}${lasted}` : "";
+    const isBrief = !waiting && performance.now() - running.since < SHORT_MS;
+    running.waiting = isBrief ? null : { reason, canResume: Boolean(this.lab.mayCommand && this.lab.isPaused?.()) };
+    this.draw();
   }
-}
-
-function element(tag, name) {
-  const made = document.createElement(tag);
-  made.className = name;
-  return made;
 }

@@ -9,7 +9,7 @@ function recentEntries(log) {
   const entries = [];
   let room = KEPT_CHARS;
   for (let node = log.lastChild; node && room > 0; node = node.previousSibling) {
-    const text = node.data;
+    const text = node.textContent;
     // The oldest entry may not fit, so it loses its first lines.
     entries.unshift(text.length > room ? text.slice(-room).replace(/^.*\n/, "") : text);
     room -= text.length;

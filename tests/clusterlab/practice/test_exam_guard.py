@@ -49,7 +49,7 @@ def start_attempt(client: Client, mode: str = EXAM) -> Attempt:
 
 def test_an_examinee_can_use_the_terminal_and_the_editor() -> None:
     messages = [
-        *({"ask": each} for each in ("faults", "replacement", "session", "yaml")),
+        *({"ask": each} for each in ("faults", "kinds", "replacement", "session", "yaml")),
         *({"do": each} for each in ("apply", "cancel", "kubectl", "load", "power-on")),
         {"ask": "line", "line": "kubectl logs web | grep request"},
         {"ask": "line", "line": "kubectl logs web | grep -E 'error|request failed'"},

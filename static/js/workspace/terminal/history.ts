@@ -1,11 +1,7 @@
 // Bash's history shortcuts: Ctrl-R, Alt+period, `!!` and `!$`.
 
 import { type Line, write } from "../../panels/line.js";
-
-interface Key {
-  name?: string;
-  text?: string;
-}
+import type { Key } from "./keys.ts";
 
 interface Search {
   query: string;
