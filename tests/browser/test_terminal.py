@@ -331,7 +331,7 @@ def test_on_a_phone_commands_are_tapped_together_and_output_is_swiped(visit: Vis
     assert log.evaluate(past_first_line) == 0
 
     tap("Previous command", "-")
-    learner.wait_for_prompt("kubectl describe deployments pay -")
+    learner.wait_for_prompt("kubectl describe deployments pay-")
     swipe(page, log, -100)
     learner.wait_until(lambda: log.evaluate(past_first_line) > 40, lambda: "It didn't scroll")
     # A tap would only stop the scrolling.

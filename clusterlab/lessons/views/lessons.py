@@ -52,7 +52,7 @@ def landing(request: HttpRequest) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 def latest_lab(request: HttpRequest) -> HttpResponse:
     """Go to the visitor's latest free lab. If there is none, a POST opens one."""
-    owned = OwnedLab.objects.filter(person=identity.get_person(request), lesson="").first()
+    owned = OwnedLab.objects.filter(person=visitors.get_person(request), lesson="").first()
     if owned is not None:
         return _unkept(redirect(f"/lab/{owned.link.lab_id}?k={owned.link.secret}"))
     if request.method == "POST":

@@ -11,7 +11,6 @@ import { storage } from "../storage.js";
 import { t } from "../words.js";
 import { LabFiles, explain } from "./editor/files.ts";
 import type { Panel, ToolArea } from "./workspace.tsx";
-import "./terminal/pane.css";
 import "./editor/editor.css";
 
 /** Hears what happens in the tools, for a class's screens or a task's record. */
