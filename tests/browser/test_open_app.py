@@ -91,6 +91,7 @@ def test_without_listeners_in_the_frame_a_form_has_one_button_and_it_works(visit
     panel, page = serve(learner.open_lab(), FORM), learner.page.frame_locator("#browser iframe")
     page.get_by_label("Name").fill("Ada")
     expect(page.get_by_text("Join")).to_be_hidden()
+    expect(page.get_by_text("Next")).to_have_css("text-decoration-line", "none")
     panel.get_by_role("button", name="Join").tap()
     expect(panel.get_by_role("textbox", name="Address")).to_have_value(
         "http://site.local/other.html?action=Ada&go=1"

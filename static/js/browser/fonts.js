@@ -1,19 +1,32 @@
 // Lends the site's Korean font to a page's frame, for computers that have none.
 
 const FAMILY = "Pretendard Variable";
+/** The @font-face rules that each page has been given. */
+const lent = new WeakMap();
 
-/** The faces belong to this page, so the frame's policy can keep blocking every font URL. Each loads on first use. */
-export function lendFont(page) {
+function covers(unicodeRange, codePoints) {
+  return [...unicodeRange.matchAll(/U\+(\w+)(?:-(\w+))?/gi)]
+    .some(([, first, last = first]) => codePoints.some((each) => each >= parseInt(first, 16) && each <= parseInt(last, 16)));
+}
+
+/** Lend the parts of the font that a text needs. They're passed as bytes, because the frame's policy blocks every font URL. */
+export function lendFont(page, text) {
+  const codePoints = [...new Set(text.match(/\P{ASCII}/gu))].map((each) => each.codePointAt(0));
+  if (!codePoints.length) return;
+  if (!lent.has(page)) lent.set(page, new Set());
   const rules = [...document.styleSheets].flatMap((sheet) => [...sheet.cssRules]).filter((rule) => rule instanceof CSSFontFaceRule);
-  for (const { style, parentStyleSheet } of rules) {
-    const [family, source, weight, unicodeRange] = ["font-family", "src", "font-weight", "unicode-range"].map((name) => style.getPropertyValue(name));
-    if (!family.includes(FAMILY)) continue;
-    const url = new URL(source.match(/url\("(.*?)"\)/)[1], parentStyleSheet.href);
-    page.fonts.add(new FontFace(FAMILY, `url("${url}")`, { weight, unicodeRange }));
+  for (const rule of rules) {
+    const [family, source, weight, unicodeRange] = ["font-family", "src", "font-weight", "unicode-range"].map((name) => rule.style.getPropertyValue(name));
+    if (!family.includes(FAMILY) || lent.get(page).has(rule) || !covers(unicodeRange, codePoints)) continue;
+    lent.get(page).add(rule);
+    fetch(new URL(source.match(/url\("?(.*?)"?\)/)[1], rule.parentStyleSheet.href))
+      .then(async (response) => page.fonts.add(new FontFace(FAMILY, await response.arrayBuffer(), { weight, unicodeRange })))
+      .catch(() => lent.get(page).delete(rule));
   }
 }
 
 /** Put the font last in the page's own list, where it only supplies missing characters. */
 export function addFallbackFont(body) {
   body.style.fontFamily = `${getComputedStyle(body).fontFamily}, "${FAMILY}"`;
+  lendFont(body.ownerDocument, body.innerHTML);
 }

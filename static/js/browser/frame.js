@@ -43,7 +43,7 @@ export class PageFrame extends Component {
   onLoad = ({ target }) => {
     this.page = target.contentDocument;
     this.drawn = {};
-    lendFont(this.page);
+    this.page.addEventListener("input", (event) => lendFont(this.page, event.data ?? ""));
     this.page.addEventListener("click", (event) => this.onActivate(event));
     this.page.addEventListener("keydown", (event) => event.key === "Enter" && !event.isComposing && this.onActivate(event));
     this.needsControls = true;
@@ -94,8 +94,7 @@ export class PageFrame extends Component {
     for (const [name, value] of bodyAttributes) body.setAttribute(name, value);
     render(content, body);
     addFallbackFont(body);
-    // These buttons would look like the ones to press, but only their copies below the frame work.
-    if (this.needsControls) for (const button of body.querySelectorAll(SUBMITTERS)) button.style.display = "none";
+    if (this.needsControls) disableOriginals(body);
     for (const field of body.querySelectorAll(EDITABLE)) {
       const [key, property] = draftOf(field);
       if (this.drafts.has(key) && field[property] !== this.drafts.get(key)) field[property] = this.drafts.get(key);
@@ -119,6 +118,16 @@ export class PageFrame extends Component {
         controls.map((each) =>
           h("button", { type: "button", class: each.form && "submit", onclick: () => this.activate(each) }, each.textContent.trim() || each.value || each.dataset.url))),
     ];
+  }
+}
+
+/** Where only the copies below the frame work, hide the page's buttons and draw its links as plain text. */
+function disableOriginals(body) {
+  for (const button of body.querySelectorAll(SUBMITTERS)) button.style.display = "none";
+  for (const link of body.querySelectorAll("a[data-url]")) {
+    link.removeAttribute("role");
+    link.removeAttribute("tabindex");
+    Object.assign(link.style, { color: "inherit", background: "none", textDecoration: "none", cursor: "text" });
   }
 }
 
