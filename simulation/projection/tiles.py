@@ -42,13 +42,13 @@ UNWELL = (FAILING, UNFIT, WAITING)
 """Pods that are told whole, the gravest first."""
 
 FAILS = re.compile("Error|BackOff|Failed|Evicted|OOMKilled|Invalid|Unknown")
-"""What kubectl prints of pods that fail, as in `static/js/diagram/phases.js`."""
+"""What kubectl prints of pods that fail, as in `static/js/cluster/status.ts`."""
 
 
 def letter_of(world: World, pod: Pod) -> str:
     """Return what is seen of a pod."""
     if pod.metadata.deletion_timestamp is not None:
-        return "t"
+        return "o" if rows.pod_discrepancy(world, pod) == rows.ORPHAN else "t"
     if not pod.spec.node_name:
         scheduled = get_condition(pod, "PodScheduled")
         is_unfit = scheduled is not None and scheduled.reason == "Unschedulable"

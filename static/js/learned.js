@@ -1,7 +1,6 @@
 // The review page: a card for each lesson, and a search field that filters the cards and the terms.
 
 import { h, render } from "preact";
-import { DEFINITIONS } from "./diagram/scene.js";
 import { scoreLine, sections, summary } from "./lesson/recap.js";
 import { startTooltips } from "./panels/tooltip.js";
 import { t } from "./words.js";
@@ -25,7 +24,6 @@ function search() {
   $("found").textContent = document.querySelector(".entry:not([hidden])") ? "" : $("found").dataset.none;
 }
 
-$("patterns").innerHTML = DEFINITIONS;
 render(JSON.parse($("recaps").textContent).map(card), $("recap-cards"));
 $("look-up").addEventListener("input", search);
 // The browser may have restored the query.

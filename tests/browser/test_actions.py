@@ -11,7 +11,7 @@ from tests.browser.visitor import PHONE, Visit
 def test_the_first_screen_scales_and_powers_off_with_one_click(visit: Visit, screen: dict) -> None:
     learner = visit(panels="", **screen).open_lab()
     page = learner.page
-    web = page.locator(".workload-chip", has_text="web")
+    web = page.locator("[data-workload=web]")
     plus = web.get_by_role("button", name="Scale web up")
     power = page.get_by_role("button", name="Power off worker-3")
     expect(plus).to_be_in_viewport(ratio=1)
@@ -31,16 +31,16 @@ def test_a_viewer_and_the_projector_have_no_power_buttons(visit: Visit) -> None:
     owner = visit(panels="").open_lab()
     viewer = visit(panels="").open_lab(owner.share_link("viewer"))
 
-    expect(owner.page.locator("#scene .power")).to_have_count(7)
-    expect(viewer.page.locator("#scene .power")).to_have_count(0)
-    expect(owner.open_projector().page.locator("#scene .power")).to_have_count(0)
+    expect(owner.page.locator("#scene [data-power]")).to_have_count(7)
+    expect(viewer.page.locator("#scene [data-power]")).to_have_count(0)
+    expect(owner.open_projector().page.locator("#scene [data-power]")).to_have_count(0)
 
 
 def test_an_app_is_added_changed_and_downloaded(visit: Visit) -> None:
     learner = visit(panels="", bypass_csp=True).open_lab()
     page = learner.page
     panel = page.locator("#inspector")
-    page.locator("#workloads").get_by_role("button", name="Add an app").click()
+    page.locator("#scene").get_by_role("button", name="Add an app").click()
 
     panel.get_by_label("Name", exact=True).fill("web")
     panel.get_by_role("button", name="Apply").click()

@@ -42,7 +42,7 @@ def test_an_incident_is_explained_only_after_a_hint(visit: Visit) -> None:
     learner = Learner(visit(bypass_csp=True), "incident-1-7")
     page, apps = learner.page, learner.page.locator(".apps")
     learner.wait_for_phase("do")
-    page.get_by_role("button", name="Apps", exact=True).click()
+    page.get_by_role("tab", name="Apps", exact=True).click()
     broken = apps.locator(".service", has_text="No endpoints")
 
     expect(broken).to_be_visible()
@@ -67,7 +67,7 @@ def test_a_cue_switches_every_screen_to_the_apps_view(visit: Visit, site: Site) 
     projector = room.project("en")
     phone = room.join("gold tern", "en", **PHONE).page
     room.next("Start class")
-    expect(projector.locator("#scene .pod").first).to_be_visible()
+    expect(projector.locator("#scene [data-kind=Pod]").first).to_be_visible()
 
     room.next("Continue")
 

@@ -50,9 +50,9 @@ def test_the_one_broken_worker_can_be_found_and_inspected(visit: Visit) -> None:
 
     node = page.locator(f'#scene [data-kind=Node][data-key="{BROKEN}"]')
     expect(node).to_contain_text("powered off")
-    expect(page.locator("#scene .pod.ghost")).to_have_count(10)
+    expect(page.locator("#scene [data-phase=ghost]")).to_have_count(10)
     expect(page.locator("#inspector header")).to_contain_text(BROKEN)
-    page.locator("#scene .pod").first.click()
+    page.locator("#scene [data-kind=Pod]").first.click()
     expect(page.locator("#inspector .pod-box")).to_be_visible()
 
     page.keyboard.press("Escape")
@@ -105,7 +105,7 @@ def test_a_worker_is_found_by_its_name_and_nothing_covers_it(visit: Visit, width
     find.press("Enter")
 
     node = page.locator(f'#scene [data-kind=Node][data-key="{BROKEN}"]')
-    expect(page.locator("#scene .pod")).to_have_count(10)
+    expect(page.locator("#scene [data-kind=Pod]")).to_have_count(10)
     expect(page.locator("#inspector")).not_to_contain_text(re.compile("undefined|NaN"))
     head, box = page.locator(".tiles-head").bounding_box(), node.bounding_box()
     assert head is not None and box is not None
@@ -145,7 +145,7 @@ def test_axe_finds_no_violations_in_a_large_cluster(visit: Visit, lang: str, sch
     assert visitor.axe_violations() == []
 
     page.locator(".tiles-at").click()
-    expect(page.locator("#scene .pod").first).to_be_visible()
+    expect(page.locator("#scene [data-kind=Pod]").first).to_be_visible()
     assert visitor.axe_violations() == []
 
 

@@ -14,28 +14,21 @@ BUTTONS = """() => Object.fromEntries(
 
 OUT_OF_FRAME = """() => {
   const found = [];
-  const edges = document.querySelector("#diagram").getBoundingClientRect();
-  const inside = (inner, outer, room) => inner.left >= outer.left - room && inner.right <= outer.right + room
-    && inner.top >= outer.top - room && inner.bottom <= outer.bottom + room;
-  for (const text of document.querySelectorAll("#scene text")) {
-    const box = text.getBoundingClientRect();
-    if (!inside(box, edges, 2)) found.push(`outside the picture: ${text.textContent}`);
-    const frames = [...text.parentElement.children].filter((each) => each.tagName === "rect");
-    const area = (each) => each.width.baseVal.value * each.height.baseVal.value;
-    const frame = frames.sort((a, b) => area(b) - area(a))[0];
-    // A bar beside a word is no frame of it.
-    if (!frame || frame.height.baseVal.value < 12) continue;
-    const around = frame.getBoundingClientRect();
-    if (box.left < around.left - 1 || box.right > around.right + 1) found.push(`out of its frame: ${text.textContent}`);
-  }
-  for (const card of document.querySelectorAll("#scene .worker, #scene .member")) {
-    const boxes = [...card.querySelectorAll("text")].map((text) => [text.textContent, text.getBoundingClientRect()]);
-    boxes.forEach(([one, a], i) => boxes.slice(i + 1).forEach(([other, b]) => {
+  const texts = [...document.querySelectorAll("#scene :is(b, small, [data-level])")]
+    .filter((text) => text.textContent && text.checkVisibility());
+  texts.forEach((text, i) => {
+    const a = text.getBoundingClientRect();
+    for (const selector of ["[data-kind], #scene", "[data-node], [data-anchor], #scene", "#scene"]) {
+      const frame = text.closest(selector).getBoundingClientRect();
+      if (a.left < frame.left - 1 || a.right > frame.right + 1) found.push(`out of its frame: ${text.textContent}`);
+    }
+    for (const other of texts.slice(i + 1).filter((each) => !text.contains(each))) {
+      const b = other.getBoundingClientRect();
       const wide = Math.min(a.right, b.right) - Math.max(a.left, b.left);
       const high = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
-      if (wide > 1 && high > 3) found.push(`over each other: ${one}, ${other}`);
-    }));
-  }
+      if (wide > 1 && high > 3) found.push(`over each other: ${text.textContent}, ${other.textContent}`);
+    }
+  });
   return found;
 }"""
 
@@ -185,7 +178,7 @@ def test_each_part_of_the_diagram_explains_its_own_term(visit: Visit) -> None:
     quorum = "#scene [data-term=quorum]"
     assert [term_at(quorum, share / 10, 0.5) for share in range(1, 10)] == ["quorum"] * 9
     assert term_at("#scene [data-kind=Service]", 0.5, 0.5) == "service"
-    bars = '#scene [data-key="worker-1"] g[data-term=requested]'
+    bars = '#scene [data-key="worker-1"] [data-bars]'
     found = {term_at(bars, 0.5, share / 20) for share in range(5, 18)}
     assert found == {"requested", "used"}
 
@@ -195,7 +188,7 @@ def test_the_tab_order_of_pods_is_their_reading_order(visit: Visit) -> None:
     rows = page.evaluate(
         """() => [...document.querySelectorAll("#scene [data-kind=Pod]")].map((pod) => {
           const { x, y } = pod.getBoundingClientRect();
-          return [pod.parentElement.querySelector("[data-kind=Node]").dataset.key, Math.round(y), Math.round(x)];
+          return [pod.closest("[data-node]").dataset.node, Math.round(y), Math.round(x)];
         })"""
     )
     assert len(rows) > 8
@@ -212,8 +205,10 @@ def test_the_pods_of_the_system_have_readable_names(visit: Visit) -> None:
     page.locator("#system").click()
 
     expect(page.locator("#scene [data-kind=Pod]", has_text="kindnet").first).to_be_visible()
-    names = page.locator("#scene [data-kind=Pod]").all_text_contents()
-    assert [name for name in names if "…" in name] == []
+    cut_off = page.locator("#scene [data-kind=Pod] b").evaluate_all(
+        "names => names.filter(b => b.scrollWidth > b.clientWidth).map(b => b.textContent)"
+    )
+    assert cut_off == []
 
 
 def test_share_copies_and_closes(visit: Visit) -> None:

@@ -179,7 +179,7 @@ def test_a_machine_can_be_chosen_on_the_projector_by_key(visit: Visit) -> None:
     teacher = visit().open_lab()
     page = teacher.page
     teacher.open_projector()
-    frame = page.locator('#scene rect[stroke="var(--text)"]')
+    frame = page.locator("#scene [aria-current]")
 
     page.locator('#scene [data-kind=Node][data-key="worker-1"]').focus()
     page.keyboard.press("Enter")

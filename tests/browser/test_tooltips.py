@@ -111,8 +111,8 @@ def test_tapping_a_term_shows_its_tooltip_and_tapping_elsewhere_hides_it(visit: 
     tip = page.locator("#tip")
     expect(tip).to_be_attached()
 
-    page.locator("#scene [data-term=phase-ghost]").tap()
-    expect(tip).to_contain_text("Ghost")
+    page.locator("#scene [data-term=quorum]").tap()
+    expect(tip).to_contain_text("Quorum")
     page.locator("[data-tab=story]").tap()
     expect(tip).to_be_hidden()
     page.locator("#play").tap()

@@ -25,17 +25,17 @@ spec:
 def test_a_pending_pod_shows_each_nodes_reason_and_then_why_it_got_its_node(visit: Visit) -> None:
     learner = visit(panels="").open_lab()
     page = learner.page
-    inspector, diagram = page.locator("#inspector"), page.locator("#scene .restrictions")
+    inspector, diagram = page.locator("#inspector"), page.locator("#scene")
     learner.kubectl("taint node worker-1 gpu=true:NoSchedule")
     learner.kubectl("apply -f app.yaml", PICKY_POD)
-    expect(diagram).to_have_text("Taint: gpu:NoSchedule")
+    expect(diagram.locator("[data-term=taint]")).to_have_text("Taint: gpu:NoSchedule")
 
     learner.select("Pod", "default/picky")
 
     expect(inspector.locator(".rejections li", has_text="worker-1")).to_contain_text(
         "gpu=true:NoSchedule, which the pod doesn’t tolerate"
     )
-    expect(diagram.locator(".rejected", has_text="Needs label disk=ssd")).to_have_count(4)
+    expect(diagram.locator("[data-term=scheduler]", has_text="Needs label disk=ssd")).to_have_count(4)
 
     learner.kubectl("label node worker-2 disk=ssd")
     learner.advance(10)
@@ -44,7 +44,7 @@ def test_a_pending_pod_shows_each_nodes_reason_and_then_why_it_got_its_node(visi
 
     expect(inspector).to_contain_text("worker-2 was the only node that could take this pod.")
     expect(inspector).to_contain_text("You created it with kubectl apply -f app.yaml at 00:00:01.")
-    expect(diagram.locator(".rejected")).to_have_count(0)
+    expect(diagram.locator("[data-term=scheduler]")).to_have_count(0)
     assert learner.axe_violations() == []
 
     learner.node("worker-1").press("Enter")

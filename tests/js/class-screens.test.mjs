@@ -6,7 +6,6 @@ import { fileRows, terminalRows, yamlTokens } from "../../static/js/classroom/co
 import { follow } from "../../static/js/classroom/following.js";
 import { hasWaitingPods, labParts } from "../../static/js/classroom/lab-parts.js";
 import { Typed } from "../../static/js/classroom/typed.js";
-import { calmLayout } from "../../static/js/diagram/calmlayout.js";
 
 const { poster } = await import("../../static/js/classroom/board.js");
 const { essentials } = await import("../../static/js/classroom/object-card.js");
@@ -201,20 +200,12 @@ test("short output is large, long output stops shrinking at the minimum, and typ
   assert.equal(sizeOf(numbered(17), "x".repeat(200)), sizeOf(numbered(17), ""));
 });
 
-test("a projector's Nodes view takes the shape of its place", () => {
-  const workers = ["worker-1", "worker-2", "worker-3", "worker-4"];
-  const rowsIn = (width, height) => calmLayout({ width, height, isCompact: true, shows: ["control-plane"], workers, services: [], members: [], most: 4 }).workers["worker-1"].rows;
-
-  assert.deepEqual([rowsIn(1_440, 400), rowsIn(900, 800)], [1, 2]);
-});
-
-test("the Nodes view has only the parts that the lab has, in as much detail as fits", () => {
+test("the Nodes view has only the parts that the lab has", () => {
   const machine = { a: { role: "worker", zone: "a" }, b: { role: "worker", zone: "b" } };
   const waiting = (created) => storeOf({ pod: { p: { node: "", deleting: null, phase: "Pending", created } } });
 
-  assert.deepEqual(labParts(storeOf({ machine }), {}, () => true), { shows: ["faults", "zones", "members"], names: ["all"] });
-  assert.deepEqual(labParts(storeOf({ service: { web: {} } }), { hasQueue: true }, () => false).shows, ["faults", "queue", "services", "control-plane"]);
-  assert.ok(labParts(storeOf({ link: { "cp-1|a": { cut: true } } }), {}, () => false).shows.includes("nodes-of-control-plane"));
+  assert.deepEqual(labParts(storeOf({ machine }), false), ["members", "zones"]);
+  assert.deepEqual(labParts(storeOf({ service: { web: {} } }), true), ["members", "zones", "queue", "services"]);
   assert.deepEqual([hasWaitingPods(waiting(9_900), 10_000), hasWaitingPods(waiting(0), 10_000)], [false, true]);
 });
 

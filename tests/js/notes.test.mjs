@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { noteOf, silence } from "../../static/js/diagram/notes.js";
+import { noteOf, silence } from "../../static/js/cluster/wording.ts";
 import { between, clock, setOpened, span } from "../../static/js/words.js";
 
 const ON = { power: "on", cut: false, stopped: [] };

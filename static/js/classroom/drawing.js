@@ -1,22 +1,10 @@
-// When a page of a class is drawn: once a frame if something changed, and a few times a second for its clocks.
+// A class's pages have clocks of their own, so they keep ticking while the lab is paused.
 
-const IDLE_MS = 250;
+import { createRedraw } from "../core/redraw.ts";
 
-/**
- * Keep a page drawn.
- * @param {() => void} draw
- * @returns {() => void} to be called when something has changed
- */
+/** Keep a page drawn, and return the function to call when something has changed. */
 export function keepDrawn(draw) {
-  let isWanted = true;
-  let drawnAt = 0;
-  function tick(now) {
-    requestAnimationFrame(tick);
-    if (!isWanted && now - drawnAt < IDLE_MS) return;
-    isWanted = false;
-    drawnAt = now;
-    draw();
-  }
-  requestAnimationFrame(tick);
-  return () => (isWanted = true);
+  const { soon } = createRedraw(draw, () => true);
+  soon();
+  return soon;
 }

@@ -15,8 +15,7 @@ const nameOf = ({ key }) => key.split("/").pop();
 /** Return the CSS that draws a ring around an object. Unlike a class on its element, it survives redraws. */
 function ringRules({ kind, key }) {
   const object = `[data-kind="${CSS.escape(kind)}"][data-key="${CSS.escape(key)}"]`;
-  return `#main ${object}:not(svg *) { outline: 3px solid var(--accent); outline-offset: 3px; }
-    #diagram ${object} > :is(rect, circle):first-of-type { stroke: var(--accent) !important; stroke-width: 5 !important; filter: drop-shadow(0 0 6px var(--accent)); }`;
+  return `#main ${object} { outline: 3px solid var(--accent); outline-offset: 3px; }`;
 }
 
 export class Highlighter {
@@ -47,7 +46,9 @@ export class Highlighter {
   }
 
   #clicked(event) {
-    const { kind, key } = event.target.closest("[data-kind]")?.dataset ?? {};
+    // A node's title stands for its whole card.
+    const object = event.target.closest("[data-kind]") ?? event.target.closest("[data-node]")?.querySelector("[data-kind]");
+    const { kind, key } = object?.dataset ?? {};
     if (!(event.altKey || this.#isChoosing) || !kind || !isObject({ kind })) return;
     event.stopPropagation();
     event.preventDefault();

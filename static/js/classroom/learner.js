@@ -64,7 +64,7 @@ function drawLab(state, at) {
   document.body.classList.toggle("has-panel", Boolean(followed.panel));
   render(card && objectCard(card), $("card"));
   panel.draw(followed.panel, lab, explains);
-  picture.draw(followed, { hasCard: Boolean(card), isTall: phone.matches });
+  picture.draw(followed, { hasCard: Boolean(card) });
 }
 
 /** The words lie over the picture on a phone: they can be put aside to look at it, and come back with the next ones. */

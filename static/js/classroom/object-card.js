@@ -2,12 +2,9 @@
 
 import { h } from "preact";
 import { problemsOf, withCode } from "../apps/problems.js";
-import { linkWords } from "../diagram/links.js";
-import { roleWord } from "../diagram/members.js";
-import { noteOf } from "../diagram/notes.js";
-import { phaseOf, phaseWord } from "../diagram/phases.js";
-import { lookOfContainer, stateWord } from "../diagram/servers.js";
-import { lookOf } from "../diagram/workers.js";
+import { linkWords, roleWord, noteOf, readyWord } from "../cluster/wording.ts";
+import { podStatus, statusWord } from "../cluster/status.ts";
+import { lookOfContainer, stateWord } from "../state/servers.js";
 import { splitKey } from "../state/commands.js";
 import { isApiObject } from "../state/detail.js";
 import { because, many, number, quantity, t } from "../words.js";
@@ -21,9 +18,9 @@ const shortImage = (image) => image.replace(/@.*/, "").replace(/.*\//, "");
 function pod(store, { key }) {
   const row = store.table("pod")[key];
   if (!row) return null;
-  const phase = phaseOf(row);
+  const phase = podStatus(row, store);
   return {
-    status: [...new Set([phaseWord(phase), row.status])].join(" · "), tone: TONES[phase],
+    status: [...new Set([statusWord(phase), row.status])].join(" · "), tone: TONES[phase],
     facts: [[t("Node"), row.node || t("no node")], [t("Image"), shortImage(row.image)], ["IP", row.ip], [t("Restarts"), row.restarts > 0 && number(row.restarts)]],
   };
 }
@@ -31,12 +28,11 @@ function pod(store, { key }) {
 function node(store, { key }, now) {
   const [row, machine, member, server] = ["node", "machine", "member", "server"].map((table) => store.table(table)[key]);
   if (!row && !machine) return null;
-  const look = lookOf(row, machine);
   const notes = noteOf(row, machine, now);
   const isServer = store.settings.kind === "servers";
   return {
     label: isServer ? t("Server") : member ? t("Control plane") : t("Worker node"),
-    status: [...(isServer ? [] : [look.word]), ...notes].join(" · ") || t("on"), tone: look.isBad ? "bad" : notes.length ? "warn" : "ok",
+    status: [...(isServer ? [] : [readyWord(row)]), ...notes].join(" · ") || t("on"), tone: row && row.ready !== "True" ? "bad" : notes.length ? "warn" : "ok",
     facts: isServer ? [[t("Memory"), quantity(machine.memory)], [t("Free memory"), server && quantity(server.free)]] : [
       ["etcd", member && `${roleWord(member.role)} · ${t("term")} ${member.term}`],
       [t("Requested"), row && `${row.requested_cpu}m / ${row.allocatable_cpu}m CPU`],
@@ -125,7 +121,7 @@ export function essentials(store, target, explains) {
   if (!found && (read === used || LISTED.includes(kind)) && !(kind === "Pod" && store.table("census").pods)) return null;
   const row = kind === "Pod" && store.table("pod")[key];
   // A problem that several pods have is listed once, for their workload.
-  const shared = row && ["bad", "pend"].includes(phaseOf(row)) ? Object.values(store.table("problem")).filter((each) => each.at === "workload" && each.app === row.workload) : [];
+  const shared = row && ["bad", "pend"].includes(podStatus(row, store)) ? Object.values(store.table("problem")).filter((each) => each.at === "workload" && each.app === row.workload) : [];
   const problems = [...problemsOf(store, target), ...shared];
   const problem = problems.find((each) => each.level === "bad") ?? problems[0];
   return {

@@ -33,7 +33,7 @@ export function standIns(store, target) {
 }
 
 /** Return the element whose edges are an object's edges. A name stands for the card that it's the title of. */
-const shapeOf = (element) => element.querySelector(":scope > rect") ?? (element.matches(".name, .title, .heading") ? element.closest(".workload, .card") : null) ?? element;
+const shapeOf = (element) => (element.matches(".name, .title, .heading, [data-kind=Node]") && element.closest(".workload, .card, [data-node]")) || element;
 
 export class Pointer {
   /**
@@ -63,7 +63,7 @@ export class Pointer {
     const about = named && essentials(store, named, explains);
     const [anchor] = [...(highlight ? rings : outlines)].sort((a, b) => a.y - b.y || a.x - b.x);
     const shapes = (boxes, props) => boxes.map((box) => h("rect", { ...box, rx: frame.em * 0.7, ...props }));
-    const everything = { x: 0, y: 0, width: "100%", height: Math.max(frame.height, this.place.querySelector("svg").clientHeight) };
+    const everything = { x: 0, y: 0, width: "100%", height: frame.height };
     render([
       h("svg", { key: `rings ${highlight?.key}`, "aria-hidden": true },
         highlight && [
@@ -122,7 +122,7 @@ export class Pointer {
       const box = element.getBoundingClientRect();
       return { x: (box.left - origin.left) / scale - gap, y: (box.top - origin.top) / scale - gap, width: box.width / scale + 2 * gap, height: box.height / scale + 2 * gap };
     };
-    return { width, height, em, boxOf, top: this.place.scrollTop };
+    return { width, height, em, boxOf };
   }
 
   hiddenApps(scroller) {
@@ -139,7 +139,7 @@ const caption = ({ label: kind, name, status }) =>
 
 /** Draw an object's kind and name above its box, or below it if there's no room, with an arrow to it. */
 function label({ label: kind, name, status, tone }, box, frame, isHighlight) {
-  const isBelow = box.y - frame.top < frame.em * LABEL_HEIGHT;
+  const isBelow = box.y < frame.em * LABEL_HEIGHT;
   const x = box.x + box.width / 2;
   return h("p", {
     key: "label", role: "status", class: `pointer-label ${isBelow ? "below" : ""} ${isHighlight ? "" : "selected"}`,

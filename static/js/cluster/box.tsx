@@ -28,5 +28,5 @@ export function Box({ label, isSelected, isLit, onSelect, ...rest }: BoxProps): 
     : { role: label ? "img" as const : undefined, "aria-label": label };
   // Arrow keys and scrolling look for the global classes "pick" and "lit".
   const names = classes(styles.box, rest.class, onSelect && "pick", isLit && "lit", isSelected && styles.selected);
-  return h(onSelect ? "button" : "div" as string, { ...behavior, ...rest, class: names }) as VNode;
+  return h(onSelect ? "button" : "div" as string, { ...behavior, ...rest, class: names, "aria-current": isSelected || undefined }) as VNode;
 }

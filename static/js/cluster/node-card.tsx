@@ -69,6 +69,7 @@ export function PowerButton({ name, power, isWaiting, isDisabled, note, onPress 
       aria-disabled={isDisabled || undefined}
       data-state={isWaiting ? "waiting" : power}
       data-power={name}
+      data-do={verb}
       data-term={verb}
       data-command={`${verb} ${name}`}
       data-more={note}

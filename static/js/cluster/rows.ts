@@ -8,6 +8,7 @@ export interface PodRow {
   workload: string;
   node: string;
   slot: number;
+  services: string[];
   phase: string;
   /** The STATUS column of `kubectl get pods`. */
   status: string;
@@ -36,6 +37,7 @@ export interface MachineRow {
   zone: string;
   address: string;
   power: "on" | "off" | "booting";
+  since: number;
   cut: boolean;
   stopped: string[];
   cpu: number;
@@ -91,6 +93,9 @@ export interface MemberRow {
   role: string;
   term: number;
   votes: boolean;
+  leader: string;
+  timer: { from: number; timeout: number } | null;
+  log: [index: number, term: number, isCommitted: boolean][];
 }
 
 export interface Rows {
@@ -101,6 +106,12 @@ export interface Rows {
   workload: WorkloadRow;
   link: LinkRow;
   member: MemberRow;
+  office: { holder: string; lost: boolean };
+  ingress: { rules: { host: string }[] };
+  route: { host: string };
+  problem: { level: string; app: string; service: string; symptom: { key: string } };
+  server: { memory: number; system: number; free: number; disk: number };
+  image: { server: string };
 }
 
 /** A live store or a recorded frame. */

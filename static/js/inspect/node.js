@@ -2,10 +2,8 @@
 
 import { h } from "preact";
 import { between, quantity, span, t } from "../words.js";
-import { networkOf } from "../diagram/links.js";
-import { quorumSentence, roleWord } from "../diagram/members.js";
-import { silence } from "../diagram/notes.js";
-import { lookOf } from "../diagram/workers.js";
+import { networkOf } from "../state/links.js";
+import { quorumSentence, roleWord, silence, readyWord } from "../cluster/wording.ts";
 import { act, outcome, whyNot } from "../panels/act.js";
 import { cables } from "../panels/cable.js";
 import { log } from "../panels/entry.js";
@@ -22,7 +20,6 @@ export function node(store, actions, name, now) {
   if (!machine && !row) return null;
   const member = store.table("member")[name];
   const pods = Object.entries(store.table("pod")).filter(([, p]) => p.node === name && !p.system);
-  const look = lookOf(row, machine);
   const cp = machine?.role === "control-plane";
   const place = `node ${name}`;
   const cut = machine?.cut || Boolean(networkOf(store, name));
@@ -44,7 +41,7 @@ export function node(store, actions, name, now) {
     machine && processes(store, actions, name, machine, cp),
     kv(
       machine && [t("Machine"), `${powerWord(machine)}${machine.power === "on" ? "" : ` · ${span(between(machine.since, now))}`}`, "machine-clock"],
-      row && [t("Cluster’s view"), h("span", { class: look.isBad ? "bad" : "" }, look.word, typeof row.heartbeat === "number" && ` · ${silence(row, now)}`), "belief-clock"],
+      row && [t("Cluster’s view"), h("span", { class: row.ready === "True" ? "" : "bad" }, readyWord(row), typeof row.heartbeat === "number" && ` · ${silence(row, now)}`), "belief-clock"],
       member && [t("etcd"), `${roleWord(member.role)} · ${t("term")} ${member.term}`, "etcd"],
       member && [t("Log"), t("last index {n}, committed through {commit}", { n: member.last, commit: member.commit }), "log"],
       member && [t("Voted for"), member.vote ? t("{name} in term {term}", { name: member.vote, term: member.term }) : t("no one in term {term}", { term: member.term }), "vote"],

@@ -8,7 +8,7 @@ import { whyNotScheduled } from "../state/scheduling.js";
 import { isMany } from "../tiles/size.js";
 import { power, powerWord } from "./power.js";
 import { scaler } from "./scaler.js";
-import { addAppButton, scalableWorkloads } from "./strip.js";
+import { scalableWorkloads } from "../cluster/inventory.ts";
 
 export function overview(store, actions, now, missing) {
   return h("section", { class: "inspector overview", "aria-label": t("Inspector") },
@@ -18,7 +18,6 @@ export function overview(store, actions, now, missing) {
     h("div", { class: "workloads" }, scalableWorkloads(store).map(([key, w]) => h("div", { class: "line", key },
       h("button", { class: "name mono", onclick: () => actions.select(w.kind, `${w.ns}/${w.name}`) }, w.name),
       scaler(store, actions, w, { where: "panel" })))),
-    store.mayEver && addAppButton(actions),
     h("div", { class: "acts" }, ["add-worker", "add-control-plane"].map((verb) => act(store, actions, {
       place: "add", term: verb, command: verb, body: { do: verb },
       label: verb === "add-worker" ? t("Add a worker") : t("Add a control plane node"),

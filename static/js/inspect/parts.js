@@ -2,8 +2,7 @@
 
 import { h } from "preact";
 import { clock, t } from "../words.js";
-import { tile } from "../diagram/pods.js";
-import { laneFinder } from "../diagram/scene.js";
+import { Pod, podProps } from "../cluster/pod.tsx";
 import { explained } from "../panels/terms.js";
 import { splitKey } from "../state/commands.js";
 
@@ -24,9 +23,8 @@ export const seeWithKubectl = (actions, ...lines) => h("div", { class: "with-kub
   lines.map((line) => h("button", { type: "button", title: t("Run in the terminal"), onclick: () => actions.run(line) }, h("code", null, line))));
 
 export function tiles(store, actions, pods) {
-  const laneOf = laneFinder(store);
-  return h("svg", { viewBox: `0 0 280 ${Math.ceil(pods.length / 5) * 54}`, width: 280, height: Math.ceil(pods.length / 5) * 54 },
-    pods.map(([key, pod], i) => tile(actions, key, pod, { x: 2 + (i % 5) * 54, y: 2 + Math.floor(i / 5) * 54 }, 47, { lane: laneOf(pod) })));
+  return h("div", { class: "pod-tiles" }, pods.map(([key, pod]) =>
+    h(Pod, { key, ...podProps(store, pod), onSelect: (byKey) => actions.select("Pod", key, byKey) })));
 }
 
 /** Draw the latest events of the selected object. */

@@ -2,9 +2,8 @@
 
 import { h } from "preact";
 import { between, moment, quantity, span, t } from "../words.js";
-import { phaseOf, phaseWord } from "../diagram/phases.js";
-import { tile } from "../diagram/pods.js";
-import { laneFinder } from "../diagram/scene.js";
+import { podStatus, statusWord } from "../cluster/status.ts";
+import { Pod, podProps } from "../cluster/pod.tsx";
 import { act, outcome } from "../panels/act.js";
 import { learnDetail } from "../state/detail.js";
 import { whyNotScheduled } from "../state/scheduling.js";
@@ -27,7 +26,7 @@ export function pod(store, actions, key, now) {
   // A large lab's frames leave out healthy pods, so only the query can tell that one is gone.
   if (!row && (!isMany(store) || store.isPast || store.detailRefused)) return null;
   const placed = row ?? (inside && { node: inside.node, deleting: null });
-  const blocked = row && phaseOf(row) === "pend" && !row.scheduler && whyNotScheduled(store);
+  const blocked = row && podStatus(row, store) === "pend" && !row.scheduler && whyNotScheduled(store);
   const explanation = blocked ? notScheduled(blocked) : explainPod(inside, row);
   const box = inside && podBox(inside, { now, actions, buttons: (container) => containerButtons(store, actions, inside, container) });
   return [
@@ -53,10 +52,9 @@ function refreshOnChange(store, actions, row) {
 
 function header(store, key, row, inside) {
   const name = splitKey(key)[1];
-  const words = [t("Pod"), row && phaseWord(phaseOf(row)), (row ?? inside)?.status];
+  const words = [t("Pod"), row && statusWord(podStatus(row, store)), (row ?? inside)?.status];
   return h("header", null,
-    row && h("svg", { width: 40, height: 40, viewBox: "-1 -1 49 49", class: "pod-tile", "aria-hidden": true },
-      tile(null, key, row, { x: 0, y: 0 }, 47, { lane: laneFinder(store)(row) })),
+    row && h(Pod, { ...podProps(store, row), "aria-hidden": true }),
     h("div", null, h("b", { class: "mono pod-name", title: name }, name), h("small", null, [...new Set(words.filter(Boolean))].join(" · "))));
 }
 

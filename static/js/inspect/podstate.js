@@ -2,7 +2,7 @@
 
 import { h } from "preact";
 import { quantity, t } from "../words.js";
-import { phaseOf } from "../diagram/phases.js";
+import { podStatus } from "../cluster/status.ts";
 import { explained } from "../panels/terms.js";
 
 /**
@@ -25,7 +25,7 @@ function fromRow(row) {
     gone: row.node && (row.ghost || row.reality === "stopped" || row.reality === "none"
       ? t("This pod stays Terminating until the kubelet on {node} confirms that it has stopped.", { node: row.node })
       : t("This pod was told to stop. It has a grace period of {n} s to shut down.", { n: row.grace ?? 30 })),
-  }[phaseOf(row)];
+  }[podStatus(row)];
 }
 
 function fromCause(inside) {

@@ -1,6 +1,6 @@
 // What can be done to the things of the picture, as commands of the lab. Pure: a thing in, its acts out.
 
-import { SPARE } from "../diagram/calmlayout.js";
+import { SPARE } from "../cluster/inventory.ts";
 import { many, number, t } from "../words.js";
 
 const RPS_STEP = 50;

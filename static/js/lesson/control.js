@@ -1,7 +1,6 @@
 // The control of a step, at the thing that it acts upon: one is lit, or where the choice is free each thing has its own.
 
 import { h } from "preact";
-import { slotAt } from "../diagram/layout.js";
 import { sendCommand } from "../net/buttons.js";
 import { outcomeText } from "../panels/act.js";
 import { namesOf } from "../state/names.js";
@@ -14,7 +13,6 @@ const SIGNS = {
   cable: "M2 8h4M10 8h4M7 11l2-6",
 };
 const PLACE = "control";
-const GAP_PX = 6;
 
 /** What was just done is not offered the other way round: the lesson is about to go on. */
 const SEEN_MS = 2_500;
@@ -35,8 +33,8 @@ export function controlledThing(page) {
 
 /** Draw the controls over the picture. */
 export function control(page) {
-  const { lab: { store }, places, run, free } = page;
-  if (!(places || page.apps) || !page.isDoing) return null;
+  const { lab: { store }, run, free } = page;
+  if (!page.apps || !page.isDoing) return null;
   // A menu would lie over what is to be tapped next on a phone: there it stands below the words.
   if (free) return page.isPhone ? null : handle(page, selected(page), "");
   const isNearly = Object.keys(page.watch?.now ?? {}).length > 0;
@@ -45,32 +43,20 @@ export function control(page) {
 
 /** Draw the acts of a thing where it stands. */
 function handle(page, found, look) {
-  const { places, apps } = page;
-  const at = found && locate(page, found);
-  if (!at) return null;
-  const isMenu = !look;
-  if (page.isPhone && !isMenu) return !apps && tappable(page, at, found);
-  const position = apps
-    ? { ref: (element) => element && placeNear(element, at, apps) }
-    : { style: positioned(places, at, found.kind, isMenu), ref: (element) => keepInside(element) };
-  return h("div", { class: `handle ${isMenu ? "menu" : ""} ${found.kind}`, key: `${found.kind} ${found.key}`, ...position },
+  // On a phone, the button is below the text.
+  const element = found && !page.isPhone && locate(page, found);
+  if (!element) return null;
+  const ref = (box) => box && placeNear(box, element, page.apps);
+  return h("div", { class: `handle ${look ? "" : "menu"} ${found.kind}`, key: `${found.kind} ${found.key}`, ref },
     found.acts.map((act) => button(page, act, look)), look !== "less" && refusal(page.lab.store));
 }
 
-/** Move a control that would stick out of the Nodes view back inside. */
-function keepInside(element) {
-  if (!element) return;
-  element.style.translate = "";
-  const [box, place] = [element, element.offsetParent].map((each) => each?.getBoundingClientRect());
-  if (!place) return;
-  const shift = (from, to, min, max) => Math.max(min + GAP_PX - from, Math.min(0, max - GAP_PX - to));
-  element.style.translate = `${shift(box.left, box.right, place.left, place.right)}px ${shift(box.top, box.bottom, place.top, place.bottom)}px`;
-}
-
-/** Return a thing's element in a figure or the Apps view, or null if it isn't drawn or is scrolled out of sight. */
-function elementOf({ apps, picked }, { kind, key }) {
+/** Return a thing's element, or null if it isn't drawn or is scrolled out of sight. */
+function locate({ apps, picked }, { kind, key }) {
   const all = [...apps.querySelectorAll(`[data-kind="${CSS.escape(kind)}"][data-key="${CSS.escape(key)}"]`)];
-  const element = all.includes(picked) ? picked : all[0];
+  // A lesson's Nodes view has no Deployments, and one box for the customers of every route.
+  const standIn = { Deployment: `[data-kind=Service][data-key="${CSS.escape(key)}"]`, Users: "[data-kind=Users]" }[kind];
+  const element = all.includes(picked) ? picked : all[0] ?? (standIn && apps.querySelector(`#scene ${standIn}`));
   if (!element) return null;
   const [box, outer] = [element, apps].map((each) => each.getBoundingClientRect());
   return box.bottom < outer.top || box.top > outer.bottom ? null : element;
@@ -78,18 +64,8 @@ function elementOf({ apps, picked }, { kind, key }) {
 
 /** Return whether a control or a menu has no place in the picture, so that it has to appear below the text. */
 export function isControlBelowText(page) {
-  const found = page.free ? selected(page) : page.apps && lit(page);
+  const found = page.apps && (page.free ? selected(page) : lit(page));
   return Boolean(found) && !locate(page, found);
-}
-
-const locate = (page, found) => (page.apps ? elementOf(page, found) : page.places && boxOf(page.places, found.kind, found.key));
-
-/** On a phone the button is under the thumb; the thing itself can be tapped as well. */
-function tappable({ lab, places: { scale, left, top } }, { x, y, w, h: tall }, { acts }) {
-  const act = acts.length === 1 && acts[0];
-  const px = (units, from = 0) => `${(from + units * scale).toFixed(1)}px`;
-  const style = `left:${px(x, left)};top:${px(y, top)};width:${px(w)};height:${px(tall)}`;
-  return act && h("div", { class: "over", key: `over ${x} ${y}`, style, "aria-hidden": true, onclick: () => sendCommand(lab, act.body, PLACE) });
 }
 
 /** Where the choice is free: what can be done to the thing that was chosen. */
@@ -127,31 +103,4 @@ function refusal(store) {
   const asked = store.askedAt(PLACE);
   const text = asked && outcomeText(asked);
   return text && h("p", { class: "refusal", role: "alert" }, text);
-}
-
-/** Return the box of a thing in the picture. */
-function boxOf(places, kind, key) {
-  if (kind === "Node") return places.workers[key] ?? places.machines[key] ?? places.members[key] ?? null;
-  if (kind === "Machine") return places.workers[key] ?? null;
-  if (kind === "Container") return places.workers[key.split("/")[0]]?.things?.[key] ?? null;
-  // The Nodes view draws no Deployments, so a step's scale buttons sit at the Service with the same name.
-  if (kind === "Service" || kind === "Deployment") return places.services[key] ?? null;
-  if (kind === "Cluster") return places.control && { ...places.control, h: 40 };
-  if (kind === "Users") return places.users && { x: places.users.x - 45, y: places.users.y - 36, w: 90, h: 130 };
-  const slot = places.slots[key];
-  const worker = slot && (places.workers[slot.node] ?? places.machines[slot.node]);
-  return worker ? { ...slotAt(worker, slot.place), w: worker.tile, h: worker.tile } : null;
-}
-
-/** A worker's control stands in its head; the others stand below their things, all of them within the picture. */
-function positioned({ scale, width, left, top }, { x, y, w, h: tall }, kind, isMenu) {
-  const px = (units, from = 0) => `${(from + units * scale).toFixed(1)}px`;
-  if (kind === "Node" && tall > 100 && !isMenu) return `right:${px(width - x - w + 10, left)};top:${px(y + 7, top)}`;
-  // In a server things lie from the bottom up: what can be done to it stands where it is empty longest.
-  if (kind === "Machine") return `left:${px(x + w / 2, left)};top:${px(y + 64, top)};transform:translateX(-50%)`;
-  // Nor is what a container stands on covered, or what stands beside its server.
-  if (kind === "Container") return `left:${px(x, left)};top:${px(y - 8, top)};transform:translateY(-100%)`;
-  const middle = Math.max(140, Math.min(width - 140, x + w / 2));
-  const isAbove = kind === "Node" && tall > 100;
-  return `left:${px(middle, left)};top:${px(isAbove ? y - 4 : y + tall + 8, top)};transform:translate(-50%,${isAbove ? "-100%" : "0"})`;
 }

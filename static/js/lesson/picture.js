@@ -1,10 +1,11 @@
 // The picture of a lesson or a class: figures, the Nodes view or the Apps view, as a step or a cue chooses.
 
 import { h } from "preact";
-import { Switcher } from "../apps/switcher.js";
+import { appsView } from "../apps/view.js";
 import { Figures } from "../figures/catalog.js";
 import { namesOf } from "../state/names.js";
-import { t } from "../words.js";
+import { MachinesView } from "../views/nodes/machines-view.tsx";
+import { Viewport } from "../views/viewport.ts";
 
 /** The width in em that a workload and each column beside it need, so that a row fits on one line. */
 const WIDTHS_EM = { workload: 36, sources: 10, services: 11, uses: 12 };
@@ -17,32 +18,25 @@ const FONT_PX = { min: 13, max: 24 };
 
 export class ViewPicker {
   /**
-   * @param {HTMLElement} place holds the Nodes view
+   * @param {HTMLElement} place
    * @param {() => void} changed asks for a redraw
    * @param {{min: number, max: number, figures?: object}} [fontPx] the range of font sizes. `figures` overrides it, and `widthEm`, for figures
    */
   constructor(place, changed, fontPx = FONT_PX) {
-    this.switcher = new Switcher(place, changed);
+    this.place = place;
+    this.viewport = new Viewport(place, changed);
     this.figures = new Figures(changed);
     this.fontPx = fontPx;
     this.fitted = { layout: "", px: 0 };
-    this.hasDrawn = false;
-    // It may scroll and have no buttons, so the keyboard needs a way in.
-    Object.assign(this.switcher.host, { tabIndex: 0, role: "group", ariaLabel: t("Apps") });
-  }
-
-  /** Whether the picture is in the switcher's host element: the Apps view, or figures. */
-  get showsApps() {
-    return this.switcher.shown !== "nodes";
   }
 
   /**
    * Draw a lab in the chosen view, and subscribe to the tables that the view needs.
    * @param {import("../net/lab.js").Lab} lab
-   * @param {{view: string, figures?: string[], rows: string[], columns: string[], explains: boolean, light: string[], actions?: any}} choice
-   * @param {() => void} drawNodes
+   * @param {{view: string, figures?: string[], rows: string[], columns: string[], shows: string[], names: string[], explains: boolean, light: string[], actions?: any}} choice
+   * @param {Partial<import("../views/nodes/scene.ts").ViewOptions>} [nodes] more options for the Nodes view
    */
-  draw(lab, { view: chosen, figures = [], rows, columns, explains, light, actions = null }, drawNodes) {
+  draw(lab, { view: chosen, figures = [], rows, columns, shows, names, explains, light, actions = null }, nodes = {}) {
     const { store } = lab;
     if (figures.length) {
       lab.subscription.set(store.settings.kind === "servers" ? [] : ["problems", "apps", ...this.figures.topics(figures)]);
@@ -51,20 +45,19 @@ export class ViewPicker {
     }
     // Servers without Kubernetes have no workloads.
     const view = chosen === "apps" && store.settings.kind !== "servers" ? "apps" : "nodes";
-    this.switcher.wanted = view;
     lab.subscription.set(view === "apps" ? ["problems", "apps"] : []);
-    this.switcher.draw(store, () => {
-      // A page that opens in the Apps view doesn't flash the Nodes view first.
-      this.hasDrawn ||= view === "nodes";
-      if (this.hasDrawn) drawNodes();
-    }, (appsView) => {
+    const { viewport } = this;
+    if (view === "nodes") {
+      viewport.element.style.fontSize = "";
+      viewport.show(view, h(MachinesView, { store, now: store.now(), size: viewport.size, shows, names, light, select: actions?.select, ...nodes }));
+    } else if (store.tables.namespace) {
       const shown = columns.filter((each) => each !== "uses" || hasUses(store, rows));
       // The ref runs before the pods take off, so they fly to their final places.
-      return h("div", { class: `apps-frame ${shown.length ? "" : "only-workloads"}`, ref: (frame) => frame && this.fit(frame, rows, { ...this.fontPx, widthEm: appsWidth(shown) }) },
+      viewport.show(view, h("div", { class: `apps-frame ${shown.length ? "" : "only-workloads"}`, ref: (frame) => frame && this.fit(frame, rows, { ...this.fontPx, widthEm: appsWidth(shown) }) },
         appsView(store, store.now(), { actions, only: rows, columns: shown, explains, namesOf: (kind, key) => namesInApps(store, kind, key),
-          isLit: (kind, key) => namesInApps(store, kind, key).some((name) => light.includes(name)) }));
-    });
-    this.switcher.place.ariaBusy = String(this.switcher.shown !== view);
+          isLit: (kind, key) => namesInApps(store, kind, key).some((name) => light.includes(name)) })));
+    }
+    this.place.ariaBusy = String(viewport.shown !== view);
   }
 
   /**
@@ -73,15 +66,15 @@ export class ViewPicker {
    */
   drawFigures(view, figures) {
     const isLoaded = this.figures.load(figures);
-    this.switcher.place.ariaBusy = String(!isLoaded);
+    this.place.ariaBusy = String(!isLoaded);
     if (!isLoaded) return;
-    this.switcher.show(figures.join("\n"), () =>
+    this.viewport.show(figures.join("\n"),
       h("div", { ref: (frame) => frame && this.fit(frame, figures, { widthEm: FIGURES_EM, ...this.fontPx, ...this.fontPx.figures }) }, this.figures.draw(view, figures)));
   }
 
   /** Use the largest font size that fits. It doesn't grow back when pods go away, so the picture holds still. */
   fit(frame, content, { min, max, widthEm }) {
-    const { fitted, switcher: { host } } = this;
+    const { fitted, viewport: { element: host } } = this;
     const layout = [host.offsetWidth, host.offsetHeight, content, widthEm].join(" ");
     if (layout !== fitted.layout) Object.assign(fitted, { layout, px: Math.max(min, Math.min(max, Math.floor(host.offsetWidth / widthEm))) });
     host.style.fontSize = `${fitted.px}px`;

@@ -56,7 +56,7 @@ const chosen = new WeakMap();
 export function placeNear(control, element, picture) {
   const room = picture.getBoundingClientRect();
   // A pod's box includes its captions.
-  const [thing, card] = [element.closest(".placed"), element.closest(".workload, .worker, .card")].map((each) => (each ?? element).getBoundingClientRect());
+  const [thing, card] = [element.closest(".placed"), element.closest(".workload, .worker, .card, [data-node]")].map((each) => (each ?? element).getBoundingClientRect());
   const places = placesFor(control.getBoundingClientRect(), { thing, card, room });
   const layout = [room.width, room.height, picture.style.fontSize, picture.firstElementChild?.offsetHeight, picture.parentElement.ariaBusy].join(" ");
   if (chosen.get(control)?.layout !== layout) chosen.set(control, { layout, index: clearest(places, contentsOf(picture)) });

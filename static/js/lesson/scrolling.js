@@ -30,11 +30,12 @@ export class Scrolling {
 
   /**
    * Scroll to some elements when they or the room for them change. In between, the learner can scroll freely.
-   * @param {HTMLElement} scroller
+   * @param {import("../views/viewport.ts").Viewport} viewport
    * @param {Element[]} subjects
    * @param {string} moment the lesson's position
    */
-  follow(scroller, subjects, moment) {
+  follow(viewport, subjects, moment) {
+    const scroller = viewport.element;
     if (moment !== this.moment && !subjects.length) scroller.scrollTo(0, 0);
     const boxes = subjects.map((each) => each.getBoundingClientRect()).filter((box) => box.height);
     const { top, bottom, width, height } = scroller.getBoundingClientRect();
@@ -43,6 +44,7 @@ export class Scrolling {
     const subject = { top: Math.min(...boxes.map((box) => box.top)), bottom: Math.max(...boxes.map((box) => box.bottom)) };
     const layout = [moment, width, height, Math.round((subject.top - room.top + scroller.scrollTop) / MORE_PX), boxes.length].join(" ");
     if (layout !== this.layout && boxes.length) scroller.scrollBy(0, distanceTo(subject, room));
+    else if (layout !== this.layout) viewport.revealWorkers();
     Object.assign(this, { moment, layout, subjectHeight: boxes.length ? subject.bottom - subject.top : 0 });
     const scroll = () => scroller.scrollBy({ top: 0.7 * scroller.clientHeight, behavior: matchMedia("(prefers-reduced-motion: reduce)").matches ? "auto" : "smooth" });
     render(hasMoreBelow(scroller) && h("button", { type: "button", "aria-label": t("More below"), onclick: scroll }, h("span", { class: "words" }, t("More below"), " "), "↓"), this.cue);

@@ -2,38 +2,34 @@
 
 import { Component, h, render } from "preact";
 import { Store } from "../state/store.js";
-import { loadStylesheet, stylesheetUrl } from "../stylesheet.js";
+import { stylesheetUrl } from "../stylesheet.js";
 import { t } from "../words.js";
 import { ViewPicker } from "./picture.js";
-
-await loadStylesheet("still");
+import "../../css/still.css";
 
 const PENDING = 202;
 const RETRY_MS = 2_000;
-/** The Nodes view's height, relative to its width. On a phone, the view chooses its own height. */
+/** The Nodes view's height, relative to its width. */
 const NODES_RATIO = 0.6;
-const PHONE_PX = 700;
 
-/** Draws a picture that `describe_still` describes. It's as tall as its content, unless its parent sets a height. */
+/** Draws a picture that `describe_still` describes. It's as tall as its content, unless it `fills` its parent. */
 export class Still extends Component {
   shouldComponentUpdate() {
     return false;
   }
 
   render() {
-    return h("div", { class: "still-picture", "aria-busy": true, "data-loading": t("Loading…"), ref: (element) => (this.element = element) }, h("svg", { class: "still-nodes", role: "group", "aria-label": t("Cluster diagram") }, h("g")));
+    return h("div", { class: "still-picture", "aria-busy": true, "data-loading": t("Loading…"), ref: (element) => (this.element = element) });
   }
 
   componentDidMount() {
-    this.views = new ViewPicker(this.element, () => this.draw());
-    // Drawing changes the height, which an observer must not do within the same frame.
-    this.observer = new ResizeObserver(() => requestAnimationFrame(() => this.draw()));
-    this.observer.observe(this.element);
+    // Drawing changes the height, which must not happen in the frame that reports a resize.
+    this.views = new ViewPicker(this.element, () => requestAnimationFrame(() => this.draw()));
     this.load();
   }
 
   componentWillUnmount() {
-    this.observer.disconnect();
+    this.views.viewport.close();
     clearTimeout(this.timer);
   }
 
@@ -59,16 +55,12 @@ export class Still extends Component {
     const isBare = store.settings.kind === "servers" && !picture.figures.length;
     const figures = isBare ? ["servers"] : picture.figures;
     if (figures.length) views.drawFigures({ store, now: store.now(), lab: null, actions: null, explains: picture.explains, light: picture.light }, figures);
-    else views.draw({ store, subscription: { set() {} } }, picture, () => this.drawNodes());
+    else views.draw({ store, subscription: { set() {} } }, picture, { size: this.nodesSize() });
   }
 
-  async drawNodes() {
-    const { store, element, props: { picture: { shows, names, light } } } = this;
-    const { drawCalm } = await import("../diagram/calm.js");
-    const svg = element.querySelector(".still-nodes");
-    const width = element.clientWidth;
-    const places = drawCalm(svg.firstChild, store, store.now(), { width, height: width < PHONE_PX ? Infinity : width * NODES_RATIO, shows, names, light, actions: null });
-    svg.setAttribute("viewBox", `0 0 ${places.width} ${places.height}`);
+  nodesSize() {
+    const { size } = this.views.viewport;
+    return this.props.fills ? size : { width: size.width, height: size.width * NODES_RATIO };
   }
 }
 
@@ -88,10 +80,10 @@ export class StageStill extends Component {
   componentDidMount() {
     const { picture, from } = this.props;
     this.stage = Object.assign(document.createElement("section"), { className: "review-stage", ariaLabel: from.title });
-    document.getElementById("main").append(this.stage);
+    document.getElementById("place").append(this.stage);
     render([
       h("p", { class: "review-origin" }, h("span", null, from.skipped ? t("From lesson {n}", { n: from.number }) : from.number ? t("Review of lesson {n}", { n: from.number }) : t("From an earlier lesson")), h("b", null, from.title)),
-      h(Still, { picture }),
+      h(Still, { picture, fills: true }),
     ], this.stage);
   }
 

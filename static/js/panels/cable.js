@@ -2,8 +2,8 @@
 
 import { h } from "preact";
 import { t } from "../words.js";
-import { cableKey } from "../diagram/drag.js";
-import { linkOf, linkWords } from "../diagram/links.js";
+import { cableKey, linkOf } from "../state/links.js";
+import { linkWords } from "../cluster/wording.ts";
 import { act, outcome } from "./act.js";
 
 const DELAY_MS = 200;

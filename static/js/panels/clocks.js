@@ -2,7 +2,7 @@
 
 import { h } from "preact";
 import { between, clock as labClock, many, span, t } from "../words.js";
-import { quorumOf } from "../diagram/members.js";
+import { quorumOf } from "../state/quorum.js";
 import { explained } from "./terms.js";
 
 /** Return what users have suffered from the fault up to an instant; the engine says when it is over. */

@@ -2,7 +2,7 @@
 // the docker commands that end it and start it again. Whoever presses a button reads what to type.
 
 import { h } from "preact";
-import { lookOfContainer, stateWord } from "../diagram/servers.js";
+import { lookOfContainer, stateWord } from "../state/servers.js";
 import { clock, quantity, t } from "../words.js";
 import { act, outcome } from "./act.js";
 import { kv } from "../inspect/parts.js";

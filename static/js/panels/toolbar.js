@@ -1,6 +1,6 @@
 // Sentences about the lab's speed, and what the cluster is waiting for.
 
-import { quorumOf } from "../diagram/members.js";
+import { quorumOf } from "../state/quorum.js";
 import { because, between, span, t } from "../words.js";
 import { speedWord } from "./time-parts.js";
 

@@ -1,8 +1,35 @@
 // What customers ask of each Service, and how their requests are doing.
 
-import { ratesOf } from "../diagram/traffic.js";
 import { RATE_MIN, number, t } from "../words.js";
 import { matchRule, rulesOf } from "./ingresses.js";
+
+/** Return each Service's requests per second: in total, by outcome and by pod. */
+export function ratesOf(state, serviceOf = (route) => route.service) {
+  const found = {};
+  const sumOf = (service) => (found[service] ??= { rps: 0, ok: 0, slow: 0, failed: {}, errors: 0, pods: {} });
+  for (const route of Object.values(state.table("route"))) {
+    const sum = sumOf(serviceOf(route));
+    sum.rps += route.rps / 1000;
+    sum.ok += route.ok / 1000;
+    sum.slow += route.slow / 1000;
+    for (const [cause, rate] of Object.entries(route.failed)) {
+      sum.failed[cause] = (sum.failed[cause] ?? 0) + rate / 1000;
+      sum.errors += rate / 1000;
+    }
+    const canaries = state.table("service")[route.canary]?.endpoints ?? [];
+    for (const [pod, rate] of route.pods) {
+      const part = canaries.includes(pod) ? sumOf(route.canary) : sum;
+      part.pods[pod] = (part.pods[pod] ?? 0) + rate / 1000;
+      if (part === sum) continue;
+      // A canary's requests count for its own Service.
+      for (const field of ["rps", "ok"]) {
+        sum[field] -= rate / 1000;
+        part[field] += rate / 1000;
+      }
+    }
+  }
+  return found;
+}
 
 /** Return the rates by Service. A request that no ingress controller handles counts for the Service that its rule names. */
 export const demandOf = (store) => ratesOf(store, (route) => route.service || (matchRule(rulesOf(store), route.host, route.path)?.serviceKey ?? ""));

@@ -2,6 +2,8 @@
 
 export const EVERYTHING = "*";
 
+export const cableKey = (a, b) => [a, b].sort().join("|");
+
 /** Return what was done to the cable between two machines, whatever it was; null if nothing. */
 export function linkOf(state, a, b) {
   const links = state.table("link");

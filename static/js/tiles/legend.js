@@ -1,7 +1,7 @@
 // What the shapes of the tiles mean, and how many there are of each: pods, and workers.
 
 import { h } from "preact";
-import { phaseWord } from "../diagram/phases.js";
+import { statusWord } from "../cluster/status.ts";
 import { number, t } from "../words.js";
 import { paintTile, pod } from "./paint.js";
 import { PHASES, standingWord } from "./reading.js";
@@ -17,7 +17,7 @@ export function legend(state, all) {
   const pods = state.table("census").pods ?? countOf(all.flatMap(({ letters }) => [...letters]));
   const workers = countOf(all.map(({ standing }) => standing));
   return h("div", { class: "tiles-legend", key: "legend", role: "group", "aria-label": t("Counts by status") },
-    list("pods", t("Pods"), PODS.map((letter) => entry(letter, phaseWord(PHASES[letter]), pods[letter], (context) => pod(context, letter, 4, 1, 10)))),
+    list("pods", t("Pods"), PODS.map((letter) => entry(letter, statusWord(PHASES[letter]), pods[letter], (context) => pod(context, letter, 4, 1, 10)))),
     list("workers", t("Workers"), WORKERS.map((standing) => entry(standing, standingWord(standing), workers[standing],
       (context) => paintTile(context, { name: "", standing, letters: "", at: TILE }, 1)))));
 }

@@ -4,12 +4,12 @@
 // the same letters are made here. Nothing is worked out again for a table that has not changed.
 
 import { many, number, t } from "../words.js";
-import { phaseOf, phaseWord } from "../diagram/phases.js";
+import { podStatus, statusWord, STATUS_OF_LETTER } from "../cluster/status.ts";
 import { MISSING_MS } from "../state/belief.js";
 import { once, workersOf } from "./size.js";
 
 /** Letter to phase; a dot is a place that is free. */
-export const PHASES = { r: "ok", s: "start", f: "bad", t: "gone", g: "ghost", o: "orphan", c: "done" };
+export const PHASES = Object.fromEntries([..."rsftgoc"].map((letter) => [letter, STATUS_OF_LETTER[letter]]));
 const LETTER_OF = Object.fromEntries(Object.entries(PHASES).map(([letter, phase]) => [phase, letter]));
 
 const zonesIn = once((machines) => {
@@ -21,7 +21,7 @@ const zonesIn = once((machines) => {
 const lettersFrom = once((pods) => {
   const places = {};
   for (const pod of Object.values(pods)) {
-    if (pod.node && !pod.system) (places[pod.node] ??= [])[pod.slot] = LETTER_OF[phaseOf(pod)];
+    if (pod.node && !pod.system) (places[pod.node] ??= [])[pod.slot] = LETTER_OF[podStatus(pod)];
   }
   return Object.fromEntries(Object.entries(places).map(([name, letters]) => [name, { pods: Array.from(letters, (each) => each ?? ".").join("") }]));
 });
@@ -108,7 +108,7 @@ export function podsWord(letters) {
   const counts = {};
   for (const letter of letters) if (letter !== ".") counts[letter] = (counts[letter] ?? 0) + 1;
   const all = Object.values(counts).reduce((a, b) => a + b, 0);
-  const parts = Object.keys(PHASES).filter((letter) => counts[letter]).map((letter) => `${phaseWord(PHASES[letter])} ${number(counts[letter])}`);
+  const parts = Object.keys(PHASES).filter((letter) => counts[letter]).map((letter) => `${statusWord(PHASES[letter])} ${number(counts[letter])}`);
   return [many("{n} pod", "{n} pods", all), parts.length > 1 || counts.r !== all ? parts.join(", ") : ""].filter(Boolean).join(": ");
 }
 

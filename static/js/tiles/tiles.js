@@ -3,8 +3,7 @@
 // The tiles are painted; over them lies a single button, which stands on the tile that is pointed at or that
 // the arrow keys came to. It says what the tile shows, and leads into the worker.
 
-import { h, render } from "preact";
-import { drawCalm } from "../diagram/calm.js";
+import { h } from "preact";
 import { ink } from "../ink.js";
 import "../../css/tiles.css";
 import { many, number, t } from "../words.js";
@@ -13,10 +12,6 @@ import { legend } from "./legend.js";
 import { Painter, roomFor } from "./paint.js";
 import { found, groupWord, groupsOf, poolsOf, sentenceOf, standings, waitingPods } from "./reading.js";
 
-/** The place that a single worker fills. */
-const DESK = { width: 780, height: 430 };
-const PHONE = { width: 390, height: Infinity };
-const NARROW_PX = 620;
 /** What is said of a tile takes so much at most, as tiles.css has it. */
 const SAID_WIDTH = 300;
 
@@ -24,40 +19,27 @@ const SAID_WIDTH = 300;
 const KINDS = ["zone", "pool"];
 
 export class Tiles {
-  /**
-   * @param {HTMLElement} place of the picture
-   * @param {boolean} [hasGroups] whether the page can show all about a zone or a pool that is chosen
-   */
-  constructor(place, store, actions, hasGroups = false) {
-    Object.assign(this, { store, actions, hasGroups, by: "zone", at: { zone: 0, index: 0 }, size: null, all: [], isPointed: false, sought: "", hasToFocus: false });
-    this.host = document.createElement("div");
-    this.host.className = "tiles-picture";
-    place.append(this.host);
+  /** @param {boolean} hasGroups whether the page has an inspector for zones and pools */
+  constructor(store, hasGroups) {
+    Object.assign(this, { store, hasGroups, by: "zone", at: { zone: 0, index: 0 }, size: null, all: [], isPointed: false, sought: "", hasToFocus: false });
+    this.actions = {};
   }
 
-  /** Draw the tiles, or the worker that is looked into; return the places of its picture, or null. */
-  draw(scene, now) {
+  /** Return the name of the worker that's shown instead of the tiles, or an empty string. */
+  openedWorker() {
     const { store } = this;
-    const name = store.opened.name;
+    const name = store.opened?.name;
     const isOpen = Boolean(name && store.table("machine")[name] && (this.wasOpen || store.opened.isTold));
-    document.body.classList.toggle("into", isOpen);
-    // Who comes back out of a worker goes on at its tile, unless they are at work elsewhere in the page.
-    if (this.wasOpen && !isOpen) this.hasToFocus = !document.activeElement?.closest("input, textarea, #lesson, .time");
+    // The focus returns to the worker's tile, unless it's in use elsewhere on the page.
+    if (this.wasOpen && !isOpen) this.hasToFocus = !document.activeElement?.closest("input, textarea, #story, .time");
     this.wasOpen = isOpen;
-    render(isOpen ? this.back(name) : this.field(), this.host);
-    if (isOpen) return drawOne(scene, store, now, name, this.actions, this.isNarrow ? PHONE : DESK);
-    this.paint();
-    return null;
-  }
-
-  get isNarrow() {
-    return (this.size?.width ?? innerWidth) < NARROW_PX;
+    return isOpen ? name : "";
   }
 
   back(name) {
     const one = standings(this.store).find((each) => each.name === name);
     return h("div", { class: "tiles-head", key: "back" },
-      h("button", { class: "tool", key: "back", onclick: () => this.actions.select(null) }, "‹ ", t("All workers")),
+      this.actions.select && h("button", { class: "tool", key: "back", onclick: () => this.actions.select(null) }, "‹ ", t("All workers")),
       one && h("p", { class: "quiet", role: "status" }, sentenceOf(one)));
   }
 
@@ -257,17 +239,4 @@ export class Tiles {
     const tiles = this.layout.zones.flatMap((zone) => zone.workers.map((name, i) => ({ ...this.map.get(name), at: placeAt(this.layout, zone, i) })));
     this.painter.paint(this.size, roomFor(most), tiles);
   }
-}
-
-/** Draw one worker with its pods, as a small lab has it. */
-function drawOne(scene, store, now, name, actions, place) {
-  const only = (table) => (table[name] ? { [name]: table[name] } : {});
-  const tables = {
-    machine: Object.fromEntries(Object.entries(only(store.table("machine"))).map(([key, row]) => [key, { ...row, role: "worker" }])),
-    node: only(store.table("node")),
-    pod: Object.fromEntries(Object.entries(store.table("pod")).filter(([, each]) => each.node === name)),
-    service: store.table("service"), workload: store.table("workload"),
-  };
-  const state = { table: (key) => tables[key] ?? {}, showSystem: store.showSystem, selection: null, clocks: null };
-  return drawCalm(scene, state, now, { ...place, shows: ["resources"], names: ["all"], light: [], actions, selection: store.selection?.kind === "Pod" ? store.selection : null });
 }

@@ -2,83 +2,84 @@
 
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { Switcher } from "../apps/switcher.js";
 import { appsView } from "../apps/view.js";
-import { startCableDrag } from "../diagram/drag.js";
-import { startDiagramKeys } from "../diagram/keys.js";
-import { Motion } from "../diagram/motion.js";
-import { DEFINITIONS, draw } from "../diagram/scene.js";
-import { drawServers } from "../diagram/servers.js";
-import { workloadStrip } from "../inspect/strip.js";
-import type { Lab } from "../net/lab.js";
+import { hasServers, type Lab } from "../core/lab.ts";
 import { isMany } from "../tiles/size.js";
-import { Tiles } from "../tiles/tiles.js";
-import { t } from "../words.js";
 import styles from "./cluster-picture.module.css";
+import { MachinesView } from "./nodes/machines-view.tsx";
+import { LAB_PARTS, type PictureActions, type Target } from "./nodes/scene.ts";
+import { Viewport } from "./viewport.ts";
 
-export interface PictureActions {
-  select(kind: string | null, key?: string, byKey?: boolean): void;
-  command(body: object, place: string, label: string): unknown;
-  view?(name: "nodes" | "apps"): void;
-}
+/** A projector's larger text needs this much room. In a smaller window, it would push the workers out of sight. */
+const PROJECTOR_MIN_PX = 1_200;
 
 interface Props {
   lab: Lab;
   now: number;
-  /** Null on the projector, where nothing can be selected. */
+  /** Null on the projector, which has no buttons. */
   actions: PictureActions | null;
   view: "nodes" | "apps";
   /** False hides the problems, where they would give away a task's answer. */
   explains?: boolean;
-  /** A problem to scroll to. The picture scrolls once for each new object. */
-  sought?: { app?: string; object: { kind: string; key: string } } | null;
+  /** A problem to scroll to, once. */
+  sought?: { app?: string; object: Target } | null;
 }
 
-export function ClusterPicture({ lab, now, actions, view, explains = true, sought = null }: Props): VNode {
-  const { store } = lab;
-  const svg = useRef<SVGSVGElement>(null);
-  const parts = useRef<{ switcher: Switcher; motion: Motion; tiles?: Tiles; revealed?: object }>(null);
-  const isBare = store.settings.kind === "servers";
+export function ClusterPicture(props: Props): VNode {
+  const { lab: { store }, view, sought } = props;
+  const place = useRef<HTMLDivElement>(null);
+  const viewport = useRef<Viewport>(null);
+  const revealed = useRef<{ sought?: Props["sought"]; subject?: string }>({});
+  const select = props.actions?.select ?? ((kind, key) => store.select(kind, key));
+
   useLayoutEffect(() => {
-    const element = svg.current!;
-    element.children[0].innerHTML = DEFINITIONS;
-    parts.current = { switcher: new Switcher(element.parentElement!, () => store.changed()), motion: new Motion(element.children[2] as SVGGElement) };
-    startDiagramKeys(element);
-    if (actions) startCableDrag(element, store, actions);
-  }, []);
+    viewport.current = new Viewport(place.current!, () => store.changed());
+    viewport.current.element.id = "diagram";
+    return () => viewport.current!.close();
+  }, [store]);
+
   useLayoutEffect(() => {
+    const port = viewport.current!;
     if (!store.loaded) return;
-    const [element, kept] = [svg.current!, parts.current!];
-    const scene = element.children[1] as SVGGElement;
-    const arrivals = store.arrivals.splice(0);
-    document.body.classList.toggle("many", isMany(store));
-    store.opened.follow();
-    lab.subscription.set(isBare ? [] : view === "apps" ? ["problems", "apps"] : actions ? ["problems"] : []);
-    const drawNodes = () => {
-      if (isMany(store)) return (kept.tiles ??= new Tiles(element.parentElement!, store, actions, Boolean(actions))).draw(scene, now);
-      if (isBare) return drawServers(scene, store, now, { width: 1080, height: 700, shows: ["users", "disk"], names: ["all"], light: [], actions, selection: store.selection });
-      const table = (name: string) => (name === "problem" && !explains ? {} : store.table(name));
-      const places = draw(scene, Object.create(store, { table: { value: table } }), now, actions, false, store.mayEver && Boolean(actions));
-      for (const arrival of arrivals) kept.motion.arrive(arrival, store, places);
-      if (!store.isPast) kept.motion.beat(performance.now(), store, places);
-      return places;
-    };
-    Object.assign(kept.switcher, { wanted: view }).draw(store, () => {
-      const places = drawNodes();
-      if (places) element.setAttribute("viewBox", `0 0 ${places.width} ${places.height}`);
-    }, () => appsView(store, now, { actions, search: store.search, explains } as Parameters<typeof appsView>[2]));
-    if (sought && sought !== kept.revealed && kept.switcher.reveal({ app: "", ...sought })) kept.revealed = sought;
+    draw(port, props, select);
+    const subject = JSON.stringify([store.selection, port.shown, port.size]);
+    if (subject !== revealed.current.subject) revealSelection(port, store.selection);
+    revealed.current.subject = subject;
+    if (!sought || sought === revealed.current.sought || port.shown !== view) return;
+    revealed.current.sought = sought;
+    const row = sought.app && port.element.querySelector(`[data-app="${CSS.escape(sought.app)}"]`);
+    port.reveal(row || port.find(sought.object)[0]);
   });
-  return (
-    <div class={styles.picture}>
-      {actions && store.loaded && !isBare && view === "nodes" && workloadStrip(store, actions)}
-      <div class={styles.place}>
-        <svg id="diagram" ref={svg} role="group" aria-label={t("Cluster diagram")} onClick={() => actions?.select(null)}>
-          <defs />
-          <g id="scene" />
-          <g id="motion" aria-hidden="true" />
-        </svg>
-      </div>
-    </div>
-  );
+
+  const onClick = (event: MouseEvent) => viewport.current?.shown === "nodes" && !(event.target as Element).closest("button") && store.selection && select(null);
+  return <div ref={place} class={styles.picture} onClick={onClick} />;
+}
+
+function draw(viewport: Viewport, { lab, now, actions, view, explains = true }: Props, select: PictureActions["select"]): void {
+  const { store } = lab;
+  const wantsApps = view === "apps" && !hasServers(store);
+  document.body.classList.toggle("many", isMany(store));
+  store.opened.follow();
+  lab.subscription.set(wantsApps ? ["problems", "apps"] : actions && !hasServers(store) ? ["problems"] : []);
+  // The Apps view's tables take a moment to arrive, also after the lab moves to another host. Until then, the last view stays.
+  if (wantsApps && store.tables.namespace) {
+    viewport.show("apps", appsView(store, now, { actions, search: store.search, explains } as Parameters<typeof appsView>[2]));
+  } else if (!wantsApps || viewport.shown !== "apps") {
+    const { size } = viewport;
+    viewport.show("nodes", (
+      <MachinesView
+        id="scene" store={store} now={now} size={size} shows={explains ? [...LAB_PARTS, "problems"] : LAB_PARTS} names={["all"]}
+        select={select} controls={actions} isProjected={!actions && size.width >= PROJECTOR_MIN_PX}
+      />
+    ));
+  }
+  store.arrivals.length = 0;
+}
+
+/** Without a selection, the workers matter most. */
+function revealSelection(viewport: Viewport, selection: Target | null): void {
+  if (!selection) return viewport.revealWorkers();
+  const elements = viewport.find(selection);
+  // The Apps view can show an object twice.
+  viewport.reveal(elements.find((element) => element.matches(":focus, :hover")) ?? elements[0]);
 }

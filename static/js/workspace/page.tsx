@@ -8,7 +8,6 @@ import { onInk } from "../ink.js";
 import { keepFocus } from "../panels/focus.js";
 import { isMany } from "../tiles/size.js";
 import { closeMenusOnLeave } from "../ui/menu.ts";
-import "../../css/diagram.css";
 import "../../css/apps.css";
 import "./page.css";
 

@@ -167,7 +167,7 @@ export class Player {
     const { store } = this.lab;
     if (this.moment !== this.#begun) this.#begin();
     store.isLocked = !this.mayChange;
-    this.stage?.draw(store, store.now());
+    this.stage?.draw(store);
     this.dock.files.followLab();
     if (this.isPhone && this.stage?.isCramped && !store.selection) this.dock.makeRoom();
   }

@@ -1,0 +1,58 @@
+// Lists what a cluster has, in the order that pictures show it.
+
+import { serviceOf } from "./color.ts";
+import type { PodRow, ServiceRow, Tables, WorkloadRow } from "./rows.ts";
+
+/** The name of the place that's kept free for a machine that's about to be added. */
+export const SPARE = "+";
+/** Every new pod is without a node for an instant. */
+const SCHEDULING_MS = 3_000;
+
+const byNumber = new Intl.Collator("en", { numeric: true }).compare;
+
+/** Return the names of the machines and the keys of the user's Services. Learners meet web first, so it comes first. */
+export function namesOf(store: Tables): Record<"members" | "workers" | "services", string[]> {
+  const machines = store.table("machine");
+  const withRole = (role: string) => Object.keys(machines).filter((name) => machines[name].role === role).sort(byNumber);
+  const rank = (service: ServiceRow) => (service.name === "web" ? -1 : service.lane);
+  const services = Object.entries(store.table("service"))
+    .filter(([, service]) => !service.system)
+    .sort(([keyA, a], [keyB, b]) => rank(a) - rank(b) || byNumber(keyA, keyB))
+    .map(([key]) => key);
+  return { members: withRole("control-plane"), workers: withRole("worker"), services };
+}
+
+/** Return the user's scalable workloads with their keys, in the order of their Services. */
+export function scalableWorkloads(store: Tables): [string, WorkloadRow][] {
+  const { services } = namesOf(store);
+  const rank = ({ ns, name }: WorkloadRow) => services.indexOf(`${ns}/${name}`) + 1 || services.length + 1;
+  return Object.entries(store.table("workload"))
+    .filter(([, row]) => !row.system && row.kind !== "DaemonSet")
+    .sort(([keyA, a], [keyB, b]) => rank(a) - rank(b) || byNumber(keyA, keyB));
+}
+
+interface App {
+  /** The Service's key, or else the workload's. */
+  key: string;
+  service?: ServiceRow;
+  workload?: WorkloadRow;
+}
+
+/** Pair each Service with its workload. Workloads without a Service of their own come last. */
+export function appsOf(store: Tables): App[] {
+  const apps: App[] = namesOf(store).services.map((key) => ({ key, service: store.table("service")[key] }));
+  for (const [key, workload] of scalableWorkloads(store)) {
+    const pod = Object.values(store.table("pod")).find((each) => each.workload === key);
+    const service = serviceOf(store, pod ?? { ns: workload.ns, app: workload.name }) ?? store.table("service")[`${workload.ns}/${workload.name}`];
+    const app = apps.find((each) => each.service === service && !each.workload);
+    if (app) app.workload = workload;
+    else apps.push({ key, workload });
+  }
+  return apps;
+}
+
+export const queuedPods = (store: Tables): PodRow[] =>
+  Object.values(store.table("pod")).filter((pod) => !pod.node && pod.deleting === null && pod.phase === "Pending");
+
+/** Return whether a queued pod is doing more than passing through. */
+export const isStuck = (pod: PodRow, now: number): boolean => pod.unfit || now - pod.created > SCHEDULING_MS;

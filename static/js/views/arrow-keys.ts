@@ -1,0 +1,26 @@
+// The arrow keys move the focus to the nearest object in their direction.
+
+const DIRECTIONS: Record<string, [number, number] | undefined> = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
+/** An object off to the side counts as this much farther away. */
+const SIDEWAYS_COST = 2.2;
+const AHEAD_MIN_PX = 4;
+
+function centerOf(element: Element): [number, number] {
+  const { left, top, width, height } = element.getBoundingClientRect();
+  return [left + width / 2, top + height / 2];
+}
+
+export function moveFocus(picture: HTMLElement, event: KeyboardEvent): void {
+  const direction = DIRECTIONS[event.key];
+  const from = (event.target as Element).closest(".pick");
+  if (!direction || !from) return;
+  event.preventDefault();
+  const [[dx, dy], [fromX, fromY]] = [direction, centerOf(from)];
+  const candidates = [...picture.querySelectorAll<HTMLElement>(".pick")].flatMap((element) => {
+    const [x, y] = centerOf(element);
+    const ahead = (x - fromX) * dx + (y - fromY) * dy;
+    const sideways = Math.abs((x - fromX) * dy + (y - fromY) * dx);
+    return ahead < AHEAD_MIN_PX ? [] : [{ element, cost: ahead + sideways * SIDEWAYS_COST }];
+  });
+  candidates.sort((a, b) => a.cost - b.cost)[0]?.element.focus();
+}

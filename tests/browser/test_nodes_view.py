@@ -1,0 +1,44 @@
+"""The Nodes view shows where requests go, and makes room as the cluster grows."""
+
+from playwright.sync_api import expect
+
+from tests.browser.visitor import Visit
+
+WIRED_PODS = """() => {
+  const ends = [...document.querySelectorAll("[data-service='default/pay'] circle")]
+    .map((end) => end.getBoundingClientRect());
+  return [...document.querySelectorAll("#scene [data-kind=Pod]")].filter((pod) => {
+    const { left, right, top, bottom } = pod.getBoundingClientRect();
+    return ends.some((end) => end.right > left && end.left < right && end.bottom > top && end.top < bottom);
+  }).map((pod) => [pod.querySelector("b").textContent, pod.dataset.phase]);
+}"""
+
+
+def test_requests_reach_a_pod_stop_at_its_dead_node_and_find_its_replacement(visit: Visit) -> None:
+    learner = visit(panels="").open_lab()
+    page = learner.page
+    broken = page.locator("[data-service='default/pay'] [data-wire=broken]")
+    assert page.evaluate(WIRED_PODS) == [["pay", "ok"]]
+
+    page.get_by_role("button", name="Power off worker-3").click()
+    learner.advance(5)
+    expect(broken).to_have_count(1)
+    assert page.evaluate(WIRED_PODS) == []
+
+    learner.advance(420)
+    expect(broken).to_have_count(0)
+    assert page.evaluate(WIRED_PODS) == [["pay", "ok"]]
+
+
+def test_a_small_laptop_fits_a_new_node_and_many_more_pods(visit: Visit) -> None:
+    learner = visit("en", 1280, 630, panels="").open_lab()
+    page = learner.page
+
+    page.get_by_role("button", name="Add a node").click()
+    learner.advance_until(learner.node("worker-5"), step_s=30)
+    learner.kubectl("create deployment many --image=nginx --replicas=40")
+    learner.advance(60)
+
+    expect(page.locator("#scene [data-kind=Pod]")).to_have_count(52)
+    for worker in page.locator("#scene [data-node]").all():
+        expect(worker).to_be_in_viewport(ratio=0.99)
