@@ -70,7 +70,7 @@ def record_node_failure(page: Page) -> list[Image.Image]:
     page.goto("/")
     page.locator("main form button.open").click()
     expect(page.locator("body.lab:not(.loading)")).to_be_attached()
-    speed, clock = page.locator("#controls .speed"), page.locator("#labclock")
+    speed, clock = page.locator("#pace"), page.locator("#labclock")
     expect(speed).to_contain_text("×")
     page.locator("#play").click()
     expect(speed).not_to_contain_text("×")

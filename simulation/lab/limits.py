@@ -92,19 +92,19 @@ VALUE_CHARACTERS_MAX = 200
 """Length of a variable's value or a probe's command in the inspector. The YAML has the whole text."""
 
 REDIRECTS_MAX = 20
-"""Redirects that the Open app panel follows, as in the Fetch standard."""
+"""Redirects that the Browser tab follows, as in the Fetch standard."""
 
 FORM_CHARACTERS_MAX = 8_000
-"""Length of a form's encoded data in the Open app panel. Every submission is stored in the journal."""
+"""Length of a form's encoded data in the Browser tab. Every submission is stored in the journal."""
 
 COOKIE_CHARACTERS_MAX = 2_000
-"""Total length of the Open app panel's cookies, which it sends with every request."""
+"""Total length of the Browser tab's cookies, which it sends with every request."""
 
 PAGE_CHARACTERS_MAX = 64_000
-"""Length of a page in the Open app panel, which fetches it again every few seconds. The rest is cut off."""
+"""Length of a page in the Browser tab, which fetches it again every few seconds. The rest is cut off."""
 
 ADDRESSES_MAX = 12
-"""Addresses that the Open app panel suggests. Others can be typed."""
+"""Addresses that the Browser tab suggests. Others can be typed."""
 
 RESULTS_KEPT_MAX = 16
 """Commands whose results are remembered. A sender fetches its result immediately."""

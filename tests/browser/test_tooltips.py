@@ -54,7 +54,7 @@ def lose_a_worker(learner: Visitor) -> None:
     """Power off worker-3 and advance until the page has something to say about its pods."""
     learner.power_off("worker-3")
     learner.advance_until_not_ready("worker-3")
-    expect(learner.story(".clocks .term", has_text=PODS).first).to_be_visible()
+    expect(learner.story(".clocks .term").filter(has_text=PODS).first).to_be_visible()
 
 
 @pytest.mark.parametrize(("lang", "word"), [("en", "pod"), ("ko", "파드")])
@@ -63,7 +63,7 @@ def test_terms_in_sentences_are_marked_and_explained(visit: Visit, lang: str, wo
     page = learner.page
     lose_a_worker(learner)
 
-    learner.story(".story .term", has_text=word).first.hover()
+    learner.story(".story .term").filter(has_text=word).first.hover()
 
     expect(page.locator("#tip b")).to_have_text(word, ignore_case=True)
     assert learner.story(".term[tabindex]").count() == 0
@@ -93,7 +93,7 @@ def test_clicking_a_term_shows_its_tooltip_and_clicking_elsewhere_hides_it(
     page = learner.page
     lose_a_worker(learner)
     # In the story, clicking a term in a group's title would open the group.
-    word = learner.story(".clocks .term", has_text=PODS).first
+    word = learner.story(".clocks .term").filter(has_text=PODS).first
     tip = page.locator("#tip")
 
     word.click()

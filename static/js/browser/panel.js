@@ -71,7 +71,7 @@ export class AppBrowser extends Component {
     // An error would take the keyboard away in the middle of a word, so only the line below the page reports it.
     const keepsForm = page && isFailure(page) && isTyping() && this.shownVisit === tab.visit;
     if (!keepsForm) [this.shown, this.shownVisit] = [page, tab.visit];
-    return h("section", { class: "browser", "aria-label": t("Open app"), "aria-busy": String(tab.isLoading) },
+    return h("section", { class: "browser", "aria-label": t("Browser"), "aria-busy": String(tab.isLoading) },
       this.renderBar(onClose),
       h("div", { class: "browser-view" }, this.renderPage(actions), isListOpen && this.renderAddresses()),
       page?.result && this.renderStatus(page, actions));

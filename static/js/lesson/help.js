@@ -28,7 +28,7 @@ export function helpBar(page) {
     button(t("Hint"), () => page.showHint(page.hint ? 0 : Math.max(1, hintsSeen(run))), { class: "hint-button", "aria-expanded": String(page.hint > 0) }),
     page.free && button(t("Terminal"), () => dock.toggleTerminal(), { "aria-pressed": String(dock.shown === "terminal") }),
     button(t("Reset step"), () => page.act("reset"), { class: "quiet reset" }),
-    button(isBusy ? t("Skipping…") : t("Skip"), () => isBusy || skip(page), { "aria-disabled": isBusy ? "true" : undefined }),
+    button(isBusy ? t("Skipping…") : page.isSkipArmed ? t("Really skip?") : t("Skip"), () => isBusy || confirmSkip(page), { "aria-disabled": isBusy ? "true" : undefined }),
   ];
 }
 
@@ -36,6 +36,13 @@ export function helpBar(page) {
 export const hintsSeen = (run) => Math.min(run.told.hints[run.place] ?? 0, 2);
 
 const isRecent = (page) => performance.now() - page.helpedAt < PATIENCE_MS;
+
+/** On a phone, Skip appears where Continue just was, so skipping a task takes two taps. */
+function confirmSkip(page) {
+  page.isSkipArmed = page.isPhone && page.isDoing && !page.isSkipArmed;
+  if (page.isSkipArmed) page.changed();
+  else skip(page);
+}
 
 /** Do the task for the learner, or hurry through the wait. */
 function skip(page) {

@@ -4,6 +4,6 @@ export { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirro
 export { yaml } from "@codemirror/lang-yaml";
 export { HighlightStyle, bracketMatching, indentOnInput, syntaxHighlighting } from "@codemirror/language";
 export { forEachDiagnostic, lintGutter, setDiagnostics } from "@codemirror/lint";
-export { Compartment, EditorState } from "@codemirror/state";
+export { Compartment, EditorSelection, EditorState } from "@codemirror/state";
 export { EditorView, drawSelection, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
 export { tags } from "@lezer/highlight";

@@ -64,6 +64,8 @@ export async function openSheet(place, text, onApply, wraps, onChange, yamlExten
       if (line(Infinity).length) view.dispatch({ changes: { from: view.state.doc.length, insert: "\n" } });
     },
     focus: () => view.focus(),
+    /** Scroll as many lines into view as fit, starting with `first`. The cursor stays where it is. */
+    reveal: (first, last) => view.dispatch({ effects: mirror.EditorView.scrollIntoView(mirror.EditorSelection.range(line(last).from, line(first).from), { y: "nearest" }) }),
     /** Show text that changed elsewhere. Undo brings the earlier text back. */
     replace: (insert) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert }, userEvent: "reload" }),
     /** Mark what is wrong, each at its line, and bring the first of them into sight. */
@@ -73,7 +75,8 @@ export async function openSheet(place, text, onApply, wraps, onChange, yamlExten
       mirror.forEachDiagnostic?.(view.state, (mark, from, to) => mark.isLive && marks.push({ ...mark, from, to }));
       view.dispatch(setDiagnostics(view.state, marks));
       const first = wrong.reduce((best, each) => (each.line < (best?.line ?? Infinity) ? each : best), null);
-      if (first) show(first);
+      // The list of errors takes its room from the editor first.
+      if (first) requestAnimationFrame(() => show(first));
     },
     /** Replace some text if it's on the cursor's line. */
     replaceAtCursor(text, insert) {

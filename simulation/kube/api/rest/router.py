@@ -38,9 +38,9 @@ UNSUPPORTED = {
     "attach": "attach isn't supported in ClusterLab. Use kubectl logs -f or kubectl exec instead.",
     "exec": "exec needs a WebSocket connection. Use kubectl 1.30 or later.",
     "portforward": "port-forward isn't supported in ClusterLab, because simulated pods have no real "
-    "sockets. To reach a pod, use Open app or curl in the lab's own terminal.",
+    "sockets. To reach a pod, use the Browser tab or curl in the lab's own terminal.",
     "proxy": "proxying to pods, Services and nodes isn't supported in ClusterLab, because they have no "
-    "real sockets. Use Open app or curl in the lab's own terminal.",
+    "real sockets. Use the Browser tab or curl in the lab's own terminal.",
 }
 
 

@@ -46,6 +46,8 @@ function Instructions({ player }: { player: Player }): VNode {
   const shown = useRef(moment);
   const focused = document.activeElement;
 
+  useLayoutEffect(() => player.dock.followFeedback());
+
   // A new screen's first sentence takes the focus, so that it's read aloud. A learner who is typing hears it and keeps the focus.
   useLayoutEffect(() => {
     const sentence = text.current!.querySelector<HTMLElement>(".sentence");

@@ -56,6 +56,8 @@ export class Player {
   savedUnchanged = false;
   /** Whether the learner ran another command than the one that the step waits for. */
   ranOther = false;
+  /** Whether Skip waits for its second tap. */
+  isSkipArmed = false;
   #wrongAnswers = 0;
   #labId = "";
   #begun = "";
@@ -179,7 +181,7 @@ export class Player {
     // After going back, a question shows the learner's answer.
     this.chosen = told.wrong ? "" : told.answers[run.place]?.choice ?? "";
     this.failed = "";
-    this.savedUnchanged = this.ranOther = false;
+    this.savedUnchanged = this.ranOther = this.isSkipArmed = false;
     this.hint = told.solved || told.stop ? 0 : hintsSeen(run);
     this.lab.store.selection = null;
     const replayed = told.wrong ? told.marks?.[run.phase.replay] : undefined;

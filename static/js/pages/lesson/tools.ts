@@ -27,6 +27,7 @@ export class LessonTools extends Tools {
   /** Names the step whose output the terminal shows. */
   #outputKey = "";
   #mayYield = false;
+  #feedback: Element | null = null;
 
   constructor(private readonly player: Player, redraw: Redraw) {
     super(player.run.told.lab.id, () => player.lab, redraw);
@@ -121,6 +122,14 @@ export class LessonTools extends Tools {
     this.#mayYield = false;
   }
 
+  /** Scroll the editor to the field that new feedback is about. */
+  followFeedback(): void {
+    const feedback = document.querySelector("#column .near");
+    const line = feedback !== this.#feedback && this.#lineNamedIn("#column .near");
+    this.#feedback = feedback;
+    if (line) this.editor.view?.reveal(line, line + 1);
+  }
+
   toggleTerminal(): void {
     this.show(this.shown === "terminal" && !this.player.selection.isInFront ? "" : "terminal");
     if (this.shown && hasKeyboard()) this.focusTerminal();
@@ -184,6 +193,15 @@ export class LessonTools extends Tools {
     }
     this.file = { name, original: files.status === "saved" ? files.text : null };
     await editor.showLine(phase.line);
+    const mentioned = this.#lineNamedIn("#column .phase");
+    if (mentioned && phase.line) editor.view?.reveal(editor.view.cursorLine(), mentioned);
+  }
+
+  /** Return the number of the first line with a YAML key that some text on the page names, or 0. */
+  #lineNamedIn(selector: string): number {
+    const keys = this.files.text.split("\n").map((line) => line.match(/^[\s-]*(\w+):/)?.[1] ?? "");
+    const names = [...document.querySelectorAll(`${selector} code`)].map((code) => code.textContent.split(":")[0]);
+    return names.map((name) => keys.indexOf(name) + 1).find(Boolean) ?? 0;
   }
 
   #isStepFile(name: string): boolean {

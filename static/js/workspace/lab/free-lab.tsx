@@ -25,7 +25,7 @@ export function FreeLab({ session, buttons }: { session: LabSession; buttons?: C
     <div class={styles.cards} data-scrolls tabIndex={0}>
       {isCluster && clocksCard(store, store.now(), true)}
       {isCluster && waysBack(store, actions)}
-      {isCluster && (isMany(store) ? firstLooksBeside(store, actions) : ending(store, actions))}
+      {isCluster && (isMany(store) ? session.tab !== "inspector" && firstLooksBeside(store, actions) : ending(store, actions))}
       {!store.clocks && <Suggestion session={session} />}
       {story(store, actions)}
     </div>
