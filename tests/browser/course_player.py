@@ -82,7 +82,7 @@ class CoursePlayer(Learner):
 
     def _solve(self, at: str, task: dict) -> None:
         if task["terminal"]:
-            self.page.locator(".run.main:visible").first.click()
+            self.page.locator("[data-run]:visible").first.click()
         else:
             if not task["draft"]:
                 # An earlier step's command mustn't be offered here.

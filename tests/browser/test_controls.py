@@ -123,19 +123,10 @@ spec:
         ports:
         - containerPort: http
 """
-ROWS = """() => {
-  const frame = document.querySelector("#editor .sheet").getBoundingClientRect();
-  const wrong = document.querySelector("#editor .cm-line:has(.cm-lintRange-error)");
-  const { top, bottom, height } = wrong.getBoundingClientRect();
-  return { isSeen: top >= frame.top - 1 && bottom <= frame.bottom + 1,
-    rest: [frame.height / height, (top - frame.top) / height].map((rows) => Math.abs(rows - Math.round(rows))) };
-}"""
 
 
 @pytest.mark.parametrize("lang", ["ko", pytest.param("en", marks=pytest.mark.soak)])
-def test_the_editor_scrolls_to_the_first_error_and_shows_whole_rows(
-    visit: Visit, lang: str
-) -> None:
+def test_the_editor_scrolls_to_the_first_error(visit: Visit, lang: str) -> None:
     learner = visit(lang).open_lab()
     page = learner.page
     area = learner.open_editor()
@@ -150,12 +141,8 @@ def test_the_editor_scrolls_to_the_first_error_and_shows_whole_rows(
     expect(problems.first.locator("b")).to_have_text(plain)
     wrong = page.locator("#editor .cm-line:has(.cm-lintRange-error)").first
     expect(wrong).to_have_text("  replicas: many")
-
-    def is_whole() -> bool:
-        found = page.evaluate(ROWS)
-        return found["isSeen"] and max(found["rest"]) < 0.08
-
-    learner.wait_until(is_whole, lambda: page.evaluate(ROWS))
+    learner.wait_for_redraw()
+    expect(wrong).to_be_in_viewport(ratio=0.99)
 
 
 def test_the_keyboard_indents_in_the_editor_and_leaves_it(visit: Visit) -> None:
@@ -197,7 +184,7 @@ def test_the_terminal_and_the_editor_keep_their_contents_when_switching_tabs(vis
     replace_text(area, "kind: Pod")
     page.locator("[data-tab=editor]").focus()
 
-    page.keyboard.press("ArrowRight")
+    page.keyboard.press("ArrowLeft")
 
     expect(page.locator("[data-tab=terminal]")).to_be_focused()
     learner.enter_command("kubectl get pods -o name")

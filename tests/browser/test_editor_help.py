@@ -85,7 +85,7 @@ def test_a_commands_gap_must_be_filled_and_takes_what_the_learner_types(visit: V
     player.page.keyboard.press("Control+u")
     player.page.keyboard.type("kubectl get roles\n")
     expect(terminal).to_contain_text(re.compile("CREATED AT.*--user=___", re.DOTALL))
-    player.page.locator(".run.main:visible").first.click()
+    player.page.locator("[data-run]:visible").first.click()
     expect(terminal).to_contain_text("Type your answer to replace ___")
     player.column.locator(".sentence").focus()
     player.page.keyboard.type("J")

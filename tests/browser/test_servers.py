@@ -16,11 +16,11 @@ def test_apps_that_conflict_on_one_server_run_side_by_side_in_containers(visit: 
     expect(shared.locator("[data-name='pod/blog']")).to_contain_text("can’t start")
 
     learner.wait_for_task()
-    learner.page.locator(".run.main:visible").first.click()
+    learner.page.locator("[data-run]:visible").first.click()
     learner.press_continue("after")
     learner.answer("predict", "a")
     learner.wait_for_task()
-    learner.page.locator(".run.main:visible").first.click()
+    learner.page.locator("[data-run]:visible").first.click()
     learner.wait_for_phase("after")
 
     expect(isolated.locator(".library")).to_have_text(["Flask 2", "Flask 3"])

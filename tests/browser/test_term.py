@@ -27,7 +27,7 @@ class HonestPlayer(CoursePlayer):
     """Solves each task with the lesson's own button, because the last hint earns no credit."""
 
     def _solve(self, at: str, task: dict) -> None:
-        self.page.locator("#control .main:visible, .run.main:visible").first.click()
+        self.page.locator("#control .main:visible, [data-run]:visible").first.click()
 
 
 def follow(page: Page, name: str) -> None:

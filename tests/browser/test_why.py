@@ -35,7 +35,9 @@ def test_a_pending_pod_shows_each_nodes_reason_and_then_why_it_got_its_node(visi
     expect(inspector.locator(".rejections li", has_text="worker-1")).to_contain_text(
         "gpu=true:NoSchedule, which the pod doesn’t tolerate"
     )
-    expect(diagram.locator("[data-term=scheduler]", has_text="Needs label disk=ssd")).to_have_count(4)
+    expect(diagram.locator("[data-term=scheduler]", has_text="Needs label disk=ssd")).to_have_count(
+        4
+    )
 
     learner.kubectl("label node worker-2 disk=ssd")
     learner.advance(10)

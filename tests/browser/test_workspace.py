@@ -1,8 +1,11 @@
 """The workspace keeps the picture, the guide and the tools usable together, on laptops and phones."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.course_player import CoursePlayer
 from tests.browser.learner import Learner
 from tests.browser.visitor import PHONE, replace_text
 
@@ -46,7 +49,7 @@ def test_a_small_laptop_shows_the_whole_cluster_beside_the_tools(visit, lang):
     expect_all_in_view(page.locator("#picture [data-kind=Node]"), at_least=7)
     expect_all_in_view(page.locator("#picture [data-kind=Pod]"), at_least=12)
     assert page.evaluate(SMALLEST_TEXT_PX) >= 10.99
-    screen = page.locator("#terminal .screen")
+    screen = page.locator("#terminal [role=log]")
     assert screen.evaluate("screen => screen.scrollWidth <= screen.clientWidth")
     picture = page.locator("#picture").bounding_box()
 
@@ -120,6 +123,27 @@ def test_the_instruction_and_the_picture_stay_above_a_phones_keyboard(visit):
     assert page.locator("#place").bounding_box()["height"] >= 80
     learner.visitor.resize(390, 664)
     expect(page.get_by_role("button", name="Hint")).to_be_in_viewport()
+    # A stray tap doesn't give up the task.
+    page.get_by_role("button", name="Skip", exact=True).tap()
+    expect(page.get_by_role("button", name="Really skip?")).to_be_visible()
+
+
+def test_a_phones_editor_scrolls_to_the_field_that_the_feedback_names(visit):
+    player = CoursePlayer(visit(**SMALL_PHONE), "the-way-in-from-outside")
+    page = player.page
+    assert "own/do" in player.positions()
+    editor = page.locator("#editor .cm-content")
+    expect(editor).to_contain_text("host: raffle.local")
+    text = "\n".join(editor.locator(".cm-line").all_text_contents())
+    replace_text(editor, re.sub(r"path: \S+", "path: /", text))
+    editor.press("Control+Home")
+    port = editor.locator(".cm-line", has_text="8080")
+    expect(port).not_to_be_in_viewport()
+
+    page.get_by_role("button", name="Apply").tap()
+
+    expect(player.column.locator(".near")).to_contain_text("Which one belongs")
+    expect(port).to_be_in_viewport()
 
 
 def test_a_paused_lab_draws_no_frames(visit):

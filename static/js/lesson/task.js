@@ -5,7 +5,7 @@ import { t } from "../words.js";
 import { mainButton, paragraphs, reveal } from "./parts.js";
 import { chips, commandsOf } from "./chips.js";
 import { isControlBelowText, underThumb } from "./control.js";
-import { reopenButton, runButton } from "../pages/lesson/tool-buttons.tsx";
+import { reopenButton } from "../pages/lesson/tool-buttons.tsx";
 import { hintCard, solvedCard } from "./help.js";
 import { written } from "./texts.js";
 
@@ -19,7 +19,7 @@ export function task(page) {
     page.free && h("p", { class: "more" }, t("Select anything in the diagram to see what you can do with it.")),
     !run.told.retry && chips(page, commandsBelowText(page)),
     h("div", { class: "nearly", role: "status" }, run.told.retry ? retry(page) : near(page)),
-    h("div", { class: `thumb ${isControlBelowText(page) ? "needed" : ""}` }, underThumb(page) || runButton(page)),
+    h("div", { class: `thumb ${isControlBelowText(page) ? "needed" : ""}` }, underThumb(page)),
     reopenButton(page),
     hintCard(page),
   ];

@@ -34,7 +34,7 @@ export async function openSheet(place, text, onApply, wraps, onChange, yamlExten
   view.contentDOM.addEventListener("blur", () => (hand.writes = false));
   for (const sign of ["pointerdown", "input"]) view.contentDOM.addEventListener(sign, () => (hand.writes = true));
   for (const name of ["pointerdown", "keydown"]) view.dom.addEventListener(name, (event) => (pointer = event.pointerType ?? ""), true);
-  keepCursorVisible(view, EditorView);
+  const acceptHeight = keepCursorVisible(view, EditorView);
   const line = (number) => view.state.doc.line(Math.max(1, Math.min(view.state.doc.lines, number)));
   const range = (each) => {
     const { from, to } = line(each.line);
@@ -45,6 +45,8 @@ export async function openSheet(place, text, onApply, wraps, onChange, yamlExten
     // Line heights are only known once the new text has been measured, in the next frame.
     view.requestMeasure();
     requestAnimationFrame(() => {
+      // The list of errors has just taken some room, which is no reason to scroll back to the cursor.
+      acceptHeight();
       const rows = Math.max(ROWS_ABOVE, Math.floor(view.scrollDOM.clientHeight / view.defaultLineHeight / 4));
       view.scrollDOM.scrollTo(0, view.lineBlockAt(range(each).from).top - rows * view.defaultLineHeight);
     });
@@ -65,7 +67,10 @@ export async function openSheet(place, text, onApply, wraps, onChange, yamlExten
     },
     focus: () => view.focus(),
     /** Scroll as many lines into view as fit, starting with `first`. The cursor stays where it is. */
-    reveal: (first, last) => view.dispatch({ effects: mirror.EditorView.scrollIntoView(mirror.EditorSelection.range(line(last).from, line(first).from), { y: "nearest" }) }),
+    reveal: (first, last) => requestAnimationFrame(() => {
+      acceptHeight();
+      view.dispatch({ effects: EditorView.scrollIntoView(mirror.EditorSelection.range(line(last).from, line(first).from)) });
+    }),
     /** Show text that changed elsewhere. Undo brings the earlier text back. */
     replace: (insert) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert }, userEvent: "reload" }),
     /** Mark what is wrong, each at its line, and bring the first of them into sight. */
@@ -75,8 +80,7 @@ export async function openSheet(place, text, onApply, wraps, onChange, yamlExten
       mirror.forEachDiagnostic?.(view.state, (mark, from, to) => mark.isLive && marks.push({ ...mark, from, to }));
       view.dispatch(setDiagnostics(view.state, marks));
       const first = wrong.reduce((best, each) => (each.line < (best?.line ?? Infinity) ? each : best), null);
-      // The list of errors takes its room from the editor first.
-      if (first) requestAnimationFrame(() => show(first));
+      if (first) show(first);
     },
     /** Replace some text if it's on the cursor's line. */
     replaceAtCursor(text, insert) {
@@ -131,6 +135,7 @@ function keepCursorVisible(view, EditorView) {
     }
     height = clientHeight;
   }).observe(view.scrollDOM);
+  return () => (height = view.scrollDOM.clientHeight);
 }
 
 function parts(mirror, onApply, hand) {

@@ -1,7 +1,6 @@
-// The buttons in a lesson's text that lead to its tools.
+// The buttons that lead to a step's tool and run its command.
 
 import type { ComponentChildren } from "preact";
-import { command } from "../../panels/terms.js";
 import { t } from "../../words.js";
 import type { Player } from "./player.ts";
 
@@ -13,12 +12,12 @@ export function reopenButton({ dock }: Player): ComponentChildren {
 }
 
 /** Draw the button that runs the prefilled command. */
-export function runButton({ dock, run, isPhone }: Player): ComponentChildren {
+export function runButton({ dock, run }: Player): ComponentChildren {
   const { draft, commands }: { draft?: string; commands: string[] } = run.phase;
   // Finished commands beside a draft are the easier way, so its button steps back.
   const [start, afterGap] = (draft || "").split("___");
   const isSecondary = draft && commands.some((each) => afterGap === undefined || each.startsWith(start));
   return dock.line && (
-    <button type="button" class={`main run ${isSecondary ? "secondary" : ""}`} onClick={() => dock.submit()}>{t("Run")} {isPhone && !draft && command(dock.line)}</button>
+    <button type="button" class={`main run ${isSecondary ? "secondary" : ""}`} data-run onClick={() => dock.submit()}>{t("Run")}</button>
   );
 }

@@ -68,7 +68,7 @@ export function CommandLine({ field, prompt, line, hasGap, isSearching, hasRunBu
   }
 
   return (
-    <div class={styles.commandLine}>
+    <div class={styles.commandLine} data-command-line>
       <span class={styles.prompt} data-prompt>{prompt}</span>
       <div class={styles.field}>
         <div aria-hidden="true">{line.text}{" "}</div>
@@ -80,7 +80,7 @@ export function CommandLine({ field, prompt, line, hasGap, isSearching, hasRunBu
           onCompositionEnd={({ data }) => isSearching && onKey({ text: data })}
         />
       </div>
-      {hasRunButton && <button type="button" class={styles.run} onMouseDown={keepFocus} onClick={() => onKey({ name: "enter" })}>{t("Run")}</button>}
+      {hasRunButton && <button type="button" class={styles.run} data-run onMouseDown={keepFocus} onClick={() => onKey({ name: "enter" })}>{t("Run")}</button>}
     </div>
   );
 }

@@ -20,7 +20,7 @@ interface Props {
 export function KeyRow({ completions, onChoose, onKey }: Props) {
   const chips = [...new Set([...COMMON.filter((word) => completions.includes(word)), ...completions])].slice(0, CHIPS_MAX);
   return (
-    <div class={styles.keys} onMouseDown={keepFocus}>
+    <div class={styles.keys} data-keys onMouseDown={keepFocus}>
       <div key={chips[0]} class={styles.chips} role="group" aria-label={t("Completions")}>
         {chips.map((chip) => <button key={chip} type="button" onClick={() => onChoose(chip)}>{chip}</button>)}
       </div>
