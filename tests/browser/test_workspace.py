@@ -17,7 +17,8 @@ COUNT_DRAWING = """() => {
   const counts = { frames: 0, mutations: 0 };
   const request = requestAnimationFrame;
   window.requestAnimationFrame = (callback) => (counts.frames += 1, request(callback));
-  new MutationObserver((changes) => (counts.mutations += changes.length))
+  // Preact rewrites empty text nodes, which paints nothing.
+  new MutationObserver((changes) => (counts.mutations += changes.filter((each) => each.target.data !== "").length))
     .observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });
   return counts;
 }"""

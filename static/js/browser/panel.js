@@ -13,7 +13,6 @@ const ICONS = {
   back: "M13 8H3m4.5-4.5L3 8l4.5 4.5",
   reload: "M13 8a5 5 0 1 1-1.6-3.7M13 2v3h-3",
   addresses: "m4 6 4 4 4-4",
-  close: "m4 4 8 8m0-8-8 8",
 };
 
 const styled = loadStylesheet("browser");
@@ -28,7 +27,6 @@ const iconButton = (icon, label, props) => h("button", { type: "button", class: 
  * - `actions`: optional. `select`, `trace` and `run` make the panel link to the inspector and the terminal.
  *   `onVisit` gets the URL of each page that the user opens.
  * - `isHidden`: optional. Stops the automatic refreshes.
- * - `onClose`: optional. Adds a Close button.
  */
 export class AppBrowser extends Component {
   state = { isStyled: false, isListOpen: false, draft: null };
@@ -64,7 +62,7 @@ export class AppBrowser extends Component {
     this.tab.open(url, isPost ? data : null);
   };
 
-  render({ actions, onClose }, { isStyled, isListOpen }) {
+  render({ actions }, { isStyled, isListOpen }) {
     if (!isStyled) return null;
     const { tab } = this;
     const { page } = tab;
@@ -72,12 +70,12 @@ export class AppBrowser extends Component {
     const keepsForm = page && isFailure(page) && isTyping() && this.shownVisit === tab.visit;
     if (!keepsForm) [this.shown, this.shownVisit] = [page, tab.visit];
     return h("section", { class: "browser", "aria-label": t("Browser"), "aria-busy": String(tab.isLoading) },
-      this.renderBar(onClose),
+      this.renderBar(),
       h("div", { class: "browser-view" }, this.renderPage(actions), isListOpen && this.renderAddresses()),
       page?.result && this.renderStatus(page, actions));
   }
 
-  renderBar(onClose) {
+  renderBar() {
     const { tab, state: { draft, isListOpen } } = this;
     const url = draft ?? tab.navigation.url;
     const onsubmit = (event) => {
@@ -93,8 +91,7 @@ export class AppBrowser extends Component {
           oninput: ({ target }) => this.setState({ draft: target.value }),
           onblur: () => this.setState({ draft: null }),
         }),
-        iconButton("addresses", t("Addresses in this lab"), { disabled: !tab.addresses.length, "aria-expanded": String(isListOpen), onclick: () => this.setState({ isListOpen: !isListOpen }) })),
-      onClose && iconButton("close", t("Close"), { onclick: onClose }));
+        iconButton("addresses", t("Addresses in this lab"), { disabled: !tab.addresses.length, "aria-expanded": String(isListOpen), onclick: () => this.setState({ isListOpen: !isListOpen }) })));
   }
 
   renderAddresses() {

@@ -88,7 +88,7 @@ function Speed({ pace, isDisabled, onChange }: { pace: Pace; isDisabled: boolean
   return (
     <select ref={ref} aria-label={t("Lab speed")} data-term={current === "auto" ? "auto" : "speed"} disabled={isDisabled} onChange={choose}>
       <option value="auto">{t("Auto speed")}</option>
-      {[...new Set([...SPEEDS, pace.speed])].sort((a, b) => a - b).map((speed) => <option key={speed} value={speed}>{speedWord(speed)}</option>)}
+      {[...new Set([...SPEEDS, pace.speed])].sort((a, b) => a - b).map((speed) => <option key={speed} value={String(speed)}>{speedWord(speed)}</option>)}
     </select>
   );
 }
