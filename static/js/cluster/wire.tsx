@@ -23,7 +23,7 @@ export function WirePath({ d, state = "flowing", color }: Look & { d: string }):
 export function Cross({ x, y }: { x: number | string; y: number | string }): VNode {
   const d = "M-4-4l8 8m0-8l-8 8";
   return (
-    <svg x={x} y={y} class={styles.cross}>
+    <svg x={x} y={y} width="1em" height="1em" viewBox="0 0 13 13" class={styles.cross}>
       <path d={d} />
       <path d={d} />
     </svg>

@@ -42,14 +42,14 @@ export function counted(things) {
 }
 
 /** Return a box for each thing, from the bottom up. Its area is its share of `all`, and it's as square as the rows allow. */
-export function packed(box, all, things) {
+export function packed(box, all, things, smallest = SMALLEST) {
   const scale = (box.w * box.h) / all;
   const sizes = [...new Set(things.map((each) => each.memory))].sort((a, b) => b - a);
   const found = {};
   let filled = 0;
   for (const size of sizes) {
     const same = things.filter((each) => each.memory === size);
-    const area = Math.max(SMALLEST * SMALLEST, size * scale);
+    const area = Math.max(smallest * smallest, size * scale);
     const columns = Math.max(1, Math.round(box.w / Math.sqrt(area)));
     const [w, h] = [box.w / columns, area / (box.w / columns)];
     let rows = 0;

@@ -80,6 +80,18 @@ def test_a_pod_that_was_evicted_has_failed_though_its_program_ended_well(large: 
     assert "f" in FrameFolder(large).snapshot()["tile"][name]["pods"]
 
 
+def test_a_deleted_pod_on_a_cut_off_node_is_shown_as_still_running(large: Lab) -> None:
+    name = typed(
+        large, "kubectl get pods -l app=pay -o jsonpath={.items[0].spec.nodeName}"
+    ).stdout.strip()
+    large.submit(commands.parse({"do": "cut", "a": name, "b": "*"}), "cut", "me")
+    large.advance(large.now + MINUTE)
+
+    typed(large, "kubectl delete pods -l app=pay --wait=false")
+
+    assert set(FrameFolder(large).snapshot()["tile"][name]["pods"]) == {"o"}
+
+
 def test_an_opened_node_tells_all_that_its_tile_leaves_out(large: Lab) -> None:
     folder = FrameFolder(large)
     tables = folder.snapshot()

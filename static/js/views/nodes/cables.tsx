@@ -9,7 +9,7 @@ import { linkWords } from "../../cluster/wording.ts";
 import { cutBetween, linkOf } from "../../state/links.js";
 import type { Boxes } from "./measure.ts";
 import styles from "./overlay.module.css";
-import { cableRoute, pathOf, type Point, toward } from "./routes.ts";
+import { cableRoute, pathOf, type Point } from "./routes.ts";
 import { objectProps, type Scene } from "./scene.ts";
 
 interface Props {
@@ -48,7 +48,7 @@ export function Cables(props: Props): VNode {
         {faults.map(({ key, link, route }) => <WirePath key={key} d={pathOf(route)} state={link.cut ? "broken" : "lookup"} color="var(--warn)" />)}
       </svg>
       {faults.map(({ key, link, route }) => {
-        const [x, y] = toward(route[route.length / 2 - 1], route[route.length / 2], Infinity);
+        const [x, y] = signPoint(route);
         const label = `${key.replace("|", ", ")}: ${linkWords(link)}`;
         return (
           <Box key={key} {...objectProps(scene, "Cable", key)} class={styles.sign} style={{ left: `${x}px`, top: `${y}px` }} label={label} data-term="cable">
@@ -58,6 +58,12 @@ export function Cables(props: Props): VNode {
       })}
     </>
   );
+}
+
+/** A sign goes on the edge of a card, where it covers no pod. */
+function signPoint(route: Point[]): Point {
+  const [upper, lower] = [route[0], route.at(-1)!].sort((a, b) => a[1] - b[1]);
+  return upper[1] === lower[1] ? [(upper[0] + lower[0]) / 2, lower[1]] : lower;
 }
 
 function signOf(link: LinkRow): string {
@@ -78,12 +84,12 @@ function raftCables(props: Props) {
   }));
 }
 
-function missedHeartbeats(props: Props) {
-  const { store } = props.scene;
+/** A silent worker's line to the control plane breaks off at its top edge. */
+function missedHeartbeats({ scene: { store, layout: { fontPx: em } }, boxes }: Props) {
   return namesOf(store).workers.map((name) => {
-    const route = typeof store.table("node")[name]?.heartbeat === "number" && routeToKubelet(props, name);
-    if (!route) return null;
-    const [x, y] = toward(route[0], route[1], props.scene.layout.fontPx);
-    return <g key={name} class={styles.missed} data-term="lease"><WirePath d={pathOf(route)} state="broken" /><Cross x={x} y={y} /></g>;
+    const worker = boxes.get(`node ${name}`);
+    if (!worker || !boxes.has("control plane") || typeof store.table("node")[name]?.heartbeat !== "number") return null;
+    const [x, y] = [worker.right - 2 * em, worker.top];
+    return <g key={name} class={styles.missed} data-term="lease"><WirePath d={`M${x} ${y}v${-em}`} state="broken" /><Cross x={x} y={y} /></g>;
   });
 }

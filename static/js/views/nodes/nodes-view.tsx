@@ -14,7 +14,7 @@ import { chooseLayout, type PodSize } from "./layout.ts";
 import { type Boxes, measure } from "./measure.ts";
 import { Motion } from "./motion.ts";
 import styles from "./nodes-view.module.css";
-import { hasPodDetails, podsOn, podsPerRow } from "./pods.tsx";
+import { hasPodDetails, isCrowded, podsOn } from "./pods.tsx";
 import type { Scene, ViewOptions } from "./scene.ts";
 import { Traffic } from "./traffic.tsx";
 import { Wires } from "./wires.tsx";
@@ -58,7 +58,7 @@ export function NodesView(options: ViewOptions): VNode {
       <ControlPlane scene={scene} />
       <div class={styles.body}>
         {hasTraffic && <Traffic scene={scene} />}
-        <div class={styles.workers} data-anchor="workers">
+        <div class={styles.workers} data-anchor="workers" data-pods={podSize}>
           {workers.map((name) => <Worker key={name} scene={scene} name={name} />)}
         </div>
       </div>
@@ -74,5 +74,5 @@ function smallerPods(scene: Scene, boxes: Boxes, mostPods: number): PodSize | nu
   const isTrafficTaller = (boxes.get("traffic")?.bottom ?? 0) >= boxes.get("workers")!.bottom - 1;
   if (isTrafficTaller || hasPodDetails(scene)) return null;
   if (scene.podSize === "tile") return "compact";
-  return scene.podSize === "compact" && mostPods > 2 * podsPerRow(scene) ? "dot" : null;
+  return scene.podSize === "compact" && isCrowded(scene, mostPods) ? "dot" : null;
 }

@@ -9,7 +9,7 @@ import { objectProps, type PictureStore, type Scene } from "./scene.ts";
 import styles from "./worker.module.css";
 
 /** The least width of a pod with its gap, in em. */
-const WIDTHS = { tile: 4.1, compact: 4.4, dot: 2.15, detailed: 7 };
+const WIDTHS = { tile: 4.1, compact: 4.3, dot: 2.15, detailed: 7 };
 /** A tile has room for about this many characters. */
 const NAME_LENGTH = 8;
 
@@ -18,22 +18,29 @@ export const podsOn = (store: PictureStore, node: string): PodRow[] =>
 
 export const hasPodDetails = ({ shows }: Scene): boolean => ["addresses", "versions", "labels", "containers"].some((part) => shows.includes(part));
 
-export const podsPerRow = (scene: Scene): number =>
-  Math.max(1, Math.floor((scene.layout.workerWidth - 1) / WIDTHS[hasPodDetails(scene) ? "detailed" : scene.podSize]));
+const podsPerRow = (scene: Scene, size: PodSize): number =>
+  Math.max(1, Math.floor((scene.layout.workerWidth - 1) / WIDTHS[hasPodDetails(scene) ? "detailed" : size]));
+
+export const isCrowded = (scene: Scene, pods: number): boolean => pods > 2 * podsPerRow(scene, "compact");
+
+/** Only the pods on crowded nodes lose their names. */
+const podSizeOn = (scene: Scene, node: string): PodSize =>
+  (scene.podSize === "dot" && !isCrowded(scene, podsOn(scene.store, node).length) ? "compact" : scene.podSize);
 
 /** Return the gap between rows of pods in em. Wires run through it. */
-export const podRowGap = ({ podSize, layout }: Scene): number => (layout.isDense || podSize === "dot" ? 0.55 : 1.1);
+export const podRowGap = (scene: Scene, node: string): number => (scene.layout.isDense || podSizeOn(scene, node) === "dot" ? 0.55 : 1.1);
 
 export function PodGrid({ scene, node }: { scene: Scene; node: string }): VNode {
-  const perRow = podsPerRow(scene);
+  const size = podSizeOn(scene, node);
+  const perRow = podsPerRow(scene, size);
   const slots = arrangePods(podsOn(scene.store, node), perRow);
   const length = Math.max(1, Math.ceil(slots.length / perRow)) * perRow;
   let room = scene.shows.includes("usage") ? roomForPods(scene.store, node) : 0;
   return (
-    <div class={styles.pods} style={{ "--per-row": perRow, rowGap: `${podRowGap(scene)}em` }} data-size={scene.podSize} data-anchor={`pods ${node}`}>
+    <div class={styles.pods} style={{ "--per-row": perRow, rowGap: `${podRowGap(scene, node)}em` }} data-size={size} data-anchor={`pods ${node}`}>
       {Array.from({ length }, (_, i) => {
         const pod = slots[i];
-        return pod ? <ScenePod key={`${pod.ns}/${pod.name}`} scene={scene} pod={pod} size={scene.podSize} /> : <i key={i} class={room-- > 0 ? styles.vacant : undefined} />;
+        return pod ? <ScenePod key={`${pod.ns}/${pod.name}`} scene={scene} pod={pod} size={size} /> : <i key={i} class={room-- > 0 ? styles.vacant : undefined} />;
       })}
     </div>
   );

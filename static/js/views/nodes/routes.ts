@@ -53,7 +53,11 @@ export function podRail(pod: Rect, podsTop: number, rowGap: number, offset: numb
 
 /** Return the route of the cable between two machines. Within a row, it goes over any cards in between. */
 export function cableRoute(a: Rect, b: Rect, em: number): Point[] {
-  if (a.bottom <= b.top) return [[centerX(a), a.bottom], [centerX(b), b.top]];
+  if (a.bottom <= b.top) {
+    // Each cable leans toward its other end, so that several can meet one card.
+    const x = centerX(b) + (centerX(a) - centerX(b)) / 5;
+    return [[centerX(a), a.bottom], [Math.max(b.left, Math.min(b.right, x)), b.top]];
+  }
   if (b.bottom <= a.top || b.left < a.left) return cableRoute(b, a, em).reverse();
   if (b.left - a.right < a.right - a.left) return [[a.right, centerY(a)], [b.left, centerY(a)]];
   const y = a.top - 0.35 * em;
@@ -63,7 +67,7 @@ export function cableRoute(a: Rect, b: Rect, em: number): Point[] {
 export const distance = (a: Point, b: Point): number => Math.hypot(a[0] - b[0], a[1] - b[1]);
 
 /** Return the point that's `length` along the way from one point to another, but at most halfway. */
-export function toward(from: Point, to: Point, length: number): Point {
+function toward(from: Point, to: Point, length: number): Point {
   const share = Math.min(0.5, length / distance(from, to));
   return [from[0] + (to[0] - from[0]) * share, from[1] + (to[1] - from[1]) * share];
 }

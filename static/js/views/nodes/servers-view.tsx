@@ -33,6 +33,8 @@ interface Tenant {
 
 /** The units that tenants are packed in, which are percentages of the memory's box. */
 const AREA = { x: 0, y: 0, w: 100, h: 100 };
+/** While there are only a few, even small containers get enough of it to show their names. */
+const NAMED = { count: 8, width: 25 };
 
 export function ServersView(view: ViewOptions): VNode {
   const { store, size, shows } = view;
@@ -61,7 +63,8 @@ function Server({ view, name }: { view: ViewOptions; name: string }): VNode {
   const { store } = view;
   const { memory, system, free, disk } = store.table("server")[name];
   const { things, ended } = tenantsOf(store, name) as Record<"things" | "ended", Tenant[]>;
-  const boxes = packed(AREA, memory - system, things) as Record<string, typeof AREA>;
+  const smallest = view.names?.includes("all") && things.length <= NAMED.count ? NAMED.width : undefined;
+  const boxes = packed(AREA, memory - system, things, smallest) as Record<string, typeof AREA>;
   const { look, real } = nodeStatus(store, name);
   const used = t("{used} of {all} GiB memory", { used: gibibytes(memory - free), all: gibibytes(memory) });
   const images = Object.values(store.table("image")).filter((image) => image.server === name).length;

@@ -39,7 +39,7 @@ function ServiceWires({ scene, boxes, id, lane }: Props & { id: string; lane: La
   const { store, rates: { [id]: rate } } = scene;
   const service = store.table("service")[id];
   const color = serviceColor(service);
-  const { feed, head } = approach(boxes, id, lane);
+  const { feed, head } = approach(boxes, id, lane, !service.endpoints?.length);
   const isAsked = Boolean(rate?.rps) && (!scene.shows.includes("ingress") || hasIngressController(store));
   const branches = (service.endpoints ?? []).flatMap((key) => branchTo({ scene, boxes }, lane, head[1], key, isAsked && !rate?.pods[key]) ?? []);
   const served = branches.filter(({ fails }) => !fails).map(({ points }) => points);
@@ -59,7 +59,7 @@ function ServiceWires({ scene, boxes, id, lane }: Props & { id: string; lane: La
 }
 
 /** Return the route from the entry to an app (`feed`), and from there to the branching point (`head`). */
-function approach(boxes: Boxes, id: string, lane: Lane): { feed: Point[]; head: Point[] } {
+function approach(boxes: Boxes, id: string, lane: Lane, isDeadEnd: boolean): { feed: Point[]; head: Point[] } {
   const [entry, app] = [boxes.get("entry"), boxes.get(`app ${id}`)];
   const { em, offset, grid, isStacked } = lane;
   if (!app) {
@@ -67,6 +67,7 @@ function approach(boxes: Boxes, id: string, lane: Lane): { feed: Point[]; head: 
     return { feed: [], head: isStacked ? [[x, entry!.bottom], [x, grid.top - 0.5 * em + offset]] : [[entry!.right, y], [grid.left - em + offset, y]] };
   }
   const head = pastApp(lane, app);
+  if (isDeadEnd) head[1] = isStacked ? [head[0][0], app.bottom - em] : [centerX(app), head[0][1]];
   if (!entry) return { feed: [], head };
   const y = entry.bottom + (isStacked ? 0.25 : 0.45) * em;
   return { feed: [[centerX(entry), entry.bottom], [centerX(entry), y], [head[0][0], y], head[0]], head };
@@ -77,7 +78,7 @@ function branchTo({ scene, boxes }: Props, lane: Lane, from: Point, key: string,
   const node = scene.store.table("pod")[key]?.node;
   const [pod, pods, worker] = [boxes.get(`pod ${key}`), boxes.get(`pods ${node}`), boxes.get(`node ${node}`)];
   if (!pod || !pods || !worker) return null;
-  const rowGap = podRowGap(scene);
+  const rowGap = podRowGap(scene, node);
   const { y, end } = podRail(pod, pods.top, rowGap * lane.em, lane.offset * rowGap);
   const { power, cut } = scene.store.table("machine")[node];
   if (power !== "on" || (cut && isUnanswered)) return { points: toWorker(lane, from, worker, centerY(worker)), fails: true };
