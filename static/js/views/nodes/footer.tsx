@@ -10,6 +10,7 @@ import { between, span, t } from "../../words.js";
 import styles from "./footer.module.css";
 import { ScenePod } from "./pods.tsx";
 import { objectProps, type Scene } from "./scene.ts";
+import { Unchanged } from "./unchanged.ts";
 import { Bar } from "./worker.tsx";
 
 const QUEUED_MAX = 3;
@@ -28,7 +29,7 @@ export function Footer({ scene, binding }: Props): VNode | null {
   return (
     <div class={styles.footer}>
       <Queue scene={scene} binding={binding} />
-      {shows.includes("legend") && !layout.isDense && !isBusy && <Legend scene={scene} />}
+      {shows.includes("legend") && !layout.isDense && !isBusy && <Unchanged scene={scene}><Legend scene={scene} /></Unchanged>}
     </div>
   );
 }

@@ -16,6 +16,7 @@ import { Motion } from "./motion.ts";
 import styles from "./nodes-view.module.css";
 import { hasPodDetails, isCrowded, podsOn } from "./pods.tsx";
 import type { Scene, ViewOptions } from "./scene.ts";
+import { Unchanged, useRevision } from "./unchanged.ts";
 import { Traffic } from "./traffic.tsx";
 import { Wires } from "./wires.tsx";
 import { Worker } from "./worker.tsx";
@@ -35,13 +36,14 @@ export function NodesView(options: ViewOptions): VNode {
   const content = [size.width, size.height, shows, workers.length, mostPods, queuedPods(store).length > 0].join(" ");
   const [shrunk, setShrunk] = useState<{ content: string; podSize: PodSize } | null>(null);
   const podSize = shrunk?.content === content ? shrunk.podSize : "tile";
-  const scene: Scene = { ...options, layout, podSize, rates: demandOf(store) as Scene["rates"] };
+  const scene: Scene = { ...options, layout, podSize, revision: useRevision(options, podSize), rates: demandOf(store) as Scene["rates"] };
 
   useLayoutEffect(() => {
     const boxes = measure(root.current!);
     const smaller = root.current!.offsetHeight > layout.heightPx + 1 && smallerPods(scene, boxes, mostPods);
     if (smaller) setShrunk({ content, podSize: smaller });
-    render(<>{hasTraffic && <Wires scene={scene} boxes={boxes} />}<Cables scene={scene} boxes={boxes} /></>, overlay.current!);
+    const wires = hasTraffic && <Unchanged scene={scene} also={JSON.stringify([...boxes])}><Wires scene={scene} boxes={boxes} /></Unchanged>;
+    render(<>{wires}<Cables scene={scene} boxes={boxes} /></>, overlay.current!);
     motion.update(moving.current!, scene, boxes);
   });
 
@@ -50,7 +52,7 @@ export function NodesView(options: ViewOptions): VNode {
       id={options.id}
       ref={root}
       class={styles.scene}
-      style={{ fontSize: `${layout.fontPx}px`, minHeight: `${layout.heightPx}px`, "--columns": layout.columns }}
+      style={{ fontSize: `${layout.fontPx}px`, minHeight: only ? undefined : `${layout.heightPx}px`, "--columns": layout.columns }}
       data-stacked={layout.isStacked || undefined}
       data-dense={layout.isDense || undefined}
       onPointerDown={(event) => controls && dragCable(event, moving.current!, store, controls)}

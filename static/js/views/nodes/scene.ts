@@ -72,6 +72,8 @@ export const LAB_PARTS = ["users", "ingress", "services", "members", "quorum", "
 export interface Scene extends ViewOptions {
   layout: Layout;
   podSize: PodSize;
+  /** See unchanged.ts. */
+  revision: object;
   /** By Service. */
   rates: Record<string, Rates | undefined>;
 }

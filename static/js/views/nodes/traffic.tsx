@@ -11,6 +11,7 @@ import { healthOf } from "../../state/demand.js";
 import { because, many, number, t } from "../../words.js";
 import { AddButtons, APPS_MAX, WorkloadCard } from "./controls.tsx";
 import { objectProps, type Scene, type ViewOptions } from "./scene.ts";
+import { Unchanged } from "./unchanged.ts";
 import styles from "./traffic.module.css";
 
 export const hasIngressController = (store: Tables): boolean =>
@@ -29,15 +30,15 @@ export function Traffic({ scene }: { scene: Scene }): VNode {
   return (
     <div class={styles.traffic} data-anchor="traffic">
       <div class={styles.entry}>
-        {hasUsers && <Users view={scene} rates={rates} />}
+        {hasUsers && <Unchanged scene={scene}><Users view={scene} rates={rates} /></Unchanged>}
         {hasUsers && hasIngress && <Wire state={hasIngressController(store) ? flow : "broken"} />}
-        {hasIngress && <Ingress scene={scene} />}
+        {hasIngress && <Unchanged scene={scene}><Ingress scene={scene} /></Unchanged>}
       </div>
       <div class={styles.apps}>
         {apps.slice(0, APPS_MAX).map(({ key, service, workload }) => (
           <div key={key} class={styles.app} data-anchor={`app ${key}`}>
             {controls && workload && <WorkloadCard view={scene} row={workload} />}
-            {service && <Service scene={scene} id={key} />}
+            {service && <Unchanged scene={scene}><Service scene={scene} id={key} /></Unchanged>}
           </div>
         ))}
       </div>

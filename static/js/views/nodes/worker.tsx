@@ -11,6 +11,7 @@ import { many } from "../../words.js";
 import { machineProps, Placement, SpareCard } from "./machine.tsx";
 import { PodGrid, podsOn } from "./pods.tsx";
 import type { Scene } from "./scene.ts";
+import { Unchanged } from "./unchanged.ts";
 import styles from "./worker.module.css";
 
 /** Above this share, a node has room for little else. */
@@ -28,9 +29,9 @@ export function Worker({ scene, name }: { scene: Scene; name: string }): VNode {
   const label = [name, recorded?.text, real?.text, many("{n} pod", "{n} pods", podsOn(store, name).length)].filter(Boolean).join(", ");
   const usage = isHealthy && shows.includes("usage") && <Usage node={node} machine={machine} hasPercent={layout.workerWidth >= PERCENT_WIDTH} />;
   return (
-    <NodeCard {...machineProps(scene, name)} look={look} label={label} recorded={isHealthy ? null : recorded} aside={usage}>
+    <NodeCard {...machineProps(scene, name)} look={look} label={label} recorded={isHealthy ? null : recorded} aside={usage && <Unchanged scene={scene}>{usage}</Unchanged>}>
       {shows.includes("resources") && node && <FreeResources node={node} />}
-      <PodGrid scene={scene} node={name} />
+      <Unchanged scene={scene}><PodGrid scene={scene} node={name} /></Unchanged>
       <div class={styles.placement}><Placement view={scene} name={name} /></div>
       <Note scene={scene} name={name} real={real} />
     </NodeCard>
