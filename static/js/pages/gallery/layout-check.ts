@@ -1,0 +1,79 @@
+// Finds layout problems on a lesson's screen: text that's cut off or overlaps, and subjects that are out of view.
+
+const TOLERANCE_PX = 2;
+/** A line's box is taller than its letters, by about this share at each end. */
+const LEADING = 0.2;
+
+type Edges = Record<"left" | "right" | "top" | "bottom", number>;
+
+interface Line extends Edges {
+  text: string;
+  element: HTMLElement;
+}
+
+export function findLayoutProblems(): string[] {
+  const review = document.querySelector<HTMLElement>(".review-stage");
+  const picture = review ?? document.getElementById("diagram")!;
+  const column = document.getElementById("column")!;
+  return [...new Set([
+    ...[picture, column].flatMap(textProblems),
+    ...review ? [] : hiddenHighlights(picture),
+    ...[...column.querySelectorAll(".answer")].filter((answer) => !isUncovered(answer, 0.85)).map((answer) => `answer out of view: ${answer.textContent}`),
+  ])];
+}
+
+function textProblems(root: HTMLElement): string[] {
+  const lines = linesIn(root);
+  const whole = lines.filter((line) => !isCutOff(line, root));
+  return [
+    ...lines.length ? [] : [`nothing is drawn in #${root.id}`],
+    ...lines.filter((line) => !whole.includes(line)).map(({ text }) => `cut off: ${text}`),
+    ...whole.flatMap((a, i) => whole.slice(i + 1).filter((b) => overlaps(a, b)).map((b) => `overlap: ${a.text} / ${b.text}`)),
+  ];
+}
+
+function linesIn(root: HTMLElement): Line[] {
+  const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+  const range = document.createRange();
+  const lines: Line[] = [];
+  for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+    const [text, element] = [node.textContent!.trim(), node.parentElement!];
+    // The main button floats above text that scrolls.
+    if (!text || element.closest(".unseen, #column .main") || !element.checkVisibility({ visibilityProperty: true })) continue;
+    range.selectNodeContents(node);
+    for (const { left, right, top, bottom, width, height } of range.getClientRects()) {
+      if (width) lines.push({ text, element, left, right, top: top + height * LEADING, bottom: bottom - height * LEADING });
+    }
+  }
+  return lines;
+}
+
+const overlaps = (a: Edges, b: Edges) =>
+  Math.min(a.right, b.right) - Math.max(a.left, b.left) > TOLERANCE_PX && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > TOLERANCE_PX;
+
+/** Return whether a line is clipped, or sticks out of the side of its card. Text that scrolling down reveals isn't cut off. */
+function isCutOff(line: Line, root: HTMLElement): boolean {
+  for (let element = line.element; root.contains(element); element = element.parentElement!) {
+    const { overflowX, overflowY, textOverflow } = getComputedStyle(element);
+    if (overflowX === "visible" && !element.matches(".card, [data-phase]")) continue;
+    const box = element.getBoundingClientRect();
+    // The smallest excess is enough for an ellipsis.
+    if (Math.max(box.left - line.left, line.right - box.right) > (textOverflow === "ellipsis" ? 0.1 : TOLERANCE_PX)) return true;
+    if (overflowY === "auto") return false;
+    if (overflowY !== "visible" && Math.max(box.top - line.top, line.bottom - box.bottom) > TOLERANCE_PX) return true;
+  }
+  return false;
+}
+
+function hiddenHighlights(picture: HTMLElement): string[] {
+  const names = document.getElementById("place")!.dataset.light!.split(" ").filter(Boolean);
+  // A tall element may only begin on the screen.
+  const isShown = (element: Element) => isUncovered(element, 0.5) || isUncovered(element, 0.15);
+  return names.filter((name) => ![...picture.querySelectorAll(`[data-name~="${CSS.escape(name)}"]`)].some(isShown)).map((name) => `highlight out of view: ${name}`);
+}
+
+/** Return whether some point at a share of an element's height can be seen. A control may cover the others. */
+function isUncovered(element: Element, share: number): boolean {
+  const { left, top, width, height } = element.getBoundingClientRect();
+  return [0.5, 0.1, 0.9].some((x) => element.contains(document.elementFromPoint(left + x * width, top + share * height)));
+}

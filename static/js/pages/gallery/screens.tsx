@@ -1,0 +1,62 @@
+// Shows any screen of any lesson, with the lesson page's own components.
+
+import { Run } from "../../lesson/run.js";
+import { Playhead } from "../../state/playhead.js";
+import { startPage } from "../../workspace/page.tsx";
+import { LessonWorkspace } from "../lesson/lesson-workspace.tsx";
+import { type Lesson, type LessonRun, Player } from "../lesson/player.ts";
+import { type Frame, RecordedSocket } from "./recorded-socket.ts";
+
+const LOADING = "#place[aria-busy=true], #place [aria-busy=true]";
+/** A review question may have to wait for another lesson to be recorded. */
+const LOADING_MS_MAX = 60_000;
+
+interface Recording {
+  lesson: Lesson;
+  screens: Record<string, Frame & { run: Run["told"] }>;
+}
+
+let player: Player | undefined;
+let loaded: { name: string; recording: Recording } | undefined;
+
+export async function loadLesson(name: string): Promise<Recording> {
+  if (loaded?.name !== name) loaded = { name, recording: await (await fetch(`${name}.json`)).json() };
+  return loaded.recording;
+}
+
+/** Show a position such as "crash/predict", and wait until its layout has settled. */
+export async function showScreen(name: string, position: string): Promise<void> {
+  const { lesson, screens: { [position]: screen } } = await loadLesson(name);
+  player ??= startPlayer(lesson, screen.run);
+  Object.assign(player.run, { lesson, told: screen.run });
+  // A playhead never goes back in time.
+  Object.assign(player.lab.store, { playhead: new Playhead(), sentRequest: screen.request });
+  RecordedSocket.latest.play(screen);
+  await settle();
+}
+
+function startPlayer(lesson: Lesson, state: Run["told"]): Player {
+  Object.assign(globalThis, { WebSocket: RecordedSocket });
+  const redraw = startPage(() => player!.lab, () => {
+    player!.prepare();
+    document.body.classList.toggle("recalling", player!.run.told.phase === "recall");
+    return <LessonWorkspace player={player!} />;
+  });
+  const run = new Run(lesson, state, { changed: redraw.soon, token: "", fetch: async () => new Response("{}") });
+  return new Player(run as LessonRun, redraw);
+}
+
+/** The text decides how much room the picture has, and the picture adapts a frame later. */
+async function settle(): Promise<void> {
+  const deadline = performance.now() + LOADING_MS_MAX;
+  let previous = "";
+  while (performance.now() < deadline) {
+    await new Promise(requestAnimationFrame);
+    const layout = [...document.querySelectorAll("#place, #place > *")].map((each) => [each.clientHeight, each.scrollHeight, each.scrollTop]).join();
+    const isLoading = document.fonts.status === "loading" || document.querySelector(LOADING) || !document.querySelector("#place[aria-busy]");
+    if (!isLoading && layout === previous) return;
+    previous = isLoading ? "" : layout;
+    if (isLoading) player!.changed();
+  }
+  throw new Error(`The screen ${player!.moment} didn't settle.`);
+}

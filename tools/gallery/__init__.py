@@ -1,0 +1,1 @@
+"""The development gallery: every component and lesson screen, drawn without a lab host."""

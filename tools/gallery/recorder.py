@@ -1,0 +1,75 @@
+"""Records what a lab would send to a lesson's page, at every position of a headless playthrough.
+
+Recordings are cached in .run/gallery under a hash of their inputs. A lesson's text isn't one of them.
+"""
+
+import gzip
+import hashlib
+import os
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from clusterlab.content.lessons.loader import Lesson
+from clusterlab.content.lessons.proof import SEEDS, Playthrough, without_alternatives
+from clusterlab.content.lessons.schema import Step
+from clusterlab.runtime.storage.disk_cache import engine_digest
+from simulation.terminal.sent_requests import collect_latest_request
+from simulation.lab.lab import Lab
+from simulation.lab.queries import answer
+from simulation.projection.frame import FrameFolder
+from simulation.projection.topics import TOPICS
+from tools.vendor import ROOT
+
+CACHE = ROOT / ".run" / "gallery"
+
+
+def load_recording(lesson: Lesson) -> dict[str, Any]:
+    """Return a lesson's frames by position, and the values that its text refers to."""
+    path = CACHE / f"{lesson.name}.{_digest(lesson)}.json.gz"
+    if not path.exists():
+        CACHE.mkdir(parents=True, exist_ok=True)
+        for outdated in set(CACHE.glob(f"{lesson.name}.*.json.gz")) - {path}:
+            outdated.unlink(missing_ok=True)
+        # Another test process may be recording the same lesson.
+        partial = path.with_suffix(f".{os.getpid()}")
+        partial.write_bytes(gzip.compress(msgspec.json.encode(_record(lesson)), compresslevel=1))
+        partial.replace(path)
+    return dict(msgspec.json.decode(gzip.decompress(path.read_bytes())))
+
+
+def _digest(lesson: Lesson) -> str:
+    inputs = (engine_digest(), Path(__file__).read_bytes(), lesson.structure, lesson.files)
+    return hashlib.sha256(msgspec.json.encode(inputs)).hexdigest()[:16]
+
+
+def _record(lesson: Lesson) -> dict[str, Any]:
+    frames = {}
+
+    def visit(lab: Lab, step: Step, phase: str, stop: str) -> None:
+        if phase == "do":
+            # A page numbers the requests of one command, not those of the whole lesson.
+            request.pop("receivers", None)
+        folder = FrameFolder(lab)
+        folder.subscribe(TOPICS)
+        words = " ".join(lesson.structure.view_of(step).figures).split()
+        frame = {
+            "at": lab.now,
+            "tables": folder.snapshot(),
+            "request": dict(request) or None,
+            "pages": {
+                language: {url: _load_page(lab, url, language) for url in words if "://" in url}
+                for language in lesson.languages
+            },
+        }
+        frames[f"{step.id}/{phase}/{stop}".rstrip("/")] = msgspec.Raw(msgspec.json.encode(frame))
+
+    played = Playthrough(without_alternatives(lesson), SEEDS[0], visit)
+    with collect_latest_request() as request:
+        played.play()
+    return {"frames": frames, "values": played.read}
+
+
+def _load_page(lab: Lab, url: str, language: str) -> Any:
+    return answer(lab, {"ask": "page", "navigation": {"url": url, "language": language}})
