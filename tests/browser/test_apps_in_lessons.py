@@ -24,15 +24,15 @@ def test_a_lesson_step_shows_a_deployment_with_a_working_control(
     learner.pass_opening("b")
     learner.answer("predict", "c")
     figure = page.locator(".figure-deployment")
-    expect(figure.locator(".tile.lit")).to_have_count(1)
-    doomed = figure.locator(".tile.lit").get_attribute("data-key") or ""
+    expect(figure.locator("[data-kind=Pod].lit")).to_have_count(1)
+    doomed = figure.locator("[data-kind=Pod].lit").get_attribute("data-key") or ""
     assert learner.visitor.axe_violations() == []
     page.locator(f"{controls} [data-do=delete-pod]").click()
     learner.fast_forward("fewer")
 
     learner.wait_for_phase("see")
-    expect(figure.locator(".removed")).to_have_text(doomed[-5:])
-    expect(figure.locator(".tile")).to_have_count(4)
+    expect(figure.locator(".removed small")).to_have_text(doomed[-5:])
+    expect(figure.locator("[data-kind=Pod]")).to_have_count(4)
     expect(figure.locator(".loop")).to_be_hidden()
     learner.answer("see", "b")
     expect(figure.get_by_text("counted 3")).to_be_visible()
@@ -46,7 +46,7 @@ def test_an_incident_is_explained_only_after_a_hint(visit: Visit) -> None:
     broken = apps.locator(".service", has_text="No endpoints")
 
     expect(broken).to_be_visible()
-    expect(apps.locator(".explanation, .wire.broken, .box.bad")).to_have_count(0)
+    expect(apps.locator(".explanation, .wire.broken, .box.bad, .service.bad")).to_have_count(0)
     assert "selects" not in apps.inner_html()
     broken.click()
     expect(page.locator("#inspector")).to_contain_text("DNS name")

@@ -28,7 +28,7 @@ WATCH_FLIGHTS = """() => {
   };
   return flown;
 }"""
-OVERFLOWS = """() => [...document.querySelectorAll(".apps :is(.band, .box, .workload)")]
+OVERFLOWS = """() => [...document.querySelectorAll(".apps :is(.band, .box, .service, .workload)")]
   .filter((box) => box.scrollWidth > box.clientWidth + 1 || box.getBoundingClientRect().right > innerWidth)
   .map((box) => box.textContent.slice(0, 40))"""
 
@@ -82,7 +82,7 @@ def test_the_problem_list_leads_from_the_nodes_view_to_the_problem_by_keyboard(
     page.keyboard.press("Tab")
     page.keyboard.press("Enter")
 
-    card = page.locator('.apps .marked[data-key="default/settings"]')
+    card = page.locator('.apps [aria-current][data-key="default/settings"]')
     expect(card).to_be_in_viewport()
     expect(page.locator("#inspector .diagnosis")).to_contain_text("doesn’t exist")
     card.press("ArrowLeft")

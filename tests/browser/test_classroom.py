@@ -375,7 +375,7 @@ def test_on_a_phone_the_inspector_leaves_the_selected_node_in_view(
     page.locator("#place [data-kind=Node][data-key='worker-3']").first.tap()
 
     expect(page.locator("#inspector [data-do=power-off]")).to_be_in_viewport()
-    expect(page.locator("#place .marked")).to_be_in_viewport()
+    expect(page.locator("#place [aria-current]")).to_be_in_viewport()
     # Tapping the background clears the selection.
     place = page.locator("#place").bounding_box()
     assert place is not None

@@ -3,7 +3,7 @@ import { test } from "node:test";
 
 
 const { beatsOf, timersOf } = await import("../../static/js/figures/heartbeats-clocks.js");
-const { lookOf, statusOf } = await import("../../static/js/figures/workers-parts.js");
+const { nodeStatus, podStatus } = await import("../../static/js/cluster/status.ts");
 const { slotsOn } = await import("../../static/js/figures/workers.js");
 const { demandOf, healthOf } = await import("../../static/js/state/demand.js");
 
@@ -33,8 +33,8 @@ test("the second timer also ends when only the cables to the control plane are c
 
 test("a worker shows its real state next to its recorded status", () => {
   const words = (machine, node, more) => {
-    const { real, recorded } = statusOf(storeOf({ machine: { w: { ...MACHINE, ...machine } }, node: { w: { ...NODE, ...node } }, ...more }), "w");
-    return [real?.[1], recorded[1]];
+    const { real, recorded } = nodeStatus(storeOf({ machine: { w: { ...MACHINE, ...machine } }, node: { w: { ...NODE, ...node } }, ...more }), "w");
+    return [real?.text, recorded.text];
   };
   assert.deepEqual(words({}, { unschedulable: true }), ["cordoned", "Ready"]);
   assert.deepEqual(words({ power: "off" }), ["powered off", "listed as Ready"]);
@@ -42,7 +42,7 @@ test("a worker shows its real state next to its recorded status", () => {
 });
 
 test("an evicted pod on an unreachable node doesn't look stopped", () => {
-  assert.equal(lookOf(storeOf({}), { orphan: true, deleting: 1, ready: false }), "orphan");
+  assert.equal(podStatus({ orphan: true, deleting: 1, ready: false }, storeOf({})), "orphan");
 });
 
 test("a pod keeps its place when another goes, and hidden pods leave no gap", () => {

@@ -54,9 +54,11 @@ def _record(lesson: Lesson) -> dict[str, Any]:
         folder = FrameFolder(lab)
         folder.subscribe(TOPICS)
         words = " ".join(lesson.structure.view_of(step).figures).split()
+        tables = msgspec.to_builtins(folder.snapshot())
         frame = {
             "at": lab.now,
-            "tables": folder.snapshot(),
+            "tables": tables,
+            "calls": _call_services(lab, tables, words),
             "request": dict(request) or None,
             "pages": {
                 language: {url: _load_page(lab, url, language) for url in words if "://" in url}
@@ -69,6 +71,15 @@ def _record(lesson: Lesson) -> dict[str, Any]:
     with collect_latest_request() as request:
         played.play()
     return {"frames": frames, "values": played.read}
+
+
+def _call_services(lab: Lab, tables: dict[str, Any], words: list[str]) -> dict[str, Any]:
+    """Return what the workload in a figure's `from=` gets from each name among the arguments."""
+    for key, pod in tables.get("pod", {}).items():
+        if pod["ready"] and f"from={pod['app']}" in words:
+            urls = [f"http://{word}/" for word in words if word.isalpha()]
+            return {url: answer(lab, {"ask": "request", "url": url, "from": key}) for url in urls}
+    return {}
 
 
 def _load_page(lab: Lab, url: str, language: str) -> Any:

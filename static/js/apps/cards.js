@@ -1,6 +1,8 @@
 // Cards and connectors that all columns of the Apps view share.
 
 import { h } from "preact";
+import { Box } from "../cluster/box.tsx";
+import { Wire } from "../cluster/wire.tsx";
 import { because } from "../words.js";
 import { isSame } from "./arrange.js";
 
@@ -31,19 +33,18 @@ export const followedSteps = (store) => (store.selection?.kind === "Request" && 
 
 /**
  * Draw an object that a click selects. Without actions, it's a plain picture.
- * @param {{key?: string, class?: string, label?: string, isMarked?: boolean, onPick?: (byKey: boolean) => void}} look
+ * @param {object} look props for `look.as`, which is a Box or a component that's built on one
  */
-export function pickable(view, kind, key, look, ...content) {
-  const marked = look.isMarked ?? isMarked(view, kind, key);
-  const classes = [look.class, marked && "marked", view.isLit?.(kind, key) && "lit"].filter(Boolean).join(" ");
-  const props = { key: look.key ?? `${kind} ${key}`, class: classes, "aria-label": look.label, title: look.label, "data-kind": kind, "data-key": key, "data-name": view.namesOf?.(kind, key).join(" ") };
-  if (!view.actions) return h("div", { ...props, role: look.label && "img" }, content);
-  const onPick = look.onPick ?? ((byKey) => view.actions.select(kind, key, byKey));
-  return h("button", { ...props, type: "button", class: `pick ${props.class}`, onclick: (event) => onPick(event.detail === 0) }, content);
+export function pickable(view, kind, key, { as = Box, isMarked: isSelected = isMarked(view, kind, key), onPick, ...look }, ...content) {
+  const onSelect = view.actions ? onPick ?? ((byKey) => view.actions.select(kind, key, byKey)) : undefined;
+  return h(as, {
+    key: `${kind} ${key}`, title: look.label, isSelected, isLit: view.isLit?.(kind, key), onSelect,
+    "data-kind": kind, "data-key": key, "data-name": view.namesOf?.(kind, key).join(" "), ...look,
+  }, ...content);
 }
 
-/** Draw the line between two cards. A broken one is dashed and has a cross. */
-export const wire = (isBroken, more = "") => h("i", { class: `wire ${isBroken ? "broken" : ""} ${more}`, "aria-hidden": true });
+/** Draw the wire between two cards. The stylesheet turns it downward where the cards are stacked. */
+export const wire = (state, more = "") => h("i", { class: `wire ${state} ${more}` }, h(Wire, { state, color: "var(--lane, var(--line2))" }));
 
 /** Draw what kubectl would show of a problem. Unlike the explanation, this is never hidden. */
 export const symptom = (problem) => h("span", { class: `state ${problem.level}` }, because(problem.symptom));

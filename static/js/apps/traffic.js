@@ -1,9 +1,11 @@
 // The left columns of a row: where traffic comes from, and the Services that it's looked up through.
 
 import { h } from "preact";
-import { RATE_MIN, many, number, t } from "../words.js";
+import { serviceColor } from "../cluster/color.ts";
+import { ServiceCard } from "../cluster/service-card.tsx";
 import { failureWords } from "../state/calls.js";
 import { causeWord } from "../state/causes.js";
+import { RATE_MIN, many, number, t } from "../words.js";
 import { isSame, trafficOf } from "./arrange.js";
 import { followedSteps, isMarked, kindLabel, pickable, symptom, wire, worst, wrappable } from "./cards.js";
 
@@ -18,10 +20,10 @@ export function fronts(view, { row, problems }) {
     const isBlocked = onPath.some((each) => each.at === "policy");
     const isCut = (view.explains && problem?.level === "bad") || !service.matches;
     const leadsToPods = row.is_workload || (service.exists && problem);
-    return h("div", { class: "front", key: service.key, style: `--lane: var(--l-${service.lane % 6})` },
+    return h("div", { class: "front", key: service.key, style: `--lane: ${serviceColor(service)}` },
       view.shows.has("sources") && h("div", { class: "sources" }, sources.map((source) => sourceCard(view, front, source, problems))),
       serviceCard(view, service, problem),
-      leadsToPods && wire(isCut && view.explains, `to-pods ${isBlocked && view.explains ? "blocked" : ""} ${isCut ? "loose" : ""}`));
+      leadsToPods && wire(isCut && view.explains ? "broken" : "lookup", `to-pods ${isBlocked && view.explains ? "blocked" : ""} ${isCut ? "loose" : ""}`));
   }));
 }
 
@@ -43,7 +45,7 @@ function sourceCard(view, { service }, source, problems) {
       h("b", null, wrappable(source.label)),
       source.weight !== null && h("span", null, t("{n}% of requests", { n: source.weight })),
       rate(store, source, view.explains && !problems.length) || (problem && view.explains && symptom(problem)) || (source.kind === "NodePort" && h("span", null, t("On every node")))),
-    wire(problem?.level === "bad" && view.explains));
+    wire(problem?.level === "bad" && view.explains ? "broken" : trafficOf(store.tables, source).rps >= RATE_MIN ? "flowing" : "idle"));
 }
 
 /** Return whether the followed request, or a call that it causes, comes from a source. */
@@ -64,10 +66,10 @@ function rate(store, source, namesCause) {
 
 function serviceCard(view, service, problem) {
   const ports = service.ports.map(({ port, target }) => (String(target) === String(port) && service.headless ? port : `${port} → ${target}`));
-  const look = { class: `box service ${service.exists ? "" : "missing"} ${problem && view.explains ? problem.level : ""}` };
+  const level = problem && view.explains ? problem.level : "";
+  const look = { as: ServiceCard, class: `service ${level}`, name: service.name, color: service.exists ? serviceColor(service) : undefined, isBroken: level === "bad" };
   return pickable(view, "Service", service.key, look,
-    kindLabel("Service", service.headless ? t("Headless Service") : "Service"),
-    h("b", null, wrappable(service.name)),
+    service.headless && kindLabel("Service", t("Headless Service")),
     ports.slice(0, PORTS_MAX).map((each) => h("code", null, each)),
     ports.length > PORTS_MAX && h("span", null, t("+{n} more", { n: ports.length - PORTS_MAX })),
     endpoints(service));

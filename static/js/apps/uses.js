@@ -14,7 +14,7 @@ export function uses(view, { row, problems }) {
     const key = objectKey({ ns: row.ns, name: use.name });
     const problem = worst(problems.filter((each) => isSame(each.object, use.kind, key)));
     return h("div", { class: "use", key: `${use.kind} ${use.name}` },
-      wire(problem?.level === "bad" && view.explains), useCard(view, key, use, problem));
+      wire(problem?.level === "bad" && view.explains ? "broken" : "idle"), useCard(view, key, use, problem));
   }));
 }
 

@@ -10,6 +10,7 @@ import { explanation } from "./problems.js";
 import { fronts } from "./traffic.js";
 import { useCard, uses } from "./uses.js";
 import { workload } from "./workload.js";
+import "../../css/apps.css";
 
 /** The columns beside the workloads. */
 export const COLUMNS = ["sources", "services", "uses"];

@@ -1,7 +1,7 @@
 // The terminal, file or web page that a class sees beside the picture.
 
 import { h, render } from "preact";
-import { Figures } from "../figures/catalog.js";
+import { Figures } from "../views/figures/figures.tsx";
 import { t } from "../words.js";
 import { CELL, fitCode } from "./board-layout.js";
 import { GUTTER, fileRows, terminalRows, yamlTokens } from "./code-rows.js";
@@ -67,7 +67,7 @@ export class PanelView {
     const figures = [`browser ${url.replace(/[\s|]/g, encodeURIComponent)}`];
     const view = { store: lab.store, now: lab.store.now(), lab, actions: null, explains, light: [] };
     // Only the projector repeats each reload. Students' pages catch up at their own pace.
-    return this.figures.load(figures) && h("div", { class: "shown-page", key: this.isProjected ? n : 0 }, this.figures.draw(view, figures));
+    return this.figures.load() && h("div", { class: "shown-page", key: this.isProjected ? n : 0 }, this.figures.draw(view, figures));
   }
 }
 

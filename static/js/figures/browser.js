@@ -6,8 +6,9 @@ import { pageNotice, resultLine } from "../browser/notices.js";
 import { Tab, isFailure } from "../browser/tab.js";
 import { resolve } from "../browser/urls.js";
 import { sentence } from "../inspect/sentence.js";
+import { icon, named, state } from "../views/figures/parts.tsx";
 import { because, t } from "../words.js";
-import { named, state } from "./parts.js";
+import "../../css/figures/browser.css";
 
 /** How long a page may be out of date while the lab runs. A whole class shares one lab, so its viewers ask less often. */
 const REFRESH_MS = { own: 1_000, shared: 2_000, perStudent: 100 };
@@ -37,7 +38,6 @@ const wasRequested = ({ sentRequest: sent }, url) => sent?.sender === "" && url.
 const windowOf = (view, isCompact, props, ...content) =>
   named(view, ["browser"], { tag: "section", key: "window", class: `window ${isCompact ? "compact" : ""}`, "aria-label": t("Browser"), ...props }, content);
 const notice = (tone, title, text) => h("div", { class: `browser-notice ${tone}` }, h("h3", null, title), text && h("p", null, text));
-const icon = (d) => h("svg", { viewBox: "0 0 16 16", "aria-hidden": true }, h("path", { d }));
 
 /** A still picture can't load a page, but its tables say how the customers' requests were doing. */
 function stillNotice(store, url) {

@@ -1,10 +1,13 @@
 // The `capacity` figure: each worker as a bar, filled by pods that are as wide as what they request.
 
 import { h } from "preact";
-import { namesOf } from "../diagram/scene.js";
+import { namesOf } from "../cluster/inventory.ts";
+import { nodeStatus } from "../cluster/status.ts";
+import { nodeCard, podBlock, sparePlace } from "../views/figures/objects.tsx";
+import { named, podsOf, state, thing } from "../views/figures/parts.tsx";
 import { many, t } from "../words.js";
-import { named, podsOf, state, thing } from "./parts.js";
-import { isWaiting, isWorker, missingWorkers, podBlock, sparePlace, statusOf } from "./workers-parts.js";
+import { isWaiting, isWorker, missingWorkers } from "./workers.js";
+import "../../css/figures/capacity.css";
 
 const RESOURCES = {
   cpu: {
@@ -41,7 +44,7 @@ export function draw(view, ...words) {
     resource, needed, units, perRow: Math.max(1, Math.floor(largest / (needed || largest))),
     amount: (value) => amount(units(value)),
     request: (value) => (value < largest * WIDE_SHARE ? String(units(value)) : t("requests {amount}", { amount: amount(units(value)) })),
-    width: (value, whole = Math.max(largest, needed)) => `width:${((value / whole) * 100).toFixed(2)}%`,
+    width: (value, whole = Math.max(largest, needed)) => ({ width: `${((value / whole) * 100).toFixed(2)}%` }),
   };
   const isDrawn = (pod) => pod[resource] >= largest * NARROW_SHARE || pod.app === app || view.light.includes(`pod/${pod.app}`);
   const drawn = active.filter(([, pod]) => isDrawn(pod));
@@ -54,13 +57,13 @@ export function draw(view, ...words) {
   ];
 }
 
-const legend = () => h("small", { class: "legend" },
-  h("span", null, h("u"), t("size of the waiting pod")), h("span", null, h("i"), t("the part that doesn’t fit")));
+const legend = () => h("small", { class: "centered legend" },
+  h("span", { class: "title" }, h("u"), t("size of the waiting pod")), h("span", { class: "title" }, h("i"), t("the part that doesn’t fit")));
 
 function scheduler(view, waiting) {
-  const isStuck = waiting.some((key) => view.store.table("pod")[key].unfit);
-  return named(view, ["scheduler"], { key: "scheduler", class: "card title scheduler" },
-    h("b", null, t("Scheduler")), h("small", null, t("in the control plane")), isStuck && state("warn", t("no worker has room")));
+  const isFull = waiting.some((key) => view.store.table("pod")[key].unfit);
+  return named(view, ["scheduler"], { key: "scheduler", class: "card spread" },
+    h("b", null, t("Scheduler")), h("small", null, t("in the control plane")), isFull && state("warn", t("no worker has room")));
 }
 
 /** A waiting pod ends where the workers end, so that it's easy to compare with their free space. */
@@ -71,7 +74,7 @@ function queue(view, app, waiting, scale) {
   return named(view, ["queue"], { key: "queue", class: `card dashed queue ${waiting.length ? "warn" : ""}` },
     app ? thing(view, "Deployment", `default/${app}`, { class: "title" }, h("b", null, app), status) : status,
     rows.map((row, i) => row.length > 0 && h("div", { key: i, class: "track" }, row.map((key) =>
-      podBlock(view, key, { detail: scale.request(pods[key][scale.resource]), style: scale.width(pods[key][scale.resource]) })))),
+      podBlock(view, key, { detail: scale.request(pods[key][scale.resource]), class: "sized", style: scale.width(pods[key][scale.resource]) })))),
     waiting.length === 0 && h("div", { class: "track" }, h("small", null, podsOf(view, [app]).length ? t("No pod is waiting.") : t("No pods"))));
 }
 
@@ -83,15 +86,12 @@ function worker(view, name, drawn, scale) {
   const free = node ? node[`allocatable_${resource}`] - node[`requested_${resource}`] : size;
   const pods = drawn.filter(([, pod]) => pod.node === name);
   const other = pods.reduce((rest, [, pod]) => rest - pod[resource], size - free);
-  const { real, recorded } = statusOf(store, name);
-  const problem = real ?? (recorded[0] === "ok" ? null : recorded);
-  return named(view, [name], { key: name, class: "row" },
-    h("div", { style: width(size) },
-      thing(view, "Node", name, { class: "title", names: [] }, h("b", null, name), h("small", null, amount(size)),
-        problem ? state(...problem) : state(needed > free ? "warn" : "", t("{amount} free", { amount: amount(free) }))),
-      h("div", { class: "track bar" },
-        other > 0 && h("div", { class: "other", style: width(other, size), title: t("Kubernetes itself and very small pods") }, h("small", null, t("other"))),
-        pods.map(([key, pod]) => podBlock(view, key, { detail: String(units(pod[resource])), style: width(pod[resource], size) })),
-        view.explains && !problem && needed > free && h("u", { style: width(needed, size) },
-          h("i", { style: width(needed - free, needed) })))));
+  const { real, recorded } = nodeStatus(store, name);
+  const hasProblem = Boolean(real) || recorded.level !== "ok";
+  const aside = [h("small", null, amount(size)), !hasProblem && state(needed > free ? "warn" : "", t("{amount} free", { amount: amount(free) }))];
+  return nodeCard(view, name, { class: "row", aside, recorded: hasProblem ? recorded : null },
+    h("div", { class: "track room", style: width(size) },
+      other > 0 && h("div", { class: "other", style: width(other, size), title: t("Kubernetes itself and very small pods") }, h("small", null, t("other"))),
+      pods.map(([key, pod]) => podBlock(view, key, { detail: String(units(pod[resource])), class: "sized", style: width(pod[resource], size) })),
+      view.explains && !hasProblem && needed > free && h("u", { style: width(needed, size) }, h("i", { style: width(needed - free, needed) }))));
 }

@@ -1,10 +1,11 @@
 // The `config` figure: one key of a ConfigMap, the value that each pod holds, and how the pod got it.
 
 import { h } from "preact";
-import { ownLetters, phaseOf, phaseWord } from "../diagram/phases.js";
-import { glyph } from "../diagram/pods.js";
+import { podStatus, statusWord } from "../cluster/status.ts";
+import { podCard } from "../views/figures/objects.tsx";
+import { icon, kindLabel, link, named, podsOf, state, thing, wrappable } from "../views/figures/parts.tsx";
 import { between, lasting, many, t } from "../words.js";
-import { kindLabel, named, podsOf, state, thing, wrappable } from "./parts.js";
+import "../../css/figures/config.css";
 
 export const topics = ["config"];
 
@@ -20,33 +21,29 @@ export function draw(view, name, key, ...apps) {
   const source = view.store.table("config")[`ConfigMap/default/${name}`];
   const value = source?.data[key];
   const pods = apps.flatMap((app) => podsOf(view, [app])).filter((pod) => view.store.table("pod")[pod].deleting === null);
-  return h("div", { class: "config-stack" },
+  return h("div", { class: "roomy label-on-wire" },
     source
-      ? thing(view, "ConfigMap", `default/${name}`, { class: "card source" },
+      ? thing(view, "ConfigMap", `default/${name}`, { class: "card spread source" },
         h("span", { class: "title" }, kindLabel("ConfigMap"), h("b", null, name)),
-        h("span", { class: "entry" }, h("code", null, key), valueChip(value, "current")))
-      : named(view, [`configmap/${name}`], { class: "card dashed source absent" }, t("No ConfigMap named {name} yet", { name })),
-    h("div", { class: "holders" }, pods.slice(-PODS_SHOWN).map((pod) => holder(view, pod, { name, key, value }))));
+        h("span", { class: "title" }, h("code", null, key), valueChip(value)))
+      : named(view, [`configmap/${name}`], { class: "card vacant source" }, t("No ConfigMap named {name} yet", { name })),
+    h("div", { class: "even" }, pods.slice(-PODS_SHOWN).map((pod) => holder(view, pod, { name, key, value }))));
 }
 
-const valueChip = (value, look) => h("b", { class: `value ${value === undefined ? "unset" : look}` }, value === undefined ? t("not set") : wrappable(value));
+const valueChip = (value, isStale) => h("b", { class: `tag ${value === undefined ? "neutral" : isStale ? "warn dashed" : ""}` }, value === undefined ? t("not set") : wrappable(value));
 
 function holder(view, key, source) {
   const pod = view.store.table("pod")[key];
   const held = view.store.table("config")[`Pod/${key}`];
   const copy = held?.copies.find((each) => each.from === source.name && each.key === source.key);
   const isStale = Boolean(copy) && copy.value !== source.value;
-  const phase = phaseOf(pod);
+  const phase = podStatus(pod, view.store);
   return h("div", { class: "holder", key },
     feed(view, copy),
-    thing(view, "Pod", key, { class: `card is-${phase} ${isStale ? "warn" : ""}` },
-      h("span", { class: "holder-name" },
-        h("svg", { viewBox: "-7 -7 14 14", role: "img", "aria-label": phaseWord(phase) }, glyph(0, 0, phase)),
-        h("b", { class: "whole" }, pod.name),
-        h("b", { class: "short" }, pod.owner ? `${pod.app}-…${ownLetters(pod.name)}` : pod.name)),
-      h("small", { class: "num" }, held ? uptime(view, pod, held) : phaseWord(phase)),
+    podCard(view, key, pod.owner ? {} : { name: pod.name, detail: "\u00a0" },
+      h("small", { class: "num" }, held ? uptime(view, pod, held) : statusWord(phase)),
       h("span", { class: "delivery" }, copy ? place(copy) : phase === "bad" ? state("bad", pod.status) : h("code", null, source.key)),
-      valueChip(copy?.value, isStale ? "stale" : "current"),
+      valueChip(copy?.value, isStale),
       h("span", { class: "staleness" }, isStale && state("warn", ["≠ ", t("Old value")]))));
 }
 
@@ -59,15 +56,14 @@ function uptime(view, pod, { started }) {
 /** Draw the line from the ConfigMap to a pod. Its style and label would give a prediction away, so they wait. */
 function feed(view, copy) {
   const isSynced = copy?.how === "folder";
-  const isExplained = copy && view.explains;
-  return h("div", { class: `feed ${copy ? "" : "none"} ${isExplained ? (isSynced ? "synced" : "once") : ""}` },
-    isExplained && h("small", null, isSynced ? t("kept in sync") : t("copied at start")));
+  if (!copy || !view.explains) return link(copy ? "idle" : "");
+  return isSynced ? link("connected", t("kept in sync")) : link("idle", t("copied at start"));
 }
 
 function place({ how, at }) {
   const label = { variable: t("Variable"), folder: t("Mounted folder"), "sub-path": t("subPath file") }[how];
   return [
-    h("span", { class: "method" }, h("svg", { viewBox: "0 0 16 16", "aria-hidden": true }, h("path", { d: ICONS[how] })), label),
+    h("b", { class: "centered" }, icon(ICONS[how]), label),
     h("code", null, wrappable(at)),
   ];
 }

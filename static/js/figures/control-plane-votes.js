@@ -2,8 +2,8 @@
 
 import { h } from "preact";
 import { quorumOf } from "../state/quorum.js";
+import { state } from "../views/figures/parts.tsx";
 import { t } from "../words.js";
-import { state } from "./parts.js";
 
 /**
  * Draw one seat for each voting node, filled from the left, with a line where the quorum is reached.
@@ -29,7 +29,7 @@ export function changeCard(change, heading) {
     failed: state("bad", `✕ ${t("Failed")}`),
   }[change?.status];
   return h("div", { class: `card change ${change?.status === "failed" ? "bad" : ""}`, title: change?.error },
-    h("div", { class: "title" }, h("b", null, heading), status),
+    h("div", { class: "spread" }, h("b", null, heading), status),
     change ? h("code", null, change.command) : h("small", null, t("No change requested")));
 }
 

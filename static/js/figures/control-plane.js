@@ -1,14 +1,14 @@
 // The `control-plane` figure: the control plane's nodes, their votes, and whether it accepts changes.
 
 import { h } from "preact";
-import { SPARE } from "../diagram/calmlayout.js";
 import { quorumOf } from "../state/quorum.js";
+import { nodeCard, podBlock, sparePlace } from "../views/figures/objects.tsx";
+import { icon, named, podsOf, state, thing } from "../views/figures/parts.tsx";
 import { t } from "../words.js";
 import { appCard, paths } from "./control-plane-paths.js";
 import { ballotOf, buildingsOf, changeOf, connectedVoters, nodesOf } from "./control-plane-state.js";
 import { changeCard, sizes, tally } from "./control-plane-votes.js";
-import { named, podsOf, state, thing } from "./parts.js";
-import { podBlock } from "./workers-parts.js";
+import "../../css/figures/control-plane.css";
 
 const OPTIONS = ["small", "paths", "api", "taints", "count", "votes", "election", "buildings", "sizes"];
 const ICONS = {
@@ -40,11 +40,11 @@ function accepts(store, names) {
   return has && connectedVoters(store, names).length >= quorum;
 }
 
-const heading = (view, detail) => thing(view, "Cluster", "", { class: "title", names: [] }, h("b", null, t("Control plane")), detail);
+const heading = (view, detail) => thing(view, "Cluster", "", { class: "spread", names: [] }, h("b", null, t("Control plane")), detail);
 
 function planeCard(view, size, showsLeader, ...content) {
   const names = nodesOf(view.store);
-  return named(view, ["control-plane"], { class: `card plane ${size} ${accepts(view.store, names) ? "" : "bad"}` },
+  return named(view, ["control-plane"], { class: `card tinted plane ${size} ${accepts(view.store, names) ? "" : "bad"}` },
     heading(view, status(view.store, names, showsLeader)), content);
 }
 
@@ -53,14 +53,14 @@ const powerWord = ({ power }) => ({ on: "", booting: t("Booting") })[power] ?? t
 function apiServer(view) {
   const machines = nodesOf(view.store).map((name) => view.store.table("machine")[name]);
   const isRunning = machines.some(({ power, stopped }) => power === "on" && !stopped.includes("kube-apiserver"));
-  return named(view, ["api-server"], { class: "program" },
+  return named(view, ["api-server"], { class: "tag spread" },
     h("b", null, t("API server")), isRunning ? state("ok", t("running")) : state("bad", t("stopped")));
 }
 
 function smallPlane(view, options) {
-  return planeCard(view, "slim", false, options.api && apiServer(view), h("div", { class: "cp-nodes" }, nodesOf(view.store).map((name) => {
+  return planeCard(view, "slim spread", false, options.api && apiServer(view), h("div", { class: "cp-nodes" }, nodesOf(view.store).map((name) => {
     const word = powerWord(view.store.table("machine")[name]);
-    return thing(view, "Node", name, { class: `card cp-node ${word ? "off" : ""}` }, h("b", null, name), word && h("small", null, word));
+    return nodeCard(view, name, { real: word && { level: "bad", text: word }, recorded: null });
   })));
 }
 
@@ -84,8 +84,8 @@ function buildings(view, options) {
   const { store } = view;
   const { sides, isCut } = buildingsOf(store);
   const [first, second] = sides.map((names, side) =>
-    h("div", { class: `card plane building ${accepts(store, names) ? "" : "bad"}` },
-      h("div", { class: "title" }, h("b", null, t("Building {name}", { name: "AB"[side] })), status(store, names, true)),
+    h("div", { class: `card tinted plane building ${accepts(store, names) ? "" : "bad"}` },
+      h("div", { class: "spread" }, h("b", null, t("Building {name}", { name: "AB"[side] })), status(store, names, true)),
       h("div", { class: "cp-nodes" }, names.map((name) => member(view, name, options))),
       tally(view, t("Connected nodes"), connectedVoters(store, names))));
   const cable = h("div", { class: `cable ${isCut ? "cut" : ""}` }, h("small", null, t("Cable")), h("i", null, isCut && "✕"), isCut && state("bad", t("cut")));
@@ -100,35 +100,28 @@ function describe({ store, now }, name, options, change) {
   if (!row?.votes) return ["server", t("Joining")];
   if (change?.voters.includes(name)) return ["yes", t("Voted yes")];
   if (!options.election && !options.buildings) return ["server", t("On")];
-  const icon = row.role === "leader" ? "leader" : "server";
+  const symbol = row.role === "leader" ? "leader" : "server";
   const role = row.role === "leader" ? t("Leader") : row.leader ? t("Follows {name}", { name: row.leader }) : t("No leader");
-  if (!options.election) return [icon, role];
+  if (!options.election) return [symbol, role];
   const ballot = ballotOf(store, name);
   const waitMs = row.timer && !row.leader && row.timer.from + row.timer.timeout - now;
-  return [icon, waitMs > 0 && !options.buildings ? t("Retries in {n} s", { n: (waitMs / 1000).toFixed(1) }) : role,
+  return [symbol, waitMs > 0 && !options.buildings ? t("Retries in {n} s", { n: (waitMs / 1000).toFixed(1) }) : role,
     ballot === name ? t("Voted for itself") : ballot ? t("Voted for {name}", { name: ballot }) : "\u00a0"];
 }
 
 function member(view, name, options, change) {
-  const [icon, ...lines] = describe(view, name, options, change);
-  return thing(view, "Node", name, { class: `card cp-node is-${icon} ${icon === "power" ? "off" : ""}` },
-    h("svg", { viewBox: "0 0 24 24", "aria-hidden": true }, h("path", { d: ICONS[icon] })),
-    h("b", null, name), lines.map((line) => h("small", null, line)), options.votes && h("small", { class: "database" }, "etcd"));
-}
-
-/** Draw the place of a node that is about to be added. The button that adds it appears below. */
-function sparePlace(view, name) {
-  return named(view, [name, SPARE], { key: name, class: "card cp-node dashed spare", "data-kind": "Node", "data-key": SPARE },
-    h("b", null, name), h("small", null, t("not added yet")));
+  const [symbol, ...lines] = describe(view, name, options, change);
+  const look = symbol === "power" ? "off" : "ok";
+  return nodeCard(view, name, { class: `cp-node is-${symbol}`, look, power: icon(ICONS[symbol], 24), real: null, recorded: null },
+    lines.map((line) => h("small", null, line)), options.votes && h("small", { class: "database" }, "etcd"));
 }
 
 /** Draw a control plane node as a place where pods could run. */
 function host(view, name) {
   const { taints = [], allocatable_cpu: cpu = 0, requested_cpu: requested = 0 } = view.store.table("node")[name] ?? {};
   const pods = podsOf(view).filter((key) => view.store.table("pod")[key].node === name);
-  return named(view, [name], { key: name, class: "card host" },
-    thing(view, "Node", name, { class: "title", names: [] },
-      h("b", null, name), h("small", null, t("{n} cores free", { n: ((cpu - requested) / 1000).toFixed(1) }))),
+  return nodeCard(view, name, { recorded: null },
+    h("small", null, t("{n} cores free", { n: ((cpu - requested) / 1000).toFixed(1) })),
     taints.length ? state("warn", `⊘ ${t("Taint")}`, "taint") : state("ok", t("No taint"), "taint"),
-    h("div", { class: "slots" }, pods.map((key) => podBlock(view, key))));
+    h("div", { class: "slots" }, pods.map((key) => podBlock(view, key, { size: "compact" }))));
 }

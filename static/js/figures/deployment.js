@@ -1,11 +1,14 @@
 // The `deployment` figure: a Deployment with its template and its pods, and the controller that keeps them in line.
 
 import { h } from "preact";
-import { ownLetters, phaseOf } from "../diagram/phases.js";
+import { Pod } from "../cluster/pod.tsx";
+import { nameSuffix, podStatus } from "../cluster/status.ts";
 import { demandOf, healthOf } from "../state/demand.js";
+import { podTile } from "../views/figures/objects.tsx";
+import { kindLabel, link, named, podsOf, state, thing } from "../views/figures/parts.tsx";
 import { many, number, t } from "../words.js";
 import { latestDecision, removedPods, rolloutActions } from "./deployment-history.js";
-import { kindLabel, link, named, podTile, podsOf, state, thing } from "./parts.js";
+import "../../css/figures/deployment.css";
 
 const ROLLOUT_STEPS_MAX = 8;
 
@@ -18,12 +21,12 @@ export function draw(view, name, ...words) {
     card(view, row, options, decision),
     options.has("rollout") && rollout(view, row),
     options.has("customers") && customers(view, name),
-  ] : named(view, [`deployment/${name}`], { class: "card dashed missing" }, t("The {name} Deployment doesn’t exist yet", { name }));
-  return h("div", { class: `deployment-stack ${options.has("replicasets") || options.has("stored") ? "" : "single"}` }, options.has("stored") ? controlPlane(view, content) : content);
+  ] : named(view, [`deployment/${name}`], { class: "card vacant missing" }, t("The {name} Deployment doesn’t exist yet", { name }));
+  return h("div", { class: `roomy ${options.has("replicasets") || options.has("stored") ? "" : "single"}` }, options.has("stored") ? controlPlane(view, content) : content);
 }
 
 function controlPlane(view, content) {
-  return named(view, ["control-plane"], { class: "plane-frame" }, h("b", { "data-term": "control-plane" }, t("Control plane")), content);
+  return named(view, ["control-plane"], { class: "card tinted" }, h("b", { "data-term": "control-plane" }, t("Control plane")), content);
 }
 
 const podsIn = (view, row) => podsOf(view, [row.name]).map((key) => ({ key, ...view.store.table("pod")[key] }));
@@ -34,7 +37,7 @@ function loop(view, row, decision) {
   const isRunning = view.store.table("office")["kube-controller-manager"]?.lost === false;
   // The loop explains the outcome, so it keeps its place but stays hidden while a question is open.
   return h("div", { class: `controller ${view.explains ? "" : "withheld"}` },
-    named(view, ["controller"], { class: `loop ${isRunning ? "" : "stopped"}` },
+    named(view, ["controller"], { class: `card centered loop ${isRunning ? "" : "dashed bad"}` },
       h("b", { "data-term": "controller" }, t("Controller")),
       isRunning ? loopSteps(view, row, decision) : state("bad", ["✕ ", t("stopped")])),
     link(isRunning ? "idle" : "broken"));
@@ -49,12 +52,12 @@ function loopSteps(view, row, decision) {
   const group = row.groups.length > 1 && row.groups.find((each) => each.name === decision?.replicaset);
   return [
     group && h("code", null, shortImage(group.image)),
-    h("ol", { class: decision ? "acted" : "", key: decision?.at }, steps.map((step) => h("li", null, h("span", null, step)))),
+    h("ol", { class: `centered ${decision ? "acted" : ""}`, key: decision?.at }, steps.map((step) => h("li", null, h("b", { class: "tag" }, step)))),
   ];
 }
 
 function outcome({ verb, pods }) {
-  const what = pods.length > 1 ? many("{n} pod", "{n} pods", pods.length) : ownLetters(pods[0]);
+  const what = pods.length > 1 ? many("{n} pod", "{n} pods", pods.length) : nameSuffix(pods[0]);
   return verb === "created" ? t("created {what}", { what }) : t("deleted {what}", { what });
 }
 
@@ -84,7 +87,7 @@ function replicaSet(view, row, group, pods, options) {
     thing(view, "ReplicaSet", `${row.ns}/${group.name}`, { class: "title" },
       kindLabel("ReplicaSet"), h("code", null, shortImage(group.image)), h("span", { class: "num" }, t("wants {n}", { n: group.wanted }))),
     tiles(view, row, own, options),
-    [...new Set(own.filter((pod) => phaseOf(pod) === "bad").map((pod) => pod.status))].map((status) => state("bad", status)));
+    [...new Set(own.filter((pod) => podStatus(pod, view.store) === "bad").map((pod) => pod.status))].map((status) => state("bad", status)));
 }
 
 /** A removed pod has no key. It keeps its place, so that the learner can see what changed. */
@@ -93,7 +96,7 @@ function tiles(view, row, pods, options) {
   const caption = (pod) => (options.has("versions") ? version(pod) : pod.node || t("no node"));
   return h("div", { class: "pods" }, pods.toSorted((a, b) => a.created - b.created || a.name.localeCompare(b.name)).map((pod) => (pod.key
     ? podTile(view, pod.key, caption(pod))
-    : h("div", { class: "placed", key: pod.name }, h("code", { class: "removed" }, ownLetters(pod.name)), h("small", null, t("deleted"))))));
+    : h("div", { class: "placed", key: pod.name }, h(Pod, { class: "removed", status: "gone", name: row.name, detail: nameSuffix(pod.name) }), h("small", null, t("deleted"))))));
 }
 
 function rollout(view, row) {
@@ -101,11 +104,11 @@ function rollout(view, row) {
     ? (isNew ? t("Added a new pod") : t("Added an old pod"))
     : (isNew ? t("Removed a new pod") : t("Removed an old pod")));
   const actions = rolloutActions(view.store, row).slice(0, ROLLOUT_STEPS_MAX);
-  return named(view, ["rollout"], { tag: "ol", class: "rollout" }, actions.map((action, i) =>
-    h("li", { class: action.verb, key: i }, h("small", null, `${i + 1}.`), " ", label(action))));
+  return named(view, ["rollout"], { tag: "ol", class: "centered rollout" }, actions.map((action, i) =>
+    h("li", { class: `tag ${action.verb === "created" ? "ok" : "neutral"}`, key: i }, h("small", null, `${i + 1}.`), " ", label(action))));
 }
 
 function customers(view, name) {
   const { level, text } = healthOf(demandOf(view.store)[`default/${name}`]);
-  return thing(view, "Users", "", { class: "title demand" }, h("b", null, t("Customers")), state(level, text));
+  return thing(view, "Users", "", { class: "centered demand" }, h("b", null, t("Customers")), state(level, text));
 }

@@ -1,9 +1,10 @@
 // The `drain` figure: `kubectl drain`, the disruption budget that its evictions have to pass, and the workers.
 
 import { h } from "preact";
+import { kindLabel, named, podsOf, state, thing } from "../views/figures/parts.tsx";
 import { many, number, t } from "../words.js";
-import { kindLabel, named, podsOf, state, thing } from "./parts.js";
 import { workerList } from "./workers.js";
+import "../../css/figures/drain.css";
 
 export const topics = ["drain"];
 
@@ -29,7 +30,7 @@ export function draw(view, name) {
 const shield = () => h("span", { class: "shield", "aria-hidden": true });
 
 function commandCard(view, command) {
-  return named(view, ["drain"], { class: `card drain-command ${command ? "" : "dashed"}` },
+  return named(view, ["drain"], { class: `card centered drain-command ${command ? "" : "dashed"}` },
     h("code", null, h("b", null, "kubectl drain"), " ", h("span", null, command?.nodes.join(" "))),
     command ? STATES[command.state](command) : state("", t("Not running")));
 }
@@ -38,15 +39,15 @@ function commandCard(view, command) {
 function evictions(command) {
   const refusals = command?.refusals ?? 0;
   return h("div", { class: `evictions ${command?.state ?? ""}` },
-    h("small", { class: "forward" }, t("evict?")),
-    h("small", { class: "backward" }, refusals > 0 && state("bad", t("refused {n}×", { n: number(refusals) }))));
+    h("small", null, t("evict?")), h("i", { class: "arrow" }),
+    h("small", { class: `backward ${refusals ? "" : "withheld"}` }, state("bad", t("refused {n}×", { n: number(refusals) })), h("i", { class: "arrow" })));
 }
 
 function budgetCard(view, name, key, budget) {
-  if (!budget) return named(view, ["budget"], { class: "card dashed budget" }, state("", t("No budget for {name}", { name })));
-  const term = (value, caption, level = "") => h("div", { class: level }, h("b", { class: "num" }, number(value)), h("small", null, caption));
+  if (!budget) return named(view, ["budget"], { class: "card vacant budget" }, state("", t("No budget for {name}", { name })));
+  const term = (value, caption, level = "") => h("div", null, h("b", { class: `num state ${level}` }, number(value)), h("small", null, caption));
   const isExact = budget.healthy - budget.required === budget.allowed;
-  return named(view, ["budget"], { class: "card budget" },
+  return named(view, ["budget"], { class: "card tinted budget" },
     thing(view, "PodDisruptionBudget", key, { class: "title" }, shield(), kindLabel("PodDisruptionBudget"), h("b", null, budget.name)),
     h("code", null, budget.limit),
     !budget.pods.length && state("bad", t("matches no pods")),

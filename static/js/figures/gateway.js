@@ -1,8 +1,10 @@
 // The `gateway` figure: how the customers of an address are split between Services and versions.
 
 import { h } from "preact";
+import { podTile, serviceCard } from "../views/figures/objects.tsx";
+import { kindLabel, link, named, podsOf, state, thing } from "../views/figures/parts.tsx";
 import { many, number, t } from "../words.js";
-import { kindLabel, link, named, podTile, podsOf, state, thing } from "./parts.js";
+import "../../css/figures/gateway.css";
 
 export const topics = ["gateway"];
 
@@ -26,7 +28,7 @@ export function draw(view, address, ...apps) {
     return { app, pods, rate: sum(pods.map((key) => served[key] ?? 0)), failing: sum(pods.map((key) => rule?.failing[key] ?? 0)) };
   });
   const percent = (rate) => Math.round((rate / route.rps) * 100);
-  return h("div", { class: "split" },
+  return h("div", { class: "narrow split" },
     customers(view, route, rule, percent),
     link(rule ? "flowing" : "broken"),
     entrance(view, address, rule),
@@ -49,9 +51,9 @@ function customers(view, route, rule, percent) {
   counts[counts.indexOf(Math.max(...counts))] += CROWD - sum(counts);
   const tone = ({ version }) => (version === undefined ? "failed" : versionClass(version));
   return named(view, ["users"], { class: "card customers" },
-    h("div", { class: "crowd", "aria-hidden": true }, groups.flatMap((group, i) => Array.from({ length: counts[i] }, () =>
+    h("div", { class: "even crowd", "aria-hidden": true }, groups.flatMap((group, i) => Array.from({ length: counts[i] }, () =>
       h("svg", { viewBox: "0 0 16 20", class: tone(group) }, h("path", { d: PERSON }), group.version === undefined && h("path", { class: "cross", d: CROSS }))))),
-    h("div", { class: "outcomes" }, groups.map((group) => h("b", { class: tone(group) }, group.version === undefined
+    h("div", { class: "spread outcomes" }, groups.map((group) => h("b", { class: tone(group) }, group.version === undefined
       ? t("{n}% get an error", { n: percent(group.rate) })
       : t("{n}% get version {version}", { n: percent(group.rate), version: group.version })))));
 }
@@ -60,10 +62,10 @@ function customers(view, route, rule, percent) {
 const versionClass = (version) => `version-${sum([...version].map((digit) => Number(digit) || 0)) % 2}`;
 
 function entrance(view, address, rule) {
-  if (!rule) return h("div", { class: "card entrance dashed bad" }, h("code", null, address), state("bad", t("no rule")));
-  const card = (kind, key, ...more) => thing(view, kind, key, { class: "card entrance", names: [kind.toLowerCase()] }, kindLabel(kind), h("b", null, nameOf(key)), more);
+  if (!rule) return h("div", { class: "card centered entrance dashed bad" }, h("code", null, address), state("bad", t("no rule")));
+  const card = (kind, key, ...more) => thing(view, kind, key, { class: "card centered entrance", names: [kind.toLowerCase()] }, kindLabel(kind), h("b", null, nameOf(key)), more);
   return [
-    rule.gateway && [card("Gateway", rule.gateway), h("div", { class: "short" }, link("flowing"))],
+    rule.gateway && [card("Gateway", rule.gateway), link("flowing")],
     card(rule.kind, rule.key, h("code", null, address)),
   ];
 }
@@ -87,8 +89,7 @@ function branch(view, { key, backend, at }, percent) {
     h("b", null, t("weight {n}", { n: number(backend.weight) })), backend.header && h("code", null, `+ ${backend.header}`)];
   return h("div", { key, class: `branch ${backend ? "" : "unused"}`, style: `grid-column:${at[0] + 1}/${at.at(-1) + 2};--share:${share / 100}` },
     link(!share ? "idle" : problem ? "broken" : "flowing", label),
-    thing(view, "Service", key, { class: `card entrance dashed ${problem && share ? "bad" : ""}` },
-      !problem && kindLabel("Service"), h("b", null, nameOf(key)), problem && state(share ? "bad" : "", problem)));
+    serviceCard(view, key, { class: "centered entrance", isBroken: Boolean(problem && share) }, problem && state(share ? "bad" : "", problem)));
 }
 
 function deployment(view, { app, pods, rate, failing }, column, percent) {
@@ -101,8 +102,8 @@ function deployment(view, { app, pods, rate, failing }, column, percent) {
   const status = failing ? state("bad", `✕ ${t("failing")}`) : rate > 0 && state("ok", `✓ ${t("working")}`);
   return h("div", { key, class: `workload ${row ? "" : "unused"}`, style },
     link(rate ? "flowing" : "idle", pods.length > 0 && h("b", null, `${percent(rate)}%`)),
-    named(view, [`deployment/${app}`], { class: `card ${row ? "" : "off"} ${failing ? "bad" : ""}` },
-      h("div", { class: "title" }, h("b", null, app), row && h("b", { class: `version ${versionClass(version)}` }, version), status),
+    named(view, [`deployment/${app}`], { class: `card ${row ? "" : "dashed"} ${failing ? "bad" : ""}` },
+      h("div", { class: "title" }, h("b", null, app), row && h("b", { class: `tag neutral ${versionClass(version)}` }, version), status),
       h("div", { class: "pods" }, pods.map((pod, i) => podTile(view, pod, isMixed && versions[i])),
         !pods.length && h("small", null, row ? many("{n} pod", "{n} pods", 0) : t("not created yet")))));
 }

@@ -1,11 +1,12 @@
 // The `heartbeats` figure: the heartbeats that reach the control plane, and the two timers that run when they stop.
 
 import { h } from "preact";
-import { namesOf } from "../diagram/scene.js";
+import { namesOf } from "../cluster/inventory.ts";
+import { gauge, named, podsOf, state } from "../views/figures/parts.tsx";
 import { between, lasting, span, t } from "../words.js";
 import { beatsOf, timersOf } from "./heartbeats-clocks.js";
-import { named, podsOf, state } from "./parts.js";
-import { isWorker } from "./workers-parts.js";
+import { isWorker } from "./workers.js";
+import "../../css/figures/heartbeats.css";
 
 /** How much of the past a line shows, and how many units of its SVG element that is. */
 const [WINDOW_MS, WIDTH] = [70_000, 700];
@@ -47,19 +48,19 @@ function timers(view, name, isKnown) {
   const tolerationMs = view.store.settings.toleration_s * 1000;
   const [detection, eviction] = timersOf(view.store, name, view.now);
   const left = (timer) => ({ span: span(timer.leftMs) });
-  return named(view, ["timers"], { class: "timers" },
+  return named(view, ["timers"], { class: "even timers" },
     timer(detection, t("1. Wait for a heartbeat"), t("in case it’s just a glitch"),
       { idle: t("Ready"), running: t("NotReady in {span}", left(detection)), done: t("Marked NotReady") }),
     eviction.stage === "idle" && !isKnown
-      ? h("div", { class: "timer unknown" }, t("2. Then what?"))
+      ? h("div", { class: "card vacant" }, t("2. Then what?"))
       : timer(eviction, t("2. Wait for the node"), t("for up to {span}", { span: lasting(tolerationMs) }),
         { idle: t("Not started"), running: t("Gives up in {span}", left(eviction)), done: t("Pods evicted") }));
 }
 
 function timer({ stage, share }, title, note, words) {
-  return h("div", { class: `timer ${stage}` },
+  return h("div", { class: `card tinted timer ${stage === "running" ? "warn" : "neutral"}` },
     h("b", null, title), h("small", null, note),
-    h("i", { "aria-hidden": true }, h("u", { style: `width:${((1 - share) * 100).toFixed(1)}%` })),
+    gauge([1 - share, stage === "running" ? "warn" : "bad"]),
     state({ idle: "ok", running: "warn", done: "bad" }[stage], words[stage]));
 }
 

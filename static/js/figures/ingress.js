@@ -4,9 +4,11 @@ import { h } from "preact";
 import { isFailure } from "../browser/tab.js";
 import { demandOf, healthOf } from "../state/demand.js";
 import { matchRule, rulesOf } from "../state/ingresses.js";
+import { serviceCard } from "../views/figures/objects.tsx";
+import { kindLabel, laneStyle, link, named, state, thing } from "../views/figures/parts.tsx";
 import { many, t } from "../words.js";
-import { kindLabel, laneStyle, link, named, state, thing } from "./parts.js";
 import { Caller, belowBrowser, callerIn, podMarks, podsBehind } from "./service-parts.js";
+import "../../css/figures/ingress.css";
 
 const CONTROLLER = "ingress-nginx";
 const NO_REQUESTS = { rps: 0, errors: 0, slow: 0 };
@@ -22,7 +24,7 @@ export function draw(view, ...words) {
   const demand = demandOf(store);
   const app = callerIn(words);
   const fileName = words.find((word) => word.startsWith("tls="))?.slice("tls=".length);
-  return h("div", { class: "stack" }, belowBrowser(view, words, (url, page) => {
+  return h("div", { class: "narrow stack" }, belowBrowser(view, words, (url, page) => {
     const match = url && !isDown && !page?.stopped_by ? matchRule(rules, url.hostname, url.pathname) : undefined;
     const shown = rules.filter((rule) => rule === match || keys.includes(rule.serviceKey));
     const status = isDown || (page && isFailure(page)) ? "broken" : url ? "flowing" : "idle";
@@ -40,7 +42,7 @@ export function draw(view, ...words) {
       words.some((word) => word.includes("://")) && link(status, isDown && total("errors") > 0 && healthOf({ rps: total("rps"), errors: total("errors"), slow: 0 }).text),
       words.includes("plain") && !isDown ? table : named(view, ["controller"], { class: `card controller ${isDown ? "bad dashed" : ""}` },
         h("div", { class: "about" }, h("span", { class: "kind" }, t("Ingress controller")), h("b", null, CONTROLLER),
-          isDown ? state("bad", `✕ ${t("No pods running")}`) : [podMarks(view, controllers), h("small", null, many("{n} pod", "{n} pods", controllers.length))]),
+          isDown ? state("bad", `✕ ${t("No pods running")}`) : [podMarks(view, controllers, null, { size: "dot" }), h("small", null, many("{n} pod", "{n} pods", controllers.length))]),
         table, words.includes("nginx") && nginxConfig(view, shown)),
       fileName ? secretRow(view, fileName, rules.find((rule) => rule.host === url?.hostname)?.secret) : !words.includes("nginx") && services,
     ];
@@ -92,11 +94,10 @@ function backend(view, key, rules, line, rate, page, hasPorts) {
   const pods = podsBehind(view, key);
   const { level, text } = backendHealth(view, service, rules, rate);
   return h("div", { key, style: laneStyle(service) },
-    h("div", { class: line ? "" : "no-link" }, link(line || "idle")),
-    thing(view, "Service", key, { class: `card dashed ${service ? "laned" : ""} ${level === "bad" ? "bad" : ""}` },
-      kindLabel("Service", t("Service")), h("b", null, key.split("/")[1], hasPorts && service && h("code", null, `:${service.ports[0]}`)), state(level, text)),
-    h("div", { class: `short ${service?.endpoints?.length ? "" : "no-link"}` }, link(line === "flowing" ? line : "idle")),
-    podMarks(view, pods, page), h("small", { class: "caption" }, many("{n} pod", "{n} pods", pods.length)));
+    link(line),
+    serviceCard(view, key, { isBroken: level === "bad" }, hasPorts && service && h("code", null, `:${service.ports[0]}`), state(level, text)),
+    link(service?.endpoints?.length ? (line === "flowing" ? line : "idle") : ""),
+    podMarks(view, pods, page), h("small", { class: "centered" }, many("{n} pod", "{n} pods", pods.length)));
 }
 
 function backendHealth(view, service, rules, rate) {

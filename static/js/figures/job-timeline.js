@@ -1,8 +1,10 @@
 // The time axis of the `job` figure. Each run has its own line, after the pause that preceded it.
 
 import { h } from "preact";
+import { StatusIcon } from "../cluster/pod.tsx";
+import { podStatus } from "../cluster/status.ts";
+import { named, thing } from "../views/figures/parts.tsx";
 import { lasting, many, t } from "../words.js";
-import { named, thing } from "./parts.js";
 
 /** A Job with the default backoffLimit makes seven attempts. */
 const LINES = { Pod: 7, Job: 5 };
@@ -20,7 +22,7 @@ export function timeline(view, kind, { start, end, runs, retry_at: retryAt }) {
   const ticks = Array.from({ length: length / tick + 1 }, (_, i) => i * tick);
   return named(view, ["attempts"], { class: `timeline of-${kind.toLowerCase()}s`, style: `--lines:${LINES[kind]};--ticks:${ticks.length - 1}` },
     h("div", { class: "runs" }, lines.length ? lines.slice(-LINES[kind]).map((run) => line(view, kind, run, at, now))
-      : h("small", { class: "none-yet" }, kind === "Pod" ? t("The Job’s pods will appear here.") : t("The CronJob’s Jobs will appear here."))),
+      : h("small", { class: "vacant none-yet" }, kind === "Pod" ? t("The Job’s pods will appear here.") : t("The CronJob’s Jobs will appear here."))),
     h("div", { class: "axis", "aria-hidden": true }, h("small", null, t("Time")),
       h("div", null, ticks.map((each, i) => h("small", { style: `left:${each / length * 100}%` },
         i === ticks.length - 1 ? lasting(each) : each / (length > 60_000 ? 60_000 : 1000))))));
@@ -42,11 +44,16 @@ function line(view, kind, run, at, now) {
   const place = to < 0.55 ? "after" : from > 0.4 ? "before" : "inside";
   const name = run.key.split("/")[1];
   return h("div", { class: "run", key: run.key },
-    run.due ? h("small", null, t("Next attempt")) : thing(view, kind, run.key, { class: "name", label: `${name}, ${run.status}` }, h("code", null, name)),
+    run.due ? h("small", null, t("Next attempt")) : thing(view, kind, run.key, { class: "run-name", label: `${name}, ${run.status}` }, kind === "Pod" && statusIcon(view, run), h("code", null, name)),
     h("div", { class: "track" },
       run.pause !== null && h("i", { class: "pause", style: stretch(at(run.pause), from) }),
       !run.due && h("i", { class: `bar ${run.result} ${run.restarts && !run.result ? "restarting" : ""}`, style: stretch(from, to), "aria-hidden": true }, MARKS[run.result]),
       h("span", { class: `caption ${place}`, style: stretch(from, to) }, caption(run, now))));
+}
+
+function statusIcon({ store }, { key }) {
+  const pod = store.table("pod")[key];
+  return h(StatusIcon, { status: pod ? podStatus(pod, store) : "gone" });
 }
 
 function caption(run, now) {

@@ -1,9 +1,10 @@
 // The `job` figure: a Job and its attempts, or a CronJob and its Jobs.
 
 import { h } from "preact";
+import { kindLabel, named, podsOf, state, thing } from "../views/figures/parts.tsx";
 import { span, t } from "../words.js";
 import { timeline } from "./job-timeline.js";
-import { kindLabel, named, podsOf, state, thing } from "./parts.js";
+import "../../css/figures/job.css";
 
 export const topics = ["job"];
 
@@ -19,15 +20,15 @@ export function draw(view, name, ...words) {
   const { status, top, runs, bottom } = !row ? { status: state("", t("Not created yet")), runs: timeline(view, "Pod", { start: view.now, runs: [] }) }
     : kind === "Job" ? jobParts(view, row) : cronJobParts(view, row);
   return h("div", { class: `card ${row ? "" : "dashed"}` },
-    h("div", { class: "heading" }, row ? thing(view, kind, `default/${name}`, { class: "title" }, title) : h("span", { class: "title" }, title), status),
-    h("div", { class: `settings ${kind === "CronJob" ? "tall" : ""}` }, top, needed && dependency(view, needed)),
+    h("div", { class: "spread" }, row ? thing(view, kind, `default/${name}`, { class: "title" }, title) : h("span", { class: "title" }, title), status),
+    h("div", { class: `title settings ${kind === "CronJob" ? "tall" : ""}` }, top, needed && dependency(view, needed)),
     runs,
     h("div", { class: "tally" }, bottom));
 }
 
 function dependency(view, workload) {
   const isUp = podsOf(view, [workload]).some((key) => view.store.table("pod")[key].ready);
-  return named(view, [`deployment/${workload}`], { class: `dependency ${isUp ? "ok" : "bad"}` },
+  return named(view, [`deployment/${workload}`], { class: `tag trailing ${isUp ? "ok" : "bad"}` },
     state(isUp ? "ok" : "bad", isUp ? t("✓ {name} is up", { name: workload }) : t("✕ {name} is down", { name: workload })));
 }
 
@@ -42,12 +43,12 @@ function jobParts(view, job) {
     top: isBatch ? [setting("completions", job.completions), setting("parallelism", job.parallelism)] : setting("restartPolicy", job.restart_policy),
     runs: timeline(view, "Pod", { ...job, retry_at: showsRetries ? job.retry_at : null }),
     bottom: isBatch ? h("div", null, tally(t("Succeeded"), job.succeeded, job.completions))
-      : showsRetries && job.runs.some((run) => run.result === "failed" || run.restarts) && named(view, ["retries"], {},
+      : showsRetries && job.runs.some((run) => run.result === "failed" || run.restarts) && named(view, ["retries"], { class: "spread" },
         tally(t("Retries left"), Math.max(job.backoff_limit - job.retries, 0), job.backoff_limit), setting("backoffLimit", job.backoff_limit)),
   };
 }
 
-const tally = (label, count, total) => h("span", { class: "count" }, label, h("b", { class: "num" }, count),
+const tally = (label, count, total) => h("span", { class: "title" }, label, h("b", { class: "num" }, count),
   total <= PIPS && h("span", { class: "pips", "aria-hidden": true }, Array.from({ length: total }, (_, i) => h("i", { class: i < count ? "full" : "" }))));
 
 function cronJobParts(view, cronJob) {
@@ -70,7 +71,7 @@ function roughly(ms) {
 function schedule(view, text) {
   const fields = text.trim().split(/\s+/);
   const labels = [t("minute"), t("hour"), t("day"), t("month"), t("weekday")];
-  return named(view, ["schedule"], { class: "schedule" }, fields.length === labels.length
-    ? fields.map((field, i) => h("span", null, h("code", null, field), h("small", null, labels[i])))
-    : h("span", null, h("code", null, text)));
+  return named(view, ["schedule"], { class: "even schedule" }, fields.length === labels.length
+    ? fields.map((field, i) => h("span", { class: "tag neutral" }, h("code", null, field), h("small", null, labels[i])))
+    : h("span", { class: "tag neutral" }, h("code", null, text)));
 }

@@ -3,9 +3,10 @@
 import { h } from "preact";
 import { PageFrame } from "../browser/frame.js";
 import { shownLayers, strata } from "../state/layers.js";
+import { named } from "../views/figures/parts.tsx";
 import { number, t } from "../words.js";
-import { named } from "./parts.js";
 import { containerBox, containerState, containersOn, serverCard } from "./servers-parts.js";
+import "../../css/figures/layers.css";
 
 const MB = 1e6;
 const DEFAULT_PARTS = ["dockerfile", "image", "registry", "server"];
@@ -15,7 +16,7 @@ const REGISTRY_NAMES_MAX = 3;
 const ID_LENGTH = 4;
 const LOCAL_PARTS = { code, page, dockerfile, image };
 
-const colorAt = (height) => `--lane:var(--${COLORS[height % COLORS.length]})`;
+const colorAt = (height) => `--tone:var(--${COLORS[height % COLORS.length]})`;
 const megabytes = (bytes) => (bytes < MB ? t("under 1 MB") : t("{n} MB", { n: number(bytes / MB) }));
 
 export function draw(view, ...words) {
@@ -56,31 +57,31 @@ const sourceFile = (store) => Object.entries(store.table("file")).find(([, row])
 /** Preview the HTML in the source file's first triple-quoted string. */
 function page(view) {
   const [name, file] = sourceFile(view.store);
-  return file && named(view, ["page"], { class: "preview" }, h("small", null, t("Preview of {file}", { file: name })),
+  return file && named(view, ["page"], { class: "card preview" }, h("small", null, t("Preview of {file}", { file: name })),
     h(PageFrame, { html: file.text.split('"""')[1] ?? "", visit: 0, onOpen: () => {} }));
 }
 
 function code(view) {
   const [name, file] = sourceFile(view.store);
-  return file && named(view, ["code"], { class: "file" }, h("b", null, name), h("pre", null, file.text.trim().replace(/\n{3,}/g, "\n\n")));
+  return file && named(view, ["code"], { class: "card file" }, h("b", null, name), h("pre", null, file.text.trim().replace(/\n{3,}/g, "\n\n")));
 }
 
 function dockerfile(view, built, isClosed) {
-  if (isClosed) return named(view, ["dockerfile"], { class: "file" }, h("b", null, "Dockerfile"), h("small", null, t("instructions for building the image")));
+  if (isClosed) return named(view, ["dockerfile"], { class: "card file" }, h("b", null, "Dockerfile"), h("small", null, t("instructions for building the image")));
   const heightOf = ({ text, layer }) => (built?.layers ?? []).findIndex((each) => (text.startsWith("FROM") ? each.base : layer && each.id === layer));
-  return named(view, ["dockerfile"], { class: "file" }, h("b", null, "Dockerfile"),
+  return named(view, ["dockerfile"], { class: "card file" }, h("b", null, "Dockerfile"),
     (view.store.table("file").Dockerfile?.lines ?? []).map((line) => h("code", { style: heightOf(line) < 0 ? "" : colorAt(heightOf(line)) }, line.text)));
 }
 
 function image(view, built) {
-  return named(view, ["image"], { class: `image ${built ? "" : "missing"}` },
+  return named(view, ["image"], { class: `card image ${built ? "" : "vacant"}` },
     built ? [h("small", null, t("image")), h("b", null, built.name), stack(strata([built]).rows, 1)] : h("small", null, t("no image yet")));
 }
 
 /** Draw rows of layers from the bottom up. Layers with the same label get their IDs, to tell them apart. */
 function stack(rows, columns) {
   return h("div", { class: "stack", style: `--columns:${columns}` }, rows.map((row, height) => row.map(({ layer, from, to }) =>
-    h("div", { key: `${layer.id} ${from}`, class: "layer arriving", style: `${colorAt(height)};grid-area:${rows.length - height}/${from + 1}/auto/${to + 1}` },
+    h("div", { key: `${layer.id} ${from}`, class: "tag spread layer arriving", style: `${colorAt(height)};grid-area:${rows.length - height}/${from + 1}/auto/${to + 1}` },
       h("b", null, layer.label), row.some((other) => other.layer.id !== layer.id && other.layer.label === layer.label) ? layerId(layer) : h("small", null, megabytes(layer.size))))));
 }
 
@@ -106,8 +107,8 @@ function arrow(view, verb, key) {
   const isLatest = Object.values(view.store.table("work")).every((other) => other.since <= work?.since);
   const layers = isLatest && work?.since >= view.store.settings.opened ? transferred(work) : [];
   return h("div", { class: `transfer ${work && !work.done ? "active" : ""}` },
-    h("b", null, verb.replace("(", " (")), h("i", { "aria-hidden": true }),
-    layers.length > 0 && h("small", { class: "moved" }, layers.length > 1 ? megabytes(layers.reduce((sum, layer) => sum + layer.size, 0)) : layers[0].label));
+    h("b", null, verb.replace("(", " (")), h("i", { class: "arrow" }),
+    layers.length > 0 && h("small", { class: "tag moved" }, layers.length > 1 ? megabytes(layers.reduce((sum, layer) => sum + layer.size, 0)) : layers[0].label));
 }
 
 function targetCard(view, server, showsEmpty) {
@@ -124,6 +125,6 @@ function targetCard(view, server, showsEmpty) {
 /** Draw a container, with the files in its writable layer. */
 function instance(view, row, showsEmpty) {
   const files = row.own.map((path) => path.split("/").at(-1)).join(", ");
-  return containerBox(view, row, { class: "listed" }, h("b", null, row.name), row.alive ? h("small", null, t("container")) : containerState(row),
-    (files || showsEmpty) && h("span", { class: "written arriving" }, h("small", null, t("writable layer")), files ? h("code", null, files) : h("small", null, t("empty"))));
+  return containerBox(view, row, {}, row.alive ? h("small", null, t("container")) : containerState(row),
+    (files || showsEmpty) && h("span", { class: "tag neutral dashed spread written arriving" }, h("small", null, t("writable layer")), files ? h("code", null, files) : h("small", null, t("empty"))));
 }

@@ -1,8 +1,10 @@
 // The `manifest` figure: what a file asks for, beside what the cluster has.
 
 import { h } from "preact";
+import { podBlock, serviceCard } from "../views/figures/objects.tsx";
+import { icon, kindLabel, link, named, podsOf, state, thing } from "../views/figures/parts.tsx";
 import { many, t } from "../words.js";
-import { kindLabel, link, named, podTile, podsOf, state, thing } from "./parts.js";
+import "../../css/figures/manifest.css";
 
 export const topics = ["manifest"];
 
@@ -29,12 +31,12 @@ function liveOf({ store }, { kind, ns, name }) {
 }
 
 const differences = (wanted, live) => FIELDS.filter((name) => wanted?.[name] && live && wanted[name] !== live[name]);
-const heading = (icon, text) => h("b", { class: "heading" }, h("svg", { viewBox: "0 0 16 16", "aria-hidden": true }, h("path", { d: ICONS[icon] })), text);
+const heading = (symbol, text) => h("b", { class: "title" }, icon(ICONS[symbol]), text);
 const fileError = () => state("bad", t("The file has an error"));
 
 function field(name, value, look = "") {
   const text = name === "image" ? value.split("/").at(-1) : value;
-  return h("code", { class: `field ${value ? look : "unset"}` }, h("span", null, `${name}: `), h("b", null, text));
+  return h("code", { class: `field ${value ? look : "withheld"}` }, h("span", null, `${name}: `), h("b", null, text));
 }
 
 function comparison(view, path) {
@@ -42,46 +44,45 @@ function comparison(view, path) {
   const isInFile = (object) => inFile?.some((each) => each.kind === object.kind && each.name === object.name);
   const leftOver = objectsOf(view, "Applied").filter((each) => each.ns === "default" && !isInFile(each));
   const pairs = [...(inFile ?? []).map((each) => [each, liveOf(view, each)]), ...leftOver.map((each) => [null, liveOf(view, each)])];
-  return h("div", { class: "comparison", style: `--rows:${pairs.length + 1}` },
-    named(view, ["file"], { class: "paper" }, heading("file", path),
-      pairs.map(([wanted, live]) => (wanted ? fileEntry(wanted, differences(wanted, live)) : h("div", { class: "entry missing" }, inFile ? t("Not in the file") : fileError())))),
+  return h("div", { class: "roomy comparison", style: `--rows:${pairs.length + 1}` },
+    named(view, ["file"], { class: "card tinted paper" }, heading("file", path),
+      pairs.map(([wanted, live]) => (wanted ? fileEntry(wanted, differences(wanted, live)) : h("div", { class: "entry vacant" }, inFile ? t("Not in the file") : fileError())))),
     h("div", { class: "signs", "aria-hidden": true }, h("i"), pairs.map(([wanted, live]) => {
       const isSame = wanted && live && !differences(wanted, live).length;
-      return h("b", { class: isSame ? "same" : "different" }, isSame ? "=" : "≠");
+      return h("b", { class: isSame ? "state ok" : "state warn" }, isSame ? "=" : "≠");
     })),
-    h("div", { class: "cluster" }, heading("cluster", t("In the cluster")), pairs.map(([wanted, live]) => liveCard(view, wanted, live))));
+    h("div", { class: "card tinted neutral" }, heading("cluster", t("In the cluster")), pairs.map(([wanted, live]) => liveCard(view, wanted, live))));
 }
 
 function fileEntry(object, different) {
   return h("div", { class: "entry" },
     h("span", { class: "title" }, kindLabel(object.kind), h("b", null, object.name)),
-    object.kind === "Deployment" && FIELDS.map((name) => field(name, object[name], different.includes(name) ? "differs" : "")));
+    object.kind === "Deployment" && FIELDS.map((name) => field(name, object[name], different.includes(name) ? "tag warn" : "")));
 }
 
 function liveCard(view, wanted, live) {
   const { kind, ns, name } = live ?? wanted ?? {};
-  if (!live) return named(view, [`${kind}/${name}`.toLowerCase()], { class: `card dashed live absent ${kind}` }, t("Not created yet"));
+  if (!live) return named(view, [`${kind}/${name}`.toLowerCase()], { class: `card vacant live ${kind}` }, t("Not created yet"));
   const title = [kindLabel(kind), h("b", null, name)];
   if (kind === "Service") {
-    return thing(view, kind, `${ns}/${name}`, { class: `card live ${kind} ${wanted ? "" : "warn"}` },
-      h("span", { class: "title" }, title), h("small", null, many("Sends requests to {n} pod", "Sends requests to {n} pods", live.endpoints)));
+    return serviceCard(view, `${ns}/${name}`, { class: `live ${kind}` }, h("small", null, many("Sends requests to {n} pod", "Sends requests to {n} pods", live.endpoints)));
   }
   const different = differences(wanted, live);
   const pods = podsOf(view, [name]).filter((key) => key.startsWith(`${ns}/`) && view.store.table("pod")[key].deleting === null);
   return named(view, [`deployment/${name}`].filter(() => ns === "default"), { class: `card live ${kind} ${different.length || !wanted ? "warn" : ""}` },
     thing(view, kind, `${ns}/${name}`, { class: "title", names: [] }, title),
-    FIELDS.map((each) => field(each, live[each], different.includes(each) ? "differs" : "")),
-    h("div", { class: "pods" }, pods.slice(0, PODS_SHOWN).map((key) => podTile(view, key))));
+    FIELDS.map((each) => field(each, live[each], different.includes(each) ? "tag warn" : "")),
+    h("div", { class: "pods" }, pods.slice(0, PODS_SHOWN).map((key) => podBlock(view, key))));
 }
 
 function overlayTree(view, folder, overlays) {
   const deploymentIn = (each) => objectsOf(view, `Folder/${each}`)?.find(({ kind }) => kind === "Deployment");
-  const paper = (name, role, content) => named(view, [name], { class: `paper ${role}` },
-    h("span", { class: "title" }, heading("folder", `${name}/`), h("small", null, role === "base" ? t("Base") : t("Overlay"))),
+  const paper = (name, role, content) => named(view, [name], { class: `card tinted paper ${role}` },
+    h("span", { class: "spread" }, heading("folder", `${name}/`), h("small", null, role === "base" ? t("Base") : t("Overlay"))),
     objectsOf(view, `Folder/${name}`) ? content : fileError());
   const base = deploymentIn(folder);
   return h("div", { class: "overlay-tree" },
-    paper(folder, "base", base && h("span", { class: "fields" }, FIELDS.map((name) => field(name, base[name])))),
+    paper(folder, "base", base && h("span", { class: "title" }, FIELDS.map((name) => field(name, base[name])))),
     h("div", { class: "cards" }, overlays.map((name) => {
       const built = deploymentIn(name);
       const live = built && liveOf(view, built);

@@ -1,8 +1,9 @@
 // The `permissions` figure: the bindings that connect a user to roles, and the permissions that they add up to.
 
 import { h } from "preact";
+import { icon, kindLabel, named, state, thing, wrappable } from "../views/figures/parts.tsx";
 import { t } from "../words.js";
-import { kindLabel, named, state, thing, wrappable } from "./parts.js";
+import "../../css/figures/permissions.css";
 
 export const topics = ["permissions"];
 
@@ -23,13 +24,13 @@ export function draw(view, subject, ...words) {
   const unbound = Object.keys(table).find((key) => key.startsWith("role/") && namespaces.includes(table[key].namespace));
   const isCovered = words.includes("later") && !view.explains;
   return [
-    h("div", { class: "access" },
+    h("div", { class: "roomy access" },
       named(view, ["subject"], { class: "card subject" },
-        h("svg", { viewBox: "0 0 24 24", "aria-hidden": true }, h("path", { d: isAccount ? ROBOT_ICON : PERSON_ICON })),
+        icon(isAccount ? ROBOT_ICON : PERSON_ICON, 24),
         isAccount ? kindLabel("ServiceAccount") : h("span", { class: "kind" }, t("User")),
         h("b", null, wrappable(subject.split(":").at(-1)))),
       h("div", { class: "chains" }, bindings.length ? bindings.map((each) => chain(view, each)) : missingChain(view, unbound?.slice("role/".length), isCovered))),
-    h("div", { class: "grids" },
+    h("div", { class: "roomy grids" },
       h("div", { class: "resources", "aria-hidden": true }, RESOURCES.map((each) => h("small", null, each))),
       namespaces.map((each) => grid(view, each, bindings, isCovered))),
   ];
@@ -57,15 +58,15 @@ function chain(view, binding) {
 
 const missingChain = (view, role, isCovered) => h("div", { class: "chain missing" },
   joint(),
-  named(view, ["bindings"], { class: "card dashed vacant" }, h("small", null, isCovered ? "?" : t("No binding"))),
+  named(view, ["bindings"], { class: "card vacant" }, h("small", null, isCovered ? "?" : t("No binding"))),
   joint(),
   role ? roleCard(view, { kind: "Role", key: role, exists: true })
-    : named(view, ["roles"], { class: "card dashed vacant" }, h("small", null, isCovered ? "?" : t("No role"))));
+    : named(view, ["roles"], { class: "card vacant" }, h("small", null, isCovered ? "?" : t("No role"))));
 
 function grid(view, namespace, bindings, isCovered) {
   const here = bindings.filter((each) => !each.namespace || each.namespace === namespace);
   return named(view, [`namespace/${namespace}`], { key: namespace, class: "card" },
-    h("span", { class: "title" }, kindLabel("Namespace"), h("b", null, namespace)),
+    h("span", { class: "centered" }, kindLabel("Namespace"), h("b", null, namespace)),
     h("div", { class: "cells" },
       VERBS.map((verb) => h("small", { "aria-hidden": true }, verb)),
       RESOURCES.flatMap((resource) => VERBS.map((verb) => cell(`${verb} ${resource}`, here, isCovered)))));

@@ -1,10 +1,11 @@
 // The `placement` figure: the workers with their taints and labels, and where a workload's new pods may go.
 
 import { h } from "preact";
+import { podBlock } from "../views/figures/objects.tsx";
+import { kindLabel, named, podsOf, state, thing } from "../views/figures/parts.tsx";
 import { many, t } from "../words.js";
-import { kindLabel, named, podsOf, state, thing } from "./parts.js";
-import { isWaiting, isWorker, podBlock } from "./workers-parts.js";
-import { workerList } from "./workers.js";
+import { isWaiting, isWorker, workerList } from "./workers.js";
+import "../../css/figures/placement.css";
 
 export const topics = ["placement"];
 
@@ -31,10 +32,10 @@ export function draw(view, ...words) {
 
 /** Draw a taint, a toleration or a label. `shape` is "taint", "toleration" or "label". */
 const mark = (view, names, shape, term, title, text) =>
-  named(view, names, { tag: "span", class: `node-mark ${shape}` }, h("small", { "data-term": term }, title), h("code", null, text));
+  named(view, names, { tag: "span", class: `tag title node-mark ${shape} ${shape.startsWith("label") ? "" : "warn"}` }, h("small", { "data-term": term }, title), h("code", null, text));
 
 function workloadCard(view, name, kind, workload) {
-  if (!workload) return named(view, ["rules"], { class: "card dashed workload" }, h("div", { class: "title" }, h("b", null, name), state("", t("not created yet"))));
+  if (!workload) return named(view, ["rules"], { class: "card title dashed workload" }, h("div", { class: "title" }, h("b", null, name), state("", t("not created yet"))));
   const waiting = podsOf(view, [name]).filter((key) => isWaiting(view.store.table("pod")[key], view.now));
   const rules = [
     ...workload.tolerations.map((text) => mark(view, [], "toleration", "toleration", t("Toleration"), text)),
@@ -42,10 +43,10 @@ function workloadCard(view, name, kind, workload) {
     ...workload.required.map((text) => mark(view, [], "label", "node-affinity", t("Required affinity"), text)),
     ...workload.preferred.map((text) => mark(view, [], "label optional", "node-affinity", t("Preferred affinity"), text)),
   ];
-  return h("div", { class: "card workload" },
+  return h("div", { class: "card title workload" },
     thing(view, kind, `default/${name}`, { class: "title" }, kindLabel(kind), h("b", null, name)),
-    named(view, ["rules"], { class: "marks" }, rules.length ? rules : h("small", null, t("No placement rules"))),
-    waiting.length > 0 && named(view, ["queue"], { class: "waiting" }, state("warn", t("Pending")), waiting.map((key) => podBlock(view, key))));
+    named(view, ["rules"], { class: "title marks" }, rules.length ? rules : h("small", null, t("No placement rules"))),
+    waiting.length > 0 && named(view, ["queue"], { class: "title trailing" }, state("warn", t("Pending")), waiting.map((key) => podBlock(view, key, { size: "compact" }))));
 }
 
 /** Count the pods that a worker runs besides the workload's, so that it doesn't look empty. */
@@ -60,7 +61,7 @@ function marks(view, node, { taints, labels }, workload) {
   const isOpen = (i) => workload?.tolerated?.[node]?.[i];
   return [
     h("div", { class: `way-in ${level}` }, verdict && state(level, verdict)),
-    h("div", { class: "marks" },
+    h("div", { class: "title marks" },
       h("div", { class: "barriers" }, taints.map((text, i) => mark(view, ["taint"], `taint ${isOpen(i) ? "open" : ""}`, "taint", t("Taint"), text))),
       labels.map((text) => mark(view, ["label"], "label", "label", t("Label"), text))),
   ];

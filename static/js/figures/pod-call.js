@@ -1,8 +1,8 @@
 // The latest request that the learner sent from the terminal, as an arrow with its result.
 
 import { h } from "preact";
+import { link, state } from "../views/figures/parts.tsx";
 import { t } from "../words.js";
-import { link, state } from "./parts.js";
 
 /** The arrow of a call that reaches nothing in the picture ends after this share of the width. */
 const DEAD_END = 0.25;
@@ -34,12 +34,12 @@ export function arrow(call, weights, from, to) {
 /** Draw the learner's computer above the cluster, with its call if it made one. */
 export function computer(call) {
   return h("div", { class: "outside" },
-    h("div", { class: "card title" }, h("b", null, t("Your computer")), call ? summary(call) : h("small", null, t("outside the cluster"))),
-    link(call ? (call.code ? "flowing" : "broken") : "idle", call && !call.code && state("bad", "✕")));
+    h("div", { class: "card centered" }, h("b", null, t("Your computer")), call ? summary(call) : h("small", null, t("outside the cluster"))),
+    link(call ? (call.code ? "flowing" : "broken") : "idle"));
 }
 
 export function summary({ host, port, code, trouble }) {
   const failure = { "refused": t("Connection refused"), "no-name": t("Unknown host") }[trouble] ?? t("No response");
-  return h("div", { class: "title summary" }, h("code", null, `${host}:${port}`),
+  return h("div", { class: "centered summary" }, h("code", null, `${host}:${port}`),
     code ? state(code < 400 ? "ok" : "warn", code < 400 ? ["✓ ", t("Got a response")] : `HTTP ${code}`) : state("bad", ["✕ ", failure]));
 }

@@ -1,12 +1,13 @@
 // The `pod` figure: the inside of some workloads' pods, with their addresses, containers, ports and volumes.
 
 import { h } from "preact";
-import { ownLetters, phaseOf, phaseWord } from "../diagram/phases.js";
-import { glyph } from "../diagram/pods.js";
-import { namesOf } from "../state/names.js";
+import { Pod, StatusIcon } from "../cluster/pod.tsx";
+import { nameSuffix, podStatus, statusWord } from "../cluster/status.ts";
+import { podCard } from "../views/figures/objects.tsx";
+import { highlightProps, link, named, podsOf, state } from "../views/figures/parts.tsx";
 import { between, many, span, t } from "../words.js";
-import { link, named, podsOf, state, thing } from "./parts.js";
 import { arrow, computer, latestCall, summary } from "./pod-call.js";
+import "../../css/figures/pod.css";
 
 const OPTIONS = ["calls", "outside", "requests", "small", "uptime", "volumes"];
 /** More pods than this wrap, so no arrow can be drawn between them. */
@@ -27,8 +28,8 @@ export function draw(view, ...words) {
       pods.map((pod) => card(view, pod, options, call))),
     from >= 0 && !call.isLocal && (isOneRow ? arrow(call, weights, from, to) : summary(call)),
   ];
-  return h("div", { class: `pod-stack ${options.has("small") ? "small" : ""}` }, options.has("outside")
-    ? [computer(call?.sender === "" && call), h("div", { class: "cluster-frame" }, h("span", { class: "kind" }, t("Cluster")), cluster)]
+  return h("div", { class: `roomy ${options.has("small") ? "small" : ""}` }, options.has("outside")
+    ? [computer(call?.sender === "" && call), h("div", { class: "card dashed" }, h("span", { class: "kind" }, t("Cluster")), cluster)]
     : cluster);
 }
 
@@ -40,32 +41,29 @@ function podsOfWorkload(view, name) {
 }
 
 function card(view, pod, options, call) {
-  const phase = pod.key ? phaseOf(pod) : "gone";
-  const names = pod.key ? namesOf(view.store, "Pod", pod.key) : [`pod/${pod.app}`];
   const isReceiver = pod.key && call?.receiver === pod.key;
   const from = pod.key && call?.sender === pod.key ? pod.specs.findIndex(({ name }) => name === call.container) : -1;
   const to = isReceiver ? pod.specs.findIndex(({ ports }) => ports.includes(call.port)) : -1;
-  // `placed` puts a step's control below the whole pod.
-  return named(view, names, { key: pod.key ?? pod.app, class: `card placed capsule is-${phase}` },
-    heading(view, pod, phase),
-    h("div", { class: "containers" }, pod.specs.map((spec, i) => container(view, pod, spec, options, i === to))),
+  const content = [
+    pod.key && address(view, pod),
+    h("div", { class: "even containers" }, pod.specs.map((spec, i) => container(view, pod, spec, options, i === to))),
     from >= 0 && call.isLocal && arrow(call, pod.specs.map(() => 1), from, to),
-    options.has("volumes") && volumes(view, pod.specs));
+    options.has("volumes") && volumes(view, pod.specs),
+  ];
+  return pod.key
+    ? podCard(view, pod.key, { class: "capsule", name: `${t("Pod")} ${pod.app}`, detail: [nameSuffix(pod.name), pod.node].filter(Boolean).join(" · ") }, content)
+    : h(Pod, { key: pod.app, class: "capsule", size: "card", status: "gone", name: pod.app, detail: t("Pod template"), ...highlightProps(view, [`pod/${pod.app}`]) }, content);
 }
 
-function heading(view, pod, phase) {
-  if (!pod.key) return h("div", { class: "title" }, h("span", { class: "kind" }, t("Pod template")), h("b", null, pod.app));
-  return h("div", { class: "heading" },
-    thing(view, "Pod", pod.key, { class: "title", names: [] },
-      h("span", { class: "kind", "data-term": "pod" }, t("Pod")), h("b", null, pod.app), h("code", null, ownLetters(pod.name)), h("small", null, pod.node)),
-    named(view, ["address"], { class: "title ip" },
-      pod.ip && h("span", { class: "kind" }, "IP"),
-      pod.ip ? h("code", null, pod.ip) : state(LEVELS[phase] ?? "", phaseWord(phase))));
+function address(view, pod) {
+  const status = podStatus(pod, view.store);
+  return named(view, ["address"], { class: "title ip" },
+    pod.ip ? [h("span", { class: "kind" }, "IP"), h("code", null, pod.ip)] : state(LEVELS[status] ?? "", statusWord(status)));
 }
 
 /** Return a container's phase, as a pod's is named, and the words for it. */
-function statusOf(pod, { ready, started }) {
-  const phase = pod.key ? phaseOf(pod) : "pend";
+function statusOf(view, pod, { ready, started }) {
+  const phase = pod.key ? podStatus(pod, view.store) : "pend";
   if (phase === "pend") return ["pend", t("Not started")];
   if (phase === "gone") return ["gone", t("Stopping")];
   if (ready) return ["ok", t("Running")];
@@ -75,22 +73,22 @@ function statusOf(pod, { ready, started }) {
 function container(view, pod, spec, options, isCalled) {
   // The table lists containers only for a pod that has several.
   const status = pod.containers?.find(({ name }) => name === spec.name) ?? pod;
-  const [phase, words] = statusOf(pod, status);
+  const [phase, words] = statusOf(view, pod, status);
   const restarts = status.restarts > 0 && state("warn", ["↻ ", many("{n} restart", "{n} restarts", status.restarts)]);
   return named(view, [`container/${spec.name}`], { key: spec.name, class: `card unit is-${phase}` },
-    h("div", { class: "title" }, h("span", { class: "kind", "data-term": "container" }, t("Container")), h("b", null, spec.name)),
-    pod.key && h("div", { class: "title condition" },
-      h("svg", { viewBox: "-7 -7 14 14", "aria-hidden": true }, glyph(0, 0, phase)), state(LEVELS[phase] ?? "", words)),
-    options.has("uptime") && h("div", { class: "title uptime num" },
+    h("div", { class: "centered" }, h("span", { class: "kind", "data-term": "container" }, t("Container")), h("b", null, spec.name)),
+    pod.key && h("div", { class: "centered condition" },
+      h(StatusIcon, { status: phase }), state(LEVELS[phase] ?? "", words)),
+    options.has("uptime") && h("div", { class: "centered uptime num" },
       status.started && h("span", null, t("Up for {span}", { span: span(between(status.started, view.now)) })), restarts),
     options.has("requests")
       ? h("span", { class: "num" }, t("Requests {n} CPU", { n: spec.cpu / 1000 }))
-      : spec.ports.map((port) => h("span", { class: `port ${isCalled ? "called" : ""}` }, t("Port {port}", { port }))));
+      : spec.ports.map((port) => h("span", { class: `tag port ${isCalled ? "ok called" : "neutral"}` }, t("Port {port}", { port }))));
 }
 
 /** Draw each volume below the containers, with a line to those that mount it. */
 function volumes(view, specs) {
   return [...new Set(specs.flatMap((spec) => spec.volumes))].map((name) => h("div", { key: name },
-    h("div", { class: "containers" }, specs.map((spec) => (spec.volumes.includes(name) ? link("idle") : h("div")))),
-    named(view, ["volumes"], { class: "card title volume" }, h("span", { class: "kind", "data-term": "volume" }, t("Volume")), h("b", null, name))));
+    h("div", { class: "even containers" }, specs.map((spec) => (spec.volumes.includes(name) ? link("idle") : h("div")))),
+    named(view, ["volumes"], { class: "card centered volume" }, h("span", { class: "kind", "data-term": "volume" }, t("Volume")), h("b", null, name))));
 }

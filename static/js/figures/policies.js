@@ -5,8 +5,10 @@
 import { h } from "preact";
 import { commas, sentence } from "../inspect/sentence.js";
 import { healthOf } from "../state/demand.js";
+import { podBlock } from "../views/figures/objects.tsx";
+import { kindLabel, named, state, thing } from "../views/figures/parts.tsx";
 import { t } from "../words.js";
-import { kindLabel, named, state, thing } from "./parts.js";
+import "../../css/figures/policies.css";
 
 export const topics = ["policies"];
 
@@ -42,7 +44,7 @@ export function draw(view, name, ...words) {
       const status = from === visitor && isHidden ? "unknown" : side ? "blocked" : lacksAddress ? "unresolved" : "open";
       return { status, side: status === "blocked" && side, ...endsOf(places[from], places[to]), text: describe(view, rows[from], rows[to], status) };
     });
-  return h("div", { class: "network" },
+  return h("div", { class: "narrow network" },
     h("div", { class: "map", style: `height:${ROWS[2] + CARD + 0.5}em` },
       Object.entries(places).filter(([key, [, row]]) => row === 0 || key === center).map(([key, place]) => area(view, rows[key].ns, place)),
       h("svg", { "aria-hidden": true }, arrowheads(), lines.map(line)),
@@ -50,7 +52,7 @@ export function draw(view, name, ...words) {
       lines.map(mark)),
     legend(lines),
     policyList(view, policies),
-    others.length > 0 && h("small", { class: "others" }, t("Other policies: {names}", { names: others.map(({ key }) => key.split("/")[1]).join(", ") })));
+    others.length > 0 && h("small", { class: "centered" }, t("Other policies: {names}", { names: others.map(({ key }) => key.split("/")[1]).join(", ") })));
 }
 
 /** Return where a line leaves one card and meets another. Slanted lines keep apart at the middle card. */
@@ -91,24 +93,24 @@ const meaning = (status) => ({ open: t("gets through"), blocked: t("blocked by a
 
 const describe = (view, from, to, status) => `${[from, to].map(({ pod }) => view.store.table("pod")[pod]?.app).join(" → ")}: ${meaning(status)}`;
 
-const legend = (lines) => h("div", { class: "key", "aria-hidden": true }, Object.keys(MARKS).filter((status) => lines.some((each) => each.status === status))
+const legend = (lines) => h("div", { class: "centered", "aria-hidden": true }, Object.keys(MARKS).filter((status) => lines.some((each) => each.status === status))
   .map((status) => h("small", null, h("b", { class: status }, MARKS[status]), " ", meaning(status))));
 
 function area(view, namespace, [column, row]) {
   const style = row === 0 ? `left:${COLUMNS[column] - 16}%;width:32%;top:0;height:${ROWS[0] + CARD + 0.45}em` : `inset:${ROWS[1] - 0.9}em 0 0`;
-  return named(view, [`namespace/${namespace}`], { key: `area ${row} ${column}`, class: `area ${row ? "home" : ""}`, style },
+  return named(view, [`namespace/${namespace}`], { key: `area ${row} ${column}`, class: `tag neutral area ${row ? "home" : ""}`, style },
     row > 0 && kindLabel("Namespace"), h("code", null, namespace));
 }
 
 function app(view, key, row, [column, level], isIsolated) {
   const pod = view.store.table("pod")[row.pod];
   const name = key.split("/")[1];
-  const [title, detail] = name ? [name, pod?.labels.app && h("code", null, `app=${pod.labels.app}`)]
-    : key === "dns" ? ["DNS", h("small", null, pod?.app)] : [t("Ingress controller"), customerHealth(view)];
-  return thing(view, "Pod", row.pod, {
-    key, names: [name ? `pod/${name}` : key], class: `card app ${name ? "" : key} ${isIsolated ? "isolated" : ""}`,
-    style: `left:${COLUMNS[column]}%;top:${ROWS[level]}em;height:${CARD}em`,
-  }, h("b", null, title), detail);
+  const props = {
+    key, names: [name ? `pod/${name}` : key], class: `app ${isIsolated ? "isolated" : ""}`,
+    style: { left: `${COLUMNS[column]}%`, top: `${ROWS[level]}em`, height: `${CARD}em` },
+  };
+  if (key === "ingress") return thing(view, "Pod", row.pod, { ...props, class: `card ingress ${props.class}` }, h("b", null, t("Ingress controller")), customerHealth(view));
+  return pod && podBlock(view, row.pod, { ...props, size: "card", name: name ?? "DNS", detail: name ? pod.labels.app && `app=${pod.labels.app}` : pod.app });
 }
 
 function customerHealth({ store }) {
@@ -120,7 +122,7 @@ function customerHealth({ store }) {
 
 function policyList(view, policies) {
   return named(view, ["policies"], { class: "policy-list" }, policies.map(({ key, selector, allows }) =>
-    thing(view, "NetworkPolicy", key, { class: "card policy" },
+    thing(view, "NetworkPolicy", key, { class: "card tinted policy" },
       h("span", { class: "title" }, kindLabel("NetworkPolicy"), h("b", null, key.split("/")[1])),
       Object.entries(allows).map(([direction, peers]) => h("span", null, ruleText(direction, selector, peers, key.split("/")[0]))))));
 }

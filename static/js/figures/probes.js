@@ -1,10 +1,12 @@
 // The `probes` figure: a workload's Service and pods, and the last minute of one pod, with a lane for each probe.
 
 import { h } from "preact";
-import { ownLetters, phaseOf, phaseWord } from "../diagram/phases.js";
+import { nameSuffix, podStatus, statusWord } from "../cluster/status.ts";
 import { demandOf, healthOf } from "../state/demand.js";
+import { podCard, serviceCard } from "../views/figures/objects.tsx";
+import { laneStyle, link, named, podsOf, state } from "../views/figures/parts.tsx";
 import { many, t } from "../words.js";
-import { kindLabel, laneStyle, link, named, podTile, podsOf, state, thing } from "./parts.js";
+import "../../css/figures/probes.css";
 
 export const topics = ["probes"];
 
@@ -19,7 +21,7 @@ export function draw(view, name, ...dependencies) {
   const service = view.store.table("service")[key];
   const { level, text } = healthOf(demandOf(view.store)[key]);
   return h("div", { style: laneStyle(service) },
-    service && thing(view, "Service", key, { class: `card dashed title front ${level}` }, kindLabel("Service"), h("b", null, name), state(level, text)),
+    service && serviceCard(view, key, { class: "spread front", isBroken: level === "bad" }, state(level, text)),
     h("div", { class: "replicas" }, pods.map((pod) => replica(view, pod, service, pod === followed))),
     followed?.history && timeline(view, followed),
     dependencies.map((each) => dependency(view, each)));
@@ -27,7 +29,7 @@ export function draw(view, name, ...dependencies) {
 
 function dependency(view, name) {
   const isUp = podsOf(view, [name]).map((key) => view.store.table("pod")[key]).some((pod) => pod.ready && pod.deleting === null);
-  return named(view, [`pod/${name}`], { key: name, class: `card title front dependency ${isUp ? "" : "bad"}` },
+  return named(view, [`pod/${name}`], { key: name, class: `card spread dependency ${isUp ? "" : "bad"}` },
     h("b", null, name), isUp ? state("ok", t("running")) : state("bad", t("stopped")));
 }
 
@@ -39,24 +41,22 @@ function podToFollow({ store: { selection } }, pods) {
 }
 
 function replica(view, pod, service, isFollowed) {
-  const phase = phaseOf(pod);
+  const phase = podStatus(pod, view.store);
   const isFrozen = pod.history?.is_frozen;
   const getsRequests = pod.ready && pod.deleting === null;
-  const status = phase === "ok" ? state("ok", t("Ready")) : pod.phase === "Running" && phase !== "gone" ? state("warn", t("Not ready")) : state("", phaseWord(phase));
-  return h("div", { key: pod.key, class: `replica ${isFollowed ? "followed" : ""} ${getsRequests ? "" : "cut-off"}` },
-    service && link(!getsRequests ? "idle" : isFrozen ? "broken" : "flowing"),
-    h("div", { class: `card ${isFrozen ? "bad" : ""}` },
-      podTile(view, pod.key),
-      h("div", { class: "facts" }, h("code", null, ownLetters(pod.name) || pod.name), status,
-        isFrozen ? state("bad", t("app is frozen")) : phase === "bad" && state("bad", pod.status),
-        h("small", { class: pod.restarts ? "restarted" : "" }, many("{n} restart", "{n} restarts", pod.restarts)))));
+  const status = phase === "ok" ? state("ok", t("Ready")) : pod.phase === "Running" && phase !== "gone" ? state("warn", t("Not ready")) : state("", statusWord(phase));
+  return h("div", { key: pod.key, class: `replica ${isFollowed ? "followed" : ""}` },
+    service && link(!getsRequests ? "" : isFrozen ? "broken" : "flowing"),
+    podCard(view, pod.key, {},
+      h("span", { class: "spread" }, status, h("small", { class: pod.restarts ? "state warn" : "" }, many("{n} restart", "{n} restarts", pod.restarts))),
+      h("small", { class: "trouble" }, isFrozen ? state("bad", t("app is frozen")) : phase === "bad" && state("bad", pod.status))));
 }
 
 function timeline(view, { name, history }) {
   const place = (instant) => Math.max(0, Math.min(100, 100 - ((view.now - instant) / WINDOW_MS) * 100));
   return h("div", { class: "card timeline" },
     h("div", { class: "row axis" },
-      h("b", null, ownLetters(name) || name),
+      h("b", null, nameSuffix(name) || name),
       h("div", null, h("small", null, t("1 minute ago")), h("small", null, t("now"))),
       history.probes.length > 0 && h("small", null, t("failures in a row"))),
     h("div", { class: "row" }, h("b", null, t("Container")),
@@ -66,7 +66,7 @@ function timeline(view, { name, history }) {
         return [stretch("loading", t("starting up"), place(started), place(serves)), stretch("running", t("running"), place(serves), place(end))];
       }))),
     history.probes.map((probe) => lane(view, probe, history, place)),
-    history.probes.length === 0 && h("p", null, t("No probes")));
+    history.probes.length === 0 && h("p", { class: "vacant" }, t("No probes")));
 }
 
 const stretch = (kind, label, from, to) =>

@@ -1,9 +1,10 @@
 // The `report` figure: how many requests were lost and why, and what a Deployment could do about it.
 
 import { h } from "preact";
+import { gauge, named, state } from "../views/figures/parts.tsx";
 import { number, t } from "../words.js";
-import { named, state } from "./parts.js";
 import { countRequests, explainCause, reviewSetup } from "./report-facts.js";
+import "../../css/figures/report.css";
 
 /** The share of requests that the `goal` option allows to be lost. */
 const GOAL_PERCENT = 1;
@@ -12,12 +13,12 @@ export function draw(view, name, ...options) {
   const requests = countRequests(view.store, view.now);
   return h("div", { class: "cards" },
     named(view, ["report"], { class: "card" },
-      h("div", { class: "heading" }, h("small", { class: "kind" }, t("Report")), h("small", { class: "num" }, t("{n} requests per second", { n: number(requests.rps) }))),
+      h("div", { class: "spread" }, h("small", { class: "kind" }, t("Report")), h("small", { class: "num" }, t("{n} requests per second", { n: number(requests.rps) }))),
       requests.total ? outcome(requests) : t("No requests yet"),
       options.includes("goal") && goal(view, requests)),
     named(view, ["setup", `deployment/${name}`], { tag: "dl", class: "card setup" },
       reviewSetup(view.store, name, requests).map(({ title, value, advice }) =>
-        h("div", { key: title }, h("dt", null, title), h("dd", null, h("b", null, value)), advice && h("dd", { class: "advice" }, advice)))));
+        h("div", { key: title, class: "spread" }, h("dt", null, title), h("dd", null, h("b", null, value)), advice && h("dd", { class: "advice" }, advice)))));
 }
 
 function goal(view, { lost, total }) {
@@ -29,13 +30,12 @@ function goal(view, { lost, total }) {
 
 function outcome({ ok, slow, lost, total, causes }) {
   const percent = Math.floor((lost * 1000) / total) / 10;
-  const row = (level, count, text) => h("li", { key: text, class: level }, h("b", { class: "num" }, number(count)), h("span", null, text));
+  const row = (level, count, text) => h("li", { key: text }, h("b", { class: `num state ${level}` }, number(count)), h("span", null, text));
   return [
-    h("div", { class: `title ${lost ? "bad" : "ok"}` },
-      h("b", { class: "num" }, lost ? t("{n} lost ({percent}%)", { n: number(lost), percent: percent || "<0.1" }) : t("None lost")),
+    h("div", { class: "title" },
+      h("b", { class: `num state ${lost ? "bad" : "ok"}` }, lost ? t("{n} lost ({percent}%)", { n: number(lost), percent: percent || "<0.1" }) : t("None lost")),
       h("span", { class: "num" }, t("of {n} requests", { n: number(total) }))),
-    h("div", { class: "shares", "aria-hidden": true },
-      Object.entries({ bad: lost, warn: slow, ok }).map(([level, count]) => count > 0 && h("i", { class: level, style: `flex-grow:${count}` }))),
+    gauge([lost / total, "bad"], [slow / total, "warn"], [ok / total, "ok"]),
     h("ul", null,
       causes.map(([cause, count]) => row("bad", count, explainCause(cause))),
       slow > 0 && row("warn", slow, t("Slow but not lost: the ingress controller tried another pod"))),

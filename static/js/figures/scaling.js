@@ -1,13 +1,16 @@
 // The `scaling` figure: a Deployment's traffic, a bar for each pod's usage, and its autoscaler's formula.
 
 import { h } from "preact";
-import { phaseOf, phaseWord } from "../diagram/phases.js";
+import { podStatus, statusWord } from "../cluster/status.ts";
 import { shownAt, slider } from "../panels/slider.js";
+import { demandOf, healthOf } from "../state/demand.js";
 import { namesOf } from "../state/names.js";
 import { scalingOf } from "../state/scaling.js";
+import { podBlock, serviceCard } from "../views/figures/objects.tsx";
+import { kindLabel, laneStyle, link, named, state } from "../views/figures/parts.tsx";
 import { number, t } from "../words.js";
-import { kindLabel, laneStyle, link, named } from "./parts.js";
 import { decimal, metricOf, statusOf } from "./scaling-facts.js";
+import "../../css/figures/scaling.css";
 
 /** How many bars there's room for when no autoscaler sets a maximum, and at most. */
 const SLOTS = { usual: 10, max: 24 };
@@ -21,17 +24,23 @@ export function draw(view, name) {
   const metric = metricOf(scaling);
   const slots = Math.min(SLOTS.max, Math.max(autoscaler?.max ?? SLOTS.usual, pods.length));
   return h("div", { style: laneStyle(view.store.table("service")[`default/${name}`]) },
-    rate && [customers(view, scaling), link(rate.rps ? "flowing" : "idle")],
-    named(view, [`service/${name}`, `deployment/${name}`], { class: `card ${rate ? "dashed" : ""}` },
+    rate && [customers(view, scaling), link(rate.rps ? "flowing" : "idle", rate.rps > 0 && experience(view, name, rate))],
+    named(view, [`service/${name}`, `deployment/${name}`], { class: "card" },
       h("div", { class: "title" },
-        rate ? kindLabel("Service", t("Service")) : kindLabel("Deployment", t("Deployment")), h("b", null, name), h("small", null, metric.caption),
+        rate ? serviceCard(view, `default/${name}`, { names: [] }) : [kindLabel("Deployment", t("Deployment")), h("b", null, name)], h("small", null, metric.caption),
         metric.target > 0 && h("small", { class: "legend" }, t("target"), " ", metric.format(metric.target))),
       h("div", { class: "bars" },
-        Array.from({ length: slots }, (_, i) => (pods[i] ? bar(view, pods[i], metric) : h("div", { key: i, class: "slot" }))),
+        Array.from({ length: slots }, (_, i) => (pods[i] ? bar(view, pods[i], metric) : h("div", { key: i, class: "slot unused" }))),
         metric.target > 0 && h("i", { key: "target", class: "target", style: `bottom:${metric.heightOf(metric.target)}%` }))),
     named(view, ["formula"], { class: `calculation ${autoscaler ? "card" : ""}` },
       metric.sum && !metric.sum.trouble && formula(metric),
       h("p", null, statusOf(scaling, metric.sum, view.now).map((sentence) => [h("span", null, sentence), " "]))));
+}
+
+/** Show what the load means for customers: first they wait longer, and then their requests fail. */
+function experience(view, name, rate) {
+  const { level, text } = healthOf(demandOf(view.store)[`default/${name}`]);
+  return level === "bad" ? state(level, text) : t("wait {n} ms", { n: rate.latency_ms });
 }
 
 /** The slider can be dragged while a task highlights the customers. */
@@ -51,14 +60,13 @@ function customers(view, { route, rate }) {
 }
 
 function bar(view, [key, pod], metric) {
-  const phase = phaseOf(pod);
+  const phase = podStatus(pod, view.store);
   const usage = metric.usageOf(key, pod);
-  const text = phase !== "ok" ? phaseWord(phase) : usage === null ? "?" : metric.format(usage);
+  const text = phase !== "ok" ? statusWord(phase) : usage === null ? "?" : metric.format(usage);
   const names = [...namesOf(view.store, "Pod", key), ...(pod.node ? [] : ["queue"])];
   const isOver = usage > (metric.target || BUSY_PERCENT);
-  return named(view, names, { key, class: `slot pod-bar is-${phase} ${isOver ? "is-over" : ""}`, role: "img", "aria-label": `${pod.name}, ${text}` },
-    phase === "ok" && usage > 0 && h("i", { style: `height:${metric.heightOf(usage)}%` }),
-    h("b", { class: "num" }, text));
+  const children = [phase === "ok" && usage > 0 && h("i", { style: `height:${metric.heightOf(usage)}%` }), h("b", { class: "num" }, text)];
+  return podBlock(view, key, { names, size: "dot", class: `slot pod-bar ${isOver ? "is-over" : ""}`, label: `${pod.name}, ${text}`, onSelect: undefined, children });
 }
 
 function formula({ sum, label, format, formatSum = format, fromSum }) {

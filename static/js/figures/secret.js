@@ -1,10 +1,11 @@
 // The `secret` figure: a Secret, the pods that hold its value, and the ways that the value can reach a user.
 
 import { h } from "preact";
-import { phaseOf, phaseWord } from "../diagram/phases.js";
-import { glyph } from "../diagram/pods.js";
+import { podStatus } from "../cluster/status.ts";
+import { podBlock } from "../views/figures/objects.tsx";
+import { icon, kindLabel, link, named, podsOf, state, thing, wrappable } from "../views/figures/parts.tsx";
 import { t } from "../words.js";
-import { kindLabel, named, podsOf, state, thing, wrappable } from "./parts.js";
+import "../../css/figures/secret.css";
 
 export const topics = ["secret"];
 
@@ -21,14 +22,14 @@ export function draw(view, name, ...words) {
   const isUndecided = words.includes(LATER) && !view.explains;
   // Before the table arrives, every Secret and permission would seem to be missing.
   const isLoaded = Object.keys(view.store.table("secret")).length > 0;
-  return h("div", { class: `secret-stack ${isLoaded ? "" : "unseen"}` },
-    h("div", { class: "zones" }, namespaces.map((ns) =>
+  return h("div", { class: `roomy label-on-wire ${isLoaded ? "" : "withheld"}` },
+    h("div", { class: "even" }, namespaces.map((ns) =>
       zone(view, { ns, name, user, isUndecided, isAlone: namespaces.length === 1 }, workloads.filter(([each]) => each === ns).map(([, app]) => app)))),
     user && person(view, user, namespaces));
 }
 
 const allows = (users, user) => Boolean(users?.includes(user));
-const masked = (look = "") => h("b", { class: `masked ${look}`, role: "img", "aria-label": t("Hidden value") }, "••••••");
+const masked = (look = "") => h("b", { class: `tag masked ${look}`, role: "img", "aria-label": t("Hidden value") }, "••••••");
 
 /** Draw a namespace: its Secret, and a column for each way out of it. */
 function zone(view, subject, apps) {
@@ -39,11 +40,11 @@ function zone(view, subject, apps) {
   return h("div", { class: "zone", key: ns },
     !isAlone && h("span", { class: "title" }, kindLabel("Namespace"), h("b", null, ns)),
     secret
-      ? thing(view, "Secret", `${ns}/${name}`, { class: "card source" },
+      ? thing(view, "Secret", `${ns}/${name}`, { class: "card spread source" },
         h("span", { class: "title" }, kindLabel("Secret"), h("b", null, name)),
-        h("span", { class: "entry" }, isAlone && h("code", null, secret.keys[0]), masked()))
-      : named(view, [`secret/${name}`], { class: `card dashed source absent ${isMissed ? "" : "unseen"}` }, t("No Secret named {name}", { name })),
-    h("div", { class: "ways" }, apps.map((app) => holder(view, subject, app)), user && isAlone && secret && directWay(view, subject, secret)));
+        h("span", { class: "title" }, isAlone && h("code", null, secret.keys[0]), masked()))
+      : named(view, [`secret/${name}`], { class: `card vacant source ${isMissed ? "" : "withheld"}` }, t("No Secret named {name}", { name })),
+    h("div", { class: "even" }, apps.map((app) => holder(view, subject, app)), user && isAlone && secret && directWay(view, subject, secret)));
 }
 
 function holder(view, { ns, name, user }, app) {
@@ -53,22 +54,21 @@ function holder(view, { ns, name, user }, app) {
   const copies = keys.flatMap((key) => table[`Pod/${key}`]?.copies.filter((each) => each.from === name) ?? []);
   const isOld = copies.some((each) => each.is_old);
   const isLeaked = view.explains && copies.some((each) => each.is_logged) && allows(table[`Namespace/${ns}`]?.read_logs, user);
-  const stuck = !copies.length && pods.find((pod) => phaseOf(pod) === "bad");
+  const stuck = !copies.length && pods.find((pod) => podStatus(pod, view.store) === "bad");
   return h("div", { class: `way ${isLeaked ? "leaked" : ""}`, key: app },
-    h("div", { class: `wire ${copies.length ? "" : "none"}` }),
-    named(view, [`pod/${app}`], { class: `card holder ${pods.length ? "" : "dashed absent"} ${stuck ? "bad" : isOld ? "warn" : ""}` },
-      h("span", { class: "holder-name" }, kindLabel("Pod", pods.length > 1 ? "Pods" : "Pod"), h("b", null, app), pods.map((pod) =>
-        h("svg", { viewBox: "-7 -7 14 14", role: "img", "aria-label": phaseWord(phaseOf(pod)) }, glyph(0, 0, phaseOf(pod))))),
-      !pods.length && h("small", null, t("Not created yet")),
+    link(copies.length ? "connected" : ""),
+    named(view, [`pod/${app}`], { class: `card holder ${pods.length ? "" : "vacant"} ${stuck ? "bad" : isOld ? "warn" : ""}` },
+      h("span", { class: "centered" }, keys.slice(0, PODS_SHOWN).map((key) => podBlock(view, key, { size: "compact", names: [] }))),
+      !pods.length && [h("b", null, app), h("small", null, t("Not created yet"))],
       stuck && state("bad", stuck.status),
-      copies.length > 0 && [h("code", null, wrappable(copies[0].at)), masked(isOld ? "old" : "")],
+      copies.length > 0 && [h("code", null, wrappable(copies[0].at)), masked(isOld ? "warn dashed" : "")],
       copies.length > 0 && (isOld ? state("warn", ["≠ ", t("Old value")]) : !user && state("ok", ["= ", t("Same as the Secret")]))),
-    user && h("div", { class: `wire exit ${isLeaked ? "" : "none"}` }, isLeaked && h("span", { class: "label" }, state("bad", t("Printed in the log")))));
+    user && link(isLeaked ? "flowing" : "", isLeaked && state("bad", t("Printed in the log"))));
 }
 
 /** Draw the way that needs no pod: a request to the API, or a copy of the Secret's YAML. */
 function directWay(view, { user, isUndecided }, secret) {
-  const way = (isOpen, ...label) => h("div", { class: `wire direct ${isOpen ? "" : "blocked"}`, key: "direct" }, h("span", { class: "label" }, label));
+  const way = (isOpen, ...label) => link(isOpen ? "flowing" : "idle", label);
   if (user === ANYONE) return way(true, h("b", null, t("A copy of the YAML")), view.explains && state("warn", t("Encoded, not encrypted")));
   const command = h("code", null, "kubectl get secret");
   if (isUndecided) return way(false, command, state("", "?"));
@@ -80,7 +80,7 @@ function person(view, user, namespaces) {
   const rightsIn = (ns) => rights.map(([right, text]) =>
     (allows(view.store.table("secret")[`Namespace/${ns}`]?.[right], user) ? state("ok", `✓ ${text}`) : state("no", `✕ ${text}`)));
   return named(view, ["user"], { class: "card person" },
-    h("b", null, h("svg", { viewBox: "0 0 16 16", "aria-hidden": true }, h("path", { d: USER_ICON })), user === ANYONE ? t("A stranger with no cluster access") : user),
-    user !== ANYONE && h("span", { class: "rights" }, namespaces.map((ns) =>
-      h("span", { key: ns }, namespaces.length > 1 && h("small", null, t("In {namespace}", { namespace: ns })), rightsIn(ns)))));
+    h("b", { class: "centered" }, icon(USER_ICON), user === ANYONE ? t("A stranger with no cluster access") : user),
+    user !== ANYONE && h("span", { class: "even rights" }, namespaces.map((ns) =>
+      h("span", { key: ns, class: "centered" }, namespaces.length > 1 && h("small", null, t("In {namespace}", { namespace: ns })), rightsIn(ns)))));
 }

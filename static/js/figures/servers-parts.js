@@ -1,14 +1,12 @@
 // Servers and containers, as both the `servers` and the `layers` figure draw them.
 
 import { h } from "preact";
-import { COLOUR } from "../diagram/phases.js";
-import { glyph } from "../diagram/pods.js";
-import { lookOfContainer, stateWord } from "../diagram/servers.js";
+import { Pod } from "../cluster/pod.tsx";
+import { nodeStatus } from "../cluster/status.ts";
+import { lookOfContainer, stateWord } from "../state/servers.js";
+import { nodeCard } from "../views/figures/objects.tsx";
+import { objectProps } from "../views/figures/parts.tsx";
 import { t } from "../words.js";
-import { named, state, thing } from "./parts.js";
-
-/** Draw the symbol of a status, such as "ok" or "bad". */
-export const statusIcon = (look) => h("svg", { class: "status-icon", viewBox: "-7 -7 14 14", "aria-hidden": true }, glyph(0, 0, look));
 
 /** Return the containers of a server with their keys, oldest first. */
 export function containersOn(store, server) {
@@ -18,27 +16,15 @@ export function containersOn(store, server) {
 
 /** Draw a server's card. `note` follows its name, unless there's a problem to report. */
 export function serverCard(view, name, note, ...content) {
-  const { power, cut } = view.store.table("machine")[name];
-  const problem = { off: state("bad", t("powered off")), booting: state("warn", t("starting")) }[power] ?? (cut && state("bad", t("network cut")));
-  return named(view, [name], { key: name, class: `card server ${power === "off" ? "off" : ""}` },
-    thing(view, view.store.table("server")[name] ? "Machine" : "Node", name, { class: "title", names: [] }, h("b", null, name), problem || (note && h("small", null, note))),
-    content);
+  const { real } = nodeStatus(view.store, name);
+  const kind = view.store.table("server")[name] ? "Machine" : "Node";
+  return nodeCard(view, name, { kind, class: "server", recorded: null, aside: !real && note && h("small", null, note) }, content);
 }
 
-/** A ghost's icon has a check mark, which would suggest that a container on a dead server is fine. */
-const lookOf = (row) => lookOfContainer(row).replace("ghost", "gone");
-
-/** Draw a container's box, with its status icon and then `content`. `props.look` overrides the status. */
-export function containerBox(view, row, { look = lookOf(row), ...props }, ...content) {
-  const label = [row.name, row.image, stateWord(row)].join(", ");
-  return statusBox(view, "Container", row.key, look, { title: label, ...props }, content);
-}
-
-/** Draw an object as a box in the colors of a status. */
-export function statusBox(view, kind, key, look, props, ...content) {
-  return thing(view, kind, key, {
-    ...props, class: `box ${look} ${props.class ?? ""}`, style: `--ink:var(--${COLOUR[look]});--fill:var(--${COLOUR[look]}-soft);${props.style ?? ""}`,
-  }, statusIcon(look), content);
+/** Draw a container. It looks like a pod, which later takes its place. */
+export function containerBox(view, row, { names, ...props }, ...content) {
+  const title = [row.name, row.image, stateWord(row)].join(", ");
+  return h(Pod, { key: row.key, size: "card", name: row.name, status: lookOfContainer(row), title, ...objectProps(view, "Container", row.key, names), ...props }, ...content);
 }
 
 /** Draw a container's state in Docker's words. */

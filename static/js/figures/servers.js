@@ -1,16 +1,16 @@
 // The `servers` figure: servers, their containers, and the customers' traffic.
 
 import { h } from "preact";
-import { namesOf } from "../diagram/scene.js";
-import { ratesOf } from "../diagram/traffic.js";
-import { healthOf } from "../state/demand.js";
+import { namesOf } from "../cluster/inventory.ts";
+import { ratesOf, healthOf } from "../state/demand.js";
+import { link, state, thing } from "../views/figures/parts.tsx";
 import { many, number, t } from "../words.js";
-import { link, state, thing } from "./parts.js";
 import { kubernetesCard, podsOn, reportLine, workerAsServer } from "./servers-cluster.js";
 import { kernelCard } from "./servers-kernel.js";
 import { librariesCard } from "./servers-libraries.js";
 import { memoryCard } from "./servers-memory.js";
 import { containerBox, containerState, containersOn, serverCard } from "./servers-parts.js";
+import "../../css/figures/servers.css";
 
 const CARDS = { memory: memoryCard, libraries: librariesCard, kernel: kernelCard };
 
@@ -38,7 +38,7 @@ export function draw(view, ...words) {
 }
 
 function customers(view, { level, text }) {
-  return thing(view, "Users", "", { class: `card shoppers ${level}` }, h("b", null, t("Customers")), state(level, text));
+  return thing(view, "Users", "", { class: `card centered shoppers ${level}` }, h("b", null, t("Customers")), state(level, text));
 }
 
 /** `containers` are the rows of a server's containers, or of a worker's pods. */
@@ -47,15 +47,15 @@ function trafficLine(containers, received, health) {
   if (rps > 0) return link("flowing", t("{n}/s", { n: number(rps) }));
   if (containers.some((row) => row.serves && row.ports?.length)) return link("idle");
   const isBroken = health.level === "bad" && containers.some((row) => row.ghost || row.ports?.length);
-  return isBroken ? link("broken", "✕") : h("div", { class: "link-down" });
+  return link(isBroken ? "broken" : "");
 }
 
 function containersCard(view, server, received) {
   const containers = containersOn(view.store, server).map((row) =>
-    containerBox(view, row, { class: "listed", names: [`pod/${row.name}`, ...(received[row.key] ? ["serving"] : [])] },
-      h("b", null, row.name), containerState(row),
+    containerBox(view, row, { names: [`pod/${row.name}`, ...(received[row.key] ? ["serving"] : [])] },
+      containerState(row),
       row.restarts > 0 && h("small", null, many("{n} restart", "{n} restarts", row.restarts))));
   return serverCard(view, server, "",
     h("div", { class: "container-list" }, containers.length ? containers : h("small", { class: "vacant" }, t("no containers"))),
-    h("div", { class: "base" }, "Docker"));
+    h("div", { class: "tag neutral base" }, "Docker"));
 }

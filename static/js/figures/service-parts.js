@@ -1,13 +1,13 @@
 // What the `service` and `ingress` figures share: their arguments, a Service's pods, and a pod that calls it.
 
 import { Component, h } from "preact";
-import { phaseOf, phaseWord } from "../diagram/phases.js";
-import { glyph } from "../diagram/pods.js";
 import { TROUBLES } from "../inspect/request.js";
 import { sentence } from "../inspect/sentence.js";
+import { podBlock } from "../views/figures/objects.tsx";
+import { link, named, podsOf, state } from "../views/figures/parts.tsx";
 import { t } from "../words.js";
 import { browser } from "./browser.js";
-import { link, named, podsOf, state, thing } from "./parts.js";
+import "../../css/figures/service-parts.css";
 
 /** The shortest time between two of a caller's requests. */
 const CALL_MS = 500;
@@ -47,16 +47,13 @@ export function podsBehind(view, key) {
   });
 }
 
-export const podGlyph = (pod) => h("svg", { class: "glyph", viewBox: "-7 -7 14 14", "aria-hidden": true }, glyph(0, 0, phaseOf(pod), 1));
-
-/** Draw pods as small marks, with a ring around the one that served a page. `hasNodes` puts each pod's node beside it. */
-export function podMarks(view, keys, page, hasNodes = false) {
-  return h("div", { class: "pod-marks" }, keys.map((key) => {
+/** Draw pods in a row, with a ring around the one that served a page. `hasNodes` puts each pod's node below it. */
+export function podMarks(view, keys, page, { hasNodes = false, size = "compact" } = {}) {
+  return h("div", { class: "centered pod-marks" }, keys.map((key) => {
     const pod = view.store.table("pod")[key];
-    const label = `${pod.name}, ${phaseWord(phaseOf(pod))}`;
     const hasResponded = !page?.stopped_by && page?.responder?.key === key;
-    return thing(view, "Pod", key, { class: `pod-mark ${phaseOf(pod)} ${hasResponded ? "responded" : ""}`, label, title: label },
-      podGlyph(pod), hasNodes && h("small", null, t("on {node}", { node: pod.node })));
+    const mark = podBlock(view, key, { size, class: hasResponded ? "responded" : "" });
+    return h("div", { key, class: "placed" }, mark, hasNodes && h("small", null, t("on {node}", { node: pod.node })));
   }));
 }
 
@@ -95,7 +92,7 @@ export class Caller extends Component {
     const hasFailed = result && (!result.code || result.code >= 400);
     const outcome = result && (result.code ? `${result.code} ${result.phrase}` : TROUBLES[result.trouble]());
     return [
-      named(view, [`pod/${app}`], { class: `card caller ${hasFailed ? "bad" : ""}` },
+      named(view, [`pod/${app}`], { class: `card spread caller ${hasFailed ? "bad" : ""}` },
         h("span", null, sentence(t("`{app}` calls `{url}`"), { app, url: `http://${service}/` })),
         result && state(hasFailed ? "bad" : "ok", `${hasFailed ? "✕" : "✓"} ${outcome}`)),
       link(result ? (hasFailed ? "broken" : "flowing") : "idle"),

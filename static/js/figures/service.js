@@ -2,14 +2,15 @@
 
 import { h } from "preact";
 import { isFailure } from "../browser/tab.js";
-import { phaseOf } from "../diagram/phases.js";
-import { namesOf as machinesOf } from "../diagram/scene.js";
+import { namesOf as machinesOf } from "../cluster/inventory.ts";
 import { sentence } from "../inspect/sentence.js";
 import { demandOf, healthOf } from "../state/demand.js";
 import { namesOf } from "../state/names.js";
+import { nodeCard, podCard, serviceCard } from "../views/figures/objects.tsx";
+import { kindLabel, laneStyle, link, named, state, thing, wire } from "../views/figures/parts.tsx";
 import { many, number, t } from "../words.js";
-import { kindLabel, laneStyle, link, named, state, thing } from "./parts.js";
-import { Caller, belowBrowser, callerIn, podGlyph, podMarks, podsBehind, selects } from "./service-parts.js";
+import { Caller, belowBrowser, callerIn, podMarks, podsBehind, selects } from "./service-parts.js";
+import "../../css/figures/service.css";
 
 export function draw(view, name, ...words) {
   const key = `default/${name}`;
@@ -20,13 +21,13 @@ export function draw(view, name, ...words) {
   const app = callerIn(words);
   const rate = demandOf(view.store)[key];
   const pods = podsBehind(view, key);
-  const columns = ["minmax(0, 1fr)", has.labels && "5.8em", has.ports && "4.7em", has.replies ? "12.6em" : "6.4em"].filter(Boolean).join(" ");
-  return h("div", { class: "stack", style: `${laneStyle(service)};--columns:${columns}` },
+  const columns = [has.labels && "5.8em", has.ports && "4.7em", has.replies ? "12.6em" : "5.8em"].filter(Boolean).join(" ");
+  return h("div", { class: "narrow stack", style: `${laneStyle(service)};--columns:${columns}` },
     belowBrowser(view, words, (url, page) => [
       isOutside ? entrances(view, service, url, page, hasBrowser) : app ? h(Caller, { view, app, service: name }) : rate && customers(view, rate),
-      service ? serviceCard(view, key, service, has, isOutside) : named(view, [`service/${name}`], { class: "card dashed missing" }, h("span", null, sentence(t("No Service is named `{host}`."), { host: name }))),
+      service ? serviceRow(view, key, service, has, isOutside) : named(view, [`service/${name}`], { class: "card vacant missing" }, h("span", null, sentence(t("No Service is named `{host}`."), { host: name }))),
       isOutside
-        ? [link(page && !isFailure(page) ? "flowing" : "idle"), podMarks(view, pods, page, true), h("small", { class: "caption" }, many("{n} pod", "{n} pods", pods.length))]
+        ? [link(page && !isFailure(page) ? "flowing" : "idle"), podMarks(view, pods, page, { hasNodes: true }), h("small", { class: "centered" }, many("{n} pod", "{n} pods", pods.length))]
         : h("div", { class: "pod-rows" }, selectedFirst(view, service, pods).map((each) => podRow(view, each, service, rate, has))),
       has.deployment && deployment(view, name),
     ]));
@@ -35,7 +36,7 @@ export function draw(view, name, ...words) {
 function customers(view, rate) {
   const { level, text } = healthOf(rate);
   return [
-    thing(view, "Users", "", { class: `card caller ${level}` }, h("b", null, t("Customers")), state(level, text)),
+    thing(view, "Users", "", { class: `card spread caller ${level}` }, h("b", null, t("Customers")), state(level, text)),
     link(level === "bad" ? "broken" : level ? "flowing" : "idle"),
   ];
 }
@@ -48,16 +49,16 @@ function entrances(view, service, url, page, hasBrowser) {
   return [
     service?.type === "LoadBalancer" && [
       hasBrowser && link(isBalanced ? status : "idle"),
-      named(view, ["balancer"], { class: `card caller ${service.external_ip ? "" : "dashed warn"}` }, h("b", null, t("Load balancer")),
+      named(view, ["balancer"], { class: `card spread caller ${service.external_ip ? "" : "dashed warn"}` }, h("b", null, t("Load balancer")),
         h("span", null, h("small", null, t("External IP")), " ", h("code", null, service.external_ip || "<pending>"))),
     ],
     h("div", { class: "cards nodes" }, machinesOf(view.store).workers.map((name) => {
       const { address, power } = view.store.table("machine")[name] ?? {};
       const isOn = power === "on";
       const isUsed = (isOn && isBalanced) || url?.hostname === address;
-      const line = (isDrawn) => h("div", { class: isDrawn ? "" : "no-link" }, link(isUsed ? status : "idle"));
+      const line = (isDrawn) => link(isDrawn ? (isUsed ? status : "idle") : "");
       return h("div", { key: name }, line(isUsed || service?.type === "LoadBalancer"),
-        thing(view, "Node", name, { class: `card ${isOn ? "" : "off"}` }, h("b", null, name), h("code", null, address),
+        nodeCard(view, name, { real: null, recorded: null }, h("code", null, address),
           !isOn ? state("bad", `✕ ${t("powered off")}`) : nodePort ? state("ok", t("port {port}", { port: String(nodePort) })) : h("small", null, t("no open port"))),
         line(nodePort && isOn));
     })),
@@ -71,17 +72,16 @@ const pairs = (labels) => Object.entries(labels).map((pair) => pair.join("=")).j
 /** A named port, or a pod that isn't listening yet, can't be compared. */
 const missesPort = ({ target_ports: [target] }, pod) => typeof target === "number" && pod.ports.length > 0 && !pod.ports.includes(target);
 
-function serviceCard(view, key, service, has, isOutside) {
+function serviceRow(view, key, service, has, isOutside) {
   const endpoints = (service.endpoints ?? []).map((each) => view.store.table("pod")[each]).filter(Boolean);
   const hasWrongPort = endpoints.some((pod) => missesPort(service, pod));
   const selectsNothing = !podsBehind(view, key).some((each) => selects(service, view.store.table("pod")[each]));
-  return thing(view, "Service", key, { class: `card dashed laned columns ${!endpoints.length || hasWrongPort ? "bad" : ""}` },
-    h("span", { class: "cell" },
-      h("span", null, kindLabel("Service", t("Service")), (isOutside || service.type !== "ClusterIP") && h("small", null, ` · ${service.type}`)),
-      h("b", { class: "name" }, service.name), h("code", null, [service.cluster_ip, ...service.ports.slice(0, 1)].join(":"))),
-    has.labels && cell(t("Selector"), pairs(service.selector), view.explains && selectsNothing),
-    has.ports && cell(t("Target port"), service.target_ports[0], view.explains && hasWrongPort),
-    h("span", { class: "cell last" }, h("small", null, t("Endpoints")), state(endpoints.length ? "" : "bad", number(endpoints.length))));
+  return serviceCard(view, key, { class: "columns", isBroken: !endpoints.length || hasWrongPort },
+    h("small", { class: "title" }, h("code", null, [service.cluster_ip, ...service.ports.slice(0, 1)].join(":")), (isOutside || service.type !== "ClusterIP") && service.type),
+    h("div", null,
+      has.labels && cell(t("Selector"), pairs(service.selector), view.explains && selectsNothing),
+      has.ports && cell(t("Target port"), service.target_ports[0], view.explains && hasWrongPort),
+      h("span", { class: "cell last" }, h("small", null, t("Endpoints")), state(endpoints.length ? "" : "bad", number(endpoints.length)))));
 }
 
 /** Put the pods that the selector doesn't match last, so that the Service's line doesn't run past them. */
@@ -92,13 +92,12 @@ function selectedFirst({ store }, service, keys) {
 
 function podRow(view, key, service, rate, has) {
   const pod = view.store.table("pod")[key];
+  const name = has.labels && has.ports ? pod.app : pod.name.replace(/-[a-z0-9]+-(?=[a-z0-9]{5}$)/, "-…");
   const isEndpoint = Boolean(service?.endpoints?.includes(key));
   const isSelected = service && selects(service, pod);
   return h("div", { key, class: `pod-row ${isEndpoint ? "endpoint" : service && !isSelected ? "unselected" : ""}` },
-    thing(view, "Pod", key, { class: `card columns ${phaseOf(pod)}`, names: [...namesOf(view.store, "Pod", key), pod.node] },
-      h("span", { class: "pod-name" }, podGlyph(pod),
-        h("span", { class: "cell" }, h("b", null, has.labels && has.ports ? t("Pod") : sentence(t("Pod {name}"), { name: pod.name.replace(/-[a-z0-9]+-(?=[a-z0-9]{5}$)/, "-…") })),
-          h("small", null, has.nodes ? pod.node : h("code", null, pod.ip || "–")))),
+    isEndpoint && wire(view.explains && missesPort(service, pod) ? "broken" : rate?.pods[key] > 0 ? "flowing" : "connected"),
+    podCard(view, key, { class: "columns", name, detail: has.nodes ? pod.node : pod.ip || "–", names: [...namesOf(view.store, "Pod", key), pod.node] },
       has.labels && cell(t("Label"), pairs(pod.labels), view.explains && service && !isSelected),
       has.ports && cell(t("Listens on"), pod.ports.join(" ") || "–", view.explains && isEndpoint && missesPort(service, pod)),
       h("span", { class: "cell last" }, has.replies && isEndpoint ? replies(view, key) : service && membership(pod, isEndpoint, isSelected, rate?.pods[key]))));
@@ -119,6 +118,6 @@ function replies({ store }, key) {
 
 function deployment(view, name) {
   const workload = view.store.table("workload")[`default/Deployment/${name}`];
-  return workload && thing(view, "Deployment", `default/${name}`, { class: "card deployment" },
+  return workload && thing(view, "Deployment", `default/${name}`, { class: "card title deployment" },
     kindLabel("Deployment", t("Deployment")), h("b", null, name), h("small", null, many("{n} pod", "{n} pods", workload.wanted)));
 }

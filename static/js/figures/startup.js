@@ -1,8 +1,10 @@
 // The `startup` figure: a pod on its way to Ready, and the events and logs that say why it has stopped.
 
 import { h } from "preact";
+import { podTile } from "../views/figures/objects.tsx";
+import { named, podsOf, state } from "../views/figures/parts.tsx";
 import { many, t } from "../words.js";
-import { named, podTile, podsOf, state } from "./parts.js";
+import "../../css/figures/startup.css";
 
 export const topics = ["startup"];
 
@@ -20,12 +22,12 @@ export function draw(view, workload, ...cards) {
   const at = isReady ? row.stages.length - 1 : unfinished;
   const level = row.is_stuck ? "bad" : isReady ? "ok" : "warn";
   return [
-    h("div", { class: `card ${pod ? "" : "dashed"}` },
-      h("div", { class: "heading" },
+    h("div", { class: `card roomy ${pod ? "" : "dashed"}` },
+      h("div", { class: "spread" },
         h("span", { class: "title" }, h("span", { class: "kind" }, t("Pod")), h("b", null, workload),
           row.restarts > 0 && h("small", null, many("{n} restart", "{n} restarts", row.restarts))),
         pod ? state(level, pod.status) : state("", t("No pods"))),
-      named(view, ["stages"], { tag: "ol", class: "stages" }, row.stages.map(({ stage, detail }, i) =>
+      named(view, ["stages"], { tag: "ol", class: "even stages" }, row.stages.map(({ stage, detail }, i) =>
         h("li", { class: !pod || i > at ? "ahead" : i < at ? "passed" : `reached ${level}` },
           h("div", { class: "spot" }, pod && i === at ? podTile(view, key) : h("i", { "aria-hidden": true }, i < at && "✓")),
           h("b", null, stageName(stage)),
@@ -42,11 +44,11 @@ function finding(view, card, row, isCovered) {
     previous: [t("Previous logs"), "logs --previous", logText(row.previous_log, t("The container hasn’t restarted."))],
   }[card];
   return named(view, [card], { key: card, class: "card finding" },
-    h("div", { class: "heading" }, h("b", null, title), h("code", null, `kubectl ${command}`)),
-    isCovered ? h("p", { class: "blank covered" }, "?") : content);
+    h("div", { class: "spread" }, h("b", null, title), h("code", null, `kubectl ${command}`)),
+    isCovered ? h("p", { class: "card vacant covered" }, "?") : content);
 }
 
-const blank = (text) => h("p", { class: "blank" }, h("small", null, text));
-const output = (text) => h("p", { class: "output" }, h("code", null, text));
+const blank = (text) => h("p", { class: "card vacant" }, h("small", null, text));
+const output = (text) => h("pre", { class: "output" }, text);
 const eventText = (event) => (event ? output(event) : blank(t("No recent events.")));
 const logText = (lines, reason) => (lines?.length ? output(lines.join("\n")) : blank(lines ? t("The logs are empty.") : reason));

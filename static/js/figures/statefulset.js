@@ -1,9 +1,11 @@
 // The `statefulset` figure: a column for each ordinal, with its pod, its claim and its disk.
 
 import { h } from "preact";
+import { serviceCard } from "../views/figures/objects.tsx";
+import { kindLabel, link, named, thing } from "../views/figures/parts.tsx";
 import { many, t } from "../words.js";
-import { kindLabel, named, thing } from "./parts.js";
-import { claimCard, claimStatus, curve, disk, podCard, rowsOf } from "./storage-parts.js";
+import { claimCard, claimStatus, curve, disk, storagePod, rowsOf } from "./storage-parts.js";
+import "../../css/figures/statefulset.css";
 
 export const topics = ["statefulset", "volumes"];
 
@@ -38,8 +40,7 @@ function caller(view, name, { hosts, service, variable }, columns) {
       thing(view, "Deployment", `default/${name}`, { class: `card ${isBroken ? "bad" : ""}` },
         h("b", null, name), h("code", null, `${variable}=`, h("b", null, hosts[name]))),
       h("i", { class: found && labels.slice(0, 2).includes(service) ? "lookup" : "" }),
-      found && thing(view, "Service", `default/${service}`, { class: "card dashed" },
-        h("span", { class: "title" }, kindLabel("Service", t("Service")), h("b", null, service)),
+      found && serviceCard(view, `default/${service}`, {},
         h("small", null, found.cluster_ip === "None" ? t("No IP address") : found.cluster_ip))),
     columns.map(({ pod }, i) => isCalled(pod) && curve(0.5, (i + 0.5) / columns.length, "call")),
   ];
@@ -50,13 +51,13 @@ function column(view, { key, pod, claim: [claimKey, claim] = [] }, number, set, 
   const place = (name, ...content) => h("div", { key: `${name} ${number}`, class: name, style: `grid-column:${number}` }, content);
   return [
     place("pod-place", pod
-      ? podCard(view, key, h("b", null, pod.name),
+      ? storagePod(view, key, { name: pod.name, detail: null },
         options.includes("addresses") && h("code", null, pod.ip || "–"),
-        options.includes("images") && h("code", { class: pod.image === set?.image ? "image" : "image outdated" }, pod.image))
-      : claim && h("small", { class: "card dashed no-pod" }, t("No pod"))),
+        options.includes("images") && h("code", { class: pod.image === set?.image ? "tag neutral" : "tag warn dashed" }, pod.image))
+      : claim && h("small", { class: "card vacant" }, t("No pod"))),
     claim && place("storage",
-      h("i", { class: pod ? "wire-down" : "wire-down absent" }),
+      link(pod ? "connected" : ""),
       claimCard(view, claimKey, claim, claim.status !== "Bound" && claimStatus(claim)),
-      volume && [h("i", { class: "wire-down" }), disk(view, t("Volume"), "persistent-volume", volume)]),
+      volume && [link("connected"), disk(view, t("Volume"), "persistent-volume", volume)]),
   ];
 }

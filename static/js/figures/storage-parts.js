@@ -1,11 +1,11 @@
 // Pods, claims and disks, as the `volumes` and `statefulset` figures draw them. They read the `volumes` table.
 
 import { h } from "preact";
-import { phaseOf } from "../diagram/phases.js";
-import { glyph } from "../diagram/pods.js";
-import { namesOf } from "../state/names.js";
+import { podStatus } from "../cluster/status.ts";
+import { podCard } from "../views/figures/objects.tsx";
+import { named, state, thing } from "../views/figures/parts.tsx";
 import { many, t } from "../words.js";
-import { named, state, thing } from "./parts.js";
+import "../../css/figures/storage-parts.css";
 
 const ORDERS_SHOWN = 2;
 const POD_LEVELS = { ok: "ok", bad: "bad", pend: "warn" };
@@ -17,21 +17,18 @@ export function rowsOf({ store }, kind) {
   return Object.fromEntries(rows.map(([key, row]) => [key.slice(kind.length + 1), row]));
 }
 
-/** Draw a pod, with its name as `title`, its status, and anything that's inside it. */
-export function podCard(view, key, title, ...content) {
+/** Draw a pod with its status in words, and anything that's inside it. */
+export function storagePod(view, key, props, ...content) {
   const pod = view.store.table("pod")[key];
-  const phase = phaseOf(pod);
-  const status = phase === "ghost" ? t("Not running") : phase === "start" ? t("Starting") : pod.status;
-  return named(view, namesOf(view.store, "Pod", key), { key: pod.uid, class: `card placed storage-pod is-${phase}` },
-    thing(view, "Pod", key, { class: "title", names: [] }, h("span", { class: "kind", "data-term": "pod" }, t("Pod")), title),
-    h("div", { class: "condition" }, h("svg", { viewBox: "-7 -7 14 14", "aria-hidden": true }, glyph(0, 0, phase)), state(POD_LEVELS[phase] ?? "", status)),
-    content);
+  const status = podStatus(pod, view.store);
+  const words = { ghost: t("Not running"), start: t("Starting") }[status] ?? pod.status;
+  return podCard(view, key, { key: pod.uid, class: "storage-pod", ...props }, h("small", { class: "condition" }, state(POD_LEVELS[status] ?? "", words)), content);
 }
 
 export function claimCard(view, key, claim, ...content) {
   const name = key.split("/")[1];
   return thing(view, "PersistentVolumeClaim", key, { class: "card storage-claim", names: ["claims"] },
-    h("span", { class: "title" }, h("span", { class: "kind", "data-term": "claim" }, t("Claim")), h("b", null, name)), content);
+    h("span", { class: "centered" }, h("span", { class: "kind", "data-term": "claim" }, t("Claim")), h("b", null, name)), content);
 }
 
 export const claimStatus = ({ status }) => state(CLAIM_LEVELS[status], status);
@@ -57,5 +54,5 @@ const itemName = (item) => ({ Mug: t("Mug"), "T-shirt": t("T-shirt"), Cap: t("Ca
 
 /** Draw a curve from the top of its box to the bottom. `from` and `to` are fractions of the width. */
 export const curve = (from, to, status, style = "") =>
-  h("svg", { class: `wire ${status}`, style, viewBox: "0 0 1 1", preserveAspectRatio: "none", "aria-hidden": true },
+  h("svg", { class: `curve ${status}`, style, viewBox: "0 0 1 1", preserveAspectRatio: "none", "aria-hidden": true },
     h("path", { d: `M${from} 0C${from} 0.9 ${to} 0.1 ${to} 1` }));

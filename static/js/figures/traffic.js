@@ -1,10 +1,12 @@
 // The `traffic` figure: the customers, and how their requests to each Service are doing.
 
 import { h } from "preact";
-import { namesOf } from "../diagram/scene.js";
+import { namesOf } from "../cluster/inventory.ts";
 import { demandOf, healthOf } from "../state/demand.js";
+import { serviceCard } from "../views/figures/objects.tsx";
+import { laneStyle, link, state, thing } from "../views/figures/parts.tsx";
 import { number, t } from "../words.js";
-import { kindLabel, laneStyle, link, state, thing } from "./parts.js";
+import "../../css/figures/traffic.css";
 
 const OPTIONS = ["plain", "small"];
 
@@ -16,7 +18,7 @@ export function draw(view, ...words) {
   const [rps, errors, slow] = ["rps", "errors", "slow"].map((field) => counted.reduce((sum, rate) => sum + (rate?.[field] ?? 0), 0));
   const health = healthOf({ rps, errors, slow });
   return [
-    !words.includes("small") && thing(view, "Users", "", { class: `card customers-card ${health.isDown ? "bad" : ""}` },
+    !words.includes("small") && thing(view, "Users", "", { class: `card centered ${health.isDown ? "bad" : ""}` },
       h("b", null, t("Customers")), h("span", { class: "num" }, t("{n} requests per second", { n: number(rps) })),
       health.isDown && state("bad", t("all failing"))),
     h("div", { class: "cards" }, keys.map((key) => service(view, key, demand[key], words))),
@@ -28,6 +30,7 @@ function service(view, key, rate, words) {
   const { level, text, isDown } = healthOf(rate);
   return h("div", { key, style: laneStyle(view.store.table("service")[key]) },
     !words.includes("small") && link(isDown ? "broken" : level ? "flowing" : "idle"),
-    thing(view, "Service", key, { class: `card laned ${isPlain ? "" : "dashed"} ${level}` },
-      h("span", { class: "title" }, !isPlain && kindLabel("Service"), h("b", null, key.split("/")[1])), state(level, text)));
+    isPlain
+      ? thing(view, "Service", key, { class: `card ${level}` }, h("b", null, key.split("/")[1]), state(level, text))
+      : serviceCard(view, key, { isBroken: level === "bad" }, state(level, text)));
 }

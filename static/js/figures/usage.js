@@ -1,11 +1,14 @@
 // The `usage` figure: what pods use against their requests and limits, and how full their workers are.
 
 import { h } from "preact";
-import { phaseOf, phaseWord } from "../diagram/phases.js";
-import { namesOf } from "../diagram/scene.js";
+import { namesOf } from "../cluster/inventory.ts";
+import { Pod } from "../cluster/pod.tsx";
+import { podStatus, statusWord } from "../cluster/status.ts";
 import { demandOf, healthOf } from "../state/demand.js";
+import { nodeCard, podBlock, podTile } from "../views/figures/objects.tsx";
+import { gauge, kindLabel, named, podsOf, state, thing } from "../views/figures/parts.tsx";
 import { many, quantity, t } from "../words.js";
-import { kindLabel, named, podTile, podsOf, state, thing } from "./parts.js";
+import "../../css/figures/usage.css";
 
 export const topics = ["usage"];
 
@@ -47,7 +50,7 @@ export function draw(view, resource, ...words) {
     .map((pod) => ({ ...pod, ...pod.usage[resource], ...(resource === "cpu" ? { denied: deniedCpu(store, pod) } : { denied: 0, used: memoryOf(pod) }) }));
   const scale = Math.max(1, ...pods.flatMap(({ used, denied, request, limit }) => [used + denied, (limit || request || used) * HEADROOM]));
   return [
-    pods.map((pod) => (isChart ? chart(view, pod) : gauge(view, pod, resource, scale, words.includes("qos")))),
+    pods.map((pod) => (isChart ? chart(view, pod) : usageCard(view, pod, resource, scale, words.includes("qos")))),
     workers(view, resource, [...new Set(pods.map((pod) => pod.node))].sort()),
     resource === "cpu" && names.map((name) => customers(view, name)),
   ];
@@ -63,19 +66,19 @@ function deniedCpu(store, { services, usage: { cpu: { used, limit } } }) {
   return limit && used >= limit && dropped < rps ? (used * dropped) / (rps - dropped) : 0;
 }
 
-function podStatus(pod) {
+function podTrouble(view, pod) {
   if (pod.usage.is_evicted) return state("bad", "Evicted", "evicted");
   if (pod.denied) return state("warn", t("throttled, needs {amount}", { amount: RESOURCES.cpu.amount(Math.round((pod.used + pod.denied) / 10) * 10) }), "throttling");
-  const phase = phaseOf(pod);
-  return phase !== "ok" && state(phase === "bad" ? "bad" : "", phase === "bad" ? pod.status : phaseWord(phase));
+  const phase = podStatus(pod, view.store);
+  return phase !== "ok" && state(phase === "bad" ? "bad" : "", phase === "bad" ? pod.status : statusWord(phase));
 }
 
-function heading(pod, resource, tag) {
+function heading(view, pod, resource, tag) {
   const { title, amount } = RESOURCES[resource];
-  return h("div", { class: "title" }, h("small", null, title()), h("b", { class: "num" }, amount(pod.used)), podStatus(pod), h("span", { class: "trailing" }, tag));
+  return h("div", { class: "title" }, h("small", null, title()), h("b", { class: "num" }, amount(pod.used)), podTrouble(view, pod), h("span", { class: "trailing" }, tag));
 }
 
-const restarts = (pod) => h("small", { class: pod.restarts ? "restarted" : "" }, many("{n} restart", "{n} restarts", pod.restarts));
+const restarts = (pod) => h("small", { class: pod.restarts ? "state warn" : "" }, many("{n} restart", "{n} restarts", pod.restarts));
 
 function lineLabel(view, kind, pod, resource, props) {
   const amount = RESOURCES[resource].amount(pod[kind]);
@@ -83,12 +86,12 @@ function lineLabel(view, kind, pod, resource, props) {
   return named(view, [kind], { tag: "small", class: `label is-${kind} ${pod[kind] ? "" : "unset"}`, ...props }, texts[kind][pod[kind] ? 1 : 0]);
 }
 
-function gauge(view, pod, resource, scale, showsClass) {
+function usageCard(view, pod, resource, scale, showsClass) {
   const { used, denied, request, limit } = pod;
-  const tag = showsClass ? view.explains && h("span", { class: "qos", "data-term": "qos" }, pod.usage.qos) : restarts(pod);
+  const tag = showsClass ? view.explains && h("span", { class: "tag", "data-term": "qos" }, pod.usage.qos) : restarts(pod);
   return h("div", { key: pod.key, class: `card usage-card ${pod.usage.is_evicted ? "bad" : denied ? "warn" : ""}` },
     podTile(view, pod.key),
-    h("div", null, heading(pod, resource, tag),
+    h("div", null, heading(view, pod, resource, tag),
       h("div", { class: "track" },
         h("i", { class: "used", style: `width:${percent(used, scale)}` }),
         denied > 0 && h("i", { class: "denied", style: `width:${percent(denied, scale)}` }),
@@ -104,8 +107,8 @@ function chart(view, pod) {
   const x = (instant) => Math.max(0, ((instant - start) / WINDOW_MS) * 100).toFixed(2);
   const steps = samples.map(([instant, bytes]) => `H${x(instant)}V${(100 - (bytes / top) * 100).toFixed(2)}`).join("");
   const outline = `M${x(samples[0]?.[0] ?? view.now)} 100${steps}H100`;
-  return h("div", { key: "chart", class: `card usage-card charted ${phaseOf(pod) === "bad" ? "failing" : ""}` },
-    podTile(view, pod.key), heading(pod, "memory", restarts(pod)),
+  return h("div", { key: "chart", class: `card usage-card charted ${podStatus(pod, view.store) === "bad" ? "failing" : ""}` },
+    podTile(view, pod.key), heading(view, pod, "memory", restarts(pod)),
     h("div", { class: "plot" },
       h("svg", { viewBox: "0 0 100 100", preserveAspectRatio: "none", "aria-hidden": true },
         h("path", { class: "area", d: `${outline}V100Z` }), h("path", { class: "outline", d: outline })),
@@ -116,17 +119,16 @@ function chart(view, pod) {
     h("div", { class: "scale" },
       lineLabel(view, "request", pod, "memory", { style: `bottom:${percent(pod.request, top)}` }),
       lineLabel(view, "limit", pod, "memory", { style: `bottom:${percent(pod.limit || top * 0.9, top)}` })),
-    h("div", { class: "axis" }, h("small", null, t("2 minutes ago")), h("small", null, t("now"))));
+    h("div", { class: "spread" }, h("small", null, t("2 minutes ago")), h("small", null, t("now"))));
 }
 
 function workers(view, resource, names) {
   const known = names.filter((name) => view.store.table("usage")[`Node/${name}`]);
-  return known.length > 0 && h("div", { key: "workers", class: "card hosts" }, known.map((name) => {
+  return known.length > 0 && h("div", { key: "workers", class: "cards hosts" }, known.map((name) => {
     const [used, size] = [view.store.table("usage")[`Node/${name}`][resource], view.store.table("machine")[name][resource]];
-    return thing(view, "Node", name, { class: `host ${used > size * FULL ? "full" : ""}` },
-      h("b", null, name),
-      h("span", { class: "track" }, h("i", { class: "used", style: `width:${percent(used, size)}` })),
-      h("small", { class: "num" }, RESOURCES[resource].share(used, size)));
+    const isFull = used > size * FULL;
+    const aside = h("small", { class: `num ${isFull ? "state bad" : ""}` }, RESOURCES[resource].share(used, size));
+    return nodeCard(view, name, { recorded: null, aside }, gauge([used / size, isFull ? "bad" : "accent"]));
   }));
 }
 
@@ -135,7 +137,7 @@ function customers(view, name) {
   const route = Object.values(view.store.table("route")).find((each) => each.service === key && each.rps);
   if (!route) return null;
   const { level, text } = healthOf(demandOf(view.store)[key]);
-  return thing(view, "Users", "", { key, class: `card title served ${level}` },
+  return thing(view, "Users", "", { key, class: `card spread ${level}` },
     h("b", null, t("Customers")), h("span", { class: "num" }, t("wait {n} ms", { n: route.latency_ms })), state(level, text));
 }
 
@@ -151,18 +153,18 @@ function quota(view, resource, pods, deployments) {
   const missing = counts.flatMap(({ wanted, own }) => (own.length && hard !== null ? Array(Math.max(0, Math.min(ROWS, wanted - own.length))).fill(own[0]) : []));
   const sum = (some) => some.reduce((total, pod) => total + pod[resource], 0);
   const scale = Math.max(1, (hard ?? sum(counted) * 1.25) * 1.15, sum([...counted, ...missing]));
-  const block = (pod) => [h("b", null, pod.app), h("small", null, amount(pod[resource]))];
+  const sized = (pod) => ({ class: "sized", name: pod.app, detail: amount(pod[resource]), style: { width: percent(pod[resource], scale) } });
   return [
     named(view, ["quota"], { class: "card quota" },
       h("div", { class: "title" }, kindLabel("Namespace"), h("b", null, "default"),
         h("span", { class: "trailing num" }, t("{resource} requests: {amount}", { resource: title(), amount: amount(sum(counted)) }))),
       h("div", { class: "track" },
-        counted.map((pod) => thing(view, "Pod", pod.key, { class: "block", label: pod.name, style: `width:${percent(pod[resource], scale)}` }, block(pod))),
-        missing.map((pod) => h("div", { class: "block missing", style: `width:${percent(pod[resource], scale)}` }, block(pod))),
+        counted.map((pod) => podBlock(view, pod.key, sized(pod))),
+        missing.map((pod) => h(Pod, { ...sized(pod), status: "gone" })),
         hard !== null && h("u", { class: "is-limit", style: `left:${percent(hard, scale)}` })),
       h("small", { class: `label is-limit ${hard === null ? "unset" : ""}`, style: `width:${percent(hard ?? scale, scale)}` },
         hard === null ? t("no quota") : t("quota {amount}", { amount: amount(hard) }))),
-    counts.map(({ name, wanted, own }) => thing(view, "Deployment", `default/${name}`, { class: "card title served" },
+    counts.map(({ name, wanted, own }) => thing(view, "Deployment", `default/${name}`, { class: "card spread" },
       kindLabel("Deployment"), h("b", null, name), state(own.length < wanted ? "warn" : "ok", t("wants {wanted}, has {count}", { wanted, count: own.length })))),
   ];
 }

@@ -4,12 +4,13 @@
 // top, the rows are the workers' names, the pods, the lines to the claims, a row for each claim, and the file server.
 
 import { h } from "preact";
-import { ownLetters } from "../diagram/phases.js";
-import { namesOf } from "../diagram/scene.js";
+import { namesOf } from "../cluster/inventory.ts";
+import { nodeStatus } from "../cluster/status.ts";
+import { nodeCard } from "../views/figures/objects.tsx";
+import { named, podsOf, state } from "../views/figures/parts.tsx";
 import { many, t } from "../words.js";
-import { named, podsOf, state, thing } from "./parts.js";
-import { claimCard, claimStatus, curve, disk, podCard, rowsOf } from "./storage-parts.js";
-import { statusOf } from "./workers-parts.js";
+import { claimCard, claimStatus, curve, disk, storagePod, rowsOf } from "./storage-parts.js";
+import "../../css/figures/volumes.css";
 
 export const topics = ["volumes"];
 
@@ -34,7 +35,7 @@ export function draw(view, app, ...options) {
     places.map((node, column) => [
       node && worker(view, node, column, layout),
       podsIn(view, pods.filter((pod) => pod.node === node), column, layout),
-      node && awaited && awaited.volume.node !== node && cell(column, POD_ROW, "out-of-reach", state("bad", `✕ ${t("Can’t reach the volume")}`)),
+      node && awaited && awaited.volume.node !== node && cell(column, POD_ROW, "tag bad dashed out-of-reach", state("bad", `✕ ${t("Can’t reach the volume")}`)),
     ]),
     claims.map((claim) => claimWithVolume(view, claim, layout)),
     fileServer(view, layout));
@@ -59,13 +60,11 @@ function wire(from, to, rows, status, isStraight = false) {
 }
 
 function worker(view, name, column, { app, classes, lastRow }) {
-  const { real, recorded } = statusOf(view.store, name);
-  const isOff = view.store.table("machine")[name].power !== "on";
+  const { real, recorded } = nodeStatus(view.store, name);
   const pods = Object.values(view.store.table("pod")).filter((pod) => pod.node === name && !pod.system);
   const others = new Set(pods.map((pod) => pod.app).filter((each) => each !== app).sort());
   return [
-    named(view, [name], { key: name, class: `card worker ${isOff ? "off" : ""}`, style: `grid-column:${column + 1};grid-row:1/${lastRow + 1}` },
-      thing(view, "Node", name, { class: "title", names: [] }, h("b", null, name), (real ?? recorded) && state(...(real ?? recorded))),
+    nodeCard(view, name, { class: "worker", recorded: !real && recorded.level !== "ok" ? recorded : null, style: { gridArea: `1 / ${column + 1} / ${lastRow + 1}` } },
       others.size > 0 && !classes.length && h("small", null, t("Other pods:"), h("br"), [...others].join(", "))),
     cell(column, lastRow, "disks", classes.filter(([, row]) => row.is_local).map(([key]) => disk(view, h("code", null, key), "storageclass", null))),
   ];
@@ -85,8 +84,8 @@ function podsIn(view, pods, column, { claims, storage, middle, lastRow }) {
 
 function podWithStorage(view, pod, storage) {
   const emptyDirs = pod.node ? storage?.empty_dirs ?? [] : [];
-  return podCard(view, pod.key, [h("b", null, pod.app), h("code", null, ownLetters(pod.name))],
-    emptyDirs.length > 0 && h("div", { class: "storage-container" },
+  return storagePod(view, pod.key, {},
+    emptyDirs.length > 0 && h("div", { class: "card storage-container" },
       h("span", { class: "kind", "data-term": "container" }, t("Container")),
       h("b", null, storage.container),
       state(pod.restarts ? "warn" : "", ["↻ ", many("{n} restart", "{n} restarts", pod.restarts)])),

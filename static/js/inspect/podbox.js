@@ -1,6 +1,7 @@
 // The inside of a pod, drawn as a box. It needs only the `inside` field of the `object` query's answer.
 
 import { h } from "preact";
+import { StatusIcon } from "../cluster/pod.tsx";
 import { between, clock, many, span, t } from "../words.js";
 import { splitKey } from "../state/commands.js";
 import { engineMessage } from "./engine-message.js";
@@ -68,7 +69,7 @@ function stateOf({ state, role, ready, reason, exits }) {
   }
 }
 
-const SYMBOLS = { ok: "✓", done: "✓", warn: "◔", bad: "◆", idle: "○" };
+const STATUS_OF_TONE = { ok: "ok", done: "done", warn: "start", bad: "bad", idle: "pend" };
 
 function containerCard(view, container) {
   const [tone, words] = stateOf(container);
@@ -80,7 +81,7 @@ function containerCard(view, container) {
   const buttons = view.buttons?.(container).filter(Boolean) ?? [];
   return h("details", { class: `pod-container ${tone}`, key: container.name, "data-container": container.name, open: view.expanded.includes(container) },
     h("summary", null, role, h("b", null, container.name),
-      h("span", { class: "status" }, h("i", { "aria-hidden": true }, SYMBOLS[tone]), " ", words)),
+      h("span", { class: "status" }, h(StatusIcon, { status: STATUS_OF_TONE[tone] }), " ", words)),
     assumptions(container.assumptions),
     h("dl", null,
       row(t("Image"), h("span", { class: "mono" }, container.image), "image"),

@@ -2,7 +2,7 @@
 
 import { h } from "preact";
 import { appsView } from "../apps/view.js";
-import { Figures } from "../figures/catalog.js";
+import { Figures } from "../views/figures/figures.tsx";
 import { namesOf } from "../state/names.js";
 import { MachinesView } from "../views/nodes/machines-view.tsx";
 import { Viewport } from "../views/viewport.ts";
@@ -62,10 +62,10 @@ export class ViewPicker {
 
   /**
    * Draw rows of figures. The previous picture stays until their code has arrived.
-   * @param {import("../figures/catalog.js").FigureView} view
+   * @param {import("../views/figures/parts.tsx").FigureView} view
    */
   drawFigures(view, figures) {
-    const isLoaded = this.figures.load(figures);
+    const isLoaded = this.figures.load();
     this.place.ariaBusy = String(!isLoaded);
     if (!isLoaded) return;
     this.viewport.show(figures.join("\n"),

@@ -8,7 +8,6 @@ import { onInk } from "../ink.js";
 import { keepFocus } from "../panels/focus.js";
 import { isMany } from "../tiles/size.js";
 import { closeMenusOnLeave } from "../ui/menu.ts";
-import "../../css/apps.css";
 import "./page.css";
 
 /** Start drawing into the page's main element, from the next frame on. */

@@ -10,6 +10,8 @@ export interface Frame {
   tables: unknown;
   /** The terminal's latest HTTP request. */
   request: unknown;
+  /** What a pod gets when it calls a Service, by URL. */
+  calls: Record<string, unknown>;
   /** What the lab's browser shows, by language and URL. */
   pages: Record<string, Record<string, unknown>>;
 }
@@ -34,8 +36,8 @@ export class RecordedSocket {
   }
 
   send(text: string): void {
-    const { id, navigation } = JSON.parse(text);
-    const body = this.#frame?.pages[language]?.[navigation?.url];
+    const { id, navigation, url } = JSON.parse(text);
+    const body = navigation ? this.#frame?.pages[language]?.[navigation.url] : this.#frame?.calls?.[url];
     if (id) queueMicrotask(() => this.#deliver(body ? { t: "answer", id, body } : { t: "refused", id, reason: { key: "only-looking", params: {} } }));
   }
 

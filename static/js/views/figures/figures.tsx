@@ -1,0 +1,49 @@
+// Loads the figures' code when a page first needs it, and lays out a step's figures in rows.
+
+import type { VNode } from "preact";
+import type { CATALOG } from "./catalog.ts";
+import type { FigureView } from "./parts.tsx";
+
+const RETRY_MS = 2_000;
+
+const parse = (rows: string[]) => rows.map((row) => row.split("|").map((figure) => figure.trim().split(/\s+/)));
+
+export class Figures {
+  #catalog?: typeof CATALOG;
+  #loading?: Promise<unknown>;
+
+  constructor(private readonly redraw: () => void) {}
+
+  /** Start loading the figures, and return whether they have arrived. */
+  load(): boolean {
+    this.#loading ??= import("./catalog.ts")
+      .then((module) => (this.#catalog = module.CATALOG), () => this.#recover())
+      .finally(this.redraw);
+    return Boolean(this.#catalog);
+  }
+
+  /** Try again soon. After an update, the server no longer has this page's bundles, so only a reload helps. */
+  async #recover(): Promise<void> {
+    const script = document.querySelector<HTMLScriptElement>("script[type=module][src*='/vendor/']")!;
+    const response = await fetch(script.src, { method: "HEAD", cache: "no-store" }).catch(() => null);
+    if (response?.status === 404) location.reload();
+    else setTimeout(() => (this.#loading = undefined), RETRY_MS);
+  }
+
+  /** Return the optional tables that some rows of figures read. */
+  topics(rows: string[]): string[] {
+    return [...new Set(parse(rows).flat().flatMap(([name]) => this.#catalog?.[name].topics ?? []))];
+  }
+
+  draw(view: FigureView, rows: string[]): VNode {
+    return (
+      <div class="figures" key="figures">
+        {parse(rows).map((row) => (
+          <div class="figure-row" key={row.map(([name]) => name).join(" ")}>
+            {row.map(([name, ...words], i) => <div key={i} class={`figure figure-${name}`}>{this.#catalog?.[name].draw(view, ...words)}</div>)}
+          </div>
+        ))}
+      </div>
+    );
+  }
+}
