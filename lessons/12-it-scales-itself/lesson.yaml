@@ -12,7 +12,7 @@ links:
 
 steps:
   - id: evening
-    recall: {first: true, right: b, about: who-decides-who-works/order/after}
+    recall: {first: true, right: b, about: who-decides-who-works/order/predict}
     say: {light: [service/web]}
 
   - id: crowd
