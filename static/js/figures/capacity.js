@@ -28,6 +28,7 @@ const WAITING_ROWS = 2;
 const WIDE_SHARE = 0.4;
 /** A pod with less than this share of a worker's width has no room for its name. */
 const NARROW_SHARE = 0.07;
+const SHORT_NAME = 4;
 
 export function draw(view, ...words) {
   const { store } = view;
@@ -44,6 +45,7 @@ export function draw(view, ...words) {
     resource, needed, units, perRow: Math.max(1, Math.floor(largest / (needed || largest))),
     amount: (value) => amount(units(value)),
     request: (value) => (value < largest * WIDE_SHARE ? String(units(value)) : t("requests {amount}", { amount: amount(units(value)) })),
+    share: (value) => value / Math.max(largest, needed),
     width: (value, whole = Math.max(largest, needed)) => ({ width: `${((value / whole) * 100).toFixed(2)}%` }),
   };
   const isDrawn = (pod) => pod[resource] >= largest * NARROW_SHARE || pod.app === app || view.light.includes(`pod/${pod.app}`);
@@ -89,9 +91,9 @@ function worker(view, name, drawn, scale) {
   const { real, recorded } = nodeStatus(store, name);
   const hasProblem = Boolean(real) || recorded.level !== "ok";
   const aside = [h("small", null, amount(size)), !hasProblem && state(needed > free ? "warn" : "", t("{amount} free", { amount: amount(free) }))];
-  return nodeCard(view, name, { class: "row", aside, recorded: hasProblem ? recorded : null },
-    h("div", { class: "track room", style: width(size) },
+  return nodeCard(view, name, { class: "row", style: { "--share": scale.share(size) }, aside, recorded: hasProblem ? recorded : null },
+    h("div", { class: "track room" },
       other > 0 && h("div", { class: "other", style: width(other, size), title: t("Kubernetes itself and very small pods") }, h("small", null, t("other"))),
-      pods.map(([key, pod]) => podBlock(view, key, { detail: String(units(pod[resource])), class: "sized", style: width(pod[resource], size) })),
+      pods.map(([key, pod]) => podBlock(view, key, { detail: String(units(pod[resource])), class: `sized ${pod.app.length > SHORT_NAME ? "long-name" : ""}`, style: width(pod[resource], size) })),
       view.explains && !hasProblem && needed > free && h("u", { style: width(needed, size) }, h("i", { style: width(needed - free, needed) }))));
 }

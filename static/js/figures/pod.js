@@ -77,7 +77,7 @@ function container(view, pod, spec, options, isCalled) {
   const restarts = status.restarts > 0 && state("warn", ["↻ ", many("{n} restart", "{n} restarts", status.restarts)]);
   return named(view, [`container/${spec.name}`], { key: spec.name, class: `card unit is-${phase}` },
     h("div", { class: "centered" }, h("span", { class: "kind", "data-term": "container" }, t("Container")), h("b", null, spec.name)),
-    pod.key && h("div", { class: "centered condition" },
+    pod.key && !options.has("requests") && h("div", { class: "centered condition" },
       h(StatusIcon, { status: phase }), state(LEVELS[phase] ?? "", words)),
     options.has("uptime") && h("div", { class: "centered uptime num" },
       status.started && h("span", null, t("Up for {span}", { span: span(between(status.started, view.now)) })), restarts),

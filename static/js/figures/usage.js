@@ -165,6 +165,6 @@ function quota(view, resource, pods, deployments) {
       h("small", { class: `label is-limit ${hard === null ? "unset" : ""}`, style: `width:${percent(hard ?? scale, scale)}` },
         hard === null ? t("no quota") : t("quota {amount}", { amount: amount(hard) }))),
     counts.map(({ name, wanted, own }) => thing(view, "Deployment", `default/${name}`, { class: "card spread" },
-      kindLabel("Deployment"), h("b", null, name), state(own.length < wanted ? "warn" : "ok", t("wants {wanted}, has {count}", { wanted, count: own.length })))),
+      h("span", { class: "title" }, kindLabel("Deployment"), h("b", null, name)), state(own.length < wanted ? "warn" : "ok", t("wants {wanted}, has {count}", { wanted, count: own.length })))),
   ];
 }

@@ -10,15 +10,14 @@ const parse = (rows: string[]) => rows.map((row) => row.split("|").map((figure) 
 
 export class Figures {
   #catalog?: typeof CATALOG;
-  #loading?: Promise<unknown>;
+  #isRequested = false;
 
   constructor(private readonly redraw: () => void) {}
 
   /** Start loading the figures, and return whether they have arrived. */
   load(): boolean {
-    this.#loading ??= import("./catalog.ts")
-      .then((module) => (this.#catalog = module.CATALOG), () => this.#recover())
-      .finally(this.redraw);
+    if (!this.#isRequested) import("./catalog.ts").then((module) => (this.#catalog = module.CATALOG), () => this.#recover()).finally(this.redraw);
+    this.#isRequested = true;
     return Boolean(this.#catalog);
   }
 
@@ -27,7 +26,7 @@ export class Figures {
     const script = document.querySelector<HTMLScriptElement>("script[type=module][src*='/vendor/']")!;
     const response = await fetch(script.src, { method: "HEAD", cache: "no-store" }).catch(() => null);
     if (response?.status === 404) location.reload();
-    else setTimeout(() => (this.#loading = undefined), RETRY_MS);
+    else setTimeout(() => (this.#isRequested = false), RETRY_MS);
   }
 
   /** Return the optional tables that some rows of figures read. */
