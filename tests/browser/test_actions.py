@@ -54,7 +54,7 @@ def test_an_app_is_added_changed_and_downloaded(visit: Visit) -> None:
     assert learner.axe_violations() == []
     panel.get_by_role("button", name="Apply").click()
     learner.advance_until(panel.locator("header", has_text="Deployment · no"))
-    expect(page.locator("body.in-apps")).to_be_visible()
+    expect(page.locator(".apps")).to_be_visible()
     learner.advance_until(page.locator("[data-app$=weblog]", has_text="20 requests/s"))
 
     panel.get_by_role("button", name="Change image").click()
