@@ -38,6 +38,7 @@ from tools import (
     bench_gradebook,
     bench_lessons,
     bench_overload,
+    bench_pages,
     bench_scale,
     bench_server,
     bench_visits,
@@ -313,7 +314,13 @@ def watches() -> Iterator[Row]:
 @bench
 def page() -> list[Row]:
     """Measure what the first load of a page transfers."""
-    return bench_server.measure_page_size(make_row)
+    return list(bench_pages.measure_first_loads(make_row))
+
+
+@bench
+def drawing() -> list[Row]:
+    """Measure how smoothly a slow computer draws a node failure."""
+    return list(bench_pages.measure_frame_time(make_row))
 
 
 def run_benchmark(name: str, measure: Measure) -> Iterator[Row]:

@@ -26,7 +26,6 @@ MANY_LABS = 100
 VIEWERS = 500
 LABS_TO_LOSE = 250
 WATCHED_FOR_S = 3.0
-LESSON = "/lesson/a-node-dies"
 FAN_OUT_S = 8
 ACK_EVERY = 10
 """As the page does."""
@@ -232,48 +231,6 @@ def measure_full_recovery(row: Callable[..., Row]) -> list[Row]:
         ears.close()
     name = f"Worker killed: all {LABS_TO_LOSE} labs resume"
     return [row(name, took, "s", 8.0)]
-
-
-def measure_page_size(row: Callable[..., Row]) -> list[Row]:
-    """Measure the bytes in a page's first load, excluding fonts. It uses Korean, whose text is larger."""
-    found = []
-    with run_server() as house:
-        house.collect_files()
-        viewer = house.open_lab()
-        lab = download(house.url(f"/lab/{viewer.lab}?k={viewer.secret}"))
-        for name, html in (("a lab", lab), ("a lesson", lesson_page(house))):
-            files = page_asset_sizes(html[1], house.url)
-            total = (html[0] + sum(files.values())) / 1024
-            found += [
-                row(f"First load of {name}", total, "KiB", None),
-                row(f"HTML of {name}", html[0] / 1024, "KiB", None),
-            ]
-    return found
-
-
-def lesson_page(house: Any) -> tuple[int, bytes]:
-    """Begin a lesson, and return what its page sends."""
-    opener = urllib.request.build_opener(urllib.request.HTTPCookieProcessor(CookieJar()))
-    cover = opener.open(house.url(LESSON)).read().decode()
-    token = re.search(r'csrfmiddlewaretoken" value="([^"]+)', cover)
-    assert token is not None
-    form = urllib.parse.urlencode({"csrfmiddlewaretoken": token[1]}).encode()
-    opener.open(house.url(f"{LESSON}/start"), form)
-    return download(house.url(LESSON), opener.open)
-
-
-def page_asset_sizes(html: bytes, url: Callable[[str], str]) -> dict[str, int]:
-    """Return the size of each file that a page loads before it's ready, excluding fonts."""
-    seen: dict[str, int] = {}
-    wanted = [*re.findall(rb'(?:src|href)="(/static/[^"]+)"', html)]
-    while wanted:
-        path = wanted.pop().decode()
-        if path in seen or path.endswith((".woff2", ".png", ".svg")):
-            continue
-        seen[path], text = download(url(path))
-        for found in re.findall(rb"""@import\s+(?:url\()?["']([^"']+)["']""", text):
-            wanted.append(urllib.parse.urljoin(path, found.decode()).encode())
-    return seen
 
 
 def download(url: str, visit: Callable[..., Any] = urllib.request.urlopen) -> tuple[int, bytes]:

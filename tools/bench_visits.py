@@ -14,7 +14,7 @@ from typing import Any
 from websockets.asyncio.client import connect
 from websockets.exceptions import ConnectionClosed
 
-from tools.bench_server import download, page_asset_sizes, run_server
+from tools.bench_server import download, run_server
 
 Row = dict[str, Any]
 PEOPLE = 60
@@ -84,7 +84,7 @@ def measure_simultaneous_opens(row: Callable[..., Row]) -> list[Row]:
         first = house.open_lab()
         first.until(lambda message: message["t"] == "snapshot", PATIENCE_S)
         html = download(house.url(f"/lab/{first.lab}?k={first.secret}"))[1]
-        files = list(page_asset_sizes(html, house.url))
+        files = re.findall(r'(?:src|href)="(/(?:static|words)/[^"]+)"', html.decode())
         # The first lab does not count against what one address may open.
         client.delete(*client.scan_iter("cl:opened:*"))
         visitors = [Visitor(house, files) for _ in range(PEOPLE)]

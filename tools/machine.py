@@ -1,7 +1,7 @@
-"""Installs the programs that tests need: Chromium, Postgres, kubectl, Helm and the test LMS.
+"""Installs the programs that tests need: browsers, Postgres, kubectl, Helm and the test LMS.
 
 `python -m tools.machine` uses apt for the first two, if it runs as root or has passwordless sudo, and micromamba
-for kubectl and Helm. The test LMS gets a separate virtual environment. This never fails: tests that need a
+for kubectl, Helm and geckodriver. The test LMS gets a separate virtual environment. This never fails: tests that need a
 missing program are skipped with a notice. Set NO_SETUP=1 to prevent any installation.
 """
 
@@ -21,6 +21,8 @@ INSTALL_TIMEOUT_S = 600
 BROWSERS = ("chromium", "chromium-browser", "google-chrome", "chrome")
 CLIENT_PACKAGES = ("kubernetes-client=1.34.3", "kubernetes-helm=4.2.0")
 CLIENTS_FOLDER = Path(__file__).resolve().parents[1] / ".venv" / "clients"
+GECKO_PACKAGE = "geckodriver=0.37.1"
+GECKO_FOLDER = CLIENTS_FOLDER.with_name("gecko")
 LMS_FOLDER = CLIENTS_FOLDER.with_name("lms")
 LMS_REQUIREMENTS = "tests/lms/requirements.txt"
 
@@ -36,6 +38,21 @@ def find_chromium() -> str | None:
 def headless_shell() -> str | None:
     """Return Chromium's headless shell, unless $CHROMIUM names another browser."""
     return None if os.environ.get("CHROMIUM") else shutil.which("chromium-headless-shell")
+
+
+def find_firefox() -> tuple[str, str] | None:
+    """Return Firefox and its WebDriver."""
+    browser = shutil.which("firefox-esr")
+    driver = shutil.which("geckodriver", path=GECKO_FOLDER / "bin") or shutil.which("geckodriver")
+    return (browser, driver) if browser and driver else None
+
+
+def find_webkit() -> tuple[str, str] | None:
+    """Return WebKitGTK's browser and its WebDriver, if there's also a virtual screen to run them on."""
+    browser = min(Path("/usr/lib").glob("*/webkit2gtk-4.*/MiniBrowser"), default=None)
+    driver = shutil.which("WebKitWebDriver")
+    has_screen = shutil.which("xvfb-run") and shutil.which("xauth")
+    return (str(browser), driver) if browser and driver and has_screen else None
 
 
 def find_postgres() -> Path | None:
@@ -57,19 +74,19 @@ def find_clients() -> Path | None:
     return folder if is_current and is_complete else None
 
 
-def install_clients() -> None:
-    """Install the pinned kubectl and Helm from conda-forge, with retries."""
+def install_from_conda(folder: Path, *packages: str) -> None:
+    """Install packages from conda-forge into a folder, with retries."""
     micromamba = shutil.which("micromamba")
     if os.environ.get("NO_SETUP") or micromamba is None:
         return
-    create = [micromamba, "create", "-q", "-y", "-p", str(CLIENTS_FOLDER), "-c", "conda-forge"]
+    create = [micromamba, "create", "-q", "-y", "-p", str(folder), "-c", "conda-forge"]
     for number in range(TRIES):
         time.sleep(5 * number)
         try:
-            subprocess.run([*create, *CLIENT_PACKAGES], check=True, timeout=INSTALL_TIMEOUT_S)
+            subprocess.run([*create, *packages], check=True, timeout=INSTALL_TIMEOUT_S)
             return
         except subprocess.SubprocessError as problem:
-            print(f"Failed to install kubectl and Helm: {problem}", file=sys.stderr)
+            print(f"Failed to install {' '.join(packages)}: {problem}", file=sys.stderr)
 
 
 def find_lms_python() -> Path | None:
@@ -107,7 +124,7 @@ def _prefix() -> list[str] | None:
 
 
 def install(package: str) -> bool:
-    """Install a package, with retries. Return whether that worked."""
+    """Install a package, or several separated by spaces, with retries. Return whether that worked."""
     prefix = _prefix()
     if prefix is None:
         return False
@@ -116,7 +133,7 @@ def install(package: str) -> bool:
     for number in range(TRIES):
         time.sleep(5 * number)
         try:
-            for step in (["update"], ["install", "-y", "--no-install-recommends", package]):
+            for step in (["update"], ["install", "-y", "--no-install-recommends", *package.split()]):
                 subprocess.run(
                     [*apt, *step],
                     check=True,
@@ -136,6 +153,8 @@ def main() -> int:
     wanted: tuple[tuple[str, Callable[[], object]], ...] = (
         ("chromium", find_chromium),
         ("postgresql", find_postgres),
+        ("firefox-esr", lambda: shutil.which("firefox-esr")),
+        ("webkit2gtk-driver xvfb xauth dbus-x11", find_webkit),
     )
     for package, find in wanted:
         if find() is None:
@@ -143,8 +162,10 @@ def main() -> int:
             install(package)
             if find() is None:
                 print(f"Couldn't install {package}, so the tests that need it will be skipped.")
+    if shutil.which("firefox-esr") and find_firefox() is None:
+        install_from_conda(GECKO_FOLDER, GECKO_PACKAGE)
     if find_clients() is None:
-        install_clients()
+        install_from_conda(CLIENTS_FOLDER, *CLIENT_PACKAGES)
         if find_clients() is None:
             print(
                 "Couldn't install kubectl and Helm with micromamba, so their tests will be skipped."

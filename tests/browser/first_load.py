@@ -1,0 +1,37 @@
+"""Measures what a page downloads on a first visit. The budget's test and `make bench` share it."""
+
+from playwright.sync_api import Request
+
+from tests.browser.visitor import Visitor
+
+REQUESTS_MAX = 40
+KIB_MAX = 300
+PAGES = ("lab", "lesson")
+LESSON = "a-node-dies"
+
+
+def _start_lesson(visitor: Visitor) -> str:
+    """Start a lesson without rendering a page, which would fill the cache."""
+    page, url = visitor.page, f"{visitor.site.url}/lesson/{LESSON}"
+    page.request.get(url)
+    token = next(each["value"] for each in page.context.cookies() if "csrf" in each["name"])
+    page.request.post(f"{url}/start", form={"csrfmiddlewaretoken": token})
+    return url
+
+
+def first_load(visitor: Visitor, name: str) -> list[tuple[str, int]]:
+    """Open a page and touch nothing. Return each request's URL and compressed size, except for font files."""
+    page = visitor.page
+    requests: list[Request] = []
+    page.on("request", lambda request: requests.append(request))
+    page.goto(visitor.create_lab() if name == "lab" else _start_lesson(visitor))
+    page.locator("body:is(.lab, .player):not(.loading)").wait_for()
+    sizes: list[tuple[str, int]] = []
+    # A file that has just arrived may ask for another.
+    while requests:
+        request = requests.pop(0)
+        if not request.url.endswith(".woff2"):
+            sizes.append((request.url, request.sizes()["responseBodySize"]))
+        if not requests:
+            visitor.sync()
+    return sizes

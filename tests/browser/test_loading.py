@@ -1,0 +1,15 @@
+"""What pages download, and what they do when a download fails."""
+
+import pytest
+
+from tests.browser.first_load import KIB_MAX, PAGES, REQUESTS_MAX, first_load
+from tests.browser.visitor import Visit
+
+
+@pytest.mark.parametrize("name", PAGES)
+def test_a_first_visit_stays_within_the_budget(visit: Visit, name: str) -> None:
+    # An English page loads the same files with a smaller catalog.
+    sizes = first_load(visit("ko", panels="terminal"), name)
+
+    assert len(sizes) <= REQUESTS_MAX, sizes
+    assert 0 < sum(size for _, size in sizes) / 1024 <= KIB_MAX, sizes

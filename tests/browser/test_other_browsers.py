@@ -1,0 +1,89 @@
+"""One journey in Firefox and in WebKit, Safari's engine: a node failure, a lesson and a task."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from tests.browser.conftest import stop_background_work
+from tests.browser.webdriver import ENTER, Driver, launch
+from tests.clusterlab.running import PATIENCE_S, Site
+from tools.machine import find_firefox, find_webkit
+
+FINDERS = {"firefox": find_firefox, "webkit": find_webkit}
+LAB_CONTROL = Path(__file__).with_name("lab_control.js").read_text()
+STYLE = "return getComputedStyle(arguments[0])"
+
+
+@pytest.fixture(params=FINDERS)
+def driver(
+    request: pytest.FixtureRequest, site: Site, site_tmpdir: Path, tmp_path: Path
+) -> Iterator[Driver]:
+    programs = FINDERS[request.param]()
+    if programs is None:
+        pytest.skip(f"{request.param} or its driver isn't installed. Run: python -m tools.machine")
+    with launch(request.param, *programs, tmp_path) as window:
+        yield window
+    stop_background_work(site, site_tmpdir)
+
+
+def enter_command(driver: Driver, line: str) -> None:
+    driver.type(line + ENTER, "textarea", "Command line")
+
+
+def advance(driver: Driver, seconds: int) -> None:
+    """Run the lab and leave it paused. The page's own socket is out of reach, so this opens another."""
+    script = """const socket = new WebSocket(`ws://${location.host}${document.body.dataset.ws}`);
+    return new Promise((resolve) => socket.addEventListener("message", resolve))
+      .then(() => globalThis.labControl.run("advance", [arguments[0]], arguments[1]));"""
+    driver.run(LAB_CONTROL + script, seconds * 1000, PATIENCE_S * 1000)
+
+
+def kill_a_node(driver: Driver) -> None:
+    driver.press("Lab", within="header nav")
+    driver.press("Power off worker-3")
+    driver.wait_for("button, [role=button]", "Power on worker-3")
+    advance(driver, 70)
+    # Otherwise, dragging across a cable selects the labels.
+    driver.wait_for("[data-kind=Node]", "NotReady", f"{STYLE}.webkitUserSelect === 'none'")
+    enter_command(driver, "kubectl get nodes")
+    driver.wait_for("[role=log]", "NotReady")
+
+
+def start_a_lesson(driver: Driver) -> None:
+    driver.press("Start")
+    driver.press("Continue")
+    driver.type(" ", ".recall input[value=a]")
+    driver.type(ENTER, "#column button.main:not(.off), #column .main button")
+    driver.press("Continue")
+    driver.type(" ", ".predict input[value=b]")
+    driver.press("sure")
+    driver.wait_for(".phase.do")
+    driver.press("Power off")
+    driver.wait_for(".phase.predict")
+
+
+def solve_a_task(driver: Driver) -> None:
+    driver.press("Fix a Service")
+    driver.wait_for(".task-text > p code")
+    namespace, _, url, app = driver.run(
+        "return [...document.querySelectorAll('.task-text > p code')].map((each) => each.textContent)"
+    )
+    kubectl, port = f"kubectl -n {namespace}", url.rpartition(":")[2]
+    enter_command(driver, f"{kubectl} delete service {app}")
+    enter_command(driver, f"{kubectl} expose deployment {app} --port {port} --target-port 80")
+    driver.wait_for("[role=status]", "Solved!")
+
+
+def test_a_learner_kills_a_node_starts_a_lesson_and_solves_a_task(
+    driver: Driver, site: Site
+) -> None:
+    driver.open(site.url)
+    driver.wait_for(".term", then=f"{STYLE}.textDecorationStyle === 'dotted'")
+    kill_a_node(driver)
+
+    driver.open(f"{site.url}/lesson/a-node-dies")
+    start_a_lesson(driver)
+
+    driver.open(f"{site.url}/tasks")
+    solve_a_task(driver)
