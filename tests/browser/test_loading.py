@@ -13,3 +13,15 @@ def test_a_first_visit_stays_within_the_budget(visit: Visit, name: str) -> None:
 
     assert len(sizes) <= REQUESTS_MAX, sizes
     assert 0 < sum(size for _, size in sizes) / 1024 <= KIB_MAX, sizes
+
+
+def test_a_page_reloads_when_an_update_has_removed_its_chunks(visit: Visit) -> None:
+    visitor = visit(panels="terminal").open_lab()
+    page = visitor.page
+    page.route("**/vendor/*.js", lambda route: route.fulfill(status=404))
+
+    with page.expect_event("load"):
+        visitor.open_editor()
+
+    page.close()
+    visitor.errors.clear()

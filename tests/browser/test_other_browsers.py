@@ -12,7 +12,10 @@ from tools.machine import find_firefox, find_webkit
 
 FINDERS = {"firefox": find_firefox, "webkit": find_webkit}
 LAB_CONTROL = Path(__file__).with_name("lab_control.js").read_text()
-STYLE = "return getComputedStyle(arguments[0])"
+IS_DOTTED = "return getComputedStyle(arguments[0]).textDecorationStyle === 'dotted'"
+IS_UNSELECTABLE = """for (let each = arguments[0]; each; each = each.parentElement) {
+  if (getComputedStyle(each).webkitUserSelect === "none") return true;
+}"""
 
 
 @pytest.fixture(params=FINDERS)
@@ -44,8 +47,9 @@ def kill_a_node(driver: Driver) -> None:
     driver.press("Power off worker-3")
     driver.wait_for("button, [role=button]", "Power on worker-3")
     advance(driver, 70)
+    driver.wait_for("[data-kind=Node]", "NotReady")
     # Otherwise, dragging across a cable selects the labels.
-    driver.wait_for("[data-kind=Node]", "NotReady", f"{STYLE}.webkitUserSelect === 'none'")
+    driver.wait_for("[data-kind=Node]", then=IS_UNSELECTABLE)
     enter_command(driver, "kubectl get nodes")
     driver.wait_for("[role=log]", "NotReady")
 
@@ -79,7 +83,7 @@ def test_a_learner_kills_a_node_starts_a_lesson_and_solves_a_task(
     driver: Driver, site: Site
 ) -> None:
     driver.open(site.url)
-    driver.wait_for(".term", then=f"{STYLE}.textDecorationStyle === 'dotted'")
+    driver.wait_for(".term", then=IS_DOTTED)
     kill_a_node(driver)
 
     driver.open(f"{site.url}/lesson/a-node-dies")

@@ -2,6 +2,7 @@
 // to the line and column.
 
 import { h, render } from "preact";
+import { loadChunk } from "../core/chunks.ts";
 import { announceCommand } from "../net/lab.js";
 import { whenSeen } from "../seen.js";
 import { quote } from "../state/commands.js";
@@ -43,7 +44,7 @@ const POLL_MS = 250;
 const PROBLEMS_MAX = 12;
 
 /** The editor still works if completion and live errors fail to load. */
-const loadAssist = () => import("../editor/assist.js").then(({ assist }) => assist, () => []);
+const loadAssist = () => loadChunk(import("../editor/assist.js")).then(({ assist }) => assist, () => []);
 
 export class Editor {
   /**
@@ -136,7 +137,7 @@ export class Editor {
   }
 
   async loadVim({ usesVim }) {
-    if (usesVim) this.vim ??= await import("../workspace/editor/vim.tsx").catch(() => null);
+    if (usesVim) this.vim ??= await loadChunk(import("../workspace/editor/vim.tsx")).catch(() => null);
   }
 
   writeSheet() {

@@ -2,6 +2,7 @@
 // their value until the next sample, as rates and counts of the lab do.
 
 import { Component, h } from "preact";
+import { loadChunk } from "../core/chunks.ts";
 import { ink } from "../ink.js";
 import { short } from "../words.js";
 
@@ -15,7 +16,7 @@ let library = null;
 
 /** Its code comes behind the first picture; a chart that finds it missing tries again when it is drawn anew. */
 async function load() {
-  const { default: uPlot } = await import("../packages/uplot.ts");
+  const { default: uPlot } = await loadChunk(import("../packages/uplot.ts"));
   return { uPlot, steps: uPlot.paths.stepped({ align: 1 }) };
 }
 

@@ -1,6 +1,7 @@
 // The sheet that the YAML editor writes on: CodeMirror, fetched when the editor is first seen. Knows
 // text, lines and marks; knows nothing of the lab.
 
+import { loadChunk } from "../core/chunks.ts";
 import { t } from "../words.js";
 
 /** The sentence on how the keyboard gets out of it. */
@@ -18,7 +19,7 @@ const ROWS_ABOVE = 2;
  * @param {Promise<object[]> | object[]} [yamlExtensions] more CodeMirror extensions for YAML files
  */
 export async function openSheet(place, text, onApply, wraps, onChange, yamlExtensions = []) {
-  const [mirror, forYaml] = await Promise.all([import("../packages/codemirror.ts"), yamlExtensions]);
+  const [mirror, forYaml] = await Promise.all([loadChunk(import("../packages/codemirror.ts")), yamlExtensions]);
   const { EditorState, EditorView, setDiagnostics } = mirror;
   /** Who only walks through the page with Tab is led on; who has begun to write indents. */
   const hand = { writes: false };
