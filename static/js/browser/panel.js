@@ -1,12 +1,12 @@
 // The Open app panel: a small browser that shows what a customer would get right now.
 
 import { Component, h } from "preact";
-import { loadStylesheet } from "../stylesheet.js";
 import { because, t } from "../words.js";
 import { PageFrame, isTyping } from "./frame.js";
 import { pageNotice, resultLine } from "./notices.js";
 import { Tab, isFailure } from "./tab.js";
 import { resolve } from "./urls.js";
+import "./panel.css";
 
 const REFRESH_MS = 2_000;
 const ICONS = {
@@ -14,8 +14,6 @@ const ICONS = {
   reload: "M13 8a5 5 0 1 1-1.6-3.7M13 2v3h-3",
   addresses: "m4 6 4 4 4-4",
 };
-
-const styled = loadStylesheet("browser");
 
 const iconButton = (icon, label, props) => h("button", { type: "button", class: "browser-icon", "aria-label": label, title: label, ...props },
   h("svg", { viewBox: "0 0 16 16", "aria-hidden": true }, h("path", { d: ICONS[icon] })));
@@ -29,14 +27,13 @@ const iconButton = (icon, label, props) => h("button", { type: "button", class: 
  * - `isHidden`: optional. Stops the automatic refreshes.
  */
 export class AppBrowser extends Component {
-  state = { isStyled: false, isListOpen: false, draft: null };
+  state = { isListOpen: false, draft: null };
   tab = new Tab(this.props.lab, () => this.forceUpdate());
   reportedVisit = 0;
 
   componentDidMount() {
     this.timer = setInterval(() => document.hidden || this.props.isHidden || this.tab.refresh(), REFRESH_MS);
     this.tab.start(this.props.opening?.url);
-    styled.then(() => this.setState({ isStyled: true }));
   }
 
   componentDidUpdate({ opening, isHidden }) {
@@ -62,8 +59,7 @@ export class AppBrowser extends Component {
     this.tab.open(url, isPost ? data : null);
   };
 
-  render({ actions }, { isStyled, isListOpen }) {
-    if (!isStyled) return null;
+  render({ actions }, { isListOpen }) {
     const { tab } = this;
     const { page } = tab;
     // An error would take the keyboard away in the middle of a word, so only the line below the page reports it.
