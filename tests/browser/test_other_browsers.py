@@ -55,11 +55,11 @@ def kill_a_node(driver: Driver) -> None:
 
 
 def start_a_lesson(driver: Driver) -> None:
-    driver.press("Start")
+    driver.type(ENTER, "main form button")
     driver.press("Continue")
     driver.type(" ", ".recall input[value=a]")
-    driver.type(ENTER, "#column button.main:not(.off), #column .main button")
-    driver.press("Continue")
+    driver.press("Submit")
+    driver.press("Start the lesson")
     driver.type(" ", ".predict input[value=b]")
     driver.press("sure")
     driver.wait_for(".phase.do")

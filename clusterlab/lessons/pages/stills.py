@@ -74,7 +74,7 @@ def still(request: HttpRequest, name: str, step: str, phase: str) -> HttpRespons
         return HttpResponse(content, content_type="application/json")
     is_pending = not is_finished and _start_rendering(lesson, folder).is_alive()
     drawing = home.lesson_card(lesson, None, settings.LANGUAGE_CODE)["drawing"]
-    markup = render_to_string("drawings/parts.svg") + render_to_string(drawing)
+    markup = render_to_string("still_drawing.html", {"drawing": drawing})
     return JsonResponse({"drawing": markup}, status=PENDING if is_pending else 200)
 
 

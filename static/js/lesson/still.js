@@ -2,7 +2,6 @@
 
 import { Component, h, render } from "preact";
 import { Store } from "../state/store.js";
-import { stylesheetUrl } from "../stylesheet.js";
 import { t } from "../words.js";
 import { ViewPicker } from "./picture.js";
 import "../../css/still.css";
@@ -67,7 +66,7 @@ export class Still extends Component {
 /** The class names in drawings.css would clash with the page's, so a drawing gets a shadow root. */
 function drawingElement(markup) {
   const element = Object.assign(document.createElement("div"), { className: "still-drawing" });
-  element.attachShadow({ mode: "open" }).innerHTML = `<link rel="stylesheet" href="${stylesheetUrl("drawings")}">${markup}`;
+  element.attachShadow({ mode: "open" }).innerHTML = markup;
   return element;
 }
 
