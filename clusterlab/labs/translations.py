@@ -27,6 +27,14 @@ class Catalog(NamedTuple):
     version: str
 
 
+def catalog_key(text: str) -> int:
+    """Return a text's 32-bit FNV-1a hash. The bundles already have the English, so the script doesn't repeat it."""
+    key = 0x811C9DC5
+    for character in text:
+        key = (key ^ ord(character)) * 0x01000193 & 0xFFFFFFFF
+    return key
+
+
 def load_catalog(language: str) -> Catalog:
     """Return the browser's catalog. It omits strings that are the same in English."""
     return _build_catalog(language, load_manifest().strings)
@@ -37,7 +45,8 @@ def _build_catalog(language: str, strings: tuple[str, ...]) -> Catalog:
     with override(language):
         texts = {text: translated for text in strings if (translated := gettext(text)) != text}
         texts |= {key: gettext(template) for key, template in REASONS.items()}
-    literal = json.dumps(texts, ensure_ascii=False, separators=(",", ":"))
+    columns = {"keys": list(map(catalog_key, texts)), "texts": list(texts.values())}
+    literal = json.dumps(columns, ensure_ascii=False, separators=(",", ":"))
     script = f"globalThis.translations={literal}".encode()
     return Catalog(texts, script, gzip.compress(script), hashlib.sha256(script).hexdigest()[:12])
 

@@ -1,7 +1,15 @@
 // Words in the reader's language. Keys are English texts, or keys of reasons.
 
 // The `script` template tag loads the catalog before any module that imports this one.
-const catalogue = globalThis.translations ?? {};
+const { keys = [], texts = [] } = globalThis.translations ?? {};
+const catalogue = new Map(keys.map((key, index) => [key, texts[index]]));
+
+/** Look up a text by its hash. `catalog_key` in clusterlab/labs/translations.py computes the same one. */
+function translationOf(text) {
+  let hash = 0x811c9dc5;
+  for (const character of text ?? "") hash = Math.imul(hash ^ character.codePointAt(0), 0x01000193);
+  return catalogue.get(hash >>> 0);
+}
 
 export const language = globalThis.document?.documentElement.lang || "en";
 const locale = language === "ko" ? "ko-KR" : "en-US";
@@ -12,7 +20,7 @@ const locale = language === "ko" ? "ko-KR" : "en-US";
  * @param {Object<string, string|number>} [params]
  */
 export function t(text, params = {}) {
-  return fill(catalogue[text] || text, params);
+  return fill(translationOf(text) || text, params);
 }
 
 /** A number and its unit stay on one line. */
@@ -45,7 +53,7 @@ export function within(template) {
 export function because(reason, isWithin = false) {
   const params = {};
   for (const [name, value] of Object.entries(reason.params ?? {})) params[name] = said(name, value);
-  const template = catalogue[reason.key];
+  const template = translationOf(reason.key);
   if (template) return singular(fill(isWithin ? within(template) : template, params));
   const rest = Object.values(params).join(" · ");
   return reason.key.replaceAll("-", " ") + (rest ? `: ${rest}` : "");

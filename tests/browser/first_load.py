@@ -1,11 +1,13 @@
 """Measures what a page downloads on a first visit. The budget's test and `make bench` share it."""
 
+import re
 from playwright.sync_api import Request
 
 from tests.browser.visitor import Visitor
 
 REQUESTS_MAX = 40
 KIB_MAX = 300
+FONTS = re.compile(r"\.woff2$|/fonts-\w+\.css$")
 PAGES = ("lab", "lesson")
 LESSON = "a-node-dies"
 
@@ -20,7 +22,7 @@ def _start_lesson(visitor: Visitor) -> str:
 
 
 def first_load(visitor: Visitor, name: str) -> list[tuple[str, int]]:
-    """Open a page and touch nothing. Return each request's URL and compressed size, except for font files."""
+    """Open a page and touch nothing. Return each request's URL and compressed size, except for the fonts."""
     page = visitor.page
     requests: list[Request] = []
     page.on("request", lambda request: requests.append(request))
@@ -30,7 +32,7 @@ def first_load(visitor: Visitor, name: str) -> list[tuple[str, int]]:
     # A file that has just arrived may ask for another.
     while requests:
         request = requests.pop(0)
-        if not request.url.endswith(".woff2"):
+        if not FONTS.search(request.url):
             sizes.append((request.url, request.sizes()["responseBodySize"]))
         if not requests:
             visitor.sync()

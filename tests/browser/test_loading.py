@@ -10,9 +10,10 @@ from tests.browser.visitor import Visit
 def test_a_first_visit_stays_within_the_budget(visit: Visit, name: str) -> None:
     # An English page loads the same files with a smaller catalog.
     sizes = first_load(visit("ko", panels="terminal"), name)
+    print(*sizes, sep="\n")
 
-    assert len(sizes) <= REQUESTS_MAX, sizes
-    assert 0 < sum(size for _, size in sizes) / 1024 <= KIB_MAX, sizes
+    assert len(sizes) <= REQUESTS_MAX
+    assert 0 < sum(size for _, size in sizes) / 1024 <= KIB_MAX
 
 
 def test_a_page_reloads_when_an_update_has_removed_its_chunks(visit: Visit) -> None:

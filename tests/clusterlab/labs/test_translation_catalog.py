@@ -7,6 +7,8 @@ from django.test import Client
 from django.utils.translation import override
 
 from clusterlab.labs.templatetags.packages import script
+from clusterlab.labs.bundles import load_manifest
+from clusterlab.labs.translations import catalog_key, load_catalog
 from tools.script_strings import extract
 
 
@@ -20,8 +22,14 @@ def test_the_catalog_loads_before_the_script_and_is_cached(client: Client) -> No
 
     response = client.get(catalog, headers={"Accept-Encoding": "gzip"})
 
-    assert '"Terminal":"터미널"' in gzip.decompress(response.content).decode()
+    assert '"터미널"' in gzip.decompress(response.content).decode()
     assert "immutable" in response["Cache-Control"]
+
+
+def test_no_two_strings_share_a_key() -> None:
+    texts = {*load_manifest().strings, *load_catalog("ko").texts}
+
+    assert len(set(map(catalog_key, texts))) == len(texts)
 
 
 def test_another_version_of_the_catalog_is_not_cached(client: Client) -> None:
