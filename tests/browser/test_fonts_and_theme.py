@@ -97,3 +97,21 @@ def test_the_page_follows_the_system_theme_until_the_user_chooses_one(visit: Vis
     expect(root).to_have_attribute("data-theme", "dark")
     page.reload()
     expect(root).to_have_attribute("data-theme", "dark")
+
+
+def test_on_a_phone_the_header_is_one_row_with_a_menu(visit: Visit) -> None:
+    visitor = visit(width=320, height=600)
+    page = visitor.page
+    page.goto(visitor.site.url)
+    header = page.get_by_role("banner")
+    menu, link = header.get_by_label("Menu"), header.get_by_role("link", name="Practice")
+    assert header.evaluate("row => [row.scrollWidth, row.offsetHeight]") == [320, 44]
+
+    menu.click()
+    link.press("Escape")
+    expect(link).to_be_hidden()
+    expect(menu).to_be_focused()
+    menu.click()
+    header.get_by_role("button", name="한국어").click()
+
+    expect(page.locator("html")).to_have_attribute("lang", "ko")

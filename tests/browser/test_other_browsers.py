@@ -12,6 +12,8 @@ from tools.machine import find_firefox, find_webkit
 
 FINDERS = {"firefox": find_firefox, "webkit": find_webkit}
 LAB_CONTROL = Path(__file__).with_name("lab_control.js").read_text()
+HAS_NO_BLOCKED_FONT = """const { body, fonts } = arguments[0].contentDocument;
+return body.textContent && [...fonts].every((font) => font.status === "loaded");"""
 IS_DOTTED = "return getComputedStyle(arguments[0]).textDecorationStyle === 'dotted'"
 IS_UNSELECTABLE = """for (let each = arguments[0]; each; each = each.parentElement) {
   if (getComputedStyle(each).webkitUserSelect === "none") return true;
@@ -54,8 +56,13 @@ def kill_a_node(driver: Driver) -> None:
     driver.wait_for("[role=log]", "NotReady")
 
 
+def open_the_shop(driver: Driver) -> None:
+    driver.press("Browser")
+    driver.wait_for("#browser iframe", then=HAS_NO_BLOCKED_FONT)
+
+
 def start_a_lesson(driver: Driver) -> None:
-    driver.type(ENTER, "main form button")
+    driver.press("Get started")
     driver.press("Continue")
     driver.type(" ", ".recall input[value=a]")
     driver.press("Submit")
@@ -85,6 +92,7 @@ def test_a_learner_kills_a_node_starts_a_lesson_and_solves_a_task(
     driver.open(site.url)
     driver.wait_for(".term", then=IS_DOTTED)
     kill_a_node(driver)
+    open_the_shop(driver)
 
     driver.open(f"{site.url}/lesson/a-node-dies")
     start_a_lesson(driver)
