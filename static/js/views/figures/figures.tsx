@@ -1,6 +1,7 @@
 // Loads the figures' code when a page first needs it, and lays out a step's figures in rows.
 
 import type { VNode } from "preact";
+import { loadChunk } from "../../core/chunks.ts";
 import type { CATALOG } from "./catalog.ts";
 import type { FigureView } from "./parts.tsx";
 
@@ -16,17 +17,10 @@ export class Figures {
 
   /** Start loading the figures, and return whether they have arrived. */
   load(): boolean {
-    if (!this.#isRequested) import("./catalog.ts").then((module) => (this.#catalog = module.CATALOG), () => this.#recover()).finally(this.redraw);
+    const retrySoon = () => setTimeout(() => (this.#isRequested = false), RETRY_MS);
+    if (!this.#isRequested) loadChunk(import("./catalog.ts")).then((module) => (this.#catalog = module.CATALOG), retrySoon).finally(this.redraw);
     this.#isRequested = true;
     return Boolean(this.#catalog);
-  }
-
-  /** Try again soon. After an update, the server no longer has this page's bundles, so only a reload helps. */
-  async #recover(): Promise<void> {
-    const script = document.querySelector<HTMLScriptElement>("script[type=module][src*='/vendor/']")!;
-    const response = await fetch(script.src, { method: "HEAD", cache: "no-store" }).catch(() => null);
-    if (response?.status === 404) location.reload();
-    else setTimeout(() => (this.#isRequested = false), RETRY_MS);
   }
 
   /** Return the optional tables that some rows of figures read. */
