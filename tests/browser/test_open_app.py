@@ -133,7 +133,7 @@ def test_an_order_is_placed_in_korean_and_a_failing_call_is_explained(visit: Vis
     learner = visit("ko", panels="")
     learner.open_lab(learner.create_lab(scenario="shop-v2"))
     panel, page = learner.page.locator("#browser"), learner.page.frame_locator("#browser iframe")
-    learner.page.get_by_role("button", name="앱 열기").click()
+    learner.page.get_by_role("tab", name="브라우저").click()
     page.get_by_label("이름").fill("김하늘")
     page.get_by_role("button").click()
     expect(page.locator("table")).to_contain_text("김하늘")

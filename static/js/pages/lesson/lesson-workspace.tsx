@@ -98,7 +98,6 @@ function toolArea(player: Player): ToolArea {
     ),
     onShow(id, isPointer) {
       if (id === "inspector") selection.isInFront = true;
-      else if (!id && shown === "inspector") selection.select(null, "", true);
       else area.onShow(id, isPointer);
       player.changed();
     },
