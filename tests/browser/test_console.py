@@ -19,7 +19,7 @@ def test_a_demo_opens_in_the_lab_and_asks_a_question_there(visit: Visit, site: S
     page.keyboard.press("Enter")
     expect(lab.get_by_role("log")).to_contain_text("worker-4")
     diagram, terminal = (lab.locator(each).bounding_box() for each in ("#diagram", "#terminal"))
-    assert diagram and terminal and terminal["x"] >= diagram["x"] + diagram["width"]
+    assert diagram and terminal and terminal["x"] + terminal["width"] <= diagram["x"]
     room.press("Hide terminal")
     expect(page.locator(".on-air b")).to_have_text("Nodes view")
 

@@ -43,7 +43,7 @@ def test_the_inspector_shows_the_autoscalers_formula_after_a_load_change(visit: 
     learner.advance_until_output('pod "load-generator" deleted from default namespace')
 
     learner.enter_command("kubectl get hpa web -o yaml > /tmp/web.yaml")
-    page.get_by_role("tab", name="YAML", exact=True).click()
+    page.get_by_role("tab", name="Editor", exact=True).click()
     learner.advance_until(page.locator("#editor", has_text="kind: HorizontalPodAutoscaler"))
     expect(page.locator("#editor .head")).to_contain_text("/tmp/web.yaml")
 
