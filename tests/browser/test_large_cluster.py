@@ -48,7 +48,7 @@ def test_the_one_broken_worker_can_be_found_and_inspected(visit: Visit) -> None:
     expect(looks).to_contain_text(BROKEN)
     looks.click()
 
-    node = page.locator(f'#scene [data-kind=Node][data-key="{BROKEN}"]')
+    node = page.locator(f'#scene [data-node="{BROKEN}"]')
     expect(node).to_contain_text("powered off")
     expect(page.locator("#scene [data-phase=ghost]")).to_have_count(10)
     expect(page.locator("#inspector header")).to_contain_text(BROKEN)

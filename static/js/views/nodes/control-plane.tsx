@@ -105,7 +105,7 @@ function Etcd({ member, now }: { member: MemberRow; now: number }): VNode {
   const left = { leader: 1, down: 0 }[role] ?? countdown;
   return (
     <div class={classes(styles.etcd, role === "down" && styles.down)}>
-      <small data-term="office-etcd">etcd</small>
+      <small data-term={role === "leader" ? "office-etcd" : "etcd"}>etcd</small>
       <span class={styles.log} data-term="log">
         {log.slice(-LOG_ENTRIES).map(([index, , isCommitted]) => <i key={index} class={classes(isCommitted && styles.committed)} />)}
       </span>

@@ -32,7 +32,7 @@ export function SpareCard({ light = [] }: Pick<ViewOptions, "light">): VNode {
 const ZONES_MIN = 3;
 /** The picture already shows these taints as a role, a cordon or NotReady. */
 const OBVIOUS_TAINT = /^(node-role\.kubernetes\.io\/control-plane|node\.kubernetes\.io\/(unschedulable|unreachable|not-ready)):/;
-/** The inspector lists the rest. */
+/** A control plane node has room for only one. The inspector lists the rest. */
 const REASONS_MAX = 2;
 
 /** Draw what decides which pods a node gets: its zone, and its taints or why it rejects the selected Pending pod. */
@@ -53,7 +53,7 @@ function restrictions(store: ViewOptions["store"], name: string): VNode | false 
   const verdict = !store.isPast && selection?.kind === "Pod" && verdicts?.key === selection.key ? verdicts.told : undefined;
   const rejection = verdict?.state === "pending" && verdict.rejections.find(({ nodes }) => nodes.includes(name));
   if (rejection) {
-    const reasons = rejection.reasons.map((reason) => wordsFor(reason)[1]).filter(Boolean).slice(0, REASONS_MAX);
+    const reasons = rejection.reasons.map((reason) => wordsFor(reason)[1]).filter(Boolean).slice(0, name in store.table("member") ? 1 : REASONS_MAX);
     return <small data-level="bad" data-term="scheduler">{reasons.map((reason) => `✕ ${reason}`).join(" ")}</small>;
   }
   const taints = store.table("node")[name]?.taints.filter((taint) => !OBVIOUS_TAINT.test(taint)) ?? [];

@@ -35,7 +35,7 @@ function LargeCluster(view: Props): VNode {
     return (
       <>
         {tiles.back(opened)}
-        <NodesView {...view} only={opened} shows={["resources", "timers"]} names={["all"]} size={{ ...size, height: size.height - BACK_ROW_PX }} />
+        <NodesView {...view} only={opened} shows={["resources"]} names={["all"]} size={{ ...size, height: size.height - BACK_ROW_PX }} />
       </>
     );
   }
