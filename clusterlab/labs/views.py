@@ -112,11 +112,14 @@ def start_over(request: HttpRequest, lab_id: str) -> HttpResponse:
 
 @require_safe
 def glossary(request: HttpRequest, language: str) -> HttpResponse:
-    """Return each glossary term's title and tooltip text in a language."""
+    """Return each glossary term's title and tooltip text in a language. `?patterns` leaves both empty."""
     if language not in dict(settings.LANGUAGES):
         raise Http404
     with override(language):
-        return JsonResponse(translate_glossary(), encoder=UnicodeJSONEncoder)
+        terms = translate_glossary()
+    if "patterns" in request.GET:
+        terms = {term: ("", "", pattern) for term, (_, _, pattern) in terms.items() if pattern}
+    return JsonResponse(terms, encoder=UnicodeJSONEncoder)
 
 
 @require_safe

@@ -26,7 +26,9 @@ def first_load(visitor: Visitor, name: str) -> list[tuple[str, int]]:
     page = visitor.page
     requests: list[Request] = []
     page.on("request", lambda request: requests.append(request))
-    page.goto(visitor.create_lab() if name == "lab" else _start_lesson(visitor))
+    # The glossary is the last thing that a page asks for, after a delay.
+    with page.expect_request("**/glossary/*"):
+        page.goto(visitor.create_lab() if name == "lab" else _start_lesson(visitor))
     page.locator("body:is(.lab, .player):not(.loading)").wait_for()
     sizes: list[tuple[str, int]] = []
     # A file that has just arrived may ask for another.

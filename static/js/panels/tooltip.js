@@ -1,7 +1,7 @@
 // One tooltip for the page: what a term means, on hover, on focus, by a click and under a finger, away with
 // Escape. Who presses a button wants to see what happens there: nothing opens until the pointer has moved on.
 
-import { glossary } from "../state/glossary.js";
+import { definitions, glossary } from "../state/glossary.js";
 
 const DELAY_MS = 420;
 const PATIENCE_MS = 2000;
@@ -30,7 +30,7 @@ export function startTooltips() {
     over = null;
   };
   const show = async (target) => {
-    const words = (await glossary())?.[target.dataset.term];
+    const words = (await definitions())?.[target.dataset.term];
     if (!words || over !== target || !target.isConnected) return;
     const { command, more } = target.dataset;
     tip.replaceChildren(

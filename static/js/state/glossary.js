@@ -6,15 +6,25 @@ const SENTENCES_MAX = 1_000;
 /** These kinds are also everyday words, so they only count as terms when they're capitalized. */
 const EVERYDAY = ["job", "role", "secret"];
 let asked = null;
+let defined = null;
 let marker = null;
 const known = new Map();
 
-/** Return what each term means: asked for once, and again at the next hover if that failed. */
+async function fetchTerms(query = "") {
+  const answer = await fetch(`/glossary/${language}.json${query}`);
+  if (!answer.ok) throw new Error(answer.statusText);
+  return answer.json();
+}
+
+/** Return what each term means. It's fetched for the first tooltip, and again for the next if that failed. */
+export function definitions() {
+  defined ??= fetchTerms();
+  return defined.catch(() => (defined = null));
+}
+
+/** Fetch the patterns that find terms in a sentence. */
 export function glossary() {
-  asked ??= fetch(`/glossary/${language}.json`).then((answer) => {
-    if (!answer.ok) throw new Error(answer.statusText);
-    return answer.json();
-  }).then((terms) => {
+  asked ??= fetchTerms("?patterns").then((terms) => {
     marker = markerOf(terms);
     known.clear();
     return terms;

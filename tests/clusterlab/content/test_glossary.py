@@ -44,6 +44,7 @@ def test_the_page_gets_the_terms_in_its_own_language() -> None:
 
 
 def test_a_language_that_is_not_spoken_here_has_no_terms() -> None:
+    assert Client().get("/glossary/ko.json?patterns").json()["pod"][:2] == ["", ""]
     assert Client().get("/glossary/fr.json").status_code == 404
 
 

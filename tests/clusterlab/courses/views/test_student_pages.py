@@ -32,7 +32,7 @@ def test_the_home_page_lists_what_is_due_by_the_students_own_dates(clock) -> Non
     )
     assert "Shut" not in page
     assert "Unopened" not in page
-    assert "work.css" not in Client().get("/").text
+    assert "due-work" not in Client().get("/").text
 
 
 def test_overdue_work_does_not_hide_what_is_due_next(clock) -> None:
