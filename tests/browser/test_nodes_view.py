@@ -2,6 +2,7 @@
 
 from playwright.sync_api import expect
 
+from tests.browser.learner import Learner
 from tests.browser.visitor import Visit
 
 WIRED_PODS = """() => {
@@ -11,6 +12,12 @@ WIRED_PODS = """() => {
     const { left, right, top, bottom } = pod.getBoundingClientRect();
     return ends.some((end) => end.right > left && end.left < right && end.bottom > top && end.top < bottom);
   }).map((pod) => [pod.querySelector("b").textContent, pod.dataset.phase]);
+}"""
+# The built-in lessons have figures. A teacher's lesson may only have `shows`.
+WITHOUT_FIGURES = """{
+  const parse = JSON.parse;
+  const shows = ["users", "services", "members", "resources", "addresses"];
+  JSON.parse = (text) => parse(text, (_, value) => value?.figures ? { ...value, figures: [], shows } : value);
 }"""
 
 
@@ -42,3 +49,22 @@ def test_a_small_laptop_fits_a_new_node_and_many_more_pods(visit: Visit) -> None
     expect(page.locator("#scene [data-kind=Pod]")).to_have_count(52)
     for worker in page.locator("#scene [data-node]").all():
         expect(worker).to_be_in_viewport(ratio=0.99)
+
+
+def test_a_lesson_without_figures_has_its_control_in_the_nodes_view(visit: Visit) -> None:
+    visitor = visit()
+    visitor.page.add_init_script(WITHOUT_FIGURES)
+    learner = Learner(visitor)
+    learner.press_continue("say")
+    learner.answer("recall", "a")
+    learner.press_continue()
+    learner.answer("predict", "b")
+    learner.wait_for_task()
+    scene = learner.page.locator("#scene")
+    expect(scene.locator(".lit")).to_have_attribute("data-node", "worker-3")
+    expect(scene.locator("[data-kind=Pod]").first).to_contain_text("10.244.")
+    expect(scene.locator("[data-kind=Ingress], [data-power]")).to_have_count(0)
+
+    learner.page.locator("#control [data-do=power-off]").click()
+
+    expect(scene.locator("[data-node=worker-3]")).to_contain_text("powered off")
