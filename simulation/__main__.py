@@ -5,56 +5,23 @@ Runs a lab without a browser, Django or a network.
 
 import argparse
 import sys
+from functools import partial
 from pathlib import Path
 
-from simulation.lab.limits import FILES_BYTES_MAX
+from msgspec.structs import replace
+
+from simulation.lab.lab import Lab
 from simulation.scenarios.encodings import (
     UnsupportedEncoding,
     decode_text,
     escape_unencodable_output,
 )
-from simulation.scenarios.player import Player
+from simulation.scenarios.files import read_relative_files
+from simulation.scenarios.player import genesis_of
+from simulation.scenarios.runner import Runner
 from simulation.scenarios.script import ScriptError, parse_script
 
 MISTAKEN, INTERRUPTED = 2, 130
-ENDINGS = (".yaml", ".yml", ".json")
-
-
-def _text(path: Path) -> str:
-    """Return a file's text; raise NoText if its encoding is unsupported."""
-    data = path.read_bytes()
-    try:
-        return decode_text(data)
-    except UnsupportedEncoding as problem:
-        if b"\0" in data:
-            # A binary file, such as an image for --from-file, has no encoding to fix.
-            return data.decode(errors="replace")
-        raise UnsupportedEncoding(problem.line, path.name) from None
-
-
-def read_relative_files(script: Path, name: str) -> dict[str, str] | None:
-    """Read a file, or all files of a directory, by a path relative to a script."""
-    path = script.parent / name
-    if path.is_file() and path.stat().st_size <= FILES_BYTES_MAX:
-        return {name: _text(path)}
-    if path.is_dir():
-        folder = name.removeprefix("./").rstrip("/")
-        prefix = "" if folder in ("", ".") else f"{folder}/"
-        small = [
-            each
-            for each in sorted(path.iterdir())
-            if each.is_file() and each.stat().st_size <= FILES_BYTES_MAX
-        ]
-        # Of a folder of manifests only these count; one of settings is taken whole.
-        chosen = [each for each in small if each.suffix in ENDINGS] or small
-        return {f"{prefix}{each.name}": _text(each) for each in chosen} or None
-    if "*" in name and not name.startswith(("/", "..")):
-        return {
-            each.relative_to(script.parent).as_posix(): _text(each)
-            for each in sorted(script.parent.glob(name))
-            if each.is_file() and each.stat().st_size <= FILES_BYTES_MAX
-        } or None
-    return None
 
 
 def play(arguments: argparse.Namespace) -> int:
@@ -71,14 +38,10 @@ def play(arguments: argparse.Namespace) -> int:
         return MISTAKEN
     try:
         script = parse_script(text)
-        player = Player(
-            script,
-            lambda name: read_relative_files(path, name),
-            lambda line: print(line, flush=True),
-            arguments.seed,
-            arguments.story,
-        )
-        player.play()
+        if arguments.story:
+            script = replace(script, story=("*",))
+        lab = Lab.create(genesis_of(script, arguments.seed))
+        Runner(lab, partial(read_relative_files, path)).play(script, partial(print, flush=True))
     except BrokenPipeError:
         # The program behind the pipe, such as head, has read enough and closed it.
         sys.stderr.close()

@@ -1,47 +1,103 @@
-"""Lesson file input, which tolerates the encodings and line endings that editors produce."""
+"""Finds, reads and caches content files. Reading tolerates the encodings and line endings that editors produce."""
 
-from collections.abc import Iterator
+import logging
+from collections.abc import Callable, Hashable
+from contextlib import suppress
+from functools import lru_cache
 from pathlib import Path
+from typing import TypeVar
 
 from clusterlab.content import limits
+from clusterlab.content.problems import InvalidContent, Problem
 from simulation.scenarios import encodings
 
+log = logging.getLogger(__name__)
+Content = TypeVar("Content")
+LESSON_FILE, INCIDENT_FILE, TASK_FILE = "lesson.yaml", "incident.yaml", "task.yaml"
+IGNORED_PREFIXES = (".", "_")
 
-class UnreadableFile(Exception):
-    """A file can't be read as text. The error has the line number and advice for the author."""
 
-    def __init__(self, text: str, line: int = 1) -> None:
-        super().__init__(text)
-        self.text, self.line = text, line
+def find_folders(root: Path, *names: str) -> list[Path]:
+    """Return `root` if it has a file with one of these names, and otherwise the folders in it that do."""
+    if any((root / name).is_file() for name in names):
+        return [root]
+    found = {path.parent for name in names for path in root.glob(f"*/{name}")}
+    return sorted(each for each in found if not each.name.startswith(IGNORED_PREFIXES))
+
+
+def find_files(folder: Path, pattern: str) -> list[Path]:
+    """Return a folder's matching files. Learners can read them, so links that lead out of it are skipped."""
+    inside = (each for each in folder.glob(pattern) if each.resolve().parent == folder.resolve())
+    return sorted(each for each in inside if each.is_file() and not each.name.startswith("."))
 
 
 def read_text_file(path: Path) -> str:
-    """Return a file's text with Unix line endings, or raise UnreadableFile."""
+    """Return a file's text with Unix line endings, or raise InvalidContent."""
+
+    def unreadable(text: str, line: int = 1) -> InvalidContent:
+        return InvalidContent([Problem(f"{path.parent.name}/{path.name}", line, text)])
+
     try:
         if path.stat().st_size > limits.FILE_BYTES_MAX:
-            raise UnreadableFile(
+            raise unreadable(
                 f"The file is too large. Keep it under {limits.FILE_BYTES_MAX // 1000} KB."
             )
         text = encodings.decode_text(path.read_bytes())
     except FileNotFoundError:
-        raise UnreadableFile("The file is missing. Create it, or check its name.") from None
+        raise unreadable("The file is missing. Create it, or check its name.") from None
     except OSError as problem:
-        raise UnreadableFile(f"Cannot read the file: {problem.strerror}.") from None
+        raise unreadable(f"Cannot read the file: {problem.strerror}.") from None
     except encodings.UnsupportedEncoding as problem:
-        raise UnreadableFile(str(problem), problem.line) from None
+        raise unreadable(str(problem), problem.line) from None
     if "\0" in text:
         line = text[: text.index("\0")].count("\n") + 1
-        raise UnreadableFile("The file is not UTF-8 text. Save it as UTF-8.", line)
+        raise unreadable("The file is not UTF-8 text. Save it as UTF-8.", line)
     return text.replace("\r\n", "\n").replace("\r", "\n")
 
 
-def find_manifests(folder: Path) -> Iterator[Path]:
-    """Yield a lesson's YAML files, which its labs and its editor may use.
+def read_files(paths: list[Path], problems: list[Problem]) -> dict[str, str]:
+    """Return each file's text by name. An unreadable file is empty, and is added to `problems`."""
+    texts = {path.name: "" for path in paths}
+    for path in paths:
+        try:
+            texts[path.name] = read_text_file(path)
+        except InvalidContent as invalid:
+            problems += invalid.problems
+    return texts
 
-    Symlinks that point outside the folder are skipped, because lessons are shared and learners can read these
-    files.
+
+def read_manifests(definition: Path, problems: list[Problem]) -> dict[str, str]:
+    """Return the YAML files next to a lesson.yaml or an incident.yaml, by name."""
+    paths = find_files(definition.parent, "*.yaml")
+    return read_files([each for each in paths if each != definition], problems)
+
+
+def folder_version(folder: Path) -> Hashable:
+    """Return a value that changes whenever one of a folder's files does."""
+    found = set()
+    for path in folder.glob("*"):
+        # An editor's temporary file may already be gone.
+        with suppress(OSError):
+            stat = path.stat()
+            found.add((path.name, stat.st_mtime_ns, stat.st_size))
+    return frozenset(found)
+
+
+def cached_loader(load: Callable[..., Content]) -> Callable[..., Content | list[Problem]]:
+    """Cache `load(folder, ...)` until the folder's files change.
+
+    Problems are logged and returned instead of raised, because nothing in a folder may break the site.
     """
-    home = folder.resolve()
-    for path in sorted(folder.glob("*.yaml")):
-        if path.resolve().parent == home and not path.name.startswith("."):
-            yield path
+
+    @lru_cache(maxsize=2 * limits.SCHOOL_LESSONS_MAX)
+    def load_version(version: Hashable, folder: Path, *args: Hashable) -> Content | list[Problem]:
+        try:
+            return load(folder, *args)
+        except InvalidContent as invalid:
+            log.error("Skipping %s:\n%s", folder.name, invalid)
+            return invalid.problems
+        except Exception as problem:
+            log.exception("Skipping %s", folder.name)
+            return [Problem(folder.name, 0, f"Cannot read the folder: {problem!r}")]
+
+    return lambda folder, *args: load_version(folder_version(folder), folder, *args)

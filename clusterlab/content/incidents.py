@@ -8,26 +8,25 @@ An incident's name consists of its kind's number and its seed, as in incident-7-
 away the cause, and it stays valid as long as the kind keeps its number.
 """
 
-import logging
 import re
 import secrets
 from collections.abc import Collection, Iterator
-from functools import lru_cache
-from itertools import pairwise
 from pathlib import Path
 
 import msgspec
 from django.conf import settings
 
-from clusterlab.content.files import find_manifests
-from clusterlab.content.lessons import text_validation, validation
-from clusterlab.content.lessons.loader import (
-    INCIDENT,
-    INCIDENT_PREFIX,
-    LANGUAGES,
-    Lesson,
-    LessonText,
+from clusterlab.content.files import (
+    INCIDENT_FILE,
+    cached_loader,
+    find_folders,
+    folder_version,
+    read_manifests,
+    read_text_file,
 )
+from clusterlab.content.languages import LANGUAGES, read_texts
+from clusterlab.content.lessons import text_validation, validation
+from clusterlab.content.lessons.loader import INCIDENT, INCIDENT_PREFIX, Lesson, LessonText
 from clusterlab.content.lessons.schema import (
     NEVER,
     NODES,
@@ -42,17 +41,14 @@ from clusterlab.content.lessons.schema import (
     Structure,
     Task,
 )
-from clusterlab.content.problems import InvalidLesson, Problem
-from clusterlab.content.texts import MarkdownParser, Section, to_plain_text
+from clusterlab.content.problems import InvalidContent, Problem
+from clusterlab.content.texts import Section, to_plain_text
 from clusterlab.content.variants import SEEDS, fill, pick_variables
 from clusterlab.content.yaml_reader import INVALID, YamlReader
 from simulation.kernel.records import Record
 from simulation.kernel.units import MINUTE, SECOND, Duration
 
-log = logging.getLogger(__name__)
-
 INCIDENTS_DIR = Path(settings.BASE_DIR) / "incidents"
-FILE = "incident.yaml"
 NAME_PATTERN = re.compile(rf"{INCIDENT_PREFIX}([1-9][0-9]?)-([1-9][0-9]{{0,8}})")
 CALL, REPAIR, LEARNED = "call", "repair", "learned"
 ROUTES = ("shop.local/", "shop.local/cart", "shop.local/pay", "shop.local/orders")
@@ -102,9 +98,14 @@ class Incident(Record):
     columns: list[str] | None = None
 
 
-def incident_folders() -> Iterator[Path]:
-    """Yield the folder of each kind of incident."""
-    yield from sorted(path.parent for path in INCIDENTS_DIR.glob(f"[0-9][0-9]-*/{FILE}"))
+def incident_folders() -> list[Path]:
+    """Return the folder of each kind of incident."""
+    return [each for each in find_folders(INCIDENTS_DIR, INCIDENT_FILE) if each.name[:2].isdigit()]
+
+
+def folders_by_kind() -> dict[int, Path]:
+    """Return the same folders by the number that their names start with."""
+    return {int(each.name.partition("-")[0]): each for each in incident_folders()}
 
 
 def kinds_for(finished: Collection[str]) -> list[int]:
@@ -119,18 +120,26 @@ def kinds_of(lesson: str) -> list[int]:
 
 def _lessons() -> dict[int, str]:
     """Return the lesson that each kind of incident practices, or "" if it has none."""
-    return {_number(folder): lesson_of(folder) for folder in incident_folders()}
+    return {kind: lesson_of(folder) for kind, folder in folders_by_kind().items()}
 
 
 def lesson_of(folder: Path) -> str:
     """Return the lesson that a kind of incident practices, or "" if it has none."""
-    return _lesson_in(folder / FILE, (folder / FILE).stat().st_mtime_ns)
-
-
-@lru_cache(maxsize=200)
-def _lesson_in(path: Path, changed: int) -> str:
-    found = YamlReader(FILE).read(_content(path, []), Incident)
+    found = _definition(folder)
     return found.lesson if isinstance(found, Incident) else ""
+
+
+@cached_loader
+def _definition(folder: Path) -> Incident:
+    return _read_definition(folder, {})[1]
+
+
+def _read_definition(folder: Path, case: dict[str, str]) -> tuple[YamlReader, Incident]:
+    reader = YamlReader(f"{folder.name}/{INCIDENT_FILE}")
+    found = reader.read(fill(read_text_file(folder / INCIDENT_FILE), case), Incident)
+    if found is INVALID:
+        raise InvalidContent(reader.problems)
+    return reader, found
 
 
 def pick_incident(had: Collection[str], kinds: list[int]) -> str:
@@ -148,22 +157,16 @@ def pick_incident(had: Collection[str], kinds: list[int]) -> str:
 def find_incident(name: str) -> Lesson | None:
     """Return the incident with this name, or None."""
     found = NAME_PATTERN.fullmatch(name)
-    folder = next(
-        (each for each in incident_folders() if found and _number(each) == int(found[1])), None
-    )
+    folder = folders_by_kind().get(int(found[1])) if found else None
     if found is None or folder is None:
         return None
-    paths = [*folder.glob("*.*"), *INCIDENTS_DIR.glob("*.md")]
-    return _called(name, folder, int(found[2]), tuple(path.stat().st_mtime_ns for path in paths))
+    incident = _load(folder, name, int(found[2]), folder_version(INCIDENTS_DIR))
+    return incident if isinstance(incident, Lesson) else None
 
 
-@lru_cache(maxsize=200)
-def _called(name: str, folder: Path, seed: int, changed: tuple[int, ...]) -> Lesson | None:
-    try:
-        return msgspec.structs.replace(build_incident(folder, seed), name=name)
-    except InvalidLesson as mistakes:
-        log.error("Skipping incident %s:\n%s", folder.name, mistakes)
-        return None
+@cached_loader
+def _load(folder: Path, name: str, seed: int, shared_text_version: object) -> Lesson:
+    return msgspec.structs.replace(build_incident(folder, seed), name=name)
 
 
 def cause_of(incident: Lesson, language: str) -> str:
@@ -171,35 +174,19 @@ def cause_of(incident: Lesson, language: str) -> str:
     return to_plain_text(incident.words[language].steps[LEARNED].parts["say"].text[0])
 
 
-def _number(folder: Path) -> int:
-    return int(folder.name.partition("-")[0])
-
-
 def build_incident(folder: Path, seed: int) -> Lesson:
-    """Build the lesson for a kind of incident and a seed, or raise InvalidLesson."""
-    written = YamlReader(f"{folder.name}/{FILE}")
-    content = _content(folder / FILE, written.problems)
-    general = written.read(content, Incident)
-    if not isinstance(general, Incident):
-        raise InvalidLesson(sorted(set(written.problems)))
+    """Build the lesson for a kind of incident and a seed, or raise InvalidContent."""
+    _, general = _read_definition(folder, {})
     case = pick_variables(general.cases, general.choices, seed, folder.name)
-    written = YamlReader(written.file)
-    found = written.read(fill(content, case), Incident)
-    texts = {language: _texts(folder, language, case, written) for language in LANGUAGES}
-    for one, other in pairwise(texts):
-        names = (f"{folder.name}/{one}.md", f"{folder.name}/{other}.md")
-        written.problems += text_validation.compare_languages(names, texts[one][1], texts[other][1])
-    if written.problems or found is INVALID:
-        raise InvalidLesson(sorted(set(written.problems)))
+    written, found = _read_definition(folder, case)
+    texts = read_texts(folder, LANGUAGES, case, written.problems)
+    for language, (_, root) in texts.items():
+        written.problems += _validate_text(f"{folder.name}/{language}.md", root)
     structure = _structure(found)
-    files = {
-        path.name: _content(path, written.problems)
-        for path in find_manifests(folder)
-        if path.name != FILE
-    }
+    files = read_manifests(folder / INCIDENT_FILE, written.problems)
     validation.validate_structure(written, structure, files)
     if written.problems:
-        raise InvalidLesson(sorted(set(written.problems)))
+        raise InvalidContent(written.problems)
     words = {language: _words(language, *said) for language, said in texts.items()}
     lines = written.lines | {_place(path): line for path, line in written.lines.items()}
     return Lesson(
@@ -210,18 +197,9 @@ def build_incident(folder: Path, seed: int) -> Lesson:
         lines,
         written.conditions,
         files,
-        file=FILE,
+        file=INCIDENT_FILE,
         source=INCIDENT,
     )
-
-
-def _content(path: Path, problems: list[Problem]) -> str:
-    try:
-        return path.read_text(encoding="utf-8")
-    except (OSError, UnicodeDecodeError):
-        text = "Cannot read the file. Check that it exists and is saved as UTF-8."
-        problems.append(Problem(f"{path.parent.name}/{path.name}", 1, text))
-        return ""
 
 
 # --- what happens
@@ -276,30 +254,18 @@ def _place(path: tuple[str | int, ...]) -> tuple[str | int, ...]:
 # --- what is said
 
 
-def _texts(
-    folder: Path, language: str, case: dict[str, str], written: YamlReader
-) -> tuple[str, Section]:
-    """Read what is said of an incident in a language, and tell what is missing."""
-    file = f"{folder.name}/{language}.md"
-    reader = MarkdownParser(file)
-    title, root = reader.read(fill(_content(folder / f"{language}.md", written.problems), case))
-    written.problems += reader.problems
+def _validate_text(file: str, root: Section) -> Iterator[Problem]:
     for name in REQUIRED_SECTIONS:
-        said = root.parts.get(name)
-        if said is None or not (said.items if name == "hints" else said.text):
-            written.problems.append(
-                Problem(file, said.line if said else 1, f'Add text under "## {name}".')
-            )
-        elif name == "hints" and len(said.items) != text_validation.HINT_COUNT:
-            written.problems.append(Problem(file, said.line, text_validation.WRONG_HINT_COUNT))
-    return title, root
+        section = root.parts.get(name)
+        if section is None or not (section.items if name == "hints" else section.text):
+            yield Problem(file, section.line if section else 1, f'Add text under "## {name}".')
+        elif name == "hints" and len(section.items) != text_validation.HINT_COUNT:
+            yield Problem(file, section.line, text_validation.WRONG_HINT_COUNT)
 
 
 def _words(language: str, title: str, said: Section) -> LessonText:
     """Put what is said of an incident into what is said of all."""
-    about, frame = MarkdownParser(f"{language}.md").read(
-        (INCIDENTS_DIR / f"{language}.md").read_text("utf-8")
-    )
+    about, frame = read_texts(INCIDENTS_DIR, [language], {}, [])[language]
     steps = frame.parts
     parts = said.parts
     task = steps[REPAIR].parts["do"]

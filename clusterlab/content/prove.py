@@ -5,27 +5,27 @@ everything that is bundled. It prints a line for each check that passes, and the
 """
 
 import os
-from argparse import ArgumentParser
 from collections.abc import Callable
 from pathlib import Path
-from tempfile import TemporaryDirectory
 
-import django
 import msgspec
 
-from clusterlab.content.problems import InvalidLesson, Problem
+from clusterlab.content import incidents
+from clusterlab.content.files import INCIDENT_FILE, TASK_FILE, find_folders
+from clusterlab.content.lessons import lint, proof, registry, visibility
+from clusterlab.content.lessons.loader import COURSE
+from clusterlab.content.problems import InvalidContent, Problem
+from clusterlab.content.tasks.proof import prove_task
+from clusterlab.content.tasks.registry import TASKS_DIR, task_folders
 
 Say = Callable[[str], None]
 
 
 def prove(folder: Path, say: Say) -> list[Problem]:
     """Prove one lesson; say what is proved, and return what is wrong."""
-    from clusterlab.content.lessons import lint, proof, registry, visibility
-    from clusterlab.content.lessons.loader import COURSE
-
     try:
         lesson = registry.load_folder(folder)
-    except InvalidLesson as mistakes:
+    except InvalidContent as mistakes:
         say(f"\n{folder.name}")
         return mistakes.problems
     titles = " · ".join(lesson.words[language].title for language in lesson.languages)
@@ -57,16 +57,13 @@ def prove(folder: Path, say: Say) -> list[Problem]:
 
 def prove_incident(folder: Path, say: Say, seeds: int = 100) -> list[Problem]:
     """Prove what the first seeds make of an incident: each case once, in two labs."""
-    from clusterlab.content import incidents
-    from clusterlab.content.lessons import lint, proof
-
     problems: list[Problem] = []
     cases: set[bytes] = set()
     say(f"\n{folder.name}")
     for seed in range(1, seeds + 1):
         try:
             lesson = incidents.build_incident(folder, seed)
-        except InvalidLesson as mistakes:
+        except InvalidContent as mistakes:
             return mistakes.problems
         case = msgspec.json.encode((lesson.structure, lesson.words))
         if case in cases:
@@ -83,17 +80,11 @@ def prove_incident(folder: Path, say: Say, seeds: int = 100) -> list[Problem]:
 
 
 def folders_of(path: Path) -> list[Path]:
-    """Return the lesson, incident and task folders at a path. Raise InvalidLesson if there are none."""
-    from clusterlab.content import incidents
-    from clusterlab.content.lessons import registry
-    from clusterlab.content.tasks.registry import task_folders
-
-    if (path / incidents.FILE).is_file():
-        return [path]
-    found = sorted(each.parent for each in path.glob(f"*/{incidents.FILE}"))
+    """Return the lesson, incident and task folders at a path. Raise InvalidContent if there are none."""
+    found = find_folders(path, INCIDENT_FILE)
     found = found or [*registry.find_lesson_folders(path), *task_folders(path)]
     if not found:
-        raise InvalidLesson(
+        raise InvalidContent(
             [Problem(str(path), 0, 'The folder is empty. Create a lesson with "lesson new".')]
         )
     return found
@@ -101,22 +92,17 @@ def folders_of(path: Path) -> list[Path]:
 
 def report(arguments: list[str], say: Say = print, seeds: int = 0) -> bool:
     """Test the content of some folders, or everything bundled. Print the results, and return whether any failed."""
-    from clusterlab.content import incidents
-    from clusterlab.content.lessons import registry
-    from clusterlab.content.tasks.proof import prove_task
-    from clusterlab.content.tasks.registry import TASKS_DIR, task_folders
-
     try:
         folders = [each for name in arguments for each in folders_of(Path(name).resolve())]
-    except InvalidLesson as mistakes:
+    except InvalidContent as mistakes:
         say(str(mistakes))
         return True
     bundled = [*registry.course_folders(), *incidents.incident_folders(), *task_folders(TASKS_DIR)]
     found: dict[Path, list[Problem]] = {}
     for folder in folders or bundled:
-        if task_folders(folder) == [folder]:
+        if (folder / TASK_FILE).is_file():
             found[folder] = prove_task(folder, say, seeds)
-        elif (folder / incidents.FILE).is_file():
+        elif (folder / INCIDENT_FILE).is_file():
             found[folder] = prove_incident(folder, say)
         else:
             found[folder] = prove(folder, say)
@@ -131,19 +117,3 @@ def report(arguments: list[str], say: Say = print, seeds: int = 0) -> bool:
     count = "1 problem" if len(wrong) == 1 else f"{len(wrong)} problems"
     say(f"\nFound {count}.")
     return True
-
-
-def main(arguments: list[str]) -> int:
-    """Prove what the folders of a command line hold; return 1 if anything is wrong."""
-    parser = ArgumentParser(
-        prog="make lessons ARGS=…", description="Test lessons, incidents and tasks."
-    )
-    parser.add_argument("folder", nargs="*", help="what to test (default: everything bundled)")
-    parser.add_argument("--seeds", type=int, default=0, help="how many seeds to test tasks with")
-    options = parser.parse_args(arguments)
-    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clusterlab.settings")
-    with TemporaryDirectory() as state:
-        # Settings want a place for a secret; a proof leaves none behind.
-        os.environ["CLUSTERLAB_STATE"] = state
-        django.setup()
-        return int(report(options.folder, seeds=options.seeds))

@@ -6,13 +6,14 @@ are taken literally: `off` is a name here, not a boolean.
 
 import types
 import typing
+from collections.abc import Collection, Iterable
 from typing import Any, get_args, get_origin
 
 import msgspec
 import yaml
 
 from clusterlab.content.problems import Problem, suggest_name
-from simulation.scenarios.script import parse_duration
+from simulation.scenarios.script import ScriptError, parse_duration, parse_script
 from simulation.shell.errors import CommandError
 
 Path = tuple[str | int, ...]
@@ -33,6 +34,13 @@ def describe_yaml_error(problem: yaml.YAMLError) -> tuple[int, str]:
     return mark.line + 1 if mark else 1, f"Invalid YAML: {said}. {hint}"
 
 
+def find_line(lines: dict[Path, int], path: Path) -> int:
+    """Return the line of a part, or of the nearest one around it."""
+    while path and path not in lines:
+        path = path[:-1]
+    return lines.get(path, 1)
+
+
 class YamlReader:
     """Reads one file, recording its problems and the line number of each value."""
 
@@ -42,18 +50,32 @@ class YamlReader:
         self.lines: dict[Path, int] = {}
         self.conditions: dict[Path, str] = {}
 
-    def line(self, *path: str | int) -> int:
-        """Return the line of a part, or of the nearest one around it."""
-        while path and path not in self.lines:
-            path = path[:-1]
-        return self.lines.get(path, 1)
-
     def wrong(self, text: str, *path: str | int) -> None:
         """Note what is wrong with a part."""
-        self.problems.append(Problem(self.file, self.line(*path), text))
+        self.problems.append(Problem(self.file, find_line(self.lines, path), text))
+
+    def check_name(self, name: str, known: Iterable[str], *path: str | int) -> None:
+        """Record a problem unless a name is one of the known ones."""
+        names, key = list(known), next(each for each in reversed(path) if isinstance(each, str))
+        if name not in names:
+            text = f'"{name}" is not a valid value for {key}. {suggest_name(name, names)}'
+            self.wrong(text, *path)
+
+    def check_names(self, names: Iterable[str], known: Collection[str], *path: str | int) -> None:
+        """Check each name in a list."""
+        for place, name in enumerate(names):
+            self.check_name(name, known, *path, place)
+
+    def check_script(self, lines: list[str], *path: str | int) -> None:
+        """Record a problem for each command that doesn't parse."""
+        for place, line in enumerate(lines):
+            try:
+                parse_script(line)
+            except ScriptError as mistake:
+                self.wrong(f'Cannot run "{line}": {mistake.text}', *path, place)
 
     def read(self, text: str, wanted: Any) -> Any:
-        """Return a text as the type that is wanted, or BAD."""
+        """Return a text as the type that is wanted, or INVALID."""
         try:
             root = yaml.compose(text, Loader=yaml.SafeLoader)
         except yaml.YAMLError as problem:

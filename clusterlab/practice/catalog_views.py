@@ -18,12 +18,11 @@ from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
 from clusterlab.content import incidents
 from clusterlab.content.tasks import registry
+from clusterlab.content.tasks.incident import INCIDENT_LEVEL, INCIDENT_TOPIC
 from clusterlab.content.tasks.schema import BUILD, LEVELS, SCHOOL, TOPICS, Task
 from clusterlab.practice import attempts, coursework, history, limits
 from clusterlab.practice.models import DRILL, EXAM, PRACTICE, Attempt, AttemptTask
 from clusterlab.practice.scores import Score, total_score
-
-INCIDENT_TOPIC, INCIDENT_LEVEL = "troubleshooting", "medium"
 
 
 @require_safe

@@ -9,9 +9,10 @@ from django.utils.functional import cached_property
 
 from clusterlab import clock
 from clusterlab.accounts.models import Person
-from clusterlab.content.tasks.grader import Grade, Snapshot
+from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.tasks.schema import Task
 from clusterlab.runtime.models import Lab, Link
+from simulation.scenarios.runner import Snapshot
 
 PRACTICE, DRILL, EXAM = "practice", "drill", "exam"
 UNOPENED, PENDING, GRADED, FAILED = "unopened", "pending", "graded", "failed"

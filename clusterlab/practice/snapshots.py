@@ -4,7 +4,6 @@ from typing import Any
 
 import msgspec
 
-from clusterlab.content.tasks.grader import Snapshot
 from clusterlab.practice.models import SavedWork
 from clusterlab.runtime import keys
 from clusterlab.runtime.messaging import mailbox
@@ -16,6 +15,7 @@ from simulation.lab import commands
 from simulation.lab.genesis import STATE
 from simulation.lab.lab import Lab as Universe
 from simulation.scenarios.examples import attach_examples
+from simulation.scenarios.runner import Snapshot
 
 JOURNAL_FIELDS = ("at", "command_id", "actor", "command")
 

@@ -9,8 +9,7 @@ from django.db.models import F
 from kombu.exceptions import OperationalError
 
 from clusterlab import clock
-from clusterlab.content.tasks.grader import Snapshot
-from clusterlab.content.tasks.preparation import prepare_lab
+from clusterlab.content.tasks.sandbox import prepare_lab
 from clusterlab.content.tasks.schema import Task
 from clusterlab.practice import coursework, limits, snapshots
 from clusterlab.practice.models import EXAM, FAILED, UNOPENED, Attempt, AttemptTask, SavedWork
@@ -20,6 +19,7 @@ from clusterlab.runtime.models import Checkpoint, Lab, Link
 from clusterlab.runtime.storage.lab_cache import new_lab
 from simulation.lab.genesis import Genesis
 from simulation.lab.setup.school_images import with_school_images
+from simulation.scenarios.runner import Snapshot
 
 log = logging.getLogger(__name__)
 
@@ -49,7 +49,7 @@ def prepare(pk: int) -> None:
     if row is None:
         return
     try:
-        universe = prepare_lab(row.task, new_lab(_genesis(row.task)).universe)
+        universe = prepare_lab(row.task, Snapshot.of(new_lab(_genesis(row.task)).universe))
     except (DatabaseError, redis.RedisError):
         raise
     except Exception:

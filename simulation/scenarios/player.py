@@ -58,8 +58,6 @@ class Player:
         script: Script,
         file: Callable[[str], dict[str, str] | None],
         say: Callable[[str], None],
-        seed: int | None = None,
-        story: bool = False,
         lab: Lab | None = None,
         watch: Observer | None = None,
     ) -> None:
@@ -68,8 +66,8 @@ class Player:
         file: the files that a name of -f means, relative to the script; None if there is none.
         """
         self.script, self.file, self.say, self.watch = script, file, say, watch
-        self.lab = lab or Lab.create(genesis_of(script, seed))
-        self.story = ("*",) if story else script.story
+        self.lab = lab or Lab.create(genesis_of(script))
+        self.story = script.story
         self.told = self.lab.world.ledger.next_id - 1
         self.status = 0
         """How the latest line of the terminal ended."""

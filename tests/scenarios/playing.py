@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from simulation.__main__ import read_relative_files
+from simulation.scenarios.files import read_relative_files
 from simulation.scenarios.player import Player, genesis_of
 from simulation.scenarios.script import parse_script
 from tests.simulation.kubectl.terminals import open_lab

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from simulation.__main__ import read_relative_files
 from simulation.scenarios.encodings import UnsupportedEncoding, decode_text
+from simulation.scenarios.files import read_relative_files
 from simulation.scenarios.player import Player
 from simulation.scenarios.script import ScriptError, parse_script
 from tests.simulation.kubectl.terminals import a_lab

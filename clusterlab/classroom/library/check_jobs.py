@@ -10,9 +10,9 @@ from django.utils import translation
 from django.utils.translation import gettext
 
 from clusterlab.accounts.rate_limits import try_consume_as
+from clusterlab.content.problems import Problem, warning
 from clusterlab.content.sheets import checker, headers, limits
 from clusterlab.content.sheets import manifests as sheet_files
-from clusterlab.content.sheets.checks.problems import Problem, warning
 from clusterlab.runtime import keys
 from simulation.kernel.reasons import Refused
 
@@ -39,7 +39,9 @@ def poll(owner_id: int, job: str) -> list[Problem] | None:
     result = keys.connection().get(keys.sheet_check(owner_id, job))
     if result is None:
         return [_unfinished()]
-    return None if result == RUNNING else msgspec.json.decode(result, type=list[Problem])
+    if result == RUNNING:
+        return None
+    return [Problem("", *each) for each in msgspec.json.decode(result)]
 
 
 @shared_task(name="classroom.check_sheet", ignore_result=True)
@@ -54,7 +56,7 @@ def run_check(owner_id: int, job: str, text: str, manifests: dict[str, str], lan
         except Exception:
             log.exception("Could not play a cue sheet")
             problems = [_unfinished(), *checker.quick_check(text, manifests)]
-    client.set(key, msgspec.json.encode(problems), ex=limits.CHECK_KEPT_S)
+    client.set(key, msgspec.json.encode([each[1:] for each in problems]), ex=limits.CHECK_KEPT_S)
 
 
 def _unfinished() -> Problem:

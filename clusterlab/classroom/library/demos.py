@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext, override
 
-from clusterlab.content.lessons.registry import LANGUAGES
+from clusterlab.content.languages import LANGUAGES
 from clusterlab.labs.gallery import STARTING_POINTS
 
 

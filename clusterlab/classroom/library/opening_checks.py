@@ -9,8 +9,8 @@ from django.urls import reverse
 from clusterlab.classroom.library import check_jobs
 from clusterlab.classroom.library.sheet_choices import Choice
 from clusterlab.classroom.models import Classroom
+from clusterlab.content.problems import Problem
 from clusterlab.content.sheets import checker
-from clusterlab.content.sheets.checks.problems import Problem
 from simulation.kernel.reasons import Refused
 from simulation.scenarios.script import ScriptError
 
@@ -38,7 +38,7 @@ def leave_for_console(
     warnings: list[Problem],
 ) -> None:
     """Keep the warnings in the session, and start playing the sheet to find the rest."""
-    report: dict[str, Any] = {"room": room.id, "problems": [each._asdict() for each in warnings]}
+    report: dict[str, Any] = {"room": room.id, "problems": [each.to_json() for each in warnings]}
     if choice.file is not None:
         report["editor"] = reverse("library-file", args=[choice.file.id]) + "#check"
     # A busy checker must never keep a class from opening.

@@ -13,7 +13,8 @@ from clusterlab.classroom.members import returns
 from clusterlab.classroom.models import Classroom, Member, Question
 from clusterlab.classroom.permissions import ASSISTANT, INSTRUCTOR, ROLES, STAFF
 from clusterlab.classroom.screens import cue_views, stops
-from clusterlab.content.lessons.registry import LANGUAGES, all_lessons
+from clusterlab.content.languages import LANGUAGES
+from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.sheets.cues import Cue, LocalizedText, Sheet
 from clusterlab.content.sheets.loader import parse_inline
 from clusterlab.content.sheets.values import fill_values

@@ -19,9 +19,9 @@ from clusterlab.classroom.library.storage import ChangedElsewhere, LibraryError
 from clusterlab.classroom.models import Classroom, LibraryFile
 from clusterlab.classroom.views import flash, pages
 from clusterlab.classroom.views.instructor import render_notes
+from clusterlab.content.problems import Problem
 from clusterlab.content.sheets import headers, loader, manifest_checker
 from clusterlab.content.sheets import manifests as sheet_files
-from clusterlab.content.sheets.checks.problems import Problem
 from clusterlab.content.sheets.cues import localize
 from simulation.kernel.reasons import Refused
 from simulation.scenarios.script import ScriptError
@@ -179,7 +179,7 @@ def read_check(request: HttpRequest, job: str) -> HttpResponse:
 
 
 def _problems(found: list[Problem]) -> HttpResponse:
-    return _json({"problems": [each._asdict() for each in found]})
+    return _json({"problems": [each.to_json() for each in found]})
 
 
 @login_required

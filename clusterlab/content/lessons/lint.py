@@ -22,7 +22,7 @@ def lint_lesson(lesson: Lesson) -> Iterator[Problem]:
         for wrong in expressions.check_expression(source):
             rest = source.splitlines()[wrong.line - 1][wrong.column - 1 :]
             text = f"Invalid expression at {rest!r}: {wrong.text}"
-            yield Problem(f"{lesson.folder.name}/{lesson.file}", lesson.lines[path], text)
+            yield lesson.problem(text, *path)
     for language in lesson.languages:
         words = lesson.words[language]
         file = f"{lesson.folder.name}/{language}.md"

@@ -2,27 +2,28 @@
 
 A lesson is a folder with lesson.yaml, en.md and ko.md. A school's lesson may have only one language.
 Speaker notes are optional (speaker_notes.py).
-`load_lesson` returns a lesson or raises InvalidLesson, which lists every problem with its file and line. The
+`load_lesson` returns a lesson or raises InvalidContent, which lists every problem with its file and line. The
 style checks and the playthrough are separate (prove.py).
 """
 
 import re
-from itertools import pairwise
 from pathlib import Path
 
 import msgspec
-from django.conf import settings
 
 from clusterlab.content import limits
-from clusterlab.content.files import UnreadableFile, find_manifests, read_text_file
+from clusterlab.content.files import (
+    LESSON_FILE,
+    read_files,
+    read_manifests,
+)
+from clusterlab.content.languages import LANGUAGES, TEXT_FILES, languages_in, read_texts
 from clusterlab.content.lessons import lab_setup, speaker_notes, text_validation, validation
 from clusterlab.content.lessons.schema import LabSetup, Structure
-from clusterlab.content.problems import InvalidLesson, Problem
-from clusterlab.content.texts import MarkdownParser, Section, Text, to_plain_text
-from clusterlab.content.yaml_reader import INVALID, YamlReader
+from clusterlab.content.problems import InvalidContent, Problem
+from clusterlab.content.texts import Section, Text, to_plain_text
+from clusterlab.content.yaml_reader import INVALID, YamlReader, find_line
 
-FILE = "lesson.yaml"
-LANGUAGES = tuple(code for code, _ in settings.LANGUAGES)
 COURSE_FOLDER_NAME = re.compile(r"([0-9]{2})-([a-z][a-z0-9-]*)")
 """07-a-node-dies: the number orders the folders, the rest is the lesson's address."""
 SCHOOL_FOLDER_NAME = re.compile(r"(?:([0-9]+)-)?([a-z][a-z0-9-]*)")
@@ -61,7 +62,7 @@ class Lesson(msgspec.Struct, eq=False):
     """Every condition and value in it, by its place."""
     files: dict[str, str] = {}
     """What the other YAML files of its folder say, by name: its labs and its editor are given them."""
-    file: str = FILE
+    file: str = LESSON_FILE
     """What its structure was written in."""
     source: str = COURSE
     languages: tuple[str, ...] = LANGUAGES
@@ -86,6 +87,10 @@ class Lesson(msgspec.Struct, eq=False):
         """The one language that it is written in, empty if it has them all."""
         return self.languages[0] if len(self.languages) < len(LANGUAGES) else ""
 
+    def problem(self, text: str, *path: str | int) -> Problem:
+        """Return a problem with a part of its YAML file."""
+        return Problem(f"{self.folder.name}/{self.file}", find_line(self.lines, path), text)
+
     def positions(self) -> list[str]:
         """Return every step/phase position, in order."""
         return [f"{step.id}/{phase}" for step in self.structure.steps for phase in step.phases()]
@@ -101,27 +106,24 @@ class Lesson(msgspec.Struct, eq=False):
 
 
 def load_lesson(folder: Path, source: str, try_labs: bool = True) -> Lesson:
-    """Load a course or school lesson, or raise InvalidLesson."""
+    """Load a course or school lesson, or raise InvalidContent."""
     number, name = parse_folder_name(folder, source)
-    written, structure = _structure(folder)
+    languages = LANGUAGES if source == COURSE else languages_in(folder)
+    if not languages:
+        text = f"The lesson has no text. Add {' or '.join(TEXT_FILES)}."
+        raise InvalidContent([Problem(folder.name, 0, text)])
+    written = YamlReader(f"{folder.name}/{LESSON_FILE}")
     problems = written.problems
-    read_in: dict[str, tuple[str, Section]] = {}
-    for language in _languages(folder, source):
-        content = _content(folder / f"{language}.md", problems)
-        if content is not None:
-            reader = MarkdownParser(f"{folder.name}/{language}.md")
-            read_in[language] = reader.read(content)
-            problems += reader.problems
-    beside = {
-        path.name: _content(path, problems) or ""
-        for path in find_manifests(folder)
-        if path.name != FILE
-    }
+    content = read_files([folder / LESSON_FILE], problems)[LESSON_FILE]
+    structure = INVALID if problems else written.read(content, Structure)
+    read_in = read_texts(folder, languages, {}, problems)
+    beside = read_manifests(folder / LESSON_FILE, problems)
     notes: dict[str, speaker_notes.CueNotes] = {}
-    if structure is not None:
+    if isinstance(structure, Structure):
         if (path := folder / speaker_notes.FILE).exists():
             parser = speaker_notes.NotesParser(f"{folder.name}/{path.name}", structure, beside)
-            notes = parser.read(_content(path, problems) or "", is_bilingual=len(read_in) > 1)
+            content = read_files([path], problems)[path.name]
+            notes = parser.read(content, is_bilingual=len(read_in) > 1)
             problems += parser.problems
         if source == COURSE and structure.number != number:
             text = f"number is {structure.number}. Set it to {number} to match the folder name."
@@ -131,11 +133,8 @@ def load_lesson(folder: Path, source: str, try_labs: bool = True) -> Lesson:
             file = f"{folder.name}/{language}.md"
             problems += text_validation.validate_text(file, structure, root)
             problems += validation.validate_placeholders(file, structure, root)
-    for (one, (_, first)), (other, (_, second)) in pairwise(read_in.items()):
-        files = (f"{folder.name}/{one}.md", f"{folder.name}/{other}.md")
-        problems += text_validation.compare_languages(files, first, second)
-    if problems or structure is None:
-        raise InvalidLesson(sorted(set(problems)))
+    if problems or not isinstance(structure, Structure):
+        raise InvalidContent(problems)
     words = {
         language: LessonText(title, to_plain_text(root.text[0]), root.parts)
         for language, (title, root) in read_in.items()
@@ -156,7 +155,7 @@ def load_lesson(folder: Path, source: str, try_labs: bool = True) -> Lesson:
 
 
 def parse_folder_name(folder: Path, source: str) -> tuple[int, str]:
-    """Return the lesson number and name in a folder's name, or raise InvalidLesson."""
+    """Return the lesson number and name in a folder's name, or raise InvalidContent."""
     if source == COURSE and folder.name == PROJECT:
         return 0, PROJECT
     found = (COURSE_FOLDER_NAME if source == COURSE else SCHOOL_FOLDER_NAME).fullmatch(folder.name)
@@ -173,34 +172,8 @@ def parse_folder_name(folder: Path, source: str) -> tuple[int, str]:
     elif found[2].startswith(INCIDENT_PREFIX):
         text = f'Names that start with "{INCIDENT_PREFIX}" are reserved. Rename the folder.'
     if found is None or text:
-        raise InvalidLesson([Problem(folder.name, 0, text)])
+        raise InvalidContent([Problem(folder.name, 0, text)])
     return int(found[1] or 0), found[2]
-
-
-def _languages(folder: Path, source: str) -> tuple[str, ...]:
-    """Return the languages in which a lesson has to be written: for a school's one is enough."""
-    if source == COURSE:
-        return LANGUAGES
-    found = tuple(each for each in LANGUAGES if (folder / f"{each}.md").exists())
-    if not found:
-        files = " or ".join(f"{each}.md" for each in LANGUAGES)
-        raise InvalidLesson([Problem(folder.name, 0, f"The lesson has no text. Add {files}.")])
-    return found
-
-
-def _structure(folder: Path) -> tuple[YamlReader, Structure | None]:
-    written = YamlReader(f"{folder.name}/{FILE}")
-    content = _content(folder / FILE, written.problems)
-    found = INVALID if content is None else written.read(content, Structure)
-    return written, found if isinstance(found, Structure) else None
-
-
-def _content(path: Path, problems: list[Problem]) -> str | None:
-    try:
-        return read_text_file(path)
-    except UnreadableFile as problem:
-        problems.append(Problem(f"{path.parent.name}/{path.name}", problem.line, problem.text))
-        return None
 
 
 def lesson_scenario(lesson: Lesson, setup: LabSetup) -> str:

@@ -6,7 +6,7 @@ misses are tried on copies of the lab. The playthrough then continues with the m
 
 import re
 from collections.abc import Callable, Iterator
-from functools import lru_cache
+from functools import partial
 from typing import Any
 
 import msgspec
@@ -17,13 +17,14 @@ from clusterlab.content.lessons.scenes import END, GOAL, LATE, RETRY, Scene
 from clusterlab.content.lessons.schema import FIRST, NEW, Step, Task
 from clusterlab.content.problems import Problem, suggest_name
 from clusterlab.content.texts import walk_texts
-from simulation.__main__ import read_relative_files
 from simulation.kernel.units import MINUTE, SECOND, Duration
-from simulation.lab.conditions.observer import Observer, Watch
+from simulation.lab.conditions.observer import Observer
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.lab.workloads import list_workloads
-from simulation.scenarios.player import CREATED_AT, Player
+from simulation.scenarios.files import read_relative_files
+from simulation.scenarios.player import CREATED_AT
+from simulation.scenarios.runner import Runner, first_snapshot
 from simulation.scenarios.script import ScriptError, parse_script
 
 SEEDS = (7, 1)
@@ -50,28 +51,6 @@ def without_alternatives(lesson: Lesson) -> Lesson:
     return replace(lesson, structure=replace(lesson.structure, steps=steps))
 
 
-class MarkedLab:
-    """A lab and the marks that were set in its past."""
-
-    def __init__(self, lab: Lab, marks: dict[str, Any] | None = None) -> None:
-        self.lab = lab
-        self.marks = marks or {}
-
-    def copy(self) -> "MarkedLab":
-        """Return an independent copy that continues from the current state."""
-        return MarkedLab(Lab.thaw(self.lab.genesis, self.lab.freeze()), dict(self.marks))
-
-    def observe(self, scene: Scene) -> Observer:
-        """Wait for what a scene waits for."""
-        watch = msgspec.convert(scene.watch or {}, Watch)
-        watch.marks = dict(self.marks)
-        return Observer(self.lab.world, watch)
-
-    def keep_marks(self, observer: Observer) -> None:
-        """Take the marks along that a watch has set."""
-        self.marks = {name: mark for name, mark in observer.watch.marks.items() if name}
-
-
 Visit = Callable[[Lab, Step, str, str], None]
 """Called with the lab, the step and the phase when a phase starts, and also with the stop's ID at each stop."""
 
@@ -82,7 +61,7 @@ class Playthrough:
     def __init__(self, lesson: Lesson, seed: int, visit: Visit = lambda *_: None) -> None:
         self.lesson, self.seed, self.visit = lesson, seed, visit
         self.problems: list[Problem] = []
-        self.kept: dict[str, MarkedLab] = {}
+        self.kept: dict[str, Runner] = {}
         """Step to its beginning."""
         self.read: dict[str, dict[str, Any]] = {}
         """Step to the values that its texts can name."""
@@ -95,22 +74,22 @@ class Playthrough:
 
     def play(self) -> None:
         """Play all steps with their solutions."""
-        stage = self._opened(self.lesson.structure.steps[0])
+        runner = self._opened(self.lesson.structure.steps[0])
         for place, step in enumerate(self.lesson.structure.steps):
             if place and step.start == NEW:
-                stage = self._opened(step)
+                runner = self._opened(step)
             elif place and step.start:
                 first = self.lesson.structure.steps[0].id
-                stage = self.kept[first if step.start == FIRST else step.start].copy()
-            self.kept[step.id] = stage.copy()
+                runner = self.kept[first if step.start == FIRST else step.start].fork()
+            self.kept[step.id] = runner.fork()
             for phase in step.phases():
-                self.visit(stage.lab, step, phase, "")
+                self.visit(runner.lab, step, phase, "")
                 if phase == "do" and step.do is not None:
-                    self._task(stage, step, step.do)
+                    self._task(runner, step, step.do)
                 elif phase == "run":
-                    self._run(stage, step)
+                    self._run(runner, step)
             if self.lesson.structure.view_of(step).rows:
-                self.workloads |= {each.name for each in list_workloads(stage.lab.world.store)}
+                self.workloads |= {each.name for each in list_workloads(runner.lab.world.store)}
         for step in self.lesson.structure.steps:
             if step.predict is not None and step.id not in self.decided:
                 text = "The lab never decides this prediction. Check that the deciding step ends."
@@ -118,75 +97,67 @@ class Playthrough:
         self._check_values()
         self._check_rows()
 
-    def _opened(self, step: Step) -> MarkedLab:
+    def _opened(self, step: Step) -> Runner:
         setup = step.lab or self.lesson.structure.lab
         content = lesson_scenario(self.lesson, setup)
         genesis = Genesis(self.seed, setup.scenario, content, CREATED_AT)
-        return MarkedLab(Lab.thaw(genesis, _new_lab(genesis)))
+        files = partial(read_relative_files, self.lesson.folder / self.lesson.file)
+        return Runner(first_snapshot(genesis).thaw(), files)
 
     def _wrong(self, text: str, *path: str | int) -> None:
-        lines = self.lesson.lines
-        while path and path not in lines:
-            path = path[:-1]
-        file = f"{self.lesson.folder.name}/{self.lesson.file}"
-        self.problems.append(Problem(file, lines.get(path, 1), f"{text} (seed {self.seed})"))
+        self.problems.append(self.lesson.problem(f"{text} (seed {self.seed})", *path))
 
     def _path(self, step: Step, *rest: str | int) -> tuple[str | int, ...]:
         return ("steps", self.lesson.structure.steps.index(step), *rest)
 
     # --- something to do
 
-    def _task(self, stage: MarkedLab, step: Step, task: Task) -> None:
+    def _task(self, runner: Runner, step: Step, task: Task) -> None:
         scene = scenes.build_scene(self.lesson.structure, step, "do")
         if not task.goal:
-            observer = stage.observe(scene)
-            stage.lab.advance(stage.lab.now, watch=observer)
+            observer = runner.observe(scene.watch)
+            runner.lab.advance(runner.lab.now, watch=observer)
             line = VALUE.sub(lambda found: self._value(step, found[1]), task.terminal)
-            self._lines(stage, observer, [line], *self._path(step, "do", "terminal"))
-            self._end(stage, step, observer, GOAL)
+            self._lines(runner, observer, [line], *self._path(step, "do", "terminal"))
+            self._end(runner, step, observer, GOAL)
             return
-        if self._tried(stage.copy(), scene, [], task.holds + SECOND).watch.came.get(GOAL):
+        if self._tried(runner.fork(), scene, [], task.holds + SECOND).watch.came.get(GOAL):
             text = "The goal is already true before the learner acts. Make it stricter."
             self._wrong(text, *self._path(step, "do", "goal"))
         for place, lines in enumerate(task.also):
             path = self._path(step, "do", "also", place)
-            if GOAL not in self._tried(stage.copy(), scene, lines, PATIENCE, *path).watch.came:
+            if GOAL not in self._tried(runner.fork(), scene, lines, PATIENCE, *path).watch.came:
                 self._wrong("This alternative does not reach the goal. Fix it or the goal.", *path)
         for name, lines in task.half.items():
-            self._half(stage.copy(), step, scene, name, lines)
+            self._half(runner.fork(), step, scene, name, lines)
         path = self._path(step, "do", "solution")
-        observer = self._tried(stage, scene, task.solution, PATIENCE, *path)
+        observer = self._tried(runner, scene, task.solution, PATIENCE, *path)
         if GOAL not in observer.watch.came:
             self._wrong("The solution does not reach the goal. Fix it or the goal.", *path)
         ways, near = len(task.also) + 1, len(task.half)
         misses = "near miss" if near == 1 else "near misses"
         solutions = "solution" if ways == 1 else "solutions"
         self._tell(step, f"tested {ways} {solutions} and {near} {misses}")
-        self._end(stage, step, observer, GOAL)
+        self._end(runner, step, observer, GOAL)
 
     def _tried(
-        self, stage: MarkedLab, scene: Scene, lines: list[str], patience: Duration, *path: str | int
+        self, runner: Runner, scene: Scene, lines: list[str], patience: Duration, *path: str | int
     ) -> Observer:
         """Play lines, and wait until the goal came or is out of reach."""
-        observer = stage.observe(scene)
-        self._lines(stage, observer, lines, *path)
-        ends = stage.lab.now + patience
-        while stage.lab.now < ends and not {GOAL, RETRY} & observer.watch.came.keys():
-            if stage.lab.advance(ends, watch=observer).done:
-                break
+        observer = runner.observe(scene.watch)
+        self._lines(runner, observer, lines, *path)
+        runner.run_until(observer, {GOAL, RETRY}, patience)
         return observer
 
-    def _half(
-        self, stage: MarkedLab, step: Step, scene: Scene, name: str, lines: list[str]
-    ) -> None:
+    def _half(self, runner: Runner, step: Step, scene: Scene, name: str, lines: list[str]) -> None:
         """Play what must not count, and see that its near miss shows."""
         path = self._path(step, "do", "half", name)
-        observer = stage.observe(scene)
-        self._lines(stage, observer, lines, *path)
+        observer = runner.observe(scene.watch)
+        self._lines(runner, observer, lines, *path)
         shown = dict(observer.watch.now)
-        ends = stage.lab.now + scenes.RETRY_AFTER + (step.do.holds if step.do else 0) + SECOND
-        while stage.lab.now < ends and RETRY not in observer.watch.came:
-            stage.lab.advance(min(stage.lab.now + SECOND, ends), watch=observer)
+        ends = runner.lab.now + scenes.RETRY_AFTER + (step.do.holds if step.do else 0) + SECOND
+        while runner.lab.now < ends and RETRY not in observer.watch.came:
+            runner.lab.advance(min(runner.lab.now + SECOND, ends), watch=observer)
             shown |= observer.watch.now
         if GOAL in observer.watch.came:
             text = f'"{name}" reaches the goal, but it should not. Fix its commands or the goal.'
@@ -198,39 +169,34 @@ class Playthrough:
             self._keep(step, shown.get(name, {}))
 
     def _lines(
-        self, stage: MarkedLab, observer: Observer, lines: list[str], *path: str | int
+        self, runner: Runner, observer: Observer, lines: list[str], *path: str | int
     ) -> None:
-        def beside(name: str) -> dict[str, str] | None:
-            return read_relative_files(self.lesson.folder / "lesson.yaml", name)
-
         try:
-            script = parse_script("\n".join(lines))
-            said: list[str] = []
-            Player(script, beside, said.append, lab=stage.lab, watch=observer).play()
+            runner.play(parse_script("\n".join(lines)), lambda _: None, observer)
         except ScriptError as mistake:
             place = mistake.line - 1
             line = lines[place] if place < len(lines) else ""
             self._wrong(f'Cannot run "{line}": {mistake.text}', *path, place)
         # Let the observer notice conditions that are already true.
-        stage.lab.advance(stage.lab.now, watch=observer)
+        runner.lab.advance(runner.lab.now, watch=observer)
 
     # --- time that passes
 
-    def _run(self, stage: MarkedLab, step: Step) -> None:
+    def _run(self, runner: Runner, step: Step) -> None:
         run = step.run
         assert run is not None
         scene = scenes.build_scene(self.lesson.structure, step, "run")
-        observer = stage.observe(scene)
-        self._lines(stage, observer, scene.lines, *self._path(step, "run", "acts"))
-        begun = stage.lab.now
+        observer = runner.observe(scene.watch)
+        self._lines(runner, observer, scene.lines, *self._path(step, "run", "acts"))
+        begun = runner.lab.now
         ends = begun + max(run.limit, run.lasts) + SECOND
         came, ahead = observer.watch.came, [stop.id for stop in run.stops]
         is_over = False
         while not is_over:
-            is_over = END in came or stage.lab.advance(ends, watch=observer).done
+            is_over = END in came or runner.lab.advance(ends, watch=observer).done
             for id in [id for id in ahead if id in came]:
                 ahead.remove(id)
-                self.visit(stage.lab, step, "run", id)
+                self.visit(runner.lab, step, "run", id)
                 self._decide(step, came[id].read, id)
         for place, stop in enumerate(run.stops):
             if stop.id not in came:
@@ -241,11 +207,11 @@ class Playthrough:
         if LATE in came or END not in came:
             text = "This condition is still false at the time limit. Fix it, or raise the limit."
             self._wrong(text, *self._path(step, "run", "until"))
-        self._end(stage, step, observer, END)
+        self._end(runner, step, observer, END)
 
     # --- what came of it
 
-    def _end(self, stage: MarkedLab, step: Step, observer: Observer, stop: str) -> None:
+    def _end(self, runner: Runner, step: Step, observer: Observer, stop: str) -> None:
         for name, text in observer.watch.wrong.items():
             self._wrong(f'Cannot evaluate "{name}": {text}', *self._path(step))
         came = observer.watch.came.get(stop)
@@ -260,7 +226,7 @@ class Playthrough:
                     f'The solution triggers the alternative ending "{way}". Narrow its condition.'
                 )
                 self._wrong(text, *self._path(step, "run", "ways", way))
-        stage.keep_marks(observer)
+        runner.keep_marks(observer)
 
     def _tell(self, step: Step, what: str) -> None:
         self.told.setdefault(step.id, []).append(what)
@@ -321,12 +287,6 @@ class Playthrough:
                         step = self.lesson.structure.step(owner or id)
                         assert step is not None
                         self._wrong(text, *self._path(step))
-
-
-@lru_cache(maxsize=8)
-def _new_lab(genesis: Genesis) -> bytes:
-    """Return a lab's first second; creating one takes longer than playing most steps."""
-    return Lab.create(genesis).freeze()
 
 
 def _values_in(said: Any) -> Iterator[str]:

@@ -4,10 +4,8 @@ A setting names the folder with the school's lessons. Authors may edit it while 
 problems are collected for the instructor's page, and the other lessons keep working.
 """
 
-import logging
 import re
 from collections.abc import Iterator
-from functools import lru_cache
 from math import inf
 from pathlib import Path
 from threading import Lock, Thread
@@ -17,29 +15,32 @@ from django.conf import settings
 
 from clusterlab import clock
 from clusterlab.content import limits
+from clusterlab.content.files import (
+    IGNORED_PREFIXES,
+    LESSON_FILE,
+    TASK_FILE,
+    cached_loader,
+    find_folders,
+)
+from clusterlab.content.languages import TEXT_FILES
 from clusterlab.content.lessons import loader
 from clusterlab.content.lessons.loader import (
     BASICS_LENGTH,
     COURSE,
-    FILE,
-    LANGUAGES,
     PROJECT,
     REAL_APPS,
     SCHOOL,
     Lesson,
 )
-from clusterlab.content.problems import InvalidLesson, Problem
-
-log = logging.getLogger(__name__)
+from clusterlab.content.problems import InvalidContent, Problem
 
 COURSE_DIR = Path(settings.BASE_DIR) / "lessons"
-TASK_FILE = "task.yaml"
 LOOK_PERIOD_S = 1.0
 """Between two looks at whether an author changed anything."""
 
 
 def load_folder(folder: Path, try_labs: bool = True) -> Lesson:
-    """Load the lesson in a folder, or raise InvalidLesson."""
+    """Load the lesson in a folder, or raise InvalidContent."""
     return loader.load_lesson(folder, COURSE if folder.parent == COURSE_DIR else SCHOOL, try_labs)
 
 
@@ -90,7 +91,7 @@ def _look() -> ScanResult:
     # The first scan takes a few seconds, so one thread scans while the others wait for its result.
     with _lock:
         if clock.monotonic() - _known.looked_at > LOOK_PERIOD_S:
-            read = [_read_as_of(folder, _changed(folder)) for folder in course_folders()]
+            read = [_load(folder) for folder in course_folders()]
             found = {each.name: each for each in read if isinstance(each, Lesson)}
             wrong = _add_school(found, _known.lessons)
             _known = ScanResult(clock.monotonic(), found, wrong)
@@ -106,15 +107,15 @@ def _add_school(found: dict[str, Lesson], before: dict[str, Lesson]) -> list[Pro
         return []
     try:
         there = find_lesson_folders(settings.LESSONS_DIR)
-    except InvalidLesson as mistakes:
+    except InvalidContent as mistakes:
         return mistakes.problems
     wrong: list[Problem] = []
     for folder in there:
         wrong += _make_room(found, folder)
-        read = _read_as_of(folder, _changed(folder))
+        read = _load(folder)
         lesson = read if isinstance(read, Lesson) else None
-        if isinstance(read, InvalidLesson):
-            wrong += read.problems
+        if isinstance(read, list):
+            wrong += read
             lesson = next((each for each in before.values() if each.folder == folder), None)
         if lesson is None:
             continue
@@ -157,30 +158,24 @@ def course_folders() -> Iterator[Path]:
 def find_lesson_folders(root: Path) -> list[Path]:
     """Return the lesson folders in a folder, or the folder itself if it's a lesson.
 
-    Raise InvalidLesson if it only contains other things.
+    Raise InvalidContent if it only contains other things.
     """
     try:
-        if _is_meant(root):
-            return [] if (root / TASK_FILE).is_file() else [root]
-        there = [path for path in root.iterdir() if not path.name.startswith((".", "_"))]
-        found = [path for path in there if _is_meant(path)]
+        there = [path for path in root.iterdir() if not path.name.startswith(IGNORED_PREFIXES)]
+        # A text is enough, so that the author hears about a missing lesson.yaml.
+        found = find_folders(root, LESSON_FILE, *TEXT_FILES)
     except OSError as problem:
         text = f"Cannot read the folder: {problem.strerror}."
         if not root.exists():
             text = "The folder does not exist. Check the path."
-        raise InvalidLesson([Problem(str(root), 0, text)]) from None
+        raise InvalidContent([Problem(str(root), 0, text)]) from None
     if there and not found:
-        text = f"No lessons found. Put each lesson in its own folder, with a {FILE} file."
-        raise InvalidLesson([Problem(str(root), 0, text)])
+        text = f"No lessons found. Put each lesson in its own folder, with a {LESSON_FILE} file."
+        raise InvalidContent([Problem(str(root), 0, text)])
     if len(found) > limits.SCHOOL_LESSONS_MAX:
         text = f"Found {len(found)} lessons. Keep at most {limits.SCHOOL_LESSONS_MAX} here."
-        raise InvalidLesson([Problem(str(root), 0, text)])
+        raise InvalidContent([Problem(str(root), 0, text)])
     return sorted((path for path in found if not (path / TASK_FILE).is_file()), key=_place)
-
-
-def _is_meant(path: Path) -> bool:
-    """Tell whether somebody means a folder to be a lesson, though perhaps not all of it is there."""
-    return any((path / name).is_file() for name in (FILE, *(f"{each}.md" for each in LANGUAGES)))
 
 
 def _place(folder: Path) -> tuple[float, str]:
@@ -189,28 +184,7 @@ def _place(folder: Path) -> tuple[float, str]:
     return (int(digits[0]) if digits else inf, folder.name)
 
 
-def _changed(folder: Path) -> tuple[tuple[str, int, int], ...]:
-    """Return what tells one state of a folder's files from the next."""
-    found = []
-    for path in sorted(folder.glob("*.*")):
-        try:
-            stat = path.stat()
-        except OSError:
-            # An editor put it there for a moment.
-            continue
-        found.append((path.name, stat.st_mtime_ns, stat.st_size))
-    return tuple(found)
-
-
-@lru_cache(maxsize=2 * limits.SCHOOL_LESSONS_MAX)
-def _read_as_of(folder: Path, changed: tuple[tuple[str, int, int], ...]) -> Lesson | InvalidLesson:
-    try:
-        # The tests start the course's labs. Doing it here would delay the first page by seconds.
-        return load_folder(folder, try_labs=folder.parent != COURSE_DIR)
-    except InvalidLesson as mistakes:
-        log.error("Skipping lesson %s:\n%s", folder.name, mistakes)
-        return mistakes
-    except Exception as problem:
-        # Nothing in a lesson's folder may break the site or the other lessons.
-        log.exception("Skipping lesson %s", folder.name)
-        return InvalidLesson([Problem(folder.name, 0, f"Cannot read the lesson: {problem!r}")])
+@cached_loader
+def _load(folder: Path) -> Lesson:
+    # The tests start the course's labs. Doing it here would delay the first page by seconds.
+    return load_folder(folder, try_labs=folder.parent != COURSE_DIR)

@@ -11,8 +11,8 @@ docs/lessons.md describes the keywords, and content/sheets/generator.py builds t
 import re
 
 import msgspec
-from django.conf import settings
 
+from clusterlab.content.languages import LANGUAGES
 from clusterlab.content.lessons.schema import Step, Structure
 from clusterlab.content.problems import Problem, suggest_name
 from simulation.scenarios.script import ScriptError, parse_script
@@ -92,7 +92,6 @@ class NotesParser:
 
     def __init__(self, file: str, structure: Structure, files: dict[str, str]) -> None:
         self.file, self.structure, self.files = file, structure, files
-        self.languages = [code for code, _ in settings.LANGUAGES]
         self.notes: dict[str, CueNotes] = {}
         self.problems: list[Problem] = []
 
@@ -142,9 +141,9 @@ class NotesParser:
             raise _InvalidLine(f'The line is incomplete. Add something after "{first}".')
         notes = self.notes[place]
         if word in TEXTS:
-            language = language or self.languages[0]
-            if language not in self.languages:
-                hint = suggest_name(language, self.languages)
+            language = language or LANGUAGES[0]
+            if language not in LANGUAGES:
+                hint = suggest_name(language, LANGUAGES)
                 raise _InvalidLine(f'Unknown language "{language}". {hint}')
             notes.texts.setdefault(word, {}).setdefault(language, []).append(rest)
         else:
@@ -201,8 +200,8 @@ class NotesParser:
     def _compare_languages(self) -> None:
         for place, notes in self.notes.items():
             for word, written in notes.texts.items():
-                for language in set(self.languages) - written.keys():
-                    missing = word if language == self.languages[0] else f"{word}.{language}"
+                for language in set(LANGUAGES) - written.keys():
+                    missing = word if language == LANGUAGES[0] else f"{word}.{language}"
                     text = f'"{place}" has "{word}" in only one language. Add a "{missing}" line.'
                     self.problems.append(Problem(self.file, notes.line, text))
 

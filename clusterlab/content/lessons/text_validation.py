@@ -192,28 +192,3 @@ def _answers(file: str, name: str, wanted: str, said: Section) -> Iterator[Probl
         missing = ", ".join(letters)
         text = f'"{name}" needs the answers {missing}, in that order. Write each as "- a. Text".'
         yield Problem(file, said.line, text)
-
-
-def compare_languages(
-    files: tuple[str, str], one: Section, other: Section, above: str = ""
-) -> Iterator[Problem]:
-    """Yield the differences between two languages that lesson.yaml doesn't settle: answers, items and parts."""
-    for name, section in one.parts.items():
-        twin = other.parts.get(name)
-        place = f"{above}{name}"
-        if twin is None:
-            if above.count("/") > 1:
-                text = f'"{place}" is only in {files[0]}. Add it here too.'
-                yield Problem(files[1], other.line, text)
-            continue
-        for what, mine, its in (
-            ("answers", section.answers, twin.answers),
-            ("items", section.items, twin.items),
-        ):
-            if len(mine) != len(its):
-                text = (
-                    f'The number of {what} in "{place}" is {len(its)} here, but {len(mine)} in '
-                    f"{files[0]}. Make them match."
-                )
-                yield Problem(files[1], twin.line, text)
-        yield from compare_languages(files, section, twin, f"{place}/")

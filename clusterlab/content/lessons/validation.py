@@ -1,7 +1,7 @@
 """Validation of lesson.yaml: value ranges, required keys and cross-references."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 
 from django.conf import settings
@@ -36,7 +36,6 @@ from clusterlab.runtime.pacer import SPEEDS
 from simulation.kube.limits import WORKERS_MAX
 from simulation.raft.limits import MEMBERS_MAX
 from simulation.scenarios import catalogue
-from simulation.scenarios.script import ScriptError, parse_script
 
 ID = re.compile(r"[a-z][a-z0-9-]*")
 SPEED = re.compile(r"[0-9]+(\.[0-9]+)?")
@@ -60,9 +59,9 @@ def validate_structure(
             f'Unknown picture "{structure.picture}". {suggest_name(structure.picture, _drawings())}'
         )
         written.wrong(text, "picture")
-    _known(written, structure.earned, list(TERMS), "earned")
-    _known(written, structure.links, PAGES, "links")
-    _known(written, structure.shows, SHOWS, "shows")
+    written.check_names(structure.earned, list(TERMS), "earned")
+    written.check_names(structure.links, PAGES, "links")
+    written.check_names(structure.shows, SHOWS, "shows")
     _view(written, structure, [structure.view_of(step) for step in structure.steps])
     _scene(written, structure.lab, files, try_labs, "lab")
     _ids(written, structure)
@@ -77,19 +76,6 @@ def validate_structure(
             _run(written, step.run, ("steps", place, "run"))
 
 
-def _known(
-    written: YamlReader, names: Iterable[str], known: Iterable[str], *path: str | int
-) -> None:
-    known = tuple(known)
-    for place, name in enumerate(names):
-        if name not in known:
-            written.wrong(
-                f'"{name}" is not a valid value for {path[-1]}. {suggest_name(name, known)}',
-                *path,
-                place,
-            )
-
-
 def _view(
     written: YamlReader, owner: Structure | Step, views: list[View], *path: str | int
 ) -> None:
@@ -97,11 +83,9 @@ def _view(
     is_apps = any(each.view == APPS for each in views)
     has_figures = any(each.figures for each in views)
     for key, known in (("view", VIEWS), ("explanations", EXPLANATIONS)):
-        value = getattr(owner, key)
-        if value is not None and value not in known:
-            text = f'"{value}" is not a valid value for {key}. {suggest_name(value, known)}'
-            written.wrong(text, *path, key)
-    _known(written, owner.columns or (), COLUMNS, *path, "columns")
+        if (value := getattr(owner, key)) is not None:
+            written.check_name(value, known, *path, key)
+    written.check_names(owner.columns or (), COLUMNS, *path, "columns")
     if owner.columns and "sources" in owner.columns and "services" not in owner.columns:
         written.wrong("Sources lead to Services. Add services to columns.", *path, "columns")
     for place, row in enumerate(owner.figures or ()):
@@ -185,10 +169,10 @@ def _step(written: YamlReader, structure: Structure, place: int) -> None:
         written.wrong(text, *path, "start")
     if step.lab is not None and step.start != NEW:
         written.wrong('This step has its own lab, so it needs "start: new".', *path, "lab")
-    _known(written, step.shows or (), SHOWS, *path, "shows")
+    written.check_names(step.shows or (), SHOWS, *path, "shows")
     _view(written, step, [structure.view_of(step)], *path)
     asked = [each.id for each in structure.steps if each.predict]
-    _known(written, step.debrief or (), asked, *path, "debrief")
+    written.check_names(step.debrief or (), asked, *path, "debrief")
 
 
 def _question(written: YamlReader, structure: Structure, place: int) -> None:
@@ -256,7 +240,7 @@ def _task(written: YamlReader, task: Task, files: dict[str, str], path: Place) -
     scripts += [((*path, "also", n), lines) for n, lines in enumerate(task.also)]
     scripts += [((*path, "half", name), lines) for name, lines in task.half.items()]
     for place, lines in scripts:
-        _script(written, lines, place)
+        written.check_script(lines, *place)
 
 
 def _control(written: YamlReader, task: Task, files: dict[str, str], path: Place) -> None:
@@ -280,14 +264,6 @@ def _has_file(files: dict[str, str], name: str) -> bool:
     return name in files or any(map(key.search, files.values()))
 
 
-def _script(written: YamlReader, lines: list[str], path: Place) -> None:
-    for place, line in enumerate(lines):
-        try:
-            parse_script(line)
-        except ScriptError as mistake:
-            written.wrong(f'Cannot run "{line}": {mistake.text}', *path, place)
-
-
 def _slips(written: YamlReader, task: Task, path: Place) -> None:
     """Check that each slip's pattern is valid, and matches one of the commands that test it."""
     for name, pattern in task.slips.items():
@@ -308,7 +284,7 @@ def _run(written: YamlReader, run: RunPhase, path: Place) -> None:
         written.wrong('until needs a timeout. Add one, such as "limit: 10m".', *path)
     if run.speed != "auto" and not _is_speed(run.speed):
         written.wrong(f"Set speed to auto or a number {RANGE}.", *path, "speed")
-    _script(written, run.acts, (*path, "acts"))
+    written.check_script(run.acts, *path, "acts")
     stops = [stop.id for stop in run.stops]
     for name in run.ways:
         if name in (*stops, *RESERVED_STOPS):

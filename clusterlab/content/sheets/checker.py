@@ -4,15 +4,13 @@ from collections.abc import Mapping
 
 from django.utils.translation import gettext
 
+from clusterlab.content.problems import Problem, warning
 from clusterlab.content.sheets import headers, limits
 from clusterlab.content.sheets import manifests as sheet_files
 from clusterlab.content.sheets.checks import reading
 from clusterlab.content.sheets.checks.playing import SheetPlayer
-from clusterlab.content.sheets.checks.problems import Problem, warning
 from clusterlab.content.sheets.language.draft import Draft
 from clusterlab.content.sheets.language.parser import read_draft
-
-__all__ = ["Problem", "check", "quick_check"]
 
 
 def quick_check(text: str, manifests: Mapping[str, str]) -> list[Problem]:
@@ -40,11 +38,11 @@ def _read(text: str, manifests: Mapping[str, str]) -> tuple[Draft, list[Problem]
     text = headers.normalize(text)
     used = sheet_files.used_manifests(text, manifests)
     draft = read_draft(text, used)
-    problems = [Problem(each.line, each.text, "error") for each in draft.errors]
+    problems = [Problem("", each.line, each.text) for each in draft.errors]
     if used and not problems:
         # The manifests count toward the limits once they're attached.
         attached = read_draft(sheet_files.attach(text, used))
-        problems = [Problem(0, each.text, "error") for each in attached.errors[:1]]
+        problems = [Problem("", 0, each.text) for each in attached.errors[:1]]
     return draft, [*problems, *reading.find_warnings(draft)]
 
 

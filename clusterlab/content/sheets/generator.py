@@ -12,7 +12,8 @@ import yaml
 from django.utils.translation import gettext, gettext_noop, override
 
 from clusterlab.content import limits
-from clusterlab.content.lessons.loader import LANGUAGES, Lesson, lesson_scenario
+from clusterlab.content.languages import LANGUAGES
+from clusterlab.content.lessons.loader import Lesson, lesson_scenario
 from clusterlab.content.lessons.schema import FIRST, NEW, Step
 from clusterlab.content.lessons.speaker_notes import END, CueNotes, class_phases, editor_file
 from clusterlab.content.sheets.writer import quote_name, write_file

@@ -8,7 +8,7 @@ This module rewrites the other spellings once, before a new class is stored.
 import re
 import unicodedata
 
-from clusterlab.content.lessons.registry import LANGUAGES
+from clusterlab.content.languages import LANGUAGES
 from clusterlab.content.sheets import loader
 from simulation.scenarios.script import ScriptError
 

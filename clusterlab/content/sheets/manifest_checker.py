@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext
 
-from clusterlab.content.sheets.checks.problems import Problem, warning
+from clusterlab.content.problems import Problem, warning
 from simulation.formats.yaml_loader import LoadError
 from simulation.kernel.budget import BudgetExceeded, use_budget
 from simulation.kube.api.schema.sizes import charge_for_size
@@ -21,7 +21,7 @@ def check_manifest(name: str, text: str) -> list[Problem]:
             documents = load_documents(name, text)
             found = [problem for each in documents for problem in _check_document(each)]
     except LoadError as error:
-        return [Problem(error.problem.line, error.problem.text, "error")]
+        return [Problem("", error.problem.line, error.problem.text)]
     except BudgetExceeded:
         return [warning(1, gettext("The file is too large to check. Split it into smaller files."))]
     return sorted(found) if documents else [warning(1, gettext("The file is empty."))]
@@ -29,7 +29,7 @@ def check_manifest(name: str, text: str) -> list[Problem]:
 
 def _check_document(document: Document) -> list[Problem]:
     def at(path: str, text: str) -> Problem:
-        return Problem(document.problem(path, text).line, text, "error")
+        return Problem("", document.problem(path, text).line, text)
 
     kind, version = document.content.get("kind"), document.content.get("apiVersion")
     if not isinstance(kind, str) or not isinstance(version, str):

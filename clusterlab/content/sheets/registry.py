@@ -5,6 +5,7 @@ from typing import Any
 
 from django.conf import settings
 
+from clusterlab.content.files import find_files, read_text_file
 from clusterlab.content.sheets import headers, loader
 
 FOLDER = Path(settings.BASE_DIR) / "classes"
@@ -13,8 +14,7 @@ FOLDER = Path(settings.BASE_DIR) / "classes"
 def read_sources() -> dict[str, str]:
     """Return the source text of each bundled cue sheet, by name."""
     return {
-        path.stem: headers.normalize(path.read_text(encoding="utf-8"))
-        for path in sorted(FOLDER.glob("*.txt"))
+        path.stem: headers.normalize(read_text_file(path)) for path in find_files(FOLDER, "*.txt")
     }
 
 

@@ -6,13 +6,13 @@ A diagnosis only explains a failure. It never changes the points.
 import re
 from functools import cached_property
 
-from clusterlab.content.tasks.sandbox import Sandbox, TooMuchWork
+from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.tasks.schema import FOUND, MISPLACED, MISSING, STUCK_ROLLOUT, Check, Task
 from simulation.kernel.records import Record
 from simulation.kube.objects.kinds import KINDS, AnyObject
 from simulation.lab.conditions.expressions import ExpressionError
 from simulation.lab.conditions.facts import key_of
-from simulation.lab.genesis import Genesis
+from simulation.scenarios.runner import Runner, Snapshot, TooMuchWork
 from simulation.scenarios.script import ScriptError
 
 Ref = tuple[str, str, str]
@@ -54,11 +54,11 @@ class Mistake(Record):
 class Diagnosis:
     """Compares a learner's lab with the task's start, and with the result of its solution."""
 
-    def __init__(self, task: Task, start: tuple[Genesis, bytes], final: Sandbox) -> None:
+    def __init__(self, task: Task, start: Snapshot, final: Runner) -> None:
         self._task, self._start, self._final = task, start, final
         self._objects = _list_objects(final)
 
-    def explain(self, check: Check, found: str, after: Sandbox) -> Mistake | None:
+    def explain(self, check: Check, found: str, after: Runner) -> Mistake | None:
         """Return why a check failed, or None if its own text says it best. `after` is the check's copy of the lab."""
         absent = [each for each in self._find_absent(check, after) if each not in self._objects]
         for ref in absent:
@@ -72,7 +72,7 @@ class Diagnosis:
             return self._find_stuck_rollout(check)
         return None
 
-    def _find_absent(self, check: Check, after: Sandbox) -> list[Ref]:
+    def _find_absent(self, check: Check, after: Runner) -> list[Ref]:
         """Return the objects that the task names and the check needs, but that don't exist."""
         store, absent = after.lab.world.store, []
         for function, given, key in LOOKUP.findall(f"{check.given} {check.expect}"):
@@ -91,7 +91,7 @@ class Diagnosis:
     @cached_property
     def _misplaced(self) -> dict[Ref, dict[str, str]]:
         """The objects that the learner created in the wrong namespace, by where they belong."""
-        sandbox = Sandbox(*self._start, self._task.files)
+        sandbox = open_sandbox(self._start, self._task.files)
         before = _list_objects(sandbox)
         created = [ref for ref in self._objects if ref not in before]
         if not created:
@@ -132,7 +132,7 @@ class Diagnosis:
         return str(pods[-1]) if is_stuck else ""
 
 
-def _list_objects(sandbox: Sandbox) -> dict[Ref, AnyObject]:
+def _list_objects(sandbox: Runner) -> dict[Ref, AnyObject]:
     """Return the namespaced objects that don't belong to a controller."""
     store = sandbox.lab.world.store
     return {

@@ -5,31 +5,18 @@ An exception means that the lab couldn't be graded. It never means that a check 
 """
 
 from collections.abc import Callable
-from typing import Any, NamedTuple
+from typing import Any
 
 from clusterlab.content import limits
 from clusterlab.content.tasks.diagnosis import Diagnosis, Mistake
-from clusterlab.content.tasks.sandbox import Sandbox
+from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.tasks.schema import FOUND, Check, Task
 from simulation.kernel.records import Record
 from simulation.lab.conditions.expressions import ExpressionError
-from simulation.lab.genesis import Genesis
-from simulation.lab.lab import Lab
+from simulation.scenarios.runner import Runner, Snapshot
 from simulation.scenarios.script import ScriptError
 
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
-
-
-class Snapshot(NamedTuple):
-    """A checkpoint, and the genesis that it can be loaded with."""
-
-    genesis: Genesis
-    content: bytes
-
-    @classmethod
-    def of(cls, lab: Lab) -> "Snapshot":
-        """Return a lab's current state."""
-        return cls(lab.genesis, lab.freeze())
 
 
 class CheckResult(Record):
@@ -55,7 +42,7 @@ def grade(
     task: Task, start: Snapshot, final: Snapshot, progress: Callable[[], None] = lambda: None
 ) -> Grade:
     """Grade the learner's lab. `start` is the lab as the task opened. `progress` is called before each check."""
-    sandbox = Sandbox(*final, task.files)
+    sandbox = open_sandbox(final, task.files)
     sandbox.settle()
     settled, checks = Snapshot.of(sandbox.lab), task.definition.checks
     diagnosis, results = Diagnosis(task, start, sandbox), {}
@@ -70,8 +57,8 @@ def grade(
 def _run_check(
     task: Task, check: Check, start: Snapshot, settled: Snapshot, diagnosis: Diagnosis
 ) -> CheckResult:
-    before = _guarded(Sandbox(*start, {}), check) if check.unchanged else []
-    sandbox = Sandbox(*settled, {})
+    before = _guarded(open_sandbox(start, {}), check) if check.unchanged else []
+    sandbox = open_sandbox(settled, {})
     # A learner's file must not replace one that the check uses.
     named = {name for name in task.files if any(name in line for line in check.do)}
     for name in named - set(task.definition.files):
@@ -84,7 +71,7 @@ def _run_check(
     return CheckResult(passed, found, values, mistake)
 
 
-def _guarded(sandbox: Sandbox, check: Check) -> list[Any]:
+def _guarded(sandbox: Runner, check: Check) -> list[Any]:
     return [_without_restarts(sandbox.value(each)) for each in check.unchanged]
 
 
@@ -96,7 +83,7 @@ def _without_restarts(value: Any) -> Any:
     return {key: each for key, each in kept.items() if each or key != "annotations"}
 
 
-def _behaves(sandbox: Sandbox, check: Check) -> bool:
+def _behaves(sandbox: Runner, check: Check) -> bool:
     if check.given and not sandbox.wait_for(check.given, check.within):
         return False
     try:
@@ -107,7 +94,7 @@ def _behaves(sandbox: Sandbox, check: Check) -> bool:
     return not check.expect or sandbox.wait_for(check.expect, check.within, check.holds)
 
 
-def _read(sandbox: Sandbox, expression: str) -> Any:
+def _read(sandbox: Runner, expression: str) -> Any:
     """Return a value for the explanation. It doesn't affect the grade, so an error only leaves it empty."""
     try:
         return sandbox.value(expression)

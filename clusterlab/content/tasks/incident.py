@@ -10,16 +10,16 @@ from clusterlab.content.texts import Section, to_plain_text
 
 CHECK = "fixed"
 POINTS = 6
+INCIDENT_TOPIC, INCIDENT_LEVEL = "troubleshooting", "medium"
 
 
 def incident_names() -> dict[str, Path]:
     """Return the folder of each kind of incident, by its name as a task, such as incident-7."""
-    folders = incidents.incident_folders()
-    return {f"{INCIDENT_PREFIX}{int(each.name.partition('-')[0])}": each for each in folders}
+    return {f"{INCIDENT_PREFIX}{kind}": each for kind, each in incidents.folders_by_kind().items()}
 
 
 def load_incident(name: str, seed: int) -> Task:
-    """Return the variant of an incident for a seed, or raise InvalidLesson."""
+    """Return the variant of an incident for a seed, or raise InvalidContent."""
     folder = incident_names()[name]
     lesson = incidents.build_incident(folder, seed)
     call, repair = lesson.structure.steps[0].run, lesson.structure.steps[1].do
@@ -33,8 +33,8 @@ def load_incident(name: str, seed: int) -> Task:
         near={"unresolved": "true"},
     )
     definition = Definition(
-        topic="troubleshooting",
-        level="medium",
+        topic=INCIDENT_TOPIC,
+        level=INCIDENT_LEVEL,
         kind=INCIDENT,
         minutes=incidents.MINUTES,
         checks={CHECK: check},

@@ -1,23 +1,21 @@
 """Task tester: grades an untouched lab, each solution and each partial solution, with the real grader."""
 
 from collections.abc import Callable, Iterator
-from functools import lru_cache
 from pathlib import Path
 
 from clusterlab.content.lessons.loader import SCHOOL, parse_folder_name
-from clusterlab.content.problems import InvalidLesson, Problem
-from clusterlab.content.tasks.grader import Grade, Snapshot, grade
+from clusterlab.content.problems import InvalidContent, Problem
+from clusterlab.content.tasks.grader import Grade, grade
 from clusterlab.content.tasks.loader import load_task, read_definition
-from clusterlab.content.tasks.preparation import SetupFailed, prepare_lab
 from clusterlab.content.tasks.registry import source_of
-from clusterlab.content.tasks.sandbox import Sandbox, TooMuchWork
+from clusterlab.content.tasks.sandbox import SetupFailed, open_sandbox, prepare_lab
 from clusterlab.content.tasks.schema import Task
 from clusterlab.content.variants import pick_variables
 from clusterlab.runtime.labs.lifecycle import DEFAULT_SEED
 from simulation.lab.conditions.expressions import ExpressionError
 from simulation.lab.genesis import Genesis
-from simulation.lab.lab import Lab
 from simulation.scenarios.player import CREATED_AT
+from simulation.scenarios.runner import Snapshot, TooMuchWork, first_snapshot
 from simulation.scenarios.script import ScriptError
 
 Place = tuple[str | int, ...]
@@ -33,7 +31,7 @@ def prove_task(folder: Path, say: Callable[[str], None], seeds: int = 0) -> list
         reader, _ = read_definition(folder)
         chosen = range(1, seeds + 1) if seeds else seeds_for_cases(folder)
         tasks = [load_task(folder, seed, source_of(folder)) for seed in chosen]
-    except InvalidLesson as mistakes:
+    except InvalidContent as mistakes:
         return mistakes.problems
     variants = {str(task.variables): task for task in reversed(tasks)}
     for task in reversed(variants.values()):
@@ -101,19 +99,14 @@ def find_mistakes(task: Task) -> Iterator[tuple[Place, str]]:
 def open_task(task: Task) -> Snapshot:
     """Return the lab that a task opens with."""
     genesis = Genesis(DEFAULT_SEED, task.definition.lab.scenario, task.scenario, CREATED_AT)
-    return Snapshot.of(prepare_lab(task, Lab.thaw(genesis, _base_lab(genesis))))
+    return Snapshot.of(prepare_lab(task, first_snapshot(genesis)))
 
 
 def try_commands(task: Task, start: Snapshot, lines: list[str]) -> tuple[Grade, list[str]]:
     """Run commands as a learner would. Return their grade, and the output of the commands that failed."""
-    sandbox = Sandbox(*start, task.files)
+    sandbox = open_sandbox(start, task.files)
     errors = [output[-500:] for code, output in sandbox.run(lines) if code]
     return grade(task, start, Snapshot.of(sandbox.lab)), errors
-
-
-@lru_cache(maxsize=8)
-def _base_lab(genesis: Genesis) -> bytes:
-    return Lab.create(genesis).freeze()
 
 
 def _describe(problem: Exception) -> str:

@@ -2,17 +2,21 @@
 
 import logging
 import secrets
-from functools import lru_cache
 from pathlib import Path
 
 from django.conf import settings
 
 from clusterlab.content import limits, variants
+from clusterlab.content.files import (
+    TASK_FILE,
+    cached_loader,
+    find_folders,
+)
 from clusterlab.content.lessons.loader import SCHOOL_FOLDER_NAME
-from clusterlab.content.problems import InvalidLesson, Problem
+from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks.incident import incident_names, load_incident
 from clusterlab.content.tasks.loader import load_general_text, load_task
-from clusterlab.content.tasks.schema import BUNDLED, FILE, SCHOOL, Task, TaskText
+from clusterlab.content.tasks.schema import BUNDLED, SCHOOL, Task, TaskText
 
 log = logging.getLogger(__name__)
 
@@ -21,10 +25,7 @@ TASKS_DIR = Path(settings.BASE_DIR) / "tasks"
 
 def task_folders(root: Path) -> list[Path]:
     """Return the task folders in a folder, or the folder itself if it's a task."""
-    if (root / FILE).is_file():
-        return [root]
-    found = (path.parent for path in root.glob(f"*/{FILE}"))
-    return sorted(each for each in found if not each.name.startswith((".", "_")))
+    return find_folders(root, TASK_FILE)
 
 
 def source_of(folder: Path) -> str:
@@ -69,7 +70,7 @@ def find_task(name: str, seed: int, variables: dict[str, str] | None = None) -> 
             return load_incident(name, seed)
         folder = _folders().get(name)
         return _load(folder, seed, variables) if folder else None
-    except InvalidLesson as mistakes:
+    except InvalidContent as mistakes:
         log.error("Skipping task %s:\n%s", name, mistakes)
         return None
 
@@ -93,22 +94,6 @@ def _load(folder: Path, seed: int, variables: dict[str, str] | None = None) -> T
     return load_task(folder, seed, source, variables, is_tested=source == BUNDLED)
 
 
-def _sample(folder: Path) -> Task | list[Problem]:
-    try:
-        changed = tuple((path.name, path.lstat().st_mtime_ns) for path in sorted(folder.iterdir()))
-    except OSError as problem:
-        return [Problem(folder.name, 0, f"Cannot read the folder: {problem.strerror}.")]
-    return _load_sample(folder, changed)
-
-
-@lru_cache(maxsize=2 * limits.SCHOOL_LESSONS_MAX)
-def _load_sample(folder: Path, changed: tuple[tuple[str, int], ...]) -> Task | list[Problem]:
-    try:
-        return _load(folder, 1)
-    except InvalidLesson as mistakes:
-        log.error("Skipping task %s:\n%s", folder.name, mistakes)
-        return mistakes.problems
-    except Exception as problem:
-        # Nothing in a school's folder may break the catalog.
-        log.exception("Skipping task %s", folder.name)
-        return [Problem(folder.name, 0, f"Cannot read the task: {problem!r}")]
+@cached_loader
+def _sample(folder: Path) -> Task:
+    return _load(folder, 1)

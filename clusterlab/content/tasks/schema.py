@@ -7,7 +7,6 @@ from clusterlab.content.texts import Section
 from simulation.kernel.records import Record
 from simulation.kernel.units import MINUTE
 
-FILE = "task.yaml"
 TOPICS = {
     "workloads": gettext_noop("Workloads and storage"),
     "deployment": gettext_noop("Deployments and releases"),

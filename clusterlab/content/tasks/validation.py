@@ -1,7 +1,7 @@
 """Checks on a task's files that don't need a lab."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 
 from clusterlab.content import limits, variants
 from clusterlab.content.lessons import lab_setup
@@ -11,7 +11,6 @@ from clusterlab.content.texts import Section, walk_texts
 from clusterlab.content.yaml_reader import YamlReader
 from simulation.lab.conditions.expressions import check_expression
 from simulation.scenarios import catalogue
-from simulation.scenarios.script import ScriptError, parse_script
 
 
 def validate_variables(reader: YamlReader, definition: Definition) -> None:
@@ -33,13 +32,12 @@ def validate_definition(
     reader: YamlReader, definition: Definition, files: dict[str, str], variables: dict[str, str]
 ) -> None:
     """Record the problems in a task.yaml whose variables have been filled in."""
-    _one_of(reader, definition.topic, TOPICS, "topic")
-    _one_of(reader, definition.level, LEVELS, "level")
-    _one_of(reader, definition.kind, (BUILD, REPAIR), "kind")
+    reader.check_name(definition.topic, TOPICS, "topic")
+    reader.check_name(definition.level, LEVELS, "level")
+    reader.check_name(definition.kind, (BUILD, REPAIR), "kind")
     if definition.minutes < 1:
         reader.wrong("Set minutes to 1 or more.", "minutes")
-    for place, name in enumerate(definition.files):
-        _one_of(reader, name, files, "files", place)
+    reader.check_names(definition.files, files, "files")
     _lab(reader, definition, files)
     for path, source in reader.conditions.items():
         for wrong in check_expression(variants.fill(source, variables)):
@@ -52,30 +50,24 @@ def validate_definition(
         reader.wrong(text, "checks")
     for name, check in definition.checks.items():
         _check(reader, name, check)
-    _script(reader, definition.setup, "setup")
-    _script(reader, definition.solution, "solution")
+    reader.check_script(definition.setup, "setup")
+    reader.check_script(definition.solution, "solution")
     for place, lines in enumerate(definition.also):
-        _script(reader, lines, "also", place)
+        reader.check_script(lines, "also", place)
     for name, partial in definition.partial.items():
-        _script(reader, partial.do, "partial", name, "do")
+        reader.check_script(partial.do, "partial", name, "do")
         for check_name in filter(None, partial.earns):
-            _one_of(reader, check_name, scored, "partial", name, "earns")
+            reader.check_name(check_name, scored, "partial", name, "earns")
         for check_name in partial.says:
-            _one_of(reader, check_name, definition.checks, "partial", name, "says")
-
-
-def _one_of(reader: YamlReader, name: str, known: Iterable[str], *path: str | int) -> None:
-    names = list(known)
-    if name not in names:
-        reader.wrong(f'"{name}" is not valid here. {suggest_name(name, names)}', *path)
+            reader.check_name(check_name, definition.checks, "partial", name, "says")
 
 
 def _lab(reader: YamlReader, definition: Definition, files: dict[str, str]) -> None:
     local = [f"{lab_setup.LOCAL_FILE_PREFIX}{name}" for name in files]
     before, lab = len(reader.problems), definition.lab
-    _one_of(reader, lab.scenario, [*catalogue.names(), *local], "lab", "scenario")
+    reader.check_name(lab.scenario, [*catalogue.names(), *local], "lab", "scenario")
     if lab.adds:
-        _one_of(reader, lab.adds, local, "lab", "adds")
+        reader.check_name(lab.adds, local, "lab", "adds")
     if len(reader.problems) == before:
         lab_setup.validate_setup(reader, files, lab)
 
@@ -85,15 +77,7 @@ def _check(reader: YamlReader, name: str, check: Check) -> None:
         reader.wrong("This check tests nothing. Add expect or unchanged.", "checks", name)
     if not 0 <= check.points <= limits.CHECK_POINTS_MAX:
         reader.wrong(f"Use 0 to {limits.CHECK_POINTS_MAX} points.", "checks", name, "points")
-    _script(reader, check.do, "checks", name, "do")
-
-
-def _script(reader: YamlReader, lines: list[str], *path: str | int) -> None:
-    for place, line in enumerate(lines):
-        try:
-            parse_script(line)
-        except ScriptError as mistake:
-            reader.wrong(f"Cannot run this command: {mistake.text}", *path, place)
+    reader.check_script(check.do, "checks", name, "do")
 
 
 def validate_text(

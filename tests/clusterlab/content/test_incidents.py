@@ -11,7 +11,7 @@ from clusterlab.content import incidents
 from clusterlab.content.lessons import proof
 from clusterlab.content.lessons.loader import lesson_scenario
 from clusterlab.content.lessons.scenes import GOAL
-from clusterlab.content.problems import InvalidLesson
+from clusterlab.content.problems import InvalidContent
 from clusterlab.content.prove import prove_incident
 from clusterlab.content.texts import to_plain_text, walk_texts
 from clusterlab.lessons.models import Run
@@ -113,7 +113,7 @@ def test_an_incident_that_does_not_do_what_it_says_is_found(
 def test_a_folder_without_texts_names_them(copied: Path) -> None:
     (copied / "ko.md").unlink()
 
-    with pytest.raises(InvalidLesson, match=r"05-wrong-port/ko.md:1: Cannot read the file"):
+    with pytest.raises(InvalidContent, match=r"05-wrong-port/ko.md:1: The file is missing"):
         incidents.build_incident(copied, 1)
 
 
@@ -134,7 +134,7 @@ def test_an_incident_with_an_unknown_scenario_is_rejected(copied: Path) -> None:
     with (copied / "incident.yaml").open("a") as file:
         file.write("lab: {scenario: shop-v3}\n")
 
-    with pytest.raises(InvalidLesson, match='Unknown scenario "shop-v3"'):
+    with pytest.raises(InvalidContent, match='Unknown scenario "shop-v3"'):
         incidents.build_incident(copied, 1)
 
 

@@ -8,7 +8,7 @@ from clusterlab.classroom.permissions import ROLES
 from clusterlab.classroom.screens.cue_views import describe_view
 from clusterlab.content import incidents
 from clusterlab.content.lessons import proof, registry
-from clusterlab.content.problems import InvalidLesson
+from clusterlab.content.problems import InvalidContent
 from clusterlab.content.sheets import generator, loader
 from clusterlab.lessons.pages import lesson_page
 from simulation.scenarios.script import ScriptError
@@ -55,7 +55,7 @@ def test_a_step_overrides_only_the_keys_that_it_sets(tmp_path: Path) -> None:
     ],
 )
 def test_an_invalid_view_is_reported(tmp_path: Path, top: str, step: str, error: str) -> None:
-    with pytest.raises(InvalidLesson) as raised:
+    with pytest.raises(InvalidContent) as raised:
         registry.load_folder(lesson_with(tmp_path, top, step))
 
     (problem,) = raised.value.problems

@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from clusterlab.accounts import visitors
 from clusterlab.accounts.models import ApiKey, Person
-from clusterlab.content.tasks.sandbox import Sandbox
+from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.labs import examinee
 from clusterlab.labs.protocol import build_host_message
 from clusterlab.practice.models import DRILL, EXAM, Attempt
@@ -94,7 +94,7 @@ def test_no_shell_feature_runs_request_until_the_exam_is_over() -> None:
         "sleep 1; command request web",
     ]
     for line in lines:
-        sandbox = Sandbox(*learner.row.work.start_snapshot, {})
+        sandbox = open_sandbox(learner.row.work.start_snapshot, {})
         sandbox.lab.submit(Kubectl(("bash", "-c", line)), "c1", "me")
         sandbox.lab.advance(sandbox.lab.now + 3_000)
         assert "during an exam" in str(sandbox.lab.sessions.output_since("c1", 0)), line
@@ -103,7 +103,7 @@ def test_no_shell_feature_runs_request_until_the_exam_is_over() -> None:
     learner.act("submit")
     run_jobs("tasks")
 
-    replayed = Sandbox(*learner.row.work.final_snapshot, {}).lab
+    replayed = open_sandbox(learner.row.work.final_snapshot, {}).lab
     assert "during an exam" in replayed.world.outside.files["trace.txt"]
     assert queries.answer(replayed, {"ask": "line", "line": "request web"})["stdout"]
 

@@ -6,7 +6,8 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError
 
-from clusterlab.content.files import UnreadableFile, find_manifests, read_text_file
+from clusterlab.content.files import find_files, read_text_file
+from clusterlab.content.problems import InvalidContent
 from clusterlab.content.sheets import checker
 from simulation.scenarios.encodings import escape_unencodable_output
 
@@ -26,8 +27,8 @@ class Command(BaseCommand):
         escape_unencodable_output()
         count = 0
         for path in options["file"]:
-            manifests = {each.name: _read(each) for each in find_manifests(path.parent)}
-            for line, text, severity in checker.check(_read(path), manifests):
+            manifests = {each.name: _read(each) for each in find_files(path.parent, "*.yaml")}
+            for _, line, text, severity in checker.check(_read(path), manifests):
                 self.stdout.write(f"{path}:{line}: {severity}: {text}")
                 count += 1
         if count:
@@ -38,5 +39,5 @@ class Command(BaseCommand):
 def _read(path: Path) -> str:
     try:
         return read_text_file(path)
-    except UnreadableFile as problem:
-        raise CommandError(f"{path}:{problem.line}: {problem.text}") from None
+    except InvalidContent as invalid:
+        raise CommandError(str(invalid.problems[0]._replace(file=str(path)))) from None

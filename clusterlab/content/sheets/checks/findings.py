@@ -6,8 +6,8 @@ from typing import Any
 
 from django.utils.translation import gettext
 
+from clusterlab.content.problems import Problem, warning
 from clusterlab.content.sheets import limits
-from clusterlab.content.sheets.checks.problems import Problem, warning
 from clusterlab.content.sheets.cues import Cue, SheetQuestion
 from clusterlab.content.sheets.language.draft import CueSource
 from clusterlab.content.sheets.language.lines import Line

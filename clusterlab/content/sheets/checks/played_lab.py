@@ -2,12 +2,10 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from functools import lru_cache
 from typing import Any, NamedTuple
 
 from clusterlab import clock
 from clusterlab.content.lessons.loader import lesson_scenario
-from clusterlab.content.lessons.proof import MarkedLab
 from clusterlab.content.sheets import limits
 from clusterlab.content.sheets.language.draft import Draft
 from clusterlab.runtime import actors
@@ -24,11 +22,12 @@ from simulation.lab import commands
 from simulation.lab.conditions.expressions import compile_expression
 from simulation.lab.conditions.observer import Observer
 from simulation.lab.genesis import Genesis
-from simulation.lab.lab import Lab, RefusedCommand
+from simulation.lab.lab import RefusedCommand
 from simulation.lab.setup.school_images import with_school_images
 from simulation.scenarios import catalogue
 from simulation.scenarios.examples import attach_examples
 from simulation.scenarios.player import CREATED_AT
+from simulation.scenarios.runner import Runner, Snapshot, first_snapshot
 
 STEP_EVENTS, STEP_TIME = 200, MINUTE
 """How far the lab advances between two checks of the limits."""
@@ -79,26 +78,20 @@ def scenario_of(draft: Draft, step: str) -> tuple[str, str]:
     return setup.scenario, lesson_scenario(draft.lesson, setup)
 
 
-@lru_cache(maxsize=16)
-def _first_checkpoint(genesis: Genesis) -> bytes:
-    """The hosts' cache of new labs needs Redis, which the command line doesn't have."""
-    return Lab.create(genesis).freeze()
-
-
 class Moment(NamedTuple):
     """A saved state that a lab can start from."""
 
-    genesis: Genesis
-    checkpoint: bytes
+    snapshot: Snapshot
     marks: dict[str, Any]
 
 
-class PlayedLab(MarkedLab):
-    """A lab that runs scenes within a check's allowance."""
+class PlayedLab(Runner):
+    """A runner that queues its lines as a host does, so that they can outlast a cue, and stays within a check's allowance."""
 
     def __init__(self, moment: Moment, allowance: Allowance) -> None:
-        allowance.spend(len(moment.checkpoint) * CHECKPOINT_BYTE_WORK)
-        super().__init__(Lab.thaw(moment.genesis, moment.checkpoint), dict(moment.marks))
+        allowance.spend(len(moment.snapshot.content) * CHECKPOINT_BYTE_WORK)
+        super().__init__(moment.snapshot.thaw())
+        self.marks = dict(moment.marks)
         self.allowance, self._queue = allowance, LineQueue()
         self.waiting: list[str] = []
         """The IDs of the lines that haven't been typed yet, in order."""
@@ -113,13 +106,13 @@ class PlayedLab(MarkedLab):
         name, content = scenario_of(draft, step)
         content = with_school_images(content, school_images())
         genesis = Genesis(DEFAULT_SEED, name, content, CREATED_AT)
-        return cls(Moment(genesis, _first_checkpoint(genesis), {}), allowance)
+        return cls(Moment(first_snapshot(genesis), {}), allowance)
 
     def save(self) -> Moment:
         """Return the lab's current state, without the lines that are still waiting."""
-        checkpoint = self.lab.freeze()
-        self.allowance.spend(len(checkpoint) * CHECKPOINT_BYTE_WORK)
-        return Moment(self.lab.genesis, checkpoint, dict(self.marks))
+        snapshot = Snapshot.of(self.lab)
+        self.allowance.spend(len(snapshot.content) * CHECKPOINT_BYTE_WORK)
+        return Moment(snapshot, dict(self.marks))
 
     def send(self, scene_id: str, lines: list[str], files: dict[str, str]) -> list[str]:
         """Queue a scene's lines, type those that can run now, and return their IDs."""

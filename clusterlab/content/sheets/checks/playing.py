@@ -5,9 +5,9 @@ from typing import Any
 from django.utils.translation import gettext
 
 from clusterlab.content.lessons.scenes import END, GOAL, LATE, RETRY, extract_values
+from clusterlab.content.problems import Problem, warning
 from clusterlab.content.sheets.checks import findings
 from clusterlab.content.sheets.checks.played_lab import Allowance, LimitReached, Moment, PlayedLab
-from clusterlab.content.sheets.checks.problems import Problem, warning
 from clusterlab.content.sheets.checks.reading import condition_of, describe_broken_condition
 from clusterlab.content.sheets.cues import Cue, CuePart, SheetQuestion
 from clusterlab.content.sheets.language.draft import CueSource, Draft
@@ -112,7 +112,7 @@ class SheetPlayer:
 
     def _play_part(self, id: str, part: CuePart, lines: list[Line], wait: Line | None) -> None:
         stage, scene = self.stage, part.scene
-        observer = stage.observe(scene) if wait else None
+        observer = stage.observe(scene.watch) if wait else None
         texts = [
             fill_values(text, self.values, part.step) if part.step else text for text in scene.lines
         ]

@@ -6,8 +6,8 @@ from itertools import pairwise
 
 from django.utils.translation import gettext
 
+from clusterlab.content.problems import Problem, warning
 from clusterlab.content.sheets.checks.played_lab import scenario_of
-from clusterlab.content.sheets.checks.problems import Problem, warning
 from clusterlab.content.sheets.cues import Cue
 from clusterlab.content.sheets.language.draft import CueSource, Draft
 from clusterlab.content.sheets.language.files import names_in, plain_name

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from clusterlab.content.lessons.registry import LANGUAGES
+from clusterlab.content.languages import LANGUAGES
 from simulation.lab.commands import FAULTS
 from simulation.scenarios import script
 from simulation.shell.limits import LINE_CHARACTERS_MAX

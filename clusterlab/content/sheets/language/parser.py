@@ -6,7 +6,8 @@ from contextlib import contextmanager
 
 from django.utils.translation import gettext
 
-from clusterlab.content.lessons.registry import LANGUAGES, all_lessons
+from clusterlab.content.languages import LANGUAGES
+from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.sheets import limits
 from clusterlab.content.sheets.cues import Cue, Sheet
 from clusterlab.content.sheets.language import commands, files, flow, questions, screens

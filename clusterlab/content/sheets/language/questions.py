@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext
 
-from clusterlab.content.lessons.registry import LANGUAGES
+from clusterlab.content.languages import LANGUAGES
 from clusterlab.content.sheets.cues import Cue, SheetQuestion
 from clusterlab.content.sheets.language.draft import Draft, UnknownLesson, parse_inline
 from clusterlab.content.sheets.language.lines import Line, split_word

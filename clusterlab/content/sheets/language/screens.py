@@ -4,7 +4,7 @@ import re
 
 from django.utils.translation import gettext
 
-from clusterlab.content.lessons.registry import LANGUAGES
+from clusterlab.content.languages import LANGUAGES
 from clusterlab.content.lessons.schema import APPS, COLUMNS, EXPLANATIONS, VIEWS
 from clusterlab.content.sheets import limits
 from clusterlab.content.sheets.cues import Display, LocalizedText

@@ -12,8 +12,9 @@ from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 
 from clusterlab import addresses
+from clusterlab.content.languages import LANGUAGES
 from clusterlab.content.lessons import loader, registry
-from clusterlab.content.problems import InvalidLesson
+from clusterlab.content.problems import InvalidContent
 from clusterlab.content.prove import report
 from clusterlab.content.tasks.registry import task_folders
 from simulation.scenarios.encodings import escape_unencodable_output
@@ -49,7 +50,7 @@ class Command(BaseCommand):
         new = acts.add_parser("new", help="create a small working lesson to start from")
         new.add_argument("folder", help="the folder to create; its name becomes the lesson's URL")
         new.add_argument(
-            "--language", choices=loader.LANGUAGES, help="create the text in this language only"
+            "--language", choices=LANGUAGES, help="create the text in this language only"
         )
         new.add_argument("--task", action="store_true", help="create a hands-on task instead")
         trial = acts.add_parser(
@@ -69,7 +70,7 @@ class Command(BaseCommand):
         folder = Path(options["folder"]).expanduser().absolute()
         try:
             (self._new if options["act"] == "new" else self._try)(folder, options)
-        except InvalidLesson as mistakes:
+        except InvalidContent as mistakes:
             raise CommandError(str(mistakes)) from None
         except OSError as problem:
             raise CommandError(f"{folder}: {problem.strerror}") from None

@@ -12,7 +12,7 @@ from clusterlab.classroom.screens.cue_views import describe_view
 from clusterlab.classroom.views.sheet_notes import build_notes
 from clusterlab.content.lessons import registry, speaker_notes
 from clusterlab.content.lessons.registry import Lesson, all_lessons, course_lessons
-from clusterlab.content.problems import InvalidLesson
+from clusterlab.content.problems import InvalidContent
 from clusterlab.content.prove import prove
 from clusterlab.content.sheets import generator, loader
 from clusterlab.content.sheets.cues import Cue, Sheet
@@ -178,7 +178,7 @@ def test_a_mistake_in_the_notes_is_reported_with_its_line(
 ) -> None:
     (school / speaker_notes.FILE).write_text(notes, encoding="utf-8")
 
-    with pytest.raises(InvalidLesson) as raised:
+    with pytest.raises(InvalidContent) as raised:
         registry.load_folder(school, try_labs=False)
 
     (problem,) = raised.value.problems

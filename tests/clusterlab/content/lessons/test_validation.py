@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from clusterlab.content.lessons import registry
-from clusterlab.content.problems import InvalidLesson
+from clusterlab.content.problems import InvalidContent
 from tests.clusterlab import lesson_copies
 from tests.clusterlab.lesson_copies import MODEL, edit
 
@@ -17,7 +17,7 @@ def copied(tmp_path: Path) -> Path:
 
 
 def told(folder: Path) -> list[str]:
-    with pytest.raises(InvalidLesson) as mistakes:
+    with pytest.raises(InvalidContent) as mistakes:
         registry.load_folder(folder)
     return [str(problem) for problem in mistakes.value.problems]
 

@@ -6,7 +6,7 @@ import pytest
 
 from clusterlab.content.lessons import proof, registry
 from clusterlab.content.lessons.visibility import PictureCheck
-from clusterlab.content.problems import InvalidLesson
+from clusterlab.content.problems import InvalidContent
 from clusterlab.content.prove import prove
 
 
@@ -72,7 +72,7 @@ def test_a_schools_lesson_only_gets_a_warning(tmp_path):
     ],
 )
 def test_a_mistake_in_a_row_of_figures_is_reported_with_its_line(tmp_path, figures, message):
-    with pytest.raises(InvalidLesson) as raised:
+    with pytest.raises(InvalidContent) as raised:
         registry.load_folder(write_lesson(tmp_path, figures))
 
     (problem,) = raised.value.problems

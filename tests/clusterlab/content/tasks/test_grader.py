@@ -5,9 +5,10 @@ import pytest
 
 from clusterlab.content import limits
 from clusterlab.content.tasks import proof, registry
-from clusterlab.content.tasks.grader import Snapshot, grade
-from clusterlab.content.tasks.sandbox import Sandbox, TooMuchWork
+from clusterlab.content.tasks.grader import grade
+from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.tasks.schema import Task
+from simulation.scenarios.runner import Snapshot, TooMuchWork
 
 pytestmark = pytest.mark.slow
 
@@ -52,7 +53,7 @@ def test_restarting_a_deployment_does_not_count_as_changing_it(task, start):
 
 
 def test_the_learners_terminal_settings_do_not_affect_the_checks(task, start):
-    sandbox = Sandbox(*start, {})
+    sandbox = open_sandbox(start, {})
     sandbox.run(["kubectl config set-context --current --namespace=orders"])
     assert "billing" in sandbox.run(["kubectl get deployments"])[0][1]
 
@@ -68,11 +69,11 @@ def test_a_command_that_is_still_running_gets_to_finish(task, start):
 
 
 def test_the_setup_files_are_hidden_from_the_learner(start):
-    assert "setup.yaml" not in Sandbox(*start, {}).lab.world.outside.files
+    assert "setup.yaml" not in open_sandbox(start, {}).lab.world.outside.files
 
 
 def test_a_stored_variant_gives_the_same_grade(task, start):
-    sandbox = Sandbox(*start, {})
+    sandbox = open_sandbox(start, {})
     sandbox.run([SELECTOR])
     final = Snapshot.of(sandbox.lab)
     stored = msgspec.json.decode(msgspec.json.encode(task), type=Task)

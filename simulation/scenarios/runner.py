@@ -1,0 +1,157 @@
+"""Headless runner: plays commands and evaluates conditions in a private lab, without a host or Django."""
+
+from collections.abc import Callable
+from functools import lru_cache
+from typing import Any, NamedTuple
+
+import msgspec
+
+from simulation.kernel.units import MINUTE, SECOND, Duration, Instant
+from simulation.kubectl.session import DONE
+from simulation.lab.conditions.expressions import ExpressionError
+from simulation.lab.conditions.observer import Observer, Stop, Watch
+from simulation.lab.genesis import Genesis
+from simulation.lab.lab import Lab, Progress
+from simulation.scenarios.player import Player
+from simulation.scenarios.script import Script, parse_script
+
+COMMANDS_FINISH_WITHIN: Duration = MINUTE
+GOAL = "goal"
+
+
+class TooMuchWork(Exception):
+    """A lab has reached its limit of events."""
+
+
+class _MeteredLab(Lab):
+    """A lab that stops after a fixed number of events, because the learner decides how busy it is."""
+
+    events_left: int
+
+    def advance(
+        self,
+        until: Instant,
+        budget: int | None = None,
+        stop_at: str = "",
+        watch: Observer | None = None,
+    ) -> Progress:
+        left = self.events_left
+        progress = super().advance(until, min(budget or left, left), stop_at, watch)
+        self.events_left -= progress.events
+        if self.events_left <= 0:
+            raise TooMuchWork
+        return progress
+
+
+class Snapshot(NamedTuple):
+    """A checkpoint, and the genesis that it can be loaded with."""
+
+    genesis: Genesis
+    content: bytes
+
+    @classmethod
+    def of(cls, lab: Lab) -> "Snapshot":
+        """Return a lab's current state."""
+        return cls(lab.genesis, lab.freeze())
+
+    def thaw(self, events_max: int | None = None) -> Lab:
+        """Return a copy of the lab under the current rules. It raises TooMuchWork after `events_max` events."""
+        lab = (Lab if events_max is None else _MeteredLab).thaw(*self)
+        if isinstance(lab, _MeteredLab):
+            lab.events_left = events_max or 0
+        lab.update_engine()
+        return lab
+
+
+@lru_cache(maxsize=16)
+def first_snapshot(genesis: Genesis) -> Snapshot:
+    """Return the state of a new lab. Copying a lab is much cheaper than creating one."""
+    return Snapshot.of(Lab.create(genesis))
+
+
+class Runner:
+    """Drives one lab. `wait_for` and `value` count time and requests from the runner's creation."""
+
+    def __init__(
+        self, lab: Lab, find_files: Callable[[str], dict[str, str] | None] = lambda _: None
+    ) -> None:
+        """`find_files` returns the files that a name in a command refers to, if the terminal lacks them."""
+        self.lab, self._find_files = lab, find_files
+        self.marks: dict[str, Any] = {}
+        """Named moments in the lab's past, which the conditions in `observe` can refer to."""
+        self._start = Observer(lab.world, Watch()).watch
+
+    def fork(self) -> "Runner":
+        """Return a runner for an independent copy of the lab, with no limit on events."""
+        fork = Runner(Snapshot.of(self.lab).thaw(), self._find_files)
+        fork.marks = dict(self.marks)
+        return fork
+
+    def play(
+        self, script: Script, say: Callable[[str], None], observer: Observer | None = None
+    ) -> int:
+        """Play a script and return its last exit code. Raise ScriptError if a line can't run."""
+        player = Player(script, self._find_files, say, lab=self.lab, watch=observer)
+        player.play()
+        return player.status
+
+    def run(self, lines: list[str]) -> list[tuple[int, str]]:
+        """Play each command separately, and return its exit code and output."""
+        results = []
+        for line in lines:
+            output: list[str] = []
+            results.append((self.play(parse_script(line), output.append), "\n".join(output)))
+        return results
+
+    def observe(self, watch: dict[str, Any] | None) -> Observer:
+        """Start observing a watch, which is given in its wire format."""
+        parsed = msgspec.convert(watch or {}, Watch)
+        parsed.marks = dict(self.marks)
+        return Observer(self.lab.world, parsed)
+
+    def keep_marks(self, observer: Observer) -> None:
+        """Remember the marks that a watch has set."""
+        self.marks = {name: mark for name, mark in observer.watch.marks.items() if name}
+
+    def run_until(self, observer: Observer, stops: set[str], within: Duration) -> None:
+        """Advance the lab until it reaches one of the stops, or the time is up."""
+        end = self.lab.now + within
+        while stops.isdisjoint(observer.watch.came):
+            if self.lab.advance(end, watch=observer).done:
+                return
+
+    def wait_for(self, condition: str, within: Duration, holds: Duration = 0) -> bool:
+        """Let time pass until a condition has been true for `holds`, and return whether it was."""
+        observer = self._observe_from_start({GOAL: Stop(when=condition, holds=holds)})
+        self.run_until(observer, {GOAL}, within + holds)
+        if problem := observer.watch.wrong.get(condition):
+            raise ExpressionError(problem)
+        return GOAL in observer.watch.came
+
+    def value(self, expression: str) -> Any:
+        """Return an expression's value, or None if it has none. Raise ExpressionError if it's invalid."""
+        return self._observe_from_start({}).value(expression)
+
+    def _observe_from_start(self, stops: dict[str, Stop]) -> Observer:
+        watch = Watch(stops=stops, begun=self._start.begun, marks=dict(self._start.marks))
+        return Observer(self.lab.world, watch)
+
+    def settle(self) -> None:
+        """Let the commands that are still running finish, and wait until the cluster stops changing."""
+        end = self.lab.now + COMMANDS_FINISH_WITHIN
+        while self._running() and self.lab.now < end:
+            self.lab.advance(self.lab.now + SECOND)
+        self.reset_terminal()
+        self.run(["settle 2m"])
+
+    def reset_terminal(self) -> None:
+        """Stop all commands, and reset aliases, variables, the directory and the kubeconfig. Files are kept."""
+        sessions = self.lab.sessions
+        for name in self._running():
+            if name in sessions.state.sessions:
+                sessions.cancel(self.lab.world, name)
+        sessions.state.home = None
+
+    def _running(self) -> list[str]:
+        sessions = self.lab.sessions.state.sessions
+        return [name for name, session in sessions.items() if session.stage != DONE]
