@@ -1,6 +1,7 @@
 """Django app configuration."""
 
 from django.apps import AppConfig
+from django.utils.module_loading import autodiscover_modules
 
 
 class AccountsConfig(AppConfig):
@@ -9,3 +10,7 @@ class AccountsConfig(AppConfig):
     name = "clusterlab.accounts"
     label = "labs"
     """Existing databases name this app's tables and migrations by this label."""
+
+    def ready(self) -> None:
+        """Collect each app's relations to Person."""
+        autodiscover_modules("personal_data")

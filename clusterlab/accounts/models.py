@@ -2,16 +2,11 @@
 
 import hashlib
 import secrets
-from collections.abc import Iterable
 
 from django.conf import settings
-from django.db import models, transaction
-from django.dispatch import Signal
+from django.db import models
 
-from clusterlab.runtime.models import ID_PATTERN, Lab, Link
-
-leaving_classes = Signal()
-"""Sent with `members` before a person's class memberships are deleted."""
+from clusterlab.runtime.models import ID_PATTERN, Link
 
 
 def hash_token(token: str) -> str:
@@ -22,13 +17,6 @@ def hash_token(token: str) -> str:
 def new_token() -> str:
     """Return a value for an identity cookie."""
     return secrets.token_urlsafe(24)
-
-
-def delete_task_labs(attempts: Iterable[object]) -> None:
-    """Delete the labs of some attempts, given as a query or as IDs."""
-    # A task's link leads to another lab if its owner has started over.
-    Lab.objects.filter(links__attempt_tasks__attempt__in=attempts).delete()
-    Lab.objects.filter(attempt_tasks__attempt__in=attempts).delete()
 
 
 class Person(models.Model):
@@ -75,31 +63,6 @@ class Person(models.Model):
         if self.token in digests:
             self.token = hash_token(new_token())
             self.save(update_fields=["token"])
-
-    def forget(self) -> None:
-        """Delete a person with everything that is theirs: answers, progress, labs and API keys.
-
-        A student keeps their coursework, which only an instructor can delete.
-        """
-        if self.enrollments.exists():
-            self._forget_personal_data()
-            return
-        with transaction.atomic():
-            leaving_classes.send(Person, members=self.classes.all())
-            Lab.objects.filter(links__owned__person=self).delete()
-            delete_task_labs(self.attempts.all())
-            self.delete()
-
-    def _forget_personal_data(self) -> None:
-        """Delete what a student did outside their courses. Lessons count toward grades, so they're kept."""
-        attempts = self.attempts.filter(assigned=None)
-        with transaction.atomic():
-            leaving_classes.send(Person, members=self.classes.filter(room__meeting=None))
-            Lab.objects.filter(links__owned__in=self.labs.filter(lesson="")).delete()
-            delete_task_labs(attempts)
-            attempts.delete()
-            self.api_keys.all().delete()
-            self.classes.filter(room__meeting=None).delete()
 
     def __str__(self) -> str:
         return f"person {self.pk}"

@@ -1,4 +1,7 @@
-"""Instructor accounts: Django's authentication views with our templates. Learners don't need an account."""
+"""Instructor sign-in: Django's authentication views with our templates.
+
+A course's students sign in with a personal link instead (courses/roster/sign_in.py).
+"""
 
 from typing import Any
 

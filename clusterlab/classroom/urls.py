@@ -2,7 +2,6 @@
 
 from django.urls import path
 
-from clusterlab.accounts import sign_in
 from clusterlab.classroom.views import instructor, learner, library, presenter, saved_demos, teach
 
 urlpatterns = [
@@ -27,17 +26,6 @@ urlpatterns = [
     path("teach/library/<slug:id>/rename", library.rename_file, name="library-rename"),
     path("teach/library/<slug:id>/duplicate", library.duplicate_file, name="library-duplicate"),
     path("teach/library/<slug:id>/delete", library.delete_file, name="library-delete"),
-    path("teach/enter", sign_in.SignInView.as_view(), name="teach-enter"),
-    path("teach/first", sign_in.create_first_account, name="teach-first"),
-    path("teach/leave", sign_in.SignOutView.as_view(), name="teach-leave"),
-    path("teach/reset", sign_in.ResetView.as_view(), name="password_reset"),
-    path("teach/reset/sent", sign_in.ResetSentView.as_view(), name="password_reset_done"),
-    path("teach/reset/done", sign_in.ResetCompleteView.as_view(), name="password_reset_complete"),
-    path(
-        "teach/reset/<uidb64>/<token>",
-        sign_in.ResetConfirmView.as_view(),
-        name="password_reset_confirm",
-    ),
     path("join", learner.enter_code, name="join"),
     path("join/<str:code>", learner.enter_name, name="join-class"),
     path("class/<str:id>", learner.show_class, name="class"),

@@ -1,6 +1,7 @@
 """The labs of tasks. A worker prepares a lab when the learner first opens its task."""
 
 import logging
+from collections.abc import Iterable
 
 import redis
 from celery import shared_task
@@ -111,3 +112,10 @@ def create_lab(snapshot: Snapshot, at: int) -> Lab:
     Checkpoint.objects.create(lab=lab, seq=0, at=at, content=snapshot.content, **versions)
     lifecycle.request_host(lab)
     return lab
+
+
+def delete_task_labs(attempts: Iterable[object]) -> None:
+    """Delete the labs of some attempts, given as a query or as IDs."""
+    # A task's link leads to another lab if its owner has started over.
+    Lab.objects.filter(links__attempt_tasks__attempt__in=attempts).delete()
+    Lab.objects.filter(attempt_tasks__attempt__in=attempts).delete()

@@ -8,9 +8,8 @@ from collections.abc import Iterable
 
 from django.db import transaction
 from django.db.models import Q, QuerySet
-from django.dispatch import receiver
 
-from clusterlab.accounts.models import ApiKey, leaving_classes
+from clusterlab.accounts.models import ApiKey
 from clusterlab.accounts.revocation import revoke
 from clusterlab.classroom import course_hooks
 from clusterlab.classroom.live import class_keys, lab_control, visits
@@ -59,9 +58,8 @@ def end_visits(persons: list[int]) -> None:
     revoke(Q(is_private=True, lab__links__owned__person__in=persons))
 
 
-@receiver(leaving_classes)
 @transaction.atomic
-def remove_members(members: QuerySet[Member], **_: object) -> None:
+def remove_members(members: QuerySet[Member]) -> None:
     """Remove students from classes. They keep their own labs."""
     leaving = list(members.filter(removed=False))
     rooms = {room.id: room for room in _lock(each.room_id for each in leaving)}

@@ -71,3 +71,14 @@ def _move_work(lesson: str, old: Member, person: Person) -> None:
     copies = Q(lesson="", opened_at__gte=old.joined_at, link__lab__parent__isnull=False)
     labs = Q(lesson__in=[run.lesson for run in in_class]) | copies | Q(link=old.link_id)
     OwnedLab.objects.filter(labs, person=old.person_id).update(person=person)
+
+
+def merge_member(member: Member, person: Person) -> None:
+    """Move a class membership. If both joined the class, the student's own membership gets the votes."""
+    own = person.classes.filter(room=member.room_id).first()
+    if own is None:
+        Member.objects.filter(pk=member.pk).update(person=person)
+        return
+    for question, round in own.votes.values_list("question", "round"):
+        member.votes.filter(question=question, round=round).delete()
+    member.votes.update(member=own)

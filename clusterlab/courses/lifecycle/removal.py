@@ -3,7 +3,6 @@
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
-from clusterlab.accounts.models import delete_task_labs
 from clusterlab.classroom.members.revocation import remove_members
 from clusterlab.classroom.models import Classroom, Member, ReturnRequest
 from clusterlab.classroom.retention import delete_class
@@ -11,6 +10,7 @@ from clusterlab.courses import limits
 from clusterlab.courses.models import Assignment, Course, Student
 from clusterlab.courses.roster import revocation
 from clusterlab.practice.models import Attempt
+from clusterlab.practice.task_labs import delete_task_labs
 
 
 def remove_student(student: Student) -> None:

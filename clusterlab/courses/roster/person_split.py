@@ -2,7 +2,7 @@
 
 Anyone who had the old link could have joined another course with it, and that course's link would lead back to
 the student's lessons. We can't tell those courses from the student's own, so they all move out, with their
-sign-ins and coursework. When the student opens the new link, person_merge.py brings back that browser's courses.
+sign-ins and coursework. When the student opens the new link, merging brings back that browser's courses.
 """
 
 from collections.abc import Iterable

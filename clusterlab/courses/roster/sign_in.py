@@ -8,12 +8,11 @@ from django.db import transaction
 from django.dispatch import Signal, receiver
 from django.http import HttpRequest
 
-from clusterlab.accounts import visitors
+from clusterlab.accounts import ownership, visitors
 from clusterlab.accounts.models import Person, hash_token
 from clusterlab.courses import dates, limits
 from clusterlab.courses.access import signed_in_students
 from clusterlab.courses.models import SignIn, Staff, Student
-from clusterlab.courses.roster import person_merge
 
 signed_in = Signal()
 """Sent with `student` and `request` after a browser has signed in and its progress has been merged."""
@@ -82,7 +81,7 @@ def _keep_progress(request: HttpRequest, student: Student) -> None:
         earlier.revoke(earlier.digests() - trusted)
         student.person = earlier
     else:
-        person_merge.merge(earlier, student.person, trusted)
+        ownership.merge(earlier, student.person, trusted)
 
 
 @receiver(visitors.signing_out)

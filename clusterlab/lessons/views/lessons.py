@@ -1,4 +1,4 @@
-"""Views for the course: the home page, lessons, learner actions and learner identity."""
+"""Views for the course: the home page, lessons and learner actions."""
 
 import re
 from typing import Any
@@ -13,7 +13,7 @@ from django.utils.translation import get_language
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from clusterlab import clock
-from clusterlab.accounts import api_keys, visitors
+from clusterlab.accounts import api_keys, ownership, visitors
 from clusterlab.accounts import limits as account_limits
 from clusterlab.accounts.models import OwnedLab, Person
 from clusterlab.accounts.rate_limits import (
@@ -79,7 +79,7 @@ def _or_home(request: HttpRequest, response: HttpResponse) -> HttpResponse:
 def _home(request: HttpRequest, status: int = 200, **more: Any) -> HttpResponse:
     person = visitors.get_person(request)
     context = home.build_context(person, get_language())
-    context["is_enrolled"] = person is not None and person.enrollments.exists()
+    context["is_enrolled"] = person is not None and ownership.is_student(person)
     context["written"] = preview.preview_context(preview.HOME)
     return _unkept(render(request, "landing.html", {**context, **more}, status=status))
 
@@ -285,7 +285,7 @@ def _refused(reason: Reason, status: int) -> HttpResponse:
     return JsonResponse({"refused": {"key": reason.key, "params": reason.params}}, status=status)
 
 
-# --- who one is
+# --- transfer codes, which the home page shows and accepts
 
 
 @require_POST
@@ -317,18 +317,3 @@ def enter(request: HttpRequest) -> HttpResponse:
     if not token:
         return _home(request, status=404, unknown_code=given)
     return visitors.set_person_cookie(redirect("landing"), token)
-
-
-@require_POST
-def leave(request: HttpRequest) -> HttpResponse:
-    """Clear this device's identity cookie. The previous person's progress is kept."""
-    return visitors.sign_out(request, redirect("landing"))
-
-
-@require_POST
-def forget(request: HttpRequest) -> HttpResponse:
-    """Delete a person, along with their answers, progress and labs."""
-    person = visitors.get_person(request)
-    if person is not None:
-        person.forget()
-    return leave(request)

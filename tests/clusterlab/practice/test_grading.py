@@ -7,6 +7,7 @@ import shutil
 import pytest
 from django.core.management import CommandError, call_command
 
+from clusterlab.accounts.ownership import erase
 from clusterlab.content import limits as content_limits
 from clusterlab.content.tasks.registry import TASKS_DIR
 from clusterlab.practice import grading, limits, upkeep
@@ -96,7 +97,7 @@ def test_an_exam_grades_tasks_as_they_are_left_and_ends_on_time(
     ]
     assert (learner.attempt.used_s, Lab.objects.count(), Link.objects.count()) == (60, 2, 0)
     assert learner.state()["lab"] is None
-    learner.attempt.person.forget()
+    erase(learner.attempt.person)
     assert not Lab.objects.exists()
 
 
