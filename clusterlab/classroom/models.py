@@ -11,17 +11,12 @@ from django.conf import settings
 from django.db import models
 
 from clusterlab.accounts.models import Person
-from clusterlab.runtime.models import Link
+from clusterlab.runtime.models import Link, new_secret
 
 
 def new_id() -> str:
     """Return an address that cannot be guessed."""
     return secrets.token_urlsafe(9)
-
-
-def new_secret() -> str:
-    """Return what opens the projector's view on a machine without an account."""
-    return secrets.token_urlsafe(18)
 
 
 class Classroom(models.Model):

@@ -5,7 +5,6 @@ date or penalty applies immediately. Work is copied here from lessons, attempts 
 sooner than a course is.
 """
 
-import secrets
 from typing import Any
 from zoneinfo import ZoneInfo
 
@@ -16,14 +15,10 @@ from clusterlab.accounts.models import Person
 from clusterlab.classroom.models import Classroom, new_id
 from clusterlab.courses import dates, limits
 from clusterlab.practice.models import Attempt
+from clusterlab.runtime.models import new_secret
 
 INSTRUCTOR, ASSISTANT = "instructor", "assistant"
 LESSONS, TASKS, EXAM = "lessons", "tasks", "exam"
-
-
-def new_secret() -> str:
-    """Return the secret part of a join, sign-in or invitation link."""
-    return secrets.token_urlsafe(18)
 
 
 class Course(models.Model):

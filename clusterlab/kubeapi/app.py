@@ -26,7 +26,7 @@ from clusterlab.kubeapi.responses import send_response, send_stream
 from clusterlab.kubeapi.streams import Streams
 from clusterlab.labs.body_limit import Application, Receive, Send, TooLarge, read_body
 from clusterlab.labs.threads import in_thread
-from clusterlab.runtime.token_bucket import TokenBucket
+from clusterlab.runtime.token_bucket import TokenBuckets
 from simulation.kube.api.rest.messages import ApiRequest
 from simulation.kube.limits import OBJECT_BYTES_MAX
 from simulation.lab.client_exec import CONNECT
@@ -43,7 +43,7 @@ class KubernetesApi:
         self._others = others
         self._hosts, self._streams, self._attendance = HostClient(), Streams(), Attendance()
         self._bodies = BodyDecoder()
-        self._rates: dict[str, TokenBucket] = {}
+        self._rates = TokenBuckets()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Serve one connection."""
@@ -120,13 +120,8 @@ class KubernetesApi:
 
     def _limit_rate(self, key: str) -> None:
         now = clock.monotonic()
-        if key not in self._rates:
-            # A full bucket is the same as a new one.
-            self._rates = {
-                name: it for name, it in self._rates.items() if it.available(now) < it.burst
-            }
-            self._rates[key] = TokenBucket(now, limits.REQUESTS_PER_SECOND, limits.REQUESTS_BURST)
-        if not self._rates[key].take(now):
+        bucket = self._rates.get(key, now, limits.REQUESTS_PER_SECOND, limits.REQUESTS_BURST)
+        if not bucket.take(now):
             text = f"too many requests: each kubeconfig can send {limits.REQUESTS_PER_SECOND} per second"
             raise ApiError(429, "TooManyRequests", text)
 

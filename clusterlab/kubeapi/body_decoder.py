@@ -8,7 +8,7 @@ from clusterlab import clock
 from clusterlab.kubeapi import limits
 from clusterlab.kubeapi.bodies import Body, decode_body
 from clusterlab.kubeapi.errors import ApiError
-from clusterlab.runtime.token_bucket import TokenBucket
+from clusterlab.runtime.token_bucket import TokenBucket, TokenBuckets
 from simulation.kernel.budget import Budget, use_budget
 
 TOO_MUCH_WORK = "too many requests: this kubeconfig has sent too many large bodies in a short time"
@@ -20,7 +20,7 @@ class BodyDecoder:
     def __init__(self) -> None:
         self._threads = ThreadPoolExecutor(limits.BODY_THREADS, "api-body")
         self._turns: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
-        self._allowances: dict[str, TokenBucket] = {}
+        self._allowances = TokenBuckets()
 
     async def decode(self, key: str, method: str, content_type: str, raw: bytes) -> Body:
         """Return a request's body as JSON. Raise ApiError if it's invalid, or if the key has to wait."""
@@ -36,16 +36,8 @@ class BodyDecoder:
                 self._allowance(key).tokens += meter.left
 
     def _allowance(self, key: str) -> TokenBucket:
-        if key not in self._allowances:
-            now = clock.monotonic()
-            # A full bucket is the same as a new one.
-            self._allowances = {
-                name: it for name, it in self._allowances.items() if it.available(now) < it.burst
-            }
-            self._allowances[key] = TokenBucket(
-                now, limits.BODY_WORK_PER_SECOND, limits.BODY_WORK_BURST
-            )
-        return self._allowances[key]
+        rate, burst = limits.BODY_WORK_PER_SECOND, limits.BODY_WORK_BURST
+        return self._allowances.get(key, clock.monotonic(), rate, burst)
 
 
 def _metered_decode(meter: Budget, method: str, content_type: str, raw: bytes) -> Body:

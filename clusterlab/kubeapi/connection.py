@@ -5,7 +5,6 @@ from collections.abc import AsyncGenerator
 from dataclasses import dataclass
 from urllib.parse import parse_qsl, urlencode
 
-import msgspec
 from msgspec.structs import replace
 
 from clusterlab.kubeapi import limits
@@ -68,8 +67,7 @@ class Connection:
                 raise ended.result()
             part = next_part.result()
             if part.code != first.code:
-                status = msgspec.json.decode(part.body)
-                raise ApiError(part.code, status.get("reason", ""), status["message"])
+                raise ApiError.from_response(part)
             cursor, size = part.cursor, size + len(part.body)
             if part.body:
                 yield part.body

@@ -1,5 +1,7 @@
 """Errors that the web process reports to real clients, as Kubernetes `Status` responses."""
 
+import msgspec
+
 from clusterlab.runtime.messaging.api_protocol import too_many_requests
 from simulation.kube.api.rest.messages import ApiResponse
 from simulation.kube.api.rest.status import error_response
@@ -12,6 +14,12 @@ class ApiError(Exception):
     def __init__(self, code: int, reason: str, message: str) -> None:
         super().__init__(message)
         self.refused = Refused(code, reason, message)
+
+    @classmethod
+    def from_response(cls, response: ApiResponse) -> "ApiError":
+        """Return the error in a lab's `Status` response."""
+        status = msgspec.json.decode(response.body)
+        return cls(response.code, status.get("reason", ""), status["message"])
 
     @property
     def response(self) -> ApiResponse:

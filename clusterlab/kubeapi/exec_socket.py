@@ -82,8 +82,7 @@ class ExecSession:
         body = "" if given is None else msgspec.json.encode(given).decode()
         response = await connection.send(replace(self._request, body=body))
         if response.code != 200:
-            status = msgspec.json.decode(response.body)
-            raise ApiError(response.code, status.get("reason", ""), status["message"])
+            raise ApiError.from_response(response)
         return msgspec.json.decode(response.body, type=ExecResult)
 
     async def serve(self, shell: ShellState | None) -> int:

@@ -50,3 +50,8 @@ BODY_THREADS = 2
 
 EXEC_INPUT_BYTES_MAX = 512 * 1024
 """Input to one exec command. It's journaled if the command writes, and a lab's containers can't store more."""
+
+WARNING_HEADERS_MAX = 30
+WARNING_CHARACTERS_MAX = 600
+WARNING_BYTES_MAX = 3_000
+"""Warnings in a response. Python's HTTP client rejects more than 100 headers, and nginx more than 4 KB of them."""

@@ -13,8 +13,6 @@ from simulation.kube.api.rest.messages import JSON, ApiResponse
 
 Headers = dict[str, str]
 
-WARNING_HEADERS, WARNING_CHARACTERS, WARNING_BYTES = 30, 600, 3_000
-"""Python's HTTP client rejects more than 100 headers, and nginx rejects more than 4 KB of them."""
 BASE_HEADERS = {
     "cache-control": "no-cache, private",
     # Responses hold users' text and come from the site's own origin, so browsers must never run them.
@@ -67,9 +65,9 @@ async def send_stream(
 
 async def _start(send: Send, response: ApiResponse, extra: Headers) -> None:
     headers = [*{"content-type": response.content_type, **BASE_HEADERS, **extra}.items()]
-    left = WARNING_BYTES
-    for text in response.warnings[:WARNING_HEADERS]:
-        warning = _warning_header(text[:WARNING_CHARACTERS])
+    left = limits.WARNING_BYTES_MAX
+    for text in response.warnings[: limits.WARNING_HEADERS_MAX]:
+        warning = _warning_header(text[: limits.WARNING_CHARACTERS_MAX])
         left -= len(warning.encode())
         if left >= 0:
             headers.append(("warning", warning))

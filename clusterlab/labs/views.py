@@ -13,6 +13,7 @@ from django.views.decorators.http import require_POST, require_safe
 from clusterlab import clock
 from clusterlab.accounts import visitors
 from clusterlab.accounts.rate_limits import admit_lab
+from clusterlab.labs.caching import disable_caching
 from clusterlab.labs.gallery import STARTING_POINTS
 from clusterlab.labs.terminal_messages import translate_terminal_messages
 from clusterlab.labs.translations import UnicodeJSONEncoder, load_catalog, translate_glossary
@@ -29,7 +30,7 @@ NEW_S = 15
 def gallery(request: HttpRequest) -> HttpResponse:
     """Show the starting points for a free lab."""
     context = {"starting_points": STARTING_POINTS.values(), "sizes": sizes.available_sizes()}
-    return _unkept(render(request, "starting_points.html", context))
+    return disable_caching(render(request, "starting_points.html", context))
 
 
 @require_POST
@@ -73,9 +74,9 @@ def lab(request: HttpRequest, lab_id: str, **more: object) -> HttpResponse:
     """Show a lab to anyone who has a link to it. `more` is extra template context."""
     link = Link.find(lab_id, request.GET.get("k", ""))
     if link is None:
-        return _unkept(render(request, "gone.html", {"is_lab": True}, status=404))
+        return disable_caching(render(request, "gone.html", {"is_lab": True}, status=404))
     if link.lab_id != lab_id:
-        return _unkept(redirect(f"/lab/{link.lab_id}?{request.GET.urlencode()}"))
+        return disable_caching(redirect(f"/lab/{link.lab_id}?{request.GET.urlencode()}"))
     shares = {
         other.role: other.secret
         for other in Link.objects.filter(lab_id=lab_id, is_private=False)
@@ -93,7 +94,7 @@ def lab(request: HttpRequest, lab_id: str, **more: object) -> HttpResponse:
     # A lab that belongs to a lesson or a class has its own task, and a fork has moved on from the start.
     if link.role == Link.OWNER and not more and link.lab.begins_at == 0:
         context["starting_point"] = STARTING_POINTS.get(link.lab.scenario)
-    return _unkept(render(request, "lab.html", context | more))
+    return disable_caching(render(request, "lab.html", context | more))
 
 
 @require_POST
@@ -101,13 +102,13 @@ def start_over(request: HttpRequest, lab_id: str) -> HttpResponse:
     """Replace a lab with a fresh one for everyone who has a link to it. Only its owner may do this."""
     link = Link.find(lab_id, request.GET.get("k", ""))
     if link is None or link.role != Link.OWNER:
-        return _unkept(render(request, "gone.html", {"is_lab": True}, status=404))
+        return disable_caching(render(request, "gone.html", {"is_lab": True}, status=404))
     if link.lab_id == lab_id and pacer.may_act(pacer.load_pace(link.lab.pace), link.actor):
         if status := admit_lab(request, "lab", settings.LABS_PER_HOUR):
             return HttpResponse(status=status)
         lifecycle.start_over(lab_id)
         link.refresh_from_db()
-    return _unkept(_redirect_to_new_lab(link))
+    return disable_caching(_redirect_to_new_lab(link))
 
 
 @require_safe
@@ -155,12 +156,6 @@ def terminal(request: HttpRequest, language: str) -> HttpResponse:
         return JsonResponse(translate_terminal_messages(), encoder=UnicodeJSONEncoder)
 
 
-def _unkept(response: HttpResponse) -> HttpResponse:
-    """Let no cache keep a page with secrets in it."""
-    response["Cache-Control"] = "no-store"
-    return response
-
-
 def gone(request: HttpRequest, exception: Exception | None = None) -> HttpResponse:
     """Say that there is nothing at an address, and where to go instead."""
     return render(request, "gone.html", status=404)
@@ -170,4 +165,4 @@ def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
     """Explain that a form has expired, and link back to the page that it was on."""
     referer = request.headers.get("Referer", "")
     back = referer if url_has_allowed_host_and_scheme(referer, request.get_host()) else "/"
-    return _unkept(render(request, "expired.html", {"back": back}, status=403))
+    return disable_caching(render(request, "expired.html", {"back": back}, status=403))

@@ -7,8 +7,9 @@ from django.db import models
 
 from clusterlab import clock
 from clusterlab.courses import dates
-from clusterlab.courses.models import Assignment, Course, Staff, Student, new_secret
+from clusterlab.courses.models import Assignment, Course, Staff, Student
 from clusterlab.lti import addresses, limits, reasons
+from clusterlab.runtime.models import new_secret
 
 
 class ToolKey(models.Model):

@@ -12,7 +12,7 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_POST
 
 from clusterlab.courses.assignments.forms import AssignmentForm
-from clusterlab.courses.models import INSTRUCTOR, Assignment, new_secret
+from clusterlab.courses.models import INSTRUCTOR, Assignment
 from clusterlab.lti import (
     addresses,
     claims,
@@ -25,6 +25,7 @@ from clusterlab.lti import (
 )
 from clusterlab.lti.models import Context, Link
 from clusterlab.lti.reasons import Failure
+from clusterlab.runtime.models import new_secret
 
 
 def start(

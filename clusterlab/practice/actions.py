@@ -11,9 +11,10 @@ from django.utils.translation import get_language, gettext
 
 from clusterlab import clock
 from clusterlab.accounts.models import Person
-from clusterlab.accounts.rate_limits import TOO_MANY, admit_lab, try_consume_as
+from clusterlab.accounts.rate_limits import TOO_MANY, try_consume, try_consume_as
 from clusterlab.practice import attempts, coursework, grading, limits, task_labs
 from clusterlab.practice.models import PRACTICE, Attempt, AttemptTask
+from clusterlab.runtime.failover.ownership import has_capacity
 from clusterlab.runtime.messaging import mailbox
 
 
@@ -48,13 +49,17 @@ def require_released(attempt: Attempt) -> None:
 
 def require_room(request: HttpRequest) -> None:
     """Count a new lab, and refuse it if the visitor or the server has too many."""
-    status = admit_lab(request, "lab", settings.LABS_PER_HOUR)
-    if status == TOO_MANY:
+    require_capacity()
+    if not try_consume(request, "lab", settings.LABS_PER_HOUR):
         message = gettext(
             "Your network has opened too many labs in the past hour. Try again later."
         )
         raise Refusal(message, TOO_MANY)
-    if status:
+
+
+def require_capacity() -> None:
+    """Refuse a new lab if no host has room for it."""
+    if not has_capacity():
         message = gettext(
             "This server has no room for another lab right now. Try again in a few minutes."
         )

@@ -8,6 +8,7 @@ from django.utils.translation import gettext
 
 from clusterlab.accounts import visitors
 from clusterlab.kubeapi.views import error
+from clusterlab.labs.caching import disable_caching
 from clusterlab.lessons.runs.actions import Action
 from clusterlab.practice import attempts
 from clusterlab.practice.catalog_views import resume_exam_page
@@ -40,9 +41,7 @@ class ExamGuard:
         if route == KUBECONFIG:
             text = gettext("You can’t create a kubeconfig during an exam. Submit the exam first.")
             return error(text, 409)
-        response = resume_exam_page(request, exam, 409)
-        response["Cache-Control"] = "no-store"
-        return response
+        return disable_caching(resume_exam_page(request, exam, 409))
 
 
 def _is_closed(request: HttpRequest, route: str) -> bool:

@@ -4,11 +4,8 @@ from django.db.models import QuerySet
 
 from clusterlab.accounts.models import Person
 from clusterlab.content.tasks.schema import TOPICS
-from clusterlab.practice import coursework
+from clusterlab.practice import coursework, limits
 from clusterlab.practice.models import GRADED, AttemptTask
-
-RECENT_TASKS = 10
-"""A topic's score covers this many tasks, so that early mistakes stop counting."""
 
 
 def topic_scores(person: Person) -> dict[str, tuple[int, int]]:
@@ -16,7 +13,7 @@ def topic_scores(person: Person) -> dict[str, tuple[int, int]]:
     recent: dict[str, list[tuple[int, int]]] = {}
     for topic, points, most in _graded(person).values_list("topic", "points", "max_points"):
         scores = recent.setdefault(topic, [])
-        if len(scores) < RECENT_TASKS:
+        if len(scores) < limits.RECENT_TASKS:
             scores.append((points or 0, most))
     return {
         topic: (sum(each[0] for each in recent[topic]), sum(each[1] for each in recent[topic]))

@@ -40,3 +40,6 @@ RECORDED_CHARACTERS_MAX = 100_000
 
 ATTEMPTS_AT_ONCE_MAX = 50
 """How many attempts one sweep finishes, or one batch deletes."""
+
+RECENT_TASKS = 10
+"""A topic's score covers this many tasks, so that early mistakes stop counting."""

@@ -19,8 +19,7 @@ from clusterlab.practice.catalog_views import attempt_title, resume_exam_page
 from clusterlab.practice.check_text import describe_checks
 from clusterlab.practice.models import GRADED, PRACTICE, AttemptTask, SavedWork
 from clusterlab.practice.scores import PASS_PERCENT, Score, never_started, total_score
-
-WAITING = re.compile(r"(wait|settle)(\s|$)")
+from simulation.scenarios.script import is_wait
 
 
 @require_safe
@@ -78,7 +77,7 @@ def task_card(entry: AttemptTask) -> dict[str, Any]:
         # An earlier grade may describe a lab that the learner changed afterward.
         checks = [each | {"passed": None, "found": None} for each in checks]
     lesson = all_lessons().get(task.definition.lesson)
-    solution = [line.rstrip() for line in task.definition.solution if not WAITING.match(line)]
+    solution = [line.rstrip() for line in task.definition.solution if not is_wait(line)]
     return {
         "number": entry.number,
         "name": entry.name,

@@ -1,17 +1,18 @@
 """Chooses the tasks for an attempt."""
 
 import random
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 
 from django.conf import settings
 
 from clusterlab.accounts.models import Person
 from clusterlab.content.tasks.incident import incident_names
 from clusterlab.content.tasks.registry import listed_tasks
-from clusterlab.content.tasks.schema import BUNDLED, TOPICS
+from clusterlab.content.tasks.schema import BUNDLED, TOPICS, Task
 from clusterlab.practice import history, limits
 from clusterlab.practice.models import Attempt, AttemptTask
 
+Turn = Callable[[str, int], float]
 EXAM_WEIGHTS = {
     "configuration": 4,
     "workloads": 3,
@@ -31,19 +32,12 @@ def pick_incident(person: Person | None) -> str:
 
 def pick_exam(person: Person | None) -> list[str]:
     """Return the tasks for an exam, in random order."""
-    topics = {
-        name: task.definition.topic
-        for name, task in listed_tasks().items()
-        if task.source == BUNDLED and task.definition.topic in EXAM_WEIGHTS
-    }
-    names = _freshest_first(person, topics)
+    tasks = {name: task for name, task in listed_tasks().items() if task.source == BUNDLED}
     # Each topic gets turns in proportion to its weight, so an exam of any length is balanced.
-    turns = {
-        name: (place + 0.5) / weight
-        for topic, weight in EXAM_WEIGHTS.items()
-        for place, name in enumerate(each for each in names if topics[each] == topic)
-    }
-    chosen = sorted(turns, key=turns.__getitem__)[: settings.EXAM_TASKS]
+    names = _take_turns(
+        person, tasks, EXAM_WEIGHTS, lambda topic, n: (n + 0.5) / EXAM_WEIGHTS[topic]
+    )
+    chosen = names[: settings.EXAM_TASKS]
     return random.sample(chosen, len(chosen))
 
 
@@ -53,16 +47,20 @@ def pick_drill(person: Person | None) -> list[str]:
     shares = {topic: points / most for topic, (points, most) in scores.items() if most}
     weakest = random.sample(list(TOPICS), len(TOPICS))
     weakest.sort(key=lambda topic: shares.get(topic, UNTRIED_SCORE))
-    tasks = listed_tasks()
+    return _take_turns(person, listed_tasks(), weakest, lambda _, n: n // 2)[: limits.DRILL_TASKS]
+
+
+def _take_turns(
+    person: Person | None, tasks: dict[str, Task], topics: Iterable[str], turn: Turn
+) -> list[str]:
+    """Order tasks so that topics alternate. `turn(topic, n)` ranks a topic's nth freshest task."""
     names = _freshest_first(person, tasks)
     turns = {
-        name: place // 2
-        for topic in weakest
-        for place, name in enumerate(
-            each for each in names if tasks[each].definition.topic == topic
-        )
+        name: turn(topic, n)
+        for topic in topics
+        for n, name in enumerate(each for each in names if tasks[each].definition.topic == topic)
     }
-    return sorted(turns, key=turns.__getitem__)[: limits.DRILL_TASKS]
+    return sorted(turns, key=turns.__getitem__)
 
 
 def pick_missed(attempt: Attempt) -> list[str]:

@@ -14,9 +14,9 @@ from clusterlab.content.tasks.sandbox import prepare_lab
 from clusterlab.content.tasks.schema import Task
 from clusterlab.practice import coursework, limits, snapshots
 from clusterlab.practice.models import EXAM, FAILED, UNOPENED, Attempt, AttemptTask, SavedWork
-from clusterlab.runtime.labs import lifecycle, lookback
+from clusterlab.runtime.labs import forks, lifecycle, lookback
 from clusterlab.runtime.labs.image_files import school_images
-from clusterlab.runtime.models import Checkpoint, Lab, Link
+from clusterlab.runtime.models import Lab, Link
 from clusterlab.runtime.storage.lab_cache import new_lab
 from simulation.lab.genesis import Genesis
 from simulation.lab.setup.school_images import with_school_images
@@ -97,19 +97,7 @@ def start_lab(row: AttemptTask) -> None:
 
 def create_lab(snapshot: Snapshot, at: int) -> Lab:
     """Create a lab that continues from a checkpoint in real time."""
-    genesis = snapshot.genesis
-    versions = {"engine": genesis.engine, "state": genesis.state}
-    lab = Lab.objects.create(
-        seed=genesis.seed,
-        scenario=genesis.scenario,
-        content=genesis.content,
-        born_at=genesis.born_at,
-        pace={"mode": "manual", "speed": 1.0},
-        reached=at,
-        begins_at=at,
-        **versions,
-    )
-    Checkpoint.objects.create(lab=lab, seq=0, at=at, content=snapshot.content, **versions)
+    lab = forks.create_from_checkpoint(*snapshot, at, pace={"mode": "manual", "speed": 1.0})
     lifecycle.request_host(lab)
     return lab
 

@@ -15,7 +15,6 @@ from clusterlab.practice import attempts, coursework, grading, limits, task_labs
 from clusterlab.practice.models import ON_THE_CLOCK, Attempt, AttemptTask
 from clusterlab.runtime import keys
 from clusterlab.runtime.labs.lookback import QUEUE
-from clusterlab.runtime.models import Lab
 
 
 @shared_task(name="practice.sweep", ignore_result=True)
@@ -43,5 +42,5 @@ def forget_attempts() -> None:
     old = coursework.unassigned().filter(started_at__lt=oldest).values_list("id", flat=True)
     while some := list(old[: limits.ATTEMPTS_AT_ONCE_MAX]):
         with transaction.atomic():
-            Lab.objects.filter(attempt_tasks__attempt__in=some).delete()
+            task_labs.delete_task_labs(some)
             Attempt.objects.filter(id__in=some).delete()

@@ -20,3 +20,18 @@ class TokenBucket:
             return False
         self.tokens -= 1
         return True
+
+
+class TokenBuckets:
+    """A bucket for each key. Full buckets are dropped, because they're the same as new ones."""
+
+    def __init__(self) -> None:
+        self._buckets: dict[str, TokenBucket] = {}
+
+    def get(self, key: str, now: float, per_second: float, burst: float) -> TokenBucket:
+        """Return a key's bucket, and create it if necessary."""
+        if key not in self._buckets:
+            used = self._buckets.items()
+            self._buckets = {name: it for name, it in used if it.available(now) < it.burst}
+            self._buckets[key] = TokenBucket(now, per_second, burst)
+        return self._buckets[key]

@@ -257,3 +257,8 @@ def parse_duration(text: str) -> Duration:
     if length < 0:
         raise CommandError(f'"{text}" is not a valid duration. Examples: 50s, 2m, 1m30s')
     return length
+
+
+def is_wait(line: str) -> bool:
+    """Return whether a line of a script only lets lab time pass."""
+    return line.split()[:1] in (["wait"], ["settle"])

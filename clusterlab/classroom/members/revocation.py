@@ -13,11 +13,11 @@ from clusterlab.accounts.models import ApiKey
 from clusterlab.accounts.revocation import revoke
 from clusterlab.classroom import course_hooks
 from clusterlab.classroom.live import class_keys, lab_control, visits
-from clusterlab.classroom.models import Classroom, Member, new_secret
+from clusterlab.classroom.models import Classroom, Member
 from clusterlab.classroom.permissions import INSTRUCTOR
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.lessons.runs import class_control
-from clusterlab.runtime.models import Link
+from clusterlab.runtime.models import Link, new_secret
 
 
 @transaction.atomic

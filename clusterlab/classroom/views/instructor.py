@@ -21,6 +21,7 @@ from clusterlab.classroom.views.teach import render_home
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.sheets import generator, loader, registry
 from clusterlab.content.sheets.cues import Sheet
+from clusterlab.labs.caching import disable_caching
 from simulation.kernel.reasons import Refused
 
 
@@ -46,7 +47,7 @@ def show_lesson_notes(request: HttpRequest, name: str) -> HttpResponse:
 def render_notes(request: HttpRequest, sheet: Sheet) -> HttpResponse:
     """Render a cue sheet's speaker notes."""
     context = sheet_notes.build_notes(sheet, get_language())
-    return pages.disable_caching(render(request, "classroom/notes.html", context))
+    return disable_caching(render(request, "classroom/notes.html", context))
 
 
 # --- one class
@@ -125,7 +126,7 @@ def show_results(request: HttpRequest, id: str) -> HttpResponse:
         "kept_days": settings.CLASSES_KEPT_DAYS,
         **report.build_results(room, get_language()),
     }
-    return pages.disable_caching(render(request, "classroom/results.html", context))
+    return disable_caching(render(request, "classroom/results.html", context))
 
 
 @require_safe
@@ -136,7 +137,7 @@ def download_results(request: HttpRequest, id: str) -> HttpResponse:
         report.render_csv(room, get_language()), content_type="text/csv; charset=utf-8"
     )
     response["Content-Disposition"] = f'attachment; filename="class-{room.begun_at:%Y-%m-%d}.csv"'
-    return pages.disable_caching(response)
+    return disable_caching(response)
 
 
 @require_POST

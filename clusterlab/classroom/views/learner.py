@@ -22,6 +22,7 @@ from clusterlab.classroom.permissions import LEARNER, Visitor
 from clusterlab.classroom.screens import cue_views
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.classroom.views import pages, return_requests
+from clusterlab.labs.caching import disable_caching
 from simulation.kernel.reasons import Refused
 
 INVISIBLE = ("Cc", "Cf", "Co", "Cs", "Zl", "Zp")
@@ -52,7 +53,7 @@ def _find_class(request: HttpRequest, code: str) -> Classroom | HttpResponse:
 
 def _ask(request: HttpRequest, code: str, status: int = 200, **more: Any) -> HttpResponse:
     context = {"code": code, **more}
-    return pages.disable_caching(render(request, "classroom/join.html", context, status=status))
+    return disable_caching(render(request, "classroom/join.html", context, status=status))
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -132,7 +133,7 @@ def _name(request: HttpRequest, room: Classroom, status: int = 200, **more: Any)
         and course_hooks.courses.roster_name(request, room) is None,
         **more,
     }
-    return pages.disable_caching(render(request, "classroom/name.html", context, status=status))
+    return disable_caching(render(request, "classroom/name.html", context, status=status))
 
 
 def sanitize_name(text: str) -> str:

@@ -23,6 +23,7 @@ from clusterlab.content.problems import Problem
 from clusterlab.content.sheets import headers, loader, manifest_checker
 from clusterlab.content.sheets import manifests as sheet_files
 from clusterlab.content.sheets.cues import localize
+from clusterlab.labs.caching import disable_caching
 from simulation.kernel.reasons import Refused
 from simulation.scenarios.script import ScriptError
 
@@ -32,7 +33,7 @@ def _file(request: HttpRequest, id: str) -> LibraryFile:
 
 
 def _json(fields: dict[str, Any], status: int = 200) -> HttpResponse:
-    return pages.disable_caching(JsonResponse(fields, status=status))
+    return disable_caching(JsonResponse(fields, status=status))
 
 
 def _wants_json(request: HttpRequest) -> bool:
@@ -144,7 +145,7 @@ def _render_editor(
         "letters": limits.LIBRARY_FILE_LETTERS_MAX,
     }
     page = render(request, "classroom/library_file.html", context, status=status)
-    return pages.disable_caching(page)
+    return disable_caching(page)
 
 
 @login_required
@@ -189,7 +190,7 @@ def download_file(request: HttpRequest, id: str) -> HttpResponse:
     file = _file(request, id)
     response = HttpResponse(file.text, content_type="text/plain; charset=utf-8")
     response["Content-Disposition"] = content_disposition_header(True, storage.download_name(file))
-    return pages.disable_caching(response)
+    return disable_caching(response)
 
 
 @login_required

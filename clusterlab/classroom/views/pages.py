@@ -15,6 +15,7 @@ from clusterlab.classroom.screens.snapshots import with_timestamp
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.classroom.views import flash, join_url
 from clusterlab.content.sheets.cues import localize
+from clusterlab.labs.caching import disable_caching
 from clusterlab.labs.translations import UnicodeJSONEncoder
 
 TEMPLATES = {
@@ -80,9 +81,3 @@ def redirect_to_errors(request: HttpRequest, file: LibraryFile) -> HttpResponse:
 def extend_session(request: HttpRequest) -> None:
     """Restart the session's two weeks. Otherwise, it would expire just as a weekly class begins."""
     request.session.modified = True
-
-
-def disable_caching(response: HttpResponse) -> HttpResponse:
-    """Mark a personalized response as `no-store`."""
-    response["Cache-Control"] = "no-store"
-    return response

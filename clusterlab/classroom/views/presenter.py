@@ -8,8 +8,8 @@ from django.views.decorators.http import require_safe
 from clusterlab.classroom.permissions import INSTRUCTOR
 from clusterlab.classroom.screens import state
 from clusterlab.classroom.sheet_loader import load_sheet
-from clusterlab.classroom.views import pages
 from clusterlab.classroom.views.instructor import find_class
+from clusterlab.labs.caching import disable_caching
 from clusterlab.labs.gallery import STARTING_POINTS
 
 
@@ -25,4 +25,4 @@ def show_lab(request: HttpRequest, id: str) -> HttpResponse:
     context = {"lab_id": lab["id"], "ws_path": lab["ws"], "role": link.role, "presenter": True}
     if sheet.is_demo:
         context["starting_point"] = STARTING_POINTS.get(sheet.scenario)
-    return pages.disable_caching(render(request, "classroom/lab.html", context))
+    return disable_caching(render(request, "classroom/lab.html", context))

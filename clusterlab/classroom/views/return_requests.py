@@ -14,6 +14,7 @@ from clusterlab.classroom.actions import dispatcher
 from clusterlab.classroom.members import returns
 from clusterlab.classroom.models import Classroom, ReturnRequest
 from clusterlab.classroom.views import pages
+from clusterlab.labs.caching import disable_caching
 
 STILL_WAITING = 202
 """The waiting page polls its own URL, and reloads as soon as the status is another one."""
@@ -73,4 +74,4 @@ def _render(request: HttpRequest, room: Classroom, status: int = 200, **more: An
         "names": room.names,
         **more,
     }
-    return pages.disable_caching(render(request, "classroom/return.html", context, status=status))
+    return disable_caching(render(request, "classroom/return.html", context, status=status))

@@ -11,6 +11,7 @@ from clusterlab.classroom.permissions import INSTRUCTOR
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.classroom.views import pages
 from clusterlab.classroom.views.instructor import find_class
+from clusterlab.labs.caching import disable_caching
 
 
 @require_POST
@@ -24,5 +25,5 @@ def save_demo(request: HttpRequest, id: str) -> HttpResponse:
     except storage.LibraryError as problem:
         context = {"problem": problem, "text": text}
         page = render(request, "classroom/unsaved.html", context, status=400)
-        return pages.disable_caching(page)
+        return disable_caching(page)
     return redirect("library-file", saved.id)

@@ -25,6 +25,7 @@ from clusterlab.content.sheets import manifests as sheet_files
 from clusterlab.content.sheets import registry as bundled_sheets
 from clusterlab.content.sheets.cues import localize
 from clusterlab.content.tasks import registry as tasks
+from clusterlab.labs.caching import disable_caching
 from clusterlab.labs.gallery import STARTING_POINTS
 from clusterlab.lessons.pages import home
 from simulation.kernel.reasons import Refused
@@ -145,7 +146,7 @@ def render_home(request: HttpRequest, status: int = 200, problem: str = "") -> H
         "how": join_url.lan_setup_hint(),
         "has_one_writer": settings.DATABASES["default"]["ENGINE"].endswith("sqlite3"),
     }
-    return pages.disable_caching(render(request, "classroom/teach.html", context, status=status))
+    return disable_caching(render(request, "classroom/teach.html", context, status=status))
 
 
 def _lesson_row(lesson: Lesson, language: str) -> dict[str, Any]:

@@ -10,8 +10,8 @@ from typing import Any
 import msgspec
 
 from clusterlab.content.lessons.schema import RunPhase, Step, Structure, Task
-from clusterlab.runtime.host.line_queue import is_wait
 from simulation.kernel.units import SECOND, Duration
+from simulation.scenarios.script import is_wait
 
 GOAL, END, LATE, RETRY = "goal", "end", "late", "retry"
 """Stops that every lesson has; a lesson's own have its ids."""

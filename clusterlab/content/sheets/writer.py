@@ -5,9 +5,8 @@ from itertools import count
 from clusterlab.content.sheets.language.commands import check_command
 from clusterlab.content.sheets.language.lines import MORE, PROMPT, read_lines
 from clusterlab.content.sheets.language.screens import DOCKER_KINDS, HIGHLIGHTED
-from clusterlab.runtime.host.line_queue import is_wait
 from simulation.kubectl.cli.resources import BY_NAME
-from simulation.scenarios.script import ScriptError
+from simulation.scenarios.script import ScriptError, is_wait
 
 
 def write_command(command: str) -> str:

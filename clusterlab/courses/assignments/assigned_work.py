@@ -22,9 +22,8 @@ from clusterlab.courses.models import (
 )
 from clusterlab.practice import attempts
 from clusterlab.practice import models as practice
-from clusterlab.practice.actions import Refusal, require_no_exam
+from clusterlab.practice.actions import Refusal, require_capacity, require_no_exam
 from clusterlab.practice.models import Attempt
-from clusterlab.runtime.failover import ownership
 
 
 def due_date(student: Student, assignment: Assignment) -> datetime | None:
@@ -80,11 +79,7 @@ def start(student: Student, assignment: Assignment, task: str = "") -> Attempt:
     if not try_consume_as(f"student-{student.pk}", "assigned", limits.STARTS_PER_HOUR_MAX):
         message = gettext("You’ve started too many tasks this hour. Try again later.")
         raise Refusal(message, TOO_MANY)
-    if not ownership.has_capacity():
-        message = gettext(
-            "This server has no room for another lab right now. Try again in a few minutes."
-        )
-        raise Refusal(message, TOO_MANY)
+    require_capacity()
     names = assignment.items if is_exam else [task]
     tasks = [found for name in names if (found := find_task(name, new_seed()))]
     if not tasks:

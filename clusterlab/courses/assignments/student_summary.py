@@ -62,14 +62,17 @@ class Row(NamedTuple):
         return str(labels[self.grade.state])
 
 
-def opened_rows(student: Student) -> list[Row]:
-    """Return the assignments that have opened, in the order of the student's own due dates."""
+def opened_grades(student: Student) -> list[tuple[Assignment, scoring.Grade]]:
+    """Return each assignment that has opened, with the student's grade."""
     opened = [each for each in student.course.assignments.all() if scoring.has_opened(each)]
     own = scoring.load_grades(student.course, opened, [student])[student.pk]
+    return list(zip(opened, own, strict=True))
+
+
+def opened_rows(student: Student) -> list[Row]:
+    """Return the assignments that have opened, in the order of the student's own due dates."""
     adjustments = {each.assignment_id: each for each in student.adjustments.all()}
-    rows = [
-        Row(each, grade, adjustments.get(each.pk)) for each, grade in zip(opened, own, strict=True)
-    ]
+    rows = [Row(each, grade, adjustments.get(each.pk)) for each, grade in opened_grades(student)]
     return sorted(rows, key=lambda row: (row.grade.due_at is None, row.grade.due_at))
 
 

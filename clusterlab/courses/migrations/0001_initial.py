@@ -2,7 +2,7 @@
 
 import clusterlab.classroom.models
 import clusterlab.courses.dates
-import clusterlab.courses.models
+import clusterlab.runtime.models
 import django.db.models.deletion
 from django.conf import settings
 from django.db import migrations, models
@@ -26,7 +26,7 @@ class Migration(migrations.Migration):
                 ('id', models.CharField(default=clusterlab.classroom.models.new_id, max_length=20, primary_key=True, serialize=False)),
                 ('title', models.CharField(max_length=100)),
                 ('time_zone', models.CharField(default='UTC', max_length=64)),
-                ('join_secret', models.CharField(default=clusterlab.courses.models.new_secret, max_length=32, unique=True)),
+                ('join_secret', models.CharField(default=clusterlab.runtime.models.new_secret, max_length=32, unique=True)),
                 ('is_open', models.BooleanField(default=True)),
                 ('created_at', models.DateTimeField(default=clusterlab.courses.dates.now)),
                 ('active_at', models.DateTimeField(default=clusterlab.courses.dates.now)),
@@ -60,7 +60,7 @@ class Migration(migrations.Migration):
             name='Invitation',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('secret', models.CharField(default=clusterlab.courses.models.new_secret, max_length=32, unique=True)),
+                ('secret', models.CharField(default=clusterlab.runtime.models.new_secret, max_length=32, unique=True)),
                 ('role', models.CharField(max_length=10)),
                 ('expires_at', models.DateTimeField()),
                 ('course', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='invitations', to='courses.course')),
@@ -87,7 +87,7 @@ class Migration(migrations.Migration):
                 ('school_id', models.CharField(blank=True, default='', max_length=100)),
                 ('email', models.CharField(blank=True, default='', max_length=254)),
                 ('lms_columns', models.JSONField(default=dict)),
-                ('secret', models.CharField(default=clusterlab.courses.models.new_secret, max_length=32, unique=True)),
+                ('secret', models.CharField(default=clusterlab.runtime.models.new_secret, max_length=32, unique=True)),
                 ('extra_time_percent', models.IntegerField(default=0)),
                 ('is_self_enrolled', models.BooleanField(default=False)),
                 ('signed_in_at', models.DateTimeField(null=True)),

@@ -11,8 +11,12 @@ from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext
 
 from clusterlab.courses import dates, limits
-from clusterlab.courses.models import Course, Student, new_secret
+from clusterlab.courses.models import Course, Student
 from clusterlab.courses.roster import names
+from clusterlab.courses.roster.forms import DETAILS, find_duplicates
+from clusterlab.runtime.models import new_secret
+
+SALT = "clusterlab.courses.joining"
 
 
 class _Text(forms.CharField):
@@ -69,11 +73,9 @@ class JoinForm(forms.Form):
         After a double click, the browser only sees the second response. So the same form returns the same
         student for a short time, and for as long as the browser is `signed_in` as them.
         """
-        details = {name: self.cleaned_data[name] for name in ("name", "school_id", "email")}
+        details = {name: self.cleaned_data[name] for name in DETAILS}
         seed = f"{self.course.id}/{self.nonce}/{details}"
-        secret = salted_hmac("clusterlab.courses.joining", seed, algorithm="sha256").hexdigest()[
-            :32
-        ]
+        secret = salted_hmac(SALT, seed, algorithm="sha256").hexdigest()[:32]
         with transaction.atomic():
             roster = Course.objects.select_for_update().get(pk=self.course.pk).students
             same = roster.filter(secret=secret).first()
@@ -103,9 +105,8 @@ class JoinForm(forms.Form):
             ),
         }
         roster = self.course.students
-        for name, message in taken.items():
-            if details[name] and roster.filter(**{f"{name}__iexact": details[name]}).exists():
-                self.add_error(name, message)
+        for name in find_duplicates(roster, details):
+            self.add_error(name, taken[name])
         if not self.errors:
             self._check_name(details)
         if roster.count() >= limits.STUDENTS_MAX:

@@ -6,6 +6,7 @@ from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
+from django.db.models import QuerySet
 from django.utils.translation import gettext
 
 from clusterlab.courses import limits
@@ -35,6 +36,13 @@ def field_problem(field: str, value: str) -> str:
     else:
         return ""
     return str(message % {"field": labels()[field], "n": longest})
+
+
+def find_duplicates(roster: QuerySet[Student], details: dict[str, str]) -> dict[str, Student]:
+    """Return the students who already have this student ID or email address, by field."""
+    given = (name for name in ("school_id", "email") if details[name])
+    found = {name: roster.filter(**{f"{name}__iexact": details[name]}).first() for name in given}
+    return {name: other for name, other in found.items() if other}
 
 
 class DetailField(forms.Field):
@@ -79,9 +87,8 @@ class StudentForm(forms.Form):
         if self.errors:
             return
         others = self.student.course.students.exclude(pk=self.student.pk)
-        for name in ("school_id", "email"):
-            is_new = details[name] and name in self.changed_data
-            if is_new and (other := others.filter(**{f"{name}__iexact": details[name]}).first()):
+        for name, other in find_duplicates(others, details).items():
+            if name in self.changed_data:
                 message = gettext("This already belongs to another student: %(name)s.")
                 self.add_error(name, message % {"name": other.name})
         if not self.errors and not self.student.pk and others.filter(**details).exists():

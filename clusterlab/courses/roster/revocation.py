@@ -21,10 +21,9 @@ from clusterlab.courses.models import (
     SignIn,
     Staff,
     Student,
-    new_secret,
 )
 from clusterlab.courses.roster import person_split
-from clusterlab.runtime.models import Link
+from clusterlab.runtime.models import Link, new_secret
 
 
 def reissue_links(students: Iterable[Student]) -> None:

@@ -19,8 +19,9 @@ from clusterlab.courses import dates, limits
 from clusterlab.courses.access import for_instructors
 from clusterlab.courses.lifecycle import creation, removal, retention
 from clusterlab.courses.lifecycle.forms import CopyForm, CourseForm, SettingsForm
-from clusterlab.courses.models import INSTRUCTOR, Course, Staff, new_secret
+from clusterlab.courses.models import INSTRUCTOR, Course, Staff
 from clusterlab.courses.views.pages import absolute_url, render_staff_page
+from clusterlab.runtime.models import new_secret
 
 DOUBLE_CLICK = timedelta(seconds=5)
 

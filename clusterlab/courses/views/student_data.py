@@ -8,7 +8,7 @@ from django.views.decorators.http import require_safe
 
 from clusterlab.classroom.models import Member, Vote
 from clusterlab.courses.access import for_students
-from clusterlab.courses.grades import scoring
+from clusterlab.courses.assignments.student_summary import opened_grades
 from clusterlab.courses.models import Assignment, Student
 from clusterlab.practice.models import EXAM, AttemptTask
 
@@ -77,11 +77,9 @@ def _unreleased(student: Student) -> QuerySet[Assignment]:
 
 
 def _grades(student: Student) -> list[dict[str, Any]]:
-    assignments = [each for each in student.course.assignments.all() if scoring.has_opened(each)]
-    row = scoring.load_grades(student.course, assignments, [student])[student.pk]
     return [
         {"title": assignment.title, "max_points": assignment.points, **grade._asdict()}
-        for assignment, grade in zip(assignments, row, strict=True)
+        for assignment, grade in opened_grades(student)
     ]
 
 

@@ -28,6 +28,7 @@ from clusterlab.content import incidents
 from clusterlab.content.lessons.registry import Lesson
 from clusterlab.labs import limits
 from clusterlab.labs import views as labs
+from clusterlab.labs.caching import disable_caching
 from clusterlab.labs.translations import UnicodeJSONEncoder
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages import home, lesson_page, review
@@ -81,13 +82,7 @@ def _home(request: HttpRequest, status: int = 200, **more: Any) -> HttpResponse:
     context = home.build_context(person, get_language())
     context["is_enrolled"] = person is not None and ownership.is_student(person)
     context["written"] = preview.preview_context(preview.HOME)
-    return _unkept(render(request, "landing.html", {**context, **more}, status=status))
-
-
-def _unkept(response: HttpResponse) -> HttpResponse:
-    """Let no cache keep a personal page."""
-    response["Cache-Control"] = "no-store"
-    return response
+    return disable_caching(render(request, "landing.html", {**context, **more}, status=status))
 
 
 # --- a lesson
@@ -124,7 +119,7 @@ def lesson(request: HttpRequest, name: str) -> HttpResponse:
     context: dict[str, Any] = {"lesson": home.lesson_card(found, run, language)}
     context["written"] = preview.preview_context(name)
     if run is None:
-        return _unkept(render(request, "cover.html", context))
+        return disable_caching(render(request, "cover.html", context))
     if not progress.is_intact(run, found):
         with transaction.atomic():
             # Lock and reload the run, so that saving it doesn't undo a concurrent change by its class.
@@ -138,7 +133,7 @@ def lesson(request: HttpRequest, name: str) -> HttpResponse:
         ),
         "run_data": json_script(_run_state(run, found), "run", encoder=UnicodeJSONEncoder),
     }
-    return _unkept(render(request, "lesson.html", context))
+    return disable_caching(render(request, "lesson.html", context))
 
 
 @require_safe
@@ -149,14 +144,14 @@ def incident(request: HttpRequest) -> HttpResponse:
     had = list(runs.values_list("lesson", flat=True))
     finished = set(runs.filter(done_at__isnull=False).values_list("lesson", flat=True))
     kinds = incidents.kinds_of(request.GET.get("lesson", "")) or incidents.kinds_for(finished)
-    return _unkept(redirect("lesson", incidents.pick_incident(had, kinds)))
+    return disable_caching(redirect("lesson", incidents.pick_incident(had, kinds)))
 
 
 @require_safe
 def learned(request: HttpRequest) -> HttpResponse:
     """Show the rules and terms that a learner has learned."""
     context = review.build_context(visitors.get_person(request), get_language())
-    return _unkept(render(request, "learned.html", context))
+    return disable_caching(render(request, "learned.html", context))
 
 
 @require_safe
@@ -193,7 +188,7 @@ def start(request: HttpRequest, name: str) -> HttpResponse:
             "lesson": home.lesson_card(found, None, get_language()),
             REFUSAL_FLAGS[status]: True,
         }
-        return _unkept(render(request, "cover.html", context, status=status))
+        return disable_caching(render(request, "cover.html", context, status=status))
     person, token = visitors.get_or_create_person(request)
     with transaction.atomic():
         # Lock the person, so that the two requests of a double click run one after the other.

@@ -23,7 +23,7 @@ from clusterlab.runtime.host.playback import Playback
 from clusterlab.runtime.messaging.api_protocol import Envelope, encode_reply, too_many_requests
 from clusterlab.runtime.messaging.mailbox import Message
 from clusterlab.runtime.messaging.publisher import EncodedMessage
-from clusterlab.runtime.token_bucket import TokenBucket
+from clusterlab.runtime.token_bucket import TokenBucket, TokenBuckets
 from simulation.kube.api.rest.messages import ApiRequest, ApiResponse
 from simulation.kube.api.rest.status import error_response
 from simulation.kube.store.writes import Refused
@@ -85,7 +85,7 @@ class ApiQueue:
         self._lab_writes = TokenBucket(
             now_s, limits.API_LAB_WRITES_PER_SECOND, limits.API_LAB_WRITES_BURST
         )
-        self._key_writes: dict[str, TokenBucket] = {}
+        self._key_writes = TokenBuckets()
 
     @property
     def has_backlog(self) -> bool:
@@ -254,13 +254,10 @@ class ApiQueue:
 
     def _limit_writes(self, key: str) -> ApiResponse | None:
         now_s = clock.monotonic()
-        if key not in self._key_writes:
-            # A full bucket is the same as a new one.
-            used = self._key_writes.items()
-            self._key_writes = {name: it for name, it in used if it.available(now_s) < it.burst}
-            rate, burst = limits.API_WRITES_PER_SECOND, limits.API_WRITES_BURST
-            self._key_writes[key] = TokenBucket(now_s, rate, burst)
-        for bucket, whose in ((self._key_writes[key], "kubeconfig"), (self._lab_writes, "lab")):
+        own = self._key_writes.get(
+            key, now_s, limits.API_WRITES_PER_SECOND, limits.API_WRITES_BURST
+        )
+        for bucket, whose in ((own, "kubeconfig"), (self._lab_writes, "lab")):
             if not bucket.take(now_s):
                 return too_many_requests(
                     f"too many writes: each {whose} can make {bucket.per_second:g} changes per second"

@@ -17,17 +17,13 @@ from simulation.kernel.units import MINUTE, Duration, Instant
 from simulation.kubectl.cli.durations import parse_duration
 from simulation.lab.lab import Lab
 from simulation.lab.terminal_input import handle_line
+from simulation.scenarios.script import is_wait
 from simulation.scenarios.story_format import format_reason
 
 log = logging.getLogger(__name__)
 SETTLE_TIME: Duration = MINUTE
 """How long `settle` waits if it doesn't name a duration."""
 INTERACTIVE = "This command is interactive, so it only works when you type it in the terminal."
-
-
-def is_wait(line: str) -> bool:
-    """Return whether a line of a script only lets lab time pass."""
-    return line.split()[:1] in (["wait"], ["settle"])
 
 
 class Line(NamedTuple):

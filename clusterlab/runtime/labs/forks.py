@@ -16,6 +16,7 @@ from clusterlab.runtime.labs import lifecycle
 from clusterlab.runtime.models import Checkpoint, JournalEntry, Lab, Link, Pin
 from clusterlab.runtime.storage import archive
 from simulation.kernel.reasons import Refused
+from simulation.lab.genesis import Genesis
 
 
 def fork_lab(lab: Lab, pin: str) -> Link:
@@ -27,26 +28,20 @@ def fork_lab(lab: Lab, pin: str) -> Link:
     kept = Pin.objects.filter(lab=lab, name=pin).first()
     if kept is None:
         raise Refused("moment-unknown")
+    genesis = msgspec.structs.replace(archive.genesis_of(lab), engine=kept.engine, state=kept.state)
+    fields = {"pace": pacer.fork_pace(lab.pace), "watch": {"marks": kept.marks}, "parent": lab}
     with transaction.atomic():
-        made = Lab.objects.create(
-            seed=lab.seed,
-            scenario=lab.scenario,
-            content=lab.content,
-            born_at=lab.born_at,
-            engine=kept.engine,
-            state=kept.state,
-            pace=pacer.fork_pace(lab.pace),
-            reached=kept.at,
-            watch={"marks": kept.marks},
-            parent=lab,
-            begins_at=kept.at,
-        )
-        Checkpoint.objects.create(
-            lab=made, seq=0, at=kept.at, engine=kept.engine, state=kept.state, content=kept.content
-        )
+        made = create_from_checkpoint(genesis, kept.content, kept.at, **fields)
         owner = lifecycle.create_links(made)
     lifecycle.request_host(made)
     return owner
+
+
+def create_from_checkpoint(genesis: Genesis, content: bytes, at: int, **fields: object) -> Lab:
+    """Create a lab whose history starts at a checkpoint. It has no links or host yet."""
+    lab = Lab.objects.create(**msgspec.structs.asdict(genesis), reached=at, begins_at=at, **fields)
+    lab.checkpoints.create(seq=0, at=at, engine=lab.engine, state=lab.state, content=content)
+    return lab
 
 
 def copy_lab(lab: Lab) -> Link:

@@ -12,6 +12,7 @@ from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
 from clusterlab.content.tasks.registry import TASKS_DIR, find_task
 from clusterlab.practice import attempts, grading, history, task_labs
+from clusterlab.practice.limits import RECENT_TASKS
 from clusterlab.practice.models import DRILL, EXAM, FAILED, GRADED, PENDING, PRACTICE, Attempt
 
 pytestmark = pytest.mark.django_db
@@ -78,7 +79,7 @@ def test_history_only_counts_graded_tasks_of_finished_attempts(person, attempt):
 
 def test_old_scores_stop_counting_for_a_topic_but_remain_the_best(person, attempt):
     attempt(PRACTICE, FULL)
-    attempt(EXAM, *[HALF] * history.RECENT_TASKS)
+    attempt(EXAM, *[HALF] * RECENT_TASKS)
     assert history.topic_scores(person) == {"networking": (20, 40)}
     assert history.best_scores(person) == {NAME: (4, 4)}
 

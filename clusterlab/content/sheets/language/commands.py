@@ -18,10 +18,9 @@ from clusterlab.content.sheets.language.mistakes import (
     mistake,
 )
 from clusterlab.runtime import pacer
-from clusterlab.runtime.host.line_queue import is_wait
 from simulation.lab.commands import FAULTS
 from simulation.scenarios import script
-from simulation.scenarios.script import ScriptError, parse_duration
+from simulation.scenarios.script import ScriptError, is_wait, parse_duration
 from simulation.shell.errors import CommandError
 from simulation.terminal import pipelines
 
