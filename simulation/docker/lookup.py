@@ -13,9 +13,6 @@ from simulation.docker.parser import DockerError, ParsedCommand
 from simulation.machines.engine_state import SHORT_ID_LENGTH, Container, Image
 from simulation.machines.machine import Machine
 
-DESK = "desk"
-"""Where the person sits who types, as far as cables are concerned: outside."""
-
 
 def get_server(room: Room, call: ParsedCommand) -> Machine:
     """Return the server that a command targets. Raise DockerError if its engine is unreachable."""

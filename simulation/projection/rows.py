@@ -65,11 +65,6 @@ def _load_on(world: World, machine: Machine) -> dict[str, MilliCpu]:
     return found
 
 
-def node_rows(world: World) -> Rows:
-    """Return the nodes: what is believed of the machines."""
-    return {node.metadata.name: node_row(world, node) for node in world.store.list(Node)}
-
-
 def node_row(world: World, node: Node) -> Row:
     """Return one node."""
     name = node.metadata.name

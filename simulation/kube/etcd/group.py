@@ -282,10 +282,6 @@ class RaftGroup:
         votes = {each: each in reachable for each in membership.everyone()}
         return vote_result(membership, votes) is VoteResult.WON
 
-    def has_quorum_view(self, name: str) -> bool:
-        """Tell whether a member could serve a linearizable read now."""
-        return views.can_serve_reads(self.state, self._wires, name)
-
     def rows(self, now: Instant) -> dict[str, dict[str, Any]]:
         """Return each member as the picture shows it."""
         silence = self.state.silence

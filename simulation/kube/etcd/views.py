@@ -4,10 +4,9 @@ from typing import Any
 
 from simulation.kernel.units import Duration, Instant
 from simulation.kube.etcd.quiescence import TickTimes, last_heartbeat_received
-from simulation.kube.etcd.state import MemberInstance, Network, RaftGroupState
+from simulation.kube.etcd.state import MemberInstance, RaftGroupState
 from simulation.kube.limits import LOG_ROWS_MAX
 from simulation.raft.messages import NO_MEMBER
-from simulation.raft.quorum import VoteResult, vote_result
 from simulation.raft.roles import Role
 
 MessageRow = tuple[int, str, str, str, Instant, Instant]
@@ -62,40 +61,6 @@ def messages_since(state: RaftGroupState, flight: int) -> list[MessageRow]:
         for trace in state.recent
         if trace.id > flight
     ]
-
-
-def can_serve_reads(state: RaftGroupState, wires: Network, name: str) -> bool:
-    """Return whether a member could serve a linearizable read now.
-
-    It must reach its leader, and the leader must reach a majority that still follows it.
-    """
-    instances = state.instances
-    leader = (
-        instances[name].member.leader
-        if name in instances and instances[name].running
-        else NO_MEMBER
-    )
-    if leader not in instances or not _hears(state, wires, name, leader):
-        return False
-    head = instances[leader].member
-    if head.role is not Role.LEADER or head.term != instances[name].member.term:
-        return False
-    follows = {
-        peer: peer in instances
-        and _hears(state, wires, peer, leader)
-        and instances[peer].member.term == head.term
-        and instances[peer].member.leader == leader
-        for peer in head.membership.everyone()
-    }
-    # A leader can't serve reads until it has committed an entry in its current term.
-    is_settled = head.log.term_at(head.log.committed) == head.term
-    return is_settled and vote_result(head.membership, follows) is VoteResult.WON
-
-
-def _hears(state: RaftGroupState, wires: Network, name: str, leader: str) -> bool:
-    if not (state.instances[name].running and state.instances[leader].running):
-        return False
-    return name == leader or wires.both_ways(name, leader)
 
 
 def is_proposal_pending(state: RaftGroupState, data: Any) -> bool:

@@ -40,23 +40,6 @@ def _parts(seconds: int, unit: int, names: str) -> str:
     return f"{whole}{names[0]}{part}{names[1]}" if part else f"{whole}{names[0]}"
 
 
-def short_human_duration(seconds: int) -> str:
-    """Return the shorter form with one unit only."""
-    if seconds < -1:
-        return "<invalid>"
-    if seconds < 0:
-        return "0s"
-    for bound, unit, name in (
-        (MINUTE_S, 1, "s"),
-        (HOUR_S, MINUTE_S, "m"),
-        (DAY_S, HOUR_S, "h"),
-        (YEAR_S, DAY_S, "d"),
-    ):
-        if seconds < bound:
-            return f"{seconds // unit}{name}"
-    return f"{seconds // YEAR_S}y"
-
-
 def format_age_since(created: Instant | None, now: Instant) -> str:
     """Return the AGE column for an object created at the given time."""
     if created is None:

@@ -171,13 +171,6 @@ def _set_interval(zone: Zone, interval: Duration, now: Instant) -> None:
     zone.interval = interval
 
 
-def is_eviction_stopped(memory: NodeMonitorState) -> bool:
-    """Return whether all zones are down, so that no pod is evicted (master disruption mode)."""
-    return bool(memory.zones) and all(
-        zone.state is ZoneState.FULL for zone in memory.zones.values()
-    )
-
-
 def next_taint_at(zone: Zone, now: Instant) -> Instant | None:
     """Return when the next node in a zone's queue will be tainted, or None if never."""
     if not zone.waiting or zone.interval == NEVER:

@@ -300,10 +300,6 @@ def age(given: Given) -> Given:
     return {"text": ages.human_duration(_whole(given["seconds"]))}
 
 
-def age_short(given: Given) -> Given:
-    return {"text": ages.short_human_duration(_whole(given["seconds"]))}
-
-
 def _whole(seconds: float) -> int:
     return int(seconds)
 
@@ -331,6 +327,5 @@ ADAPTERS = {
     "hpa_row": hpa_row,
     "job_row": job_row,
     "age": age,
-    "age_short": age_short,
     "age_since": age_since,
 }

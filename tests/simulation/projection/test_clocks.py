@@ -6,7 +6,7 @@ from simulation.kernel.units import SECOND
 from simulation.lab import commands
 from simulation.lab.lab import Lab
 from simulation.projection.fault_clocks import clocks_row
-from simulation.projection.rows import node_rows
+from simulation.projection.frame import FrameFolder
 from tests.simulation.kube.api.test_lab_quota import lab
 
 
@@ -214,13 +214,13 @@ def test_no_eviction_is_awaited_of_a_node_without_pods_that_tolerate_its_silence
     do(small, {"do": "power-off", "node": "worker-3"})
 
     waiting = after(small, 100)
-    awaited = node_rows(small.world)["worker-3"]["evicts_at"]
+    awaited = FrameFolder(small).snapshot()["node"]["worker-3"]["evicts_at"]
     gone = after(small, 300)
 
     assert awaited == waiting["evicts_at"]
     assert 0 <= gone["evicted_at"] - awaited < SECOND
-    assert node_rows(small.world)["worker-3"]["ready"] == "Unknown"
-    assert node_rows(small.world)["worker-3"]["evicts_at"] is None
+    assert FrameFolder(small).snapshot()["node"]["worker-3"]["ready"] == "Unknown"
+    assert FrameFolder(small).snapshot()["node"]["worker-3"]["evicts_at"] is None
 
 
 @pytest.mark.slow

@@ -18,7 +18,6 @@ BOOTSTRAPPED = {"kubernetes.io/bootstrapping": "rbac-defaults"}
 RECONCILED = {"rbac.authorization.kubernetes.io/autoupdate": "true"}
 AGGREGATES = f"{RBAC_GROUP}/aggregate-to-"
 
-READ = "get list watch"
 BOTH = "create delete deletecollection get list patch update watch"
 
 _SEEN = """

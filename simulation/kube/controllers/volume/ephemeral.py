@@ -29,7 +29,7 @@ def _new_pod(change: Change) -> Iterable[str]:
 
 
 def _claim_removed(change: Change) -> Iterable[str]:
-    """Return every pod that could be waiting for the name POD-VOLUME, whoever owned the old claim."""
+    """Return every pod that could be waiting for the name POD-VOLUME, regardless of the old claim's owner."""
     if change.new is not None:
         return ()
     meta = change.either.metadata

@@ -15,7 +15,7 @@ from simulation.containers.exec_commands import release_of
 from simulation.containers.image_view import system_of, with_image
 from simulation.containers.images.catalog import ImageCatalog
 from simulation.kernel.records import Record
-from simulation.kernel.units import Bytes, Instant
+from simulation.kernel.units import Instant
 from simulation.kube.kubelet import environment, security_context
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.pid_namespace import target_container, visible_processes
@@ -403,23 +403,6 @@ def read_written_file(there: list[Mount], each: ContainerRun, path: str) -> str 
     if mount is None:
         return each.written.get(path)
     return mount.files.get(f"{mount.below}{path.removeprefix(mount.path)}")
-
-
-def free_space_at(
-    cluster: KubeletCluster, kubelet: KubeletState, pod: PodRun, there: list[Mount], path: str
-) -> Bytes:
-    """Return how many more bytes can be written at a path. `there` lists the mounts."""
-    machine, mount = cluster.machines[kubelet.node], _mount_of(there, path)
-    room = (
-        ephemeral_storage.memory_volume_free_space(pod, machine, mount.volume)
-        if mount is not None
-        else None
-    )
-    return (
-        ephemeral_storage.free_disk(machine, ephemeral_storage.node_disk_usage(kubelet, machine))
-        if room is None
-        else room
-    )
 
 
 def _mount_of(there: list[Mount], path: str) -> Mount | None:

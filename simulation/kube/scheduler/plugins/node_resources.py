@@ -14,8 +14,6 @@ PODS = "pods"
 CORE = ("cpu", "memory", "ephemeral-storage")
 """What every node has; of all else only what a pod asks for is looked at."""
 WEIGHTS: tuple[tuple[str, int], ...] = (("cpu", 1), ("memory", 1))
-Shape = tuple[tuple[int, int], ...]
-"""Points (utilisation in percent, score of 0 to 100) of RequestedToCapacityRatio."""
 
 
 class InsufficientResource(Record):
@@ -97,44 +95,6 @@ def least_allocated_score(
         (0 if after > capacity else (capacity - after) * 100 // capacity, weight)
         for after, capacity, weight in _loads(pod, node, weights)
     )
-
-
-def most_allocated_score(
-    pod: PodInfo, node: NodeInfo, weights: tuple[tuple[str, int], ...] = WEIGHTS
-) -> int:
-    """Return the mean percentage that would be taken."""
-    return _mean(
-        (min(after, capacity) * 100 // capacity, weight)
-        for after, capacity, weight in _loads(pod, node, weights)
-    )
-
-
-def requested_to_capacity_score(
-    pod: PodInfo, node: NodeInfo, weights: tuple[tuple[str, int], ...], shape: Shape
-) -> int:
-    """Return the mean of the scores that the shape gives to each utilisation."""
-    total = weight_sum = 0
-    for after, capacity, weight in _loads(pod, node, weights):
-        utilisation = 100 if after > capacity else after * 100 // capacity
-        score = _on_shape(shape, utilisation)
-        if score > 0:
-            total += score * weight
-            weight_sum += weight
-    return (2 * total + weight_sum) // (2 * weight_sum) if weight_sum else 0
-
-
-def _on_shape(shape: Shape, utilisation: int) -> int:
-    before = shape[0]
-    for point in shape:
-        if utilisation <= point[0]:
-            if point == before:
-                return point[1]
-            rise = (point[1] - before[1]) * (utilisation - before[0])
-            width = point[0] - before[0]
-            # Integer division truncates towards zero in Go and floors in Python.
-            return before[1] + (rise // width if rise >= 0 else -(-rise // width))
-        before = point
-    return shape[-1][1]
 
 
 def _mean(scores: Iterable[tuple[int, int]]) -> int:

@@ -66,7 +66,7 @@ def test_the_nodes_of_a_zone_take_turns() -> None:
 def test_when_all_zones_are_lost_every_taint_is_taken_back_and_nobody_waits_for_a_turn() -> None:
     memory = looked(a_zone("a", 2, 2, UNREACHABLE), a_zone("b", 2, 2))
 
-    assert zones.is_eviction_stopped(memory)
+    assert {zone.state for zone in memory.zones.values()} == {zones.ZoneState.FULL}
     assert memory.orders == {"a-000": "", "a-001": ""}
     assert zones.next_taint_at(memory.zones["b"], 0) is None
 
@@ -77,7 +77,7 @@ def test_when_the_first_node_returns_every_other_gets_a_fresh_start() -> None:
     looked(a_zone("a", 1, 2), a_zone("b", 2, 2), memory=memory, now=900 * SECOND)
 
     assert memory.fresh_from == 900 * SECOND
-    assert not zones.is_eviction_stopped(memory)
+    assert memory.zones["a"].state is not zones.ZoneState.FULL
     assert zones.next_taint_at(memory.zones["b"], 900 * SECOND) == 910 * SECOND, (
         "no token was saved"
     )

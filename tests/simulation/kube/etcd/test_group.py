@@ -101,16 +101,6 @@ def test_a_member_that_nobody_hears_keeps_nobody_awake():
     assert world.consensus.rows(world.now)["cp-3"]["role"] == "pre-candidate"
 
 
-def test_a_quorum_is_in_view_only_where_a_leader_and_a_majority_are_reached():
-    world = SmallWorld()
-    world.pass_time(SECOND)
-
-    world.isolate("cp-3")
-
-    views = {name: world.consensus.has_quorum_view(name) for name in world.names}
-    assert views == {"cp-1": True, "cp-2": True, "cp-3": False}
-
-
 def test_a_member_that_was_long_away_returns_by_a_snapshot():
     world = SmallWorld(kept=5)
     world.pass_time(SECOND)
