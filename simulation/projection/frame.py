@@ -50,6 +50,8 @@ class FrameFolder:
         self._optional = OptionalTables()
         self._is_whole = True
         self._story = StoryTable(self.history)
+        self._files: dict[str, tuple[str, dict[str, Any]]] = {}
+        """Each file's text and row at the last read."""
         self._flight = 0
         self._looked = (-1, -1)
 
@@ -87,6 +89,15 @@ class FrameFolder:
             self._flight = sent[-1][0]
         return [list(each) for each in sent]
 
+    def _file_rows(self, texts: dict[str, str]) -> Rows:
+        """Return each file's size and version. Only the files that changed are hashed."""
+        known = {name: each for name, each in self._files.items() if each[0] == texts.get(name)}
+        for name, text in texts.items():
+            if name not in known:
+                known[name] = text, {"bytes": len(text.encode()), "version": file_version(text)}
+        self._files = known
+        return {name: known[name][1] for name in texts}
+
     def _read(self) -> Tables:
         world, genesis = self.lab.world, self.lab.genesis
         world.traffic.settle(world)
@@ -120,10 +131,7 @@ class FrameFolder:
         texts = list_home(world)
         if texts:
             # File names for tab completion. The page requests their content separately.
-            tables["file"] = {
-                name: {"bytes": len(text.encode()), "version": file_version(text)}
-                for name, text in texts.items()
-            }
+            tables["file"] = self._file_rows(texts)
         if is_whole:
             tables["pod"] = self._pods.read(world, news, services)
         else:
@@ -132,7 +140,7 @@ class FrameFolder:
             tables["census"] = {"pods": self._tiles.census()}
         if world.servers():
             del tables["office"]
-            tables |= servers.server_tables(world)
+            tables |= servers.server_tables(world, tables.get("file", {}))
             tables["settings"]["lab"]["kind"] = "servers"
         else:
             tables |= self._optional.read(world, news)

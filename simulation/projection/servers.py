@@ -11,7 +11,6 @@ from simulation.containers.exec_commands import KERNEL
 from simulation.containers.images.profiles import parse_reference
 from simulation.containers.process_model import process_model_of
 from simulation.kube.world import World
-from simulation.lab.commands.files import file_version
 from simulation.machines import disk, memory
 from simulation.machines.engine_state import (
     SHORT_ID_LENGTH,
@@ -31,8 +30,8 @@ LIBRARIES = "/libraries"
 """An image entry can pin versions in REQUIREMENTS. Each file in this folder holds a library's installed version."""
 
 
-def server_tables(world: World) -> dict[str, Rows]:
-    """Return the tables that only such a lab has."""
+def server_tables(world: World, files: Rows) -> dict[str, Rows]:
+    """Return the tables that only such a lab has. `files` has each file's version."""
     stores = [
         (world.machines[name], engine.engine_of(world.machines[name])) for name in world.servers()
     ]
@@ -45,7 +44,7 @@ def server_tables(world: World) -> dict[str, Rows]:
         "work": {},
         "registry": {name: _pushed(name, each) for name, each in world.outside.pushed.items()},
         "file": {
-            name: _file(world, name, text) | {"version": file_version(text)}
+            name: _file(world, name, text) | {"version": files[name]["version"]}
             for name, text in world.outside.files.items()
         },
     }
