@@ -174,7 +174,7 @@ def _database() -> dict[str, Any]:
     own = {"ENGINE": "django.db.backends.sqlite3", "NAME": str(STATE_DIR / "clusterlab.sqlite3")}
     # Web servers don't keep connections open (asgi.py), because each request runs in a new thread.
     try:
-        found = {**(dj_database_url.parse(url) if url else own), "CONN_MAX_AGE": 60}
+        found: dict[str, Any] = {**(dj_database_url.parse(url) if url else own), "CONN_MAX_AGE": 60}
     except ValueError:
         # Without what was given: it may hold a password.
         raise SystemExit("DATABASE_URL must look like postgres://USER@SERVER/NAME.") from None

@@ -64,9 +64,6 @@ class Person(models.Model):
             self.token = hash_token(new_token())
             self.save(update_fields=["token"])
 
-    def __str__(self) -> str:
-        return f"person {self.pk}"
-
 
 class Browser(models.Model):
     """An additional token for a person. A student gets one in each browser where they sign in."""
@@ -74,9 +71,6 @@ class Browser(models.Model):
     person = models.ForeignKey(Person, on_delete=models.CASCADE, related_name="browsers")
     token = models.CharField(max_length=64, unique=True)
     """Its digest."""
-
-    def __str__(self) -> str:
-        return f"browser of {self.person_id}"
 
 
 class OwnedLab(models.Model):
@@ -103,9 +97,6 @@ class OwnedLab(models.Model):
     def is_from_course(self) -> bool:
         """Whether the lab came from a lesson or a class. A student's copy is the only other kind of fork."""
         return bool(self.lesson or self.link.lab.begins_at)
-
-    def __str__(self) -> str:
-        return f"{self.link_id} of {self.person_id}"
 
 
 def new_key_name() -> str:

@@ -5,7 +5,7 @@ from django.urls import path
 from clusterlab.accounts import sign_in, views
 
 urlpatterns = [
-    path("course/leave", views.leave, name="course-leave"),
+    path("course/leave", views.sign_out, name="course-leave"),
     path("course/forget", views.forget, name="course-forget"),
     path("teach/enter", sign_in.SignInView.as_view(), name="teach-enter"),
     path("teach/first", sign_in.create_first_account, name="teach-first"),

@@ -8,9 +8,12 @@ from clusterlab.accounts import ownership, visitors
 
 
 @require_POST
-def leave(request: HttpRequest) -> HttpResponse:
-    """Clear this device's identity cookie. The previous person's progress is kept."""
-    return visitors.sign_out(request, redirect("landing"))
+def sign_out(request: HttpRequest, **_: str) -> HttpResponse:
+    """Clear a browser's cookie, which also signs it out of all courses. The person's progress is kept."""
+    visitors.signing_out.send(None, token=request.COOKIES.get(visitors.COOKIE, ""))
+    response = redirect("landing")
+    response.delete_cookie(visitors.COOKIE, samesite="Lax")
+    return response
 
 
 @require_POST
@@ -19,4 +22,4 @@ def forget(request: HttpRequest) -> HttpResponse:
     person = visitors.get_person(request)
     if person is not None:
         ownership.erase(person)
-    return leave(request)
+    return sign_out(request)

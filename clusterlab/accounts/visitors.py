@@ -56,13 +56,6 @@ def set_person_cookie(response: HttpResponse, token: str) -> HttpResponse:
     return response
 
 
-def sign_out(request: HttpRequest, response: HttpResponse) -> HttpResponse:
-    """Remove the person's token from the browser."""
-    signing_out.send(Person, token=request.COOKIES.get(COOKIE, ""))
-    response.delete_cookie(COOKIE, samesite="Lax")
-    return response
-
-
 def record_owner(person: Person, link: Link) -> None:
     """Record that a person owns a lab."""
     OwnedLab.objects.create(person=person, link=link)

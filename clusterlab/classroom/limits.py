@@ -71,12 +71,6 @@ CLASSES_PER_HOUR = 120
 
 # --- its sockets
 
-PIN_WAIT_S = 3.0
-"""How long to wait for a host to save a moment of a lab, which it does in its next turn."""
-
-PIN_LOOK_S = 0.05
-"""Time between checks for that saved moment."""
-
 HEARD_S = 600
 """How long an action's ID is remembered. A page that gets no response resends the action with the
 same ID."""

@@ -35,7 +35,7 @@ class Classroom(models.Model):
     """What it was, for those who still type it."""
     secret = models.CharField(max_length=40, default=new_secret)
     sheet = models.TextField()
-    """Its cue sheet, as it was when the class began (sheets.py)."""
+    """Its cue sheet, as it was when the class began (content/sheets/)."""
     names = models.CharField(max_length=10, default=MADE_UP)
     number = models.IntegerField(default=1)
     started_at = models.DateTimeField(null=True)
@@ -61,7 +61,7 @@ class Classroom(models.Model):
     pins: Any = models.JSONField(default=dict)
     """The [lab, pin] at which each cue began. The key `own` holds the start of self-paced work."""
     left: Any = models.JSONField(null=True)
-    """Where the class was before it went back, as long as it can resume there (bookmark.py)."""
+    """Where the class was before it went back, as long as it can resume there (live/resume_point.py)."""
     link = models.ForeignKey(Link, on_delete=models.SET_NULL, null=True, related_name="+")
     """The instructor's link to the shared lab."""
     view = models.ForeignKey(Link, on_delete=models.SET_NULL, null=True, related_name="+")
@@ -78,7 +78,7 @@ class Classroom(models.Model):
     is_skipping = models.BooleanField(default=False, db_default=False)
     """The current cue is running at full speed until its next stop."""
     moments: Any = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))
-    """The instructor's bookmarks in the shared lab (moments.py)."""
+    """The instructor's bookmarks in the shared lab (live/bookmarks.py)."""
     copies = models.IntegerField(default=0, db_default=0)
     """How many times the class has handed out copies of the shared lab."""
     task = models.CharField(max_length=200, default="", db_default="", blank=True)
@@ -90,9 +90,6 @@ class Classroom(models.Model):
         """The latest comes first."""
 
         ordering = ("-begun_at",)
-
-    def __str__(self) -> str:
-        return self.id
 
     @property
     def on_screen(self) -> str:
@@ -145,9 +142,6 @@ class Member(models.Model):
             ),
         )
 
-    def __str__(self) -> str:
-        return f"{self.name} in {self.room_id}"
-
 
 class ReturnRequest(models.Model):
     """A browser's request to continue as a learner who joined in another browser (returns.py)."""
@@ -173,9 +167,6 @@ class ReturnRequest(models.Model):
         """The oldest comes first."""
 
         ordering = ("id",)
-
-    def __str__(self) -> str:
-        return f"{self.name} to {self.room_id}"
 
 
 class Question(models.Model):
@@ -207,9 +198,6 @@ class Question(models.Model):
         ordering = ("asked_at", "id")
         constraints = (models.UniqueConstraint(fields=("room", "key"), name="class_question_once"),)
 
-    def __str__(self) -> str:
-        return f"{self.key} in {self.room_id}"
-
 
 class Vote(models.Model):
     """What a learner answered in one round."""
@@ -225,9 +213,6 @@ class Vote(models.Model):
         constraints = (
             models.UniqueConstraint(fields=("question", "member", "round"), name="vote_once"),
         )
-
-    def __str__(self) -> str:
-        return f"{self.choice} by {self.member_id}"
 
 
 class RecordedStep(models.Model):
@@ -248,9 +233,6 @@ class RecordedStep(models.Model):
         """In the order in which they happened."""
 
         ordering = ("id",)
-
-    def __str__(self) -> str:
-        return f"{self.kind} in {self.room_id}"
 
 
 class LibraryFile(models.Model):

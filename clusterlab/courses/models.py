@@ -74,9 +74,6 @@ class Staff(models.Model):
 
         constraints = (models.UniqueConstraint(fields=("course", "user"), name="staff_once"),)
 
-    def __str__(self) -> str:
-        return f"{self.role} {self.user_id} of {self.course_id}"
-
     @property
     def is_instructor(self) -> bool:
         """Whether they may change the course and its grades."""
@@ -95,9 +92,6 @@ class Invitation(models.Model):
     secret = models.CharField(max_length=32, unique=True, default=new_secret)
     role = models.CharField(max_length=10)
     expires_at = models.DateTimeField()
-
-    def __str__(self) -> str:
-        return f"invitation to {self.course_id}"
 
 
 class Student(models.Model):
@@ -156,9 +150,6 @@ class SignIn(models.Model):
 
         constraints = (models.UniqueConstraint(fields=("student", "token"), name="sign_in_once"),)
 
-    def __str__(self) -> str:
-        return f"browser of {self.student_id}"
-
 
 class EndedSignIn(models.Model):
     """A browser that someone else signed out of a course. It only serves to tell the student why."""
@@ -169,9 +160,6 @@ class EndedSignIn(models.Model):
     token = models.CharField(max_length=64, db_index=True)
     reason = models.CharField(max_length=10)
     at = models.DateTimeField(default=dates.now)
-
-    def __str__(self) -> str:
-        return f"former browser of {self.student_id}"
 
 
 class Assignment(models.Model):
@@ -225,9 +213,6 @@ class Adjustment(models.Model):
             models.UniqueConstraint(fields=("student", "assignment"), name="adjustment_once"),
         )
 
-    def __str__(self) -> str:
-        return f"{self.assignment_id} for {self.student_id}"
-
 
 class Submission(models.Model):
     """A student's scores in an assignment of tasks, or in an exam. It's created when they start."""
@@ -250,18 +235,12 @@ class Submission(models.Model):
             models.UniqueConstraint(fields=("student", "assignment"), name="submission_once"),
         )
 
-    def __str__(self) -> str:
-        return f"{self.assignment_id} by {self.student_id}"
-
 
 class AssignedAttempt(models.Model):
     """Marks an attempt as work on an assignment."""
 
     attempt = models.OneToOneField(Attempt, on_delete=models.CASCADE, related_name="assigned")
     submission = models.ForeignKey(Submission, on_delete=models.CASCADE, related_name="attempts")
-
-    def __str__(self) -> str:
-        return str(self.attempt_id)
 
 
 class LessonRecord(models.Model):
@@ -283,9 +262,6 @@ class LessonRecord(models.Model):
         """There is one for each student and lesson."""
 
         constraints = (models.UniqueConstraint(fields=("student", "lesson"), name="record_once"),)
-
-    def __str__(self) -> str:
-        return f"{self.lesson} by {self.student_id}"
 
 
 class Meeting(models.Model):
@@ -322,9 +298,6 @@ class Attendance(models.Model):
             models.UniqueConstraint(fields=("meeting", "student"), name="attendance_once"),
         )
 
-    def __str__(self) -> str:
-        return f"{self.student_id} at {self.meeting_id}"
-
 
 class Change(models.Model):
     """An entry in a course's log of changes that affect grades (change_log.py)."""
@@ -349,6 +322,3 @@ class Change(models.Model):
         """The latest comes first."""
 
         ordering = ("-id",)
-
-    def __str__(self) -> str:
-        return f"{self.action} in {self.course_id}"

@@ -2,6 +2,7 @@
 
 from django.urls import path
 
+from clusterlab.accounts.views import sign_out
 from clusterlab.courses.assignments import lesson_notices
 from clusterlab.courses.views import (
     assignments,
@@ -98,7 +99,7 @@ urlpatterns = [
     # Joining and signing in.
     path("enroll/<str:join_secret>", sign_in.join, name="course-join"),
     path("signin/<str:secret>", sign_in.sign_in_page, name="course-sign-in"),
-    path(f"{STUDENT}/sign-out", sign_in.sign_out, name="course-sign-out"),
+    path(f"{STUDENT}/sign-out", sign_out, name="course-sign-out"),
     path(f"{STUDENT}/data", student_data.download, name="student-data"),
     # A student's pages.
     path(STUDENT, students.show_course, name="student-course"),

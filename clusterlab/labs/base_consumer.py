@@ -6,15 +6,22 @@ from typing import Any
 from channels.exceptions import StopConsumer
 from channels.generic.websocket import AsyncWebsocketConsumer
 
+from clusterlab.labs import limits
+from clusterlab.labs.close_codes import TOO_MANY_REFUSALS
+from clusterlab.labs.wire import text_message
+from clusterlab.runtime.messaging.mailbox import build_refusal
+from simulation.kernel.reasons import Reason
+
 
 class SequentialConsumer(AsyncWebsocketConsumer):
     """A consumer that avoids a new task and a thread switch for each message.
 
     Channels' standard loop does both, because a consumer might use the database anywhere. Ours only use it in
-    worker threads, and hundreds of screens send an acknowledgment every second.
+    worker threads, and hundreds of screens send an acknowledgment every second. Subclasses define `tell` and `hang_up`.
     """
 
     channel_layer_alias = None
+    refused = 0
 
     async def take_all(self, receive: Callable[[], Awaitable[Any]]) -> None:
         """Deal with what comes in until the connection has ended."""
@@ -27,3 +34,15 @@ class SequentialConsumer(AsyncWebsocketConsumer):
                     await self.dispatch(message)
         except StopConsumer:
             return
+
+    async def _refuse(self, id: str, reason: Reason) -> None:
+        await self.tell(text_message(build_refusal(id, reason)))
+
+    async def _refuse_one_more(self, id: str, reason: Reason) -> None:
+        await self._refuse(id, reason)
+        await self._count_refusal()
+
+    async def _count_refusal(self) -> None:
+        self.refused += 1
+        if self.refused >= limits.REFUSALS_IN_A_ROW_MAX:
+            await self.hang_up(TOO_MANY_REFUSALS)

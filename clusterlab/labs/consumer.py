@@ -22,13 +22,7 @@ from django.utils import timezone
 from clusterlab import clock
 from clusterlab.labs import limits
 from clusterlab.labs.base_consumer import SequentialConsumer
-from clusterlab.labs.close_codes import (
-    ACK_TIMEOUT,
-    BACKEND_UNAVAILABLE,
-    MOVED,
-    NOT_FOUND,
-    TOO_MANY_REFUSALS,
-)
+from clusterlab.labs.close_codes import ACK_TIMEOUT, BACKEND_UNAVAILABLE, MOVED, NOT_FOUND
 from clusterlab.labs.hub import LabFeed, get_hub
 from clusterlab.labs.protocol import build_host_message, message_bucket, parse_frame
 from clusterlab.labs.threads import in_thread
@@ -85,7 +79,6 @@ class LabConsumer(SequentialConsumer):
         self.owed: deque[tuple[int, int]] = deque()
         """Bytes on their way, by the frame whose acknowledgement says that they arrived."""
         self.owed_bytes, self.owes_since = 0, self.heard_at
-        self.refused = 0
         self.lacks_snapshot = True
 
     async def connect(self) -> None:
@@ -183,25 +176,12 @@ class LabConsumer(SequentialConsumer):
             raise Refused("out-of-reach") from None
         await self.tell(text_message({"t": "applied", "id": id}))
 
-    async def _refuse_one_more(self, id: str, reason: Reason) -> None:
-        await self._refuse(id, reason)
-        await self._count_refusal()
-
-    async def _count_refusal(self) -> None:
-        self.refused += 1
-        if self.refused >= limits.REFUSALS_IN_A_ROW_MAX:
-            await self.hang_up(TOO_MANY_REFUSALS)
-
     async def hang_up(self, code: int) -> None:
         """Close, once, and deal with nothing that is still under way."""
         if self.joined:
             self.joined, self.has_hung_up = False, True
             await get_hub().leave(self.lab, self)
             await self.close(code)
-
-    async def _refuse(self, id: str, reason: Reason) -> None:
-        told = {"key": reason.key, "params": reason.params}
-        await self.tell(text_message({"t": "refused", "id": id, "reason": told}))
 
     # --- frames
 
@@ -321,7 +301,7 @@ class LabConsumer(SequentialConsumer):
         watched = get_hub().labs[self.lab]
         epoch, seq = -1, -1
         if isinstance(known, dict):
-            found = known.get("epoch"), known.get("seq")
+            found: tuple[Any, Any] = known.get("epoch"), known.get("seq")
             if all(type(each) is int for each in found):
                 epoch, seq = found
         self.lacks_snapshot = True

@@ -68,8 +68,8 @@ class Batcher(Generic[Item]):
             some, self._waiting = self._waiting, []
             try:
                 problems = await self._do([item for item, _ in some])
-            except Exception as problem:
-                problems = [problem] * len(some)
+            except Exception as error:
+                problems = [error] * len(some)
             for (_, done), problem in zip(some, problems, strict=True):
                 # The future is already canceled if its page was closed during the batch.
                 if done.done():

@@ -68,6 +68,3 @@ class Run(models.Model):
         """One for a person and a lesson."""
 
         constraints = (models.UniqueConstraint(fields=("person", "lesson"), name="run_once"),)
-
-    def __str__(self) -> str:
-        return f"{self.lesson} at {self.step}/{self.phase}"

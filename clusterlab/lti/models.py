@@ -24,9 +24,6 @@ class ToolKey(models.Model):
 
         ordering = ("-id",)
 
-    def __str__(self) -> str:
-        return f"key {self.pk}"
-
 
 class Platform(models.Model):
     """A registered LMS. Schools that use Canvas share an issuer, so the client ID is part of its identity."""
@@ -101,9 +98,6 @@ class Account(models.Model):
             models.UniqueConstraint(fields=("platform", "sub"), name="lti_account_once"),
         )
 
-    def __str__(self) -> str:
-        return f"{self.sub} of {self.platform_id}"
-
 
 class Context(models.Model):
     """Links a course in an LMS to a course here."""
@@ -127,9 +121,6 @@ class Context(models.Model):
             models.UniqueConstraint(fields=("platform", "context_id"), name="lti_context_once"),
         )
 
-    def __str__(self) -> str:
-        return f"{self.context_id} of {self.platform_id}"
-
     def request_sync(self) -> None:
         """Queue a sync, if the LMS shares its roster."""
         if self.roster_url:
@@ -148,9 +139,6 @@ class InstructorLaunch(models.Model):
     listed_as = models.CharField(max_length=10, default="")
     """Their role in the roster, or "" if no roster has listed them yet."""
 
-    def __str__(self) -> str:
-        return f"launch of {self.staff_id}"
-
 
 class Member(models.Model):
     """A student's identity in the LMS."""
@@ -165,9 +153,6 @@ class Member(models.Model):
         """A person appears once in a course."""
 
         constraints = (models.UniqueConstraint(fields=("context", "sub"), name="lti_member_once"),)
-
-    def __str__(self) -> str:
-        return f"{self.sub} in {self.context_id}"
 
 
 class Link(models.Model):
@@ -194,9 +179,6 @@ class Link(models.Model):
             ),
         )
 
-    def __str__(self) -> str:
-        return f"{self.assignment_id} in {self.context_id}"
-
 
 class Score(models.Model):
     """The delivery of one student's grade to one grade column. The grade is computed when it's sent."""
@@ -221,9 +203,6 @@ class Score(models.Model):
         """There is one for each student and grade column."""
 
         constraints = (models.UniqueConstraint(fields=("link", "member"), name="lti_score_once"),)
-
-    def __str__(self) -> str:
-        return f"{self.link_id} for {self.member_id}"
 
     @property
     def problem(self) -> str:

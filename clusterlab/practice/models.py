@@ -48,9 +48,6 @@ class Heartbeat(models.Model):
 
     at = models.FloatField()
 
-    def __str__(self) -> str:
-        return f"up at {self.at}"
-
 
 class Attempt(models.Model):
     """One practice task, drill or exam."""
@@ -80,9 +77,6 @@ class Attempt(models.Model):
         indexes = (
             models.Index(fields=("clock_start",), condition=ON_THE_CLOCK, name="attempt_running"),
         )
-
-    def __str__(self) -> str:
-        return f"{self.mode} {self.id}"
 
 
 class AttemptTask(models.Model):
@@ -162,9 +156,6 @@ class SavedWork(models.Model):
     final_at = models.BigIntegerField(default=0)
     journal = models.BinaryField(null=True)
     """The commands that lead from the start to the final checkpoint, as JSON."""
-
-    def __str__(self) -> str:
-        return f"work on {self.task_id}"
 
     @property
     def start_snapshot(self) -> Snapshot:

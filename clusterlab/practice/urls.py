@@ -1,8 +1,8 @@
 """URLs for tasks and attempts."""
 
-from django.urls import include, path
+from django.urls import path
 
-from clusterlab.practice import views
+from clusterlab.practice import catalog_views, result_views, views, workspace_views
 
 urlpatterns = [
     path("tasks/start", views.start, name="attempt-start"),
@@ -10,6 +10,7 @@ urlpatterns = [
     path("tasks/attempts/<str:id>/<int:number>/state", views.state, name="attempt-state"),
     path("tasks/attempts/<str:id>/<int:number>/act", views.act, name="attempt-act"),
     path("tasks/attempts/<str:id>/<int:number>/reopen", views.reopen, name="attempt-reopen"),
-    path("", include("clusterlab.practice.page_urls")),
-    path("", include("clusterlab.practice.workspace_urls")),
+    path("tasks", catalog_views.catalog, name="tasks"),
+    path("tasks/attempts/<str:attempt_id>/results", result_views.results, name="attempt-results"),
+    path("tasks/attempts/<str:id>/<int:number>", workspace_views.show_task, name="attempt-task"),
 ]

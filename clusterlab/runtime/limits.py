@@ -367,3 +367,9 @@ API_CONNECTED_S = 10.0
 
 API_CLIENTS_SHOWN_MAX = 8
 """Connected clients that the page lists."""
+
+PIN_WAIT_S = 3.0
+"""How long to wait for a host to save a moment of a lab, which it does in its next turn."""
+
+PIN_LOOK_S = 0.05
+"""Time between checks for that saved moment."""

@@ -62,9 +62,6 @@ class Lab(models.Model):
     class Meta:
         """Uses Django's default table name."""
 
-    def __str__(self) -> str:
-        return self.id
-
 
 class Installation(models.Model):
     """The one row that every process of a site knows: it is written to see whether anything can be."""
@@ -97,9 +94,6 @@ class JournalEntry(models.Model):
             models.UniqueConstraint(fields=("lab", "command_id"), name="journal_command_once"),
         )
 
-    def __str__(self) -> str:
-        return f"{self.lab_id}#{self.seq}"
-
 
 class Checkpoint(models.Model):
     """The state of a lab after a journal row."""
@@ -116,9 +110,6 @@ class Checkpoint(models.Model):
         """The latest comes first."""
 
         ordering = ("-at", "-id")
-
-    def __str__(self) -> str:
-        return f"{self.lab_id}@{self.at}"
 
 
 class Pin(models.Model):
@@ -138,9 +129,6 @@ class Pin(models.Model):
         """Each name once."""
 
         constraints = (models.UniqueConstraint(fields=("lab", "name"), name="pin_name_once"),)
-
-    def __str__(self) -> str:
-        return f"{self.name} of {self.lab_id}"
 
 
 class Link(models.Model):
@@ -179,6 +167,3 @@ class Link(models.Model):
         return (
             self.inherited_actor or f"link:{hashlib.sha256(self.secret.encode()).hexdigest()[:16]}"
         )
-
-    def __str__(self) -> str:
-        return f"{self.role} of {self.lab_id}"

@@ -8,7 +8,6 @@ from typing import Any
 
 from django.db import transaction
 
-from clusterlab import clock
 from clusterlab.classroom import limits, permissions
 from clusterlab.classroom.actions import (
     cue_actions,
@@ -23,6 +22,7 @@ from clusterlab.classroom.models import Classroom, Member
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.labs.threads import serialize_writes
 from clusterlab.runtime import keys
+from clusterlab.runtime.labs.forks import retry_until_pinned
 from simulation.kernel.reasons import Refused
 
 ACTIONS = (
@@ -40,15 +40,7 @@ def perform_action(
     room_id: str, visitor: permissions.Visitor, role: str, fields: dict[str, Any]
 ) -> None:
     """Apply an action atomically, or raise Refused. Wait if it needs a pin that is still being saved."""
-    ends = clock.monotonic() + limits.PIN_WAIT_S
-    while True:
-        try:
-            _act(room_id, visitor, role, fields)
-            return
-        except Refused as refused:
-            if refused.reason.key != "moment-unknown" or clock.monotonic() > ends:
-                raise
-        clock.sleep(limits.PIN_LOOK_S)
+    retry_until_pinned(lambda: _act(room_id, visitor, role, fields))
 
 
 def _act(room_id: str, visitor: permissions.Visitor, role: str, fields: dict[str, Any]) -> None:

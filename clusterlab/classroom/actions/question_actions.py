@@ -6,7 +6,7 @@ from clusterlab.classroom import limits
 from clusterlab.classroom.commands import Command, parse_text_line
 from clusterlab.classroom.live import lab_control, polls, recording
 from clusterlab.classroom.models import Question
-from clusterlab.content.sheets.loader import parse_inline
+from clusterlab.content.sheets.language.draft import parse_inline
 from simulation.kernel.reasons import Refused
 
 

@@ -11,8 +11,7 @@ from django.utils.translation import gettext
 
 from clusterlab.accounts.rate_limits import try_consume_as
 from clusterlab.content.problems import Problem, warning
-from clusterlab.content.sheets import checker, headers, limits
-from clusterlab.content.sheets import manifests as sheet_files
+from clusterlab.content.sheets import attachments, checker, headers, limits
 from clusterlab.runtime import keys
 from simulation.kernel.reasons import Refused
 
@@ -28,7 +27,7 @@ def start(owner_id: int, text: str, manifests: dict[str, str]) -> str:
         f"account-{owner_id}", "sheet-check", limits.CHECKS_PER_HOUR
     ):
         raise Refused("too-frequent")
-    job, used = secrets.token_hex(8), sheet_files.used_manifests(headers.normalize(text), manifests)
+    job, used = secrets.token_hex(8), attachments.used_manifests(headers.normalize(text), manifests)
     client.set(keys.sheet_check(owner_id, job), RUNNING, ex=limits.CHECK_KEPT_S)
     run_check.apply_async((owner_id, job, text, used, translation.get_language()), retry=False)
     return job

@@ -18,7 +18,6 @@ from clusterlab.classroom.screens import snapshots
 from clusterlab.classroom.screens.broadcast import ScreenGroup, get_screen_group
 from clusterlab.labs.base_consumer import SequentialConsumer
 from clusterlab.labs.close_codes import BACKEND_UNAVAILABLE, NOT_FOUND, TOO_MANY_REFUSALS
-from clusterlab.labs.limits import REFUSALS_IN_A_ROW_MAX
 from clusterlab.labs.protocol import message_bucket, parse_frame
 from clusterlab.labs.threads import in_thread
 from clusterlab.labs.wire import DirectWriter, OutgoingMessage, text_message
@@ -41,7 +40,7 @@ class ClassConsumer(SequentialConsumer):
         self.role, self.member = "", 0
         self.visitor = _visitor(scope)
         self.heard_at, self.rows_at = clock.monotonic(), 0.0
-        self.bucket, self.refused = message_bucket(self.heard_at), 0
+        self.bucket = message_bucket(self.heard_at)
         self.known_state: Fields | None = None
         self.known_you: Fields | None = None
         self.known_rows: dict[int, Fields] | None = None
@@ -95,12 +94,12 @@ class ClassConsumer(SequentialConsumer):
             await self._do(fields, id)
             self.refused = 0
         except Refused as refused:
-            await self._refuse(id, refused.reason)
+            await self._refuse_one_more(id, refused.reason)
         except (redis.RedisError, DatabaseError, OSError) as problem:
             log.warning("class %s: %s", self.room_id, problem)
             # Who named a message sends it again until it is answered: refused, it would be lost.
             if not id:
-                await self._refuse(id, Reason("out-of-reach"))
+                await self._refuse_one_more(id, Reason("out-of-reach"))
 
     async def _do(self, fields: Fields, id: str) -> None:
         do = fields.get("do")
@@ -134,16 +133,6 @@ class ClassConsumer(SequentialConsumer):
             await in_thread(dispatcher.perform_action)(
                 self.room_id, self.visitor, self.role, fields
             )
-
-    async def _refuse(self, id: str, reason: Reason) -> None:
-        told = {"key": reason.key, "params": reason.params}
-        await self.tell({"t": "refused", "id": id, "reason": told})
-        await self._count_refusal()
-
-    async def _count_refusal(self) -> None:
-        self.refused += 1
-        if self.refused >= REFUSALS_IN_A_ROW_MAX:
-            await self.hang_up(TOO_MANY_REFUSALS)
 
     async def tell(self, message: Fields) -> None:
         """Send a message. One that goes to many sockets can be encoded as an OutgoingMessage in advance."""

@@ -16,7 +16,7 @@ from clusterlab.classroom.screens import cue_views, stops
 from clusterlab.content.languages import LANGUAGES
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.sheets.cues import Cue, LocalizedText, Sheet
-from clusterlab.content.sheets.loader import parse_inline
+from clusterlab.content.sheets.language.draft import parse_inline
 from clusterlab.content.sheets.values import fill_values
 from clusterlab.content.sheets.writer import write_highlight
 from clusterlab.runtime.models import Link

@@ -9,7 +9,6 @@ from django.shortcuts import redirect, render
 from django.utils.translation import get_language
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from clusterlab import clock
 from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
 from clusterlab.accounts.rate_limits import TooManyAttempts, attempt
@@ -23,6 +22,7 @@ from clusterlab.classroom.screens import cue_views
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.classroom.views import pages, return_requests
 from clusterlab.labs.caching import disable_caching
+from clusterlab.runtime.labs.forks import retry_until_pinned
 from simulation.kernel.reasons import Refused
 
 INVISIBLE = ("Cc", "Cf", "Co", "Cs", "Zl", "Zp")
@@ -196,19 +196,15 @@ def open_own_lab(request: HttpRequest, id: str) -> HttpResponse:
     room, member = _in(request, id, "own")
     if room.mode != Classroom.OWN or room.ended_at is not None:
         return redirect("class", id)
-    ends = clock.monotonic() + limits.PIN_WAIT_S
-    while True:
-        try:
-            with transaction.atomic():
-                url = self_paced.enter_own_lab(room, load_sheet(room), member)
-            return redirect(url if member.link is None else url + _view_parameter(room))
-        except Refused as refused:
-            if refused.reason.key != "moment-unknown":
-                raise Http404 from None
-            if clock.monotonic() > ends:
-                # Its host is busy. The class's page says that the lab is being opened, and asks again.
-                return redirect("class", id)
-        clock.sleep(limits.PIN_LOOK_S)
+    enter = transaction.atomic(self_paced.enter_own_lab)
+    try:
+        url = retry_until_pinned(lambda: enter(room, load_sheet(room), member))
+    except Refused as refused:
+        if refused.reason.key != "moment-unknown":
+            raise Http404 from None
+        # Its host is busy. The class's page says that the lab is being opened, and asks again.
+        return redirect("class", id)
+    return redirect(url if member.link is None else url + _view_parameter(room))
 
 
 def _view_parameter(room: Classroom) -> str:

@@ -20,8 +20,7 @@ from clusterlab.classroom.models import Classroom, LibraryFile
 from clusterlab.classroom.views import flash, pages
 from clusterlab.classroom.views.instructor import render_notes
 from clusterlab.content.problems import Problem
-from clusterlab.content.sheets import headers, loader, manifest_checker
-from clusterlab.content.sheets import manifests as sheet_files
+from clusterlab.content.sheets import attachments, headers, loader, manifest_checker
 from clusterlab.content.sheets.cues import localize
 from clusterlab.labs.caching import disable_caching
 from simulation.kernel.reasons import Refused
@@ -201,7 +200,7 @@ def show_notes(request: HttpRequest, id: str) -> HttpResponse:
     if file.kind != LibraryFile.SHEET:
         raise Http404
     try:
-        text = sheet_files.attach(
+        text = attachments.attach(
             headers.normalize(file.text), storage.read_manifests(request.user)
         )
         return render_notes(request, loader.parse_sheet(text))

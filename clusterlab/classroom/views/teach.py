@@ -20,8 +20,7 @@ from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.classroom.views import flash, join_url, pages
 from clusterlab.content.lessons import courses, registry
 from clusterlab.content.lessons.registry import Lesson
-from clusterlab.content.sheets import generator, headers
-from clusterlab.content.sheets import manifests as sheet_files
+from clusterlab.content.sheets import attachments, generator, headers
 from clusterlab.content.sheets import registry as bundled_sheets
 from clusterlab.content.sheets.cues import localize
 from clusterlab.content.tasks import registry as tasks
@@ -87,7 +86,7 @@ def _open(request: HttpRequest, is_rehearsal: bool) -> HttpResponse:
 def _open_own_sheet(request: HttpRequest, choice: Choice, is_rehearsal: bool) -> Classroom:
     manifests = storage.read_manifests(request.user)
     warnings = opening_checks.find_warnings(choice.text, manifests)
-    text = sheet_files.attach(headers.normalize(choice.text), manifests)
+    text = attachments.attach(headers.normalize(choice.text), manifests)
     room = _open_sheet(request, text, is_rehearsal)
     if choice.file is not None and not load_sheet(room).title:
         room.title = choice.file.name

@@ -12,11 +12,7 @@ from pathlib import Path
 import msgspec
 
 from clusterlab.content import limits
-from clusterlab.content.files import (
-    LESSON_FILE,
-    read_files,
-    read_manifests,
-)
+from clusterlab.content.files import LESSON_FILE, read_files, read_manifests
 from clusterlab.content.languages import LANGUAGES, TEXT_FILES, languages_in, read_texts
 from clusterlab.content.lessons import lab_setup, speaker_notes, text_validation, validation
 from clusterlab.content.lessons.schema import LabSetup, Structure

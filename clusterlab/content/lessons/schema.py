@@ -306,3 +306,9 @@ class Structure(Record):
             return (f"scaling {scales}",)
         shows = self.shows if step.shows is None else step.shows
         return ("layers",) if "layers" in shows else ()
+
+
+def editor_file(step: Step) -> str:
+    """Return the name of the file that a step opens in the editor, or ""."""
+    control, _, name = (step.do.control if step.do else "").partition(" ")
+    return name if control == "editor" else ""

@@ -13,7 +13,7 @@ import re
 import msgspec
 
 from clusterlab.content.languages import LANGUAGES
-from clusterlab.content.lessons.schema import Step, Structure
+from clusterlab.content.lessons.schema import Step, Structure, editor_file
 from clusterlab.content.problems import Problem, suggest_name
 from simulation.scenarios.script import ScriptError, parse_script
 
@@ -79,12 +79,6 @@ def class_phases(step: Step) -> list[str]:
         "rule": step.rule,
     }
     return [phase for phase, is_there in found.items() if is_there]
-
-
-def editor_file(step: Step) -> str:
-    """Return the name of the file that a step's task opens in the editor, or "" if it has none."""
-    control, _, name = (step.do.control if step.do else "").partition(" ")
-    return name.strip() if control == "editor" else ""
 
 
 class NotesParser:

@@ -5,8 +5,7 @@ from collections.abc import Mapping
 from django.utils.translation import gettext
 
 from clusterlab.content.problems import Problem, warning
-from clusterlab.content.sheets import headers, limits
-from clusterlab.content.sheets import manifests as sheet_files
+from clusterlab.content.sheets import attachments, headers, limits
 from clusterlab.content.sheets.checks import reading
 from clusterlab.content.sheets.checks.playing import SheetPlayer
 from clusterlab.content.sheets.language.draft import Draft
@@ -19,7 +18,7 @@ def quick_check(text: str, manifests: Mapping[str, str]) -> list[Problem]:
 
 
 def check(text: str, manifests: Mapping[str, str]) -> list[Problem]:
-    """Also play the sheet's valid lines. This takes seconds, so requests use sheet_check_jobs.py."""
+    """Also play the sheet's valid lines. This takes seconds, so requests use classroom/library/check_jobs.py."""
     draft, problems = _read(text, manifests)
     if draft.has_lab:
         # Playing would only find the same mistakes again on these lines.
@@ -36,12 +35,12 @@ def check(text: str, manifests: Mapping[str, str]) -> list[Problem]:
 
 def _read(text: str, manifests: Mapping[str, str]) -> tuple[Draft, list[Problem]]:
     text = headers.normalize(text)
-    used = sheet_files.used_manifests(text, manifests)
+    used = attachments.used_manifests(text, manifests)
     draft = read_draft(text, used)
     problems = [Problem("", each.line, each.text) for each in draft.errors]
     if used and not problems:
         # The manifests count toward the limits once they're attached.
-        attached = read_draft(sheet_files.attach(text, used))
+        attached = read_draft(attachments.attach(text, used))
         problems = [Problem("", 0, each.text) for each in attached.errors[:1]]
     return draft, [*problems, *reading.find_warnings(draft)]
 

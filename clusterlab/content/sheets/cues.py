@@ -1,4 +1,4 @@
-"""Data model of a parsed cue sheet. The parser is in sheets.py."""
+"""Data model of a parsed cue sheet. The parser is in language/."""
 
 from typing import Any
 

@@ -14,8 +14,8 @@ from django.utils.translation import gettext, gettext_noop, override
 from clusterlab.content import limits
 from clusterlab.content.languages import LANGUAGES
 from clusterlab.content.lessons.loader import Lesson, lesson_scenario
-from clusterlab.content.lessons.schema import FIRST, NEW, Step
-from clusterlab.content.lessons.speaker_notes import END, CueNotes, class_phases, editor_file
+from clusterlab.content.lessons.schema import FIRST, NEW, Step, editor_file
+from clusterlab.content.lessons.speaker_notes import END, CueNotes, class_phases
 from clusterlab.content.sheets.writer import quote_name, write_file
 from clusterlab.content.texts import Text, to_plain_text
 from simulation.kernel.units import SECOND

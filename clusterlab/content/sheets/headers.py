@@ -10,6 +10,7 @@ import unicodedata
 
 from clusterlab.content.languages import LANGUAGES
 from clusterlab.content.sheets import loader
+from clusterlab.content.sheets.language.lines import exact_headers
 from simulation.scenarios.script import ScriptError
 
 NAMES = ("lesson", "scenario", "minutes", "title", *(f"title.{each}" for each in LANGUAGES))
@@ -36,7 +37,7 @@ def normalize(text: str) -> str:
 
 def _find_loose_headers(text: str) -> tuple[list[str], dict[str, tuple[int, str]]]:
     """Return the lines, and the index and value of each header that the parser would miss."""
-    lines, exact = text.splitlines(keepends=True), loader.exact_headers(text)
+    lines, exact = text.splitlines(keepends=True), exact_headers(text)
     loose: dict[str, tuple[int, str]] = {}
     for index, line in enumerate(lines):
         visible = INVISIBLE.sub("", line).strip()

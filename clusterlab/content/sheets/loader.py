@@ -11,18 +11,15 @@ A cue sheet describes a class in an extension of the script language:
 
 `cue` starts a cue and gives its minute. The lines below it are script commands (`power-off worker-3`,
 `kubectl scale deployment pay --replicas=2`, `wait 50s`), `until CONDITION`, or the keywords in
-sheet_language/parser.py. Every keyword that shows text takes a language suffix: `note.ko` is `note` in Korean.
+language/parser.py. Every keyword that shows text takes a language suffix: `note.ko` is `note` in Korean.
 """
 
 from functools import lru_cache
 
 from clusterlab.content.lessons.registry import Lesson, all_lessons
 from clusterlab.content.sheets.cues import Sheet
-from clusterlab.content.sheets.language.draft import parse_inline
 from clusterlab.content.sheets.language.lines import exact_headers
 from clusterlab.content.sheets.language.parser import read_draft
-
-__all__ = ["exact_headers", "parse_inline", "parse_sheet"]
 
 
 def parse_sheet(text: str) -> Sheet:

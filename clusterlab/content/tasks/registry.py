@@ -7,11 +7,7 @@ from pathlib import Path
 from django.conf import settings
 
 from clusterlab.content import limits, variants
-from clusterlab.content.files import (
-    TASK_FILE,
-    cached_loader,
-    find_folders,
-)
+from clusterlab.content.files import TASK_FILE, cached_loader, find_folders
 from clusterlab.content.lessons.loader import SCHOOL_FOLDER_NAME
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks.incident import incident_names, load_incident

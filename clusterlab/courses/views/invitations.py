@@ -42,7 +42,7 @@ def invitation_page(request: HttpRequest, secret: str) -> HttpResponse:
 def accept(invitation: Invitation, user: User) -> bool:
     """Use up an invitation and add a user, who may be unsaved. Return False if it was already gone."""
     with transaction.atomic():
-        # Staff changes lock the course too (staff_views.py).
+        # Staff changes lock the course too (staff.py).
         Course.objects.select_for_update().filter(pk=invitation.course_id).first()
         deleted, _ = Invitation.objects.filter(secret=invitation.secret).delete()
         if not deleted:

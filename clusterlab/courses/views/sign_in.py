@@ -8,7 +8,7 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_POST
+from django.views.decorators.http import require_http_methods
 
 from clusterlab.accounts import visitors
 from clusterlab.accounts.rate_limits import TOO_MANY, TooManyAttempts, attempt, try_consume
@@ -83,12 +83,6 @@ def join(request: HttpRequest, join_secret: str) -> HttpResponse:
     context = {"course": course, "form": form, "current": current}
     context |= progress_context(request, Student(course=course))
     return render(request, "courses/join.html", context, status=status)
-
-
-@require_POST
-def sign_out(request: HttpRequest, course_id: str) -> HttpResponse:
-    """Sign a browser out of all its courses, so that the next person can't use any of them."""
-    return visitors.sign_out(request, redirect("landing"))
 
 
 def _welcome(request: HttpRequest, student: Student) -> HttpResponse:

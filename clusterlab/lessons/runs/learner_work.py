@@ -1,19 +1,13 @@
 """What a learner typed during a lesson: the commands that they ran, and the files that they saved."""
 
 from clusterlab.content.lessons.registry import Lesson
-from clusterlab.content.lessons.schema import Step
+from clusterlab.content.lessons.schema import Step, editor_file
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
 from simulation.kernel.reasons import Refused
 
 NUL = "\0"
 """PostgreSQL rejects JSON that contains this character."""
-
-
-def editor_file(step: Step) -> str:
-    """Return the name of the file that a step opens in the editor, or ""."""
-    control, _, name = (step.do.control if step.do else "").partition(" ")
-    return name if control == "editor" else ""
 
 
 def record_command(run: Run, line: str) -> None:

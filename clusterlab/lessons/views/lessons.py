@@ -1,6 +1,7 @@
 """Views for the course: the home page, lessons and learner actions."""
 
 import re
+from functools import partial
 from typing import Any
 
 import msgspec
@@ -12,7 +13,6 @@ from django.utils.html import json_script
 from django.utils.translation import get_language
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from clusterlab import clock
 from clusterlab.accounts import api_keys, ownership, visitors
 from clusterlab.accounts import limits as account_limits
 from clusterlab.accounts.models import OwnedLab, Person
@@ -34,11 +34,9 @@ from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages import home, lesson_page, review
 from clusterlab.lessons.runs import actions, navigation, progress, run_labs
 from clusterlab.lessons.views import preview
+from clusterlab.runtime.labs.forks import retry_until_pinned
 from simulation.kernel.reasons import Reason, Refused
 
-PIN_WAIT_S = 3.0
-"""The lab's host saves a pin on its next turn. A request that needs it sooner waits up to this long."""
-PIN_LOOK_S = 0.05
 SIGN_IN_PATH = re.compile(r"/signin/[\w-]{1,64}", re.ASCII)
 
 
@@ -227,35 +225,27 @@ def act(request: HttpRequest, name: str) -> HttpResponse:
     try:
         if asked.do == "free":
             return JsonResponse({"to": _free(request, run)})
-        run = _take_effect(request, run, found, asked)
+        run = retry_until_pinned(partial(_apply, request, run, found, asked))
         actions.action_applied.send(Run, run=run, act=asked)
     except Refused as refused:
         return _refused(refused.reason, TOO_MANY if refused.reason.key == "too-frequent" else 409)
     return JsonResponse(_run_state(run, found), encoder=UnicodeJSONEncoder)
 
 
-def _take_effect(request: HttpRequest, run: Run, lesson: Lesson, asked: actions.Action) -> Run:
-    """Let an act take effect whole or not at all; wait if it needs a moment that is being kept."""
-    ends = clock.monotonic() + PIN_WAIT_S
-    while True:
-        try:
-            with transaction.atomic():
-                # One after another: two tabs, or two taps.
-                run = Run.objects.select_for_update(of=("self",)).get(pk=run.pk)
-                before = run.link_id
-                actions.apply_action(run, lesson, asked)
-                is_new = run.link_id != before
-                if is_new:
-                    actions.check_not_taken_over(run)
-                if is_new and not try_consume(request, "lesson", limits.LESSON_LABS_PER_HOUR):
-                    raise Refused("too-frequent")
-                run.save()
-                api_keys.follow_holder(run.person_id, run.link)
-                return run
-        except Refused as refused:
-            if refused.reason.key != "moment-unknown" or clock.monotonic() > ends:
-                raise
-        clock.sleep(PIN_LOOK_S)
+@transaction.atomic
+def _apply(request: HttpRequest, run: Run, lesson: Lesson, asked: actions.Action) -> Run:
+    # One after another: two tabs, or two taps.
+    run = Run.objects.select_for_update(of=("self",)).get(pk=run.pk)
+    before = run.link_id
+    actions.apply_action(run, lesson, asked)
+    is_new = run.link_id != before
+    if is_new:
+        actions.check_not_taken_over(run)
+    if is_new and not try_consume(request, "lesson", limits.LESSON_LABS_PER_HOUR):
+        raise Refused("too-frequent")
+    run.save()
+    api_keys.follow_holder(run.person_id, run.link)
+    return run
 
 
 def _free(request: HttpRequest, run: Run) -> str:
@@ -265,15 +255,8 @@ def _free(request: HttpRequest, run: Run) -> str:
     if not try_consume(request, "lesson", limits.LESSON_LABS_PER_HOUR):
         raise Refused("too-frequent")
     pin = run_labs.pin_now(run)
-    ends = clock.monotonic() + PIN_WAIT_S
-    while True:
-        try:
-            link = run_labs.fork_free_lab(run, pin)
-            return f"/lab/{link.lab_id}?k={link.secret}"
-        except Refused as refused:
-            if refused.reason.key != "moment-unknown" or clock.monotonic() > ends:
-                raise
-        clock.sleep(PIN_LOOK_S)
+    link = retry_until_pinned(lambda: run_labs.fork_free_lab(run, pin))
+    return f"/lab/{link.lab_id}?k={link.secret}"
 
 
 def _refused(reason: Reason, status: int) -> HttpResponse:

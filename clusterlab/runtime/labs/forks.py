@@ -8,15 +8,21 @@ An unvisited parent is deleted like any other lab, along with its pins. Otherwis
 that a learner ever went back from. Its forks survive, and their history then starts at the fork point.
 """
 
+from collections.abc import Callable
+from typing import TypeVar
+
 import msgspec
 from django.db import transaction
 
-from clusterlab.runtime import keys, pacer
+from clusterlab import clock
+from clusterlab.runtime import keys, limits, pacer
 from clusterlab.runtime.labs import lifecycle
 from clusterlab.runtime.models import Checkpoint, JournalEntry, Lab, Link, Pin
 from clusterlab.runtime.storage import archive
 from simulation.kernel.reasons import Refused
 from simulation.lab.genesis import Genesis
+
+Result = TypeVar("Result")
 
 
 def fork_lab(lab: Lab, pin: str) -> Link:
@@ -35,6 +41,18 @@ def fork_lab(lab: Lab, pin: str) -> Link:
         owner = lifecycle.create_links(made)
     lifecycle.request_host(made)
     return owner
+
+
+def retry_until_pinned(action: Callable[[], Result]) -> Result:
+    """Run an action, and retry it for a few seconds if it needs a pin that a host is still saving."""
+    deadline = clock.monotonic() + limits.PIN_WAIT_S
+    while True:
+        try:
+            return action()
+        except Refused as refused:
+            if refused.reason.key != "moment-unknown" or clock.monotonic() > deadline:
+                raise
+        clock.sleep(limits.PIN_LOOK_S)
 
 
 def create_from_checkpoint(genesis: Genesis, content: bytes, at: int, **fields: object) -> Lab:

@@ -281,7 +281,7 @@ def _nearest(row: models.Lab, at: Instant) -> Start:
     """Return the lab at the latest checkpoint before an instant; if none is so early, at the first."""
     genesis = archive.genesis_of(row)
     with _lock:
-        trail = _trails.get(row.id, {})
+        trail: dict[Instant, tuple[int, bytes]] = _trails.get(row.id, {})
         kept = [
             archive.CachedCheckpoint(seq, when, content, STATE, ENGINE)
             for when, (seq, content) in trail.items()
@@ -310,8 +310,8 @@ def _behind(
     where that leads to what was stored then.
     """
     before = stored.id if stored else None
-    is_ours = later is None or ENGINE in (later.engine, stored.engine if stored else None)
-    if not is_ours and not is_reproducible(row.id, before, later.id):
+    is_ours = later and ENGINE in (later.engine, stored.engine if stored else None)
+    if later and not is_ours and not is_reproducible(row.id, before, later.id):
         return Start(_thawed(row, stored or later), (stored or later).seq, False)
     universe = _thawed(row, stored)
     if stored is not None and (later is None or later.engine != stored.engine):

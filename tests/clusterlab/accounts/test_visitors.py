@@ -3,7 +3,6 @@
 from datetime import timedelta
 
 import pytest
-from django.test import Client
 from django.utils import timezone
 
 from clusterlab.accounts import retention, visitors
@@ -13,13 +12,10 @@ from clusterlab.content.texts import to_plain_text
 from clusterlab.labs import limits
 from clusterlab.lessons.models import Run
 from clusterlab.runtime.models import Lab, Link
+from tests.clusterlab.classroom.school import a_browser
 from tests.clusterlab.learner import Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-
-
-def a_browser() -> Client:
-    return Client(headers={"host": "localhost"})
 
 
 def test_looking_leaves_no_trace_and_opening_a_lab_does() -> None:

@@ -29,12 +29,17 @@ pytestmark = pytest.mark.django_db(transaction=True)
 POWER_OFF = {"do": "power-off", "node": "worker-3", "id": "c1"}
 
 
-async def messages_of(link: Link, message: dict[str, Any]) -> list[mailbox.Message]:
-    """Say something through a link, and return what came into the lab's inbox."""
-    keys.connection().delete(keys.inbox(link.lab_id))
+async def connect(link: Link) -> Socket:
     path = f"/ws/lab/{link.lab_id}?k={link.secret}"
     socket = Socket(application, path, headers=[(b"origin", b"http://localhost")])
     assert (await socket.connect())[0]
+    return socket
+
+
+async def messages_of(link: Link, message: dict[str, Any]) -> list[mailbox.Message]:
+    """Say something through a link, and return what came into the lab's inbox."""
+    keys.connection().delete(keys.inbox(link.lab_id))
+    socket = await connect(link)
     await socket.send_json_to(message)
     # Messages are dealt with one after the other: once this is refused, the first has arrived.
     await socket.send_json_to({"nothing": "known", "id": "last"})
@@ -72,9 +77,7 @@ async def test_who_only_looks_commands_nothing(message: dict[str, Any]) -> None:
 
 async def first_answer(link: Link, message: dict[str, Any]) -> dict[str, Any]:
     """Say something through a link, and return what its sender is told."""
-    path = f"/ws/lab/{link.lab_id}?k={link.secret}"
-    socket = Socket(application, path, headers=[(b"origin", b"http://localhost")])
-    assert (await socket.connect())[0]
+    socket = await connect(link)
     await socket.send_json_to(message)
     while (answer := await socket.receive_json_from()).get("id") != message["id"]:
         pass
@@ -101,9 +104,7 @@ async def test_only_its_owner_lets_a_lab_that_stands_still_go_on() -> None:
 async def at_frame_7() -> AsyncIterator[tuple[Socket, LabConsumer]]:
     """A socket that was told everything up to frame 7, and acknowledged it."""
     link = await sync_to_async(open_lab)()
-    path = f"/ws/lab/{link.lab_id}?k={link.secret}"
-    socket = Socket(application, path, headers=[(b"origin", b"http://localhost")])
-    assert (await socket.connect())[0]
+    socket = await connect(link)
     while not (watched := hubs.get_hub().labs.get(link.lab_id)) or not watched.sockets:
         await asyncio.sleep(0.01)
     (consumer,) = watched.sockets
@@ -241,9 +242,7 @@ async def test_a_long_row_of_refusals_closes_a_socket(
 
 async def first_words(link: Link) -> dict[str, Any]:
     """Come through a link, and return the first thing that is said, or with what it is closed."""
-    path = f"/ws/lab/{link.lab_id}?k={link.secret}"
-    socket = Socket(application, path, headers=[(b"origin", b"http://localhost")])
-    assert (await socket.connect())[0]
+    socket = await connect(link)
     said = await socket.receive_output()
     return json.loads(said["text"]) if "text" in said else said
 
@@ -280,9 +279,7 @@ async def test_who_comes_while_the_database_is_away_is_told_to_come_back(
 async def test_a_lab_that_needs_a_newer_release_says_so_at_once() -> None:
     owner = await sync_to_async(open_lab)()
     await Lab.objects.filter(id=owner.lab_id).aupdate(engine=ENGINE + 1)
-    path = f"/ws/lab/{owner.lab_id}?k={owner.secret}"
-    socket = Socket(application, path, headers=[(b"origin", b"http://localhost")])
-    assert (await socket.connect())[0]
+    socket = await connect(owner)
 
     hello, trouble = await socket.receive_json_from(), await socket.receive_json_from()
     await socket.disconnect()
@@ -296,9 +293,7 @@ async def test_a_late_visitor_is_told_where_the_lab_moved_or_that_it_is_gone() -
     link = await sync_to_async(open_lab)()
 
     async def visit() -> tuple[dict[str, str], int]:
-        path = f"/ws/lab/{link.lab_id}?k={link.secret}"
-        socket = Socket(application, path, headers=[(b"origin", b"http://localhost")])
-        assert (await socket.connect())[0]
+        socket = await connect(link)
         return await socket.receive_json_from(), await close_code(socket)
 
     await sync_to_async(start_over)(link.lab_id)

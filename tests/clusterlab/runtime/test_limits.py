@@ -39,21 +39,14 @@ from simulation.lab.countdowns import Countdown
 from simulation.lab.genesis import ENGINE, STATE
 from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.running import ROOT, wait_until
+from tests.clusterlab.runtime.hosts import a_hosted_lab
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
-def hosting() -> tuple[Host, HostedLab]:
-    """A host with one lab."""
-    host = Host("a")
-    lab = open_lab().lab_id
-    host._take(lab)
-    return host, host.labs[lab]
-
-
 def messages_of_a_turn() -> int:
     """Let five messages wait, and count those that one turn takes."""
-    host, hosted = hosting()
+    host, hosted = a_hosted_lab()
     for number in range(5):
         mailbox.post(hosted.id, Message("snapshot", str(number)))
     host._collect([hosted])
@@ -115,7 +108,7 @@ def lease_of_a_lab_that_runs() -> int:
 
 def labs_that_may_take_long() -> int:
     """Count the labs of a host with one lab of seven machines that get a longer lease."""
-    host, _ = hosting()
+    host, _ = a_hosted_lab()
     return sum(lab.is_slow() for lab in host.labs.values())
 
 
@@ -179,7 +172,7 @@ def deaths_remembered() -> int:
 
 def idle_s() -> float:
     """Return how long after its taking a lab is idle."""
-    _, hosted = hosting()
+    _, hosted = a_hosted_lab()
     assert not hosted.is_idle(hosted.idle_at)
     assert hosted.is_idle(hosted.idle_at + 0.001)
     return hosted.idle_at - hosted.last
@@ -194,7 +187,7 @@ def scale(hosted: HostedLab) -> None:
 
 def events_of_a_turn() -> int:
     """Let a lab be far behind for one turn, and count what it dealt with."""
-    _, hosted = hosting()
+    _, hosted = a_hosted_lab()
     scale(hosted)
     hosted.pace = pacer.Pace(mode="manual", speed=100.0)
     hosted.owed = 10.0 * MINUTE
@@ -233,7 +226,7 @@ def events_between_looks() -> int:
 
 def questions_of_a_turn() -> int:
     """Let a lab have no time at all for its questions; count those of one turn, and see to the rest."""
-    host, hosted = hosting()
+    host, hosted = a_hosted_lab()
     for number in range(5):
         mailbox.post(hosted.id, Message("query", str(number), body={"ask": "nothing"}))
     answered: list[str] = []
@@ -255,7 +248,7 @@ def questions_of_a_turn() -> int:
 
 def ms_of_a_step() -> int:
     """Let a host be busy for a minute, and return how far a lab at 1x then jumps."""
-    _, hosted = hosting()
+    _, hosted = a_hosted_lab()
     hosted.pace = pacer.Pace(mode="manual", speed=1.0)
     before = hosted.universe.now
     clock.sleep(60)
@@ -290,7 +283,7 @@ def steps_of_a_trail() -> int:
 
 def checkpoints() -> int:
     """Checkpoint a lab five times, and count what the database keeps."""
-    host, hosted = hosting()
+    host, hosted = a_hosted_lab()
     for _ in range(5):
         hosted.universe.advance(hosted.universe.now + 10 * SECOND)
         persistence.write_checkpoint(host.storage, hosted)
@@ -301,7 +294,7 @@ def checkpoints() -> int:
 
 def replayed_ms_without_a_checkpoint() -> int:
     """Let the work of a lab grow, and return at which of it a checkpoint is due."""
-    _, hosted = hosting()
+    _, hosted = a_hosted_lab()
     for work_ms in range(1, 100):
         hosted.replay_s = work_ms / 1000
         if hosted.is_checkpoint_due():
@@ -311,7 +304,7 @@ def replayed_ms_without_a_checkpoint() -> int:
 
 def replays_worth_a_large_checkpoint() -> int:
     """Let storing a lab take 110 ms, and return for how many times as much work that is not done."""
-    _, hosted = hosting()
+    _, hosted = a_hosted_lab()
     hosted.checkpoint_s = 0.11
     for times in range(1, 50):
         hosted.replay_s = (times + 0.01) * hosted.checkpoint_s
@@ -322,7 +315,7 @@ def replays_worth_a_large_checkpoint() -> int:
 
 def seconds_for_a_checkpoint() -> int:
     """Store a lab, and return for how many whole seconds its host would have waited."""
-    host, hosted = hosting()
+    host, hosted = a_hosted_lab()
     waited: list[float] = []
     host.storage.do = lambda act, patience_s=0.0: waited.append(patience_s)  # type: ignore[method-assign,assignment,return-value]
     size = len(hosted.universe.freeze())
@@ -349,7 +342,7 @@ def stored_in_a_turn() -> int:
 
 def paces_known_again() -> int:
     """Wish for three speeds, and count the wishes that are known when they are sent again."""
-    _, hosted = hosting()
+    _, hosted = a_hosted_lab()
     messages = [Message("pace", str(speed), body={"speed": speed}) for speed in (2, 4, 8)]
     for message in messages:
         hosted.change_pace(message)
@@ -556,7 +549,7 @@ def test_who_only_looks_sets_no_pace_and_gives_no_command(message: dict[str, Any
 
 
 def test_a_checkpoint_that_is_ahead_of_the_journal_is_not_believed() -> None:
-    host, hosted = hosting()
+    host, hosted = a_hosted_lab()
     persistence.write_checkpoint(host.storage, hosted)
     row = Lab.objects.get(id=hosted.id)
     ahead = archive.CachedCheckpoint(
@@ -593,8 +586,8 @@ def test_a_delta_that_no_socket_takes_becomes_a_gap(monkeypatch: pytest.MonkeyPa
 def test_how_a_turn_is_cut_by_the_clock_changes_nothing_in_a_lab(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    _, whole = hosting()
-    _, cut = hosting()
+    _, whole = a_hosted_lab()
+    _, cut = a_hosted_lab()
     scale(whole)
     scale(cut)
     until = whole.universe.now + 30 * MINUTE
@@ -643,7 +636,7 @@ def test_only_a_command_with_manifests_may_be_large(
 def test_a_checkpoint_waits_until_replaying_costs_more_than_it_does(
     monkeypatch: pytest.MonkeyPatch, clock: FakeClock
 ) -> None:
-    host, hosted = hosting()
+    host, hosted = a_hosted_lab()
     freeze, advance = hosted.universe.freeze, hosted.universe.advance
     step_s = 1.1 * limits.REPLAY_S
     monkeypatch.setattr(hosted.universe, "freeze", lambda: clock.work(2.5 * step_s) or freeze())
@@ -661,7 +654,7 @@ def test_a_checkpoint_waits_until_replaying_costs_more_than_it_does(
 def test_no_lab_is_admitted_while_turns_are_slow_but_one_slow_turn_is_not_enough(
     monkeypatch: pytest.MonkeyPatch, clock: FakeClock
 ) -> None:
-    host, _ = hosting()
+    host, _ = a_hosted_lab()
     monkeypatch.setattr(host, "_sleep", lambda: None)
 
     def has_room_after(turns: int, turn_s: float) -> bool:

@@ -5,10 +5,7 @@ from typing import Any
 
 import pytest
 
-from simulation.kube.scheduler.conversion import (
-    build_pod_info,
-    update_node_info,
-)
+from simulation.kube.scheduler.conversion import build_pod_info, update_node_info
 from simulation.kube.scheduler.cycle import format_fit_error
 from simulation.kube.scheduler.framework import (
     FilterStatus,

@@ -12,11 +12,7 @@ from clusterlab.content.sheets.cues import CuePart
 from clusterlab.content.sheets.language.draft import Draft
 from clusterlab.content.sheets.language.files import build_context, files_for
 from clusterlab.content.sheets.language.lines import COMMANDS, KEYWORDS, PROMPT, Line
-from clusterlab.content.sheets.language.mistakes import (
-    check_condition,
-    curly_quote_advice,
-    mistake,
-)
+from clusterlab.content.sheets.language.mistakes import check_condition, curly_quote_advice, mistake
 from clusterlab.runtime import pacer
 from simulation.lab.commands import FAULTS
 from simulation.scenarios import script

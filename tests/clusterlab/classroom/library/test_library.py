@@ -14,18 +14,10 @@ from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.labs import limits as web_limits
 from tests.clusterlab.classroom.school import a_browser, an_instructor
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("queued_checks")]
 SHEET, MANIFEST = LibraryFile.SHEET, LibraryFile.MANIFEST
 JSON = {"Accept": "application/json"}
 CONFIG = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: greeting\n"
-
-
-@pytest.fixture(autouse=True)
-def queued_checks(monkeypatch: pytest.MonkeyPatch) -> list[Any]:
-    """Collect the checks that are queued, so that a test can run one itself."""
-    queued: list[Any] = []
-    monkeypatch.setattr(check_jobs.run_check, "apply_async", lambda args, **_: queued.append(args))
-    return queued
 
 
 @pytest.fixture

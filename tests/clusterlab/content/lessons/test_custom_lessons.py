@@ -18,6 +18,7 @@ from clusterlab.content.sheets import loader
 from clusterlab.lessons.management.commands.lesson import STARTER
 from clusterlab.lessons.models import Run
 from tests.clusterlab.learner import Learner
+from tests.clusterlab.lesson_copies import change
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
@@ -42,12 +43,6 @@ def school(tmp_path: Path, settings: Any, monkeypatch: pytest.MonkeyPatch) -> Wr
         return folder
 
     return write
-
-
-def change(path: Path, old: str, new: str) -> None:
-    text = path.read_text(encoding="utf-8")
-    assert old in text
-    path.write_text(text.replace(old, new), encoding="utf-8")
 
 
 def page(address: str = "/", language: str = "en") -> str:

@@ -199,20 +199,14 @@ def test_manifests_count_toward_the_size_limit() -> None:
     assert (problem.line, problem.severity) == (0, "error")
 
 
-@pytest.fixture
-def queued(monkeypatch: pytest.MonkeyPatch) -> list[tuple[Any, ...]]:
-    """The arguments of each queued check. No worker runs them."""
-    tasks: list[tuple[Any, ...]] = []
-    monkeypatch.setattr(check_jobs.run_check, "apply_async", lambda args, **_: tasks.append(args))
-    return tasks
-
-
-def test_a_check_runs_as_a_task_in_its_owners_language(queued: list[tuple[Any, ...]]) -> None:
+def test_a_check_runs_as_a_task_in_its_owners_language(
+    queued_checks: list[tuple[Any, ...]],
+) -> None:
     with translation.override("ko"):
         job = check_jobs.start(1, "cue\npower-off worker-9", {})
     assert check_jobs.poll(1, job) is None
 
-    check_jobs.run_check(*queued.pop())
+    check_jobs.run_check(*queued_checks.pop())
 
     (problem,) = check_jobs.poll(1, job) or ()
     (for_others,) = check_jobs.poll(2, job) or ()
@@ -221,7 +215,7 @@ def test_a_check_runs_as_a_task_in_its_owners_language(queued: list[tuple[Any, .
 
 
 def test_each_account_has_an_hourly_limit(
-    monkeypatch: pytest.MonkeyPatch, queued: list[tuple[Any, ...]]
+    monkeypatch: pytest.MonkeyPatch, queued_checks: list[tuple[Any, ...]]
 ) -> None:
     monkeypatch.setattr(limits, "CHECKS_PER_HOUR", 1)
     check_jobs.start(1, "cue", {})
@@ -229,7 +223,7 @@ def test_each_account_has_an_hourly_limit(
 
     with pytest.raises(Refused):
         check_jobs.start(1, "cue", {})
-    assert len(queued) == 2
+    assert len(queued_checks) == 2
 
 
 def test_the_command_checks_a_file_with_the_manifests_next_to_it(tmp_path: Path) -> None:

@@ -6,7 +6,7 @@ from django.utils import translation
 from clusterlab.classroom.models import Classroom
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.content.lessons.registry import all_lessons
-from clusterlab.content.sheets import headers, limits, manifests, writer
+from clusterlab.content.sheets import attachments, headers, limits, writer
 from clusterlab.content.sheets import limits as file_limits
 from clusterlab.content.sheets.cues import Cue, Display, SelfPacedRange
 from clusterlab.content.sheets.language.lines import COMMANDS, KEYWORDS
@@ -231,8 +231,8 @@ def test_attaching_adds_only_the_manifests_that_a_sheet_lacks() -> None:
         "echo x > made.yaml\nkubectl apply -f a.yaml -f own.yaml -f made.yaml\n"
     )
 
-    attached = manifests.attach(text, library)
+    attached = attachments.attach(text, library)
 
     assert parse_sheet(attached).title["en"] == "Mine"
     assert last_cue(attached).parts[0].files == {"a.yaml": "END\n", "own.yaml": "own\n"}
-    assert manifests.attach(attached, library) == attached
+    assert attachments.attach(attached, library) == attached

@@ -7,7 +7,6 @@ from typing import Any
 
 import pytest
 from django.conf import settings
-from django.test import Client
 
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.labs import limits
@@ -17,16 +16,12 @@ from clusterlab.runtime.labs import sizes
 from clusterlab.runtime.limits import COPY_FILE_BYTES_MIN
 from clusterlab.runtime.storage import disk_cache, lab_cache
 from simulation.scenarios import catalogue
-from tests.clusterlab.classroom.school import Hall
+from tests.clusterlab.classroom.school import Hall, a_browser
 from tests.clusterlab.learner import Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 DRAWINGS = Path(settings.BASE_DIR) / "templates" / "drawings"
 NOW = datetime(2026, 3, 1, tzinfo=UTC)
-
-
-def a_browser(language: str = "en") -> Client:
-    return Client(headers={"host": "localhost", "accept-language": language})
 
 
 def test_every_lesson_has_its_drawing() -> None:

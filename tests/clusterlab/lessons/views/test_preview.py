@@ -10,6 +10,7 @@ from clusterlab.content.lessons import registry
 from clusterlab.lessons.management.commands.lesson import STARTER
 from clusterlab.lessons.models import Run
 from tests.clusterlab.learner import Learner
+from tests.clusterlab.lesson_copies import change
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
@@ -22,12 +23,6 @@ def lesson(tmp_path: Path, settings: Any, monkeypatch: pytest.MonkeyPatch) -> Pa
     settings.LESSONS_ARE_TRIED = True
     settings.LESSONS_DIR = Path(shutil.copytree(STARTER, tmp_path / "our-shop"))
     return settings.LESSONS_DIR
-
-
-def change(path: Path, old: str, new: str) -> None:
-    text = path.read_text(encoding="utf-8")
-    assert old in text
-    path.write_text(text.replace(old, new), encoding="utf-8")
 
 
 def author() -> Learner:

@@ -20,6 +20,7 @@ from clusterlab.runtime.storage import archive
 from simulation.kernel.reasons import Refused
 from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.running import PATIENCE_S
+from tests.clusterlab.runtime.hosts import a_hosted_lab
 
 pytestmark = pytest.mark.django_db(transaction=True)
 POWER_OFF = {"do": "power-off", "node": "worker-3"}
@@ -28,10 +29,7 @@ POWER_OFF = {"do": "power-off", "node": "worker-3"}
 @pytest.fixture
 def hosting() -> tuple[Host, HostedLab]:
     """A host with one lab, which is due."""
-    lab = open_lab().lab
-    taken = Host("a")
-    taken._take(lab.id)
-    return taken, taken.labs[lab.id]
+    return a_hosted_lab()
 
 
 def command(id: str, node: str = "worker-3", socket: str = "") -> Message:

@@ -11,10 +11,10 @@ from clusterlab.runtime import keys, limits
 from clusterlab.runtime.host.hosted_lab import HostedLab
 from clusterlab.runtime.host.lab_manager import STORE_RETRY_S
 from clusterlab.runtime.host.loop import Host
-from clusterlab.runtime.labs.lifecycle import open_lab
 from clusterlab.runtime.messaging.mailbox import Message, post
 from clusterlab.runtime.models import JournalEntry, Lab, Pin
 from simulation.kernel.units import SECOND
+from tests.clusterlab.runtime.hosts import a_hosted_lab
 
 pytestmark = pytest.mark.django_db(transaction=True)
 OFF = {"do": "power-off", "node": "worker-3"}
@@ -24,13 +24,6 @@ PLUG = {
     "near": {"another": 'machines("worker").exists(m, !m.on && m.name != "worker-3")'},
     "reads": {"off": 'machines("worker").filter(m, !m.on).map(m, m.name)'},
 }
-
-
-def a_hosted_lab() -> tuple[Host, HostedLab]:
-    lab = open_lab().lab
-    host = Host("a")
-    host._take(lab.id)
-    return host, host.labs[lab.id]
 
 
 def turn(

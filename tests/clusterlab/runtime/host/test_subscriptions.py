@@ -4,12 +4,11 @@ import pytest
 
 from clusterlab.labs import protocol
 from clusterlab.runtime import limits
-from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.labs import lookback
-from clusterlab.runtime.labs.lifecycle import open_lab
 from simulation.projection import topics
 from simulation.projection.apps.tables import AppTables
 from simulation.projection.deltas import apply
+from tests.clusterlab.runtime.hosts import a_hosted_lab
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
@@ -18,9 +17,7 @@ class Viewer:
     """Someone with a read-only link to a lab whose time stands still."""
 
     def __init__(self):
-        host, lab = Host("a"), open_lab().lab
-        host._take(lab.id)
-        self.hosted = host.labs[lab.id]
+        _, self.hosted = a_hosted_lab()
         self.hosted.frames()
         self.state = self.hosted.snapshot()["state"]
 

@@ -168,9 +168,6 @@ class SmallWorld:
     def is_up(self, name: str) -> bool:
         return name not in self.machines or self.machines[name].is_on
 
-    def judge_eviction(self, pod: Any) -> None:
-        return None
-
     def send(
         self, world: Any, client: str, machine: str, writes: Any, reply: Any, causes: Any = ()
     ) -> None:
