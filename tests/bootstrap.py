@@ -14,7 +14,11 @@ from pathlib import Path
 from typing import Any
 
 GROUPS = {
-    "tests/browser/": ("BROWSER_TESTS", "tests in a browser", "each of Chromium, Firefox and WebKit"),
+    "tests/browser/": (
+        "BROWSER_TESTS",
+        "tests in a browser",
+        "each of Chromium, Firefox and WebKit",
+    ),
     "tests/clusterlab/test_postgres.py": ("POSTGRES_TESTS", "tests on Postgres", "Postgres"),
     "tests/clients/": ("CLIENT_TESTS", "tests with real clients", "kubectl with Helm"),
     "tests/clusterlab/lti/against_lms/": ("LMS_TESTS", "tests with an LMS", "the test LMS"),

@@ -133,7 +133,10 @@ def install(package: str) -> bool:
     for number in range(TRIES):
         time.sleep(5 * number)
         try:
-            for step in (["update"], ["install", "-y", "--no-install-recommends", *package.split()]):
+            for step in (
+                ["update"],
+                ["install", "-y", "--no-install-recommends", *package.split()],
+            ):
                 subprocess.run(
                     [*apt, *step],
                     check=True,

@@ -1,6 +1,7 @@
 """Measures what a page downloads on a first visit. The budget's test and `make bench` share it."""
 
 import re
+
 from playwright.sync_api import Request
 
 from tests.browser.visitor import Visitor

@@ -15,11 +15,11 @@ from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.proof import SEEDS, Playthrough, without_alternatives
 from clusterlab.content.lessons.schema import Step
 from clusterlab.runtime.storage.disk_cache import engine_digest
-from simulation.terminal.sent_requests import collect_latest_request
 from simulation.lab.lab import Lab
 from simulation.lab.queries import answer
 from simulation.projection.frame import FrameFolder
 from simulation.projection.topics import TOPICS
+from simulation.terminal.sent_requests import collect_latest_request
 from tools.vendor import ROOT
 
 CACHE = ROOT / ".run" / "gallery"

@@ -53,10 +53,10 @@ def latest_lab(request: HttpRequest) -> HttpResponse:
     """Go to the visitor's latest free lab. If there is none, a POST opens one."""
     owned = OwnedLab.objects.filter(person=visitors.get_person(request), lesson="").first()
     if owned is not None:
-        return _unkept(redirect(f"/lab/{owned.link.lab_id}?k={owned.link.secret}"))
+        return disable_caching(redirect(f"/lab/{owned.link.lab_id}?k={owned.link.secret}"))
     if request.method == "POST":
         return _or_home(request, labs.new_lab(request))
-    return _unkept(redirect("gallery"))
+    return disable_caching(redirect("gallery"))
 
 
 @require_POST

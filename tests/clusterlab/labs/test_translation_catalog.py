@@ -6,8 +6,8 @@ import re
 from django.test import Client
 from django.utils.translation import override
 
-from clusterlab.labs.templatetags.packages import script
 from clusterlab.labs.bundles import load_manifest
+from clusterlab.labs.templatetags.packages import script
 from clusterlab.labs.translations import catalog_key, load_catalog
 from tools.script_strings import extract
 
