@@ -57,7 +57,8 @@ function Summary({ scene: { store, now, shows, layout } }: { scene: Scene }): VN
   return (
     <>
       {!layout.isStacked && <small data-level={level} data-term="api">{api}</small>}
-      <small data-level={level} data-term="quorum">{quorumSentence(store)}</small>
+      {/* Phones move a tap on plain text to the nearest button, which here is a power button. */}
+      <small data-level={level} data-term="quorum" tabIndex={-1}>{quorumSentence(store)}</small>
     </>
   );
 }
