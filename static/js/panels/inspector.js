@@ -58,7 +58,7 @@ const PANELS = {
  * @param {boolean} [options.hasOverview] whether to draw the Machines panel when there's no object to show
  * @param {any} [options.extra] content for below an object's header
  */
-export function inspector(store, actions, now, { explains = true, hasOverview = true, extra = undefined } = {}) {
+export function inspector(store, actions, now, { explains = true, hasOverview = true, extra } = {}) {
   const { kind, key } = store.selection ?? {};
   const draw = kind && (PANELS[kind] ?? object);
   const content = draw?.(store, actions, key, now);

@@ -43,7 +43,8 @@ export class LessonSelection {
     const { lab, lab: { store }, run, dock, mayChange, mayInspect } = this.player;
     if (!store.selection || !mayInspect || this.hasMenu) return null;
     const actions = objectActions(lab, dock, this.select);
-    const content = inspector(store, actions, store.now(), { hasOverview: false, explains: run.explains, extra: mayChange && ownerScaler(store, store.selection, actions) });
+    const options = { hasOverview: false, explains: run.explains, extra: mayChange && ownerScaler(store, store.selection, actions) };
+    const content = inspector(store, actions, store.now(), options);
     learnVerdicts(lab);
     // The object no longer exists.
     if (!content) this.select(null);
