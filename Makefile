@@ -11,7 +11,7 @@ PLATFORMS := x86_64-manylinux_2_28 aarch64-manylinux_2_28 aarch64-apple-darwin
 # ClusterLab runs as several processes. Without cached bytecode, each one would compile every module again.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: run run-python run-browser run-bytecode dev quick test test-setup check fix fuzz bench golden lessons lock soak
+.PHONY: run run-python run-browser run-bytecode dev quick test test-setup check fix fuzz bench golden gallery lessons lock soak
 
 run: export CLUSTERLAB_BEGUN := $(shell date +%s)
 run:
@@ -64,6 +64,11 @@ golden: dev
 
 lessons: dev
 	@$(BIN)/python -m clusterlab.lessons.prove $(ARGS)
+
+gallery: dev
+	@$(BIN)/python -m tools.words
+	@$(BIN)/python -m tools.vendor
+	@$(BIN)/python -m tools.gallery $(ARGS)
 
 fuzz: dev
 	@$(BIN)/python -m tests.fuzz $(ARGS)

@@ -25,7 +25,7 @@ LONG_FILES = (
     "tests/browser/test_ingress_lesson.py",
     "tests/browser/test_lti.py",
     "tests/browser/test_exam.py",
-    "tests/browser/test_course_pictures.py",
+    "tests/browser/test_gallery.py",
     "tests/browser/test_redo_step.py",
 )
 """Files that take much longer than their number of tests suggests."""

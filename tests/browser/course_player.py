@@ -1,4 +1,4 @@
-"""Plays any lesson in a browser from start to finish, and finds what its picture fails to show."""
+"""Plays any lesson in a browser from start to finish."""
 
 import json
 from collections.abc import Iterator
@@ -7,17 +7,6 @@ from playwright.sync_api import expect
 
 from tests.browser.learner import Learner
 
-HIDDEN_HIGHLIGHTS = """() => {
-  const place = document.getElementById("place");
-  const isVisible = (element) => {
-    const { left, top, width, height } = element.getBoundingClientRect();
-    // A control may cover a part of the element, and a tall element may only begin on the screen.
-    return width > 0 && [0.1, 0.5, 0.9].some((x) => [Math.min(12, height / 2), height / 2].some((y) =>
-      element.contains(document.elementFromPoint(left + x * width, top + y))));
-  };
-  return (place.dataset.light ?? "").split(" ").filter((name) =>
-    name && ![...place.querySelectorAll(`[data-name~="${name}"]`)].some(isVisible));
-}"""
 POST_ACTION = """async ([url, action]) => {
   const headers = { "X-CSRFToken": document.querySelector("[name=csrfmiddlewaretoken]").value };
   await fetch(url, { method: "POST", headers, body: JSON.stringify(action) });
@@ -62,10 +51,6 @@ class CoursePlayer(Learner):
         self.visitor.sync()
         self.page.locator("#place[aria-busy=false]").wait_for(state="attached")
         self.visitor.wait_for_redraw()
-
-    def hidden_highlights(self) -> list[str]:
-        """Return the highlighted names that are missing, covered or out of view."""
-        return list(self.page.evaluate(HIDDEN_HIGHLIGHTS))
 
     def _continue(self) -> None:
         self.column.locator(".main:not(.off):not(.two), .main.two button").first.click()

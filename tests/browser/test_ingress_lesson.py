@@ -1,6 +1,5 @@
-"""What the pictures of the lessons about Services and Ingress show."""
+"""What the picture of the Ingress lesson shows while its lab is running."""
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.course_player import CoursePlayer
@@ -17,32 +16,16 @@ INGRESS = {
     "secret/after": (".window", "200 OK"),
     "inside/after": (".caller", "200 OK"),
 }
-SERVICES = {
-    "name/say": (".caller", "Name not found"),
-    "ready/after": (".pod-row:not(.endpoint)", "Not ready"),
-    "sick/after": (".pod-row:not(.endpoint)", "app=sick"),
-    "kept/after": (".replies", "12345678"),
-    "mend/say": (".pod-rows", "8080"),
-    "node-port/after": (".window", "200 OK"),
-    "outage/after": (".window", "Can’t connect"),
-    "balancer/after": (".caller", "<pending>"),
-    "external-ip/after": (".window", "200 OK"),
-}
 
 
-@pytest.mark.parametrize(
-    ("lesson", "expected"), [("one-name-for-many", SERVICES), ("the-way-in-from-outside", INGRESS)]
-)
-def test_each_outcome_is_in_the_picture(
-    visit: Visit, lesson: str, expected: dict[str, tuple[str, str]]
-) -> None:
-    player = CoursePlayer(visit("en", scheme="light", bypass_csp=True), lesson)
+def test_each_outcome_is_in_the_picture(visit: Visit) -> None:
+    player = CoursePlayer(visit("en", scheme="light", bypass_csp=True), "the-way-in-from-outside")
     checked = set()
     for position in player.positions():
-        if position in expected:
-            selector, text = expected[position]
+        if position in INGRESS:
+            selector, text = INGRESS[position]
             expect(player.page.locator(f"#place {selector}")).to_contain_text(text)
             checked.add(position)
-        if position in ("sick/after", "door/after"):
+        if position == "door/after":
             assert player.visitor.axe_violations() == []
-    assert checked == set(expected)
+    assert checked == set(INGRESS)

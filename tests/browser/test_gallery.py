@@ -1,0 +1,120 @@
+"""The layout and content of every lesson's screens, drawn in the gallery from recorded frames."""
+
+from collections.abc import Callable, Iterator
+
+import pytest
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import Browser, Page, ViewportSize, expect
+
+from clusterlab.content.lessons.registry import all_lessons
+from tools.gallery.server import serve_gallery
+
+SCREENS: dict[str, ViewportSize] = {
+    "phone": {"width": 390, "height": 664},
+    "laptop": {"width": 1366, "height": 650},
+}
+SERVICES = {
+    "name/say": (".caller", "Name not found"),
+    "ready/after": (".pod-row:not(.endpoint)", "Not ready"),
+    "sick/after": (".pod-row:not(.endpoint)", "app=sick"),
+    "kept/after": (".replies", "12345678"),
+    "mend/say": (".pod-rows", "8080"),
+    "node-port/after": (".window", "200 OK"),
+    "outage/after": (".window", "Can’t connect"),
+    "balancer/after": (".caller", "<pending>"),
+    "external-ip/after": (".window", "200 OK"),
+}
+BREAKAGES = {
+    "cut off": ("ready/after", "#place [data-phase] b { max-width: 1em }"),
+    "overlap": ("ready/after", "#place .cell > * { grid-area: 1 / 1 }"),
+    "highlight out of view": ("name/say", "#place .lit { translate: 200vw }"),
+    "answer out of view": ("replaced/predict", ".answer { margin-top: 50vh !important }"),
+}
+
+OpenGallery = Callable[[str, str], Page]
+
+
+@pytest.fixture(scope="module")
+def gallery_url() -> Iterator[str]:
+    with serve_gallery() as url:
+        yield url
+
+
+@pytest.fixture
+def open_gallery(browser: Browser, gallery_url: str) -> Iterator[OpenGallery]:
+    """Return a function that opens the gallery on a screen and in a language. Any page error fails the test."""
+    pages: list[Page] = []
+    errors: set[str] = set()
+
+    def open_page(screen: str, language: str) -> Page:
+        page = browser.new_page(
+            viewport=SCREENS[screen], has_touch=screen == "phone", reduced_motion="reduce"
+        )
+        pages.append(page)
+        page.on("pageerror", lambda error: errors.add(error.stack or error.message))
+        page.goto(f"{gallery_url}/{language}/")
+        expect(page.get_by_role("heading", name="NodeCard")).to_be_visible()
+        return page
+
+    yield open_page
+    for page in pages:
+        page.close()
+    assert not errors
+
+
+def show(page: Page, lesson: str, position: str) -> None:
+    page.evaluate("place => gallery.showScreen(...place)", [lesson, position])
+
+
+@pytest.mark.parametrize("language", ["en", "ko"])
+@pytest.mark.parametrize("screen", SCREENS)
+def test_nothing_is_cut_off_overlapping_or_out_of_view(
+    open_gallery: OpenGallery, screen: str, language: str
+) -> None:
+    page = open_gallery(screen, language)
+    # The checks need the layout, but not the pixels.
+    page.add_style_tag(content="body { opacity: 0 }")
+    problems = []
+
+    for name, lesson in all_lessons().items():
+        found = page.evaluate("name => gallery.checkLesson(name)", name)
+        assert found.keys() >= set(lesson.positions())
+        problems += [f"?{name}#{at}: {each}" for at in found for each in found[at]]
+
+    assert not problems, "\n".join(problems)
+
+
+def test_the_check_notices_each_kind_of_problem(open_gallery: OpenGallery) -> None:
+    page = open_gallery("laptop", "en")
+    for problem, (position, css) in BREAKAGES.items():
+        show(page, "one-name-for-many", position)
+        assert page.evaluate("gallery.findLayoutProblems()") == []
+
+        style = page.add_style_tag(content=css)
+
+        assert problem in " ".join(page.evaluate("gallery.findLayoutProblems()"))
+        style.evaluate("style => style.remove()")
+
+
+def test_the_service_figure_shows_each_outcome(open_gallery: OpenGallery) -> None:
+    page = open_gallery("laptop", "en")
+    for position, (selector, text) in SERVICES.items():
+        show(page, "one-name-for-many", position)
+        expect(page.locator(f"#place {selector}")).to_contain_text(text)
+        if position == "sick/after":
+            assert Axe().run(page).response["violations"] == []
+
+
+def test_a_review_picture_shows_its_subject_but_not_the_answer(open_gallery: OpenGallery) -> None:
+    page = open_gallery("phone", "en")
+    review = page.locator(".review-stage")
+
+    show(page, "who-repairs-it-at-night", all_lessons()["who-repairs-it-at-night"].positions()[0])
+    expect(review.get_by_text("orders")).to_be_in_viewport()
+    # Layers fade in, and a still must not freeze them at the start.
+    page.emulate_media(reduced_motion="no-preference")
+    expect(review.locator(".layer").first).to_have_css("opacity", "1")
+
+    show(page, "it-scales-itself", "evening/recall")
+    expect(review).to_contain_text("worker-1")
+    expect(review).not_to_contain_text("Pending")
