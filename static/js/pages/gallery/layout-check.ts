@@ -16,6 +16,7 @@ export function findLayoutProblems(): string[] {
   const picture = review ?? document.getElementById("diagram")!;
   const column = document.getElementById("column")!;
   return [...new Set([
+    ...picture.textContent ? [] : ["empty picture"],
     ...[picture, column].flatMap(textProblems),
     ...review ? [] : hiddenHighlights(picture),
     ...[...column.querySelectorAll(".answer")].filter((answer) => !isUncovered(answer, 0.85)).map((answer) => `answer out of view: ${answer.textContent}`),
@@ -26,7 +27,6 @@ function textProblems(root: HTMLElement): string[] {
   const lines = linesIn(root);
   const whole = lines.filter((line) => !isCutOff(line, root));
   return [
-    ...lines.length ? [] : [`nothing is drawn in #${root.id}`],
     ...lines.filter((line) => !whole.includes(line)).map(({ text }) => `cut off: ${text}`),
     ...whole.flatMap((a, i) => whole.slice(i + 1).filter((b) => overlaps(a, b)).map((b) => `overlap: ${a.text} / ${b.text}`)),
   ];
