@@ -119,11 +119,11 @@ steps:
     rule: {about: scheduler/say}
 
   - id: owner
-    figures: [deployment web stored, workers web search]
+    figures: [deployment web stored, workers small web search]
     say: {light: [deployment/web]}
 
   - id: again
-    figures: [deployment web stored, workers web search]
+    figures: [deployment web stored, workers small web search]
     do:
       control: any
       goal: 'pods("web").exists(p, p.node == "worker-4" && p.ready)'

@@ -79,9 +79,15 @@ export class Stage {
   /** Return the elements to keep in view: the selected object, or else the highlighted ones. */
   subjects(selection, lit) {
     const { viewport } = this.views;
-    if (!selection) return lit.flatMap((name) => [...viewport.element.querySelectorAll(`[data-name~="${CSS.escape(name)}"]`)]);
+    if (!selection) return (lit.length ? lit : this.mentionedWorkers()).flatMap((name) => [...viewport.element.querySelectorAll(`[data-name~="${CSS.escape(name)}"]`)]);
     const selected = viewport.find(selection);
     return selected.includes(this.page.picked) ? [this.page.picked] : selected.slice(0, 1);
+  }
+
+  /** Questions, tasks and waits can't highlight a worker, but they may name one. */
+  mentionedWorkers() {
+    if (this.page.run.phase.light) return [];
+    return $("column").textContent.match(/worker-\d+/g) ?? [];
   }
 
   chooseView(view) {
