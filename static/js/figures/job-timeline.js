@@ -41,7 +41,8 @@ function scaleFor(elapsed, shortest) {
 function line(view, kind, run, at, now) {
   const [from, to] = [at(run.start), at(run.due ? run.start : run.end ?? now)];
   const stretch = (left, right) => `--from:${left};--to:${right}`;
-  const place = to < 0.55 ? "after" : from > 0.4 ? "before" : "inside";
+  // A status is shorter than the length of a pause, so it needs less room.
+  const place = to < (run.pause === null ? 0.7 : 0.55) ? "after" : from > 0.4 ? "before" : "inside";
   const name = run.key.split("/")[1];
   return h("div", { class: "run", key: run.key },
     run.due ? h("small", null, t("Next attempt")) : thing(view, kind, run.key, { class: "run-name", label: `${name}, ${run.status}` }, kind === "Pod" && statusIcon(view, run), h("code", null, name)),

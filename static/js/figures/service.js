@@ -96,7 +96,7 @@ function podRow(view, key, service, rate, has) {
   const isEndpoint = Boolean(service?.endpoints?.includes(key));
   const isSelected = service && selects(service, pod);
   return h("div", { key, class: `pod-row ${isEndpoint ? "endpoint" : service && !isSelected ? "unselected" : ""}` },
-    isEndpoint && wire(view.explains && missesPort(service, pod) ? "broken" : rate?.pods[key] > 0 ? "flowing" : "connected"),
+    isEndpoint && wire(view.explains && missesPort(service, pod) ? "broken" : !has.replies && rate?.pods[key] > 0 ? "flowing" : "connected"),
     podCard(view, key, { class: "columns", name, detail: has.nodes ? pod.node : pod.ip || "–", names: [...namesOf(view.store, "Pod", key), pod.node] },
       has.labels && cell(t("Label"), pairs(pod.labels), view.explains && service && !isSelected),
       has.ports && cell(t("Listens on"), pod.ports.join(" ") || "–", view.explains && isEndpoint && missesPort(service, pod)),
