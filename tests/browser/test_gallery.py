@@ -7,6 +7,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, ViewportSize, expect
 
 from clusterlab.content.lessons.registry import all_lessons
+from tests.clusterlab.running import PATIENCE_S
 from tools.gallery.server import serve_gallery
 
 SCREENS: dict[str, ViewportSize] = {
@@ -51,6 +52,7 @@ def open_gallery(browser: Browser, gallery_url: str) -> Iterator[OpenGallery]:
             viewport=SCREENS[screen], has_touch=screen == "phone", reduced_motion="reduce"
         )
         pages.append(page)
+        page.set_default_timeout(PATIENCE_S * 1000)
         page.on("pageerror", lambda error: errors.add(error.stack or error.message))
         page.goto(f"{gallery_url}/{language}/")
         expect(page.get_by_role("heading", name="NodeCard")).to_be_visible()
@@ -103,6 +105,17 @@ def test_the_service_figure_shows_each_outcome(open_gallery: OpenGallery) -> Non
         expect(page.locator(f"#place {selector}")).to_contain_text(text)
         if position == "sick/after":
             assert Axe().run(page).response["violations"] == []
+
+
+def test_a_worker_that_the_text_names_is_in_view(open_gallery: OpenGallery) -> None:
+    page = open_gallery("phone", "ko")
+    for lesson, position in [
+        ("who-decides-who-works", "later/run"),
+        ("who-decides-who-works", "again/do"),
+        ("two-programs-one-address", "photo/predict"),
+    ]:
+        show(page, lesson, position)
+        expect(page.locator("#place [data-node=worker-4]")).to_be_in_viewport(ratio=0.9)
 
 
 def test_a_review_picture_shows_its_subject_but_not_the_answer(open_gallery: OpenGallery) -> None:

@@ -27,6 +27,11 @@ CACHE = ROOT / ".run" / "gallery"
 
 def load_recording(lesson: Lesson) -> dict[str, Any]:
     """Return a lesson's frames by position, and the values that its text refers to."""
+    return dict(msgspec.json.decode(gzip.decompress(ensure_recording(lesson).read_bytes())))
+
+
+def ensure_recording(lesson: Lesson) -> Path:
+    """Record a lesson unless it's cached, and return the file."""
     path = CACHE / f"{lesson.name}.{_digest(lesson)}.json.gz"
     if not path.exists():
         CACHE.mkdir(parents=True, exist_ok=True)
@@ -36,7 +41,7 @@ def load_recording(lesson: Lesson) -> dict[str, Any]:
         partial = path.with_suffix(f".{os.getpid()}")
         partial.write_bytes(gzip.compress(msgspec.json.encode(_record(lesson)), compresslevel=1))
         partial.replace(path)
-    return dict(msgspec.json.decode(gzip.decompress(path.read_bytes())))
+    return path
 
 
 def _digest(lesson: Lesson) -> str:
@@ -46,11 +51,9 @@ def _digest(lesson: Lesson) -> str:
 
 def _record(lesson: Lesson) -> dict[str, Any]:
     frames = {}
+    receivers: list[str] = []
 
     def visit(lab: Lab, step: Step, phase: str, stop: str) -> None:
-        if phase == "do":
-            # A page numbers the requests of one command, not those of the whole lesson.
-            request.pop("receivers", None)
         folder = FrameFolder(lab)
         folder.subscribe(TOPICS)
         words = " ".join(lesson.structure.view_of(step).figures).split()
@@ -59,13 +62,17 @@ def _record(lesson: Lesson) -> dict[str, Any]:
             "at": lab.now,
             "tables": tables,
             "calls": _call_services(lab, tables, words),
-            "request": dict(request) or None,
+            "request": {**request, "receivers": receivers} if request else None,
             "pages": {
                 language: {url: _load_page(lab, url, language) for url in words if "://" in url}
                 for language in lesson.languages
             },
         }
         frames[f"{step.id}/{phase}/{stop}".rstrip("/")] = msgspec.Raw(msgspec.json.encode(frame))
+        if phase == "do" and step.do and step.do.terminal and "replies" in words:
+            # The playthrough adds up all requests, but the figure numbers those of one command.
+            reply = answer(lab, {"ask": "line", "line": step.do.terminal})
+            receivers[:] = reply.get("request", {}).get("receivers", [])
 
     played = Playthrough(without_alternatives(lesson), SEEDS[0], visit)
     with collect_latest_request() as request:

@@ -25,7 +25,7 @@ from clusterlab.content.lessons.loader import PROJECT, Lesson
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages.lesson_page import serialize_lesson, serialize_run
-from tools.gallery.recorder import load_recording
+from tools.gallery.recorder import ensure_recording, load_recording
 from tools.vendor import ROOT, ensure_node
 
 SITE_ROUTES = ("glossary", "words-script", "terminal", "schema")
@@ -38,6 +38,8 @@ BUNDLE_SCRIPT = """require("esbuild").buildSync({
 @contextmanager
 def serve_gallery(port: int = 0) -> Iterator[str]:
     """Bundle the gallery, serve it on this computer only, and yield its URL."""
+    # Loading the lessons takes seconds, which the first request shouldn't wait for.
+    all_lessons()
     with tempfile.TemporaryDirectory() as bundle:
         subprocess.run([ensure_node() / "node", "-e", BUNDLE_SCRIPT, bundle], cwd=ROOT, check=True)
         routes = [
@@ -88,6 +90,10 @@ def _page(request: HttpRequest, language: str) -> HttpResponse:
 def _screens(request: HttpRequest, language: str, name: str) -> HttpResponse:
     lesson = _find_lesson(name)
     recording = load_recording(lesson)
+    # A review question shows another lesson's picture. Record it now, so that the screen doesn't time out.
+    for step in lesson.structure.steps:
+        if step.recall and (source := all_lessons().get(step.recall.about.partition("/")[0])):
+            ensure_recording(source)
     with override(language):
         screens = {
             position: {**frame, "run": _run_state(lesson, position, recording["values"], language)}

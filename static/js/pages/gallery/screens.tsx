@@ -8,7 +8,6 @@ import { type Lesson, type LessonRun, Player } from "../lesson/player.ts";
 import { type Frame, RecordedSocket } from "./recorded-socket.ts";
 
 const LOADING = "#place[aria-busy=true], #place [aria-busy=true]";
-/** A review question may have to wait for another lesson to be recorded. */
 const LOADING_MS_MAX = 60_000;
 
 interface Recording {
