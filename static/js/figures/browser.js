@@ -36,7 +36,8 @@ export function browser(view, url, options, below = null) {
 const wasRequested = ({ sentRequest: sent }, url) => sent?.sender === "" && url.startsWith(`${sent.port === 443 ? "https" : "http"}://${sent.host}/`);
 
 const windowOf = (view, isCompact, props, ...content) =>
-  named(view, ["browser"], { tag: "section", key: "window", class: `window ${isCompact ? "compact" : ""}`, "aria-label": t("Browser"), ...props }, content);
+  named(view, ["browser"], { tag: "section", key: "window", class: `window ${isCompact ? "compact" : ""}`, "aria-label": t("Browser"), ...props },
+    h("h2", { class: "unseen" }, t("Browser")), content);
 const notice = (tone, title, text) => h("div", { class: `browser-notice ${tone}` }, h("h3", null, title), text && h("p", null, text));
 
 /** A still picture can't load a page, but its tables say how the customers' requests were doing. */
