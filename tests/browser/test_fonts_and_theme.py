@@ -35,7 +35,7 @@ def wait_for_font(visitor: Visitor, selector: str, family: str) -> None:
 def test_both_languages_use_the_bundled_fonts(visit: Visit, lang: str) -> None:
     visitor = visit(lang).open_lab()
 
-    wait_for_font(visitor, ".card.story h2", "Pretendard")
+    wait_for_font(visitor, "[data-tab=terminal]", "Pretendard")
     wait_for_font(visitor, "#labclock", "JetBrains Mono")
 
 
