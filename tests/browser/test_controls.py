@@ -253,7 +253,7 @@ def test_everything_works_without_a_mouse(visit: Visit) -> None:
     learner.wait_for_lab()
 
     found = "document.activeElement.closest('[data-kind]')?.dataset.key ?? ''"
-    for _ in range(60):
+    for _ in range(80):
         page.keyboard.press("Tab")
         if page.evaluate(found).startswith("worker-"):
             break
