@@ -376,10 +376,10 @@ def test_on_a_phone_the_inspector_leaves_the_selected_node_in_view(
 
     expect(page.locator("#inspector [data-do=power-off]")).to_be_in_viewport()
     expect(page.locator("#place [aria-current]")).to_be_in_viewport()
-    # Tapping the background clears the selection.
+    # The background clears the selection. Chromium would move a tap this close to a node onto the node.
     place = page.locator("#place").bounding_box()
     assert place is not None
-    page.touchscreen.tap(4, place["y"] + 4)
+    page.mouse.click(1, place["y"] + 4)
     expect(page.locator("#inspector")).to_be_hidden()
 
 

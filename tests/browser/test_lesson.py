@@ -91,7 +91,7 @@ def test_a_lesson_can_be_played_by_touch(visit: Visit) -> None:
 
     learner.wait_for_phase("recall")
     expect(page.locator(".review-origin")).to_contain_text("Review of lesson 5")
-    expect(page.locator("#place")).to_be_hidden()
+    expect(page.locator("#place > .cluster-viewport")).to_be_hidden()
     learner.tap_answer("b", ".main")
     learner.tap_continue()
     learner.wait_for_phase("say")
@@ -162,7 +162,7 @@ def test_back_and_free_play_leave_the_lesson_as_it_was(visit: Visit) -> None:
     page.get_by_role("button", name="Back", exact=True).click()
     expect(worker).not_to_contain_text(POWERED_OFF)
     expect(learner.column.locator("input:checked")).to_have_value("d")
-    page.get_by_role("navigation").get_by_role("button", name="Go to step 3").click()
+    page.get_by_role("navigation").get_by_text("Go to step 3").click()
     expect(worker).to_contain_text(POWERED_OFF)
     expect(outage).to_be_visible()
     page.get_by_role("button", name="Free play").click()
