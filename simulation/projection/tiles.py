@@ -36,12 +36,12 @@ LETTERS = {
     WAITING: "waiting for a node",
     UNFIT: "waiting, and no node fits",
 }
-"""What the letters of a tile mean; `static/js/state/tiles.js` draws them."""
+"""What the letters of a tile mean; `static/js/tiles/` draws them."""
 
 UNWELL = (FAILING, UNFIT, WAITING)
 """Pods that are told whole, the gravest first."""
 
-FAILS = re.compile("Error|BackOff|Failed|Evicted|OOMKilled|Invalid|Unknown")
+FAILS = re.compile("Err|BackOff|Failed|Evicted|OOMKilled|Invalid|Unknown")
 """What kubectl prints of pods that fail, as in `static/js/cluster/status.ts`."""
 
 

@@ -34,6 +34,11 @@ def test_a_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
     learner.press("b", "Tab", "Tab", "Enter")
     learner.wait_for_task()
     expect(learner.page.locator("#terminal")).to_contain_text("kubectl get pods")
+    # The next question is about the output, so a command that fails doesn't count.
+    learner.page.locator("#terminal textarea").press("Control+u")
+    learner.visitor.enter_command("kubectl get pod nothing")
+    expect(learner.column.locator(".near")).to_be_visible()
+    learner.column.locator(".sentence").focus()
     learner.press("Tab", "Enter")
     learner.wait_for_phase("see")
     learner.page.locator("#fold").click()

@@ -84,6 +84,11 @@ def test_dividers_move_and_the_next_lab_remembers_the_layout(visit):
     assert tools.bounding_box() == before
     divider.press("ArrowLeft")
     assert tools.bounding_box()["width"] < before["width"]
+    tools.get_by_role("button", name="Expand").click()
+    page.get_by_role("tab", name="Experiments").click()
+    expect(page.get_by_role("button", name="Lose quorum")).to_be_in_viewport()
+    learner.resize(900, 700)
+    expect(page.get_by_role("button", name="Step to the next event")).to_be_visible()
     tools.get_by_role("button", name="Close").click()
     expect(page.locator("#terminal")).to_be_hidden()
 

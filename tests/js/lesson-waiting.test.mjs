@@ -10,9 +10,8 @@ test("a wait whose lab stays paused offers to resume it", (context) => {
   const pace = { paused: true };
   const page = {
     moment: "sixth/run",
-    lab: { store: { pace, now: () => 0 } },
+    lab: { store: { pace, now: () => 0 }, order: async (command) => Object.assign(pace, command.pace) },
     run: { told: { marks: {}, verdicts: [] }, phase: {}, step: {}, said: () => null },
-    pause: (paused) => (pace.paused = paused),
   };
   const button = () => waiting(page).find((each) => each?.type === "button");
 

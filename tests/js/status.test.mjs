@@ -13,6 +13,7 @@ for (const [name, changes, store, expected] of [
   ["a ready pod is ok", {}, healthy, "ok"],
   ["a pod without a node is pending", { node: "", ready: false }, healthy, "pend"],
   ["a pod that isn't ready yet is starting", { ready: false }, healthy, "start"],
+  ["a failed image pull is a failure", { ready: false, status: "ErrImagePull" }, healthy, "bad"],
   ["a crash loop is a failure", { ready: false, status: "CrashLoopBackOff" }, healthy, "bad"],
   ["a finished pod is done", { ready: false, phase: "Succeeded" }, healthy, "done"],
   ["a failed pod has failed even if it exited with code 0", { ready: false, phase: "Failed", status: "Completed" }, healthy, "bad"],

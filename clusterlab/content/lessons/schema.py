@@ -311,4 +311,4 @@ class Structure(Record):
 def editor_file(step: Step) -> str:
     """Return the name of the file that a step opens in the editor, or ""."""
     control, _, name = (step.do.control if step.do else "").partition(" ")
-    return name if control == "editor" else ""
+    return name.strip() if control == "editor" else ""

@@ -16,7 +16,7 @@ export const STATUS_OF_LETTER: Record<string, PodStatus> = {
   r: "ok", s: "start", t: "gone", g: "ghost", o: "orphan", c: "done", f: "bad", w: "pend", u: "pend",
 };
 
-const FAILING = /Error|BackOff|Failed|Evicted|OOMKilled|Invalid|Unknown/;
+const FAILING = /Err|BackOff|Failed|Evicted|OOMKilled|Invalid|Unknown/;
 
 function isControlPlaneDown(store: Tables): boolean {
   const { all, has } = quorumOf(store);

@@ -6,7 +6,6 @@ import { type Redraw, createRedraw } from "../core/redraw.ts";
 import { phone } from "../core/screen.ts";
 import { onInk } from "../ink.js";
 import { keepFocus } from "../panels/focus.js";
-import { isMany } from "../tiles/size.js";
 import { closeMenusOnLeave } from "../ui/menu.ts";
 import "./page.css";
 
@@ -16,7 +15,7 @@ export function startPage(getLab: () => Lab | undefined, content: () => Componen
 
   function draw(): void {
     const store = getLab()?.store;
-    const states = store && { loading: !store.loaded, past: store.isPast, still: !isRunning(store), bare: hasServers(store), many: isMany(store) };
+    const states = store && { loading: !store.loaded, past: store.isPast, still: !isRunning(store), bare: hasServers(store) };
     for (const [name, isOn] of Object.entries(states ?? {})) document.body.classList.toggle(name, Boolean(isOn));
     keepFocus(() => render(content(), main));
   }

@@ -532,7 +532,7 @@ def test_a_bound_that_is_exceeded_holds(name: str, monkeypatch: pytest.MonkeyPat
 
 def test_every_bound_of_the_runtime_is_exceeded_by_a_test() -> None:
     here = ROOT / "tests" / "clusterlab"
-    tests = "".join(path.read_text() for path in here.glob("test_*.py"))
+    tests = "".join(path.read_text() for path in here.rglob("test_*.py"))
 
     names = [name for name in vars(limits) if name.isupper()]
     used = set(re.findall(r'(?:limits\.|")([A-Z_]+)\b', tests))

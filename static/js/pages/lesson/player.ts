@@ -158,8 +158,8 @@ export class Player {
     if (this.isDoing && run.phase.draft) dock.offerAgain(line, hasFailed);
     if (!hasFailed) this.act("ran", { text: line });
     if (!this.isLooking) return;
-    // If the step goes on to wait for the command's effect, no other command will do.
-    this.ranOther = Boolean(run.step.run) && ![dock.offered, ...commandsOf(run)].includes(line);
+    // Another command won't do if it failed, or if the step goes on to wait for its own command's effect.
+    this.ranOther = (hasFailed || Boolean(run.step.run)) && ![dock.offered, ...commandsOf(run)].includes(line);
     if (this.ranOther) dock.prefill(dock.offered);
     else this.act("looked");
   }

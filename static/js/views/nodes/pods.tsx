@@ -83,7 +83,7 @@ function shortName(name: string): string {
 
 function detailOf({ shows, names = [] }: Scene, pod: PodRow): string {
   if (shows.includes("addresses") && pod.ip) return pod.ip;
-  if (shows.includes("versions")) return pod.image.split(":")[1] ?? "latest";
+  if (shows.includes("versions")) return pod.image.split("/").at(-1)!.split(":")[1] ?? "latest";
   if (shows.includes("labels")) return Object.entries(pod.labels)[0]?.join("=") ?? "";
   return [pod.node, pod.app, "all"].some((name) => names.includes(name)) ? nameSuffix(pod.name) : "";
 }

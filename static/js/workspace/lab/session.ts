@@ -91,7 +91,7 @@ export class LabSession {
 
   showTab(tab: string): void {
     this.tab = tab;
-    this.isInspecting = false;
+    this.isInspecting = this.tools.isExpanded = false;
     this.#savePanels();
     this.redraw.now();
   }
