@@ -37,6 +37,7 @@ interface State {
 export class Screen {
   readonly place: HTMLElement;
   #shell: Shell;
+  #lastCommand = "";
   #output = new Output();
   #controls = document.createElement("div");
   #field = createRef<HTMLTextAreaElement>();
@@ -72,7 +73,7 @@ export class Screen {
     const { prompt, line, hasGap, isSearching, isRunning, waiting } = Object.assign(this.#state, changes);
     const shell = this.#shell;
     const press = (key: Key) => this.#atCursor(() => shell.press(key));
-    const needsLatin = prompt !== MORE && STARTS_IN_HANGUL.test(line.text);
+    const needsLatin = prompt !== MORE && STARTS_IN_HANGUL.test(line.text || this.#lastCommand);
     render(
       <>
         {waiting && (
@@ -84,7 +85,7 @@ export class Screen {
           </div>
         )}
         {needsLatin && <p class={styles.hint} role="status">{t("Commands are in English. Switch your keyboard with the 한/영 or globe key.")}</p>}
-        {touch.matches && !waiting && !needsLatin && (
+        {touch.matches && !waiting && !(needsLatin && line.text) && (
           <KeyRow completions={prompt === MORE || hasGap ? [] : shell.completions().options} onChoose={(word) => shell.choose(word)} onKey={press} />
         )}
         <CommandLine
@@ -98,6 +99,7 @@ export class Screen {
 
   /** Copy a line into the output, after the current prompt. */
   commit(text: string): void {
+    this.#lastCommand = text;
     this.#output.addCommand(this.#state.prompt, text);
   }
 
@@ -126,6 +128,11 @@ export class Screen {
   }
 
   #onKeyDown(event: KeyboardEvent): void {
+    // Terminals copy with this shortcut, but a browser would open its developer tools.
+    if (event.ctrlKey && event.shiftKey && event.code === "KeyC") {
+      event.preventDefault();
+      document.execCommand("copy");
+    }
     const { key, target, ctrlKey, metaKey } = event;
     if (key === "PageUp" || key === "PageDown") {
       event.preventDefault();
