@@ -28,4 +28,7 @@ def test_each_outcome_is_in_the_picture(visit: Visit) -> None:
             checked.add(position)
         if position == "door/after":
             assert player.visitor.axe_violations() == []
+    # The recap gets the whole page.
+    expect(player.page.locator("#place")).to_be_hidden()
+    assert player.column.bounding_box()["width"] == player.page.viewport_size["width"]
     assert checked == set(INGRESS)

@@ -49,7 +49,7 @@ def test_a_small_laptop_shows_the_whole_cluster_beside_the_tools(visit, lang):
 
     expect_all_in_view(page.locator("#picture [data-kind=Node]"), at_least=7)
     expect_all_in_view(page.locator("#picture [data-kind=Pod]"), at_least=12)
-    assert page.evaluate(SMALLEST_TEXT_PX) >= 10.99
+    assert 10.99 <= page.evaluate(SMALLEST_TEXT_PX) < 20
     screen = page.locator("#terminal [role=log]")
     assert screen.evaluate("screen => screen.scrollWidth <= screen.clientWidth")
     picture = page.locator("#picture").bounding_box()
@@ -63,7 +63,7 @@ def test_a_small_laptop_shows_the_whole_cluster_beside_the_tools(visit, lang):
     expect(page.locator("#story")).to_be_visible()
 
 
-def test_dividers_move_and_the_next_lab_remembers_the_layout(visit):
+def test_dividers_move_and_the_next_lab_remembers_the_width_and_the_panels(visit):
     learner = visit(panels="").open_lab()
     page, tools = learner.page, learner.page.locator("#dock")
     expect(page.locator("#terminal")).to_be_hidden()
@@ -104,7 +104,7 @@ def test_a_phone_shows_a_worker_die_and_its_pods_return_without_scrolling(visit)
     expect(page.locator("#play")).to_be_in_viewport(ratio=1)
     learner.advance_until_calm()
 
-    expect_all_in_view(picture.locator("[data-kind=Pod]"), at_least=11)
+    expect_all_in_view(picture.locator("[data-kind=Pod][data-phase=ok]"), at_least=11)
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
     for name in ("inspector", "experiments", "terminal", "editor", "browser", "story"):
         page.locator(f"[data-tab={name}]").tap()

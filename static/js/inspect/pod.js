@@ -27,7 +27,7 @@ export function pod(store, actions, key, now) {
   if (!row && (!isMany(store) || store.isPast || store.detailRefused)) return null;
   const placed = row ?? (inside && { node: inside.node, deleting: null });
   const blocked = row && podStatus(row, store) === "pend" && !row.scheduler && whyNotScheduled(store);
-  const explanation = blocked ? notScheduled(blocked) : explainPod(inside, row);
+  const explanation = blocked ? notScheduled(blocked) : explainPod(inside, row, store);
   const box = inside && podBox(inside, { now, actions, buttons: (container) => containerButtons(store, actions, inside, container) });
   return [
     // The buttons stay with the header, above anything that changes height, so they never move under the pointer.

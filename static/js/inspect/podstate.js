@@ -10,22 +10,22 @@ import { explained } from "../panels/terms.js";
  * @param {any} inside the query's answer, if there is one
  * @param {any} [row] the pod's row, if there is one
  */
-export function explainPod(inside, row) {
-  const known = row && fromRow(row);
+export function explainPod(inside, row, store) {
+  const known = row && fromRow(row, store);
   const [sentence, message] = known ? [known] : inside ? fromCause(inside) : [];
   return sentence && h("div", { class: `explain pod-state ${inside?.progress.is_stuck ? "bad" : ""}`, key: "state" },
     h("p", null, explained(sentence)), message && h("p", { class: "mono" }, message));
 }
 
 /** Explain the states in which the API and the pod's machine disagree. */
-function fromRow(row) {
+function fromRow(row, store) {
   return {
     ghost: t("This pod is a ghost. The API still lists it as running, but it’s no longer running on its node."),
     orphan: t("This pod is running, but its node is cut off and can’t report its status."),
     gone: row.node && (row.ghost || row.reality === "stopped" || row.reality === "none"
       ? t("This pod stays Terminating until the kubelet on {node} confirms that it has stopped.", { node: row.node })
       : t("This pod was told to stop. It has a grace period of {n} s to shut down.", { n: row.grace ?? 30 })),
-  }[podStatus(row)];
+  }[podStatus(row, store)];
 }
 
 function fromCause(inside) {

@@ -63,7 +63,7 @@ export function score(attempt) {
   const failed = !attempt.isChecking && attempt.state.checks.find((check) => check.passed === false);
   return h("div", { class: `task-score ${isSolved(attempt) ? "solved" : ""}` },
     h("p", { role: "status" }, scoreSentence(attempt)),
-    failed && h("small", null, pressed(failed.expected), " ", failed.found && pressed(failed.found)),
+    failed && h("small", null, "✕ ", failed.found && [pressed(failed.found), " · "], t("Goal:"), " ", pressed(failed.expected)),
     !isSolved(attempt) && actionButton(t("Hints and checks"), () => document.querySelector(".task-body section").scrollIntoView()),
     isSolved(attempt) && actionButton(t("Finish"), () => attempt.act("submit"), attempt.pending.includes("submit"), { class: "task-button filled" }));
 }

@@ -25,8 +25,8 @@ export interface Guide {
   onShow?(id: string): void;
   /** Whether the guide has instructions, which stay visible beside a tool even on a phone. */
   isPinned?: boolean;
-  /** Take room from the tools until the guide fits. "text" leaves them usable, and "question" may fold them away. */
-  fits?: "text" | "question";
+  /** Take room from the tools until the guide fits. "text" leaves them usable, "question" may fold them away, and "page" covers the picture too. */
+  fits?: "text" | "question" | "page";
 }
 
 export interface ToolArea {

@@ -28,7 +28,7 @@ export function LessonWorkspace({ player }: { player: Player }): VNode {
   const time = { store, actions: timeActions(lab), mayPause: player.mayPause };
   return (
     <Workspace
-      guide={{ panels: [{ id: "lesson", label: t("Instructions"), content: <Instructions player={player} /> }], shown: "lesson", isPinned: true, fits: run.isQuestion ? "question" : "text" }}
+      guide={{ panels: [{ id: "lesson", label: t("Instructions"), content: <Instructions player={player} /> }], shown: "lesson", isPinned: true, fits: run.told.done ? "page" : run.isQuestion ? "question" : "text" }}
       tools={toolArea(player)}
       picture={{
         bar: <LessonBar player={player} />,
