@@ -48,7 +48,7 @@ STARTING_POINTS = {
             "shop-v2",
             gettext_noop("Shop with a database"),
             "kubectl delete pod db-0",
-            gettext_noop("Place an order in “Open app”, run {command}, and see if the order survives."),
+            gettext_noop("Place an order in the Browser tab, run {command}, and see if the order survives."),
         ),
         StartingPoint(
             "rollout",
