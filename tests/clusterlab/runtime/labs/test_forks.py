@@ -4,10 +4,12 @@ from datetime import date, timedelta
 
 import pytest
 
+from clusterlab import clock
+from clusterlab.runtime import limits
 from clusterlab.runtime.host.hosted_lab import HostedLab
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.labs import lookback
-from clusterlab.runtime.labs.forks import fork_lab
+from clusterlab.runtime.labs.forks import fork_lab, retry_until_pinned
 from clusterlab.runtime.labs.lifecycle import open_lab
 from clusterlab.runtime.messaging.mailbox import Message, post
 from clusterlab.runtime.models import Checkpoint, JournalEntry, Lab, Link, Pin
@@ -132,3 +134,15 @@ def test_a_lab_can_be_opened_with_a_text_of_its_own() -> None:
     host._take(link.lab_id)
 
     assert host.labs[link.lab_id].universe.world.control_plane() == ["cp-1"]
+
+
+def test_a_fork_waits_a_limited_time_for_its_pin(monkeypatch: pytest.MonkeyPatch) -> None:
+    lab, waits = open_lab().lab, []
+    monkeypatch.setattr(clock, "sleep", waits.append)
+    monkeypatch.setattr(clock, "monotonic", lambda: sum(waits))
+
+    with pytest.raises(Refused) as refused:
+        retry_until_pinned(lambda: fork_lab(lab, "never-saved"))
+
+    assert refused.value.reason.key == "moment-unknown"
+    assert sum(waits) == pytest.approx(limits.PIN_WAIT_S, abs=2 * limits.PIN_LOOK_S)
