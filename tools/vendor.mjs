@@ -15,6 +15,8 @@ JetBrains Mono, Copyright 2020 The JetBrains Mono Project Authors: SIL Open Font
 @import "pretendard/dist/web/variable/pretendardvariable-dynamic-subset.css";
 @import "@fontsource-variable/jetbrains-mono";`;
 
+// Code is split by the set of scripts that use it. Apart from the others, the workspace's scripts need far fewer chunks.
+const isWorkspaceScript = (entry) => /\/pages\/|\/classroom\/(strip|helping)\./.test(entry);
 const staticPath = (file) => `vendor/${basename(file)}`;
 
 /** Bundle a stylesheet, and return its file. */
@@ -43,7 +45,7 @@ async function bundleSiteScript() {
   return staticPath(Object.keys(metafile.outputs)[0]);
 }
 
-/** Bundle the pages together, so that a shared module runs once. Return each page's file, followed by its imports and styles. */
+/** Bundle some pages together, so that a shared module runs once. Return each page's file, followed by its imports and styles. */
 async function bundlePages(entries) {
   const nameOf = (entry) => entry.replace(/^static\/js\/|\.\w+$/g, "");
   const { metafile: { outputs } } = await build({
@@ -70,7 +72,10 @@ const manifest = {
   fonts: await bundleCss("fonts", FONTS),
   site_script: await bundleSiteScript(),
   styles: await bundleStyles(wanted.styles),
-  scripts: await bundlePages(wanted.scripts),
+  scripts: {
+    ...await bundlePages(wanted.scripts.filter(isWorkspaceScript)),
+    ...await bundlePages(wanted.scripts.filter((entry) => !isWorkspaceScript(entry))),
+  },
 };
 await copyFile(LICENCE, `${FOLDER}/OFL.txt`);
 await writeFile(`${FOLDER}/built.json`, JSON.stringify(manifest));

@@ -4,6 +4,7 @@ JavaScript strings and reason templates share one catalog. A string without a tr
 and `tools/words.py` fails when that happens.
 """
 
+import base64
 import gzip
 import hashlib
 import json
@@ -45,7 +46,8 @@ def _build_catalog(language: str, strings: tuple[str, ...]) -> Catalog:
     with override(language):
         texts = {text: translated for text in strings if (translated := gettext(text)) != text}
         texts |= {key: gettext(template) for key, template in REASONS.items()}
-    columns = {"keys": list(map(catalog_key, texts)), "texts": list(texts.values())}
+    keys = b"".join(catalog_key(text).to_bytes(4, "big") for text in texts)
+    columns = {"keys": base64.b64encode(keys).decode(), "texts": list(texts.values())}
     literal = json.dumps(columns, ensure_ascii=False, separators=(",", ":"))
     script = f"globalThis.translations={literal}".encode()
     return Catalog(texts, script, gzip.compress(script), hashlib.sha256(script).hexdigest()[:12])

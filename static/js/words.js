@@ -1,8 +1,9 @@
 // Words in the reader's language. Keys are English texts, or keys of reasons.
 
 // The `script` template tag loads the catalog before any module that imports this one.
-const { keys = [], texts = [] } = globalThis.translations ?? {};
-const catalogue = new Map(keys.map((key, index) => [key, texts[index]]));
+const { keys = "", texts = [] } = globalThis.translations ?? {};
+const hashes = new DataView(Uint8Array.from(atob(keys), (byte) => byte.charCodeAt(0)).buffer);
+const catalogue = new Map(texts.map((text, index) => [hashes.getUint32(4 * index), text]));
 
 /** Look up a text by its hash. `catalog_key` in clusterlab/labs/translations.py computes the same one. */
 function translationOf(text) {

@@ -67,7 +67,7 @@ export class PanelView {
     const figures = [`browser ${url.replace(/[\s|]/g, encodeURIComponent)}`];
     const view = { store: lab.store, now: lab.store.now(), lab, actions: null, explains, light: [] };
     // Only the projector repeats each reload. Students' pages catch up at their own pace.
-    return this.figures.load() && h("div", { class: "shown-page", key: this.isProjected ? n : 0 }, this.figures.draw(view, figures));
+    return this.figures.load(figures) && h("div", { class: "shown-page", key: this.isProjected ? n : 0 }, this.figures.draw(view, figures));
   }
 }
 

@@ -65,7 +65,7 @@ export class ViewPicker {
    * @param {import("../views/figures/parts.tsx").FigureView} view
    */
   drawFigures(view, figures) {
-    const isLoaded = this.figures.load();
+    const isLoaded = this.figures.load(figures);
     this.place.ariaBusy = String(!isLoaded);
     if (!isLoaded) return;
     this.viewport.show(figures.join("\n"),

@@ -58,6 +58,8 @@ export class Stage {
     const chosen = this.chosenView === OVERVIEW ? null : this.chosenView;
     views.draw(page.lab, { ...run.step, ...(chosen && { view: chosen, figures: [] }), explains: run.explains, light: lit, actions },
       { id: "scene", light, spare: spareOf(run), ...(hasMany && { select: this.actions.select }) });
+    // The next step's picture should appear together with its text.
+    views.figures.load(run.lesson.steps[run.lesson.steps.indexOf(run.step) + 1]?.figures ?? []);
     store.arrivals.length = 0;
     page.apps = viewport.element;
     if (page.hasSwitch) this.drawTabs(chosen);

@@ -1,8 +1,8 @@
-// Loads the figures' code when a page first needs it, and lays out a step's figures in rows.
+// Loads each figure's code when a page first needs it, and lays out a step's figures in rows.
 
 import type { VNode } from "preact";
 import { loadChunk } from "../../core/chunks.ts";
-import type { CATALOG } from "./catalog.ts";
+import { CATALOG, type Figure } from "./catalog.ts";
 import type { FigureView } from "./parts.tsx";
 
 const RETRY_MS = 2_000;
@@ -10,22 +10,26 @@ const RETRY_MS = 2_000;
 const parse = (rows: string[]) => rows.map((row) => row.split("|").map((figure) => figure.trim().split(/\s+/)));
 
 export class Figures {
-  #catalog?: typeof CATALOG;
-  #isRequested = false;
+  readonly #loaded = new Map<string, Figure>();
+  readonly #requested = new Set<string>();
 
   constructor(private readonly redraw: () => void) {}
 
-  /** Start loading the figures, and return whether they have arrived. */
-  load(): boolean {
-    const retrySoon = () => setTimeout(() => (this.#isRequested = false), RETRY_MS);
-    if (!this.#isRequested) loadChunk(import("./catalog.ts")).then((module) => (this.#catalog = module.CATALOG), retrySoon).finally(this.redraw);
-    this.#isRequested = true;
-    return Boolean(this.#catalog);
+  /** Start loading some rows of figures, and return whether they have arrived. */
+  load(rows: string[]): boolean {
+    const names = parse(rows).flat().map(([name]) => name);
+    for (const name of names) {
+      if (this.#requested.has(name)) continue;
+      this.#requested.add(name);
+      const retrySoon = () => setTimeout(() => this.#requested.delete(name), RETRY_MS);
+      loadChunk(CATALOG[name]()).then((figure) => this.#loaded.set(name, figure), retrySoon).finally(this.redraw);
+    }
+    return names.every((name) => this.#loaded.has(name));
   }
 
   /** Return the optional tables that some rows of figures read. */
   topics(rows: string[]): string[] {
-    return [...new Set(parse(rows).flat().flatMap(([name]) => this.#catalog?.[name].topics ?? []))];
+    return [...new Set(parse(rows).flat().flatMap(([name]) => this.#loaded.get(name)?.topics ?? []))];
   }
 
   draw(view: FigureView, rows: string[]): VNode {
@@ -33,7 +37,7 @@ export class Figures {
       <div class="figures" key="figures">
         {parse(rows).map((row) => (
           <div class="figure-row" key={row.map(([name]) => name).join(" ")}>
-            {row.map(([name, ...words], i) => <div key={i} class={`figure figure-${name}`}>{this.#catalog?.[name].draw(view, ...words)}</div>)}
+            {row.map(([name, ...words], i) => <div key={i} class={`figure figure-${name}`}>{this.#loaded.get(name)?.draw(view, ...words)}</div>)}
           </div>
         ))}
       </div>
