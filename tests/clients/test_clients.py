@@ -79,7 +79,10 @@ def test_kubectl_reads(computer: Computer) -> None:
     assert computer.run("kubectl auth can-i delete pods") == "yes\n"
     assert computer.fail("kubectl auth can-i delete pods --as nobody").startswith("no")
     assert 'deployments.apps "none" not found' in computer.fail("kubectl get deploy none")
-    assert "isn't supported in ClusterLab" in computer.fail("kubectl port-forward deploy/web :80")
+    refusal = computer.fail("kubectl port-forward deploy/web :80")
+    assert "isn't supported in ClusterLab" in refusal
+    assert "kubectl port-forward command in the lab's own terminal" in refusal
+    assert "Browser tab" in refusal
 
 
 def test_kubectl_changes_a_lab_that_then_replays_alike(computer: Computer, page: Viewer) -> None:

@@ -37,8 +37,9 @@ CONNECT_SUBRESOURCES = ("attach", "exec", "portforward")
 UNSUPPORTED = {
     "attach": "attach isn't supported in ClusterLab. Use kubectl logs -f or kubectl exec instead.",
     "exec": "exec needs a WebSocket connection. Use kubectl 1.30 or later.",
-    "portforward": "port-forward isn't supported in ClusterLab, because simulated pods have no real "
-    "sockets. To reach a pod, use the Browser tab or curl in the lab's own terminal.",
+    "portforward": "port-forward from your computer isn't supported in ClusterLab, because simulated "
+    "pods have no real sockets. Run the same kubectl port-forward command in the lab's own terminal, "
+    "then open http://localhost:PORT in the lab's Browser tab.",
     "proxy": "proxying to pods, Services and nodes isn't supported in ClusterLab, because they have no "
     "real sockets. Use the Browser tab or curl in the lab's own terminal.",
 }
