@@ -40,7 +40,7 @@ def new_lab(request: HttpRequest) -> HttpResponse:
     workers = request.POST.get("workers", "")
     if scenario not in catalogue.names() or not _is_offered(workers):
         raise Http404
-    content = catalogue.content_of(scenario)
+    content = catalogue.free_lab_content(scenario)
     if workers:
         content = catalogue.with_workers(content, int(workers))
     if status := admit_lab(request, "lab", settings.LABS_PER_HOUR):

@@ -244,6 +244,9 @@ SOLVED_AT_ONCE_MAX = 400
 """Pods in a lab up to which traffic is recomputed on every pod change. Larger labs recompute it
 within a second. An app that calls other apps counts as 50 pods."""
 
+BALANCED_NODES_MAX = 20
+"""Nodes that a load balancer uses under externalTrafficPolicy Local. Each needs its own copy of the endpoints."""
+
 TRIES_MAX = 3
 """Endpoints that ingress-nginx tries for one request (proxy-next-upstream-tries)."""
 

@@ -146,6 +146,8 @@ CONTROLLERS: dict[str, str] = {
     "kubernetes-service-restored": "The API servers recreated the kubernetes Service, which points to them",
     "namespace-furnished": "The {namespace} namespace got its default service account and the cluster’s CA certificate",
     "ingress-addressed": "The {ingress} Ingress got an external address",
+    "service-addressed": "The {service} Service got the external address {address}",
+    "service-address-released": "The {service} Service is no longer a LoadBalancer, so it lost its external address",
     "quota-charged": "{name} now counts against the {quota} ResourceQuota",
     "quota-recounted": "Usage for the {quota} ResourceQuota was recalculated after resources were freed",
     "namespace-emptied": "The {namespace} namespace is being deleted, along with everything in it",

@@ -54,6 +54,8 @@ class Settings(Record, forbid_unknown_fields=True):
     """shutdownGracePeriod of the kubelets; 0, the default, leaves graceful shutdown off."""
     shutdown_grace_critical: Duration = 0
     """shutdownGracePeriodCriticalPods: the part of it that is kept for critical pods."""
+    load_balancers: bool = False
+    """Whether LoadBalancer Services get addresses, and ingress-nginx has its standard Service and labels."""
 
     def shortened(self) -> bool:
         """Tell whether a period that learners watch differs from the real one."""

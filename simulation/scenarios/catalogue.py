@@ -33,6 +33,14 @@ def content_of(name: str) -> str:
     return text if base is None else with_overlay(content_of(base[1]), text)
 
 
+@cache
+def free_lab_content(name: str) -> str:
+    """Return the text of a scenario for a free lab or a script. Unlike a lesson's cluster, it has load balancers."""
+    content = content_of(name)
+    is_cluster = "controlPlane" in content
+    return with_overlay(content, "settings: {load_balancers: true}") if is_cluster else content
+
+
 @lru_cache(maxsize=16)
 def with_control_plane(content: str, count: int) -> str:
     """Return a scenario with another number of control plane nodes, in its zones in turn."""

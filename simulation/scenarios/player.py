@@ -16,7 +16,7 @@ from simulation.lab.conditions.observer import Observer
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab, RefusedCommand
 from simulation.lab.notable_events import severity_of
-from simulation.scenarios.catalogue import content_of, with_control_plane
+from simulation.scenarios.catalogue import free_lab_content, with_control_plane
 from simulation.scenarios.encodings import UnsupportedEncoding
 from simulation.scenarios.examples import with_examples
 from simulation.scenarios.script import MORE, PROMPT, Script, ScriptError, Statement, parse_duration
@@ -43,7 +43,7 @@ SETTLE_LASTS: Duration = 30 * MINUTE
 
 def genesis_of(script: Script, seed: int | None = None) -> Genesis:
     """Return what the lab of a script begins with."""
-    content = content_of(script.scenario)
+    content = free_lab_content(script.scenario)
     if script.control_plane:
         content = with_control_plane(content, script.control_plane)
     chosen = script.seed if seed is None else seed

@@ -2,9 +2,10 @@
 
 from pathlib import Path
 
+from simulation.lab.lab import Lab
 from simulation.scenarios.files import read_relative_files
 from simulation.scenarios.player import Player, genesis_of
-from simulation.scenarios.script import parse_script
+from simulation.scenarios.script import MORE, PROMPT, parse_script
 from tests.simulation.kubectl.terminals import open_lab
 
 HERE = Path(__file__).parent
@@ -22,3 +23,22 @@ def player(text: str, said: list[str]) -> Player:
     beside = lambda name: read_relative_files(HERE / "script.txt", name)  # noqa: E731
     script = parse_script(text)
     return Player(script, beside, said.append, lab=open_lab(genesis_of(script)))
+
+
+class Console:
+    """Plays lines in one lab, which is a free lab by default."""
+
+    def __init__(self, lab: Lab | None = None) -> None:
+        self.lab = lab or open_lab(genesis_of(parse_script("")))
+        self._lines = 0
+
+    def __call__(self, *lines: str) -> str:
+        """Return what the last line prints."""
+        said: list[str] = []
+        for line in lines:
+            said.clear()
+            # A command's ID comes from its line number, and has to be unique.
+            self._lines += 1
+            script = parse_script("\n" * self._lines + line)
+            Player(script, lambda name: None, said.append, lab=self.lab).play()
+        return "\n".join(each for each in said if not each.startswith((PROMPT, MORE)))

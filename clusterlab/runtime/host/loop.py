@@ -122,7 +122,7 @@ class Host(LabManager):
         keeps for later: one of them holds a whole megabyte after a class has left.
         """
         self.is_tidy = True
-        content = catalogue.content_of(catalogue.DEFAULT)
+        content = catalogue.free_lab_content(catalogue.DEFAULT)
         new_lab(Genesis(lifecycle.DEFAULT_SEED, catalogue.DEFAULT, content, 0))
         gc.collect()
 

@@ -26,5 +26,5 @@ def available_sizes() -> dict[int, bool]:
 @cache
 def genesis_for_size(workers: int) -> Genesis:
     """Return the genesis of the large cluster with this many workers."""
-    content = catalogue.with_workers(catalogue.content_of(catalogue.LARGE), workers)
+    content = catalogue.with_workers(catalogue.free_lab_content(catalogue.LARGE), workers)
     return Genesis(DEFAULT_SEED, catalogue.LARGE, content, 0)

@@ -21,6 +21,7 @@ from simulation.kube.controllers.replicaset import ReplicaSetController
 from simulation.kube.controllers.replication_controller import ReplicationManager
 from simulation.kube.controllers.resource_quota import ResourceQuotaController
 from simulation.kube.controllers.root_ca_publisher import RootCertificatePublisher
+from simulation.kube.controllers.service_lb import ServiceLoadBalancerController
 from simulation.kube.controllers.serviceaccount.controller import ServiceAccountsController
 from simulation.kube.controllers.serviceaccount.tokens_controller import TokensController
 from simulation.kube.controllers.statefulset.controller import StatefulSetController
@@ -45,6 +46,7 @@ RECONCILERS = (
     ServiceAccountsController(),
     RootCertificatePublisher(),
     IngressStatusWriter(),
+    ServiceLoadBalancerController(),
     ReplicationManager(),
     HorizontalPodAutoscalerController(),
     ResourceQuotaController(),

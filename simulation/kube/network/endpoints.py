@@ -19,6 +19,8 @@ from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.machines import machine as hardware
 
 INGRESS_LABELS = {"app.kubernetes.io/name": "ingress-nginx"}
+INGRESS_PORTS = (80, 443)
+"""Where the ingress controllers and their load balancer listen."""
 BURST_PERCENT = 130
 """What a pod without a limit can use of its request while its machine is not crowded."""
 
@@ -32,6 +34,13 @@ def ingress_pods(cluster: NetworkCluster) -> list[tuple[str, Pod]]:
         and INGRESS_LABELS.items() <= pod.metadata.labels.items()
         and pod.spec.node_name
     ]
+
+
+def is_ingress_port(cluster: NetworkCluster, key: str, port: int) -> bool:
+    """Return whether an ingress controller routes the requests that reach a pod's port."""
+    if port not in INGRESS_PORTS or not key.startswith(f"{INGRESS_NAMESPACE}/"):
+        return False
+    return key in dict(ingress_pods(cluster))
 
 
 def resolve_target(

@@ -17,12 +17,21 @@ from simulation.kube.network.ingress.tables import (
 )
 from simulation.kube.network.load_patterns import LoadPattern
 from simulation.kube.network.state import Client, Route, SharedProxyCache, TrafficState
+from simulation.kube.rules.ingress_class import SERVICE_ADDRESSES
 from simulation.kube.store.view import View
 
 PODS = "pods"
 """The subject of a look that is due because programs began or ceased to listen."""
 INGRESS_NAMESPACE = "ingress-nginx"
 """The namespace of the ingress controller's pods."""
+
+
+def balancer_address(cluster: CoreCluster, route: str) -> tuple[str, int] | None:
+    """Return a route's IP address and port, if the address is from the pool for LoadBalancer Services."""
+    host, _, port = route.partition("/")[0].partition(":")
+    if not cluster.settings.load_balancers or host not in SERVICE_ADDRESSES:
+        return None
+    return host, int(port) if port.isdecimal() and len(port) <= 5 else 80
 
 
 class SolverInputs(Record):
@@ -110,6 +119,8 @@ class Traffic:
         """Tell whether any rule of an Ingress means a route, as the newest belief has it."""
         if cluster.outside.balancer:
             return name in cluster.outside.balancer
+        if balancer_address(cluster, name):
+            return True
         host, slash, path = name.partition("/")
         rules = build_ingress_tables(View(cluster.store)).rules
         return match_rule(list(rules), host, slash + path) is not None

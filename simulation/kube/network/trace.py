@@ -14,12 +14,17 @@ from simulation.kernel.messages import Text, phrase
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
 from simulation.kube.api.kubernetes_service import API_PORT
-from simulation.kube.network import proxy_health
+from simulation.kube.network import load_balancers, proxy_health
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.dns import external_sites, resolver
 from simulation.kube.network.dns.pod_config import lookup_host_alias
-from simulation.kube.network.endpoints import find_pod_by_ip, resolve_target
-from simulation.kube.network.facts import Connection, EndpointLookup, NameLookup
+from simulation.kube.network.endpoints import (
+    INGRESS_PORTS,
+    find_pod_by_ip,
+    is_ingress_port,
+    resolve_target,
+)
+from simulation.kube.network.facts import Connection, ControllerChoice, EndpointLookup, NameLookup
 from simulation.kube.network.flows import CLIENT_TIMEOUT, RESPONDS, ROUND_TRIPS, SILENT
 from simulation.kube.network.hops import (
     EMPTY_REPLY,
@@ -32,20 +37,18 @@ from simulation.kube.network.hops import (
     Trace,
     add_fact,
 )
-from simulation.kube.network.nginx.frontend import trace_ingress_request
+from simulation.kube.network.nginx.frontend import trace_in_controller, trace_ingress_request
 from simulation.kube.network.nginx.upstreams import RESPONSE_TIME
 from simulation.kube.network.policies import PacketFilter
 from simulation.kube.network.proxy_cache import get_service_map
 from simulation.kube.network.responses import attach_response
-from simulation.kube.network.services import TCP, Backend
+from simulation.kube.network.services import CLIENT_IP, TCP, Backend
 from simulation.kube.objects.pod import Pod
-from simulation.kube.objects.service import Service
 from simulation.kube.rules.container_process import infer_process
 from simulation.kube.rules.hostnames import CLUSTER_DOMAIN, pod_hostname
 from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
 from simulation.machines.links import INTERNET
 from simulation.machines.machine import (
-    WORKER,
     Machine,
     find_listener,
     is_serving,
@@ -61,8 +64,6 @@ LOOPED_TIME: Duration = 2
 
 LOCALHOST, LOOPBACK, LOOPBACK_ADDRESS = "localhost", "127.", "127.0.0.1"
 
-INGRESS_PORTS = (80, 443)
-"""Where the balancer in front of the ingress controllers listens, whatever name led there."""
 SERVICE_OCTETS = range(96, 112)
 POD_OCTETS = range(244, 256)
 """10.96.0.0/12 and 10.244.0.0/16, as kubeadm sets them up, and what a lab of more than 250 nodes has
@@ -83,12 +84,14 @@ def trace_from_outside(cluster: NetworkCluster, request: Request) -> Trace:
     """Trace one user request to a node port or through an ingress controller."""
     if _is_inside(request.host):
         return _not_from_outside(request.host)
-    machine = _machine_at(cluster, request.host) or _balanced_node(cluster, request)
+    machine = _machine_at(cluster, request.host)
+    if not machine and (done := _through_balancer(cluster, request)):
+        return _respond(cluster, done, request)
     if machine and (request.port not in INGRESS_PORTS or _is_taken(cluster, machine, request)):
         hops = [Hop(0, OUTSIDE, f"{request.host}:{request.port}{request.path}")]
         sender = _Sender(INTERNET, PacketFilter(cluster, INTERNET))
         done = _at_machine(cluster, sender, machine, request, hops, 0)
-        return attach_response(cluster, done, request)
+        return _respond(cluster, done, request)
     found = (
         (request.host,)
         if _is_address(request.host)
@@ -104,21 +107,33 @@ def trace_from_outside(cluster: NetworkCluster, request: Request) -> Trace:
     return trace_ingress_request(cluster, request, trace_from_pod)
 
 
-def _balanced_node(cluster: NetworkCluster, request: Request) -> str:
-    """Return the healthy node to which a LoadBalancer Service's external IP leads, or "" if there is none."""
-    if not _is_address(request.host) or request.host == LOAD_BALANCER_ADDRESS:
-        return ""
-    balancers = (each.status.load_balancer.ingress for each in cluster.store.list(Service))
-    if not any(each.ip == request.host for addresses in balancers for each in addresses):
-        return ""
-    healthy = (
-        name
-        for name, machine in sorted(cluster.machines.items())
-        if machine.role == WORKER
-        and cluster.is_up(name)
-        and cluster.links.both_ways(INTERNET, name)
-    )
-    return next((name for name in healthy if _is_taken(cluster, name, request)), "")
+def _through_balancer(cluster: NetworkCluster, request: Request) -> Trace | None:
+    """Connect to a LoadBalancer Service's external address. Return None if nothing accepts the connection."""
+    service = load_balancers.find_service(cluster, request.host)
+    nodes = [*load_balancers.backends_by_node(cluster, service, request.port)] if service else []
+    if service is None or not nodes:
+        return None
+    is_sticky = service.spec.session_affinity == CLIENT_IP
+    key = () if is_sticky else (request.seed_at(cluster.now), request.connection)
+    node = cluster.dice.pick(nodes, "load balancer", request.host, *key)
+    hops = [Hop(0, OUTSIDE, f"{request.host}:{request.port}{request.path}")]
+    port = load_balancers.node_port_of(service, request.port) or request.port
+    sender = _Sender(INTERNET, PacketFilter(cluster, INTERNET))
+    return _at_machine(cluster, sender, node, replace(request, port=port), hops, 0)
+
+
+def _respond(cluster: NetworkCluster, done: Trace, request: Request) -> Trace:
+    """Let the pod that accepted a connection respond. An ingress controller routes the request on."""
+    is_routed = done.code and is_ingress_port(cluster, done.pod, done.port)
+    controller = cluster.store.get(Pod, done.pod) if is_routed else None
+    if controller is None:
+        return attach_response(cluster, done, request)
+    *hops, last = done.hops
+    node = controller.spec.node_name
+    add_fact(hops, ControllerChoice(done.pod, node, True))
+    hops.append(replace(last, event=phrase("hop-on-node", node=node)))
+    received = replace(request, port=done.port, scheme=request.protocol)
+    return trace_in_controller(cluster, controller, received, hops, last.at_ms + 1, trace_from_pod)
 
 
 def _is_taken(cluster: NetworkCluster, machine: str, request: Request) -> bool:
@@ -152,7 +167,7 @@ def trace_from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace
     if _is_itself(pod, process_pod_ip(machine, pod.metadata.uid), request.host):
         if request.app_protocol == DNS:
             return Trace(200, "", 0, tuple(hops), address=LOOPBACK_ADDRESS, body="")
-        return attach_response(
+        return _respond(
             cluster,
             _looped(cluster, machine, pod, request.port, hops),
             request,
@@ -191,7 +206,7 @@ def trace_from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace
         header = request.header or request.host
         there = replace(request, host=address, header=header)
         done = _connected(cluster, sender, there, hops, spent)
-        done = attach_response(cluster, done, request)
+        done = _respond(cluster, done, request)
     return replace(done, address=address)
 
 
@@ -209,9 +224,7 @@ def trace_via_kubelet(
     kubelet = phrase("place-process", process="kubelet", node=machine.name)
     hops = [first, Hop(1, kubelet, phrase("hop-kubelet-connects", port=port))]
     done = _looped(cluster, machine, pod, port, hops)
-    return (
-        attach_response(cluster, done, request) if done.code else replace(done, trouble=EMPTY_REPLY)
-    )
+    return _respond(cluster, done, request) if done.code else replace(done, trouble=EMPTY_REPLY)
 
 
 def trace_from_machine(
@@ -220,7 +233,7 @@ def trace_from_machine(
     """Trace a request from a program on a machine to a cluster address."""
     sender = _Sender(machine, PacketFilter(cluster, machine))
     done = _connected(cluster, sender, request, [*before], before[-1].at_ms)
-    return attach_response(cluster, done, request)
+    return _respond(cluster, done, request)
 
 
 def _is_itself(pod: Pod, ip: str, host: str) -> bool:

@@ -7,6 +7,9 @@ from simulation.kube.objects.service import Ingress, IngressClass
 LOAD_BALANCER_ADDRESS = "203.0.113.10"
 """Where users find the balancer in front of the ingress controllers; from a block that RFC 5737
 keeps for examples."""
+SERVICE_ADDRESSES = tuple(f"203.0.113.{number}" for number in range(100, 200))
+"""The pool for other LoadBalancer Services."""
+CONTROLLER_SERVICE = "ingress-nginx/ingress-nginx-controller"
 CONTROLLER = "k8s.io/ingress-nginx"
 DEFAULT_CLASS = "ingressclass.kubernetes.io/is-default-class"
 CLASS_ANNOTATION = "kubernetes.io/ingress.class"

@@ -7,6 +7,7 @@ from simulation.kernel.messages import message
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import SECOND
 from simulation.kube.faults.declaration import BAD, INFO, Declaration, Story
+from simulation.kube.rules.ingress_class import SERVICE_ADDRESSES
 from simulation.kube.world import World
 from simulation.kubectl.cli.durations import parse_duration
 from simulation.lab.commands.base import Fault
@@ -82,7 +83,8 @@ class Load(Fault, frozen=True, tag="load", omit_defaults=True):
                 message("invalid-rate", text=route, example="load 500/s http://shop.local/"), 2
             )
         url = parse_url(route)
-        return cls(url.host + url.path, int(found[1]), shape, over, keeps)  # type: ignore[arg-type]
+        port = f":{url.port}" if url.host in SERVICE_ADDRESSES and url.port != 80 else ""
+        return cls(url.host + port + url.path, int(found[1]), shape, over, keeps)  # type: ignore[arg-type]
 
     def to_words(self) -> list[str]:
         """Return the rate, the URL and the options."""

@@ -38,6 +38,7 @@ from simulation.kube.world import World
 from simulation.kube.world_state import WorldState
 from simulation.lab.setup import initial_pods, servers
 from simulation.lab.setup.bootstrap import storage_classes, system_objects
+from simulation.lab.setup.ingress_nginx import with_standard_installation
 from simulation.machines.machine import CONTROL_PLANE, WORKER, Machine
 from simulation.raft.limits import MEMBERS_MAX
 from simulation.terminal.world import TerminalWorld
@@ -167,7 +168,10 @@ def _register(world: World, machine: Machine, pool: str) -> None:
 def _objects_of(world: World, text: str) -> list[AnyObject]:
     """Read the manifests of a scenario as the API server does."""
     found = []
-    for content in filter(None, yaml.safe_load_all(text)):
+    manifests = list(filter(None, yaml.safe_load_all(text)))
+    if world.settings.load_balancers:
+        manifests = list(with_standard_installation(manifests))
+    for content in manifests:
         meta = content["metadata"]
         if KINDS[content["kind"]].namespaced:
             meta = {"namespace": "default", **meta}

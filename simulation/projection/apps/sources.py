@@ -11,6 +11,7 @@ from simulation.kube.network.ingress.annotations.options import parse_canary
 from simulation.kube.network.ingress.gateways import NOBODY, build_gateway_rules
 from simulation.kube.network.ingress.ingresses import build_ingress_rules, list_served_ingresses
 from simulation.kube.network.ingress.routing import RouteRule, match_rule
+from simulation.kube.network.routes import balancer_address
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Ingress, Service
@@ -97,6 +98,8 @@ def _assign_routes(world: World, served: list[RouteRule]) -> dict[tuple[str, ...
     found: dict[tuple[str, ...], list[str]] = {}
     forwarding = [each for each in served if each.backend != NOBODY]
     for name in sorted(world.traffic.state.routes):
+        if balancer_address(world, name):
+            continue
         host, _, path = name.partition("/")
         rule = match_rule(forwarding, host, f"/{path}")
         if rule is not None:
@@ -113,10 +116,14 @@ def _port_sources(world: World) -> Iterator[tuple[str, Row]]:
         key, balancers = key_of(service), service.status.load_balancer.ingress
         ports = sorted({each.port for each in service.spec.ports})
         if service.spec.type == "LoadBalancer" and not balancers:
-            # The lab has no cloud provider, so this is the usual case.
             yield key, _source("LoadBalancer", "Service", key, "<pending>", "")
-        for label in (f"{e.ip or e.hostname}:{port}" for e in balancers[:1] for port in ports):
-            yield key, _source("LoadBalancer", "Service", key, label, f"http://{label}/")
+        for host, port in ((e.ip or e.hostname, port) for e in balancers[:1] for port in ports):
+            source = _source(
+                "LoadBalancer", "Service", key, f"{host}:{port}", f"http://{host}:{port}/"
+            )
+            names = sorted(world.traffic.state.routes)
+            routes = [name for name in names if balancer_address(world, name) == (host, port)]
+            yield key, source | {"routes": routes}
         for port in sorted({each.node_port for each in service.spec.ports if each.node_port}):
             url = f"http://{node}:{port}/" if node else ""
             yield key, _source("NodePort", "Service", key, f":{port}", url)

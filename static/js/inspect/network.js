@@ -30,7 +30,7 @@ const TYPES = {
   ClusterIP: () => t("Only reachable from inside the cluster."),
   Headless: () => t("It has no cluster IP. DNS returns the pods’ own IP addresses."),
   NodePort: () => t("Also reachable from outside, at the node port of any node."),
-  LoadBalancer: () => t("A cloud provider would give it a public IP address."),
+  LoadBalancer: () => t("It gets an external IP address if the cluster has a load balancer provider."),
   ExternalName: () => t("It’s only a DNS alias, so it has no endpoints."),
 };
 
@@ -94,7 +94,7 @@ export function service(store, actions, key) {
 function pendingNote(object, facts) {
   const port = object?.spec.ports?.find((each) => each.nodePort)?.nodePort;
   return port && facts.node_address && !object.status?.loadBalancer?.ingress?.length && h("p", { class: "explain" },
-    sentence(t("Its external IP stays `<pending>`, because this lab has no cloud load balancer. Use its node port instead: `{address}`."), { address: `${facts.node_address}:${port}` }));
+    sentence(t("Its external IP stays `<pending>`, because no load balancer has given it an address. Use its node port instead: `{address}`."), { address: `${facts.node_address}:${port}` }));
 }
 
 const servicePort = ({ name, port, targetPort, nodePort, protocol }) => h("li", null,

@@ -5,6 +5,7 @@ from collections.abc import Callable, Mapping
 from msgspec.structs import replace
 
 from simulation.kernel.messages import Text, phrase
+from simulation.kernel.units import Duration
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.endpoints import ingress_pods
 from simulation.kube.network.facts import ControllerChoice, RouteMatch
@@ -60,7 +61,20 @@ def trace_ingress_request(cluster: NetworkCluster, request: Request, ask: Ask) -
         return Trace(0, "", CLIENT_TIMEOUT, (*hops, Hop(0, machine, phrase("hop-no-response"))))
     spent = 1 + ROUND_TRIPS * cluster.links.round_trip_lag(INTERNET, machine)
     hops.append(Hop(spent, name, phrase("hop-on-node", node=machine)))
-    spent += 1
+    return trace_in_controller(cluster, controller, request, hops, spent + 1, ask)
+
+
+def trace_in_controller(
+    cluster: NetworkCluster,
+    controller: Pod,
+    request: Request,
+    hops: list[Hop],
+    spent: Duration,
+    ask: Ask,
+) -> Trace:
+    """Continue the trace of a request that has reached an ingress controller."""
+    host, path = request.header or request.host, request.path
+    machine, name = controller.spec.node_name, controller.metadata.name
     tables = get_ingress_tables(cluster, machine)
     is_tls_port = request.port == HTTPS_PORT
     if request.protocol == HTTPS and not is_tls_port:

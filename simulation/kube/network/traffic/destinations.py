@@ -5,6 +5,7 @@ from simulation.kernel.records import Record
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.dns.pod_config import get_pod_dns
 from simulation.kube.network.endpoints import capacity_of, resolve_target
+from simulation.kube.network.facts import ControllerChoice
 from simulation.kube.network.flows import RESPONDS, SILENT, Target
 from simulation.kube.network.hops import NO_RESPONSE, REFUSED, Request
 from simulation.kube.network.policies import PacketFilter
@@ -35,7 +36,8 @@ def find_destination(
     node = pod.spec.node_name
     done = trace_from_pod(cluster, pod, Request(host, path, port, app_protocol=protocol.TCP))
     at = get_service_map(cluster, node).at(done.address, port) if done.address else None
-    if at is None:
+    is_routed = any(isinstance(fact, ControllerChoice) for hop in done.hops for fact in hop.facts)
+    if at is None or is_routed:
         if not done.code:
             return Destination(done.address, error=done.trouble, is_dns_down=done.is_dns_down)
         callee = cluster.store.get(Pod, done.pod)

@@ -13,11 +13,12 @@ from simulation.kube.network.endpoints import ingress_pods, is_serving, rps_per_
 from simulation.kube.network.flows import Rates
 from simulation.kube.network.metrics.server import get_scrape_schedule
 from simulation.kube.network.proxy_cache import get_ingress_tables, get_service_map
-from simulation.kube.network.routes import PODS, SolverInputs
+from simulation.kube.network.routes import PODS, SolverInputs, balancer_address
 from simulation.kube.network.state import FrozenProxyCache
 from simulation.kube.network.traffic import callers, clients, failures, load_balancer
 from simulation.kube.network.traffic.call_graph import CallGraph
 from simulation.kube.network.traffic.ingress_flow import IngressController, solve_ingress_flow
+from simulation.kube.network.traffic.service_flow import forwarding_nodes, solve_service_flow
 from simulation.kube.objects.pod import Pod
 from simulation.machines.links import INTERNET
 
@@ -34,8 +35,8 @@ HEALTH_CHECK: Duration = 4 * SECOND
 def schedule_proxy_sync(cluster: NetworkCluster, machine: str) -> None:
     """Schedule a sync for a machine's proxies after they see new endpoints.
 
-    User traffic enters only through ingress controllers, so other machines are skipped unless they run a
-    client or an app that calls others.
+    User traffic enters through ingress controllers and load balancers, so other machines are skipped unless
+    they run a client or an app that calls others.
     """
     if machine not in machines_routing_traffic(cluster):
         return
@@ -48,6 +49,7 @@ def machines_routing_traffic(cluster: NetworkCluster) -> set[str]:
     state = cluster.traffic.state
     senders = {each.node for each in state.clients.values()}
     senders |= {each.node for each in state.callers.values()}
+    senders |= forwarding_nodes(cluster)
     return senders | {pod.spec.node_name for _, pod in ingress_pods(cluster)}
 
 
@@ -155,6 +157,7 @@ def _solved(cluster: NetworkCluster, controllers: list[IngressController]) -> So
         cluster.outside.balancer
         or state.clients
         or state.callers
+        or any(balancer_address(cluster, name) for name in state.routes)
         or cluster.store.keys(policies.KIND)
     ):
         return None
@@ -221,6 +224,8 @@ def _rates_of(
     cluster, rate = graph.cluster, rps * 1000
     if cluster.outside.balancer:
         return load_balancer.balance_route(cluster, name, rate), "", ""
+    if direct := solve_service_flow(graph, name, rate):
+        return combine([*direct.parts]), direct.service, ""
     if not controllers:
         return Rates(failed={"unreachable": rate} if rate else {}), "", ""
     parts, service, canary, count = [], "", "", len(controllers)

@@ -12,7 +12,7 @@ from simulation.kube.rules.hostnames import CLUSTER_DOMAIN
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.lab.command_lines import kubectl
 from simulation.lab.inspect.network.routes import list_rules
-from simulation.lab.inspect.network.services import find_port, node_address
+from simulation.lab.inspect.network.services import external_urls, find_port, node_address
 from simulation.lab.limits import ADDRESSES_MAX
 from simulation.terminal.world import TerminalWorld
 
@@ -52,6 +52,8 @@ def _addresses(world: TerminalWorld) -> Iterator[tuple[str, str, str]]:
     node = node_address(world)
     for service in charge_each(world.store.list(Service), 3):
         if node and service.metadata.namespace not in SYSTEM_NAMESPACES:
+            for url in external_urls(service):
+                yield url, "LoadBalancer", service.metadata.name
             for each in service.spec.ports:
                 if each.node_port and each.protocol == TCP:
                     yield f"http://{node}:{each.node_port}/", "NodePort", service.metadata.name

@@ -258,7 +258,9 @@ class _Path:
         self.controller, host = choice, self.request.host
         if self.connection is not None:
             self._filter(self.connection, {"pod": NO_OBJECT})
-            self.connection = None
+            is_direct, self.connection = bool(self.connection.pod), None
+            if is_direct:
+                return
         is_name = not host.replace(".", "").isdecimal()
         if is_name and self.sender is None:
             self.add("dns", "public", name=host, address=LOAD_BALANCER_ADDRESS)

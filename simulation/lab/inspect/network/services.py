@@ -114,12 +114,24 @@ def node_address(world: World) -> str:
     return min(((each.role != WORKER, each.address) for each in running), default=(0, ""))[1]
 
 
+def external_urls(service: Service) -> list[str]:
+    """Return a URL for each TCP port of a Service's load balancer."""
+    return [
+        f"http://{address.ip}/" if each.port == 80 else f"http://{address.ip}:{each.port}/"
+        for address in service.status.load_balancer.ingress[:1]
+        for each in service.spec.ports
+        if address.ip and each.protocol == TCP
+    ]
+
+
 def suggest_request(world: World, service: Service) -> Json:
     """Return a typical request for a Service: through a rule or node port if it has one, or from a pod."""
     key = key_of(service)
     for _, _, rule in list_rules(world):
         if any(each["key"] == key for each in rule["backends"]):
             return {"url": rule["url"], "from": ""}
+    if urls := external_urls(service):
+        return {"url": urls[0], "from": ""}
     port = find_port(service, "")
     node = node_address(world)
     if port is not None and port.node_port and node:

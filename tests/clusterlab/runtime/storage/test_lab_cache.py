@@ -209,7 +209,7 @@ def test_the_sizes_that_home_offers_can_be_prepared(
     monkeypatch.setattr("os.nice", lambda by: by)
     call_command("prepare")
     call_command("prepare")
-    content = catalogue.with_workers(content_of(catalogue.LARGE), 100)
+    content = catalogue.with_workers(catalogue.free_lab_content(catalogue.LARGE), 100)
 
     opened = new_lab(Genesis(7, "large", content, MONDAY))
 
@@ -227,6 +227,6 @@ def test_a_host_that_has_nothing_to_do_prepares_for_the_first_visitor(
     prepared = len(births)
     host._turn()
 
-    host._take(open_lab().lab_id)
+    host._take(open_lab(content=catalogue.free_lab_content(catalogue.DEFAULT)).lab_id)
 
     assert (prepared, len(births), len(host.labs)) == (1, 1, 1)

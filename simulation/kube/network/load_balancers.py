@@ -1,0 +1,89 @@
+"""External load balancers of Services: which nodes they forward to, and the endpoints behind those nodes."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from ipaddress import ip_address, ip_network
+from itertools import islice
+
+from simulation.kube.limits import BALANCED_NODES_MAX
+from simulation.kube.network.cluster import NetworkCluster
+from simulation.kube.network.ingress.handler import USER_ADDRESS
+from simulation.kube.network.proxy_cache import get_service_map
+from simulation.kube.network.services import TCP, Backend
+from simulation.kube.objects.kinds import key_of
+from simulation.kube.objects.service import Service
+from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
+from simulation.kube.store.indexes import SLICES_BY_SERVICE
+from simulation.machines.links import INTERNET
+from simulation.machines.machine import WORKER
+
+
+def find_service(cluster: NetworkCluster, address: str) -> Service | None:
+    """Return the Service that has an external address. The ingress controllers' address is handled separately."""
+    if address == LOAD_BALANCER_ADDRESS or not address[:1].isdigit():
+        return None
+    for service in cluster.store.list(Service):
+        if any(each.ip == address for each in service.status.load_balancer.ingress):
+            return service
+    return None
+
+
+def is_local(service: Service) -> bool:
+    """Return whether a node passes external connections only to its own pods."""
+    spec = service.spec
+    return spec.external_traffic_policy == "Local" and any(each.node_port for each in spec.ports)
+
+
+def node_port_of(service: Service, port: int) -> int:
+    """Return the node port behind a TCP port, or 0 if there is none."""
+    ports = (each for each in service.spec.ports if (each.protocol, each.port) == (TCP, port))
+    return next((each.node_port or 0 for each in ports), 0)
+
+
+def healthy_workers(cluster: NetworkCluster) -> Iterator[str]:
+    """Yield the workers that a load balancer can reach."""
+    for name, machine in sorted(cluster.machines.items()):
+        if (
+            machine.role == WORKER
+            and cluster.is_up(name)
+            and cluster.links.both_ways(INTERNET, name)
+        ):
+            yield name
+
+
+def entry_nodes(cluster: NetworkCluster, service: Service) -> list[str]:
+    """Return the nodes that get a Service's connections. Under the policy Cluster, one stands for all."""
+    slices = cluster.store.by(SLICES_BY_SERVICE, key_of(service)) if is_local(service) else ()
+    with_pods = {
+        each.node_name
+        for _, one in slices
+        for each in one.endpoints
+        if each.conditions.ready is not False
+    }
+    local = [name for name in healthy_workers(cluster) if name in with_pods] if with_pods else []
+    return local[:BALANCED_NODES_MAX] or list(islice(healthy_workers(cluster), 1))
+
+
+def backends_by_node(
+    cluster: NetworkCluster, service: Service, port: int
+) -> dict[str, tuple[Backend, ...]]:
+    """Return where each entry node sends users' connections to a port. It's empty if they are dropped."""
+    found = {}
+    for node in entry_nodes(cluster, service) if _admits_users(service) else ():
+        known = get_service_map(cluster, node).fronts.get(key_of(service))
+        if known is None:
+            continue
+        backends = {each.number: each.backends for each in known.ports if each.protocol == TCP}
+        backends |= {each.port: each.backends for each in known.node_ports}
+        if port in backends:
+            found[node] = backends[port]
+    return found
+
+
+def _admits_users(service: Service) -> bool:
+    ranges = service.spec.rest.get("loadBalancerSourceRanges") or ()
+    for each in ranges:
+        with suppress(ValueError):
+            if ip_address(USER_ADDRESS) in ip_network(each.strip(), strict=False):
+                return True
+    return not ranges

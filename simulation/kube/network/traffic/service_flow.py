@@ -1,0 +1,62 @@
+"""Computes the outcome rates of user requests to a LoadBalancer Service.
+
+kube-proxy picks one endpoint for each connection, and nothing retries a request that fails.
+"""
+
+from itertools import islice
+
+from msgspec.structs import replace
+
+from simulation.kube.network import load_balancers
+from simulation.kube.network.cluster import NetworkCluster
+from simulation.kube.network.endpoints import is_ingress_port, resolve_target
+from simulation.kube.network.flows import ROUND_TRIPS, MilliRate, Rates, RetryPolicy, solve_flow
+from simulation.kube.network.load_patterns import weight_targets
+from simulation.kube.network.policies import PacketFilter
+from simulation.kube.network.routes import balancer_address
+from simulation.kube.network.traffic.call_graph import CallGraph
+from simulation.kube.network.traffic.ingress_flow import Passed
+from simulation.kube.objects.kinds import key_of
+from simulation.machines.links import INTERNET
+
+NO_RETRIES = RetryPolicy(tries=1)
+
+
+def forwarding_nodes(cluster: NetworkCluster) -> set[str]:
+    """Return the nodes whose kube-proxy gets user traffic from a load balancer, or would get it first."""
+    nodes: set[str] = set()
+    for name in cluster.traffic.state.routes:
+        if address := balancer_address(cluster, name):
+            nodes.update(islice(load_balancers.healthy_workers(cluster), 1))
+            service = load_balancers.find_service(cluster, address[0])
+            nodes.update(load_balancers.entry_nodes(cluster, service) if service else ())
+    return nodes
+
+
+def solve_service_flow(graph: CallGraph, name: str, rate: MilliRate) -> Passed | None:
+    """Return the outcomes of a route's requests, or None if they go to the ingress controllers."""
+    cluster = graph.cluster
+    address = balancer_address(cluster, name)
+    if address is None:
+        return None
+    host, port = address
+    service = load_balancers.find_service(cluster, host)
+    nodes = load_balancers.backends_by_node(cluster, service, port) if service else {}
+    if service is None or not nodes:
+        return Passed((Rates(failed={"connect-timeout": rate} if rate else {}),))
+    key, parts = key_of(service), []
+    for number, (node, backends) in enumerate(nodes.items()):
+        if any(is_ingress_port(cluster, each.pod, each.port) for each in backends):
+            return None
+        is_local = load_balancers.is_local(service)
+        guard = PacketFilter(cluster, INTERNET if is_local else node)
+        late = ROUND_TRIPS * cluster.links.round_trip_lag(INTERNET, node)
+        found = (resolve_target(cluster, node, e.pod, e.ip, e.port, guard) for e in backends)
+        targets = [replace(each, late_ms=each.late_ms + late) for each in found]
+        targets = weight_targets(
+            cluster.traffic.state.routes[name], node if is_local else key, targets
+        )
+        share = rate // len(nodes) + (number < rate % len(nodes))
+        rates = solve_flow(share, targets, NO_RETRIES)
+        parts.append(graph.deliver(rates, targets, host, f"/{name.partition('/')[2]}"))
+    return Passed(tuple(parts), key)
