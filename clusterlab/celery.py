@@ -20,6 +20,7 @@ app.autodiscover_tasks(
         "clusterlab.classroom.retention",
         "clusterlab.courses.assignments.unchecked_work",
         "clusterlab.courses.lifecycle.retention",
+        "clusterlab.lessons.runs.jobs",
         "clusterlab.lti.jobs",
         "clusterlab.practice.grading",
         "clusterlab.practice.task_labs",

@@ -14,6 +14,7 @@ urlpatterns = [
     path("lesson/<str:name>", lessons.lesson, name="lesson"),
     path("lesson/<str:name>/start", lessons.start, name="lesson-start"),
     path("lesson/<str:name>/act", lessons.act, name="lesson-act"),
+    path("lesson/<str:name>/recording/<str:check>", lessons.recording, name="lesson-recording"),
     path("lesson/<str:name>/written", preview.poll_changes, name="lesson-written"),
     path("lesson/<str:name>/still/<str:step>/<str:phase>", stills.still, name="lesson-still"),
     path("incident", lessons.incident, name="incident"),

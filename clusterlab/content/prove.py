@@ -11,12 +11,16 @@ from pathlib import Path
 import msgspec
 
 from clusterlab.content import incidents
-from clusterlab.content.files import INCIDENT_FILE, TASK_FILE, find_folders
-from clusterlab.content.lessons import lint, proof, registry, visibility
-from clusterlab.content.lessons.loader import COURSE
+from clusterlab.content.challenges.proof import prove_challenge, visit_challenge
+from clusterlab.content.control_proof import ControlCheck
+from clusterlab.content.files import INCIDENT_FILE, LESSON_FILE, TASK_FILE, find_folders
+from clusterlab.content.lessons import hands_on, lint, proof, registry, visibility
+from clusterlab.content.lessons.loader import COURSE, Lesson
+from clusterlab.content.lessons.schema import Step
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks.proof import prove_task
 from clusterlab.content.tasks.registry import TASKS_DIR, task_folders
+from simulation.lab.lab import Lab
 
 Say = Callable[[str], None]
 
@@ -34,25 +38,57 @@ def prove(folder: Path, say: Say) -> list[Problem]:
     if not problems:
         alike = "" if lesson.only_in else "both languages match, "
         say(f"  text         {alike}within the length limits")
-    pictures = visibility.PictureCheck(lesson)
+    try:
+        problems += prove_challenge(lesson, say, variants=len(proof.SEEDS)) + _play(lesson, say)
+    except InvalidContent as mistakes:
+        problems += mistakes.problems
+    if not problems:
+        say(f"  passed       with seeds {' and '.join(map(str, proof.SEEDS))}")
+    return problems
+
+
+def _play(lesson: Lesson, say: Say) -> list[Problem]:
+    problems: list[Problem] = []
+    pictures, controls = visibility.PictureCheck(lesson), ControlCheck(lesson)
+
+    def visit(lab: Lab, step: Step, phase: str, stop: str) -> None:
+        pictures.visit(lab, step, phase, stop)
+        controls.visit(lab, step, phase)
+
     for seed in proof.SEEDS:
-        played = proof.Playthrough(lesson, seed, pictures.visit)
+        played = proof.Playthrough(lesson, seed, visit)
         played.play()
         problems += played.problems
         if seed == proof.SEEDS[0]:
             for step, told in played.told.items():
                 say(f"  {step:<12} " + ", ".join(told))
+    visit_challenge(lesson, visit)
+    problems += controls.problems + _prove_former_edition(lesson)
+    active, total = hands_on.count_screens(lesson)
+    say(
+        f"  hands on     the learner decides or writes on {active} of {total} screens ({active / max(total, 1):.0%})"
+    )
     # A school's lesson that passed on an earlier release has to keep passing.
     if lesson.source == COURSE:
-        problems += pictures.problems
+        problems += [*pictures.problems, *hands_on.find_problems(lesson)]
     else:
         for problem in pictures.problems:
             say(f"  warning      {problem}")
     if not pictures.problems:
         say("  pictures     show everything that the text names or highlights")
-    if not problems:
-        say(f"  passed       with seeds {' and '.join(map(str, proof.SEEDS))}")
     return problems
+
+
+def _prove_former_edition(lesson: Lesson) -> list[Problem]:
+    """Check that someone who started the lesson before its rewrite can still finish it."""
+    if lesson.former is None or not proof.SEEDS:
+        return []
+    played = proof.Playthrough(proof.without_alternatives(lesson.former), proof.SEEDS[0])
+    played.play()
+    return [
+        Problem(each.file, each.line, f"In the former edition: {each.text}")
+        for each in played.problems
+    ]
 
 
 def prove_incident(folder: Path, say: Say, seeds: int = 100) -> list[Problem]:
@@ -82,7 +118,10 @@ def prove_incident(folder: Path, say: Say, seeds: int = 100) -> list[Problem]:
 def folders_of(path: Path) -> list[Path]:
     """Return the lesson, incident and task folders at a path. Raise InvalidContent if there are none."""
     found = find_folders(path, INCIDENT_FILE)
-    found = found or [*registry.find_lesson_folders(path), *task_folders(path)]
+    # The incidents' shared text makes their parent folder look like a lesson.
+    lessons = find_folders(path, LESSON_FILE) if found else registry.find_lesson_folders(path)
+    # A lesson's challenge is tested with the lesson.
+    found += [*lessons, *([] if path in lessons else task_folders(path))]
     if not found:
         raise InvalidContent(
             [Problem(str(path), 0, 'The folder is empty. Create a lesson with "lesson new".')]

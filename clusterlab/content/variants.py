@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Mapping, Sequence
+from typing import Any
 
 from simulation.kernel.dice import Dice
 
@@ -23,3 +24,12 @@ def pick_variables(
 def fill(text: str, variables: Mapping[str, str]) -> str:
     """Replace the variables in a text. Other names in braces are left as they are."""
     return PLACEHOLDER.sub(lambda found: variables.get(found[1], found[0]), text)
+
+
+def fill_all(value: Any, variables: Mapping[str, str]) -> Any:
+    """Fill in every string. The YAML is already parsed, so a variable can contain quotes."""
+    if isinstance(value, dict):
+        return {key: fill_all(each, variables) for key, each in value.items()}
+    if isinstance(value, list | tuple):
+        return [fill_all(each, variables) for each in value]
+    return fill(value, variables) if isinstance(value, str) else value

@@ -14,3 +14,9 @@ COMMAND_LETTERS_MAX = 300
 
 SAVED_FILE_BYTES_MAX = 20_000
 """Size of a file that a learner keeps from a lesson's editor. Most are about 1 KB."""
+
+JOB_RETRY_S = 20
+"""How long a challenge waits for a worker before it asks again."""
+
+JOBS_PER_HOUR = 300
+"""Tests, recordings and new variants of challenges, per learner and hour. Each takes about a second of CPU."""

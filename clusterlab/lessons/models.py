@@ -39,6 +39,12 @@ class Run(models.Model):
     """The steps whose task or wait the learner has completed. Going back doesn't change this."""
     task_outcomes = models.JSONField(default=dict, db_default={})
     """The best [outcome, Unix time] of each task whose goal was reached (task_outcomes.py). Starting over keeps it."""
+    is_former = models.BooleanField(default=False, db_default=True)
+    """The run follows its lesson's former edition, if there is one (content/lessons/editions.py)."""
+    challenge = models.JSONField(default=dict, db_default={})
+    """The attempt at the lesson's challenge (runs/challenge.py)."""
+    job = models.JSONField(default=dict, db_default={})
+    """What a worker is doing for this run (runs/job_queue.py)."""
     had_instructor = models.BooleanField(default=False, db_default=False)
     """An instructor has taken over one of this run's labs, or injected a fault into it."""
     commands = models.JSONField(default=list, db_default=[])

@@ -15,9 +15,9 @@ from django.utils.translation import gettext, override
 from clusterlab import clock
 from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
+from clusterlab.content.tasks.check_text import describe_checks
 from clusterlab.content.tasks.schema import Task
 from clusterlab.practice import coursework, grading, limits, task_labs, timing
-from clusterlab.practice.check_text import describe_checks
 from clusterlab.practice.models import (
     EXAM,
     FAILED,
@@ -196,7 +196,7 @@ def state(attempt_task: AttemptTask, language: str) -> dict[str, Any]:
         "hints_left": len(hints[row.hints :]),
         "is_checking": has_help and row.status == PENDING,
         "check_error": check_error,
-        "checks": describe_checks(row, language) if has_help else [],
+        "checks": describe_checks(row.task, row.grade, language) if has_help else [],
         "points": grade and grade.points,
         "max_points": row.max_points,
         "credit": credit,

@@ -11,12 +11,12 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.content.tasks.check_text import describe_checks
 from clusterlab.content.tasks.incident import incident_names
 from clusterlab.content.tasks.registry import all_tasks, listed_tasks
 from clusterlab.content.tasks.schema import TOPICS, Task
 from clusterlab.practice import attempts, coursework, timing
 from clusterlab.practice.catalog_views import attempt_title, resume_exam_page
-from clusterlab.practice.check_text import describe_checks
 from clusterlab.practice.models import GRADED, PRACTICE, AttemptTask, SavedWork
 from clusterlab.practice.scores import PASS_PERCENT, Score, never_started, total_score
 from simulation.scenarios.script import is_wait
@@ -72,7 +72,7 @@ def results(request: HttpRequest, attempt_id: str) -> HttpResponse:
 def task_card(entry: AttemptTask) -> dict[str, Any]:
     """Return what practice/results_task.html shows about one task."""
     task, language = entry.task, get_language()
-    checks = describe_checks(entry, language)
+    checks = describe_checks(entry.task, entry.grade, language)
     if entry.status != GRADED:
         # An earlier grade may describe a lab that the learner changed afterward.
         checks = [each | {"passed": None, "found": None} for each in checks]

@@ -10,16 +10,11 @@ from django.db.models import F
 from kombu.exceptions import OperationalError
 
 from clusterlab import clock
-from clusterlab.content.tasks.sandbox import prepare_lab
-from clusterlab.content.tasks.schema import Task
+from clusterlab.content.tasks.fresh_lab import open_fresh_lab
 from clusterlab.practice import coursework, limits, snapshots
 from clusterlab.practice.models import EXAM, FAILED, UNOPENED, Attempt, AttemptTask, SavedWork
 from clusterlab.runtime.labs import forks, lifecycle, lookback
-from clusterlab.runtime.labs.image_files import school_images
 from clusterlab.runtime.models import Lab, Link
-from clusterlab.runtime.storage.lab_cache import new_lab
-from simulation.lab.genesis import Genesis
-from simulation.lab.setup.school_images import with_school_images
 from simulation.scenarios.runner import Snapshot
 
 log = logging.getLogger(__name__)
@@ -50,7 +45,7 @@ def prepare(pk: int) -> None:
     if row is None:
         return
     try:
-        universe = prepare_lab(row.task, Snapshot.of(new_lab(_genesis(row.task)).universe))
+        universe = open_fresh_lab(row.task)
     except (DatabaseError, redis.RedisError):
         raise
     except Exception:
@@ -67,12 +62,6 @@ def prepare(pk: int) -> None:
         ):
             SavedWork.objects.update_or_create(task=row, defaults=start)
             start_lab(row)
-
-
-def _genesis(task: Task) -> Genesis:
-    content = with_school_images(task.scenario, school_images())
-    born_at = int(clock.time()) - lifecycle.AGE_AT_OPENING_S
-    return Genesis(lifecycle.DEFAULT_SEED, task.definition.lab.scenario, content, born_at)
 
 
 def start_lab(row: AttemptTask) -> None:

@@ -6,8 +6,8 @@ from django.utils.translation import get_language
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
+from clusterlab.content.tasks.check_text import describe_required
 from clusterlab.practice import attempts, coursework
-from clusterlab.practice.check_text import describe_required
 from clusterlab.practice.models import EXAM, PRACTICE
 
 

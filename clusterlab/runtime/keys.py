@@ -86,6 +86,11 @@ def new_lab_lock(name: str) -> str:
     return f"{_OURS}newborn:{name}:bearing"
 
 
+def recording(name: str) -> str:
+    """A cached recording of a headless run."""
+    return f"{_OURS}recording:{name}"
+
+
 def lab_time(lab: str) -> str:
     """The latest lab time that viewers have seen."""
     return f"{_OURS}reached:{lab}"

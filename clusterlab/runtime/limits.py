@@ -368,6 +368,9 @@ API_CONNECTED_S = 10.0
 API_CLIENTS_SHOWN_MAX = 8
 """Connected clients that the page lists."""
 
+RECORDING_KEPT_S = 300
+"""How long the recording of a check stays cached. After that, watching it records it again."""
+
 PIN_WAIT_S = 3.0
 """How long to wait for a host to save a moment of a lab, which it does in its next turn."""
 

@@ -1,6 +1,6 @@
 """Headless runner: plays commands and evaluates conditions in a private lab, without a host or Django."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from functools import lru_cache
 from typing import Any, NamedTuple
 
@@ -13,6 +13,7 @@ from simulation.lab.conditions.observer import Observer, Stop, Watch
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab, Progress
 from simulation.scenarios.player import Player
+from simulation.scenarios.recording import Recorder
 from simulation.scenarios.script import Script, parse_script
 
 COMMANDS_FINISH_WITHIN: Duration = MINUTE
@@ -27,6 +28,7 @@ class _MeteredLab(Lab):
     """A lab that stops after a fixed number of events, because the learner decides how busy it is."""
 
     events_left: int
+    recorder: Recorder | None = None
 
     def advance(
         self,
@@ -35,12 +37,16 @@ class _MeteredLab(Lab):
         stop_at: str = "",
         watch: Observer | None = None,
     ) -> Progress:
-        left = self.events_left
-        progress = super().advance(until, min(budget or left, left), stop_at, watch)
-        self.events_left -= progress.events
-        if self.events_left <= 0:
-            raise TooMuchWork
-        return progress
+        while True:
+            left, end = self.events_left, min(until, self.recorder.due) if self.recorder else until
+            progress = super().advance(end, min(budget or left, left), stop_at, watch)
+            self.events_left -= progress.events
+            if self.events_left <= 0:
+                raise TooMuchWork
+            if self.recorder and self.now >= self.recorder.due:
+                self.recorder.take_frame()
+            if end == until or not progress.done:
+                return progress
 
 
 class Snapshot(NamedTuple):
@@ -80,6 +86,13 @@ class Runner:
         self.marks: dict[str, Any] = {}
         """Named moments in the lab's past, which the conditions in `observe` can refer to."""
         self._start = Observer(lab.world, Watch()).watch
+        self._recorder: Recorder | None = None
+
+    def record(self, topics: Collection[str]) -> Recorder:
+        """Start recording frames and commands. The lab must have a limit on its events."""
+        assert isinstance(self.lab, _MeteredLab)
+        self._recorder = self.lab.recorder = Recorder(self.lab, topics)
+        return self._recorder
 
     def fork(self) -> "Runner":
         """Return a runner for an independent copy of the lab, with no limit on events."""
@@ -100,6 +113,8 @@ class Runner:
         results = []
         for line in lines:
             output: list[str] = []
+            if self._recorder:
+                self._recorder.note_command(line)
             results.append((self.play(parse_script(line), output.append), "\n".join(output)))
         return results
 

@@ -11,6 +11,7 @@ from django.utils import translation
 import clusterlab.clock
 from clusterlab.classroom import limits as class_limits
 from clusterlab.classroom.library import check_jobs
+from clusterlab.content.lessons import registry as lesson_registry
 from clusterlab.runtime import keys, limits
 from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.running import House, house_for_tests
@@ -52,6 +53,18 @@ def no_permissions(monkeypatch: pytest.MonkeyPatch) -> None:
 def default_language() -> None:
     """Django's test client leaves a request's language active, where it would affect the next test."""
     translation.deactivate()
+
+
+@pytest.fixture
+def former_lessons(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Serve the lessons' former editions. Their steps never change, which suits tests of the machinery around them."""
+    load = lesson_registry._load
+    monkeypatch.setattr(
+        lesson_registry,
+        "_load",
+        lambda folder: getattr(load(folder), "former", None) or load(folder),
+    )
+    monkeypatch.setattr(lesson_registry, "_known", lesson_registry.ScanResult())
 
 
 @pytest.fixture

@@ -7,6 +7,8 @@ from typing import Any
 from django.test import Client
 
 from clusterlab import clock
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import jobs
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.messaging.mailbox import Message, post
 
@@ -23,10 +25,11 @@ class Learner:
         self.host = Host("a")
         self.state: dict[str, Any] = {}
         self.lines_typed = 0
+        self.has_worker = True
 
-    def begin(self) -> None:
+    def begin(self, **fields: str) -> None:
         """Press the button of the lesson's cover."""
-        self.client.post(f"{self.lesson}/start")
+        self.client.post(f"{self.lesson}/start", fields)
         self.look()
 
     def look(self) -> None:
@@ -81,6 +84,14 @@ class Learner:
             if seconds:
                 clock.sleep(seconds)
             self.host._serve([hosted])
+        if self.state["job"] and self.has_worker:
+            self.work()
+
+    def work(self) -> None:
+        """Do the job that the run waits for, as a worker would, and poll for its result."""
+        run = Run.objects.get(link__lab=self.state["lab"]["id"])
+        jobs.work(run.pk, run.job["id"])
+        self.act("poll")
 
     def wait(self) -> None:
         """Watch until the lab stands still."""

@@ -11,6 +11,9 @@ from typing import Any
 
 import msgspec
 
+from clusterlab.content.challenges.loader import SAMPLE_SEED, fill, load_challenge
+from clusterlab.content.challenges.proof import visit_challenge
+from clusterlab.content.lessons import controls
 from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.proof import SEEDS, Playthrough, without_alternatives
 from clusterlab.content.lessons.schema import Step
@@ -19,6 +22,7 @@ from simulation.lab.lab import Lab
 from simulation.lab.queries import answer
 from simulation.projection.frame import FrameFolder
 from simulation.projection.topics import TOPICS
+from simulation.scenarios.runner import Runner
 from simulation.terminal.sent_requests import collect_latest_request
 from tools.vendor import ROOT
 
@@ -32,10 +36,11 @@ def load_recording(lesson: Lesson) -> dict[str, Any]:
 
 def ensure_recording(lesson: Lesson) -> Path:
     """Record a lesson unless it's cached, and return the file."""
-    path = CACHE / f"{lesson.name}.{_digest(lesson)}.json.gz"
+    name = f"{lesson.name}{'_former' * lesson.is_former}"
+    path = CACHE / f"{name}.{_digest(lesson)}.json.gz"
     if not path.exists():
         CACHE.mkdir(parents=True, exist_ok=True)
-        for outdated in set(CACHE.glob(f"{lesson.name}.*.json.gz")) - {path}:
+        for outdated in set(CACHE.glob(f"{name}.*.json.gz")) - {path}:
             outdated.unlink(missing_ok=True)
         # Another test process may be recording the same lesson.
         partial = path.with_suffix(f".{os.getpid()}")
@@ -45,7 +50,14 @@ def ensure_recording(lesson: Lesson) -> Path:
 
 
 def _digest(lesson: Lesson) -> str:
-    inputs = (engine_digest(), Path(__file__).read_bytes(), lesson.structure, lesson.files)
+    task = lesson.structure.challenge_step and load_challenge(lesson, SAMPLE_SEED)
+    inputs = (
+        engine_digest(),
+        Path(__file__).read_bytes(),
+        lesson.structure,
+        lesson.files,
+        task and (task.definition, task.files),
+    )
     return hashlib.sha256(msgspec.json.encode(inputs)).hexdigest()[:16]
 
 
@@ -61,6 +73,7 @@ def _record(lesson: Lesson) -> dict[str, Any]:
         frame = {
             "at": lab.now,
             "tables": tables,
+            "readings": _read_controls(lab, lesson, step, phase),
             "calls": _call_services(lab, tables, words),
             "request": {**request, "receivers": receivers} if request else None,
             "pages": {
@@ -77,7 +90,15 @@ def _record(lesson: Lesson) -> dict[str, Any]:
     played = Playthrough(without_alternatives(lesson), SEEDS[0], visit)
     with collect_latest_request() as request:
         played.play()
+        visit_challenge(lesson, visit)
     return {"frames": frames, "values": played.read}
+
+
+def _read_controls(lab: Lab, lesson: Lesson, step: Step, phase: str) -> dict[str, Any]:
+    sources = controls.expressions(controls.controls_at(lesson.structure, step, phase))
+    if step.challenge:
+        sources = fill(sources, load_challenge(lesson, SAMPLE_SEED))
+    return {name: Runner(lab).value(source) for name, source in sources.items()}
 
 
 def _call_services(lab: Lab, tables: dict[str, Any], words: list[str]) -> dict[str, Any]:

@@ -14,7 +14,14 @@ import msgspec
 from clusterlab.content import limits
 from clusterlab.content.files import LESSON_FILE, read_files, read_manifests
 from clusterlab.content.languages import LANGUAGES, TEXT_FILES, languages_in, read_texts
-from clusterlab.content.lessons import lab_setup, speaker_notes, text_validation, validation
+from clusterlab.content.lessons import (
+    controls,
+    editions,
+    lab_setup,
+    speaker_notes,
+    text_validation,
+    validation,
+)
 from clusterlab.content.lessons.schema import LabSetup, Structure
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.texts import Section, Text, to_plain_text
@@ -42,6 +49,7 @@ class LessonText(msgspec.Struct):
     about: str
     """The small line on home: one or two words."""
     steps: dict[str, Section]
+    controls: dict[str, Section] = {}
 
 
 class Lesson(msgspec.Struct, eq=False):
@@ -65,6 +73,9 @@ class Lesson(msgspec.Struct, eq=False):
     """Those that it is written in."""
     notes: dict[str, speaker_notes.CueNotes] = {}
     """How to teach it as a class, by STEP/PHASE."""
+    former: "Lesson | None" = None
+    """The lesson as it was before a rewrite, for the runs and cue sheets from that time."""
+    is_former: bool = False
 
     @property
     def number(self) -> int:
@@ -115,6 +126,7 @@ def load_lesson(folder: Path, source: str, try_labs: bool = True) -> Lesson:
     read_in = read_texts(folder, languages, {}, problems)
     beside = read_manifests(folder / LESSON_FILE, problems)
     notes: dict[str, speaker_notes.CueNotes] = {}
+    labels: dict[str, Section] = {}
     if isinstance(structure, Structure):
         if (path := folder / speaker_notes.FILE).exists():
             parser = speaker_notes.NotesParser(f"{folder.name}/{path.name}", structure, beside)
@@ -124,19 +136,21 @@ def load_lesson(folder: Path, source: str, try_labs: bool = True) -> Lesson:
         if source == COURSE and structure.number != number:
             text = f"number is {structure.number}. Set it to {number} to match the folder name."
             written.wrong(text, "number")
-        validation.validate_structure(written, structure, beside, try_labs)
+        _validate_editions(written, structure, beside, try_labs)
         for language, (_, root) in read_in.items():
             file = f"{folder.name}/{language}.md"
+            labels[language] = controls.take_labels(structure, root)
+            problems += controls.validate_labels(file, structure, labels[language])
             problems += text_validation.validate_text(file, structure, root)
             problems += validation.validate_placeholders(file, structure, root)
     if problems or not isinstance(structure, Structure):
         raise InvalidContent(problems)
     words = {
-        language: LessonText(title, to_plain_text(root.text[0]), root.parts)
+        language: LessonText(title, to_plain_text(root.text[0]), root.parts, labels[language].parts)
         for language, (title, root) in read_in.items()
     }
     whole = {language: words.get(language) or next(iter(words.values())) for language in LANGUAGES}
-    return Lesson(
+    lesson = Lesson(
         name,
         folder,
         structure,
@@ -147,6 +161,39 @@ def load_lesson(folder: Path, source: str, try_labs: bool = True) -> Lesson:
         source=source,
         languages=tuple(words),
         notes=notes,
+    )
+    current = _edition(lesson, editions.current(structure))
+    if structure.former:
+        current.former = _edition(lesson, editions.former(structure))
+        current.former.is_former = True
+    return current
+
+
+def _validate_editions(
+    written: YamlReader, structure: Structure, files: dict[str, str], try_labs: bool
+) -> None:
+    controls.validate_controls(written, structure)
+    editions.validate_editions(written, structure)
+    former = [editions.former(structure)] if structure.former else []
+    for place, edition in enumerate([editions.current(structure), *former]):
+        reader = YamlReader(written.file)
+        reader.lines = editions.renumber(written.lines, structure, edition)
+        validation.validate_structure(reader, edition, files, try_labs and not place)
+        written.problems += [each for each in reader.problems if each not in written.problems]
+
+
+def _edition(whole: Lesson, structure: Structure) -> Lesson:
+    """Return a lesson with only the steps and phases of one edition."""
+    replace = msgspec.structs.replace
+    return replace(
+        whole,
+        structure=structure,
+        words={
+            language: replace(text, steps=editions.select_text(text.steps, structure))
+            for language, text in whole.words.items()
+        },
+        lines=editions.renumber(whole.lines, whole.structure, structure),
+        conditions=editions.renumber(whole.conditions, whole.structure, structure),
     )
 
 

@@ -72,8 +72,8 @@ class Playthrough:
         self.workloads: set[str] = set()
         """The workloads that existed when a step with `rows` ended."""
 
-    def play(self) -> None:
-        """Play all steps with their solutions."""
+    def play(self, until: str = "") -> None:
+        """Play all steps with their solutions, or stop at the start of one."""
         runner = self._opened(self.lesson.structure.steps[0])
         for place, step in enumerate(self.lesson.structure.steps):
             if place and step.start == NEW:
@@ -81,7 +81,11 @@ class Playthrough:
             elif place and step.start:
                 first = self.lesson.structure.steps[0].id
                 runner = self.kept[first if step.start == FIRST else step.start].fork()
+            if step.challenge:
+                continue
             self.kept[step.id] = runner.fork()
+            if step.id == until:
+                return
             for phase in step.phases():
                 self.visit(runner.lab, step, phase, "")
                 if phase == "do" and step.do is not None:
@@ -90,12 +94,15 @@ class Playthrough:
                     self._run(runner, step)
             if self.lesson.structure.view_of(step).rows:
                 self.workloads |= {each.name for each in list_workloads(runner.lab.world.store)}
+        self._check_predictions()
+        self._check_values()
+        self._check_rows()
+
+    def _check_predictions(self) -> None:
         for step in self.lesson.structure.steps:
             if step.predict is not None and step.id not in self.decided:
                 text = "The lab never decides this prediction. Check that the deciding step ends."
                 self._wrong(text, *self._path(step, "predict"))
-        self._check_values()
-        self._check_rows()
 
     def _opened(self, step: Step) -> Runner:
         setup = step.lab or self.lesson.structure.lab
@@ -267,7 +274,11 @@ class Playthrough:
     def _check_rows(self) -> None:
         """Check that every name under `rows` was a workload at some point."""
         structure = self.lesson.structure
-        lists = {self._path(step, "rows"): step.rows or [] for step in structure.steps}
+        lists = {
+            self._path(step, "rows"): step.rows or []
+            for step in structure.steps
+            if not step.challenge
+        }
         for path, names in {("rows",): structure.rows, **lists}.items():
             for name in sorted(set(names) - self.workloads):
                 hint = suggest_name(name, sorted(self.workloads))

@@ -9,6 +9,7 @@ from typing import Any
 
 import msgspec
 
+from clusterlab.content.lessons import controls
 from clusterlab.content.lessons.schema import RunPhase, Step, Structure, Task
 from simulation.kernel.units import SECOND, Duration
 from simulation.scenarios.script import is_wait
@@ -40,6 +41,15 @@ class Scene(msgspec.Struct):
 
 def build_scene(structure: Structure, step: Step, phase: str) -> Scene:
     """Return the scene for a phase. The lab is paused in phases that only have text to read."""
+    scene = _phase_scene(structure, step, phase)
+    if live := controls.expressions(controls.controls_at(structure, step, phase)):
+        scene.watch = (scene.watch or {}) | {"live": live}
+    return scene
+
+
+def _phase_scene(structure: Structure, step: Step, phase: str) -> Scene:
+    if phase == "challenge" and step.challenge is not None:
+        return Scene(REAL_TIME_PACE | {"speed": float(step.challenge.speed)}, watch={})
     if phase == "do" and step.do is not None:
         reads = dict(step.do.values)
         if step.run is None:

@@ -19,6 +19,7 @@ PHASES = (
     "run",
     "see",
     "after",
+    "challenge",
     "debrief",
     "rule",
     "simplified",
@@ -141,6 +142,8 @@ class Task(Record):
     terminal: str = ""
     """The command that is prefilled in the terminal. Without a goal, running any command completes the task,
     unless a run follows. Placeholders in braces work as they do in text, because values such as IP addresses differ between runs."""
+    prints: str = ""
+    """With this pattern, `terminal` is only a hint. Any command whose output matches completes the task."""
     control: str = ""
     speed: str = "1"
     """The lab's speed during the task. At normal speed, a command's effect may be too quick to see."""
@@ -204,6 +207,29 @@ class Observation(Record):
     """The stop that a wrong answer looks back at."""
 
 
+class Challenge(Record):
+    """A phase in which the learner solves a task in a new lab, and the task's checks grade it."""
+
+    task: str = ""
+    """The name of a task. By default, the task is in the lesson's `challenge` folder."""
+    speed: str = "2"
+
+
+class Control(Record):
+    """Something in the picture that runs commands (controls.py)."""
+
+    kind: str
+    run: list[str] = []
+    """The commands. {value} is the chosen option, and {item} is the item."""
+    options: list[str] = []
+    runs: dict[str, list[str]] = {}
+    """Instead of `run` and `options`: each option, with its commands."""
+    value: Condition = ""
+    """Reads the current option from the lab. With `each`, it's a list with one value for each item."""
+    each: Condition = ""
+    """A list of names. Each of these items gets the control."""
+
+
 class TextPhase(Record):
     """A phase that only has text."""
 
@@ -219,6 +245,13 @@ class Step(Record):
     """One step: what the progress bar counts."""
 
     id: str
+    optional: bool = False
+    """The step belongs to the part that the lesson's ending offers."""
+    retired: bool = False
+    """The step is only played in the lesson's former edition (editions.py)."""
+    retired_phases: list[str] = []
+    controls: list[str] = []
+    """The lesson's controls that work during this step's task, explanation or challenge."""
     start: str = ""
     """`first`, `new`, or an earlier step to rewind to. If it's empty, the step keeps the current lab."""
     lab: LabSetup | None = None
@@ -240,6 +273,7 @@ class Step(Record):
     run: RunPhase | None = None
     see: Observation | None = None
     after: Narration | None = None
+    challenge: Challenge | None = None
     debrief: list[str] | None = None
     """The steps whose predictions are set beside what happened."""
     rule: Rule | None = None
@@ -254,6 +288,8 @@ class Step(Record):
 
     def is_settled(self, phase: str) -> bool:
         """Return whether a phase comes after the step's prediction, task and observation."""
+        if phase == "challenge":
+            return False
         has_answers = bool(self.predict or self.do or self.see)
         return not has_answers or PHASES.index(phase) > PHASES.index("see")
 
@@ -279,6 +315,19 @@ class Structure(Record):
     """Glossary terms that count as learned after this lesson, besides those under `#### terms`."""
     links: list[str] = []
     """Pages of the documentation: see documentation.py."""
+    controls: dict[str, Control] = {}
+    former: list[str] = []
+    """The steps in the order that they had before the lesson was rewritten."""
+
+    @property
+    def challenge_step(self) -> Step | None:
+        """The step that has the lesson's challenge."""
+        return next((step for step in self.steps if step.challenge), None)
+
+    @property
+    def main_steps(self) -> list[Step]:
+        """The steps that come before the lesson's ending."""
+        return [step for step in self.steps if not step.optional]
 
     def step(self, id: str) -> Step | None:
         """Return a step by its id."""

@@ -41,7 +41,7 @@ def expected_sections(structure: Structure, step: Step) -> dict[str, SectionSpec
     """Return the expected content of each phase of a step."""
     found: dict[str, SectionSpec] = {}
     for phase in step.phases():
-        if phase != "debrief":
+        if phase not in ("debrief", "challenge"):
             found[phase] = _OF[phase](structure, step)
     return found
 

@@ -65,6 +65,7 @@ def validate_structure(
     _view(written, structure, [structure.view_of(step) for step in structure.steps])
     _scene(written, structure.lab, files, try_labs, "lab")
     _ids(written, structure)
+    _ending(written, structure)
     for place, step in enumerate(structure.steps):
         _step(written, structure, place)
         if step.lab is not None:
@@ -96,6 +97,30 @@ def _view(
     for key in ("rows", "columns", *(() if has_figures else ("explanations",))):
         if (*path, key) in written.lines:
             written.wrong(f'{key} only works in the Apps view. Add "view: {APPS}".', *path, key)
+
+
+def _ending(written: YamlReader, structure: Structure) -> None:
+    """Check the challenge and the optional part."""
+    main = structure.main_steps
+    for place, step in enumerate(structure.steps):
+        path = ("steps", place)
+        if step.optional and place < max(len(main), 1):
+            written.wrong("Move the optional steps after all the others.", *path, "optional")
+        if place == len(main) and structure.challenge_step and step.start not in (FIRST, NEW):
+            text = (
+                'The challenge has its own lab, so this step needs "start: first" or "start: new".'
+            )
+            written.wrong(text, *path)
+        if step.challenge is None:
+            continue
+        if place != len(main) - 1:
+            text = "A challenge ends its lesson. Only optional steps can follow it."
+            written.wrong(text, *path, "challenge")
+        if step.start or step.phases()[0] != "challenge":
+            text = "A challenge opens its own lab. Move start and the phases before it to another step."
+            written.wrong(text, *path, "challenge")
+        if not _is_speed(step.challenge.speed):
+            written.wrong(f"Set speed to a number {RANGE}.", *path, "challenge", "speed")
 
 
 def _missing_file(name: str) -> str:

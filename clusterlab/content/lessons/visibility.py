@@ -69,11 +69,14 @@ class PictureCheck:
         known = lesson.positions()
         if phase == "recall":
             known = [
-                f"{name}/{at}" for name, each in all_lessons().items() for at in each.positions()
+                f"{name}/{at}"
+                for name, each in all_lessons().items()
+                for at in (*each.positions(), *(each.former or each).positions())
             ]
         if about not in known:
             text = f'There is no picture at "{about}". {suggest_name(about, known)}'
-            line = lesson.lines[("steps", lesson.structure.steps.index(step), phase, "about")]
+            place = [each.id for each in lesson.structure.steps].index(step.id)
+            line = lesson.lines[("steps", place, phase, "about")]
             self._report(lesson.file, line, text)
 
     def _report(self, file: str, line: int, text: str) -> None:

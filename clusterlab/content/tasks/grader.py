@@ -13,6 +13,8 @@ from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.tasks.schema import FOUND, Check, Task
 from simulation.kernel.records import Record
 from simulation.lab.conditions.expressions import ExpressionError
+from simulation.projection.topics import TOPICS
+from simulation.scenarios.recording import Recording
 from simulation.scenarios.runner import Runner, Snapshot
 from simulation.scenarios.script import ScriptError
 
@@ -54,15 +56,30 @@ def grade(
     return Grade(points if is_valid else 0, results)
 
 
-def _run_check(
-    task: Task, check: Check, start: Snapshot, settled: Snapshot, diagnosis: Diagnosis
-) -> CheckResult:
-    before = _guarded(open_sandbox(start, {}), check) if check.unchanged else []
+def record_check(task: Task, name: str, final: Snapshot) -> Recording:
+    """Run one check again, exactly as `grade` does, and return what happened in its lab."""
+    check, learners = task.definition.checks[name], open_sandbox(final, task.files)
+    learners.settle()
+    sandbox = _open_for_check(task, check, Snapshot.of(learners.lab))
+    recorder = sandbox.record(TOPICS)
+    _behaves(sandbox, check)
+    return recorder.finish()
+
+
+def _open_for_check(task: Task, check: Check, settled: Snapshot) -> Runner:
     sandbox = open_sandbox(settled, {})
     # A learner's file must not replace one that the check uses.
     named = {name for name in task.files if any(name in line for line in check.do)}
     for name in named - set(task.definition.files):
         sandbox.lab.world.outside.files[name] = task.files[name]
+    return sandbox
+
+
+def _run_check(
+    task: Task, check: Check, start: Snapshot, settled: Snapshot, diagnosis: Diagnosis
+) -> CheckResult:
+    before = _guarded(open_sandbox(start, {}), check) if check.unchanged else []
+    sandbox = _open_for_check(task, check, settled)
     passed = before == _guarded(sandbox, check) and _behaves(sandbox, check)
     near = (name for name, when in check.near.items() if _read(sandbox, when) is True)
     found = FOUND if passed else next(near, FOUND)

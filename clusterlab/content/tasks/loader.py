@@ -2,7 +2,6 @@
 
 from functools import lru_cache
 from pathlib import Path
-from typing import Any
 
 import msgspec
 
@@ -36,13 +35,13 @@ def load_task(
     name = parse_folder_name(folder, SCHOOL)[1]
     reader, general = read_definition(folder)
     picked = variants.pick_variables(general.cases, general.choices, seed, name) | (variables or {})
-    content = _fill(msgspec.to_builtins(general), picked) | {"cases": [], "choices": {}}
+    content = variants.fill_all(msgspec.to_builtins(general), picked) | {"cases": [], "choices": {}}
     definition = msgspec.convert(content, Definition)
     paths = [path for path in find_files(folder, "*") if path.name.lower() not in RESERVED_FILES]
     if len(paths) > limits.TASK_FILES_MAX:
         text = f"This folder has {len(paths)} files for the task's commands. Use at most {limits.TASK_FILES_MAX}."
         raise InvalidContent([Problem(folder.name, 0, text)])
-    files = _fill(read_files(paths, reader.problems), picked)
+    files = variants.fill_all(read_files(paths, reader.problems), picked)
     if not is_tested:
         validation.validate_definition(reader, definition, files, picked)
     languages = LANGUAGES if source == BUNDLED else languages_in(folder) or LANGUAGES
@@ -90,15 +89,6 @@ def _parse_definition(file: str, content: str) -> tuple[YamlReader, Definition]:
     if reader.problems or not isinstance(found, Definition):
         raise InvalidContent(reader.problems)
     return reader, found
-
-
-def _fill(value: Any, variables: dict[str, str]) -> Any:
-    """Fill in every string. The YAML is already parsed, so a variable can contain quotes."""
-    if isinstance(value, dict):
-        return {key: _fill(each, variables) for key, each in value.items()}
-    if isinstance(value, list | tuple):
-        return [_fill(each, variables) for each in value]
-    return variants.fill(value, variables) if isinstance(value, str) else value
 
 
 def _text(title: str, root: Section, variables: dict[str, str]) -> TaskText:

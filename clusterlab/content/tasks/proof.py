@@ -57,8 +57,10 @@ def seeds_for_cases(folder: Path) -> list[int]:
     return list(first.values()) if len(first) > 1 else [1, 2]
 
 
-def find_mistakes(task: Task) -> Iterator[tuple[Place, str]]:
-    """Yield what is wrong with one variant of a task."""
+def find_mistakes(
+    task: Task, grades: dict[Place, Grade] | None = None
+) -> Iterator[tuple[Place, str]]:
+    """Yield what is wrong with one variant of a task. Each trial's grade is added to `grades`."""
     try:
         start = open_task(task)
     except (SetupFailed, ScriptError, ExpressionError, TooMuchWork) as problem:
@@ -81,6 +83,8 @@ def find_mistakes(task: Task) -> Iterator[tuple[Place, str]]:
         except (ScriptError, ExpressionError, TooMuchWork) as problem:
             yield place, f"{subject} can't be graded. {_describe(problem)}"
             continue
+        if grades is not None:
+            grades[place] = result
         passed = [name for name in scored if result.checks[name].passed]
         # An untouched lab has to fail every check, and not merely a requirement.
         earned = passed if result.points or not lines else []

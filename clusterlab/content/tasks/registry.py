@@ -37,6 +37,11 @@ def _folders() -> dict[str, Path]:
     return {name[2] if name else each.name: each for name, each in zip(names, folders, strict=True)}
 
 
+def find_folder(name: str) -> Path | None:
+    """Return a task's folder."""
+    return _folders().get(name)
+
+
 def all_tasks() -> dict[str, Task]:
     """Return a sample variant of every valid task, by name. Incidents aren't included."""
     samples = map(_sample, _folders().values())

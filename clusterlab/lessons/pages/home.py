@@ -14,7 +14,7 @@ from clusterlab.content.lessons.loader import BASICS, BASICS_LENGTH, REAL_APPS, 
 from clusterlab.content.texts import to_plain_text
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import project
+from clusterlab.lessons.runs import progress, project
 
 NEW, HERE, DONE = "new", "here", "done"
 INCIDENT_PREREQUISITE = "pod"
@@ -129,7 +129,9 @@ def column_count(count: int) -> int:
 
 def lesson_card(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any]:
     """Return the summary of a lesson that the home page and its cover page show."""
+    lesson = progress.edition_of(run, lesson) if run else lesson
     structure, words = lesson.structure, lesson.words[language]
+    count = len(progress.counted_steps(run, lesson))
     found = {
         "name": lesson.name,
         "url": f"/lesson/{lesson.name}",
@@ -142,7 +144,7 @@ def lesson_card(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any
         "drawing": [f"drawings/{structure.picture}.svg", "drawings/lesson.svg"],
         "earned": structure.earned,
         "state": NEW,
-        "steps": len(structure.steps),
+        "steps": count,
         "sentence": to_plain_text(words.steps[structure.steps[0].id].text[0]),
     }
     if run is None:
@@ -150,7 +152,7 @@ def lesson_card(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any
     place = next((n for n, each in enumerate(structure.steps) if each.id == run.step), None)
     if place is None:
         return found | {"state": DONE}
-    left = ceil(structure.minutes * (len(structure.steps) - place) / len(structure.steps))
+    left = ceil(structure.minutes * (count - place) / count)
     return found | {
         "state": HERE,
         "is_done": run.done_at is not None,

@@ -18,9 +18,10 @@ from clusterlab.content.lessons.scenes import ASKED, LATE, RETRY
 from clusterlab.content.lessons.schema import NEW, Step
 from clusterlab.content.texts import Section, Text
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.pages import home, review, stills
+from clusterlab.lessons.pages import challenge_page, home, review, stills
 from clusterlab.lessons.runs import (
     class_control,
+    job_queue,
     missed_questions,
     progress,
     project,
@@ -45,9 +46,16 @@ def serialize_lesson(lesson: Lesson, language: str) -> dict[str, Any]:
         "minutes": structure.minutes,
         "next": _next(lesson, language),
         "offer": _offer(lesson),
+        "has_challenge": bool(
+            registry.all_lessons().get(lesson.name, lesson).structure.challenge_step
+        ),
+        "optional": next(
+            (words.steps[step.id].text[0] for step in structure.steps if step.optional), None
+        ),
         "steps": [
             {
                 "id": step.id,
+                "optional": step.optional,
                 "shows": structure.shows if step.shows is None else step.shows,
                 "names": step.names,
                 **({"resets": step.phases()[0]} if step.start not in ("", NEW) else {}),
@@ -103,8 +111,8 @@ def _offer(lesson: Lesson) -> dict[str, str] | None:
 
 
 def _phase(lesson: Lesson, step: Step, phase: str, said: Section | None) -> Any:
-    if phase == "debrief":
-        return step.debrief
+    if phase in ("debrief", "challenge"):
+        return step.debrief if phase == "debrief" else {}
     said = said or Section(0)
     if phase == "do":
         return _do(lesson, step, said)
@@ -137,6 +145,7 @@ def _do(lesson: Lesson, step: Step, said: Section) -> dict[str, Any]:
         "text": said.text,
         "control": task.control,
         "terminal": task.terminal,
+        "prints": task.prints,
         "draft": task.draft,
         "commands": task.commands,
         "line": task.line,
@@ -195,7 +204,7 @@ def _times(step: Step) -> dict[str, Any]:
 
 def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
     """Return a run's state, with only what the learner may see at its position."""
-    steps = [step.id for step in lesson.structure.steps]
+    steps = [step.id for step in progress.counted_steps(run, lesson)]
     link = run.link
     return {
         "url": f"/lesson/{lesson.name}/act",
@@ -226,6 +235,10 @@ def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
         "recall": _recall(run, lesson, language),
         "verdicts": verdicts.current_verdicts(run, lesson, language),
         "debrief": verdicts.scorecard(run, lesson, language) if run.phase == "debrief" else [],
+        "controls": challenge_page.describe_controls(run, lesson, language),
+        "challenge": challenge_page.describe_challenge(run, lesson, language),
+        "job": job_queue.pending(run),
+        "job_error": run.job.get("error", ""),
         "done": not run.step,
         "keep": project.ending_links(run),
         "recap": None if run.step else review.build_recap(run, lesson, language),

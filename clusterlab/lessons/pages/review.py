@@ -14,7 +14,7 @@ from clusterlab.content.texts import Section
 from clusterlab.labs.translations import UnicodeJSONEncoder, translate_glossary
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages import stills
-from clusterlab.lessons.runs import verdicts
+from clusterlab.lessons.runs import progress, task_outcomes, verdicts
 
 
 def build_context(person: Person | None, language: str) -> dict[str, Any]:
@@ -27,9 +27,10 @@ def build_context(person: Person | None, language: str) -> dict[str, Any]:
     known = all_lessons()
     by_name = {run.lesson: run for run in runs}
     learned = [
-        lesson
+        edition
         for name, lesson in known.items()
-        if name in by_name and _is_read(by_name[name], lesson)
+        if name in by_name
+        and _is_read(by_name[name], edition := progress.edition_of(by_name[name], lesson))
     ]
     learned += _repaired([run for run in runs if run.lesson not in known])
     explained = translate_glossary()
@@ -82,6 +83,7 @@ def build_recap(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
         "links": build_links(lesson.structure.links, language),
         "picture": picture,
         "predictions": [each for each in predictions if each["result"] != verdicts.UNTESTED],
+        "challenge": task_outcomes.challenge_result(run),
         "values": run.values,
         "commands": run.commands,
     }

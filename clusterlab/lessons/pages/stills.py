@@ -44,6 +44,7 @@ _lock = Lock()
 
 def describe_still(lesson: Lesson, position: str) -> dict[str, Any] | None:
     """Return where a page gets the still at a STEP/PHASE position, and how to draw it."""
+    lesson = edition_with(lesson, position)
     if position not in lesson.positions():
         return None
     structure, (id, phase) = lesson.structure, position.split("/")
@@ -65,9 +66,10 @@ def describe_still(lesson: Lesson, position: str) -> dict[str, Any] | None:
 def still(request: HttpRequest, name: str, step: str, phase: str) -> HttpResponse:
     """Return a still, or else the lesson's drawing. Status 202 means that the still may arrive later."""
     lesson = registry.all_lessons().get(name)
+    lesson = lesson and edition_with(lesson, f"{step}/{phase}")
     if lesson is None or f"{step}/{phase}" not in lesson.positions():
         raise Http404
-    folder = _root() / f"{lesson.name}.{_digest(lesson)}"
+    folder = _root() / f"{lesson.name}{'_former' * lesson.is_former}.{_digest(lesson)}"
     is_finished = (folder / FINISHED).exists()
     with contextlib.suppress(OSError):
         content = gzip.decompress(still_renderer.still_path(folder, step, phase).read_bytes())
@@ -76,6 +78,11 @@ def still(request: HttpRequest, name: str, step: str, phase: str) -> HttpRespons
     drawing = home.lesson_card(lesson, None, settings.LANGUAGE_CODE)["drawing"]
     markup = render_to_string("still_drawing.html", {"drawing": drawing})
     return JsonResponse({"drawing": markup}, status=PENDING if is_pending else 200)
+
+
+def edition_with(lesson: Lesson, position: str) -> Lesson:
+    """A review question may show a picture that only a lesson's former edition has."""
+    return lesson if position in lesson.positions() else lesson.former or lesson
 
 
 def _root() -> Path:
@@ -114,7 +121,7 @@ def _render(lesson: Lesson, folder: Path) -> None:
 
 
 def _run_renderer(lesson: Lesson, folder: Path) -> None:
-    for outdated in set(folder.parent.glob(f"{lesson.name}.*")) - {folder}:
+    for outdated in set(folder.parent.glob(f"{folder.stem}.*")) - {folder}:
         shutil.rmtree(outdated, ignore_errors=True)
         _started.pop(outdated, None)
     folder.mkdir(exist_ok=True)

@@ -13,10 +13,17 @@ from django.dispatch import Signal
 from clusterlab.content.lessons import scenes
 from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import ASKED, GOAL, LATE, RETRY
-from clusterlab.content.lessons.schema import Step
+from clusterlab.content.lessons.schema import FIRST, NEW, Step
 from clusterlab.content.lessons.text_validation import HINT_COUNT
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import learner_work, missed_questions, progress, run_labs
+from clusterlab.lessons.runs import (
+    challenge_actions,
+    job_queue,
+    learner_work,
+    missed_questions,
+    progress,
+    run_labs,
+)
 from clusterlab.lessons.runs.progress import ACTIVE_PHASES, SKIPPING, SOLVING, current_position
 from simulation.kernel.reasons import Refused
 
@@ -39,12 +46,16 @@ class Action(msgspec.Struct):
     phase: str = ""
     file: str = ""
     text: str = ""
+    check: str = ""
 
 
 def apply_action(run: Run, lesson: Lesson, act: Action) -> None:
     """Apply an action to a run. Raise Refused if the action is unknown."""
-    if act.do not in (*_ACTS, "back", "ran", "saved"):
+    if act.do not in (*_ACTS, *challenge_actions.NAMES, "back", "ran", "saved", "poll", "optional"):
         raise Refused("command-malformed", detail=act.do[:40])
+    if act.do == "poll":
+        job_queue.queue_if_due(run)
+        return
     check_not_frozen(run)
     run.left_open = False
     # These three apply at any position. A command may complete its task before the page reports it.
@@ -54,13 +65,29 @@ def apply_action(run: Run, lesson: Lesson, act: Action) -> None:
         learner_work.record_file(run, lesson, act.file, act.text)
     elif act.do == "back":
         _back(run, lesson, act)
+    elif act.do == "optional":
+        _start_optional_part(run, lesson)
     elif run.step and act.at == current_position(run):
-        step = lesson.structure.step(run.step)
-        if step is None or run.phase not in step.phases():
-            # The lesson was rewritten since.
-            progress.resume_run(run, lesson)
-        else:
-            _ACTS[act.do](run, lesson, step, act)
+        _apply_in_step(run, lesson, act)
+
+
+def _apply_in_step(run: Run, lesson: Lesson, act: Action) -> None:
+    step = lesson.structure.step(run.step)
+    if step is None or run.phase not in step.phases():
+        # The lesson was rewritten since.
+        progress.resume_run(run, lesson)
+    elif run.phase == "challenge" and act.do != "undo":
+        challenge_actions.apply_action(run, lesson, step, act.do, act.n, act.check)
+    elif act.do in _ACTS:
+        _ACTS[act.do](run, lesson, step, act)
+
+
+def _start_optional_part(run: Run, lesson: Lesson) -> None:
+    step = next((each for each in lesson.structure.steps if each.optional), None)
+    if step is not None and not run.step:
+        # The learner may be back after the lesson's labs were deleted.
+        run.pins = {name: run.pins[name] for name in run_labs.available_pins(run)}
+        progress.enter_step(run, lesson, step)
 
 
 def check_not_frozen(run: Run) -> None:
@@ -180,7 +207,7 @@ def _hint(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
     elif step.do is not None and step.do.goal:
         # The solution is only known to work in the lab that the step started with.
         if {RETRY, SOLVING} & set(run.read) or run_labs.has_changed_since(run, step.id):
-            _restart(run, lesson, step)
+            restart_step(run, lesson, step)
         _solve(run, lesson, step, scenes.solution_pace(step.do))
 
 
@@ -205,7 +232,7 @@ def _skip(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
         # What did not happen is neither asked about nor explained.
         progress.advance(run, lesson, step, past=("see", "after"))
     elif run.phase == "do":
-        _restart(run, lesson, step)
+        restart_step(run, lesson, step)
         run.read = [SKIPPING]
         _solve(run, lesson, step, scenes.HURRIED_PACE)
     elif run.stop in (step.run.ways if step.run else ()):
@@ -220,11 +247,33 @@ def _skip(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
 def _reset(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
     if run.phase == "do":
         learner_work.forget_file(run, step)
-    if run.phase in ACTIVE_PHASES:
-        _restart(run, lesson, step)
+    if run.phase in ACTIVE_PHASES and _may_have_started_broken(lesson, step):
+        job_queue.request(run, job_queue.REBUILD)
+    elif run.phase in ACTIVE_PHASES:
+        restart_step(run, lesson, step)
 
 
-def _restart(run: Run, lesson: Lesson, step: Step) -> None:
+def _may_have_started_broken(lesson: Lesson, step: Step) -> bool:
+    """Return whether a mistake in an earlier task may have carried over into a step's lab."""
+    steps = lesson.structure.steps
+    while step is not steps[0] and step.start not in (FIRST, NEW):
+        if step.start:
+            step = lesson.structure.step(step.start) or steps[0]
+        elif (step := steps[steps.index(step) - 1]).do:
+            return True
+    return False
+
+
+def _undo(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
+    pin = run_labs.solved_pin(step) if run.phase == "after" else step.id
+    if run.phase in ("do", "after", "challenge") and run_labs.undo(run, pin):
+        # Undoing the last command of the lesson's solution doesn't make it the learner's own.
+        was_solving = SOLVING in run.read
+        progress.begin_phase(run, lesson, step, run.phase)
+        run.read = [SOLVING] if was_solving else []
+
+
+def restart_step(run: Run, lesson: Lesson, step: Step) -> None:
     """Start a step's task or wait again, in the lab that the step started with."""
     run_labs.rewind(run, step.id)
     progress.begin_phase(run, lesson, step, progress.active_phases(step)[0], pin=step.id)
@@ -251,7 +300,7 @@ def redo_task(run: Run, lesson: Lesson, step_id: str) -> bool:
     if progress.may_enter(run, lesson, step, "do"):
         run.left_open = False
         learner_work.forget_file(run, step)
-        _restart(run, lesson, step)
+        restart_step(run, lesson, step)
     return True
 
 
@@ -275,6 +324,7 @@ _ACTS: dict[str, Callable[[Run, Lesson, Step, Action], None]] = {
     "hint": _hint,
     "skip": _skip,
     "reset": _reset,
+    "undo": _undo,
     "pass": _pass,
     "looked": _looked,
 }

@@ -7,12 +7,13 @@ from datetime import UTC, datetime
 from typing import Any
 
 from clusterlab import clock
+from clusterlab.content.challenges.loader import fill
 from clusterlab.content.lessons import scenes
 from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import ASKED, END, GOAL, LATE, RETRY
 from clusterlab.content.lessons.schema import Step
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import missed_questions, run_labs, task_outcomes
+from clusterlab.lessons.runs import challenge, job_queue, missed_questions, run_labs, task_outcomes
 
 SOLVING, SKIPPING = "/solving", "/skipping"
 """Entries of `Run.read` that aren't stops: the lesson is solving a task for the learner, or skipping a phase."""
@@ -25,10 +26,23 @@ def current_position(run: Run) -> str:
     return "/".join(part for part in (run.step, run.phase, run.stop) if part)
 
 
+def edition_of(run: Run, lesson: Lesson) -> Lesson:
+    """Return the edition of a lesson that a run follows."""
+    former = lesson.former
+    is_retired = former and former.structure.step(run.step) and not lesson.structure.step(run.step)
+    return former if former and (run.is_former or is_retired) else lesson
+
+
+def counted_steps(run: Run | None, lesson: Lesson) -> list[Step]:
+    """Return the steps that "step 3 of 8" counts. The optional part only counts for a learner who is in it."""
+    step = lesson.structure.step(run.step) if run else None
+    return lesson.structure.steps if step and step.optional else lesson.structure.main_steps
+
+
 def start_run(run: Run, lesson: Lesson) -> None:
     """Put a run at the start of its lesson."""
     run.recall, run.left_open = missed_questions.choose_question(run, lesson), False
-    _enter_step(run, lesson, lesson.structure.steps[0])
+    enter_step(run, lesson, lesson.structure.steps[0])
 
 
 def is_intact(run: Run, lesson: Lesson) -> bool:
@@ -38,6 +52,8 @@ def is_intact(run: Run, lesson: Lesson) -> bool:
     step = lesson.structure.step(run.step)
     if step is None or run.phase not in step.phases() or run.link is None:
         return False
+    if run.job.get("kind") == job_queue.OPEN:
+        return True
     return current_scene(run, lesson, step).watch is None or run_labs.has_current_watch(run)
 
 
@@ -53,9 +69,9 @@ def resume_run(run: Run, lesson: Lesson) -> None:
         return
     steps = lesson.structure.steps
     place = steps.index(step) if step else 0
-    begins = [each for each in steps[: place + 1] if each.start] or steps[:1]
+    begins = [each for each in steps[: place + 1] if each.start or each.challenge] or steps[:1]
     run.link, run.pins = None, {}
-    _enter_step(run, lesson, begins[-1])
+    enter_step(run, lesson, begins[-1])
 
 
 def advance(run: Run, lesson: Lesson, step: Step, past: tuple[str, ...] = ()) -> None:
@@ -63,6 +79,9 @@ def advance(run: Run, lesson: Lesson, step: Step, past: tuple[str, ...] = ()) ->
     run.waits = has_to_wait(run, lesson)
     if run.waits:
         return
+    run.job = {}
+    if run.phase == "after" and step.controls:
+        _discard_experiments(run, step)
     phases = step.phases()
     for phase in phases[phases.index(run.phase) + 1 :]:
         if phase not in past and _is_there(run, lesson, step, phase):
@@ -70,11 +89,19 @@ def advance(run: Run, lesson: Lesson, step: Step, past: tuple[str, ...] = ()) ->
             return
     ids = [each.id for each in lesson.structure.steps]
     rest = lesson.structure.steps[ids.index(step.id) + 1 :]
-    if rest:
-        _enter_step(run, lesson, rest[0])
+    if rest and rest[0].optional == step.optional:
+        enter_step(run, lesson, rest[0])
         return
+    if step.challenge:
+        run_labs.send_scene(run, lesson, scenes.Scene())
     run.step = run.phase = run.stop = ""
     run.done_at = run.done_at or datetime.fromtimestamp(clock.time(), UTC)
+
+
+def _discard_experiments(run: Run, step: Step) -> None:
+    """The controls keep working during a step's explanation, but the next step expects the lab as it was solved."""
+    if run_labs.has_changed_since(run, run_labs.solved_pin(step)):
+        run_labs.rewind(run, run_labs.solved_pin(step))
 
 
 def _is_there(run: Run, lesson: Lesson, step: Step, phase: str) -> bool:
@@ -120,13 +147,23 @@ def prediction_ending(run: Run, step: Step) -> str:
     return str(run.ways.get(step.predict.decided or step.id, ""))
 
 
-def _enter_step(run: Run, lesson: Lesson, step: Step) -> None:
+def enter_step(run: Run, lesson: Lesson, step: Step) -> None:
+    """Put a run at the start of a step, in the lab that the step asks for."""
     run_labs.prepare_lab(run, lesson, step)
+    run.pins = {
+        name: lab for name, lab in run.pins.items() if not step.challenge or name != step.id
+    }
     start_step(run, lesson, step)
 
 
 def start_step(run: Run, lesson: Lesson, step: Step) -> None:
-    """Put a run at the start of a step, in the lab that it already has."""
+    """Put a run at the start of a step, in the lab that it already has. A new challenge opens its own."""
+    if step.challenge and step.id not in run.pins:
+        run.step, run.phase, run.stop, run.read, run.waits = step.id, "challenge", "", [], False
+        challenge.request_new_variant(run)
+        return
+    if step.challenge:
+        challenge.update(run, grade=None)
     begin_phase(run, lesson, step, first_phase(run, lesson, step), pin=step.id)
 
 
@@ -138,7 +175,10 @@ def first_phase(run: Run, lesson: Lesson, step: Step) -> str:
 
 def begin_phase(run: Run, lesson: Lesson, step: Step, phase: str, pin: str = "") -> None:
     """Put a run at a phase, and send its scene to the lab. With `pin`, the lab is saved under that name first."""
-    run.waits = False
+    run.waits, run.job = False, {}
+    if phase == "after" and step.controls:
+        # Undo and Continue return to this pin, so it has to be in the current lab.
+        pin = run_labs.solved_pin(step)
     run.step, run.phase, run.stop, run.read = step.id, phase, "", []
     run_labs.send_scene(run, lesson, current_scene(run, lesson, step), pin)
 
@@ -148,7 +188,8 @@ def current_scene(run: Run, lesson: Lesson, step: Step) -> scenes.Scene:
     is_offered = run.phase == "run" and step.run is not None and step.run.asks
     if is_offered and ASKED not in run.read:
         return scenes.Scene()
-    return scenes.build_scene(lesson.structure, step, run.phase)
+    scene = scenes.build_scene(lesson.structure, step, run.phase)
+    return fill(scene, challenge.get_task(run, lesson)) if step.challenge else scene
 
 
 def follow_lab(run: Run, lesson: Lesson, step: Step) -> None:

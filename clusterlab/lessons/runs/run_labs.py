@@ -54,6 +54,16 @@ def rewind(run: Run, pin: str) -> None:
     switch_lab(run, forks.fork_lab(lab, pin))
 
 
+def undo(run: Run, pin: str) -> bool:
+    """Give a run its lab without the last change since a pin. Return False if there was none."""
+    is_here = run.link is not None and run.pins.get(pin) == run.link.lab_id
+    link = forks.fork_without_last_change(run.link.lab, pin) if run.link and is_here else None
+    if link is not None:
+        switch_lab(run, link)
+        run.pins = {**run.pins, pin: link.lab_id}
+    return link is not None
+
+
 def solved_pin(step: Step) -> str:
     """Return the name of the pin at the end of a step's task or wait."""
     return f"{step.id}/solved"
@@ -134,9 +144,9 @@ def pin_lab(run: Run, name: str) -> None:
     _send(run, {"pin": name})
 
 
-def pin_now(run: Run) -> str:
+def pin_now(run: Run, prefix: str = "free-") -> str:
     """Pin the lab's current state under a new name, and return the name."""
-    name = f"free-{secrets.token_hex(4)}"
+    name = f"{prefix}{secrets.token_hex(4)}"
     _send(run, {"pin": name})
     return name
 

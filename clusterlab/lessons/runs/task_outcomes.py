@@ -10,6 +10,9 @@ from clusterlab.content.lessons.schema import Step
 from clusterlab.lessons.models import Run
 
 SOLVED, SOLUTION, HELPED = "solved", "solution", "helped"
+UNAIDED = "unaided"
+CHALLENGE, UNAIDED_CHALLENGE = "/challenge", "/unaided"
+"""The keys of `Run.task_outcomes` for a passed challenge, and for one that was passed without a hint."""
 
 check_for_help = Signal()
 """Sent with the arguments "run" and "step". A receiver returns True if an instructor solved the current task."""
@@ -17,12 +20,29 @@ check_for_help = Signal()
 
 def record(run: Run, step: Step, used_solution: bool) -> None:
     """Record the outcome of a task whose goal was just reached."""
+    merge(run, {step.id: [_outcome(run, step, used_solution), clock.time()]})
+
+
+def record_challenge(run: Run, step: Step, used_solution: bool, used_hints: bool) -> None:
+    """Record that a challenge was just passed."""
+    outcome = _outcome(run, step, used_solution)
+    keys = [CHALLENGE] if used_hints or outcome != SOLVED else [CHALLENGE, UNAIDED_CHALLENGE]
+    merge(run, dict.fromkeys(keys, (outcome, clock.time())))
+
+
+def challenge_result(run: Run) -> str:
+    """Return the best way in which a run's challenge was passed: UNAIDED, SOLVED, SOLUTION or HELPED. It's "" until then."""
+    outcomes = run.task_outcomes
+    return UNAIDED if UNAIDED_CHALLENGE in outcomes else str(outcomes.get(CHALLENGE, [""])[0])
+
+
+def _outcome(run: Run, step: Step, used_solution: bool) -> str:
     outcome = SOLUTION if used_solution else SOLVED
     if run.had_instructor and any(
         reply for _, reply in check_for_help.send(Run, run=run, step=step)
     ):
         outcome = HELPED
-    merge(run, {step.id: [outcome, clock.time()]})
+    return outcome
 
 
 def merge(run: Run, outcomes: Mapping[str, Sequence[Any]]) -> None:

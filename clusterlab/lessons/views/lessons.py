@@ -23,6 +23,7 @@ from clusterlab.accounts.rate_limits import (
     admit_lab,
     attempt,
     try_consume,
+    try_consume_as,
 )
 from clusterlab.content import incidents
 from clusterlab.content.lessons.registry import Lesson
@@ -30,10 +31,20 @@ from clusterlab.labs import limits
 from clusterlab.labs import views as labs
 from clusterlab.labs.caching import disable_caching
 from clusterlab.labs.translations import UnicodeJSONEncoder
+from clusterlab.lessons import limits as lesson_limits
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages import home, lesson_page, review
-from clusterlab.lessons.runs import actions, navigation, progress, run_labs
+from clusterlab.lessons.runs import (
+    actions,
+    challenge,
+    challenge_actions,
+    job_queue,
+    navigation,
+    progress,
+    run_labs,
+)
 from clusterlab.lessons.views import preview
+from clusterlab.runtime.labs import recordings
 from clusterlab.runtime.labs.forks import retry_until_pinned
 from simulation.kernel.reasons import Reason, Refused
 
@@ -118,6 +129,7 @@ def lesson(request: HttpRequest, name: str) -> HttpResponse:
     context["written"] = preview.preview_context(name)
     if run is None:
         return disable_caching(render(request, "cover.html", context))
+    found = progress.edition_of(run, found)
     if not progress.is_intact(run, found):
         with transaction.atomic():
             # Lock and reload the run, so that saving it doesn't undo a concurrent change by its class.
@@ -176,7 +188,7 @@ def start(request: HttpRequest, name: str) -> HttpResponse:
     """Start or restart a lesson.
 
     With the field `resume`, a learner who has started it keeps their progress. The field `redo` names a step
-    whose task they go back to instead, if it can be reached.
+    whose task they go back to instead, if it can be reached. With `challenge`, they go straight to the challenge.
     """
     found = _lesson(name)
     if "resume" in request.POST and _run_of(request, found):
@@ -195,7 +207,7 @@ def start(request: HttpRequest, name: str) -> HttpResponse:
         if Run.objects.filter(Q(frozen=True) | Q(taken=True), person=person).exists():
             return redirect("lesson", name)
         try:
-            if old is not None and actions.redo_task(old, found, request.POST.get("redo", "")):
+            if old is not None and _go_to_task(request, old, found):
                 old.save()
                 return redirect("lesson", name)
         except Refused:
@@ -207,8 +219,29 @@ def start(request: HttpRequest, name: str) -> HttpResponse:
             run.task_outcomes = old.task_outcomes
             old.delete()
         progress.start_run(run, found)
+        if "challenge" in request.POST:
+            challenge_actions.jump_to_challenge(run, found)
         run.save()
     return visitors.set_person_cookie(redirect("lesson", name), token)
+
+
+def _go_to_task(request: HttpRequest, run: Run, lesson: Lesson) -> bool:
+    """Move a run to the challenge or the task that a request names. Return False if it has to start over."""
+    if "challenge" in request.POST:
+        challenge_actions.jump_to_challenge(run, lesson)
+        return True
+    return actions.redo_task(run, progress.edition_of(run, lesson), request.POST.get("redo", ""))
+
+
+@require_safe
+def recording(request: HttpRequest, name: str, check: str) -> HttpResponse:
+    """Return what happened during a check of the learner's latest test. The action `watch` records it."""
+    run = _run_of(request, _lesson(name))
+    content = run and recordings.load(challenge.recording_name(run, check))
+    if not content:
+        raise Http404
+    headers = {"Content-Encoding": "gzip", "Content-Type": "application/json"}
+    return disable_caching(HttpResponse(content, headers=headers))
 
 
 @require_POST
@@ -218,6 +251,7 @@ def act(request: HttpRequest, name: str) -> HttpResponse:
     run = _run_of(request, found)
     if run is None:
         raise Http404
+    found = progress.edition_of(run, found)
     try:
         asked = msgspec.json.decode(request.body, type=actions.Action)
     except (msgspec.MsgspecError, UnicodeDecodeError):
@@ -236,9 +270,14 @@ def act(request: HttpRequest, name: str) -> HttpResponse:
 def _apply(request: HttpRequest, run: Run, lesson: Lesson, asked: actions.Action) -> Run:
     # One after another: two tabs, or two taps.
     run = Run.objects.select_for_update(of=("self",)).get(pk=run.pk)
-    before = run.link_id
+    before, job = run.link_id, run.job.get("id")
     actions.apply_action(run, lesson, asked)
-    is_new = run.link_id != before
+    new_job = job_queue.pending(run) if run.job.get("id") != job else ""
+    if new_job and not try_consume_as(
+        f"person-{run.person_id}", "job", lesson_limits.JOBS_PER_HOUR
+    ):
+        raise Refused("too-frequent")
+    is_new = run.link_id != before or new_job in (job_queue.OPEN, job_queue.REBUILD)
     if is_new:
         actions.check_not_taken_over(run)
     if is_new and not try_consume(request, "lesson", limits.LESSON_LABS_PER_HOUR):

@@ -88,6 +88,10 @@ class WatchTracker:
         if not self.watch.id:
             return None
         row = {"id": self.watch.id, "came": self._told, "now": self.watch.now}
+        if self.observer and self.watch.live:
+            # A paused lab doesn't advance, but its controls still need their values.
+            self.observer.see_near()
+            row["readings"] = self.watch.readings
         return row | {"wrong": True} if self.watch.wrong else row
 
 

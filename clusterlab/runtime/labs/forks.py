@@ -9,7 +9,7 @@ that a learner ever went back from. Its forks survive, and their history then st
 """
 
 from collections.abc import Callable
-from typing import TypeVar
+from typing import Any, TypeVar
 
 import msgspec
 from django.db import transaction
@@ -20,9 +20,14 @@ from clusterlab.runtime.labs import lifecycle
 from clusterlab.runtime.models import Checkpoint, JournalEntry, Lab, Link, Pin
 from clusterlab.runtime.storage import archive
 from simulation.kernel.reasons import Refused
+from simulation.kernel.units import SECOND
 from simulation.lab.genesis import Genesis
+from simulation.lab.lab import Lab as Universe
+from simulation.scenarios.runner import Snapshot
 
 Result = TypeVar("Result")
+ONE_ACTION = SECOND
+"""One click can send several commands, so commands this close together are undone together."""
 
 
 def fork_lab(lab: Lab, pin: str) -> Link:
@@ -31,16 +36,81 @@ def fork_lab(lab: Lab, pin: str) -> Link:
     Raise Refused if the pin doesn't exist. It may just not exist yet, because the lab's host saves it on its
     next turn.
     """
-    kept = Pin.objects.filter(lab=lab, name=pin).first()
-    if kept is None:
-        raise Refused("moment-unknown")
-    genesis = msgspec.structs.replace(archive.genesis_of(lab), engine=kept.engine, state=kept.state)
-    fields = {"pace": pacer.fork_pace(lab.pace), "watch": {"marks": kept.marks}, "parent": lab}
     with transaction.atomic():
-        made = create_from_checkpoint(genesis, kept.content, kept.at, **fields)
+        owner = lifecycle.create_links(_branch(_find_pin(lab.id, pin)))
+    lifecycle.request_host(owner.lab)
+    return owner
+
+
+def fork_without_last_change(lab: Lab, pin: str) -> Link | None:
+    """Fork a lab just before its last command since a pin, or return None if it has had none.
+
+    The fork has the pin and the remaining commands too, so this can be repeated.
+    """
+    kept = _find_pin(lab.id, pin)
+    entries = list(lab.journal.filter(seq__gt=kept.seq).order_by("seq"))
+    if not entries:
+        return None
+    undone = entries.pop()
+    while entries and (undone.at - entries[-1].at < ONE_ACTION or undone.command["do"] == "cancel"):
+        undone = entries.pop()
+    with transaction.atomic():
+        made = _branch(kept)
+        Lab.objects.filter(id=made.id).update(reached=undone.at, head=len(entries))
+        _copy_journal(entries, made)
+        kept.pk, kept.lab, kept.seq = None, made, 0
+        kept.save()
         owner = lifecycle.create_links(made)
     lifecycle.request_host(made)
     return owner
+
+
+def adopt_lab(universe: Universe, marks: dict[str, Any] | None = None) -> Link:
+    """Turn a headless lab into a paused hosted one, and return the owner's link."""
+    fields: dict[str, Any] = {
+        "pace": {"mode": "manual", "paused": True},
+        "watch": {"marks": marks or {}},
+    }
+    with transaction.atomic():
+        owner = lifecycle.create_links(
+            create_from_checkpoint(*Snapshot.of(universe), universe.now, **fields)
+        )
+    lifecycle.request_host(owner.lab)
+    return owner
+
+
+def load_pin(lab: str, pin: str) -> Snapshot:
+    """Return a lab's state at a pin, or raise Refused."""
+    return _snapshot(_find_pin(lab, pin))
+
+
+def _find_pin(lab: str, name: str) -> Pin:
+    pin: Pin | None = Pin.objects.select_related("lab").filter(lab=lab, name=name).first()
+    if pin is None:
+        raise Refused("moment-unknown")
+    return pin
+
+
+def _snapshot(pin: Pin) -> Snapshot:
+    genesis = msgspec.structs.replace(
+        archive.genesis_of(pin.lab), engine=pin.engine, state=pin.state
+    )
+    return Snapshot(genesis, bytes(pin.content))
+
+
+def _branch(pin: Pin) -> Lab:
+    fields = {
+        "pace": pacer.fork_pace(pin.lab.pace),
+        "watch": {"marks": pin.marks},
+        "parent": pin.lab,
+    }
+    return create_from_checkpoint(*_snapshot(pin), pin.at, **fields)
+
+
+def _copy_journal(entries: list[JournalEntry], lab: Lab) -> None:
+    for seq, entry in enumerate(entries, 1):
+        entry.pk, entry.lab, entry.seq = None, lab, seq
+    JournalEntry.objects.bulk_create(entries)
 
 
 def retry_until_pinned(action: Callable[[], Result]) -> Result:
@@ -80,9 +150,7 @@ def copy_lab(lab: Lab) -> Link:
         )
         if checkpoint:
             Checkpoint.objects.create(lab=made, **msgspec.structs.asdict(checkpoint) | {"seq": 0})
-        for seq, entry in enumerate(entries, 1):
-            entry.pk, entry.lab, entry.seq = None, made, seq
-        JournalEntry.objects.bulk_create(entries)
+        _copy_journal(entries, made)
         owner = lifecycle.create_links(made)
     lifecycle.request_host(made)
     return owner

@@ -63,6 +63,9 @@ class Watch(State):
     """Near misses: conditions that are told while they are true."""
     reads: dict[str, str] = {}
     """Expressions whose values are told with stops and with near misses."""
+    live: dict[str, str] = {}
+    """Expressions whose current values are always in `readings`."""
+    readings: dict[str, Any] = {}
     begun: Instant = -1
     marks: dict[str, TotalsSnapshot] = {}
     """Instants to count from; the one without a name is the watch's beginning."""
@@ -94,7 +97,7 @@ class Observer:
         self._quiet_until: float = -1
         """No stop comes before this instant if nothing happens."""
         self._near_at = (-1, -1)
-        told = (*watch.near.values(), *watch.reads.values())
+        told = (*watch.near.values(), *watch.reads.values(), *watch.live.values())
         self._is_near_timed = any(TIME in self._reads(source) for source in told)
         if watch.begun < 0:
             watch.begun = world.now
@@ -256,11 +259,14 @@ class Observer:
         return {name: self._value(source, at) for name, source in self.watch.reads.items()}
 
     def see_near(self) -> None:
-        """Find out which near misses are true now."""
+        """Find out which near misses are true now, and update the readings."""
         now = self._world.now
         look = self._world.moves, now // SECOND if self._is_near_timed else 0
-        if not self.watch.near or look == self._near_at:
+        if not (self.watch.near or self.watch.live) or look == self._near_at:
             return
         self._near_at = look
+        self.watch.readings = {
+            name: self._value(each, now) for name, each in self.watch.live.items()
+        }
         near = [name for name, when in self.watch.near.items() if self._is_true(when, now)]
         self.watch.now = dict.fromkeys(near, self._read(now)) if near else {}

@@ -4,8 +4,8 @@ import msgspec
 import pytest
 
 from clusterlab.content.tasks import proof, registry
+from clusterlab.content.tasks.check_text import describe_checks
 from clusterlab.content.texts import to_plain_text
-from clusterlab.practice.check_text import describe_checks
 from clusterlab.practice.models import EXAM, Attempt, AttemptTask
 from tests.clusterlab.practice.candidate import Candidate
 
@@ -17,8 +17,11 @@ def explain(name: str, *lines: str) -> dict[str, str]:
     result, errors = proof.try_commands(task, proof.open_task(task), list(lines))
     assert errors == []
     row = AttemptTask(variant=msgspec.to_builtins(task), result=msgspec.to_builtins(result))
-    assert describe_checks(row, "ko")
-    return {each["id"]: to_plain_text(each["found"]) for each in describe_checks(row, "en")}
+    assert describe_checks(row.task, row.grade, "ko")
+    return {
+        each["id"]: to_plain_text(each["found"])
+        for each in describe_checks(row.task, row.grade, "en")
+    }
 
 
 def test_every_check_of_a_misplaced_object_names_the_namespace() -> None:

@@ -6,6 +6,7 @@ from urllib.parse import urlparse
 import pytest
 
 from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.content.tasks.check_text import describe_checks
 from clusterlab.courses.grades import scoring
 from clusterlab.courses.models import (
     ASSISTANT,
@@ -18,7 +19,6 @@ from clusterlab.courses.models import (
     Submission,
 )
 from clusterlab.lessons.models import Run
-from clusterlab.practice.check_text import describe_checks
 from clusterlab.runtime.labs import lifecycle
 from clusterlab.runtime.models import Lab, Link
 from clusterlab.runtime.storage import archive
@@ -176,9 +176,9 @@ def test_a_task_shows_its_variant_and_opens_copies_of_its_cluster():
     page = cell.client.get(cell.url).text
     assert row.link_id not in page
     assert f"Fix the {row.task.variables['app']} Service" in words(page)
-    assert "".join(each[1] for each in describe_checks(learner.row, "en")[0]["found"]) in words(
-        page
-    )
+    assert "".join(
+        each[1] for each in describe_checks(learner.row.task, learner.row.grade, "en")[0]["found"]
+    ) in words(page)
     assert "mine" in output(cell.open_copy(row.pk), "kubectl get namespaces")
     assert Cell().post("cluster", item=row.pk)["Location"].startswith("/teach/courses/")
 

@@ -5,10 +5,9 @@ from typing import Any
 
 from django.utils.translation import gettext, gettext_noop, override, pgettext
 
-from clusterlab.content.tasks.grader import CheckResult
+from clusterlab.content.tasks.grader import CheckResult, Grade
 from clusterlab.content.tasks.schema import MISPLACED, MISSING, STUCK_ROLLOUT, Check, Task
 from clusterlab.content.texts import Section, Text
-from clusterlab.practice.models import AttemptTask
 
 MISTAKES = {
     MISPLACED: gettext_noop(
@@ -23,9 +22,8 @@ STATUS_CODE = re.compile(r"\brequest\(.*\)\.code\)?$")
 """Finds the expressions that return HTTP status codes, where 0 means that nothing responded."""
 
 
-def describe_checks(attempt_task: AttemptTask, language: str) -> list[dict[str, Any]]:
+def describe_checks(task: Task, grade: Grade | None, language: str) -> list[dict[str, Any]]:
     """Return a task's checks in order. `passed` and `found` are None until the task has been graded."""
-    task, grade = attempt_task.task, attempt_task.grade
     described = []
     for name, check in task.definition.checks.items():
         section = task.texts[language].checks[name]

@@ -1,0 +1,1 @@
+"""Challenges: the task that ends a lesson."""

@@ -1,0 +1,63 @@
+"""Challenge loader. A challenge is in the lesson's folder, or it's one of the practice tasks."""
+
+from pathlib import Path
+from typing import TypeVar
+
+import msgspec
+
+from clusterlab.content.files import TASK_FILE, cached_loader
+from clusterlab.content.lessons.loader import COURSE, Lesson
+from clusterlab.content.problems import InvalidContent, Problem
+from clusterlab.content.tasks.loader import load_task
+from clusterlab.content.tasks.registry import find_folder, source_of
+from clusterlab.content.tasks.schema import BUNDLED, Task
+from clusterlab.content.variants import fill_all
+
+FOLDER = "challenge"
+SAMPLE_SEED = 1
+"""The variant that pictures and tests show."""
+
+Part = TypeVar("Part")
+
+
+def challenge_folder(lesson: Lesson) -> Path:
+    """Return the folder of a lesson's challenge, or raise InvalidContent."""
+    step = lesson.structure.challenge_step
+    assert step is not None and step.challenge is not None
+    name = step.challenge.task
+    folder = find_folder(name) if name else lesson.folder / FOLDER
+    if folder is None or not (folder / TASK_FILE).is_file():
+        text = (
+            f'There is no task named "{name}".'
+            if name
+            else f"Add {FOLDER}/{TASK_FILE}, or name a task."
+        )
+        place = lesson.structure.steps.index(step)
+        raise InvalidContent([lesson.problem(text, "steps", place, "challenge")])
+    return folder
+
+
+def load_challenge(lesson: Lesson, seed: int, is_trusted: bool = True) -> Task:
+    """Return a variant of a lesson's challenge, or raise InvalidContent. A trusted bundled one isn't validated."""
+    folder = challenge_folder(lesson)
+    is_built_in = lesson.source == COURSE and folder.parent == lesson.folder
+    source = BUNDLED if is_built_in else source_of(folder)
+    loaded = _load(folder, seed, source, None, is_trusted and source == BUNDLED)
+    if not isinstance(loaded, Task):
+        raise InvalidContent(relative_to_lesson(lesson, loaded))
+    return loaded
+
+
+_load = cached_loader(load_task)
+
+
+def relative_to_lesson(lesson: Lesson, problems: list[Problem]) -> list[Problem]:
+    """Return a challenge's problems, with paths that start where the lesson's paths do."""
+    parent = challenge_folder(lesson).parent
+    prefix = parent.name if parent == lesson.folder else parent
+    return [Problem(f"{prefix}/{each.file}", each.line, each.text) for each in problems]
+
+
+def fill(part: Part, task: Task) -> Part:
+    """Return a part of a lesson, such as a step or a scene, with a variant's variables filled in."""
+    return msgspec.convert(fill_all(msgspec.to_builtins(part), task.variables), type(part))

@@ -1,0 +1,59 @@
+"""Challenge tester: doing nothing fails, two solutions pass, and two wrong ones get different feedback."""
+
+from collections.abc import Callable
+
+from clusterlab.content.challenges import loader
+from clusterlab.content.lessons.loader import Lesson
+from clusterlab.content.lessons.proof import Visit
+from clusterlab.content.problems import InvalidContent, Problem
+from clusterlab.content.tasks.grader import Grade
+from clusterlab.content.tasks.loader import read_definition
+from clusterlab.content.tasks.proof import Place, find_mistakes, open_task, seeds_for_cases
+
+
+def prove_challenge(lesson: Lesson, say: Callable[[str], None], variants: int) -> list[Problem]:
+    """Test one variant of a lesson's challenge, or every case if `variants` is more than 1.
+
+    Raise InvalidContent if the challenge can't be opened.
+    """
+    if lesson.structure.challenge_step is None or not variants:
+        return []
+    definition = loader.load_challenge(lesson, loader.SAMPLE_SEED, is_trusted=False).definition
+    folder = loader.challenge_folder(lesson)
+    reader, _ = read_definition(folder)
+    if all(lines == definition.solution for lines in definition.also):
+        reader.wrong("A challenge needs a second solution. Add one under also.", "also")
+    for seed in seeds_for_cases(folder) if variants > 1 else [loader.SAMPLE_SEED]:
+        task, grades = loader.load_challenge(lesson, seed), dict[Place, Grade]()
+        for place, text in find_mistakes(task, grades):
+            reader.wrong(f"{text} (seed {seed})", *place)
+        if not grades:
+            raise InvalidContent(loader.relative_to_lesson(lesson, reader.problems))
+        feedback = {_feedback(grade) for place, grade in grades.items() if place[0] == "partial"}
+        if len(feedback - {()}) < 2:
+            text = "A challenge needs two wrong solutions that get different feedback. Add them under partial."
+            reader.wrong(text, "partial")
+        if reader.problems:
+            return loader.relative_to_lesson(lesson, reader.problems)
+    say(
+        f"  challenge    doing nothing fails, {len(definition.also) + 1} solutions pass, and "
+        f"{len(feedback - {()})} wrong ones get different feedback"
+    )
+    return []
+
+
+def visit_challenge(lesson: Lesson, visit: Visit) -> None:
+    """Visit the challenge's step, which a playthrough leaves out, in the lab of a sample variant."""
+    if step := lesson.structure.challenge_step:
+        task = loader.load_challenge(lesson, loader.SAMPLE_SEED)
+        lab = open_task(task).thaw()
+        for phase in step.phases():
+            visit(lab, loader.fill(step, task), phase, "")
+
+
+def _feedback(grade: Grade) -> tuple[tuple[str, str], ...]:
+    return tuple(
+        (name, check.mistake.key if check.mistake else check.found)
+        for name, check in grade.checks.items()
+        if not check.passed
+    )

@@ -1,0 +1,50 @@
+"""What a lesson's page is told about the challenge and the controls at a learner's position."""
+
+from typing import Any
+
+from clusterlab.content.challenges.loader import fill
+from clusterlab.content.lessons import controls
+from clusterlab.content.lessons.loader import Lesson
+from clusterlab.content.tasks.check_text import describe_checks
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import challenge
+
+
+def describe_controls(run: Run, lesson: Lesson, language: str) -> list[dict[str, Any]]:
+    """Return the controls that the picture has now."""
+    step = lesson.structure.step(run.step)
+    if step is None:
+        return []
+    described = [
+        controls.describe(name, control, lesson.words[language].controls[name])
+        for name, control in controls.controls_at(lesson.structure, step, run.phase).items()
+    ]
+    return fill(described, challenge.get_task(run, lesson)) if step.challenge else described
+
+
+def describe_challenge(run: Run, lesson: Lesson, language: str) -> dict[str, Any] | None:
+    """Return the learner's variant and its latest result. Hints and the solution are left out until requested."""
+    step = lesson.structure.step(run.step)
+    if step is None or step.challenge is None:
+        return None
+    attempt, task = challenge.get_attempt(run), challenge.get_task(run, lesson)
+    text, view = task.texts[language], fill(lesson.structure.view_of(step), task)
+    solution = {
+        "text": [*text.solution.text, *text.solution.items],
+        "commands": task.definition.solution,
+    }
+    return {
+        "title": text.title,
+        "text": text.task.text,
+        "requirements": text.task.items,
+        "view": {"figures": view.figures, "rows": view.rows},
+        "files": task.definition.files,
+        "is_open": run.job.get("kind") != "open",
+        "checks": describe_checks(task, attempt.grade, language),
+        "tests": attempt.tests,
+        "passed": attempt.has_passed,
+        "hints": text.hints.items[: attempt.hints],
+        "hint_count": len(text.hints.items),
+        "saw_solution": attempt.saw_solution,
+        "solution": solution if attempt.saw_solution or attempt.has_passed else None,
+    }

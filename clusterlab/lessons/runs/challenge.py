@@ -1,0 +1,68 @@
+"""A learner's attempt at a lesson's challenge, which is stored in `Run.challenge`."""
+
+import msgspec
+
+from clusterlab.content.challenges.loader import SAMPLE_SEED, load_challenge
+from clusterlab.content.lessons.loader import Lesson
+from clusterlab.content.tasks.grader import Grade
+from clusterlab.content.tasks.registry import new_seed
+from clusterlab.content.tasks.schema import Task
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import job_queue, run_labs
+from clusterlab.runtime.models import Pin
+
+TEST_PIN_PREFIX = "test/"
+
+
+class Attempt(msgspec.Struct):
+    """One variant of a challenge, and how far the learner has come with it."""
+
+    seed: int = SAMPLE_SEED
+    hints: int = 0
+    saw_solution: bool = False
+    tests: int = 0
+    grade: Grade | None = None
+    """The result of the latest test."""
+    tested: tuple[str, str] = ("", "")
+    """The lab and the pin that `grade` is about."""
+
+    @property
+    def has_passed(self) -> bool:
+        """Whether the latest test passed every check."""
+        return self.grade is not None and all(each.passed for each in self.grade.checks.values())
+
+
+def get_attempt(run: Run) -> Attempt:
+    """Return a run's attempt."""
+    return msgspec.convert(run.challenge, Attempt)
+
+
+def update(run: Run, **changes: object) -> None:
+    """Change some fields of a run's attempt."""
+    run.challenge = run.challenge | msgspec.to_builtins(changes)
+
+
+def get_task(run: Run, lesson: Lesson) -> Task:
+    """Return a run's variant of its lesson's challenge."""
+    return load_challenge(lesson, get_attempt(run).seed)
+
+
+def request_new_variant(run: Run) -> None:
+    """Start a new attempt. A worker opens its lab."""
+    run.challenge = {"seed": new_seed()}
+    run.pins = {name: lab for name, lab in run.pins.items() if name != run.step}
+    job_queue.request(run, job_queue.OPEN)
+
+
+def request_test(run: Run) -> None:
+    """Have the lab graded as it is now."""
+    assert run.link is not None
+    # A lab has room for a limited number of pins, and only the last test can still be watched.
+    earlier = Pin.objects.filter(lab=run.link.lab_id, name__startswith=TEST_PIN_PREFIX)
+    earlier.exclude(name=get_attempt(run).tested[1]).delete()
+    job_queue.request(run, job_queue.TEST, run_labs.pin_now(run, TEST_PIN_PREFIX))
+
+
+def recording_name(run: Run, check: str) -> str:
+    """Return the name under which the recording of a check in the latest test is cached."""
+    return "/".join((*get_attempt(run).tested, check))

@@ -1,0 +1,64 @@
+"""A learner's actions during a challenge: testing, watching a check, hints, and leaving."""
+
+from clusterlab.content.lessons.loader import Lesson
+from clusterlab.content.lessons.schema import Step
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import challenge, job_queue, progress, run_labs
+from clusterlab.runtime.labs import recordings
+
+NAMES = ("test", "watch", "solution", "variant")
+"""The actions that only a challenge has."""
+
+
+def apply_action(run: Run, lesson: Lesson, step: Step, name: str, n: int, check: str) -> None:
+    """Apply an action. `n` is the number of a hint, and `check` names the check to watch."""
+    attempt, job = challenge.get_attempt(run), job_queue.pending(run)
+    if name == "skip" or (name == "next" and (attempt.has_passed or run.waits)):
+        _leave(run, lesson, step, attempt.has_passed)
+    elif job == job_queue.OPEN:
+        return
+    elif name == "variant" or step.id not in run.pins:
+        challenge.request_new_variant(run)
+    elif name == "reset":
+        run_labs.rewind(run, step.id)
+        progress.start_step(run, lesson, step)
+    elif name == "hint":
+        challenge.update(run, hints=max(attempt.hints, min(n, attempt.hints + 1)))
+    elif name == "solution":
+        challenge.update(run, saw_solution=True)
+    elif name == "test" and job != job_queue.TEST:
+        challenge.request_test(run)
+    elif name == "watch" and job != job_queue.TEST and _needs_recording(run, attempt, check):
+        job_queue.request(run, job_queue.RECORD, check)
+
+
+def _needs_recording(run: Run, attempt: challenge.Attempt, check: str) -> bool:
+    is_graded = attempt.grade is not None and check in attempt.grade.checks
+    return is_graded and recordings.load(challenge.recording_name(run, check)) is None
+
+
+def _leave(run: Run, lesson: Lesson, step: Step, has_passed: bool) -> None:
+    """Go to the ending. Someone who jumped to the challenge and gives up goes back to the lesson instead."""
+    earlier = lesson.structure.main_steps[:-1]
+    if has_passed or run.done_at or run.until or not earlier or earlier[-1].id in run.pins:
+        progress.advance(run, lesson, step)
+        return
+    pins = run_labs.available_pins(run)
+    if visited := [each for each in earlier if each.id in pins]:
+        run_labs.rewind(run, visited[-1].id)
+        progress.start_step(run, lesson, visited[-1])
+    else:
+        run.link = None
+        progress.start_run(run, lesson)
+
+
+def jump_to_challenge(run: Run, lesson: Lesson) -> None:
+    """Take a run straight to its lesson's challenge, unless it's there or its class hasn't come that far."""
+    step, edition = lesson.structure.challenge_step, progress.edition_of(run, lesson)
+    if step is None or run.phase == "challenge" or (run.until and edition.is_former):
+        return
+    if progress.may_enter(run, lesson, step):
+        if edition.is_former:
+            # The former edition's labs may not suit the current steps.
+            run.is_former, run.pins, run.solved = False, {}, []
+        progress.enter_step(run, lesson, step)

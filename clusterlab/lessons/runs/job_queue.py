@@ -1,0 +1,52 @@
+"""Asks a worker for the slow parts of a run (jobs.py). A run has one job at a time, stored in `Run.job`.
+
+The page polls while it waits, and a poll queues an overdue job again, so a lost message or worker only delays it.
+"""
+
+import logging
+import secrets
+
+import redis
+from django.db import transaction
+from kombu.exceptions import OperationalError
+
+from clusterlab import clock
+from clusterlab.celery import app
+from clusterlab.lessons import limits
+from clusterlab.lessons.models import Run
+from clusterlab.runtime.labs import lookback
+
+log = logging.getLogger(__name__)
+
+OPEN, TEST, RECORD, REBUILD = "open", "test", "record", "rebuild"
+TASK_NAME = "lessons.work"
+
+
+def request(run: Run, kind: str, subject: str = "") -> None:
+    """Give a run a job, in place of the one that it has."""
+    run.job = {"id": secrets.token_hex(8), "kind": kind, "subject": subject, "due": 0}
+    queue_if_due(run)
+
+
+def pending(run: Run) -> str:
+    """Return the kind of job that a run is waiting for, or ""."""
+    return "" if "error" in run.job else str(run.job.get("kind", ""))
+
+
+def queue_if_due(run: Run) -> None:
+    """Queue a run's job, unless that was done recently."""
+    if not pending(run) or run.job["due"] > clock.time():
+        return
+    job = run.job = run.job | {"due": clock.time() + limits.JOB_RETRY_S}
+
+    def send() -> None:
+        # Opening a lab is quick, so it doesn't wait behind grading.
+        queue = lookback.QUEUE if job["kind"] == OPEN else app.conf.task_default_queue
+        try:
+            app.send_task(
+                TASK_NAME, (run.pk, job["id"]), queue=queue, retry=False, ignore_result=True
+            )
+        except (OperationalError, redis.RedisError) as problem:
+            log.warning("Could not queue a job for %s, will retry: %s", run.lesson, problem)
+
+    transaction.on_commit(send)

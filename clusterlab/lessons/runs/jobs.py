@@ -1,0 +1,123 @@
+"""What a worker does for a run: open a challenge's lab, test it, record a check, or rebuild a step's lab.
+
+Each job simulates without holding a lock, and returns a function that applies its result to the locked run.
+"""
+
+import logging
+from collections.abc import Callable
+
+import msgspec
+import redis
+from celery import shared_task
+from django.db import DatabaseError, transaction
+
+from clusterlab.content.lessons import proof, scenes
+from clusterlab.content.lessons.registry import Lesson, all_lessons
+from clusterlab.content.lessons.schema import Step
+from clusterlab.content.tasks.fresh_lab import open_fresh_lab
+from clusterlab.content.tasks.grader import grade, record_check
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import actions, challenge, job_queue, progress, run_labs, task_outcomes
+from clusterlab.runtime.labs import forks, recordings
+from simulation.scenarios.runner import TooMuchWork
+
+log = logging.getLogger(__name__)
+
+Apply = Callable[[Run], None]
+
+
+@shared_task(name=job_queue.TASK_NAME, ignore_result=True)
+def work(run_id: int, job_id: str) -> None:
+    """Do a run's job. If the learner has moved on in the meantime, its result is dropped."""
+    waiting = Run.objects.filter(pk=run_id, job__id=job_id)
+    run = waiting.first()
+    if run is None or not (kind := job_queue.pending(run)):
+        return
+    try:
+        lesson = progress.edition_of(run, all_lessons()[run.lesson])
+        step = lesson.structure.step(run.step)
+        assert step is not None
+        apply = _JOBS[kind](run, lesson, step)
+    except (DatabaseError, redis.RedisError):
+        raise
+    except TooMuchWork:
+        waiting.update(job=run.job | {"error": "too-busy"})
+        return
+    except Exception:
+        log.exception("The %s job of %s failed", kind, run.lesson)
+        waiting.update(job=run.job | {"error": "failed"})
+        return
+    with transaction.atomic():
+        run = waiting.select_for_update(of=("self",)).first()
+        if run is None:
+            return
+        run.job = {}
+        apply(run)
+        run.save()
+    actions.action_applied.send(Run, run=run, act=actions.Action("poll"))
+
+
+def _open(run: Run, lesson: Lesson, step: Step) -> Apply:
+    lab = open_fresh_lab(challenge.get_task(run, lesson))
+
+    def apply(run: Run) -> None:
+        run_labs.switch_lab(run, forks.adopt_lab(lab))
+        progress.begin_phase(run, lesson, step, "challenge", pin=step.id)
+
+    return apply
+
+
+def _test(run: Run, lesson: Lesson, step: Step) -> Apply:
+    assert run.link is not None
+    tested = run.link.lab_id, run.job["subject"]
+    final = forks.retry_until_pinned(lambda: forks.load_pin(*tested))
+    result = grade(
+        challenge.get_task(run, lesson), forks.load_pin(run.pins[step.id], step.id), final
+    )
+
+    def apply(run: Run) -> None:
+        challenge.update(
+            run, grade=result, tested=tested, tests=challenge.get_attempt(run).tests + 1
+        )
+        attempt = challenge.get_attempt(run)
+        if attempt.has_passed:
+            task_outcomes.record_challenge(run, step, attempt.saw_solution, attempt.hints > 0)
+
+    return apply
+
+
+def _record(run: Run, lesson: Lesson, step: Step) -> Apply:
+    check, final = run.job["subject"], forks.load_pin(*challenge.get_attempt(run).tested)
+    recording = record_check(challenge.get_task(run, lesson), check, final)
+    recordings.save(challenge.recording_name(run, check), recording)
+    return lambda run: None
+
+
+def _rebuild(run: Run, lesson: Lesson, step: Step) -> Apply:
+    played = proof.Playthrough(proof.without_alternatives(lesson), proof.SEEDS[0])
+    played.play(until=step.id)
+    if played.problems:
+        # A school's lesson isn't always proved, so the learner's own lab is the better guess.
+        return lambda run: actions.restart_step(run, lesson, step)
+    runner = played.kept[step.id]
+    # Names and addresses that the text quotes have to be those of the new lab.
+    values = {
+        each.id: scenes.extract_values(each, played.read[each.id])
+        for each in lesson.structure.steps
+        if each.id in played.read
+    }
+
+    def apply(run: Run) -> None:
+        run_labs.switch_lab(run, forks.adopt_lab(runner.lab, msgspec.to_builtins(runner.marks)))
+        run.values, run.marks = run.values | values, run.marks | run_labs.lab_marks(run)
+        progress.begin_phase(run, lesson, step, progress.active_phases(step)[0], pin=step.id)
+
+    return apply
+
+
+_JOBS = {
+    job_queue.OPEN: _open,
+    job_queue.TEST: _test,
+    job_queue.RECORD: _record,
+    job_queue.REBUILD: _rebuild,
+}

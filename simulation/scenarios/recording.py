@@ -1,0 +1,53 @@
+"""Recordings of headless runs, which a page can play without a lab (static/js/workspace/replay/)."""
+
+from collections.abc import Collection
+
+import msgspec
+
+from simulation.kernel.units import SECOND, Instant
+from simulation.lab.lab import Lab
+from simulation.projection.frame import FrameFolder
+from simulation.scenarios.script import is_wait
+
+SLOWDOWN = 12
+"""Frames are a second apart after a command, and later this fraction of the time since the command. Ten minutes
+of waiting therefore take about 60 frames."""
+
+
+class Recording(msgspec.Struct):
+    """What a lab showed during a run."""
+
+    frames: list[tuple[Instant, msgspec.Raw]] = []
+    """Each frame's time, and its delta as JSON. The first delta starts from empty tables."""
+    commands: list[tuple[Instant, str]] = []
+
+
+class Recorder:
+    """Collects a lab's frames. Whoever advances the lab calls `take_frame` at the instant `due`."""
+
+    def __init__(self, lab: Lab, topics: Collection[str]) -> None:
+        self._lab, self._folder = lab, FrameFolder(lab)
+        self._folder.subscribe(topics)
+        self._recording = Recording()
+        self._command_at = self.due = lab.now
+        self.take_frame()
+
+    def take_frame(self) -> None:
+        """Record what has changed since the previous frame."""
+        now = self._lab.now
+        # A recording only plays forward, so it doesn't need the old rows.
+        delta = [[table, key, None, row] for table, key, _, row in self._folder.delta()[0]]
+        self._recording.frames.append((now, msgspec.Raw(msgspec.json.encode(delta))))
+        self.due = now + max(SECOND, (now - self._command_at) // SLOWDOWN)
+
+    def note_command(self, line: str) -> None:
+        """Record a command that is about to run."""
+        if not is_wait(line):
+            self._command_at = now = self._lab.now
+            self._recording.commands.append((now, line))
+            self.due = min(self.due, now + SECOND)
+
+    def finish(self) -> Recording:
+        """Take the last frame, and return the recording."""
+        self.take_frame()
+        return self._recording
