@@ -2,6 +2,7 @@
 
 import { h } from "preact";
 import { many, t } from "../words.js";
+import { ChallengeText } from "../pages/lesson/challenge/challenge.tsx";
 import { reopenButton } from "../pages/lesson/tool-buttons.tsx";
 import { creditAfterTask } from "./credit.js";
 import { debrief } from "./debrief.js";
@@ -19,7 +20,7 @@ import { waiting } from "./waiting.js";
 /** Draw what the learner's place in the lesson says. It fades in anew with each place. */
 export function column(page) {
   const { run } = page;
-  const draw = run.told.done ? () => ending(run) : run.told.waits ? ahead : PHASES[run.told.phase];
+  const draw = run.told.done ? ending : run.told.waits ? ahead : PHASES[run.told.phase];
   return [
     assigned() && creditAfterTask(page),
     h("div", { class: `phase ${run.told.phase}`, key: page.moment },
@@ -35,7 +36,7 @@ function resetNote({ step, told: { phase } }) {
 
 const PHASES = {
   say: spoken, recall: question, predict: question, do: task, run: waiting, see: question,
-  after: spoken, debrief, rule, simplified,
+  after: spoken, challenge: (player) => h(ChallengeText, { player }), debrief, rule, simplified,
 };
 
 /** Who is as far as their class waits for it, and may repair something meanwhile. */
@@ -50,7 +51,7 @@ function ahead() {
 function spoken(page) {
   const { told, step, phase } = page.run;
   const leadsToReview = told.phase === "say" && step.recall?.answers.length > 0 && !step.recall.first;
-  return [paragraphs(page, phase.text), reopenButton(page), goOn(page, leadsToReview ? t("Continue to a quick review") : undefined)];
+  return [paragraphs(page, phase.text), !page.isExperimenting && reopenButton(page), goOn(page, leadsToReview ? t("Continue to a quick review") : undefined)];
 }
 
 /** The lesson's rule, with its terms. In a lesson with two parts, it ends the first one, and the terms wait for the ending. */

@@ -5,7 +5,7 @@ import { lasting, t } from "../words.js";
 import { goOn, sentence } from "./parts.js";
 import { stopwatch } from "./waiting.js";
 import { written } from "./texts.js";
-import { mark, questionOf, score } from "./verdict.js";
+import { mark, questionOf } from "./verdict.js";
 
 /** Draw each prediction as its question and the right answer. One that has only just been decided also gets its feedback. */
 export function debrief(page) {
@@ -13,7 +13,7 @@ export function debrief(page) {
   const { debrief: all, verdicts, values } = run.told;
   const isDue = (step) => verdicts.some((each) => each.step === step && each.phase === "predict");
   return [
-    sentence(score(all) || t("Your predictions and what happened")),
+    sentence(t("Your predictions and what happened")),
     all.map(({ step }) => timeBar(run, step)),
     h("ol", { class: "verdicts" }, all.map(({ step, result, question, right, said }) =>
       h("li", { key: step },

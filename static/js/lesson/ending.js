@@ -5,25 +5,41 @@ import { t } from "../words.js";
 import { Credit } from "./credit.js";
 import { sentence } from "./parts.js";
 import { scoreLine, sections, summary } from "./recap.js";
+import { written } from "./texts.js";
 import { mark, verdicts } from "./verdict.js";
 
 const LAST_HINT = 3;
 
-export function ending(run) {
+export function ending(page) {
+  const { run } = page;
   const { recap } = run.told;
-  const [title, subtitle] = run.lesson.source === "incident" ? incidentTitles(run.told) : [lessonTitle(run.lesson), recap.title];
+  const isOpen = run.lesson.has_challenge && !["unaided", "solved"].includes(recap.challenge);
+  // Someone who finished the lesson before it had a challenge has still completed it.
+  const isIncomplete = isOpen && run.lesson.steps.some((step) => step.challenge);
+  const [title, subtitle] = run.lesson.source === "incident" ? incidentTitles(run.told) : [isIncomplete ? t("The challenge is still open") : lessonTitle(run.lesson), recap.title];
   return h("div", { class: "ending" },
-    h("header", null, mark("correct", true), h("div", null, sentence(title), h("p", null, subtitle)), scoreLine(recap)),
+    h("header", null, mark(isIncomplete ? "untested" : "correct", true), h("div", null, sentence(title), h("p", null, subtitle)), scoreLine(recap)),
     h(Credit, { token: run.token }),
     verdicts(run.told),
+    isOpen && challengeOffer(run),
     recap.rule.length > 0 && summary(recap, h("h3", null, t("The rule"))),
+    run.lesson.optional && optionalOffer(page),
     run.lesson.offer && offer(run.lesson.offer),
     h("div", { class: "ending-sections" }, sections(recap).map(([heading, content]) => h("section", null, h("h3", null, heading), content))),
     h("footer", null, nextSteps(run)));
 }
 
-const offer = ({ title, text, label, href }) =>
-  h("section", { class: "ending-offer" }, h("div", null, h("h3", null, title), h("p", null, text)), h("a", { class: "ending-other", href }, label));
+const card = (title, text, action) => h("section", { class: "ending-offer" }, h("div", null, h("h3", null, title), h("p", null, text)), action);
+
+const offer = ({ title, text, label, href }) => card(title, text, h("a", { class: "ending-other", href }, label));
+
+const optionalOffer = (page) => card(t("Go further (optional)"), written(page.run.lesson.optional),
+  h("button", { type: "button", class: "ending-other", onclick: () => page.act("optional") }, t("Explore")));
+
+const challengeOffer = ({ lesson, token }) => card(t("Your turn"), t("Solve a new situation on your own to see whether the idea has stuck."),
+  h("form", { method: "post", action: `/lesson/${lesson.name}/start` },
+    h("input", { type: "hidden", name: "csrfmiddlewaretoken", value: token }),
+    h("button", { class: "ending-other", name: "challenge", value: "1" }, t("Take the challenge"))));
 
 const lessonTitle = ({ number }) => (number ? t("Lesson {n} complete", { n: number }) : t("You did it!"));
 

@@ -32,20 +32,20 @@ export class ViewPicker {
 
   /**
    * Draw a lab in the chosen view, and subscribe to the tables that the view needs.
-   * @param {import("../net/lab.js").Lab} lab
+   * @param {import("../net/lab.js").Lab} lab a recorded lab has only a `store`
    * @param {{view: string, figures?: string[], rows: string[], columns: string[], shows: string[], names: string[], explains: boolean, light: string[], actions?: any}} choice
    * @param {Partial<import("../views/nodes/scene.ts").ViewOptions>} [nodes] more options for the Nodes view
    */
   draw(lab, { view: chosen, figures = [], rows, columns, shows, names, explains, light, actions = null }, nodes = {}) {
     const { store } = lab;
     if (figures.length) {
-      lab.subscription.set(store.settings.kind === "servers" ? [] : ["problems", "apps", ...this.figures.topics(figures)]);
-      this.drawFigures({ store, now: store.now(), lab, actions, explains, light }, figures);
+      lab.subscription?.set(store.settings.kind === "servers" ? [] : ["problems", "apps", ...this.figures.topics(figures)]);
+      this.drawFigures({ store, now: store.now(), lab: lab.subscription ? lab : null, actions, explains, light }, figures);
       return;
     }
     // Servers without Kubernetes have no workloads.
     const view = chosen === "apps" && store.settings.kind !== "servers" ? "apps" : "nodes";
-    lab.subscription.set(view === "apps" ? ["problems", "apps"] : []);
+    lab.subscription?.set(view === "apps" ? ["problems", "apps"] : []);
     const { viewport } = this;
     if (view === "nodes") {
       viewport.element.style.fontSize = "";

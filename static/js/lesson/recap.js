@@ -6,7 +6,7 @@ import "../../css/recap.css";
 import { t } from "../words.js";
 import { Still } from "./still.js";
 import { written } from "./texts.js";
-import { mark, score } from "./verdict.js";
+import { mark } from "./verdict.js";
 
 /** Draw the lesson's picture beside its rule. `before` and `after` go around the rule. */
 export function summary({ rule, also, picture, values }, before, after) {
@@ -16,16 +16,17 @@ export function summary({ rule, also, picture, values }, before, after) {
     picture && h(Still, { picture }));
 }
 
-export function scoreLine({ predictions }) {
-  return predictions.length > 0 && h("p", { class: "recap-score" },
-    h("span", null, predictions.map(({ result }) => mark(result, true))), score(predictions));
+/** Only the challenge is scored. Predictions are guesses made before the teaching. */
+export function scoreLine({ challenge }) {
+  const text = { unaided: t("Challenge passed without hints"), solved: t("Challenge passed") }[challenge];
+  return text && h("p", { class: "recap-score" }, h("span", null, mark("correct", true)), text);
 }
 
 /** Return the sections that a recap has something for, as pairs of a title and its content. */
 export function sections({ predictions, commands, terms, links, values }) {
   const missed = predictions.filter(({ result }) => result !== "correct");
   return [
-    missed.length > 0 && [t("What you missed"), h("ol", { class: "recap-mistakes" }, missed.map((each) => mistake(each, values)))],
+    missed.length > 0 && [t("What surprised you"), h("ol", { class: "recap-mistakes" }, missed.map((each) => mistake(each, values)))],
     commands.length > 0 && [t("Commands you used"), h("ul", { class: "recap-commands" }, commands.map((line) => h("li", null, command(line))))],
     terms.length + links.length > 0 && [t("Related terms"), [
       h("ul", { class: "recap-terms" }, terms.map((text) => h("li", null, written(text, values)))),

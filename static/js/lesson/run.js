@@ -52,7 +52,9 @@ export class Run {
 
   /** The present step; of a lesson that is done the last one. */
   get step() {
-    return this.lesson.steps.find((step) => step.id === this.told.step) ?? this.lesson.steps.at(-1);
+    const found = this.lesson.steps.find((step) => step.id === this.told.step) ?? this.lesson.steps.findLast((step) => !step.challenge) ?? this.lesson.steps[0];
+    // A challenge's picture depends on its variant.
+    return this.told.challenge ? { ...found, ...this.told.challenge.view } : found;
   }
 
   get phase() {
@@ -79,7 +81,7 @@ export class Run {
   get explains() {
     const { explanations, settled } = this.step;
     if (explanations !== "auto") return explanations === "always";
-    return this.told.done || settled.includes(this.told.phase) || this.told.hints[this.place] > 0;
+    return this.told.done || settled.includes(this.told.phase) || this.told.hints[this.place] > 0 || this.told.challenge?.hints.length > 0;
   }
 
   /** Whether the lab stands still because the learner has to think. */
@@ -149,7 +151,7 @@ export class Run {
     const turn = this.turn.then(() => (this.told.at === at || RECORDS.includes(what) ? this.send(what, fields) : null));
     this.turn = turn.catch(() => null);
     this.asking += 1;
-    this.refused = null;
+    if (what !== "poll") this.refused = null;
     this.changed();
     return turn.finally(() => {
       this.asking -= 1;

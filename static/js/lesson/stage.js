@@ -1,6 +1,7 @@
 // The lesson's picture: a step's figures or view, with its highlights and its control.
 
 import { h, render } from "preact";
+import { powerButton } from "../pages/lesson/controls/control-panel.tsx";
 import { storage } from "../storage.js";
 import { isMany } from "../tiles/size.js";
 import { Tabs } from "../ui/tabs.tsx";
@@ -26,6 +27,7 @@ export class Stage {
     this.chosenView = page.hasSwitch ? storage.getItem(this.viewKey) : null;
     this.actions = {
       select: (...selected) => page.selection.select(...selected),
+      powerButton: (name) => powerButton(page.controls, name),
       toggleSystem() {
         page.lab.store.showSystem = !page.lab.store.showSystem;
         changed();
@@ -45,7 +47,7 @@ export class Stage {
 
   draw(store) {
     const { page, page: { run }, views, views: { viewport } } = this;
-    if (!store.loaded || !viewport.size.width) return;
+    if (!store.loaded || !viewport.size.width || page.isPreparing || run.told.done) return;
     const hasMany = isMany(store);
     document.body.classList.toggle("many", hasMany);
     if (hasMany) store.opened.follow();
@@ -53,7 +55,7 @@ export class Stage {
     // Figures and the Apps view highlight exactly what a control acts on.
     const controlled = store.isPast ? null : controlledThing(page);
     const lit = controlled ? [controlled] : light;
-    const actions = page.free || page.mayInspect ? this.actions : null;
+    const actions = page.free || page.mayInspect || page.controls.all.length ? this.actions : null;
     this.place.dataset.light = lit.join(" ");
     const chosen = this.chosenView === OVERVIEW ? null : this.chosenView;
     views.draw(page.lab, { ...run.step, ...(chosen && { view: chosen, figures: [] }), explains: run.explains, light: lit, actions },
@@ -65,6 +67,11 @@ export class Stage {
     if (page.hasSwitch) this.drawTabs(chosen);
     this.scrolling.follow(viewport, this.subjects(store.selection, viewport.shown === "nodes" ? light : lit), page.moment);
     render(control(page), this.control);
+  }
+
+  /** Draw a recorded run in place of the lab. The test has failed, so the picture may say why. */
+  drawReplay(store) {
+    this.views.draw({ store }, { ...this.page.run.step, explains: true, light: [] });
   }
 
   drawTabs(chosen) {

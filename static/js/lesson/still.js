@@ -53,8 +53,7 @@ export class Still extends Component {
     if (!store || !this.element?.clientWidth) return;
     const isBare = store.settings.kind === "servers" && !picture.figures.length;
     const figures = isBare ? ["servers"] : picture.figures;
-    if (figures.length) views.drawFigures({ store, now: store.now(), lab: null, actions: null, explains: picture.explains, light: picture.light }, figures);
-    else views.draw({ store, subscription: { set() {} } }, picture, { size: this.nodesSize() });
+    views.draw({ store }, { ...picture, figures }, { size: this.nodesSize() });
   }
 
   nodesSize() {

@@ -73,11 +73,3 @@ export function questionOf(text) {
   const words = question.map(([, piece]) => piece).join("").split(" ");
   return setup.length && words.length <= SHORT_QUESTION_WORDS ? [...splitAt(setup, "last")[1], ["text", " "], ...question] : question;
 }
-
-/** Return a sentence that counts the correct predictions, or "" if none was tested. */
-export function score(all) {
-  const tested = all.filter(({ result }) => result !== "untested");
-  const n = tested.filter(({ result }) => result === "correct").length;
-  if (!tested.length) return "";
-  return n ? t("Correct predictions: {n} of {of}", { n, of: tested.length }) : t("Predictions to review: {n}", { n: tested.length });
-}

@@ -8,6 +8,8 @@ const PAUSED = { mode: "manual", speed: 1, running_at: 0, paused: true };
 export interface Frame {
   at: number;
   tables: unknown;
+  /** The values of the step's controls. */
+  readings: unknown;
   /** The terminal's latest HTTP request. */
   request: unknown;
   /** What a pod gets when it calls a Service, by URL. */
@@ -32,7 +34,7 @@ export class RecordedSocket {
   play(frame: Frame): void {
     this.#frame = frame;
     this.#epoch += 1;
-    this.#deliver({ t: "snapshot", at: frame.at, state: frame.tables, pace: PAUSED });
+    this.#deliver({ t: "snapshot", at: frame.at, state: frame.tables, pace: PAUSED, watch: { readings: frame.readings } });
   }
 
   send(text: string): void {

@@ -19,7 +19,7 @@ export function LessonBar({ player }: { player: Player }): VNode {
       </div>
       <div id="views" />
       <ol class={styles.steps} aria-label={t("Steps")}>
-        {lesson.steps.map((step, index) => {
+        {lesson.steps.slice(0, of).map((step, index) => {
           const isCurrent = !done && index === number - 1;
           const isVisited = visited.includes(step.id);
           return (

@@ -12,15 +12,18 @@ import { Button } from "../../ui/button.tsx";
 import { t } from "../../words.js";
 import { timeActions } from "../../workspace/actions.ts";
 import { Inspector } from "../../workspace/inspector/inspector.tsx";
+import { ReplayBar } from "../../workspace/replay/replay-bar.tsx";
 import { Clients, TimeBar } from "../../workspace/time/time-bar.tsx";
 import { type ToolArea, Workspace } from "../../workspace/workspace.tsx";
+import { ChallengeButtons } from "./challenge/challenge.tsx";
+import { ControlPanel } from "./controls/control-panel.tsx";
 import { LessonBar } from "./lesson-bar.tsx";
 import styles from "./lesson.module.css";
 import type { Player } from "./player.ts";
 import { runButton } from "./tool-buttons.tsx";
 
 export function LessonWorkspace({ player }: { player: Player }): VNode {
-  const { run, lab, lab: { store } } = player;
+  const { run, lab, lab: { store }, watching } = player;
   useLayoutEffect(() => {
     player.stage = new Stage(player);
     player.changed();
@@ -32,8 +35,16 @@ export function LessonWorkspace({ player }: { player: Player }): VNode {
       tools={toolArea(player)}
       picture={{
         bar: <LessonBar player={player} />,
-        content: <><section id="place" class="place" data-fills aria-label={t("Cluster")} /><div id="more" class="more-cue" /><Clients {...time} /></>,
-        footer: !player.isPhone && <TimeBar {...time} status={paceStatus(player)} history={player.timeline.read()} />,
+        content: (
+          <>
+            <div class={styles.stage}>
+              <section id="place" class="place" data-fills aria-label={t("Cluster")} /><div id="more" class="more-cue" /><Clients {...time} />
+              {player.isPreparing && <p class={styles.preparing} role="status">{run.told.job && t("Setting up the lab…")}</p>}
+            </div>
+            {watching.replay ? <ReplayBar replay={watching.replay} onClose={() => watching.close()} /> : <ControlPanel player={player} />}
+          </>
+        ),
+        footer: !player.isPhone && !watching.replay && <TimeBar {...time} status={paceStatus(player)} history={player.timeline.read()} />,
       }}
     />
   );
@@ -66,11 +77,11 @@ function Instructions({ player }: { player: Player }): VNode {
     <>
       <section
         id="column" ref={text} class={`${styles.text} ${run.told.answered ? "answered" : ""}`} lang={run.lesson.only || undefined} tabIndex={0}
-        aria-label={t("Instructions")} aria-busy={Boolean(run.asking)} data-at={run.told.at} data-scrolls
+        aria-label={t("Instructions")} aria-busy={Boolean(run.asking || run.told.job)} data-at={run.told.at} data-scrolls
       >
         {column(player)}
       </section>
-      <div id="help" class="help" role="group" aria-label={t("Help")}>{helpBar(player)}</div>
+      <div id="help" class="help" role="group" aria-label={t("Help")}>{player.challenge ? <ChallengeButtons player={player} challenge={player.challenge} /> : helpBar(player)}</div>
       <p id="told" ref={announcement} class="unseen" aria-live="polite" />
     </>
   );
@@ -88,7 +99,7 @@ function toolArea(player: Player): ToolArea {
     panels: area.panels.map((panel) => ({
       ...panel,
       content: <>{panel.id === "terminal" && player.hasSwitch && chips(player, INCIDENT_COMMANDS)}{panel.content}</>,
-      isUnlisted: !shown || !(panel.id === "inspector" ? details : dock.introduced.has(panel.id)),
+      isUnlisted: !(shown || player.challenge) || !(panel.id === "inspector" ? details : dock.introduced.has(panel.id)),
     })),
     buttons: shown === "terminal" && !player.isPhone && (
       <>

@@ -12,13 +12,17 @@ import { startPage } from "../../workspace/page.tsx";
 import { LessonWorkspace } from "./lesson-workspace.tsx";
 import { type LessonRun, Player } from "./player.ts";
 
+function jobError(error: string): string {
+  return error === "too-busy" ? t("Your lab is too busy to test. Use fewer pods, and try again.") : error && t("The server couldn’t finish that. Try again.");
+}
+
 const redraw = startPage(() => player.lab, () => {
   player.prepare();
   // A review question is about another cluster than the one in the picture.
   document.body.classList.toggle("recalling", run.told.phase === "recall");
   return (
     <>
-      <Banner key={player.lab.address} lab={player.lab} message={run.isOut ? t("Connection lost. Reconnecting…") : run.refused ? because(run.refused) : ""} />
+      <Banner key={player.lab.address} lab={player.lab} message={run.isOut ? t("Connection lost. Reconnecting…") : run.refused ? because(run.refused) : jobError(run.told.job_error)} />
       <LessonWorkspace player={player} />
     </>
   );

@@ -14,11 +14,15 @@ import type { Stage } from "../../lesson/stage.js";
 import { Timeline } from "../../lesson/timeline.js";
 import { Lab } from "../../net/lab.js";
 import { timeActions } from "../../workspace/actions.ts";
+import type { Challenge } from "./challenge/challenge.tsx";
+import { Watching } from "./challenge/watching.ts";
+import { Controls } from "./controls/controls.ts";
 import { LessonSelection } from "./selection.tsx";
 import { LessonTools } from "./tools.ts";
 
 /** A replay starts a little after its event, because the event's effects take a moment to be written. */
 const REPLAY_DELAY_MS = 1_000;
+const POLL_MS = { first: 200, max: 2_000 };
 
 export interface Lesson {
   title: string;
@@ -39,9 +43,11 @@ export class Player {
   /** Null until the page has a place for the picture. */
   stage: Stage | null = null;
   readonly selection = new LessonSelection(this);
+  readonly controls = new Controls(this);
+  readonly watching = new Watching(this);
   readonly dock: LessonTools;
   /** The lab's latest report on what the lesson waits for. */
-  watch: unknown = null;
+  watch: { readings?: Record<string, unknown> } | null = null;
   /** The answer that is chosen but not submitted. */
   chosen = "";
   /** The terminal's latest line, if it failed. */
@@ -61,10 +67,12 @@ export class Player {
   #wrongAnswers = 0;
   #labId = "";
   #begun = "";
+  #polling: Promise<void> | null = null;
 
   constructor(readonly run: LessonRun, readonly redraw: Redraw) {
     this.#connect();
     this.dock = new LessonTools(this, redraw);
+    this.waitForJob();
   }
 
   changed = (): void => this.redraw.soon();
@@ -88,6 +96,22 @@ export class Player {
     return this.run.told.phase === "do" && !this.run.told.done;
   }
 
+  /** The challenge that the learner is working on. */
+  get challenge(): Challenge | null {
+    const { phase, waits, challenge } = this.run.told;
+    return phase === "challenge" && !waits ? challenge : null;
+  }
+
+  /** Whether the step's controls still work during its explanation. Continuing discards what they changed. */
+  get isExperimenting(): boolean {
+    return this.run.told.phase === "after" && this.controls.all.length > 0;
+  }
+
+  /** Whether the lab on screen is about to be replaced. */
+  get isPreparing(): boolean {
+    return this.run.told.job === "rebuild" || this.challenge?.is_open === false;
+  }
+
   /** Whether the task lets the learner act on anything in the picture. */
   get free(): boolean {
     return this.isDoing && this.run.phase.control === "any";
@@ -100,7 +124,8 @@ export class Player {
 
   /** Whether the learner may change the lab. At any other time, that would break the steps that follow. */
   get mayChange(): boolean {
-    return this.isDoing && !this.isLooking && !this.run.told.waits;
+    const isActive = (this.isDoing && !this.isLooking) || this.isExperimenting || Boolean(this.challenge);
+    return isActive && !this.run.told.waits && !this.isPreparing;
   }
 
   /** Whether selecting an object opens the inspector, which could give away an open question. */
@@ -109,7 +134,7 @@ export class Player {
   }
 
   get mayPause(): boolean {
-    return (this.isDoing && !this.isLooking) || (this.run.told.phase === "run" && !this.run.told.stop);
+    return (this.isDoing && !this.isLooking) || Boolean(this.challenge) || (this.run.told.phase === "run" && !this.run.told.stop);
   }
 
   /** Send an action to the server, and return the run's new state. */
@@ -117,7 +142,7 @@ export class Player {
     const { run, dock } = this;
     if (action === "reset" || action === "back") this.resetStep = action === "reset" ? run.told.step : "";
     // Starting over or asking for the solution gives up the edits to the step's file.
-    const givenUp = ["reset", "skip"].includes(action) || (action === "hint" && fields?.n === run.phase.hints.length) ? dock.file : null;
+    const givenUp = ["reset", "skip"].includes(action) || (action === "hint" && fields?.n === run.phase.hints?.length) ? dock.file : null;
     const response = run.act(action, fields);
     this.redraw.now();
     const state = await response;
@@ -125,7 +150,20 @@ export class Player {
     if (state && givenUp) dock.files.discard(givenUp.name);
     if (state?.lab && state.lab.ws !== this.lab.address) this.#connect();
     this.#continueIfReached();
+    this.waitForJob();
     return state;
+  }
+
+  /** Poll until the server has finished what a worker is doing for this run. */
+  async waitForJob(): Promise<void> {
+    if (this.run.told.job) await (this.#polling ??= this.#poll().finally(() => (this.#polling = null)));
+  }
+
+  async #poll(): Promise<void> {
+    for (let delay = POLL_MS.first; this.run.told.job; delay = Math.min(delay * 1.2, POLL_MS.max)) {
+      await new Promise((resolve) => setTimeout(resolve, delay));
+      await this.act("poll");
+    }
   }
 
   choose(letter: string): void {
@@ -169,7 +207,8 @@ export class Player {
     const { store } = this.lab;
     if (this.moment !== this.#begun) this.#begin();
     store.isLocked = !this.mayChange;
-    this.stage?.draw(store);
+    if (this.watching.replay) this.stage?.drawReplay(this.watching.replay.store);
+    else this.stage?.draw(store);
     this.dock.files.followLab();
     if (this.isPhone && this.stage?.isCramped && !store.selection) this.dock.makeRoom();
   }
@@ -186,6 +225,7 @@ export class Player {
     this.lab.store.selection = null;
     const replayed = told.wrong ? told.marks?.[run.phase.replay] : undefined;
     timeActions(this.lab).look(replayed === undefined ? null : replayed + REPLAY_DELAY_MS);
+    this.watching.close();
     this.dock.follow();
   }
 
@@ -196,7 +236,7 @@ export class Player {
     this.watch = null;
     // If the lab was cleaned up, the server starts the step in a new one.
     const reload = () => location.reload();
-    const watched = (watch: unknown) => {
+    const watched = (watch: Player["watch"]) => {
       this.watch = watch;
       this.#continueIfReached();
     };

@@ -27,7 +27,10 @@ export class LessonSelection {
   }
 
   select = (kind: string | null, key = "", byKey = false): void => {
-    const { lab: { store }, free, hasSwitch, redraw } = this.player;
+    const { lab: { store }, free, hasSwitch, redraw, controls } = this.player;
+    const name = key.split("/").at(-1)!;
+    const control = controls.areEnabled && controls.find("tap", name);
+    if (control) return void controls.choose(control, name);
     // In a lesson's task, a node that is off only needs its power switch.
     const isOff = kind === "Node" && store.table("machine")[key]?.power === "off";
     this.#hasMenu = MENU_KINDS.includes(kind ?? "") || (isOff && free && !hasSwitch);

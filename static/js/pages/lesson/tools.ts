@@ -9,6 +9,8 @@ import { Tools, report } from "../../workspace/tools.tsx";
 import type { Player } from "./player.ts";
 
 const OUTPUT_KEY = "clusterlab.output";
+const HANGING_MS = 2_000;
+const CHECK_MS = 100;
 const OUTPUT_MAX = 4_000;
 /** A larger file is only kept in the lab, and not with the learner's progress. */
 const SAVED_FILE_BYTES_MAX = 20_000;
@@ -23,6 +25,8 @@ export class LessonTools extends Tools {
   file: { name: string; original: string | null } | null = null;
   /** The tools that the learner has met. Only these get a tab. */
   readonly introduced = new Set<string>();
+  /** The command that a control ran last. */
+  controlLine = "";
   #labId = "";
   /** Names the step whose output the terminal shows. */
   #outputKey = "";
@@ -38,6 +42,9 @@ export class LessonTools extends Tools {
     host.ran = (line, hasFailed) => player.ran(line, hasFailed);
     host.saved = (name, text) => this.#noteSubmission(name, text);
     host.order = async (command) => {
+      player.watching.close();
+      // An explanation's picture holds still until the learner tries something.
+      if (player.isExperimenting && player.lab.store.pace?.paused) host.play();
       if (this.#mayChangeLab || command.do === "cancel") return player.lab.order(command);
       throw new Error(t("You can only change the lab during a task. To experiment, open Free play."));
     };
@@ -75,6 +82,9 @@ export class LessonTools extends Tools {
     if (told.done) return { id: "" };
     if (phase.terminal || control === "terminal" || (!control && phase.commands?.length)) return { id: "terminal" };
     if (control === "editor") return { id: "editor", file };
+    // The terminal shows what the controls run. A phone needs that room for the controls themselves.
+    const hasControls = this.player.controls.all.length > 0;
+    if (hasControls || this.player.challenge) return { id: this.player.isPhone ? "" : "terminal" };
     // The next question is about the command's output.
     const showsOutput = step.do?.terminal || (step.do?.draft && !step.run);
     return { id: showsOutput && ["run", "see", "after"].includes(told.phase) ? "terminal" : "" };
@@ -88,7 +98,7 @@ export class LessonTools extends Tools {
 
   get #mayChangeLab(): boolean {
     const { isDoing, run: { told, step } } = this.player;
-    return isDoing || (told.phase === "run" && Boolean(step.do?.terminal));
+    return isDoing || this.player.mayChange || (told.phase === "run" && Boolean(step.do?.terminal));
   }
 
   /** Open or close the tools for the lesson's position. */
@@ -104,10 +114,32 @@ export class LessonTools extends Tools {
     this.#mayYield = told.phase === "after";
     this.file = null;
     this.isExpanded = false;
+    this.host.autosaves = Boolean(this.player.challenge);
+    if (told.phase !== "run" && told.phase !== "after") this.controlLine = "";
+    if (this.player.challenge?.is_open) this.#offerEverything(this.player.challenge.files[0]);
     this.show(id);
     if (this.line || (id === "terminal" && this.offered)) this.prefill(this.offered);
     if (id === "terminal" && isFirst && told.phase !== "do") this.#restoreOutput();
     if (file) this.#openFile(file);
+  }
+
+  /** A challenge leaves the choice of tools to the learner. */
+  #offerEverything(file?: string): void {
+    this.introduced.add("terminal").add("editor");
+    this.editor.onlySaves = "";
+    if (file) this.files.open({ name: file }).catch(report);
+  }
+
+  /** Run a control's commands in the terminal, and wait until they've ended. The control keeps the focus. */
+  async runForControl(lines: string[]): Promise<void> {
+    const terminal = await this.loadTerminal();
+    // A command that hangs, as it does without a quorum, mustn't hold up the control that would fix it.
+    if (terminal?.running && performance.now() - terminal.running.since > HANGING_MS) terminal.interrupt();
+    if (this.player.lab.store.pace?.paused && !this.player.isExperimenting) this.host.play();
+    this.introduced.add("terminal");
+    this.controlLine = lines.at(-1) ?? "";
+    for (const line of lines) terminal?.enterOutside(line);
+    while (terminal?.running) await new Promise((resolve) => setTimeout(resolve, CHECK_MS));
   }
 
   reopen(): void {

@@ -27,7 +27,7 @@ export function nodeCard(view: FigureView, name: string, { kind = "Node", ...pro
   const { isSelected, onSelect } = objectProps(view, kind, name, []);
   return (
     <NodeCard
-      key={name} name={name} isSelected={isSelected} onSelect={onSelect} titleProps={{ "data-kind": kind }}
+      key={name} name={name} isSelected={isSelected} onSelect={onSelect} titleProps={{ "data-kind": kind }} power={view.actions?.powerButton?.(name)}
       {...nodeStatus(view.store, name)} {...highlightProps(view, [name])} {...props}
     >
       {content}

@@ -17,7 +17,7 @@ export interface FigureView {
   /** Null in a picture that isn't live. */
   lab: Lab | null;
   /** Null where nothing can be selected. */
-  actions: { select(kind: string, key: string, byKey: boolean): void } | null;
+  actions: { select(kind: string, key: string, byKey: boolean): void; powerButton?(node: string): ComponentChildren } | null;
   /** Whether problems may be explained without giving an answer away. */
   explains: boolean;
   /** The names to highlight. */

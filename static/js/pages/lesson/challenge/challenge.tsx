@@ -1,0 +1,136 @@
+// "Your turn": a challenge's goal, its checks with their results, and its help.
+
+import type { VNode } from "preact";
+import { reveal, sentence } from "../../../lesson/parts.js";
+import type { Text } from "../../../lesson/sentences.js";
+import { written } from "../../../lesson/texts.js";
+import { mark, verdictCard } from "../../../lesson/verdict.js";
+import { Button } from "../../../ui/button.tsx";
+import { t } from "../../../words.js";
+import type { Player } from "../player.ts";
+import styles from "./challenge.module.css";
+
+interface Check {
+  id: string;
+  points: number;
+  expected: Text;
+  passed: boolean | null;
+  found: Text | null;
+}
+
+/** See clusterlab/lessons/pages/challenge_page.py. */
+export interface Challenge {
+  title: string;
+  text: Text[];
+  requirements: Text[];
+  files: string[];
+  is_open: boolean;
+  checks: Check[];
+  tests: number;
+  passed: boolean;
+  hints: Text[];
+  hint_count: number;
+  saw_solution: boolean;
+  solution: { text: Text[]; commands: string[] } | null;
+}
+
+interface Props {
+  player: Player;
+  challenge: Challenge;
+}
+
+export function ChallengeText({ player }: { player: Player }): VNode {
+  const challenge = player.challenge!;
+  const { title, text, requirements, checks, tests, solution, passed } = challenge;
+  const isTested = checks[0].passed !== null;
+  return (
+    <div class={styles.challenge}>
+      <p class={styles.kicker}>{t("Your turn")}</p>
+      {sentence(title)}
+      {text.map((each, i) => <p key={i}>{written(each)}</p>)}
+      {requirements.length > 0 && <ul>{requirements.map((each, i) => <li key={i}>{written(each)}</li>)}</ul>}
+      {(isTested || !requirements.length) && (
+        <ol key={tests} id="checks" class={styles.checks} aria-label={t("Checks")} aria-busy={player.run.told.job === "test"}>
+          {checks.map((check) => <CheckRow key={check.id} player={player} check={check} isFirstFailure={check === checks.find((each) => each.passed === false)} />)}
+        </ol>
+      )}
+      {passed ? <div ref={reveal}>{verdictCard("correct", t("Challenge passed"), <p>{passNote(challenge)}</p>)}</div> : <Hints player={player} challenge={challenge} />}
+      {solution && (
+        <details class={styles.solution} open={!passed} ref={passed ? undefined : reveal}>
+          <summary>{t("One solution")}</summary>
+          {solution.text.map((each, i) => <p key={i}>{written(each)}</p>)}
+          <pre tabIndex={0}>{solution.commands.filter((line) => !/^(wait|settle)\b/.test(line)).join("\n")}</pre>
+          <Button onClick={() => player.act("variant")}>{t("Try a new variant")}</Button>
+        </details>
+      )}
+    </div>
+  );
+}
+
+function passNote({ saw_solution: sawSolution, hints }: Challenge): string {
+  if (sawSolution) return t("You used the solution. Pass a new variant to make it count.");
+  return hints.length ? t("Every check passed.") : t("Every check passed, and you didn’t need a hint.");
+}
+
+function CheckRow({ player, check: { id, expected, passed, found }, isFirstFailure }: { player: Player; check: Check; isFirstFailure: boolean }): VNode {
+  const isWatched = player.watching.check === id;
+  const label = !isWatched ? t("Watch") : player.watching.replay ? t("Watching") : t("Loading…");
+  return (
+    <li data-check={id} data-passed={passed} ref={isFirstFailure ? reveal : undefined}>
+      {passed === null ? <i class={styles.untested} /> : mark(passed ? "correct" : "wrong")}
+      <span>
+        {written(expected)}{" "}
+        {passed === false && <button type="button" class={styles.watch} aria-pressed={isWatched} onClick={() => player.watching.toggle(id)}>{label}</button>}
+      </span>
+      {passed === false && found && <p role={isFirstFailure ? "alert" : undefined}>{written(found)}</p>}
+    </li>
+  );
+}
+
+function Hints({ player, challenge: { hints, hint_count: count, solution } }: Props): VNode | null {
+  if (!player.hint || !hints.length) return null;
+  return (
+    <div key={hints.length} class="clue" ref={reveal}>
+      {hints.map((hint, i) => <p key={i} role="status"><b>{t("Hint {n} of {of}", { n: i + 1, of: count })}</b>{written(hint)}</p>)}
+      {hints.length < count
+        ? <button type="button" class="next-hint" onClick={() => player.act("hint", { n: hints.length + 1 })}>{t("Next hint")}</button>
+        : !solution && <button type="button" class="next-hint" onClick={() => player.act("solution")}>{t("Show the solution (this try won’t count)")}</button>}
+    </div>
+  );
+}
+
+/** The row of buttons that stays in view below a challenge. */
+export function ChallengeButtons({ player, challenge: { passed, is_open: isOpen } }: Props): VNode {
+  const { job } = player.run.told;
+
+  async function test(): Promise<void> {
+    player.watching.close();
+    if (player.isPhone) player.dock.show("");
+    await player.dock.files.save();
+    player.act("test");
+  }
+
+  function toggleHints(): void {
+    player.hint = player.hint ? 0 : 1;
+    player.act("hint", { n: 1 });
+  }
+
+  function skip(): void {
+    if (player.isSkipArmed) player.act("skip");
+    player.isSkipArmed = true;
+    player.changed();
+  }
+
+  if (passed) return <div class={styles.buttons}><Button look="filled" onClick={() => player.act("next")}>{t("Continue")}</Button></div>;
+  const label = job === "test" ? t("Testing…") : isOpen || job ? t("Test my solution") : t("Try again");
+  return (
+    <div class={styles.buttons}>
+      <Button look="filled" data-test aria-disabled={job === "test" || job === "open"} onClick={test}>{label}</Button>
+      <Button aria-expanded={player.hint > 0} disabled={!isOpen} onClick={toggleHints}>{t("Hint")}</Button>
+      {!player.controls.all.length && <Button disabled={!isOpen} onClick={() => player.act("undo")}>{t("Undo")}</Button>}
+      <span />
+      <Button look="plain" disabled={!isOpen} onClick={() => player.act("reset")}>{t("Reset")}</Button>
+      <Button look="plain" onClick={skip}>{player.isSkipArmed ? t("Really skip?") : t("Skip")}</Button>
+    </div>
+  );
+}

@@ -1,0 +1,146 @@
+// The panel at the bottom of the picture that holds a step's controls, and the power buttons on its nodes.
+
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { PowerButton } from "../../../cluster/node-card.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { t } from "../../../words.js";
+import type { Player } from "../player.ts";
+import styles from "./controls.module.css";
+import type { Control, Controls } from "./controls.ts";
+import { DragControl } from "./drag-control.tsx";
+
+interface Props {
+  controls: Controls;
+  control: Control;
+  item: string;
+  label: string;
+}
+
+/** Pod tiles show only the last part of a generated name. */
+const shortName = (item: string) => item.replace(/-\w{8,10}-(\w{5})$/, "-…-$1");
+
+export function ControlPanel({ player }: { player: Player }): VNode | null {
+  const { controls, dock, isPhone } = player;
+  if (!controls.all.length) return null;
+  return (
+    <fieldset id="step-controls" class={styles.panel} disabled={!controls.areEnabled} aria-label={t("Controls")}>
+      {controls.all.map((control) => <Group key={control.name} controls={controls} control={control} />)}
+      <Button class={styles.undo} onClick={() => player.act("undo")}>↶ {t("Undo")}</Button>
+      {isPhone && !dock.shown && dock.controlLine && <button type="button" class={styles.ran} onClick={() => dock.show("terminal")}>$ {dock.controlLine}</button>}
+    </fieldset>
+  );
+}
+
+function Group({ controls, control }: Pick<Props, "controls" | "control">): VNode {
+  const { kind, name, label, has_items: hasItems } = control;
+  const Input = kind !== "drag" && INPUTS[kind];
+  const items = controls.items(control).filter((item) => !isInPicture(kind, item));
+  const hasOwnLabel = !hasItems && (kind === "button" || kind === "switch");
+  return (
+    <div class={styles.group} role="group" aria-label={label} data-control={name} data-kind-of-control={kind}>
+      {!hasOwnLabel && <span class={styles.label}>{label}</span>}
+      {Input
+        ? items.map((item) => <Input key={item} controls={controls} control={control} item={item} label={shortName(item) || label} />)
+        : <DragControl controls={controls} control={control} />}
+    </div>
+  );
+}
+
+/** A node or a pod that the picture draws is its own control. */
+function isInPicture(kind: Control["kind"], item: string): boolean {
+  const name = CSS.escape(item);
+  const selector = kind === "power" ? `[data-power="${name}"]` : kind === "tap" && `[data-key="${name}"], [data-key$="/${name}"]`;
+  return Boolean(selector && document.getElementById("diagram")?.querySelector(selector));
+}
+
+/** Return a node's power button, if a control has one for it. */
+export function powerButton(controls: Controls, name: string): VNode | undefined {
+  const control = controls.find("power", name);
+  const isOn = control && controls.value(control, name) === "on";
+  return control && (
+    <PowerButton
+      name={name} power={isOn ? "on" : "off"} isDisabled={!controls.areEnabled} isWaiting={controls.requested(control, name) !== undefined}
+      onPress={() => controls.choose(control, name, isOn ? "off" : "on")}
+    />
+  );
+}
+
+function Push({ controls, control, item, label }: Props): VNode {
+  return <Button class={styles.push} aria-busy={controls.requested(control, item) !== undefined} onClick={() => controls.choose(control, item)}>{label}</Button>;
+}
+
+function Switch({ controls, control, item, label }: Props): VNode {
+  const isOn = controls.value(control, item) === "on";
+  return (
+    <button
+      type="button" role="switch" class={styles.switch} aria-checked={isOn} aria-busy={controls.requested(control, item) !== undefined}
+      onClick={() => controls.choose(control, item, isOn ? "off" : "on")}
+    >
+      <i />{label}
+    </button>
+  );
+}
+
+function Choice({ controls, control, item, label }: Props): VNode {
+  const current = controls.value(control, item);
+  return (
+    <span class={styles.choice} role="group" aria-label={label}>
+      {item && <span>{label}</span>}
+      {control.options.map(({ value, label: text }) => (
+        <Button key={value} aria-pressed={value === current} aria-busy={value === controls.requested(control, item)} onClick={() => value !== current && controls.choose(control, item, value)}>
+          {text}
+        </Button>
+      ))}
+    </span>
+  );
+}
+
+function Slider({ controls, control, item, label }: Props): VNode {
+  const [dragged, setDragged] = useState<string>();
+  const { options } = control;
+  const requested = controls.requested(control, item);
+  const shown = dragged ?? requested ?? controls.value(control, item);
+  const exact = options.findIndex(({ value }) => value === shown);
+  // A typed command can set a value between two stops.
+  const position = exact >= 0 ? exact : options.filter(({ value }) => parseFloat(value) < parseFloat(shown)).length;
+  const text = options[exact]?.label ?? (shown || "–");
+  const widest = Math.max(...options.map((option) => option.label.length));
+
+  function release(index: number): void {
+    controls.choose(control, item, options[index].value);
+    setDragged(undefined);
+  }
+
+  return (
+    <span class={styles.slider} aria-busy={requested !== undefined}>
+      {item && <span>{label}</span>}
+      <input
+        type="range" max={options.length - 1} value={position} aria-label={label} aria-valuetext={text}
+        onInput={(event) => setDragged(options[event.currentTarget.valueAsNumber].value)} onChange={(event) => release(event.currentTarget.valueAsNumber)}
+      />
+      <b style={{ minWidth: `${widest + 1}ch` }}>{text}</b>
+    </span>
+  );
+}
+
+/** Its options are suggestions. */
+function TextField({ controls, control, item, label }: Props): VNode {
+  const [text, setText] = useState(control.options[0]?.value ?? "");
+  const list = `suggestions-${control.name}`;
+
+  function submit(event: Event): void {
+    event.preventDefault();
+    if (text.trim()) controls.choose(control, item, text.trim());
+  }
+
+  return (
+    <form class={styles.text} onSubmit={submit}>
+      <input value={text} list={list} aria-label={label} autocapitalize="off" autocomplete="off" spellcheck={false} onInput={(event) => setText(event.currentTarget.value)} />
+      <datalist id={list}>{control.options.map(({ value }) => <option key={value} value={value} />)}</datalist>
+      <Button type="submit" class={styles.push} aria-busy={controls.requested(control, item) !== undefined}>{t("Run")}</Button>
+    </form>
+  );
+}
+
+const INPUTS = { button: Push, tap: Push, power: Switch, switch: Switch, choice: Choice, slider: Slider, text: TextField };

@@ -1,0 +1,76 @@
+// A step's controls (clusterlab/content/lessons/controls.py): what they show, and how they run their commands.
+
+import type { Player } from "../player.ts";
+
+export interface Option {
+  value: string;
+  label: string;
+  run: string[];
+}
+
+export interface Control {
+  name: string;
+  kind: "button" | "tap" | "text" | "power" | "switch" | "choice" | "slider" | "drag";
+  label: string;
+  has_items: boolean;
+  run: string[];
+  options: Option[];
+}
+
+/** Quote what the learner typed, so that it stays one argument. */
+const quote = (text: string) => (/^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
+
+export class Controls {
+  /** The choice whose commands are still running. */
+  #requested: { control: string; item: string; value: string } | null = null;
+
+  constructor(private readonly player: Player) {}
+
+  get all(): Control[] {
+    return this.player.run.told.controls;
+  }
+
+  get areEnabled(): boolean {
+    return this.player.mayChange;
+  }
+
+  /** Return the names of a control's items. A control without items has one, with an empty name. */
+  items({ name, has_items: hasItems }: Control): string[] {
+    const items = this.#read(`${name}.each`);
+    return hasItems ? (Array.isArray(items) ? items.map(String) : []) : [""];
+  }
+
+  /** Return the option that the lab reports. */
+  value(control: Control, item: string): string {
+    if (control.kind === "power") return this.player.lab.store.table("machine")[item]?.power === "off" ? "off" : "on";
+    const reading = this.#read(`${control.name}.value`);
+    const value = Array.isArray(reading) ? reading[this.items(control).indexOf(item)] : reading;
+    return control.kind === "switch" ? (value === true ? "on" : "off") : String(value ?? "");
+  }
+
+  /** Return the option that the lab hasn't confirmed yet, if any. */
+  requested({ name }: Control, item: string): string | undefined {
+    return this.#requested?.control === name && this.#requested.item === item ? this.#requested.value : undefined;
+  }
+
+  /** Return the control of some kind that has an item. */
+  find(kind: Control["kind"], item: string): Control | undefined {
+    return this.all.find((control) => control.kind === kind && this.items(control).includes(item));
+  }
+
+  async choose(control: Control, item: string, value = ""): Promise<void> {
+    const { player } = this;
+    if (!this.areEnabled || this.requested(control, item) === value) return;
+    const lines = control.options.find((option) => option.value === value)?.run ?? control.run;
+    const fields = { "{item}": item, "{value}": control.kind === "text" ? quote(value) : value };
+    const request = (this.#requested = { control: control.name, item, value });
+    player.changed();
+    await player.dock.runForControl(lines.map((line) => line.replace(/\{item\}|\{value\}/g, (name) => fields[name as keyof typeof fields])));
+    if (this.#requested === request) this.#requested = null;
+    player.changed();
+  }
+
+  #read(name: string): unknown {
+    return this.player.watch?.readings?.[name];
+  }
+}
