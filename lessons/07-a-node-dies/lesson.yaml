@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 7
-minutes: 11
+minutes: 12
 picture: node-dies
 lab: {scenario: default}
 figures: [traffic plain, workers]
@@ -9,9 +9,52 @@ links:
   - concepts/architecture/nodes
   - concepts/scheduling-eviction/taint-and-toleration
   - concepts/workloads/pods/pod-lifecycle
+former: [friday, plug, ask, heartbeat, wait, told, again, other, reconnect, hundreds]
+
+controls:
+  power:
+    kind: power
+    each: machines("worker").map(m, m.name)
+  toleration:
+    kind: slider
+    options: [10, 30, 60, 120, 180, 300]
+    value: &toleration >-
+      has(object("Deployment", "pay").spec.template.spec.tolerations)
+      ? object("Deployment", "pay").spec.template.spec.tolerations[0].tolerationSeconds : 300
+    run:
+      - >-
+        kubectl patch deployment pay -p '{"spec":{"template":{"spec":{"tolerations":[
+        {"key":"node.kubernetes.io/unreachable","operator":"Exists","effect":"NoExecute","tolerationSeconds":{value}}]}}}}'
+  replicas:
+    kind: slider
+    options: [1, 2, 3, 4, 5]
+    value: deployment("pay").replicas
+    run: ["kubectl scale deployment pay --replicas={value}"]
 
 steps:
+  - id: weak-spot
+    controls: [power]
+    do:
+      speed: 2
+      goal: '!machine("worker-3").on && machines("worker").filter(m, !m.on).size() == 1'
+      holds: 5s
+      near:
+        several: 'machines("worker").filter(m, !m.on && !m.booting).size() > 1'
+        survived: 'machine("worker-3").on && machines("worker").exists(m, !m.on && !m.booting)'
+        booting: 'machines("worker").exists(m, m.booting)'
+      values: {down: 'machines("worker").filter(m, !m.on && !m.booting).map(m, m.name)'}
+      solution: [power-off worker-3]
+      also:
+        - [power-off worker-2, power-on worker-2, power-off worker-3]
+      half:
+        several: [power-off worker-2, power-off worker-3]
+        survived: [power-off worker-1]
+        booting: [power-off worker-1, power-on worker-1]
+    after: {light: [pod/pay]}
+
   - id: friday
+    start: first
+    retired_phases: [say]
     figures: [control-plane small, traffic plain, workers]
     say: {light: [worker-3]}
     recall: {right: a, about: nobody-left-to-decide/off/predict}
@@ -49,6 +92,7 @@ steps:
     run: {for: 10s, speed: 1}
 
   - id: ask
+    retired_phases: [see, after]
     figures: [workers small]
     predict:
       right: a
@@ -67,6 +111,7 @@ steps:
     say: {light: [heartbeats]}
 
   - id: wait
+    retired_phases: [see]
     figures: [heartbeats worker-3 pay, traffic plain small, workers small]
     predict:
       right: c
@@ -102,11 +147,53 @@ steps:
     see: {right: d, replay: given-up}
 
   - id: told
+    retired_phases: [debrief]
     figures: [heartbeats worker-3 pay, workers small]
     debrief: [plug, ask, wait]
     rule: {about: told/rule}
 
+  - id: faster
+    start: first
+    figures: [traffic plain small, workers]
+    controls: [toleration, power]
+    do:
+      speed: 8
+      # The shop gets 42 payments per second.
+      goal: 'failed("pay") > 100 && failed("pay") <= 42 * 120 && answers("pay") && pods("pay").exists(p, !machine(p.node).on)'
+      retry: 'failed("pay") > 42 * 120'
+      near:
+        too-slow: 'failed("pay") > 42 * 120'
+        counting: 'pods("pay").exists(p, !machine(p.node).on)'
+        missed: 'machines("worker").exists(m, !m.on && !m.booting)'
+        restarting: 'pods("pay").size() > 1'
+        prepared: 'pods("pay").exists(p, p.ready && p.age <= seconds())'
+      values:
+        outage: 'failed("pay") / 42'
+        toleration: *toleration
+        node: 'pods("pay")[0].node'
+      solution:
+        - &shorten >-
+          kubectl patch deployment pay -p '{"spec":{"template":{"spec":{"tolerations":[
+          {"key":"node.kubernetes.io/unreachable","operator":"Exists","effect":"NoExecute","tolerationSeconds":30}]}}}}'
+        - wait 1m
+        - power-off pod/pay
+      also:
+        - [power-off worker-3, *shorten]
+      half:
+        too-slow: [power-off worker-3, wait 2m]
+        counting: [power-off worker-3]
+        missed: [power-off worker-2]
+        restarting: [*shorten]
+        prepared: [*shorten, wait 1m]
+    after: {}
+
+  - id: your-turn
+    figures: [traffic plain small, workers]
+    controls: [replicas, toleration, power]
+    challenge: {speed: 4}
+
   - id: again
+    retired: true
     start: first
     do:
       control: any
@@ -141,6 +228,7 @@ steps:
     after: {}
 
   - id: other
+    optional: true
     start: first
     figures: [heartbeats worker-3 pay known, workers small pay]
     predict:
@@ -161,6 +249,7 @@ steps:
     after: {light: [pod/pay]}
 
   - id: reconnect
+    optional: true
     figures: [heartbeats worker-3 pay known, workers small pay]
     predict:
       right: b
@@ -179,6 +268,7 @@ steps:
   # The same failure in a large cluster. 1,000 workers would run as fast, but every student in a class has a lab,
   # and a lab of that size takes 120 MB.
   - id: hundreds
+    optional: true
     start: new
     lab: {scenario: large, workers: 300}
     figures: [workers worker-57, heartbeats worker-57 known]

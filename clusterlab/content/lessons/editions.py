@@ -32,7 +32,8 @@ def current(whole: Structure) -> Structure:
 def former(whole: Structure) -> Structure:
     """Return the lesson as it was before its rewrite."""
     steps = [replace(step, optional=False) for id in whole.former if (step := whole.step(id))]
-    return replace(whole, steps=steps)
+    # The old opening may now rewind past a new one.
+    return replace(whole, steps=[*(replace(step, start="") for step in steps[:1]), *steps[1:]])
 
 
 def renumber(places: dict[Path, Value], whole: Structure, edition: Structure) -> dict[Path, Value]:

@@ -76,6 +76,7 @@ def class_phases(step: Step) -> list[str]:
         "see": step.see and step.see.right,
         "verdict": step.predict,
         "after": step.after,
+        "challenge": step.challenge,
         "rule": step.rule,
     }
     return [phase for phase, is_there in found.items() if is_there]

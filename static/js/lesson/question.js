@@ -18,9 +18,9 @@ export function question(page) {
   const { run, chosen } = page;
   const { told } = run;
   const asked = told.phase === "recall" && told.recall ? told.recall : run.phase;
-  const kicker = told.phase === "recall" && h("p", { class: "kicker" }, asked.context ? t("Before you start, try this question again")
-    : asked.from?.skipped ? t("Before you start, a warm-up question") : t("Before you start, a quick review"));
-  if (asked.verdict) return [kicker, verdict(asked.verdict), paragraphs(page, asked.after, "first", asked), goOn(page, run.lesson.source === "incident" ? undefined : t("Start the lesson"))];
+  const kicker = told.phase === "recall" && h("p", { class: "kicker" }, asked.context ? t("Try this question again")
+    : asked.from?.skipped ? t("A warm-up question") : t("A quick review"));
+  if (asked.verdict) return [kicker, verdict(asked.verdict), paragraphs(page, asked.after, "first", asked), goOn(page, run.lesson.source === "incident" || told.number > 1 ? undefined : t("Start the lesson"))];
   const answers = [...asked.answers, [UNKNOWN, [["text", t("I don’t know")]]]];
   const areShort = asked.answers.every(([, text]) => text.reduce((sum, [, said]) => sum + said.length, 0) <= SHORT);
   return [

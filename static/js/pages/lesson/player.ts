@@ -134,7 +134,7 @@ export class Player {
   }
 
   get mayPause(): boolean {
-    return (this.isDoing && !this.isLooking) || Boolean(this.challenge) || (this.run.told.phase === "run" && !this.run.told.stop);
+    return (this.isDoing && !this.isLooking) || Boolean(this.challenge) || (this.isExperimenting && !this.lab.store.pace?.paused) || (this.run.told.phase === "run" && !this.run.told.stop);
   }
 
   /** Send an action to the server, and return the run's new state. */

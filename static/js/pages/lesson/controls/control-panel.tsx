@@ -32,10 +32,12 @@ export function ControlPanel({ player }: { player: Player }): VNode | null {
   );
 }
 
-function Group({ controls, control }: Pick<Props, "controls" | "control">): VNode {
+function Group({ controls, control }: Pick<Props, "controls" | "control">): VNode | null {
   const { kind, name, label, has_items: hasItems } = control;
   const Input = kind !== "drag" && INPUTS[kind];
   const items = controls.items(control).filter((item) => !isInPicture(kind, item));
+  // Power buttons on the nodes explain themselves, so their label gives way to other controls.
+  if (kind === "power" && !items.length && controls.all.length > 1) return null;
   const hasOwnLabel = !hasItems && (kind === "button" || kind === "switch");
   return (
     <div class={styles.group} role="group" aria-label={label} data-control={name} data-kind-of-control={kind}>
