@@ -3,7 +3,7 @@ number: 7
 minutes: 12
 picture: node-dies
 lab: {scenario: default}
-figures: [traffic plain, workers]
+shows: [users, services]
 earned: [worker, pod, deployment, control-plane, controller, api, scheduler, notready]
 links:
   - concepts/architecture/nodes
@@ -55,12 +55,10 @@ steps:
   - id: friday
     start: first
     retired_phases: [say]
-    figures: [control-plane small, traffic plain, workers]
     say: {light: [worker-3]}
     recall: {right: a, about: nobody-left-to-decide/off/predict}
 
   - id: plug
-    figures: [traffic plain small, workers]
     predict:
       right: b
       decided: wait
@@ -154,7 +152,6 @@ steps:
 
   - id: faster
     start: first
-    figures: [traffic plain small, workers]
     controls: [toleration, power]
     do:
       speed: 8
@@ -188,7 +185,6 @@ steps:
     after: {}
 
   - id: your-turn
-    figures: [traffic plain small, workers]
     controls: [replicas, toleration, power]
     challenge: {speed: 4}
 

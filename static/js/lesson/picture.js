@@ -49,7 +49,7 @@ export class ViewPicker {
     const { viewport } = this;
     if (view === "nodes") {
       viewport.element.style.fontSize = "";
-      viewport.show(view, h(MachinesView, { store, now: store.now(), size: viewport.size, shows, names, light, select: actions?.select, ...nodes }));
+      viewport.show(view, h(MachinesView, { store, now: store.now(), size: viewport.size, shows, names, light, select: actions?.select, powerButton: actions?.powerButton, ...nodes }));
     } else if (store.tables.namespace) {
       const shown = columns.filter((each) => each !== "uses" || hasUses(store, rows));
       // The ref runs before the pods take off, so they fly to their final places.

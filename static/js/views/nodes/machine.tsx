@@ -12,7 +12,7 @@ import { objectProps, type ViewOptions } from "./scene.ts";
 /** Return the props of a machine's NodeCard. */
 export function machineProps(view: ViewOptions, name: string, kind = "Node") {
   const { isLit, isSelected, onSelect } = objectProps(view, kind, name);
-  return { name, isLit, isSelected, onSelect, "data-name": name, titleProps: { "data-kind": kind }, power: powerButton(view, name) };
+  return { name, isLit, isSelected, onSelect, "data-name": name, titleProps: { "data-kind": kind }, power: view.powerButton?.(name) ?? powerButton(view, name) };
 }
 
 function powerButton({ store, controls }: ViewOptions, name: string): VNode | null {

@@ -1,5 +1,6 @@
 // What every part of the Nodes view is given.
 
+import type { ComponentChildren } from "preact";
 import type { Tables } from "../../cluster/rows.ts";
 import { namesOf } from "../../state/names.js";
 import type { Layout, PodSize } from "./layout.ts";
@@ -59,6 +60,8 @@ export interface ViewOptions {
   select?: PictureActions["select"];
   /** Adds the buttons that change the cluster, and cable dragging. */
   controls?: PictureActions | null;
+  /** Instead of `controls`, a lesson can give some nodes a power button. */
+  powerButton?(node: string): ComponentChildren;
   /** Keeps a place free for a machine that's about to be added. */
   spare?: "worker" | "member" | "";
   /** Draws only this node. */

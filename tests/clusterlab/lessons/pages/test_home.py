@@ -19,7 +19,11 @@ from simulation.scenarios import catalogue
 from tests.clusterlab.classroom.school import Hall, a_browser
 from tests.clusterlab.learner import Learner
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = [
+    pytest.mark.usefixtures("former_lessons"),
+    pytest.mark.slow,
+    pytest.mark.django_db(transaction=True),
+]
 DRAWINGS = Path(settings.BASE_DIR) / "templates" / "drawings"
 NOW = datetime(2026, 3, 1, tzinfo=UTC)
 

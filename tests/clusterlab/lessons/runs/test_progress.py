@@ -12,7 +12,11 @@ from clusterlab.runtime import keys
 from clusterlab.runtime.models import JournalEntry, Lab
 from tests.clusterlab.learner import Learner
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = [
+    pytest.mark.usefixtures("former_lessons"),
+    pytest.mark.slow,
+    pytest.mark.django_db(transaction=True),
+]
 
 
 def at_the_plug() -> Learner:

@@ -1,0 +1,144 @@
+"""A lesson's challenge, from opening its lab to the ending."""
+
+import gzip
+import json
+
+import pytest
+
+from clusterlab import clock
+from clusterlab.content import limits as content_limits
+from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.lessons import limits
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import challenge, jobs
+from clusterlab.runtime import keys
+from clusterlab.runtime import limits as runtime_limits
+from clusterlab.runtime.models import Lab
+from simulation.projection.deltas import apply
+from tests.clusterlab.learner import LESSON, Learner
+
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+
+
+@pytest.fixture
+def learner(monkeypatch) -> Learner:
+    seeds = iter(range(1, 100))
+    monkeypatch.setattr(challenge, "new_seed", lambda: next(seeds))
+    learner = Learner()
+    learner.begin(challenge="1")
+    return learner
+
+
+def solve(learner: Learner) -> None:
+    for line in challenge.get_task(Run.objects.get(), all_lessons()[LESSON]).definition.solution:
+        learner.type(line)
+        learner.serve(seconds=1)
+    learner.act("test")
+
+
+def failed_checks(learner: Learner) -> list[str]:
+    return [each["id"] for each in learner.state["challenge"]["checks"] if each["passed"] is False]
+
+
+def test_only_a_passed_challenge_leads_to_the_ending_and_the_optional_part(learner):
+    assert (learner.state["challenge"]["hints"], learner.state["challenge"]["solution"]) == (
+        [],
+        None,
+    )
+    learner.act("test")
+    learner.act("next")
+    assert failed_checks(learner) == ["serving", "replaced"]
+
+    solve(learner)
+    learner.act("next")
+    assert learner.state["recap"]["challenge"] == "unaided"
+
+    learner.act("optional")
+    assert learner.state["at"] == "other/predict"
+    assert Run.objects.get().done_at is not None
+
+
+def test_a_pass_after_the_solution_only_counts_with_a_new_variant(learner):
+    learner.act("solution")
+    learner.act("reset")
+    solve(learner)
+    learner.act("next")
+    assert learner.state["recap"]["challenge"] == "solution"
+
+    learner.begin(challenge="1")
+    learner.act("hint", n=1)
+    solve(learner)
+    learner.act("next")
+    assert learner.state["recap"]["challenge"] == "solved"
+
+
+def test_a_failed_check_is_replayed_without_storing_a_lab(learner):
+    learner.act("test")
+    labs, url = Lab.objects.count(), f"{learner.lesson}/recording/serving"
+    # The replay shows what was tested, and not what the learner did afterward.
+    learner.type("kubectl scale deployment pay --replicas=3")
+
+    learner.act("watch", check="serving")
+
+    recording, tables = json.loads(gzip.decompress(learner.client.get(url).content)), {}
+    for _, delta in recording["frames"]:
+        tables = apply(tables, delta)
+    assert [line for _, line in recording["commands"]] == ["power-off pod/pay"]
+    assert tables["machine"]["worker-3"]["power"] == "off"
+    assert [pod["node"] for pod in tables["pod"].values() if pod["app"] == "pay"] == ["worker-3"]
+    assert Lab.objects.count() == labs
+    key = keys.recording(challenge.recording_name(Run.objects.get(), "serving"))
+    assert 0 < keys.connection().ttl(key) <= runtime_limits.RECORDING_KEPT_S
+    assert Learner().client.get(url).status_code == 404
+
+
+def test_jumping_to_the_challenge_and_giving_up_completes_nothing(learner):
+    learner.act("skip")
+
+    assert learner.state["number"] == 1
+    assert Run.objects.get().done_at is None
+
+
+def test_a_lost_job_is_queued_again_and_an_outdated_one_is_dropped(learner, settings):
+    def queued() -> int:
+        return keys.connection().llen(f"{settings.REDIS_PREFIX}tasks")
+
+    learner.has_worker = False
+    learner.act("test")
+    run, before = Run.objects.get(), queued()
+    learner.act("poll")
+    assert queued() == before
+    clock.sleep(limits.JOB_RETRY_S)
+    learner.act("poll", serve=False)
+    assert queued() == before + 1
+
+    learner.act("reset", serve=False)
+    jobs.work(run.pk, run.job["id"])
+    learner.act("poll", serve=False)
+    assert failed_checks(learner) == []
+
+
+def test_tests_are_limited_in_size_and_number(learner, monkeypatch):
+    monkeypatch.setattr(content_limits, "SANDBOX_EVENTS_MAX", 10)
+    monkeypatch.setattr(limits, "JOBS_PER_HOUR", 1)
+
+    learner.act("test")
+
+    assert (learner.state["job_error"], learner.state["challenge"]["passed"]) == ("too-busy", False)
+    assert learner.act("test").status_code == 429
+
+
+def test_a_run_from_before_the_rewrite_keeps_its_steps_and_can_take_the_challenge():
+    learner = Learner()
+    learner.begin()
+    Run.objects.update(is_former=True, step="friday", phase="say")
+
+    learner.look()
+    assert (learner.state["at"], learner.state["number"], learner.state["of"]) == (
+        "friday/say",
+        1,
+        10,
+    )
+
+    learner.begin(challenge="1")
+    assert learner.state["challenge"]["is_open"]
