@@ -5,6 +5,9 @@ from simulation.kernel.units import MINUTE, SECOND, Duration
 LEDGER_ENTRIES_MAX = 1_500
 """Ledger entries that "Why?" can trace back through. The default lab writes about 40 a minute."""
 
+COMPONENT_LOG_LINES_MAX = 100
+"""Lines stored in the log of a cluster component, such as the scheduler. Every checkpoint includes them."""
+
 CAUSES_MAX = 4
 """Causes per ledger entry: the trigger, then its conditions. Readers can't follow more."""
 

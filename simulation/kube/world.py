@@ -5,7 +5,7 @@ that they affect, store changes to watches, and watch events to processes. It ma
 code outside kube/ may refer to it; components see it through their own protocols (see `cluster.py`).
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Any, Self
 from weakref import ref
@@ -28,7 +28,7 @@ from simulation.kernel.change_tracker import ChangeTracker
 from simulation.kernel.dice import Dice
 from simulation.kernel.timeline import Event, Timeline
 from simulation.kernel.units import Duration, Instant
-from simulation.kube import controllers
+from simulation.kube import controllers, system_logs
 from simulation.kube.api import health, kubernetes_service, reads, server, watches
 from simulation.kube.api.health import ServerHealth
 from simulation.kube.api.history import VirtualHistory
@@ -52,6 +52,7 @@ from simulation.kube.faults.timers import FAULT_HANDLERS
 from simulation.kube.kubelet import (
     apiserver_liveness,
     app_events,
+    component_logs,
     eviction,
     kubelet,
     script_events,
@@ -246,6 +247,16 @@ class World(Cluster):
     def fault(self, key: str, subject: str, **params: str | int) -> int:
         return record_fault(self, key, subject, params)
 
+    def story(
+        self, key: str, subject: str, /, causes: tuple[int, ...] = (), **params: str | int
+    ) -> int:
+        number = super().story(key, subject, causes, **params)
+        system_logs.on_story(self, self.ledger.entries[number].reason)
+        return number
+
+    def log(self, node: str, pod: str, lines: Sequence[str], topic: str = "") -> None:
+        component_logs.write_log(self, node, pod, lines, topic)
+
     def queue_node(self, node: str, causes: tuple[int, ...]) -> None:
         self.manager.queue(self, heartbeats.CONTROLLER, node, causes)
 
@@ -258,6 +269,7 @@ class World(Cluster):
             self._on_non_pod_commit(change)
         if policies.affects_filtering(self, change):
             self.traffic_changed()
+        system_logs.on_commit(self, change)
         for observer in self.observers:
             observer(change)
 
@@ -280,6 +292,7 @@ class World(Cluster):
         if self.control_plane():
             self.consensus.links_changed(self.now, before_ticks=before_ticks)
             self.leadership.review(self)
+            system_logs.log_etcd(self)
             self.watches.connections_changed(self)
             self._review(cause)
         self.traffic_changed(cause)
@@ -360,6 +373,8 @@ class World(Cluster):
         self.marks.add(node)
         processes.on_container_started(self, node, container)
         control_plane.on_component_started(self, node, container)
+        if container == "etcd":
+            system_logs.log_etcd(self)
 
     def on_client_changed(self, pod: Pod, container: str, request: PollingRequest | None) -> None:
         self.traffic.settle(self)
@@ -418,6 +433,7 @@ class World(Cluster):
         if watch.name in self.machines:
             solver.freeze_proxy_cache(self, watch.name)
             kubelet.on_disconnected(self, watch.name)
+            system_logs.on_watch_lost(self, watch.name)
 
     def on_watch_events(self, watch: Watch, changes: list[Change]) -> None:
         if watch.name == manager.PROCESS:
@@ -454,6 +470,9 @@ class World(Cluster):
 
     def _on_applied(self, member: str, index: int, term: int, data: Any, now: Instant) -> None:
         self.api.applied(self, member, index, term, data if isinstance(data, int) else None)
+        if not isinstance(data, int):
+            # Followers learn of a new leader from its empty entry.
+            system_logs.log_etcd(self)
         if member in self.api.state.servers:
             self.watches.news(self, member)
 
@@ -462,6 +481,7 @@ class World(Cluster):
 
     def _on_member_changed(self, member: str, role: Role, term: int, now: Instant) -> None:
         self.leadership.member_changed(self, member, role, term)
+        system_logs.log_etcd(self)
 
 
 CONSENSUS_PURPOSES = (

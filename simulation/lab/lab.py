@@ -18,6 +18,7 @@ from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant
 from simulation.kube.api.registry.migration import migrate_objects
 from simulation.kube.api.rest.outbox import REPLY_PURPOSE, Outbox
+from simulation.kube.kubelet.component_logs import drop_resolved_failures
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.world_state import WorldState
 from simulation.kubectl.session import SessionsState
@@ -141,6 +142,7 @@ class Lab:
         world = initial_world.create_world(genesis.seed, genesis.content, Calendar(genesis.born_at))
         lab = cls(genesis, world)
         lab.advance(initial_world.OPENS_AT)
+        drop_resolved_failures(world)
         add_school_images(world, genesis)
         # Checkpoints don't keep old changes. If they were kept here, a new watch would replay them instead of
         # listing, and this lab would differ from a thawed copy.

@@ -9,6 +9,7 @@ LINES = {
     "image-assumed-success": "ClusterLab note: the lab doesn't know what {image} does, and assumes that it succeeds after a few seconds.",
     "image-assumed-running": "ClusterLab note: the lab doesn't know what {image} does, and assumes that it starts and accepts connections on any port.",
     "image-assumed-listening": "ClusterLab note: the lab doesn't know what {image} does, and assumes that it starts and listens on its declared ports ({ports}).",
+    "ingress-logs-failures": "ClusterLab note: this log shows only failed requests, with one sample for each failure in steady traffic.",
     "image-log-not-simulated": "ClusterLab note: the lab doesn't simulate the log of {image}.",
     "input-not-passed": "ClusterLab note: the lab doesn't pass this input to the container's command. Start the pod first, then send the input with `kubectl exec -i`.",
     "traffic-not-logged": "ClusterLab note: this pod also gets steady traffic, which isn't logged request by request.",

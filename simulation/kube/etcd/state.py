@@ -8,12 +8,18 @@ from typing import Any, Protocol
 
 import msgspec
 
+from simulation.kernel.dice import Dice
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Duration, Instant
 from simulation.kube.etcd.quiescence import Quiescence
 from simulation.raft.member import Member
 from simulation.raft.messages import Message
 from simulation.raft.roles import Role
+
+
+def member_id(dice: Dice, name: str) -> int:
+    """Return a member's ID, which etcdctl and the logs print in hexadecimal."""
+    return dice.below(1 << 60, "etcd member id", name)
 
 
 class Network(Protocol):

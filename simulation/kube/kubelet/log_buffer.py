@@ -48,7 +48,7 @@ def _latest_output(log: list[LogLine]) -> list[LogLine]:
 
 def rotate_log(each: ContainerRun) -> None:
     """Start an empty log for a container's next instance, and keep the last one for `logs --previous`."""
-    each.previous_log, each.log = each.log, UNSET
+    each.previous_log, each.log, each.log_topics = each.log, UNSET, UNSET
 
 
 def stored_lines(each: ContainerRun, is_previous: bool) -> list[LogLine]:

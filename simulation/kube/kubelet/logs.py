@@ -13,6 +13,7 @@ from simulation.kernel.messages import message, phrase, record
 from simulation.kernel.units import FOREVER, SECOND, Duration, Instant
 from simulation.kube.kubelet.assumptions import program_notes
 from simulation.kube.kubelet.cluster import KubeletCluster
+from simulation.kube.kubelet.component_logs import startup_lines
 from simulation.kube.kubelet.connectivity import logs_error
 from simulation.kube.kubelet.log_buffer import stored_lines
 from simulation.kube.kubelet.pod_state import ContainerRun, PodRun, effective_spec, find_exit
@@ -20,6 +21,7 @@ from simulation.kube.kubelet.programs import old_scripts, scripts
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import ContainerStatus, Pod
 from simulation.kube.rules.container_process import infer_process
+from simulation.kube.rules.log_formats import with_date
 from simulation.kube.store.writes import Refused
 from simulation.machines.engine_state import LogLine
 from simulation.machines.machine import process_key
@@ -194,6 +196,9 @@ def _merge(
             ScheduledLogLine(after, f"{cluster.calendar.date_of(started + after):%H:%M:%S} {text}")
             for after, text in said
         )
+    elif not behavior.script and (startup := startup_lines(container.image)):
+        lines = [LogLine(started, text) for text in startup] + lines
+        lines = [LogLine(one.at, with_date(cluster.calendar, one.at, one.text)) for one in lines]
     elif not (says or behavior.script or behavior.is_shell or _has_log(profile)):
         notes = notes or [phrase("image-log-not-simulated", image=container.image)]
         says = (ScheduledLogLine(0, notes[0].text),)

@@ -206,6 +206,8 @@ class ContainerRun(State):
     log: list[LogLine] | UnsetType = UNSET
     """The latest lines that can't be computed when the log is read. See `kubelet/log_buffer.py`."""
     previous_log: list[LogLine] | UnsetType = UNSET
+    log_topics: dict[str, list[int]] | UnsetType = UNSET
+    """For a cluster component: checksums of the logged lines that still apply, by topic."""
 
 
 def find_exit(each: ContainerRun, started: Instant) -> ContainerExit | None:

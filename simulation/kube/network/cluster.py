@@ -1,5 +1,6 @@
 """The cluster interface for networking."""
 
+from collections.abc import Sequence
 from typing import Protocol
 
 from simulation.containers.apps.protocol import AppRequest, AppResponse, Call, Changes, Connect
@@ -27,6 +28,12 @@ class NetworkCluster(CoreCluster, Room, Protocol):
 
     def on_request_served(self, pod: Pod, port: int, changes: Changes) -> None:
         """Called with the side effects of a request that was really sent."""
+
+    def log(self, node: str, pod: str, lines: Sequence[str], topic: str = "") -> None:
+        """Add lines to the log of a cluster component.
+
+        With a topic, the lines describe a current state, and only those that are new since the last call are added.
+        """
 
     def dependencies_of(self, pod: Pod, container: str) -> list[Call]:
         """Return the calls that a container's app keeps making."""

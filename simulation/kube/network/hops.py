@@ -47,6 +47,14 @@ def add_fact(hops: list[Hop], fact: Fact) -> None:
     hops[-1] = replace(hops[-1], facts=(*hops[-1].facts, fact))
 
 
+class ComponentLog(Record):
+    """Lines that an ingress controller or CoreDNS logs about a request."""
+
+    node: str
+    pod: str
+    lines: tuple[str, ...]
+
+
 class Trace(Record):
     """What became of a request."""
 
@@ -77,6 +85,7 @@ class Trace(Record):
     calls: "tuple[TracedCall, ...]" = ()
     """The calls that the pod made while it handled the request."""
     is_dns_down: bool = False
+    logs: tuple[ComponentLog, ...] = ()
 
     def as_reply(self) -> Reply:
         """Return the result as an app that made the request sees it."""
@@ -87,7 +96,9 @@ class Trace(Record):
     @property
     def has_side_effects(self) -> bool:
         """Return whether the request, or a call that it caused, logs or writes anything."""
-        return bool(self.changes) or any(each.trace.has_side_effects for each in self.calls)
+        return bool(self.changes or self.logs) or any(
+            each.trace.has_side_effects for each in self.calls
+        )
 
 
 class TracedCall(Record):

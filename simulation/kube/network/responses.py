@@ -118,6 +118,8 @@ def apply_side_effects(cluster: NetworkCluster, done: Trace) -> None:
     """Store what the apps logged and wrote while they handled a request."""
     for each in done.calls:
         apply_side_effects(cluster, each.trace)
+    for log in done.logs:
+        cluster.log(log.node, log.pod, log.lines)
     pod = cluster.store.get(Pod, done.pod) if done.changes else None
     if pod is not None:
         cluster.on_request_served(pod, done.port, done.changes)

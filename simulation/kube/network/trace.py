@@ -32,6 +32,7 @@ from simulation.kube.network.hops import (
     OUTSIDE,
     REFUSED,
     UNRESOLVED_HOST,
+    ComponentLog,
     Hop,
     Request,
     Trace,
@@ -173,24 +174,25 @@ def trace_from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace
             request,
         )
     address, spent = request.host, 0
+    logs: tuple[ComponentLog, ...] = ()
     address = lookup_host_alias(pod, address) or address
     sender = _Sender(pod.spec.node_name, PacketFilter(cluster, pod), pod.metadata.uid)
     if not _is_address(address):
         found = resolver.lookup(cluster, pod, request.host, request.seed)
         add_fact(hops, _name_lookup(sender, found))
-        spent = found.took_ms
+        spent, logs = found.took_ms, resolver.query_logs(cluster, pod, request.host, found)
         server = found.server.rpartition("/")[2] or "dns"
         if not found.addresses:
             status = found.why or f"{found.name}: {', '.join(found.aliases) or found.status}"
             hops.append(Hop(spent, server, status))
             is_down = found.status == resolver.TIMED_OUT
-            return Trace(0, "", spent, tuple(hops), UNRESOLVED_HOST, is_dns_down=is_down)
+            return Trace(0, "", spent, tuple(hops), UNRESOLVED_HOST, is_dns_down=is_down, logs=logs)
         address = cluster.dice.pick(
             found.addresses, "dns answer", found.name, request.seed_at(cluster.now)
         )
         hops.append(Hop(spent, server, phrase("hop-resolved", name=found.name, address=address)))
     if request.app_protocol == DNS:
-        return Trace(200, "", spent, tuple(hops), address=address, body="")
+        return Trace(200, "", spent, tuple(hops), address=address, body="", logs=logs)
     if address == LOAD_BALANCER_ADDRESS:
         add_fact(hops, Connection(sender.guard.sender, address, request.port))
         why = sender.guard.to_address(address, INTERNET, request.port)
@@ -207,7 +209,7 @@ def trace_from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace
         there = replace(request, host=address, header=header)
         done = _connected(cluster, sender, there, hops, spent)
         done = _respond(cluster, done, request)
-    return replace(done, address=address)
+    return replace(done, address=address, logs=(*logs, *done.logs))
 
 
 def _name_lookup(sender: _Sender, found: resolver.Lookup) -> NameLookup:

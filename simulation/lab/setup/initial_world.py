@@ -34,6 +34,7 @@ from simulation.kube.objects.workload import DaemonSet
 from simulation.kube.rules.zones import POOL_LABEL
 from simulation.kube.settings import Settings
 from simulation.kube.store.writes import Committed, Refused, Write
+from simulation.kube.system_logs import log_etcd
 from simulation.kube.world import World
 from simulation.kube.world_state import WorldState
 from simulation.lab.setup import initial_pods, servers
@@ -100,6 +101,7 @@ def _found(world: World, scenario: dict[str, Any], calendar: Calendar) -> None:
     for server in world.api.state.servers.values():
         server.seen = world.store.version
     _elect_processes(world)
+    log_etcd(world)
 
 
 def _plug_in(world: World, scenario: dict[str, Any]) -> None:

@@ -11,12 +11,14 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
 from simulation.kube.network.dns import resolver
 from simulation.kube.network.dns.pod_config import NAMESERVER, NONE, get_pod_dns, lookup_host_alias
+from simulation.kube.network.hops import Trace
 from simulation.kube.network.proxy_cache import get_service_map
 from simulation.kube.objects.pod import Pod
-from simulation.kube.world import World
 from simulation.shell.coreutils.date import date
 from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.shell.output import Output
+from simulation.terminal.programs.http_client import commit_request
+from simulation.terminal.world import TerminalWorld
 
 ADDRESS = re.compile(r"[0-9]{1,3}(\.[0-9]{1,3}){3}")
 SORTS = ("A", "AAAA", "ANY", "CNAME", "MX", "NS", "PTR", "SOA", "SRV", "TXT")
@@ -42,10 +44,16 @@ class Reply(Record):
     took_ms: Duration = 0
 
 
-def reply(world: World, pod: Pod, name: str, sort: str) -> Reply:
+def _lookup(world: TerminalWorld, pod: Pod, name: str) -> resolver.Lookup:
+    found = resolver.lookup(world, pod, name)
+    commit_request(world, Trace(0, "", 0, (), logs=resolver.query_logs(world, pod, name, found)))
+    return found
+
+
+def reply(world: TerminalWorld, pod: Pod, name: str, sort: str) -> Reply:
     """Ask for the records of a name; one that ends with a dot is taken as it stands."""
     if sort not in ("PTR", "SRV"):
-        found = resolver.lookup(world, pod, name)
+        found = _lookup(world, pod, name)
         chain = (found.name, *found.aliases)
         records = [(one, "CNAME", f"{other}.") for one, other in pairwise(chain)]
         if sort in ("A", "ANY"):
@@ -68,7 +76,7 @@ def reply(world: World, pod: Pod, name: str, sort: str) -> Reply:
     return Reply(status, full, tuple(records), heard.asked, heard.took_ms)
 
 
-def asking(world: World, pod: Pod, program: str, server: str) -> Pod:
+def asking(world: TerminalWorld, pod: Pod, program: str, server: str) -> Pod:
     """Return a pod as it is while it asks the name server that a line names; none is its usual one."""
     if not server:
         return pod
@@ -100,7 +108,7 @@ OLD = ("busybox:1.28", "busybox:1.27")
 """Images whose nslookup has an older output format. Most tutorials use the first and show its output."""
 
 
-def nslookup(world: World, pod: Pod, words: list[str]) -> Output:
+def nslookup(world: TerminalWorld, pod: Pod, words: list[str]) -> Output:
     """Answer `nslookup [-type=SORT] NAME [SERVER]`."""
     names = [word for word in words[1:] if not word.startswith("-")]
     if not names:
@@ -130,9 +138,9 @@ def nslookup(world: World, pod: Pod, words: list[str]) -> Output:
     return Output(f"{'' if sort == 'PTR' else head}{text}\n")
 
 
-def _as_before(world: World, pod: Pod, name: str) -> Output:
+def _as_before(world: TerminalWorld, pod: Pod, name: str) -> Output:
     """Print what BusyBox 1.28 finds: each address, and the name that belongs to it."""
-    found = resolver.lookup(world, pod, REACHABLE if ADDRESS.fullmatch(name) else name)
+    found = _lookup(world, pod, REACHABLE if ADDRESS.fullmatch(name) else name)
     is_silent = found.status == resolver.TIMED_OUT
     addresses = (name,) if ADDRESS.fullmatch(name) and not is_silent else found.addresses
 
@@ -158,7 +166,7 @@ WORDED = {
 # --- dig
 
 
-def dig(world: World, pod: Pod, words: list[str]) -> Output:
+def dig(world: TerminalWorld, pod: Pod, words: list[str]) -> Output:
     """Answer `dig [@SERVER] [TYPE] NAME [+short] [+search]`."""
     given = [word for word in words[1:] if not word.startswith(("+", "-", "@")) and word != "IN"]
     sorts = [word.upper() for word in given if word.upper() in SORTS]
@@ -195,7 +203,7 @@ def dig(world: World, pod: Pod, words: list[str]) -> Output:
 # --- host, getent
 
 
-def host(world: World, pod: Pod, words: list[str]) -> Output:
+def host(world: TerminalWorld, pod: Pod, words: list[str]) -> Output:
     """Answer `host [-t TYPE] NAME`."""
     sort = words[words.index("-t") + 1].upper() if "-t" in words[:-1] else "A"
     names = [word for word in words[1:] if not word.startswith("-") and word.upper() != sort]
@@ -219,20 +227,20 @@ def host(world: World, pod: Pod, words: list[str]) -> Output:
     return Output(text or f"{found.name} has no {sort} record\n")
 
 
-def getent(world: World, pod: Pod, words: list[str]) -> Output:
+def getent(world: TerminalWorld, pod: Pod, words: list[str]) -> Output:
     """Answer `getent hosts NAME`: what a program gets that asks the C library."""
     if len(words) != 3 or words[1] not in ("ahosts", "ahostsv4", "hosts"):
         raise not_simulated_error(" ".join(words), "getent hosts NAME")
     address = lookup_host_alias(pod, words[2])
     if address:
         return Output(f"{address:<15} {words[2]}\n")
-    found = resolver.lookup(world, pod, words[2])
+    found = _lookup(world, pod, words[2])
     name = found.aliases[-1] if found.aliases else found.name
     text = "".join(f"{each:<15} {name}\n" for each in found.addresses)
     return Output(text, "", 0 if text else NOT_THERE, took_ms=found.took_ms)
 
 
-PROGRAMS: dict[str, Callable[[World, Pod, list[str]], Output]] = {
+PROGRAMS: dict[str, Callable[[TerminalWorld, Pod, list[str]], Output]] = {
     "dig": dig,
     "getent": getent,
     "host": host,

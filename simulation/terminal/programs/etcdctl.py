@@ -9,6 +9,7 @@ from typing import Any
 
 from simulation.kernel.messages import message
 from simulation.kernel.records import Record
+from simulation.kube.etcd.state import member_id
 from simulation.kube.kubelet.static_pods.kubeadm import ETCD_VERSION
 from simulation.kube.world import World
 from simulation.shell.errors import CommandError, not_simulated_error
@@ -111,10 +112,6 @@ def _peer_address(world: World, name: str) -> str:
     return f"https://{world.machines[name].address}:{PEER_PORT}"
 
 
-def _number(world: World, name: str) -> int:
-    return world.dice.below(1 << 60, "etcd member id", name)
-
-
 def _cluster_number(world: World) -> int:
     return world.dice.below(1 << 60, "etcd cluster id")
 
@@ -149,7 +146,7 @@ def _status(world: World, asked: Asked) -> Output:
 def _status_row(world: World, address: str, name: str, member: dict[str, Any]) -> list[str]:
     free = round(100 * (DB_BYTES - DB_BYTES_IN_USE) / DB_BYTES)
     return [
-        address, f"{_number(world, name):x}", ETCD_VERSION, STORAGE_VERSION, _size(DB_BYTES),
+        address, f"{member_id(world.dice, name):x}", ETCD_VERSION, STORAGE_VERSION, _size(DB_BYTES),
         _size(DB_BYTES_IN_USE), f"{free}%", "0 B", _truth(member["role"] == "leader"),
         _truth(_is_learner(world, name)), str(member["term"]), str(member["last"]),
         str(member["commit"]), _errors(world, name), "", "false",
@@ -161,7 +158,7 @@ def _status_json(world: World, address: str, name: str, member: dict[str, Any]) 
     status: dict[str, Any] = {
         "header": {
             "cluster_id": _cluster_number(world),
-            "member_id": _number(world, name),
+            "member_id": member_id(world.dice, name),
             "revision": server.seen if server is not None else 0,
             "raft_term": member["term"],
         },
@@ -169,7 +166,7 @@ def _status_json(world: World, address: str, name: str, member: dict[str, Any]) 
         "dbSize": DB_BYTES,
     }
     if member["leader"]:
-        status["leader"] = _number(world, str(member["leader"]))
+        status["leader"] = member_id(world.dice, str(member["leader"]))
     status |= {
         "raftIndex": member["last"], "raftTerm": member["term"], "raftAppliedIndex": member["commit"],
     }  # fmt: skip
@@ -232,7 +229,7 @@ def _members(world: World, asked: Asked) -> Output:
     if asked.form != "json":
         rows = [
             [
-                f"{_number(world, name):x}", "started", name, _peer_address(world, name),
+                f"{member_id(world.dice, name):x}", "started", name, _peer_address(world, name),
                 _address(world, name), _truth(_is_learner(world, name)),
             ]
             for name in names
@@ -241,7 +238,7 @@ def _members(world: World, asked: Asked) -> Output:
     asked_of = next((name for name in names if world.is_up(name)), names[0])
     members = [
         {
-            "ID": _number(world, name), "name": name, "peerURLs": [_peer_address(world, name)],
+            "ID": member_id(world.dice, name), "name": name, "peerURLs": [_peer_address(world, name)],
             "clientURLs": [_address(world, name)],
             **({"isLearner": True} if _is_learner(world, name) else {}),
         }
@@ -249,7 +246,7 @@ def _members(world: World, asked: Asked) -> Output:
     ]  # fmt: skip
     header = {
         "cluster_id": _cluster_number(world),
-        "member_id": _number(world, asked_of),
+        "member_id": member_id(world.dice, asked_of),
         "raft_term": world.consensus.rows(world.now)[asked_of]["term"],
     }
     return Output(_json({"header": header, "members": members}))

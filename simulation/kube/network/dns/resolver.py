@@ -16,6 +16,7 @@ from simulation.kube.network.dns import external_sites
 from simulation.kube.network.dns.pod_config import NAMESERVER, PUBLIC_SERVERS, get_pod_dns
 from simulation.kube.network.endpoints import resolve_target
 from simulation.kube.network.flows import RESPONDS, SILENT
+from simulation.kube.network.hops import ComponentLog
 from simulation.kube.network.ingress.handler import best_host_match
 from simulation.kube.network.policies import PacketFilter
 from simulation.kube.network.proxy_cache import get_service_map
@@ -113,6 +114,27 @@ def lookup(cluster: NetworkCluster, pod: Pod, name: str, seed: int | None = None
     asked = resolver.servers[0] if resolver.servers else LOOPBACK
     return Lookup(
         TIMED_OUT, name, took_ms=max(spent, ATTEMPT_TIMEOUT), why=why, asked=asked, silent=silent
+    )
+
+
+def query_logs(
+    cluster: NetworkCluster, pod: Pod, name: str, found: Lookup
+) -> tuple[ComponentLog, ...]:
+    """Return what CoreDNS logs about a lookup: failed forwarding, and each query if the `log` plugin is on."""
+    blocks, lines = _settings(cluster) if found.server else (), []
+    is_verbose = any(each.all("log") for each in blocks)
+    for full in get_pod_dns(pod).candidates(name.lower()) if blocks else ():
+        status = _ask_pod(cluster, found.server, [full], full)[0]
+        if is_verbose:
+            lines.append(f'[INFO] {pod.status.pod_ip} - "A IN {full}. udp" {status}')
+        if status == SERVFAIL and (servers := route_query(blocks, full).forward):
+            lines.append(f"[ERROR] plugin/errors: 2 {full}. A: read udp {servers[0]}: i/o timeout")
+        if status != NXDOMAIN:
+            break
+    return (
+        (ComponentLog(_node_of(cluster, found.server), found.server, tuple(lines)),)
+        if lines
+        else ()
     )
 
 

@@ -25,6 +25,7 @@ from simulation.kube.network.ingress.handler import (
     handle_request,
 )
 from simulation.kube.network.ingress.tables import IngressTables
+from simulation.kube.network.nginx.logs import with_request_log
 from simulation.kube.network.nginx.rate_limits import check_rate_limit
 from simulation.kube.network.nginx.upstreams import IngressRequest, RequestKey, serve_request
 from simulation.kube.network.proxy_cache import get_ingress_tables
@@ -100,7 +101,8 @@ def trace_in_controller(
     visit = IngressRequest(
         cluster, controller, tables, asked, judged, _key(cluster, request), request
     )
-    done = serve_request(visit, hops, spent)
+    arrival = len(hops) - 1
+    done = with_request_log(controller, request, serve_request(visit, hops, spent), arrival)
     if certificate is None:
         return done
     strict = {"Strict-Transport-Security": STRICT} if certificate.secret and judged.rule else {}

@@ -13,12 +13,14 @@ from simulation.kube.network.flows import (
     RetryPolicy,
     Target,
 )
+from simulation.kube.network.hops import Request
 from simulation.kube.network.ingress.annotations.rate_limit import RateLimit
 from simulation.kube.network.ingress.handler import NginxRequest
 from simulation.kube.network.ingress.routing import RouteRule
 from simulation.kube.network.ingress.tables import IngressTables
 from simulation.kube.network.load_patterns import weight_targets
 from simulation.kube.network.nginx.frontend import call_external_auth
+from simulation.kube.network.nginx.logs import sample_failures
 from simulation.kube.network.nginx.rate_limits import LIMITED, allowed_rate, connection_limited_rate
 from simulation.kube.network.nginx.upstream_targets import resolve_upstream_targets
 from simulation.kube.network.nginx.upstreams import order_by_hash
@@ -49,6 +51,7 @@ class Passed(Record):
     service: str = ""
     """The Service port that they are for, if they are for any, and its canary."""
     canary: str = ""
+    log: tuple[str, ...] = ()
 
 
 def solve_ingress_flow(
@@ -65,6 +68,7 @@ def solve_ingress_flow(
     if options.throttle is not None:
         total = _asked_of(cluster, controller, end.rule) // count
         passing = allowed_rate(options.throttle, rate, total)
+    log: list[str] = []
     parts = [Rates(failed={LIMITED: rate - passing} if rate > passing else {})]
     late = ROUND_TRIPS * cluster.links.round_trip_lag(INTERNET, controller.pod.spec.node_name)
     asked = _first(name)
@@ -81,7 +85,9 @@ def solve_ingress_flow(
         spread = weight_targets(cluster.traffic.state.routes[name], backend, halved)
         solved = _solved(part, spread, build_retry_policy(options, late), options.throttle)
         parts += [graph.deliver(each, spread, end.host, end.path) for each in solved]
-    return Passed(tuple(parts), service, canary)
+        if part:
+            log += sample_failures(Request(end.host, end.path), backend, spread, solved)
+    return Passed(tuple(parts), service, canary, log=tuple(log))
 
 
 def _first(name: str) -> NginxRequest:

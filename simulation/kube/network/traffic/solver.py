@@ -12,6 +12,7 @@ from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.endpoints import ingress_pods, is_serving, rps_per_core
 from simulation.kube.network.flows import Rates
 from simulation.kube.network.metrics.server import get_scrape_schedule
+from simulation.kube.network.nginx.logs import log_missing_endpoints
 from simulation.kube.network.proxy_cache import get_ingress_tables, get_service_map
 from simulation.kube.network.routes import PODS, SolverInputs, balancer_address
 from simulation.kube.network.state import FrozenProxyCache
@@ -19,6 +20,7 @@ from simulation.kube.network.traffic import callers, clients, failures, load_bal
 from simulation.kube.network.traffic.call_graph import CallGraph
 from simulation.kube.network.traffic.ingress_flow import IngressController, solve_ingress_flow
 from simulation.kube.network.traffic.service_flow import forwarding_nodes, solve_service_flow
+from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.machines.links import INTERNET
 
@@ -79,6 +81,8 @@ def solve(cluster: NetworkCluster, event: Event) -> None:
     cluster.traffic.settle(cluster)
     _check_rotation(cluster)
     controllers = _controllers(cluster)
+    for each in controllers:
+        log_missing_endpoints(cluster, each.pod, each.tables)
     before = failures.failing_services(state.routes)
     callers.drop_exited(cluster)
     graph = _solve_rates(CallGraph(cluster), controllers)
@@ -236,6 +240,9 @@ def _rates_of(
             continue
         found = solve_ingress_flow(graph, controller, name, share, count)
         parts += found.parts
+        cluster.log(
+            controller.pod.spec.node_name, key_of(controller.pod), found.log, f"route {name}"
+        )
         service, canary = found.service or service, found.canary if found.service else canary
     return combine(parts), service.partition(":")[0], canary.partition(":")[0]
 

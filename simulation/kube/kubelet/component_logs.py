@@ -1,0 +1,82 @@
+"""Log storage for the cluster's own components, and the lines that they print when they start."""
+
+from collections.abc import Sequence
+from zlib import crc32
+
+from msgspec import UNSET
+
+from simulation.kernel.messages import message
+from simulation.kube.kubelet.cluster import KubeletCluster
+from simulation.kube.kubelet.log_buffer import append_log
+from simulation.kube.limits import COMPONENT_LOG_LINES_MAX
+from simulation.kube.rules.log_formats import json_log, klog
+from simulation.machines.machine import process_key
+
+CANDIDATE = klog("I", "leaderelection.go:257", "attempting to acquire leader lease kube-system/")
+INGRESS_IMAGE = "registry.k8s.io/ingress-nginx/controller"
+STARTUP = {
+    "registry.k8s.io/coredns/coredns": (".:53", "CoreDNS-VERSION", "linux/amd64"),
+    "registry.k8s.io/etcd": (
+        json_log("info", "starting etcd server", {"local-server-version": "VERSION"}),
+    ),
+    INGRESS_IMAGE: (
+        "NGINX Ingress controller",
+        "  Release:       vVERSION",
+        klog("I", "nginx.go:273", '"Starting NGINX Ingress controller"'),
+    ),
+    "registry.k8s.io/kube-controller-manager": (
+        klog("I", "controllermanager.go:191", '"Starting" version="vVERSION"'),
+        f"{CANDIDATE}kube-controller-manager...",
+    ),
+    "registry.k8s.io/kube-scheduler": (
+        klog("I", "server.go:175", '"Starting Kubernetes Scheduler" version="vVERSION"'),
+        f"{CANDIDATE}kube-scheduler...",
+    ),
+}
+
+
+def startup_lines(image: str) -> list[str]:
+    """Return the first lines of a component's log, or nothing if the image isn't a component's."""
+    name, _, tag = image.partition("@")[0].partition(":")
+    version = tag.removeprefix("v").partition("-")[0]
+    note = [message("ingress-logs-failures")] if name == INGRESS_IMAGE else []
+    return note + [line.replace("VERSION", version) for line in STARTUP.get(name, ())]
+
+
+def write_log(
+    cluster: KubeletCluster, node: str, pod: str, lines: Sequence[str], topic: str
+) -> None:
+    """Add lines to a component's log if it's running. See `NetworkCluster.log`."""
+    kubelet = cluster.kubelets.state.kubelets.get(node)
+    run = next((one for one in kubelet.pods.values() if one.key == pod), None) if kubelet else None
+    if run is None or node not in cluster.machines:
+        return
+    container = run.pod.spec.containers[0]
+    each = run.container(container.name)
+    is_running = process_key(run.uid, container.name) in cluster.machines[node].processes
+    if each is None or not is_running or container.image.partition(":")[0] not in STARTUP:
+        return
+    if topic:
+        topics = dict(each.log_topics or {})
+        current = {_checksum(line): line for line in lines}
+        before = set(topics.pop(topic, ()))
+        lines = [line for checksum, line in current.items() if checksum not in before]
+        if current:
+            topics[topic] = list(current)
+        each.log_topics = dict(sorted(topics.items())) or UNSET
+    append_log(each, cluster.now, lines)
+    if each.log:
+        del each.log[:-COMPONENT_LOG_LINES_MAX]
+
+
+def drop_resolved_failures(cluster: KubeletCluster) -> None:
+    """Remove the ingress controllers' lines that no longer apply, so a new lab doesn't report its warm-up as an outage."""
+    for kubelet in cluster.kubelets.state.kubelets.values():
+        for each in (one for run in kubelet.pods.values() for one in run.containers.values()):
+            if each.log and each.image.startswith(INGRESS_IMAGE):
+                current = {one for topic in (each.log_topics or {}).values() for one in topic}
+                each.log = [line for line in each.log if _checksum(line.text) in current] or UNSET
+
+
+def _checksum(line: str) -> int:
+    return crc32(line.encode(errors="replace"))

@@ -1,0 +1,101 @@
+"""The ingress controller's log: failed requests, upstream errors and Services without endpoints."""
+
+from collections.abc import Iterable
+
+from msgspec.structs import replace
+
+from simulation.kernel.messages import Message
+from simulation.kube.limits import TRIES_MAX
+from simulation.kube.network.cluster import NetworkCluster
+from simulation.kube.network.facts import Connection, EndpointLookup
+from simulation.kube.network.flows import REFUSES, RESPONDS, Rates, Target
+from simulation.kube.network.hops import ComponentLog, Request, Trace
+from simulation.kube.network.ingress.gateways import NOBODY
+from simulation.kube.network.ingress.handler import USER_ADDRESS
+from simulation.kube.network.ingress.tables import IngressTables, backends_of
+from simulation.kube.objects.kinds import key_of
+from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.log_formats import ACCESS_DATE, ERROR_DATE, klog
+
+CLIENT_CLOSED = 499
+REFUSED = "connect() failed (111: Connection refused) while connecting to upstream"
+TIMED_OUT = "upstream timed out (110: Operation timed out) while connecting to upstream"
+UPSTREAM_ERRORS = {
+    "hop-refused": REFUSED,
+    "hop-connect-timeout": TIMED_OUT,
+    "hop-because": TIMED_OUT,
+    "hop-read-timeout": "upstream timed out (110: Operation timed out) while reading response header from upstream",
+    "hop-app-closes": "upstream prematurely closed connection while reading response header from upstream",
+}
+STATUSES = {
+    "no-endpoints": 503,
+    "refused": 502,
+    "read-timeout": 504,
+    **dict.fromkeys(("connect-timeout", "gave-up", "policy"), CLIENT_CLOSED),
+}
+"""The status for each cause in `Rates.failed` that determines one."""
+
+
+def with_request_log(controller: Pod, request: Request, done: Trace, first_hop: int) -> Trace:
+    """Return a trace with what the controller logs about it. The hops before `first_hop` led to the controller."""
+    lines, backend, upstream = [], "", "-"
+    for hop in done.hops[first_hop:]:
+        if isinstance(hop.event, Message) and hop.event.key in UPSTREAM_ERRORS:
+            lines.append(_error_line(UPSTREAM_ERRORS[hop.event.key], request, upstream))
+        for fact in hop.facts:
+            if isinstance(fact, EndpointLookup):
+                backend = f"{fact.service}:{fact.port}"
+            elif isinstance(fact, Connection):
+                upstream = f"{fact.address}:{fact.port}"
+    status = done.code or CLIENT_CLOSED
+    if status >= 400:
+        lines.append(_access_line(request, status, backend, upstream))
+    log = ComponentLog(controller.spec.node_name, key_of(controller), tuple(lines))
+    return replace(done, logs=(*done.logs, log)) if lines else done
+
+
+def sample_failures(
+    request: Request, backend: str, targets: list[Target], parts: Iterable[Rates]
+) -> list[str]:
+    """Return a line for each way in which steady traffic to a backend fails."""
+    down = [each for each in targets if each.state != RESPONDS][:TRIES_MAX]
+    statuses = {STATUSES[cause] for each in parts for cause in each.failed if cause in STATUSES}
+    lines, upstream = [], "-"
+    for each in down:
+        upstream = f"{each.address}:{each.port}"
+        lines.append(
+            _error_line(REFUSED if each.state == REFUSES else TIMED_OUT, request, upstream)
+        )
+    return lines + [_access_line(request, status, backend, upstream) for status in sorted(statuses)]
+
+
+def log_missing_endpoints(cluster: NetworkCluster, controller: Pod, tables: IngressTables) -> None:
+    """Warn about each Service that a rule names but that can't take requests."""
+    lines = []
+    for backend in sorted({each for rule in tables.rules for each in backends_of(rule)} - {NOBODY}):
+        service = backend.partition(":")[0]
+        if tables.peers.get(backend):
+            continue
+        text = f'Service "{service}" does not have any active Endpoint.'
+        if service not in tables.peers:
+            text = f'Error obtaining Endpoints for Service "{service}": no object matching key "{service}" in local store'
+        lines.append(klog("W", "controller.go:1241", text))
+    cluster.log(controller.spec.node_name, key_of(controller), lines, "endpoints")
+
+
+def _request_line(request: Request) -> str:
+    return f'"{request.method} {request.path}{request.query} HTTP/1.1"'
+
+
+def _access_line(request: Request, status: int, backend: str, upstream: str) -> str:
+    name = backend.replace("/", "-").replace(":", "-")
+    return (
+        f"{USER_ADDRESS} - - [{ACCESS_DATE}] {_request_line(request)} {status} [{name}] {upstream}"
+    )
+
+
+def _error_line(error: str, request: Request, upstream: str) -> str:
+    return (
+        f"{ERROR_DATE} [error] {error}, client: {USER_ADDRESS}, request: {_request_line(request)}, "
+        f'upstream: "http://{upstream}", host: "{request.header or request.host}"'
+    )
