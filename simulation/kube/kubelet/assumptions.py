@@ -38,7 +38,7 @@ def program_notes(cluster: KubeletCluster, run: PodRun, each: ContainerRun) -> l
         return each.script.notes
     container = effective_spec(run, each)
     behavior = infer_process(container, cluster.images)
-    if is_assumed_one_shot(run, container, behavior):
+    if is_assumed_one_shot(run, container, behavior, cluster.images):
         return [phrase("image-assumed-success", image=container.image)]
     is_own = not (behavior.script or behavior.is_shell or behavior.trouble)
     if not is_own or not cluster.images.profile(container.image).is_assumed:

@@ -3,6 +3,7 @@
 from msgspec import UNSET
 
 from simulation.containers.behavior import START_ERROR_PREFIX, Behavior, describe_missing_executable
+from simulation.containers.images.catalog import ImageCatalog
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import SECOND
 from simulation.kube.kubelet import environment
@@ -85,7 +86,7 @@ def run_entrypoint(
         return
     if behavior.script:
         scripts.start_script(cluster, kubelet, run, each, behavior.script)
-    elif is_assumed_one_shot(run, container, behavior):
+    elif is_assumed_one_shot(run, container, behavior, cluster.images):
         takes = cluster.dice.between(*ONE_SHOT_TIME, "one thing done", run.uid, each.name)
         note = phrase("image-assumed-success", image=container.image)
         each.answer = ProgramResult(note.text, 0, takes, (0,), is_script=True)
@@ -107,13 +108,28 @@ def start_own_program(
         process.ports, process.serves_from = behavior.ports, cluster.now + behavior.ready_after
 
 
-def is_assumed_one_shot(run: PodRun, container: Container, behavior: Behavior) -> bool:
+def is_assumed_one_shot(
+    run: PodRun, container: Container, behavior: Behavior, images: ImageCatalog
+) -> bool:
     """Return whether an unknown image's program is assumed to succeed and exit.
 
-    That applies in Jobs and init containers, unless the container has ports or probes.
+    That applies in Jobs, init containers and one-off pods, unless the container has ports or probes.
     """
     is_init = container.name in run.init_containers and not is_sidecar(container)
     is_of_job = any(one.kind == "Job" for one in run.pod.metadata.owner_references)
+    is_one_off = _is_one_off(run, container, images)
     serves = container.ports or container.readiness_probe or container.liveness_probe
     is_known = behavior.exits_after is not None or behavior.ports is not None
-    return (is_init or is_of_job) and not (serves or is_known)
+    return (is_init or is_of_job or is_one_off) and not (serves or is_known)
+
+
+def _is_one_off(run: PodRun, container: Container, images: ImageCatalog) -> bool:
+    # Older tutorials also start servers with --restart=Never, but without a command.
+    spec = run.pod.spec
+    if spec.restart_policy == "Always" or all(
+        each.name != container.name for each in spec.containers
+    ):
+        return False
+    if "helm.sh/hook" in run.pod.metadata.annotations:
+        return True
+    return bool(container.command or container.args) and images.profile(container.image).is_assumed
