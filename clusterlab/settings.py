@@ -3,6 +3,7 @@
 import errno
 import logging
 import os
+import re
 import secrets
 import sys
 from pathlib import Path
@@ -71,6 +72,20 @@ def _path(name: str) -> Path | None:
     return Path(given).expanduser().absolute() if given else None
 
 
+def _examples_url() -> str:
+    default = "https://kubernetes.io/examples/"
+    given = os.environ.get("CLUSTERLAB_EXAMPLES_URL", "").strip() or default
+    if given.lower() == "off":
+        return ""
+    if not re.fullmatch(r"https?://[^\s/?#@]+(/[^\s?#]*)?", given):
+        raise SystemExit(
+            f"CLUSTERLAB_EXAMPLES_URL must be off or a URL such as {default}, not {given!r}."
+        )
+    return f"{given.rstrip('/')}/"
+
+
+EXAMPLES_URL = _examples_url()
+"""The only address that k8s.io examples are downloaded from. It's empty if downloads are off."""
 IMAGES_PATH = _path("CLUSTERLAB_IMAGES")
 """A YAML file, or a folder of them, with the school's own images, which every new lab gets."""
 LESSONS_DIR = _path("CLUSTERLAB_LESSONS")

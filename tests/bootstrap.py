@@ -31,6 +31,7 @@ FOLDER = Path(tempfile.mkdtemp(prefix="clusterlab-tests-"))
 os.environ["CLUSTERLAB_STATE"] = str(FOLDER / "state")
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clusterlab.settings")
 os.environ["REDIS_URL"] = f"unix://{FOLDER / 'valkey.sock'}"
+os.environ["CLUSTERLAB_EXAMPLES_URL"] = "off"
 _server = None
 
 

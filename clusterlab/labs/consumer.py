@@ -18,11 +18,13 @@ import redis
 from autobahn.exception import Disconnected
 from django.db import DatabaseError
 from django.utils import timezone
+from msgspec.structs import replace
 
 from clusterlab import clock
 from clusterlab.labs import limits
 from clusterlab.labs.base_consumer import SequentialConsumer
 from clusterlab.labs.close_codes import ACK_TIMEOUT, BACKEND_UNAVAILABLE, MOVED, NOT_FOUND
+from clusterlab.labs.example_downloads import attach_downloads
 from clusterlab.labs.hub import LabFeed, get_hub
 from clusterlab.labs.protocol import build_host_message, message_bucket, parse_frame
 from clusterlab.labs.threads import in_thread
@@ -163,6 +165,8 @@ class LabConsumer(SequentialConsumer):
             await self._restart(id)
             return
         wish = build_host_message(message, self.role, self.actor, self.name)
+        if wish.kind == "command":
+            wish = replace(wish, body=await attach_downloads(wish.body))
         await asyncio.to_thread(mailbox.post, self.lab, wish)
         self.refused = 0
 

@@ -18,6 +18,16 @@ LIBRARY_BODY_BYTES_MAX = 2 * 1024 * 1024
 ROSTER_BODY_BYTES_MAX = 2 * 1024 * 1024
 """The size of a request that imports a roster: 400 bytes for each of 5,000 students."""
 
+EXAMPLE_BYTES_MAX = 60 * 1024
+EXAMPLES_PER_COMMAND_MAX = 8
+"""The size of a downloaded k8s.io example, and the number of downloads for one command. Together, they fit in a command's files."""
+
+EXAMPLE_WAIT_S = 5
+"""Time for a command's downloads. The socket's other messages wait, so that commands stay in order."""
+
+EXAMPLE_REDIRECTS_MAX = 3
+"""Redirects that a download follows. Each one has to stay under the configured address."""
+
 REQUESTS_AT_ONCE = 16
 """Concurrent HTTP requests per process. More would only compete for the interpreter and for
 SQLite's single write lock."""

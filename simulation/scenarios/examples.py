@@ -5,42 +5,35 @@ content of each URL in a command before the command is journaled.
 """
 
 import re
+from collections.abc import Iterable
 
 import msgspec
 
+from simulation.kubectl.example_urls import example_path
 from simulation.lab.commands.base import CommandRecord
 from simulation.lab.commands.terminal import Kubectl
 from simulation.scenarios.catalogue import read_example
 
-ADDRESSES = (
-    re.compile(r"^https?://shop\.local/examples/(?P<path>shop[\w.-]+)$"),
-    re.compile(r"^https?://(?:www\.)?(?:k8s\.io|kubernetes\.io)/examples/(?P<path>[\w./-]+)$"),
-    re.compile(r"^https?://(?:www\.)?kubernetes\.io/docs/[\w/]*examples/(?P<path>[\w./-]+)$"),
-    re.compile(
-        r"^https://raw\.githubusercontent\.com/kubernetes/website/[\w./-]+?/content/en/examples/"
-        r"(?P<path>[\w./-]+)$"
-    ),
-)
+SHOP_ADDRESS = re.compile(r"^https?://shop\.local/examples/(?P<path>shop[\w.-]{1,60})$")
+URL = re.compile(r"""https?://[^\s,;&|<>()'"`\\]+""")
 
 
 def fetch(address: str) -> str | None:
-    """Return the text behind an address of the documentation, or None."""
-    for pattern in ADDRESSES:
-        found = pattern.match(address)
-        if found is not None:
-            return read_example(found["path"])
-    return None
+    """Return the bundled text behind an address, or None."""
+    shop = SHOP_ADDRESS.match(address)
+    path = shop["path"] if shop else example_path(address)
+    return read_example(path) if path else None
+
+
+def urls_in(argv: Iterable[str]) -> list[str]:
+    """Return the distinct URLs in a command. A word can be a whole shell line."""
+    return list(dict.fromkeys(url for word in argv for url in URL.findall(word)))
 
 
 def with_examples(argv: tuple[str, ...], files: dict[str, str]) -> dict[str, str]:
-    """Return the files of a command line with the examples that its words name added."""
-    added = dict(files)
-    for word in argv:
-        for name in word.removeprefix("--filename=").removeprefix("-f=").split(","):
-            text = fetch(name) if name not in added else None
-            if text is not None:
-                added[name] = text
-    return added
+    """Return the files of a command line, plus the bundled examples that it names."""
+    texts = ((url, fetch(url)) for url in urls_in(argv) if url not in files)
+    return files | {url: text for url, text in texts if text is not None}
 
 
 def attach_examples(command: CommandRecord) -> CommandRecord:

@@ -7,6 +7,7 @@ from simulation.kernel.limits import EVENTS_PER_INSTANT_MAX
 from simulation.kernel.units import HOUR, MINUTE, SECOND, Duration, Instant
 from simulation.kubectl.cli.parser import parse
 from simulation.kubectl.cmd import port_forward
+from simulation.kubectl.example_urls import example_path
 from simulation.kubectl.paths import home_relative
 from simulation.kubectl.printers.output import split_stderr
 from simulation.kubectl.session import DONE, WAITING
@@ -217,7 +218,7 @@ class Player:
                     raise ScriptError(
                         statement.line, "-f - needs input from a pipe or a here-document (<<EOF)"
                     )
-                if home_relative(name) in self.lab.world.outside.files:
+                if home_relative(name) in self.lab.world.outside.files or example_path(name):
                     continue
                 found = None if name.startswith(("http://", "https://")) else self.file(name)
                 if found is None:

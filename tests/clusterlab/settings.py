@@ -14,6 +14,7 @@ from clusterlab.runtime import limits
 from clusterlab.settings import *  # noqa: F403
 
 HOUR_S = 3_600
+EXAMPLES_URL = ""
 
 if sys.argv[1:] == ["prepare"]:
     # `manage.py up` builds the large clusters in the background, which takes ten seconds of CPU.

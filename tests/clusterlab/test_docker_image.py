@@ -156,6 +156,7 @@ OF_SITES: dict[str, tuple[str, str, Any]] = {
     "KUBECTL_OVER_HTTP": ("1", "KUBECTL_OVER_HTTP", True),
     "LABS_KEPT_DAYS": ("7", "LABS_KEPT_DAYS", 7),
     "LABS_PER_HOUR": ("8", "LABS_PER_HOUR", 8),
+    "CLUSTERLAB_EXAMPLES_URL": ("off", "EXAMPLES_URL", ""),
     "CLUSTERLAB_EXAM_TASKS": ("4", "EXAM_TASKS", 4),
     "CLUSTERLAB_EXAM_MINUTES": ("30", "EXAM_MINUTES", 30),
     "WORKERS_MAX": ("5000", "WORKERS_MAX", 5_000),

@@ -83,6 +83,11 @@ LINES = {
     # Mistakes in lab commands
     "wrong-arguments": "{command}: wrong number of arguments. Usage: {usage}",
     "unexpected-option": "{command}: unexpected option {option}. Usage: {usage}",
+    "example-offline": "error: {url} isn't bundled with ClusterLab, and the server is offline or can't download it. Download the file yourself and drop it into the editor.",
+    "example-not-downloaded": "error: {url} isn't bundled with ClusterLab. Scripts run offline, and only a full URL typed in a lab's terminal is downloaded. Download the file yourself and drop it into the editor.",
+    "example-not-found": "error: {url} doesn't exist (404 Not Found). Check the URL for typos.",
+    "example-unusable": "error: ClusterLab didn't download {url}, because it's too large, isn't text or redirects elsewhere. Download the file yourself and drop it into the editor.",
+    "example-too-many": "error: ClusterLab didn't download {url}, because this command names too many examples. Apply it separately.",
     "invalid-amount": '"{text}" is not a valid amount. Example: {example}',
     "invalid-number": '"{text}" is not a number. Example: {example}',
     "invalid-rate": '"{text}" is not a request rate. Example: {example}',

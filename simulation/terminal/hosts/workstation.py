@@ -162,7 +162,8 @@ class Workstation:
             return words, {**self.world.outside.files, **given}
         if uses_kustomize(words) or "cp" in words[1:2]:
             return rewrite_file_args(words, self.folder, self.names), dict(self.texts())
-        return words, files_seen_from(words, self.folder, self.place().files)
+        downloads = {name: text for name, text in given.items() if "://" in name}
+        return words, files_seen_from(words, self.folder, self.place().files) | downloads
 
     def texts(self) -> Mapping[str, str]:
         """Return all files here by their names."""

@@ -43,6 +43,7 @@ from simulation.kubectl.cli.resources import (
 from simulation.kubectl.cli.selectors import parse_label_selector
 from simulation.kubectl.client import fetch_targets
 from simulation.kubectl.errors import refusal_text
+from simulation.kubectl.example_urls import example_path, missing_example_error
 from simulation.kubectl.kustomize.build import build_kustomization
 from simulation.kubectl.paths import home_relative
 from simulation.kubectl.printers.output import ResourceInfos
@@ -85,6 +86,8 @@ def read_files(call: ParsedCommand, files: dict[str, str]) -> list[tuple[str, st
             if name in files:
                 found.append(("STDIN" if name == "-" else name, files[name]))
                 continue
+            if example_path(name):
+                raise missing_example_error(name, files)
             plain = home_relative(name)
             folder = "" if plain == "." else f"{plain}/"
             inside = [

@@ -1,0 +1,44 @@
+"""URLs of the examples in the Kubernetes documentation.
+
+An example's text comes with the command, as a file named after its URL. If the web server couldn't download it,
+the command has the reason instead, under the URL plus FAILURE_SUFFIX.
+"""
+
+import re
+from collections.abc import Mapping
+
+from simulation.kernel.messages import message
+from simulation.shell.errors import CommandError
+
+EXAMPLE_URL = re.compile(
+    r"https?://(?:(?:www\.)?(?:k8s|kubernetes)\.io/(?:docs/[\w/]{0,200})?"
+    r"|raw\.githubusercontent\.com/kubernetes/website/[\w./-]{1,100}?/content/en/)"
+    r"examples/(?P<path>[\w./-]{1,200})",
+    re.ASCII,
+)
+FAILURE_SUFFIX = "#failure"
+OFFLINE, NOT_FOUND, UNUSABLE, TOO_MANY = FAILURES = (
+    "example-offline",
+    "example-not-found",
+    "example-unusable",
+    "example-too-many",
+)
+
+
+def example_path(url: str) -> str:
+    """Return an example's path below the examples folder, or "" if the URL doesn't name one."""
+    found = EXAMPLE_URL.fullmatch(url)
+    return found["path"] if found and is_plain_path(found["path"]) else ""
+
+
+def is_plain_path(path: str) -> bool:
+    """Return whether a relative path stays inside its folder, and needs no escaping."""
+    return all(re.fullmatch(r"\w[\w.-]*", part, re.ASCII) for part in path.split("/"))
+
+
+def missing_example_error(url: str, files: Mapping[str, str]) -> CommandError:
+    """Return the error for an example whose text didn't come with the command."""
+    failure = files.get(url + FAILURE_SUFFIX, "")
+    return CommandError(
+        message(failure if failure in FAILURES else "example-not-downloaded", url=url)
+    )
