@@ -13,7 +13,9 @@ from clusterlab.kubeapi.attendance import Attendance
 from clusterlab.kubeapi.errors import ApiError
 from clusterlab.kubeapi.host_client import READ_TIMED_OUT, HostClient
 from clusterlab.kubeapi.streams import Streams
-from simulation.kube.api.rest.messages import ApiRequest, ApiResponse
+from clusterlab.runtime.messaging.api_dates import shift_dates
+from simulation.kube.api.rest.messages import JSON, ApiRequest, ApiResponse
+from simulation.lab.client_exec import CONNECT
 
 FIRST_PART_ONLY = ("resourceVersion", "timeout", "timeoutSeconds")
 """Parameters that a stream's cursor makes obsolete. Without them, equal watches can share their requests."""
@@ -45,7 +47,8 @@ class Connection:
             if size > limits.LIST_BYTES_MAX:
                 text = "this list is too large for one response. Use limit and continue to get it in pages."
                 raise ApiError(413, "RequestEntityTooLarge", text)
-        return replace(first, body=b"".join(bodies), cursor=part.cursor)
+        whole = replace(first, body=b"".join(bodies), cursor=part.cursor)
+        return replace(whole, body=await _with_real_dates(request, whole))
 
     async def follow(
         self, request: ApiRequest, first: ApiResponse, ended: asyncio.Future[ApiError]
@@ -70,9 +73,18 @@ class Connection:
                 raise ApiError.from_response(part)
             cursor, size = part.cursor, size + len(part.body)
             if part.body:
-                yield part.body
+                yield await _with_real_dates(request, part)
 
     async def _next_part(self, request: ApiRequest) -> ApiResponse:
         while await self.attendance.is_asleep(self.access.lab, request.client):
             await asyncio.sleep(limits.KEY_CHECK_S)
         return await self.hosts.next_part(self.access, request)
+
+
+async def _with_real_dates(request: ApiRequest, response: ApiResponse) -> bytes:
+    """Return a response's body with its dates on the client's clock. Each line is one JSON document."""
+    if not response.offset_s or response.content_type != JSON or request.method == CONNECT:
+        return response.body
+    lines = response.body.splitlines(keepends=True)
+    shifted = (shift_dates(request.path, line, -response.offset_s) for line in lines)
+    return await asyncio.to_thread(b"".join, shifted)

@@ -106,6 +106,7 @@ def test_kubectl_changes_a_lab_that_then_replays_alike(computer: Computer, page:
         kubectl scale deploy app --replicas 2
         kubectl rollout status deploy app {WAIT}
     """)
+    assert "<invalid>" not in computer.run("kubectl describe deploy app; kubectl events")
     assert 'conflict with "kubectl"' in computer.fail(
         "kubectl apply --server-side --field-manager me -f app.yaml"
     )

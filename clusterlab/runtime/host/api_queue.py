@@ -20,6 +20,7 @@ from clusterlab import clock
 from clusterlab.runtime import jobs, limits, pacer
 from clusterlab.runtime.failover import crashes
 from clusterlab.runtime.host.playback import Playback
+from clusterlab.runtime.messaging.api_dates import next_offset, shift_dates
 from clusterlab.runtime.messaging.api_protocol import Envelope, encode_reply, too_many_requests
 from clusterlab.runtime.messaging.mailbox import Message
 from clusterlab.runtime.messaging.publisher import EncodedMessage
@@ -28,6 +29,7 @@ from simulation.kube.api.rest.messages import ApiRequest, ApiResponse
 from simulation.kube.api.rest.status import error_response
 from simulation.kube.store.writes import Refused
 from simulation.lab import commands
+from simulation.lab.client_exec import CONNECT
 from simulation.lab.commands.api import TOO_COSTLY, ApiCall, serve_request
 
 log = logging.getLogger(__name__)
@@ -77,6 +79,7 @@ class ApiQueue:
         self._streams: deque[Call] = deque()
         self._writes: dict[str, Call] = {}
         self._is_behind = False
+        self._offset_s = 0
         self._applied: list[str] = []
         self._replies: list[EncodedMessage] = []
         self._seen: dict[str, float] = {}
@@ -225,6 +228,9 @@ class ApiQueue:
 
     def _look(self, call: Call) -> ApiResponse | ApiCall:
         request = replace(call.request, read_only=self._read_only_reason(call))
+        if request.body and request.method != CONNECT and (offset_s := self._update_offset()):
+            body = shift_dates(request.path, request.body.encode(), offset_s)
+            request = replace(request, body=body.decode())
         serve = partial(serve_request, self._lab.universe.world, request)
         if request.cursor:
             return self._guard(serve)
@@ -272,5 +278,12 @@ class ApiQueue:
             return (PAUSED,)
         return (FAST.format(speed=pace.speed),) if pace.mode != "auto" and pace.speed > 1 else ()
 
+    def _update_offset(self) -> int:
+        lab = self._lab.universe
+        lead_s = lab.genesis.born_at + lab.now / 1000 - clock.time()
+        self._offset_s = next_offset(self._offset_s, lead_s)
+        return self._offset_s
+
     def _reply(self, call: Call, response: ApiResponse) -> None:
+        response = replace(response, offset_s=self._update_offset())
         self._replies.append(encode_reply(call.process, call.id, response))

@@ -3,6 +3,7 @@
 import asyncio
 import json
 from collections.abc import AsyncIterator
+from datetime import UTC, datetime
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -12,6 +13,7 @@ from asgiref.sync import sync_to_async
 from asgiref.testing import ApplicationCommunicator
 from django.test import Client
 
+from clusterlab import clock
 from clusterlab.accounts.models import ApiKey
 from clusterlab.kubeapi import limits
 from clusterlab.kubeapi.app import KubernetesApi
@@ -134,6 +136,32 @@ async def test_the_journal_holds_the_request_but_no_key_or_header(site: Site) ->
     assert json.loads(row.command["request"]["body"]) == CONFIG_MAP
     assert site.prefix.partition(".")[2] not in stored
     assert "private" not in stored
+
+
+async def test_dates_follow_the_real_clock_after_the_lab_has_run_ahead(site: Site) -> None:
+    def skip_a_day() -> None:
+        lab = site.host.labs[site.lab].universe
+        lab.advance(lab.now + 24 * 3_600_000)
+
+    def is_recent(date: str) -> bool:
+        return -2 < clock.time() - datetime.fromisoformat(date).timestamp() < 3_600
+
+    await sync_to_async(skip_a_day)()
+    watch = await site.send("GET", WATCH)
+    now = datetime.fromtimestamp(int(clock.time()), UTC).isoformat()
+    about = {"kind": "ConfigMap", "namespace": "default", "name": "a"}
+    event = CONFIG_MAP | {"kind": "Event", "involvedObject": about, "lastTimestamp": now}
+
+    await site.send("POST", CONFIG_MAPS, CONFIG_MAP | {"data": {"startTime": now}})
+    posted = await site.send("POST", "/api/v1/namespaces/default/events", event)
+
+    listed = await (await site.send("GET", f"{CONFIG_MAPS}?labelSelector=test")).json()
+    for found in (listed["items"][0], (await watch.json())["object"]):
+        assert is_recent(found["metadata"]["creationTimestamp"])
+        assert found["data"] == {"startTime": now}
+    assert is_recent((await posted.json())["lastTimestamp"])
+    stored = site.host.labs[site.lab].universe.world.store.get("ConfigMap", "default/a")
+    assert stored.data == {"startTime": now}
 
 
 async def test_a_view_only_key_reads_but_cannot_write_or_exec(site: Site) -> None:

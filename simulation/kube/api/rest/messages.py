@@ -76,6 +76,8 @@ class ApiResponse(Record):
     """For a stream that is costly to check: how long to wait after an empty part, in real time."""
     retry_after_s: int = 0
     """Tells a throttled client when to try again. Most clients then retry by themselves."""
+    offset_s: int = 0
+    """How far the body's dates are ahead of the real clock. The host sets it."""
 
 
 Responder = Callable[["ApiCluster", tuple[Result, ...]], ApiResponse]
