@@ -8,6 +8,7 @@ import pytest
 from simulation.kube.kubelet import component_logs
 from simulation.kube.rules.corefile import DEFAULT_COREFILE
 from simulation.lab.lab import Lab
+from simulation.terminal.terminal import run_read_only
 from tests.scenarios.playing import Console
 
 INGRESS = "kubectl logs -n ingress-nginx -l app.kubernetes.io/name=ingress-nginx --tail=-1"
@@ -97,3 +98,13 @@ def test_coredns_logs_queries_once_the_plugin_is_on(run: Console) -> None:
     assert '"A IN web.default.svc.cluster.local. udp" NOERROR' in log
     assert "plugin/errors: 2 example.com. A: read udp 192.0.2.99" in log
     assert "cart" not in log
+
+
+def test_logging_does_not_repeat_a_request_that_failed_by_chance(run: Console) -> None:
+    tries = "nginx.ingress.kubernetes.io/proxy-next-upstream-tries=1"
+    run(f"kubectl annotate ingress --all {tries}", "power-off worker-3", "wait 5s")
+
+    outputs = [run_read_only(run.lab.world, "curl shop.local/cart") for _ in range(12)]
+
+    assert any("504" in each.stdout for each in outputs)
+    assert not any(each.records for each in outputs)

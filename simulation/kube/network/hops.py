@@ -53,6 +53,9 @@ class ComponentLog(Record):
     node: str
     pod: str
     lines: tuple[str, ...]
+    is_repeatable: bool = True
+    """Whether the same request would log again. A read-only line with side effects runs a second time to
+    store them, which would give a request that failed by chance a second try."""
 
 
 class Trace(Record):
@@ -96,9 +99,9 @@ class Trace(Record):
     @property
     def has_side_effects(self) -> bool:
         """Return whether the request, or a call that it caused, logs or writes anything."""
-        return bool(self.changes or self.logs) or any(
-            each.trace.has_side_effects for each in self.calls
-        )
+        if self.changes or any(each.is_repeatable for each in self.logs):
+            return True
+        return any(each.trace.has_side_effects for each in self.calls)
 
 
 class TracedCall(Record):

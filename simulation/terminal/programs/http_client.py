@@ -45,9 +45,8 @@ def cluster_client(
 
 def commit_request(world: TerminalWorld, trace: Trace) -> None:
     """Apply a request's side effects. A read-only line only reports that it would have some."""
-    if not trace.has_side_effects:
-        return
-    world.sessions.repeats.note_side_effects()
+    if trace.has_side_effects:
+        world.sessions.repeats.note_side_effects()
     if world.sessions.repeats.is_acting:
         apply_side_effects(world, trace)
 

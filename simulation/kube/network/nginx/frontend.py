@@ -102,7 +102,7 @@ def trace_in_controller(
         cluster, controller, tables, asked, judged, _key(cluster, request), request
     )
     arrival = len(hops) - 1
-    done = with_request_log(controller, request, serve_request(visit, hops, spent), arrival)
+    done = with_request_log(visit, serve_request(visit, hops, spent), arrival)
     if certificate is None:
         return done
     strict = {"Strict-Transport-Security": STRICT} if certificate.secret and judged.rule else {}

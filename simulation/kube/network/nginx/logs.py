@@ -13,6 +13,8 @@ from simulation.kube.network.hops import ComponentLog, Request, Trace
 from simulation.kube.network.ingress.gateways import NOBODY
 from simulation.kube.network.ingress.handler import USER_ADDRESS
 from simulation.kube.network.ingress.tables import IngressTables, backends_of
+from simulation.kube.network.nginx.upstream_targets import resolve_upstream_targets
+from simulation.kube.network.nginx.upstreams import IngressRequest
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.log_formats import ACCESS_DATE, ERROR_DATE, klog
@@ -36,8 +38,9 @@ STATUSES = {
 """The status for each cause in `Rates.failed` that determines one."""
 
 
-def with_request_log(controller: Pod, request: Request, done: Trace, first_hop: int) -> Trace:
+def with_request_log(visit: IngressRequest, done: Trace, first_hop: int) -> Trace:
     """Return a trace with what the controller logs about it. The hops before `first_hop` led to the controller."""
+    controller, request = visit.controller, visit.request
     lines, backend, upstream = [], "", "-"
     for hop in done.hops[first_hop:]:
         if isinstance(hop.event, Message) and hop.event.key in UPSTREAM_ERRORS:
@@ -50,8 +53,23 @@ def with_request_log(controller: Pod, request: Request, done: Trace, first_hop: 
     status = done.code or CLIENT_CLOSED
     if status >= 400:
         lines.append(_access_line(request, status, backend, upstream))
-    log = ComponentLog(controller.spec.node_name, key_of(controller), tuple(lines))
-    return replace(done, logs=(*done.logs, log)) if lines else done
+    if not lines:
+        return done
+    log = ComponentLog(
+        controller.spec.node_name, key_of(controller), tuple(lines), _always_fails(visit)
+    )
+    return replace(done, logs=(*done.logs, log))
+
+
+def _always_fails(visit: IngressRequest) -> bool:
+    rule = visit.judged.rule
+    return rule is None or not any(
+        target.state == RESPONDS
+        for backend in backends_of(rule)
+        for target in resolve_upstream_targets(
+            visit.cluster, visit.controller, visit.tables, backend
+        )
+    )
 
 
 def sample_failures(
