@@ -66,7 +66,12 @@ class CoursePlayer(Learner):
                 return
 
     def _solve(self, at: str, task: dict) -> None:
-        if task["terminal"]:
+        if task["prints"]:
+            expect(self.page.locator(".run.main:visible")).to_have_count(0)
+            for button in (".hint-button", ".next-hint", ".next-hint", ".doit"):
+                self.page.locator(button).click()
+                self.wait_for_server()
+        elif task["terminal"]:
             self.page.locator("[data-run]:visible").first.click()
         else:
             if not task["draft"]:

@@ -25,7 +25,7 @@ from simulation.lab.workloads import list_workloads
 from simulation.scenarios.files import read_relative_files
 from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.runner import Runner, first_snapshot
-from simulation.scenarios.script import ScriptError, parse_script
+from simulation.scenarios.script import PROMPT, ScriptError, parse_script
 
 SEEDS = (7, 1)
 """7 is the seed of every lab; what holds for another one as well does not hang on a lucky number."""
@@ -125,7 +125,10 @@ class Playthrough:
             observer = runner.observe(scene.watch)
             runner.lab.advance(runner.lab.now, watch=observer)
             line = VALUE.sub(lambda found: self._value(step, found[1]), task.terminal)
-            self._lines(runner, observer, [line], *self._path(step, "do", "terminal"))
+            output = self._lines(runner, observer, [line], *self._path(step, "do", "terminal"))
+            if not re.search(task.prints, output, re.MULTILINE):
+                text = f'The output of "{line}" does not match prints. It is: {output[:300]!r}'
+                self._wrong(text, *self._path(step, "do", "prints"))
             self._end(runner, step, observer, GOAL)
             return
         if self._tried(runner.fork(), scene, [], task.holds + SECOND).watch.came.get(GOAL):
@@ -175,17 +178,18 @@ class Playthrough:
                 self._wrong(text, *path)
             self._keep(step, shown.get(name, {}))
 
-    def _lines(
-        self, runner: Runner, observer: Observer, lines: list[str], *path: str | int
-    ) -> None:
+    def _lines(self, runner: Runner, observer: Observer, lines: list[str], *path: str | int) -> str:
+        """Play lines, and return what they print."""
+        output: list[str] = []
         try:
-            runner.play(parse_script("\n".join(lines)), lambda _: None, observer)
+            runner.play(parse_script("\n".join(lines)), output.append, observer)
         except ScriptError as mistake:
             place = mistake.line - 1
             line = lines[place] if place < len(lines) else ""
             self._wrong(f'Cannot run "{line}": {mistake.text}', *path, place)
         # Let the observer notice conditions that are already true.
         runner.lab.advance(runner.lab.now, watch=observer)
+        return "\n".join(line for line in output if not line.startswith(PROMPT))
 
     # --- time that passes
 

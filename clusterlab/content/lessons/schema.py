@@ -140,8 +140,8 @@ class Task(Record):
 
     goal: Condition = ""
     terminal: str = ""
-    """The command that is prefilled in the terminal. Without a goal, running any command completes the task,
-    unless a run follows. Placeholders in braces work as they do in text, because values such as IP addresses differ between runs."""
+    """The command that is prefilled in the terminal. Running it, or an equivalent command, completes the task.
+    Placeholders in braces work as they do in text, because values such as IP addresses differ between runs."""
     prints: str = ""
     """With this pattern, `terminal` is only a hint. Any command whose output matches completes the task."""
     control: str = ""

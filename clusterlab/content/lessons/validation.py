@@ -261,6 +261,8 @@ def _task(written: YamlReader, task: Task, files: dict[str, str], path: Place) -
         )
         written.wrong(text, *path)
     _slips(written, task, path)
+    if task.prints and (problem := _prints_problem(task)):
+        written.wrong(problem, *path, "prints")
     scripts: list[tuple[Place, list[str]]] = [((*path, "solution"), task.solution)]
     scripts += [((*path, "also", n), lines) for n, lines in enumerate(task.also)]
     scripts += [((*path, "half", name), lines) for name, lines in task.half.items()]
@@ -287,6 +289,18 @@ def _has_file(files: dict[str, str], name: str) -> bool:
     """Return whether a file is in the lesson's folder, or is a key under `files` in one of its labs."""
     key = re.compile(rf"""[\s{{"']{re.escape(name)}["']?:""")
     return name in files or any(map(key.search, files.values()))
+
+
+def _prints_problem(task: Task) -> str:
+    if not task.terminal:
+        return "prints needs terminal. Add a command that prints this output."
+    try:
+        pattern = re.compile(task.prints)
+    except re.error as problem:
+        return f"Invalid regular expression: {problem}."
+    if found := re.search(r"(?<!\\)(\(\?[^:=!<]|\\[AZ]|[*+?]\+)", task.prints):
+        return f'Browsers do not support "{found[0]}" in a pattern. Write it another way.'
+    return "This pattern matches empty output. Make it stricter." if pattern.search("") else ""
 
 
 def _slips(written: YamlReader, task: Task, path: Place) -> None:

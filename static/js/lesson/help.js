@@ -48,9 +48,10 @@ function confirmSkip(page) {
 function skip(page) {
   const { run, dock } = page;
   page.helpedAt = performance.now();
+  page.isGivingUp = true;
   if (run.told.solved) page.act("pass");
   // The next question may be about the command's output, so it runs in the terminal.
-  else if (page.isLooking && !dock.isRunning) dock.run(dock.offered);
+  else if (page.isLooking && !dock.isRunning) dock.run(dock.model);
   else page.act("skip");
 }
 

@@ -27,8 +27,8 @@ export function task(page) {
 
 /** Return the commands to offer. A prefilled one comes first, except on a phone, where its Run button is right below. */
 function commandsBelowText({ run, dock, isLooking, isPhone }) {
-  const others = commandsOf(run).filter((line) => !isLooking || line !== dock.offered);
-  return isLooking && !isPhone ? [dock.offered, ...others] : others;
+  const others = commandsOf(run).filter((line) => !isLooking || line !== dock.model);
+  return isLooking && dock.offered && !isPhone ? [dock.offered, ...others] : others;
 }
 
 /** While a line is at work, the words of the run that follows say what it does. */
@@ -43,6 +43,7 @@ function near(page) {
   const now = watch?.now ?? {};
   const slip = failed && Object.entries(run.phase.slips ?? {}).find(([, pattern]) => new RegExp(`^(?:${pattern})`).test(failed));
   const name = slip ? slip[0] : Object.keys(run.phase.near ?? {}).find((each) => each in now);
+  if (!name && page.ranOther && run.phase.prints) return nearMiss("other", t("That output doesn’t show what this step asks for yet."));
   if (!name && page.ranOther) return nearMiss("other", t("To continue, run the command that’s now in the terminal."));
   if (!name) return page.savedUnchanged && nearMiss("unchanged", t("The file hasn’t changed yet. Edit it, and then try again."));
   const values = { [run.told.step]: { ...run.told.values[run.told.step], ...now[name] } };

@@ -23,7 +23,7 @@ export class Terminal {
   /**
    * @param {HTMLElement} place
    * @param {{ask: Function, order: Function, table: Function, files: import("../workspace/editor/files.ts").LabFiles,
-   *   mayCommand: boolean, isPaused?: () => boolean, play?: Function, ran?: (line: string, hasFailed: boolean) => void,
+   *   mayCommand: boolean, isPaused?: () => boolean, play?: Function, ran?: (line: string, hasFailed: boolean, output: {stdout: string, stderr: string}) => void,
    *   listener?: {typed: Function, printed: Function, ended: Function, cleared: Function}}} lab
    */
   constructor(place, lab) {
@@ -176,8 +176,10 @@ export class Terminal {
       const running = { line, prompt: this.inside?.prompt ?? "", session: null, since: performance.now() };
       this.running = running;
       this.draw();
+      const output = { stdout: "", stderr: "" };
       const say = (content, tone, messages) => {
         if (this.running !== running) return;
+        if (this.lab.ran) output[tone === "r" ? "stderr" : "stdout"] += content.replace(/\n?$/, "\n");
         this.screen.print(this.localize(content, messages), tone);
         this.lab.listener?.printed(running, this.translate(content, messages ?? []));
       };
@@ -189,7 +191,7 @@ export class Terminal {
       }
       if (this.running !== running) return;
       this.running = null;
-      if (text.trim()) this.lab.ran?.(text.trim(), Boolean(status));
+      if (line && !this.begun) this.lab.ran?.(line, Boolean(status), output);
       if (line && line !== "clear" && !this.begun) this.lab.listener?.ended(running, Boolean(status));
     }
     this.prompt();

@@ -31,7 +31,7 @@ interface Hooks {
   isPaused?(): boolean;
   preload?(name: string): Promise<void>;
   loaded?(screen: unknown): void;
-  ran?(line: string, hasFailed: boolean): void;
+  ran?(line: string, hasFailed: boolean, output: { stdout: string; stderr: string }): void;
   sent?(line: string, text: string): void;
   saved?(name: string, text: string): void;
   stored?(name: string, text: string): void;

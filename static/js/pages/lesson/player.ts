@@ -16,6 +16,8 @@ import { Lab } from "../../net/lab.js";
 import { timeActions } from "../../workspace/actions.ts";
 import type { Challenge } from "./challenge/challenge.tsx";
 import { Watching } from "./challenge/watching.ts";
+import type { Result } from "./coach/command.ts";
+import { completes } from "./coach/completion.ts";
 import { Controls } from "./controls/controls.ts";
 import { LessonSelection } from "./selection.tsx";
 import { LessonTools } from "./tools.ts";
@@ -64,6 +66,8 @@ export class Player {
   ranOther = false;
   /** Whether Skip waits for its second tap. */
   isSkipArmed = false;
+  /** Whether the lesson is running the step's command for the learner. */
+  isGivingUp = false;
   #wrongAnswers = 0;
   #labId = "";
   #begun = "";
@@ -117,7 +121,7 @@ export class Player {
     return this.isDoing && this.run.phase.control === "any";
   }
 
-  /** Whether the task is only to run a prefilled command. */
+  /** Whether the task is only to run a command. */
   get isLooking(): boolean {
     return this.isDoing && Boolean(this.run.phase.terminal);
   }
@@ -187,7 +191,8 @@ export class Player {
   }
 
   /** Report a command to the server, because one that only reads leaves no trace in the lab. */
-  ran(line: string, hasFailed: boolean): void {
+  ran(result: Result): void {
+    const { line, hasFailed } = result;
     const { run, dock } = this;
     // A table needs its headings. Other output ends with its result.
     if (/^kubectl (get|top) /.test(line)) dock.loadTerminal().then((terminal) => terminal?.screen?.showLatest());
@@ -196,10 +201,11 @@ export class Player {
     if (this.isDoing && run.phase.draft) dock.offerAgain(line, hasFailed);
     if (!hasFailed) this.act("ran", { text: line });
     if (!this.isLooking) return;
-    // Another command won't do if it failed, or if the step goes on to wait for its own command's effect.
-    this.ranOther = (hasFailed || Boolean(run.step.run)) && ![dock.offered, ...commandsOf(run)].includes(line);
-    if (this.ranOther) dock.prefill(dock.offered);
-    else this.act("looked");
+    this.ranOther = !completes(result, { model: dock.model, offered: commandsOf(run), prints: run.phase.prints });
+    if (!this.ranOther) this.act("looked");
+    // Skip has to get past a lab in which the author's command prints something else.
+    else if (this.isGivingUp && line === dock.model) this.act("skip");
+    else if (dock.offered) dock.prefill(dock.offered);
   }
 
   /** Bring the tools and the picture up to date. The text has a button for whatever the picture can't show, so it's drawn afterward. */
@@ -220,7 +226,7 @@ export class Player {
     // After going back, a question shows the learner's answer.
     this.chosen = told.wrong ? "" : told.answers[run.place]?.choice ?? "";
     this.failed = "";
-    this.savedUnchanged = this.ranOther = this.isSkipArmed = false;
+    this.savedUnchanged = this.ranOther = this.isSkipArmed = this.isGivingUp = false;
     this.hint = told.solved || told.stop ? 0 : hintsSeen(run);
     this.lab.store.selection = null;
     const replayed = told.wrong ? told.marks?.[run.phase.replay] : undefined;

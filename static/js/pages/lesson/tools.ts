@@ -39,7 +39,7 @@ export class LessonTools extends Tools {
     // A lesson runs its lab by itself, and a command mustn't replace the step's file.
     Object.assign(host, { wraps: true, hasGaps: true, autosaves: false, isPaused: undefined, preload: undefined });
     host.maySave = () => this.#mayChangeLab;
-    host.ran = (line, hasFailed) => player.ran(line, hasFailed);
+    host.ran = (line, hasFailed, output) => player.ran({ line, hasFailed, ...output });
     host.saved = (name, text) => this.#noteSubmission(name, text);
     host.order = async (command) => {
       player.watching.close();
@@ -71,6 +71,11 @@ export class LessonTools extends Tools {
 
   /** The command that the step prefills, or "". */
   get offered(): string {
+    return this.player.run.phase.prints ? "" : this.model;
+  }
+
+  /** The author's command for the step, or "". */
+  get model(): string {
     const { phase, told } = this.player.run;
     return filled(phase.terminal || phase.draft || "", told.values, told.step);
   }

@@ -1,0 +1,80 @@
+// Reads a command line well enough to compare it with another. The engine is what really parses it.
+
+/** A command that has ended, with what it printed in English. */
+export interface Result {
+  line: string;
+  hasFailed: boolean;
+  stdout: string;
+  stderr: string;
+}
+
+export interface Command {
+  program: string;
+  /** Such as "get" or "rollout undo". Only kubectl and docker have one. */
+  verb: string;
+  /** The kind that kubectl acts on, in lowercase and singular. */
+  kind: string;
+  args: string[];
+  /** By long name. A flag without a value has "". */
+  flags: Record<string, string>;
+  /** What follows `--`. */
+  inner: string;
+}
+
+const SHORT_KINDS: Record<string, string> = {
+  po: "pod", no: "node", svc: "service", deploy: "deployment", rs: "replicaset", ds: "daemonset", sts: "statefulset", cm: "configmap",
+  ns: "namespace", ing: "ingress", sa: "serviceaccount", cj: "cronjob", ep: "endpoint", ev: "event", hpa: "horizontalpodautoscaler",
+  pv: "persistentvolume", pvc: "persistentvolumeclaim", pdb: "poddisruptionbudget", netpol: "networkpolicy", quota: "resourcequota",
+};
+const SHORT_FLAGS: Record<string, Record<string, string>> = {
+  kubectl: { n: "namespace", l: "selector", o: "output", c: "container", f: "filename", k: "kustomize", p: "patch" },
+  logs: { n: "namespace", l: "selector", c: "container", f: "follow", p: "previous" },
+  docker: { c: "context", p: "publish", t: "tag", e: "env", v: "volume", m: "memory", d: "detach" },
+  curl: { H: "header", X: "request", m: "max-time", k: "insecure" },
+};
+const TAKES_VALUE = /^(namespace|selector|output|container|filename|kustomize|patch|context|publish|tag|env|volume|memory|header|request|max-time|as|name|replicas|image|port|target-port|type|pull|restart|tail|raw)$/;
+const TWO_WORD_VERBS = /^(rollout|set|auth|config)$/;
+const IMPLIED_KINDS: Record<string, string> = { logs: "pod", exec: "pod", run: "pod", drain: "node", cordon: "node", uncordon: "node" };
+
+export function kindOf(word: string): string {
+  const name = word.toLowerCase().split(".")[0];
+  return SHORT_KINDS[name] ?? name.replace(/ies$/, "y").replace(/(?<=ss)es$|(?<!s)s$/, "");
+}
+
+/** Return the commands of a line, without the filters that their output is piped to. */
+export function parseLine(line: string): Command[] {
+  const lists: string[][] = [[]];
+  for (const [word] of line.split("\n")[0].matchAll(/&&|[;|]|(?:"[^"]*"|'[^']*'|[^\s;|])+/g)) {
+    if (word === "&&" || word === ";") lists.push([]);
+    else lists[lists.length - 1].push(word.replace(/"([^"]*)"|'([^']*)'/g, "$1$2"));
+  }
+  return lists.filter((words) => words.length).map((words) => parseWords(words.includes("|") ? words.slice(0, words.indexOf("|")) : words));
+}
+
+/** Return a line's last command. */
+export const parse = (line: string): Command => parseLine(line).at(-1) ?? parseWords([]);
+
+function parseWords([first = "", ...words]: string[]): Command {
+  const program = first === "k" ? "kubectl" : first === "bash" ? "sh" : first;
+  const inner = words.includes("--") ? words.splice(words.indexOf("--")).slice(1).join(" ") : "";
+  const command: Command = { program, verb: "", kind: "", args: [], flags: {}, inner };
+  const { args, flags } = command;
+  for (let at = 0; at < words.length; at++) {
+    const [, long, short, value] = words[at].match(/^(?:--([\w-]+)|-(\w))=?(.*)/) ?? [];
+    const name = long ?? SHORT_FLAGS[program === "kubectl" && args[0] === "logs" ? "logs" : program]?.[short] ?? short;
+    if (name) flags[name] = value || (TAKES_VALUE.test(name) ? words[++at] ?? "" : "");
+    else args.push(words[at]);
+  }
+  if (flags.namespace === "default") delete flags.namespace;
+  if (program === "kubectl" || program === "docker") command.verb = args.splice(0, TWO_WORD_VERBS.test(args[0]) ? 2 : 1).join(" ");
+  if (program === "kubectl") command.kind = takeKind(command);
+  return command;
+}
+
+function takeKind({ verb, args }: Command): string {
+  if (verb === "auth can-i") return kindOf(args.splice(1, 1)[0] ?? "");
+  if (!args[0]?.includes("/")) return IMPLIED_KINDS[verb] ?? kindOf(args.shift() ?? "");
+  const [kind, name] = args[0].split("/");
+  args[0] = name;
+  return kindOf(kind);
+}

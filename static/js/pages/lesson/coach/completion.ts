@@ -1,0 +1,56 @@
+// Decides whether a command completes a task that has no goal in the cluster.
+
+import { type Command, type Result, parse, parseLine } from "./command.ts";
+
+/** The command was never understood, so its error can't be the one that a step wants to show. */
+const USAGE_ERROR = /command not found|unknown (command|(shorthand )?flag)|is unknown|doesn't have a resource type|--help|-h' for help/;
+const NOT_FOUND = /not found|No such/;
+/** These flags change what a command is about, so adding one makes it a different command. */
+const SCOPE_FLAGS = ["namespace", "as", "context", "previous", "header", "insecure", "dry-run", "help", "h"];
+const COSMETIC_FLAGS = ["s", "S", "i", "t", "rm", "tail"];
+
+export interface TerminalTask {
+  /** The author's command. */
+  model: string;
+  /** The other commands that the step offers. */
+  offered: string[];
+  prints: string;
+}
+
+export function completes(result: Result, { model, offered, prints }: TerminalTask): boolean {
+  const { line, stdout, stderr } = result;
+  if (!prints && [model, ...offered].includes(line)) return true;
+  if (line !== model && USAGE_ERROR.test(stderr)) return false;
+  const [typed, wanted] = [parseLine(line), parseLine(model)];
+  const isSame = wanted.every((each) => typed.some((command) => isEquivalent(command, each, NOT_FOUND.test(stderr))));
+  // Every command in a pipeline has to work, and `echo` is only there to feed one.
+  if (!prints) return isSame && !(line.includes("|") && result.hasFailed) && (parse(model).program !== "echo" || line.includes("|"));
+  const matches = (text: string) => [...text.matchAll(new RegExp(prints, "gm"))].map(([found]) => found);
+  if (isSame) return matches(stdout + stderr).length > 0;
+  const isEcho = /^(echo|printf)\b/.test(line);
+  const isNew = (found: string) => !line.includes(found.trim());
+  return matches(stdout).some((found) => !isEcho || isNew(found)) || (!NOT_FOUND.test(stderr) && matches(stderr).some(isNew));
+}
+
+/** Return the first flag whose value makes a command differ from the wanted one. */
+export function differingFlag(typed: Command, wanted: Command): string | undefined {
+  const needed = Object.keys(wanted.flags).filter((name) => !COSMETIC_FLAGS.includes(name) && name !== "selector");
+  const value = ({ flags }: Command, name: string) => flags[name]?.replace(/^json$/, "yaml").replace(/^\.\/|\s/g, "");
+  return [...SCOPE_FLAGS, ...needed].find((name) => value(typed, name) !== value(wanted, name));
+}
+
+/** Return what a command names. `deploy/pay`, `-l app=pay` and one of pay's pods all count as "pay". */
+export function subjectOf({ args, flags, kind }: Command): string {
+  const names = flags.selector ? [flags.selector.replace(/^.*=/, ""), ...args] : args;
+  const withoutSuffix = (name: string) => (kind === "pod" ? name.replace(/(-[^\Waeiou]{6,10})?-[^\Waeiou]{5}$/, "") : name);
+  return names.map((name) => withoutSuffix(name).replace(/^http:\/\/|^\.\/|\/$/g, "")).join(" ");
+}
+
+function isEquivalent(typed: Command, wanted: Command, isStrict: boolean): boolean {
+  if (typed.program !== wanted.program || typed.verb !== wanted.verb || differingFlag(typed, wanted)) return false;
+  if (wanted.inner && !isEquivalent(parse(typed.inner), parse(wanted.inner), isStrict)) return false;
+  // If the author names one pod, another pod of the same app may show something else.
+  if (isStrict || (wanted.kind === "pod" && wanted.args.length)) return typed.kind === wanted.kind && typed.args.join() === wanted.args.join();
+  const listsAll = typed.verb === "get" && !subjectOf(typed);
+  return (typed.kind === wanted.kind || /^(logs|exec)$/.test(typed.verb)) && (listsAll || subjectOf(typed) === subjectOf(wanted));
+}
