@@ -65,7 +65,7 @@ from simulation.kube.kubelet.pod_state import ContainerRun, KubeletState, PodRun
 from simulation.kube.kubelet.programs import apps, scripts
 from simulation.kube.kubelet.state import Kubelets
 from simulation.kube.kubelet.volumes import filesystem
-from simulation.kube.network import policies, responses, service_colors
+from simulation.kube.network import policies, responses, service_colors, stale_endpoints
 from simulation.kube.network.checkpoint import (
     PackedProxyCaches,
     pack_proxy_caches,
@@ -76,7 +76,7 @@ from simulation.kube.network.metrics import api
 from simulation.kube.network.metrics.server import MetricsApi
 from simulation.kube.network.routes import Traffic
 from simulation.kube.network.trace import trace_from_pod
-from simulation.kube.network.traffic import callers, clients, solver
+from simulation.kube.network.traffic import callers, clients, in_flight, solver
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
 from simulation.kube.scheduler import scheduler
@@ -87,7 +87,7 @@ from simulation.kube.store.writes import Refused
 from simulation.kube.world_state import WorldState
 from simulation.machines.engine_state import Container, LogLine
 from simulation.machines.links import Links
-from simulation.machines.machine import Machine, process_key
+from simulation.machines.machine import Machine, Process, process_key
 from simulation.raft.roles import Role
 
 
@@ -267,6 +267,8 @@ class World(Cluster):
             self.traffic.pod_changed(change.key)
         else:
             self._on_non_pod_commit(change)
+        if change.kind == "EndpointSlice":
+            stale_endpoints.on_slice_changed(self, change)
         if policies.affects_filtering(self, change):
             self.traffic_changed()
         system_logs.on_commit(self, change)
@@ -330,6 +332,16 @@ class World(Cluster):
     def on_listening_changed(self, pod: str) -> None:
         script_events.on_network_changed(self)
         self.traffic.on_listening_changed(self, pod)
+
+    def close_ports(self, process: Process) -> None:
+        if not self.traffic.state.skips_shutdown_race:
+            process.ports = ()
+            in_flight.drop_requests(self, process.owner_name)
+            self.on_listening_changed(process.owner_name)
+
+    def on_endpoints_removed(self) -> None:
+        script_events.on_network_changed(self)
+        self.traffic.schedule_solve(self)
 
     def machines_routing_traffic(self) -> set[str]:
         return solver.machines_routing_traffic(self)

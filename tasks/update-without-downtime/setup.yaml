@@ -14,7 +14,7 @@ spec:
     spec:
       containers:
         - name: app
-          image: shop.local/v2/cart:2.0
+          image: shop.local/v2/booking:2.0
           env: [{name: STARTUP_DELAY, value: {delay}s}]
           ports: [{containerPort: 8080}]
 ---
@@ -27,7 +27,10 @@ spec:
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
-metadata: {name: {app}, namespace: {ns}}
+metadata:
+  name: {app}
+  namespace: {ns}
+  annotations: {nginx.ingress.kubernetes.io/proxy-next-upstream: "off"}
 spec:
   ingressClassName: nginx
   rules:

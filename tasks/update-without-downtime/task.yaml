@@ -14,7 +14,10 @@ setup:
 checks:
   good-release:
     points: 3
-    given: &ready deployment("{ns}/{app}").available == {replicas} && deployment("{ns}/{app}").updated == {replicas}
+    # The original pods have no preStop hook, so they must be gone first. cart, in stored attempts, needs none.
+    given: &ready >-
+      deployment("{ns}/{app}").available == {replicas} && deployment("{ns}/{app}").updated == {replicas}
+      && (pods("{ns}/{app}").size() == {replicas} || deployment("{ns}/{app}").image.startsWith("shop.local/v2/cart:"))
     do:
       - load 40/s http://{app}.shop.local/
       - kubectl -n {ns} set env deployment/{app} GRADED_RELEASE=next
@@ -72,6 +75,11 @@ checks:
   kept:
     unchanged:
       - deployment("{ns}/{app}").replicas
+      - deployment("{ns}/{app}").image.startsWith("shop.local/v2/booking:")
+      - >-
+        deployment("{ns}/{app}").image.startsWith("shop.local/v2/booking:")
+        && object("Ingress", "{ns}/{app}").metadata.annotations["nginx.ingress.kubernetes.io/proxy-next-upstream"] == "off"
+      # Stored attempts may run this image, behind an Ingress that retries.
       - deployment("{ns}/{app}").image.startsWith("shop.local/v2/cart:")
       - service("{ns}/{app}").selector
       - object("Service", "{ns}/{app}").spec.ports
@@ -110,7 +118,7 @@ also:
   - - >-
       kubectl -n {ns} patch deployment {app} -p '{"spec":{"progressDeadlineSeconds":{deadline},"minReadySeconds":10,
       "strategy":{"type":"RollingUpdate","rollingUpdate":{"maxSurge":"10%","maxUnavailable":"0%"}},
-      "template":{"spec":{"containers":[{"name":"app","image":"shop.local/v2/cart:2.1",
+      "template":{"spec":{"containers":[{"name":"app","image":"shop.local/v2/booking:2.1",
       "readinessProbe":{"tcpSocket":{"port":8080},"initialDelaySeconds":15},
       "lifecycle":{"preStop":{"exec":{"command":["sleep","10"]}}}}]}}}}'
 partial:
@@ -119,7 +127,20 @@ partial:
     do:
       - >-
         kubectl -n {ns} patch deployment {app} -p '{"spec":{"strategy":{"type":"RollingUpdate"},
+        "template":{"spec":{"containers":[{"name":"app","readinessProbe":{"httpGet":{"path":"/ready","port":8080}},
+        "lifecycle":{"preStop":{"sleep":{"seconds":2}}}}]}}}}'
+  no-prestop:
+    earns: [broken-release, surge, deadline]
+    do:
+      - &no-prestop >-
+        kubectl -n {ns} patch deployment {app} -p '{"spec":{"progressDeadlineSeconds":{deadline},
+        "strategy":{"type":"RollingUpdate","rollingUpdate":{"maxSurge":1,"maxUnavailable":0}},
         "template":{"spec":{"containers":[{"name":"app","readinessProbe":{"httpGet":{"path":"/ready","port":8080}}}]}}}}'
+  retries:
+    earns: []
+    do:
+      - *no-prestop
+      - kubectl -n {ns} annotate ingress {app} nginx.ingress.kubernetes.io/proxy-next-upstream-
   no-probe:
     earns: [surge]
     do:

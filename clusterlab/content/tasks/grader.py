@@ -12,6 +12,7 @@ from clusterlab.content.tasks.diagnosis import Diagnosis, Mistake
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.tasks.schema import FOUND, Check, Task
 from simulation.kernel.records import Record
+from simulation.kube.network.stale_endpoints import REMOVAL_DELAY
 from simulation.lab.conditions.expressions import ExpressionError
 from simulation.projection.topics import TOPICS
 from simulation.scenarios.recording import Recording
@@ -19,6 +20,8 @@ from simulation.scenarios.runner import Runner, Snapshot
 from simulation.scenarios.script import ScriptError
 
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
+SHUTDOWN_RACE_ENGINE = 10
+"""Work from earlier engines isn't graded on failures that its author couldn't have seen."""
 
 
 class CheckResult(Record):
@@ -45,6 +48,8 @@ def grade(
 ) -> Grade:
     """Grade the learner's lab. `start` is the lab as the task opened. `progress` is called before each check."""
     sandbox = open_sandbox(final, task.files)
+    if final.genesis.engine < SHUTDOWN_RACE_ENGINE:
+        sandbox.lab.world.traffic.state.skips_shutdown_race = True
     sandbox.settle()
     settled, checks = Snapshot.of(sandbox.lab), task.definition.checks
     diagnosis, results = Diagnosis(task, start, sandbox), {}
@@ -103,6 +108,9 @@ def _without_restarts(value: Any) -> Any:
 def _behaves(sandbox: Runner, check: Check) -> bool:
     if check.given and not sandbox.wait_for(check.given, check.within):
         return False
+    if sandbox.lab.world.traffic.state.stale:
+        # Pods that were deleted before the check began mustn't fail its requests.
+        sandbox.lab.advance(sandbox.lab.now + max(REMOVAL_DELAY))
     try:
         sandbox.run(check.do)
     except ScriptError:

@@ -28,6 +28,8 @@ LARGEST_UNKNOWN_IMAGE = 300 * MIB
 SHELLS = ("sh", "bash", "/bin/sh", "/bin/bash")
 USUAL_STARTUP: Duration = 500 * MILLISECOND
 QUICK_STOP: Duration = 600 * MILLISECOND
+GRACEFUL_STOP: Duration = 600 * MILLISECOND
+"""The shortest `stop_time` that counts as a graceful shutdown."""
 EXIT_SOON: Duration = 200 * MILLISECOND
 
 
@@ -89,6 +91,16 @@ class Profile(Record):
     """Whether a learner built it, so its command may name a program that it lacks."""
     entry: ImageEntry = ImageEntry()
     """The rest of what is known, such as its pages and the services that it calls."""
+
+    @property
+    def serves_after_term(self) -> Duration:
+        """Return how long it keeps serving if it handles SIGTERM. Without a `stop_time`, it stops immediately."""
+        return 0 if self.entry.stop_time is None else self.stops_after or 0
+
+    @property
+    def is_graceful(self) -> bool:
+        """Return whether it keeps serving until the proxies have stopped sending it requests."""
+        return self.serves_after_term >= GRACEFUL_STOP
 
 
 NOTHING = Profile(0)

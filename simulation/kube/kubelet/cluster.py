@@ -10,6 +10,7 @@ from simulation.kube.kubelet.command_runner import EnteredContainer
 from simulation.kube.kubelet.pod_state import ContainerRun, KubeletState, PodRun
 from simulation.kube.kubelet.state import Kubelets
 from simulation.kube.objects.pod import Pod
+from simulation.machines.machine import Process
 
 
 class KubeletCluster(CoreCluster, Protocol):
@@ -50,6 +51,9 @@ class KubeletCluster(CoreCluster, Protocol):
 
     def on_app_started(self, pod: Pod, container: str) -> None:
         """Called when an app starts that has dependencies, can fail or changes over time."""
+
+    def close_ports(self, process: Process) -> None:
+        """Make a process refuse connections, and drop the requests that it's handling."""
 
     def on_listening_changed(self, pod: str) -> None:
         """Called when one of a pod's containers starts or stops listening."""

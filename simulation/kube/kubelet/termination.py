@@ -26,6 +26,7 @@ from simulation.kube.kubelet.status.status_manager import (
     sync_pod_status,
 )
 from simulation.kube.limits import SECONDS_MAX
+from simulation.machines.machine import process_key
 
 
 def grace_period_of(run: PodRun) -> Duration:
@@ -54,7 +55,16 @@ def stop_pod(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> Non
         if each.stage == "running":
             text = f"Stopping container {each.name}"
             record_event(cluster, run, "Normal", "Killing", text)
+    # Sidecars get their signal after the main containers have exited.
+    sidecars = {each.name for each in run.pod.spec.init_containers}
+    exits = [
         terminate_container(cluster, kubelet, run, each, grace)
+        for each in alive
+        if each.name not in sidecars
+    ]
+    for each in alive:
+        if each.name in sidecars:
+            terminate_container(cluster, kubelet, run, each, grace, max(exits, default=0))
     for each in run.runs():
         if each not in alive:
             stop_event_series(cluster, run, each.name)
@@ -70,8 +80,12 @@ def terminate_container(
     run: PodRun,
     each: ContainerRun,
     grace: Duration,
-) -> None:
-    """Send SIGTERM, then SIGKILL when the grace period expires."""
+    delay: Duration = 0,
+) -> Duration:
+    """Send SIGTERM after the hook and `delay`, then SIGKILL when the grace period expires.
+
+    Return how long the process is known to keep serving.
+    """
     hook = hooks.HookResult()
     if each.stage == "running" and each.ended_at < 0:
         hook = hooks.run_hook(cluster, kubelet, run, each, hooks.PRE_STOP, timeout=grace)
@@ -84,10 +98,11 @@ def terminate_container(
     if each.ended_at >= 0:
         # It had ended by itself, and nobody had noticed yet.
         schedule_exit_detection(cluster, kubelet, run, each)
-        return
+        return 0
+    delay = max(delay, hook.took)
     behavior = current_behavior(cluster.images, run, each)
-    scripts.send_term(cluster, kubelet, run, each, cluster.now + hook.took)
-    ending = runtime.stop(machine, run.uid, each.name, behavior, hook.took, grace)
+    scripts.send_term(cluster, kubelet, run, each, cluster.now + delay)
+    ending = runtime.stop(machine, run.uid, each.name, behavior, delay, grace)
     if ending.was_running:
         cluster.on_listening_changed(run.key)
     own = time_until_exit(each, behavior, cluster.now)
@@ -96,8 +111,25 @@ def terminate_container(
     else:
         after, code = ending.after, ending.exit_code
     data = (run.uid, each.name, each.attempt, code)
+    process = machine.processes.get(process_key(run.uid, each.name))
+    if process is not None and process.ports != () and behavior.stops_after is not None:
+        profile = cluster.images.profile(process.image)
+        if not profile.is_graceful:
+            closes = cluster.now + min(delay + profile.serves_after_term, after)
+            cluster.timeline.at(closes, "kubelet/ports-close", kubelet.node, data, Phase.REALITY)
     due = cluster.now + after
     cluster.timeline.at(due, "kubelet/process-killed", kubelet.node, data, Phase.REALITY)
+    # A script's trap can end it at any time after the signal.
+    return min(delay, after) if behavior.stops_after is None else after
+
+
+def close_ports(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> None:
+    """Stop serving, as an app without a graceful shutdown does when it gets its signal."""
+    process = cluster.machines[kubelet.node].processes.get(process_key(run.uid, each.name))
+    if process is not None:
+        cluster.close_ports(process)
 
 
 def finish_termination(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:

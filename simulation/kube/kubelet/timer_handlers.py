@@ -16,6 +16,7 @@ from simulation.kube.kubelet import (
     pod_resize,
     restarts,
     script_events,
+    termination,
 )
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.kubelet import clean_up_pod, retry_mounts
@@ -182,6 +183,7 @@ HANDLERS: dict[str, Callable[[KubeletCluster, Event], None]] = {
     "kubelet/unready": _of_container(worker.mark_not_ready),
     "kubelet/probe-failed": _probe_failed,
     "kubelet/process-ends": _of_container(_process_ends, is_reality=True),
+    "kubelet/ports-close": _of_container(termination.close_ports, is_reality=True),
     "kubelet/process-killed": _process_killed,
     "kubelet/exited": _exited,
     "kubelet/backing-off": _of_container(restarts.enter_crash_backoff),

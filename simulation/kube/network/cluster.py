@@ -41,5 +41,8 @@ class NetworkCluster(CoreCluster, Room, Protocol):
     def check_dependencies(self, pod: Pod, container: str, connect: Connect) -> None:
         """Let an app call its dependencies and react to the results."""
 
+    def on_endpoints_removed(self) -> None:
+        """Called when the proxies stop using stale endpoints."""
+
     def on_traffic_solved(self) -> None:
         """Called after the solver has computed the current request rates."""

@@ -1,8 +1,9 @@
 """Flow model: computes the outcome rates of one route from its request rate, without advancing time.
 
 Rates are in thousandths of a request per second. nginx uses the endpoints round-robin. An endpoint on a dead
-machine costs a connect timeout before the next is tried, up to three tries. Slow links delay responses, and a
-client gives up after three seconds. The outcome rates always add up to the input rate.
+machine costs a connect timeout before the next is tried, up to three tries. A refused connection uses up a try
+but no time. Slow links delay responses, and a client gives up after three seconds.
+The outcome rates always add up to the input rate.
 """
 
 from simulation.kernel.messages import Text
@@ -96,13 +97,14 @@ def solve_flow(rate: MilliRate, targets: list[Target], patience: RetryPolicy = U
         if silent and not heard and all(t.why for t in targets if t.state == SILENT):
             cause = "policy"
         return Rates(failed={cause: rate}, latency_ms=patience.connect_timeout if silent else 3)
-    at_once, late = _shares(rate, patience, silent, len(answering))
-    gave_up = rate - at_once - late
+    refusing = len(targets) - silent - len(answering)
+    at_once, late, refused = _shares(rate, patience, silent, refusing, len(targets))
+    gave_up = rate - at_once - late - refused
     shares = _spread(at_once + late, answering)
     overflow = sum(share - served for _, share, served in shares)
     ok_cut = overflow * at_once // max(at_once + late, 1)
     ok, slow, lost = _waiting(at_once - ok_cut, late - (overflow - ok_cut), shares)
-    failed = {}
+    failed = {"refused": refused} if refused else {}
     if gave_up + lost:
         failed["gave-up"] = gave_up + lost
     if overflow:
@@ -110,6 +112,11 @@ def solve_flow(rate: MilliRate, targets: list[Target], patience: RetryPolicy = U
     pods = tuple((target.pod, served) for target, _, served in shares)
     latency = _latency(shares) + max(target.late_ms for target in answering)
     return Rates(ok, slow, failed, min(latency, CLIENT_TIMEOUT), pods)
+
+
+def skip_refusing(targets: list[Target]) -> list[Target]:
+    """Return the endpoints that matter to a proxy that retries refused connections without a limit."""
+    return [each for each in targets if each.state != REFUSES] or targets
 
 
 Share = tuple[Target, MilliRate, MilliRate]
@@ -131,26 +138,24 @@ def _waiting(
     return ok - moved, slow + moved, gone
 
 
-def _shares(rate: MilliRate, patience: RetryPolicy, silent: int, answering: int) -> tuple[int, int]:
-    """Return the rate served on the first try, and the rate served after one or two connect timeouts.
+def _shares(
+    rate: MilliRate, patience: RetryPolicy, silent: int, refusing: int, count: int
+) -> tuple[MilliRate, MilliRate, MilliRate]:
+    """Return the rates that are served immediately, served after a timeout, and refused on every try.
 
-    Each try goes to a different endpoint. With `count` endpoints, the probability that the first k are silent
-    is silent/count · (silent-1)/(count-1) · …. Endpoints that refuse the connection cost no time and are
-    skipped.
+    Each try goes to one of the `count` endpoints that the request hasn't tried yet.
     """
-    alive = silent + answering
-    first_silent = rate * silent // alive
-    at_once = rate - first_silent
-    waiting, lost = first_silent, silent - 1
-    late = 0
-    # A client has left before a try that would begin later.
-    tries = min(patience.tries, -(-CLIENT_TIMEOUT // patience.connect_timeout))
-    for _ in range(tries - 1):
-        alive_left = lost + answering
-        still = waiting * lost // alive_left if alive_left else 0
-        late += waiting - still
-        waiting, lost = still, max(lost - 1, 0)
-    return at_once, late
+    # The rate that still needs a try, by the timeouts it has had. After more timeouts, the client has left.
+    waiting = [rate] + [0] * ((CLIENT_TIMEOUT - 1) // patience.connect_timeout)
+    served = [0] * len(waiting)
+    for tried in range(min(patience.tries, silent + refusing + 1)):
+        timed_out = 0
+        for timeouts, part in enumerate(waiting):
+            refused = part * (refusing - tried + timeouts) // (count - tried)
+            waiting[timeouts] = refused + timed_out
+            timed_out = part * (silent - timeouts) // (count - tried)
+            served[timeouts] += part - refused - timed_out
+    return served[0], sum(served[1:]), waiting[0]
 
 
 def _spread(rate: MilliRate, answering: list[Target]) -> list[Share]:

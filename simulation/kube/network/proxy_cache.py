@@ -11,6 +11,7 @@ from simulation.kube.network.ingress.tables import (
     source_versions,
 )
 from simulation.kube.network.services import ServiceMap, build_service_map
+from simulation.kube.network.stale_endpoints import ProxyView
 from simulation.kube.network.state import SharedProxyCache
 from simulation.kube.store.view import View
 
@@ -50,4 +51,6 @@ def _common(cluster: NetworkCluster, view: View) -> SharedProxyCache:
 
 def _view(cluster: NetworkCluster, machine: str) -> View:
     is_known = machine in cluster.watches.state.watches
-    return cluster.watches.view(cluster, machine) if is_known else View(cluster.store)
+    view = cluster.watches.view(cluster, machine) if is_known else View(cluster.store)
+    stale = cluster.traffic.state.stale
+    return ProxyView(cluster.store, view.version, stale) if stale else view

@@ -140,6 +140,10 @@ class Traffic:
     def on_listening_changed(self, cluster: CoreCluster, key: str) -> None:
         """Schedule a solve, because one of a pod's containers started or stopped listening."""
         self.pod_changed(key)
+        self.schedule_solve(cluster)
+
+    def schedule_solve(self, cluster: CoreCluster) -> None:
+        """Schedule a solve for the end of this instant. A large lab may defer it."""
         if cluster.now not in (self.state.solve_due, self._looked_at):
             self._looked_at = cluster.now
             cluster.timeline.at(cluster.now, "traffic/solve", PODS, (cluster.now,), Phase.TRAFFIC)

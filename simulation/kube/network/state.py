@@ -11,6 +11,7 @@ from simulation.kube.network.ingress.annotations.rate_limit import Bucket
 from simulation.kube.network.ingress.tables import IngressTables
 from simulation.kube.network.load_patterns import LoadPattern
 from simulation.kube.network.services import ServiceInfo, ServiceMap
+from simulation.kube.objects.service import EndpointSlice
 
 
 class Route(State):
@@ -87,6 +88,13 @@ class FrozenProxyCache(Record):
     services: ServiceMap = ServiceMap()
 
 
+class StaleSlice(Record):
+    """Endpoints that were removed from a slice, and until when the proxies use them."""
+
+    slice: EndpointSlice
+    until: Instant
+
+
 class SharedProxyCache:
     """Proxy data shared by all machines with the same view version. Never checkpointed."""
 
@@ -127,5 +135,9 @@ class TrafficState(State):
     """What systems outside the cluster report, in thousandths, by name."""
     lanes: dict[str, int] = {}
     """Which colour each Service has in pictures."""
+    stale: dict[str, list[StaleSlice]] | msgspec.UnsetType = msgspec.UNSET
+    """By Service."""
+    skips_shutdown_race: bool | msgspec.UnsetType = msgspec.UNSET
+    """Set to grade work from before engine 10: apps serve until they exit, and refusals cost no try."""
     buckets: dict[str, Bucket] | msgspec.UnsetType = msgspec.UNSET
     """What clients have left of the limits of Ingresses, by Ingress and controller; nothing in most labs."""

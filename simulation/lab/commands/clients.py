@@ -33,7 +33,7 @@ class Load(Fault, frozen=True, tag="load", omit_defaults=True):
     declaration = Declaration(
         usage="load 500/s http://shop.local/ [--ramp=5m|--spike=5m|--wave=5m] [--keep]",
         group="traffic",
-        description="Set the rate of user requests: immediately, gradually (--ramp), temporarily (--spike) or up and down (--wave). --keep uses long-lived connections.",
+        description="Set the rate of user requests: immediately, gradually (--ramp), temporarily (--spike) or up and down (--wave). --keep uses WebSocket-style connections, which stay with one pod. Ordinary HTTP keep-alive doesn't pin a pod behind an Ingress.",
         stories={
             "load-set": Story(
                 "Traffic to {route} changed from {old} to {rps} requests per second",

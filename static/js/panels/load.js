@@ -48,5 +48,5 @@ export function courses(store, actions, name, route) {
         command: `load ${present}/s ${name}${route.keeps ? "" : " --keep"}`,
         body: { do: "load", route: name, rps: present, ...(route.keeps ? {} : { keeps: true }) },
       })),
-    route.keeps && h("p", { class: "explain" }, t("Customers keep their connections open, so a new pod gets no requests until someone reconnects.")));
+    route.keeps && h("p", { class: "explain" }, t("Customers keep WebSockets open, so a new pod gets no requests until someone reconnects. With HTTP keep-alive, the ingress controller would still balance each request.")));
 }

@@ -21,6 +21,7 @@ export function causeWord(cause) {
     policy: t("dropped by a NetworkPolicy"),
     redirects: t("too many redirects"),
     refused: t("connection refused"),
+    reset: t("connection reset"),
     overloaded: t("overloaded"),
     unreachable: t("unreachable"),
   }[cause] ?? cause;

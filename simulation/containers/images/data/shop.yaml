@@ -14,3 +14,4 @@
 
 - {name: shop.local/v2/cart, extends: shop.local/v2/web, tags: *tags, startup_time: 2s, server: shop-backend}
 - {name: shop.local/v2/pay, extends: shop.local/v2/web, tags: *tags, startup_time: 3s, server: shop-backend}
+- {name: shop.local/v2/booking, extends: shop.local/v2/cart, tags: *tags, stop_time: 0s}

@@ -194,7 +194,6 @@
   programs: java sh
   command: [catalina.sh, run]
   startup_time: 4s
-  stop_time: 1500ms
   ports: 8080
 
 - name: traefik

@@ -22,7 +22,6 @@
     /var/www/html/wp-includes/version.php: *code
     /var/www/html/wp-login.php: *code
   startup_time: 3s
-  stop_time: 1500ms
   ports: 80
   color: "#21759b"
   log: "[core:notice] [pid 1] AH00094: Command line: 'apache2 -D FOREGROUND'"

@@ -14,6 +14,7 @@ from simulation.kube.network.flows import (
     CLIENT_TIMEOUT,
     CONNECT_TIMEOUT,
     READ_TIMEOUT,
+    REFUSES,
     RESPONDS,
     SILENT,
     Target,
@@ -125,7 +126,11 @@ def _asked(
     if not targets:
         return Trace(UNAVAILABLE, "", spent, tuple(hops))
     first = cluster.dice.below(len(targets), "endpoint", *visit.key)
-    order = order_by_hash(cluster, options, visit.asked, (*targets[first:], *targets[:first]))
+    others = [*targets[first + 1 :], *targets[:first]]
+    if targets[first].state == REFUSES:
+        # Concurrent requests advance the round robin, so a retry can land anywhere, as in the flow model.
+        others.sort(key=lambda each: cluster.dice.below(HASH_ROLL, "retry", each.pod, *visit.key))
+    order = order_by_hash(cluster, options, visit.asked, (targets[first], *others))
     cookie = options.cookie
     kept = visit.asked.cookie(cookie) if cookie else ""
     if kept:

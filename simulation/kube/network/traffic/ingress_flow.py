@@ -23,7 +23,7 @@ from simulation.kube.network.nginx.frontend import call_external_auth
 from simulation.kube.network.nginx.logs import sample_failures
 from simulation.kube.network.nginx.rate_limits import LIMITED, allowed_rate, connection_limited_rate
 from simulation.kube.network.nginx.upstream_targets import resolve_upstream_targets
-from simulation.kube.network.nginx.upstreams import order_by_hash
+from simulation.kube.network.nginx.upstreams import max_tries, order_by_hash
 from simulation.kube.network.trace import trace_from_pod
 from simulation.kube.network.traffic.browser import (
     Destination,
@@ -59,7 +59,7 @@ def solve_ingress_flow(
 ) -> Passed:
     """Return the outcomes of a route's requests through one of `count` controllers."""
     cluster = graph.cluster
-    end = _end(cluster, controller, name)
+    end = destination_of(cluster, controller, name)
     if end.rule is None:
         fate = {end.failed: rate} if end.failed and rate else {}
         return Passed((Rates(0 if end.failed else rate, failed=fate, latency_ms=2),))
@@ -79,9 +79,11 @@ def solve_ingress_flow(
             replace(each, capacity=each.capacity // count, late_ms=each.late_ms + late)
             for each in found
         ]
+        if cluster.traffic.state.skips_shutdown_race:
+            halved = flows.skip_refusing(halved)
         if options.hash_by:
-            in_turn = order_by_hash(cluster, options, asked, tuple(halved))
-            halved = [each for each in in_turn if each.state == RESPONDS][:1] or halved
+            in_turn = order_by_hash(cluster, options, asked, tuple(halved))[: max_tries(options)]
+            halved = [each for each in in_turn if each.state == RESPONDS][:1] or in_turn
         spread = weight_targets(cluster.traffic.state.routes[name], backend, halved)
         solved = _solved(part, spread, build_retry_policy(options, late), options.throttle)
         parts += [graph.deliver(each, spread, end.host, end.path) for each in solved]
@@ -95,7 +97,10 @@ def _first(name: str) -> NginxRequest:
     return NginxRequest(host, f"/{path}")
 
 
-def _end(cluster: NetworkCluster, controller: IngressController, name: str) -> Destination:
+def destination_of(
+    cluster: NetworkCluster, controller: IngressController, name: str
+) -> Destination:
+    """Return where a route's requests end up after redirects."""
     asked = _first(name)
     return follow_redirects(
         controller.tables,
@@ -109,7 +114,7 @@ def _asked_of(cluster: NetworkCluster, controller: IngressController, rule: Rout
     """Return how much users ask of an Ingress by all routes: its limits count them together."""
     total = 0
     for name, route in cluster.traffic.state.routes.items():
-        end = _end(cluster, controller, name).rule
+        end = destination_of(cluster, controller, name).rule
         total += route.rps * 1_000 if end is not None and end.ingress == rule.ingress else 0
     return total
 

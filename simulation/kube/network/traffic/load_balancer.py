@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from simulation.containers import docker_requests, published_ports
 from simulation.containers.apps.protocol import SERVER_ERROR, TIMED_OUT, AppRequest
 from simulation.kube.network.cluster import NetworkCluster
-from simulation.kube.network.flows import Rates, Target, solve_flow
+from simulation.kube.network.flows import Rates, Target, skip_refusing, solve_flow
 from simulation.kube.network.traffic.call_graph import APP_ERROR, APP_HANGS
 
 CAPACITY = 400_000
@@ -30,7 +30,7 @@ def balance_route(cluster: NetworkCluster, route: str, rate: int) -> Rates:
         found = published_ports.connect(cluster, server, port)
         late = 2 * cluster.links.round_trip_lag("internet", server)
         targets.append(Target(f"{server}/{found.container}", found.state, CAPACITY, late))
-    rates = solve_flow(rate, targets)
+    rates = solve_flow(rate, skip_refusing(targets))
     host, _, path = route.partition("/")
     request = AppRequest(port, f"/{path}", headers={"host": host})
     for target, served in rates.pods:

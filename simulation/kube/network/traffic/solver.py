@@ -7,7 +7,7 @@ from simulation.containers import published_ports
 from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import SECOND, Duration, MilliCpu
 from simulation.kube.limits import OVERLOAD_PASSES_MAX, SOLVED_AT_ONCE_MAX
-from simulation.kube.network import cpu_counters, policies
+from simulation.kube.network import cpu_counters, policies, stale_endpoints
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.endpoints import ingress_pods, is_serving, rps_per_core
 from simulation.kube.network.flows import Rates
@@ -267,6 +267,7 @@ def combine(parts: list[Rates]) -> Rates:
 
 HANDLERS = {
     "traffic/solve": solve,
+    "traffic/endpoints-removed": stale_endpoints.remove_expired,
     "traffic/health": check_health,
     "traffic/dependencies": callers.check_dependencies,
     "traffic/step": lambda cluster, event: cluster.traffic.step(cluster, event),

@@ -44,6 +44,24 @@ def test_a_failed_requirement_cancels_the_points(task, start):
     assert result.points == 0
 
 
+def test_an_attempt_from_before_the_shutdown_race_keeps_its_points():
+    task = registry.find_task("update-without-downtime", 1)
+    setup = task.files["setup.yaml"].replace("booking", "cart").replace('"off"', "error timeout")
+    start = proof.open_task(msgspec.structs.replace(task, files={"setup.yaml": setup}))
+    # Without a probe, half of the endpoints refuse connections during this rollout.
+    strategy = '{"type":"RollingUpdate","rollingUpdate":{"maxSurge":"100%","maxUnavailable":0}}'
+    patch = f'{{"spec":{{"minReadySeconds":20,"strategy":{strategy}}}}}'
+    sandbox = open_sandbox(start, {})
+    sandbox.run(
+        ["kubectl -n {ns} patch deploy {app} -p '{patch}'".format(patch=patch, **task.variables)]
+    )
+    final = Snapshot.of(sandbox.lab)
+    stored = final._replace(genesis=msgspec.structs.replace(final.genesis, engine=9))
+
+    assert grade(task, start, stored).points == 3
+    assert grade(task, start, final).points == 0
+
+
 def test_restarting_a_deployment_does_not_count_as_changing_it(task, start):
     result, _ = proof.try_commands(
         task, start, ["kubectl -n orders rollout restart deploy/billing"]

@@ -34,7 +34,7 @@ from simulation.kube.store.ledger import Ledger
 from simulation.kube.store.store import Change, Store
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Committed, Unreachable, Write
-from simulation.machines.machine import Machine, finish_boot, switch_off
+from simulation.machines.machine import Machine, Process, finish_boot, switch_off
 from simulation.shell.errors import NotSimulatedError
 from simulation.shell.host import FILE
 from simulation.shell.output import Output
@@ -152,6 +152,9 @@ class SmallWorld:
 
     def on_app_started(self, pod, container):
         pass
+
+    def close_ports(self, process: Process) -> None:
+        process.ports = ()
 
     def on_listening_changed(self, pod: str) -> None:
         pass

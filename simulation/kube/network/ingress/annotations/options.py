@@ -27,6 +27,7 @@ from simulation.kube.objects.service import Ingress
 HTTP = ("http://", "https://")
 MOVED, FOUND, REDIRECTED = 301, 302, 308
 REDIRECTS = range(300, 309)
+EVERY_ENDPOINT = 2**31
 COOKIE = "INGRESSCOOKIE"
 
 
@@ -197,9 +198,12 @@ def _redirect(given: Annotations) -> tuple[str, int]:
 
 
 def _tries(given: Annotations) -> int:
-    """Return how many endpoints are asked; `off` asks one."""
-    if "off" in given.text("proxy-next-upstream").split():
+    """Return how many endpoints are asked; `off` asks one, and 0 tries means no limit."""
+    cases = set(given.text("proxy-next-upstream").split())
+    if "off" in cases or (cases and not cases & {"error", "timeout"}):
         return 1
+    if given.text("proxy-next-upstream-tries") == "0":
+        return EVERY_ENDPOINT
     return given.number("proxy-next-upstream-tries")
 
 

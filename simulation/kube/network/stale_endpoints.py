@@ -1,0 +1,90 @@
+"""Stale endpoints: the deleted pods that proxies still send requests to.
+
+The kubelet stops a pod while its endpoint's removal is still on the way to the proxies, and neither waits for
+the other. An app that shuts down gracefully outlasts that delay, so its endpoints aren't tracked.
+"""
+
+from typing import Any
+
+from msgspec import UNSET
+from msgspec.structs import replace
+
+from simulation.kernel.timeline import Event, Phase
+from simulation.kernel.units import MILLISECOND
+from simulation.kube.network.cluster import NetworkCluster
+from simulation.kube.network.state import SharedProxyCache, StaleSlice
+from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.service import Endpoint, EndpointSlice
+from simulation.kube.store.indexes import SLICES_BY_SERVICE
+from simulation.kube.store.store import Change, Store
+from simulation.kube.store.view import View
+from simulation.machines.machine import processes_of
+
+REMOVAL_DELAY = (300 * MILLISECOND, 900 * MILLISECOND)
+"""Within ingress-nginx's BACKENDS_SYNC_INTERVAL and kube-proxy's minSyncPeriod, which are both 1 s."""
+
+
+class ProxyView(View):
+    """A view in which the stale endpoints are still ready."""
+
+    __slots__ = ("_stale",)
+
+    def __init__(self, store: Store, seen: int, stale: dict[str, list[StaleSlice]]) -> None:
+        super().__init__(store, seen)
+        self._stale = stale
+
+    def by(self, index: Any, value: str) -> Any:
+        found = super().by(index, value)
+        if index is not SLICES_BY_SERVICE or value not in self._stale:
+            return found
+        stale = [each.slice for each in self._stale[value]]
+        addresses = {endpoint.addresses for each in stale for endpoint in each.endpoints}
+        return [*(_without(each, addresses) for each in found), *stale]
+
+
+def _without(given: EndpointSlice, addresses: set[tuple[str, ...]]) -> EndpointSlice:
+    kept = tuple(each for each in given.endpoints if each.addresses not in addresses)
+    return replace(given, endpoints=kept)
+
+
+def on_slice_changed(cluster: NetworkCluster, change: Change) -> None:
+    """Keep the endpoints of newly deleted pods until the proxies have caught up."""
+    old, state = change.old, cluster.traffic.state
+    if not isinstance(old, EndpointSlice) or state.skips_shutdown_race:
+        return
+    current = change.new.endpoints if isinstance(change.new, EndpointSlice) else ()
+    ready = {each.addresses for each in current if each.conditions.ready}
+    removed = tuple(
+        each
+        for each in old.endpoints
+        if each.addresses not in ready and each.conditions.ready and _is_racing(cluster, each)
+    )
+    if not removed:
+        return
+    service = SLICES_BY_SERVICE.value_of(old)
+    until = cluster.now + cluster.dice.between(*REMOVAL_DELAY, "removal", service, cluster.now)
+    state.stale = state.stale or {}
+    state.stale.setdefault(service, []).append(StaleSlice(replace(old, endpoints=removed), until))
+    cluster.timeline.at(until, "traffic/endpoints-removed", service, (), Phase.WATCH)
+
+
+def _is_racing(cluster: NetworkCluster, endpoint: Endpoint) -> bool:
+    """Return whether an endpoint's pod was deleted, and may stop before the proxies know."""
+    target, machine = endpoint.target_ref, cluster.machines.get(endpoint.node_name or "")
+    if target is None or machine is None or not machine.is_on:
+        return False
+    pod = cluster.store.get(Pod, f"{target.namespace}/{target.name}")
+    if pod is not None and pod.metadata.deletion_timestamp is None:
+        return False
+    profiles = [cluster.images.profile(each.image) for each in processes_of(machine, target.uid)]
+    return not profiles or not all(each.is_graceful for each in profiles)
+
+
+def remove_expired(cluster: NetworkCluster, event: Event) -> None:
+    """Drop the stale endpoints of a Service whose delay is over."""
+    stale = cluster.traffic.state.stale or {}
+    if left := [each for each in stale.pop(event.subject, ()) if each.until > cluster.now]:
+        stale[event.subject] = left
+    cluster.traffic.state.stale = stale or UNSET
+    cluster.traffic.common = SharedProxyCache((-1, -1))
+    cluster.on_endpoints_removed()

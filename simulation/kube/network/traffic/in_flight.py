@@ -1,0 +1,66 @@
+"""In-flight requests: counts the ones that an app drops when it stops abruptly.
+
+By Little's law, a pod is handling its request rate times its response time.
+"""
+
+from msgspec.structs import replace
+
+from simulation.kube.network.cluster import NetworkCluster
+from simulation.kube.network.endpoints import ingress_pods
+from simulation.kube.network.flows import RESPONDS, MilliRate, solve_flow
+from simulation.kube.network.ingress.tables import backends_of
+from simulation.kube.network.nginx.upstream_targets import resolve_upstream_targets
+from simulation.kube.network.proxy_cache import get_ingress_tables
+from simulation.kube.network.state import Client, Route
+from simulation.kube.network.traffic.browser import build_retry_policy
+from simulation.kube.network.traffic.destinations import find_destination
+from simulation.kube.network.traffic.ingress_flow import IngressController, destination_of
+from simulation.kube.objects.pod import Pod
+
+RESET = "reset"
+
+
+def drop_requests(cluster: NetworkCluster, pod: str) -> None:
+    """Fail the requests that a pod was handling on the ports it just closed, unless a retry saves them."""
+    state = cluster.traffic.state
+    for name, route in state.routes.items():
+        if rate := dict(route.rates.pods).get(pod):
+            _fail(cluster, route, _lost_after_retries(cluster, name, pod, rate))
+    for client in state.clients.values():
+        rate, sender = dict(client.rates.pods).get(pod), cluster.store.get(Pod, client.pod)
+        if rate and sender is not None:
+            asks = client.asks
+            found = find_destination(cluster, sender, asks.host, asks.port, asks.path)
+            if found.error or any(e.pod == pod and e.state != RESPONDS for e in found.targets):
+                _fail(cluster, client, rate)
+
+
+def _lost_after_retries(cluster: NetworkCluster, name: str, pod: str, rate: MilliRate) -> MilliRate:
+    rotation = cluster.traffic.state.rotation
+    controller = next((each for key, each in ingress_pods(cluster) if rotation.get(key)), None)
+    if controller is None:
+        return rate
+    tables = get_ingress_tables(cluster, controller.spec.node_name)
+    rule = destination_of(cluster, IngressController(controller, True, tables), name).rule
+    if rule is None:
+        return rate
+    policy = build_retry_policy(rule.options, 0)
+    for backend in backends_of(rule):
+        targets = resolve_upstream_targets(cluster, controller, tables, backend)
+        if any(each.pod == pod and each.state != RESPONDS for each in targets):
+            others = [replace(each, capacity=0) for each in targets if each.pod != pod]
+            retried = solve_flow(rate, others, replace(policy, tries=policy.tries - 1))
+            return sum(retried.failed.values())
+    return 0
+
+
+def _fail(cluster: NetworkCluster, sender: Route | Client, rate: MilliRate) -> None:
+    """Move requests that were counted as served when they arrived to the failures."""
+    cluster.traffic.settle(cluster)
+    lost = min(rate * sender.rates.latency_ms, sender.ok + sender.slow)
+    if lost:
+        served = max(sender.rates.ok + sender.rates.slow, 1)
+        slow = max(min(lost * sender.rates.slow // served, sender.slow), lost - sender.ok)
+        sender.ok -= lost - slow
+        sender.slow -= slow
+        sender.failed[RESET] = sender.failed.get(RESET, 0) + lost

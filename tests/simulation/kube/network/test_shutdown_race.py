@@ -1,0 +1,122 @@
+"""Stopping a pod races with removing its endpoint."""
+
+import json
+from itertools import permutations
+
+import pytest
+
+from simulation.kernel.records import Json
+from simulation.kernel.units import MINUTE, SECOND
+from simulation.kube.network.flows import REFUSES, RESPONDS, SILENT, RetryPolicy, Target, solve_flow
+from simulation.lab.lab import Lab
+from tests.simulation.kubectl.terminals import a_lab, typed
+
+NGINX = {"name": "app", "image": "nginx:1.27"}
+SLEEP = {"lifecycle": {"preStop": {"sleep": {"seconds": 1}}}}
+NO_RETRIES = "kubectl annotate ingress site nginx.ingress.kubernetes.io/proxy-next-upstream=off"
+CURL = "curl -s -o /dev/null -w '%{http_code} '"
+
+
+def a_site(container: Json = NGINX, port: int = 80, **spec: object) -> Lab:
+    lab = a_lab()
+    pod = {"containers": [container], **spec}
+    patch = json.dumps({"spec": {"replicas": 6, "template": {"spec": pod}}})
+    for line in (
+        "kubectl create deploy site --image=nginx --replicas=0",
+        f"kubectl patch deploy site --type=merge -p '{patch}'",
+        f"kubectl expose deploy site --port=80 --target-port={port}",
+        "kubectl create ingress site --class=nginx --rule='site.test/*=site:80'",
+    ):
+        assert typed(lab, line).status == 0
+    lab.advance(lab.now + MINUTE)
+    lab.world.set_load("site.test/", 20)
+    lab.advance(lab.now + SECOND)
+    return lab
+
+
+def scale(lab: Lab, replicas: int) -> None:
+    typed(lab, f"kubectl scale deploy site --replicas={replicas}")
+    lab.advance(lab.now + 150)
+
+
+def codes(lab: Lab, url: str = "site.test", prefix: str = "") -> set[str]:
+    return set(typed(lab, f"{prefix}{CURL} -H Connection:close '{url}/?[1-20]'").stdout.split())
+
+
+def failures(lab: Lab) -> set[str]:
+    lab.advance(lab.now + 10 * SECOND)
+    lab.world.traffic.settle(lab.world)
+    route = lab.world.traffic.state.routes["site.test/"]
+    assert not route.rates.failed
+    assert not lab.world.traffic.state.stale
+    assert route.sent == route.ok + route.slow + sum(route.failed.values())
+    return set(route.failed)
+
+
+@pytest.mark.parametrize(("image", "port"), [("nginx:1.27", 80), ("shop.local/v2/booking", 8080)])
+def test_an_app_that_stops_immediately_loses_requests(image: str, port: int) -> None:
+    lab = a_site(NGINX | {"image": image}, port)
+    scale(lab, 1)
+    assert codes(lab) == {"200", "502"}
+    assert failures(lab) >= {"refused", "reset"}
+    assert codes(lab) == {"200"}
+
+
+@pytest.mark.parametrize(
+    ("container", "sidecars"),
+    [
+        (NGINX | SLEEP, []),
+        (NGINX | {"image": "shop.local/catalog"}, []),
+        (
+            {"name": "main", "image": "redis", **SLEEP},
+            [NGINX | {"restartPolicy": "Always"}],
+        ),
+    ],
+    ids=["preStop", "graceful", "sidecar"],
+)
+def test_an_app_that_outlasts_its_endpoint_loses_nothing(
+    container: Json, sidecars: list[Json]
+) -> None:
+    lab = a_site(container, initContainers=sidecars)
+    typed(lab, NO_RETRIES)
+    scale(lab, 1)
+    assert codes(lab) == {"200"}
+    assert not failures(lab)
+
+
+def test_the_ingress_retries_and_a_service_does_not() -> None:
+    lab = a_site()
+    scale(lab, 4)
+    assert codes(lab) == {"200"}
+    direct = set()
+    for _ in range(20):
+        lab.advance(lab.now + 1)
+        direct.add(typed(lab, "request http://site/ --from report").stdout.split()[0])
+    assert direct == {"200", "no"}
+    assert not failures(lab)
+
+
+def test_without_retries_one_stopping_pod_loses_requests() -> None:
+    lab = a_site()
+    typed(lab, NO_RETRIES)
+    scale(lab, 5)
+    assert failures(lab) >= {"refused", "reset"}
+
+
+def test_a_checkpoint_during_the_race_has_the_same_outcome() -> None:
+    lab = a_site()
+    scale(lab, 1)
+    copy = Lab.thaw(lab.genesis, lab.freeze())
+    assert failures(copy) == failures(lab)
+    assert copy.world.traffic.state.routes == lab.world.traffic.state.routes
+
+
+@pytest.mark.parametrize("tries", [1, 2, 3, 9])
+def test_rates_agree_with_trying_the_endpoints_in_every_order(tries: int) -> None:
+    states = [RESPONDS, *[SILENT] * 3, *[REFUSES] * 3]
+    orders = list(permutations(states))
+    before = [each[: each.index(RESPONDS)] for each in orders]
+    timeouts = [each.count(SILENT) for each in before if len(each) < tries]
+    rates = solve_flow(len(orders), [Target("", each) for each in states], RetryPolicy(tries=tries))
+    assert (rates.ok, rates.slow) == (timeouts.count(0), timeouts.count(1) + timeouts.count(2))
+    assert rates.total() == len(orders)
