@@ -63,7 +63,11 @@ def built_in_kinds() -> dict[str, list[KindInfo]]:
     """Return the kinds that every lab has, by API version."""
     found: dict[str, list[KindInfo]] = {}
     for info in (*KINDS.own.values(), *REVIEW_KINDS, NODE_METRICS, POD_METRICS):
-        for api_version in (info.api_version, *READABLE_VERSIONS.get(info.kind, ())):
+        for api_version in (
+            info.api_version,
+            *info.other_versions,
+            *READABLE_VERSIONS.get(info.kind, ()),
+        ):
             found.setdefault(api_version, []).append(info)
     return found
 

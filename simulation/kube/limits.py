@@ -279,6 +279,15 @@ FSYNC_MAX: Duration = 10 * SECOND
 """The longest fsync on a slow disk. A slower disk has effectively failed, so power off the machine
 instead."""
 
+ROUTE_HOSTNAMES_MAX = 16
+"""Hostnames in an HTTPRoute, as in the Gateway API."""
+
+ROUTE_MATCHES_MAX = 128
+"""Matches in all the rules of an HTTPRoute, as in the Gateway API."""
+
+ROUTE_BACKENDS_MAX = 64
+"""Backends in one rule of an HTTPRoute. A real cluster allows 16."""
+
 PATTERNS_MAX = 300
 """Regular expression paths that a request is matched against, per host."""
 

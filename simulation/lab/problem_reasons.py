@@ -43,6 +43,7 @@ PROBLEMS: dict[str, str] = {
     # Ingresses and routes
     "problem-backend-missing": "`{rule}` routes to Service `{name}`, which doesn’t exist. This namespace has `{names}`.",
     "problem-backend-none": "`{rule}` routes to Service `{name}`, but the `{namespace}` namespace has no Services.",
+    "problem-backend-grant": "`{rule}` routes to Service `{name}` in another namespace. Create a ReferenceGrant in `{namespace}` to allow that.",
     "problem-backend-port": "`{rule}` routes to port `{port}` of Service `{name}`, but the Service only has `{ports}`.",
     "problem-class-other": "No controller serves the Ingress class `{name}`. This cluster serves `{names}`.",
     "problem-class-unset": "The Ingress has no `ingressClassName`, and there is no default class. This cluster serves `{names}`.",

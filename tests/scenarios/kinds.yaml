@@ -151,4 +151,6 @@ spec:
 ---
 {apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: path}, spec: {parentRefs: [{name: gate}]}}
 ---
+{apiVersion: gateway.networking.k8s.io/v1, kind: ReferenceGrant, metadata: {name: grant}, spec: {from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: web}], to: [{group: "", kind: Service}]}}
+---
 {apiVersion: gateway.networking.k8s.io/v1, kind: GRPCRoute, metadata: {name: path}, spec: {parentRefs: [{name: gate}]}}

@@ -217,6 +217,8 @@ PARTS = {
     "tls-wrong-host": "the certificate in Secret {secret} is not valid for {host}",
     "hop-rewrite": "Ingress {ingress} rewrites {path} to {target}",
     "hop-canary": "routed to the canary Ingress {ingress}",
+    "hop-invalid-backend": "the backend {backend} is invalid ({reason}): 500",
+    "hop-no-backend": "the rule has no backend with a weight above 0: 500",
     "hop-default-backend": "no endpoints, so the request goes to the default backend",
     "hop-error-backend": "received {code}, so the request goes to the default backend",
     "hop-redirect": "Ingress {ingress} redirects the request",

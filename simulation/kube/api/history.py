@@ -28,7 +28,9 @@ TIMED_KINDS = ("Event", "Lease")
 """Kinds that change without a write to the store, so their versions follow the clock."""
 GATEWAY_KINDS = ("Gateway", "GatewayClass", "HTTPRoute")
 SOURCES = {
-    **dict.fromkeys(GATEWAY_KINDS, GATEWAY_KINDS),
+    **dict.fromkeys(
+        GATEWAY_KINDS, (*GATEWAY_KINDS, "Namespace", "ReferenceGrant", "Secret", "Service")
+    ),
     "Endpoints": ("Endpoints", "EndpointSlice", "Service"),
     "IPAddress": ("IPAddress", "Service"),
     "ResourceQuota": ("ResourceQuota", "Namespace", "Pod"),

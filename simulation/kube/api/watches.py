@@ -20,7 +20,10 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 
-ROUTING_KINDS = ("EndpointSlice", "Gateway", "HTTPRoute", "Ingress", "IngressClass", "Service")
+ROUTING_KINDS = (
+    *("EndpointSlice", "Gateway", "GatewayClass", "HTTPRoute", "Ingress", "IngressClass"),
+    *("Namespace", "ReferenceGrant", "Service"),
+)
 """Kinds that every machine's proxies watch, and so do ingress controllers."""
 
 REFERENCED = ("ConfigMap", "PersistentVolumeClaim", "Secret")

@@ -118,7 +118,7 @@ class Traffic:
     def is_routed(self, cluster: CoreCluster, name: str) -> bool:
         """Tell whether any rule of an Ingress means a route, as the newest belief has it."""
         if cluster.outside.balancer:
-            return name in cluster.outside.balancer
+            return name.partition("?")[0] in cluster.outside.balancer
         if balancer_address(cluster, name):
             return True
         host, slash, path = name.partition("/")

@@ -105,6 +105,7 @@ Gateway/gateway.networking.k8s.io/v1/gateways/gtw/
 GatewayClass/gateway.networking.k8s.io/v1/gatewayclasses/gc/cluster
 GRPCRoute/gateway.networking.k8s.io/v1/grpcroutes//
 HTTPRoute/gateway.networking.k8s.io/v1/httproutes//
+ReferenceGrant/gateway.networking.k8s.io/v1/referencegrants/refgrant/
 """
 """Kinds that are kept as they were written: kind/group/version/plural/short names/scope."""
 
@@ -120,6 +121,7 @@ WORKING = (
         "Gateway",
         "GatewayClass",
         "HTTPRoute",
+        "ReferenceGrant",
     ),
     *("IPAddress", "LimitRange", "NetworkPolicy", "PersistentVolume", "PriorityClass", "Role"),
     *("RoleBinding", "ServiceCIDR", "StorageClass"),
@@ -146,6 +148,8 @@ def _stored(line: str) -> KindInfo:
         Unsimulated,
         name in WORKING,
         selectable=SELECTABLE.get(name, ()),
+        # Most published ReferenceGrants still use the beta version.
+        other_versions=(f"{group}/v1beta1",) if name == "ReferenceGrant" else (),
     )
 
 

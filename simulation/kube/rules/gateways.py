@@ -1,15 +1,29 @@
-"""Gateway API rules: which Gateways the lab serves, and which listeners accept a route."""
+"""Gateway API rules: which Gateways the lab serves, which listeners accept a route, and what it may refer to."""
 
 from collections.abc import Iterable
-from typing import Any
+from typing import Any, Protocol
 
 from simulation.kernel.records import Json
 from simulation.kube.objects.config import Unsimulated
-from simulation.kube.rules.unstructured import get_map, get_maps, get_string
+from simulation.kube.objects.kinds import AnyObject, kind_of
+from simulation.kube.objects.meta import LabelSelector, SelectorExpression
+from simulation.kube.objects.service import Service
+from simulation.kube.rules.pods import matches_selector
+from simulation.kube.rules.unstructured import get_int, get_map, get_maps, get_string, get_strings
 
 GATEWAY_CONTROLLER = "gateway.nginx.org/nginx-gateway-controller"
 GATEWAY_CLASS = "nginx"
 """The GatewayClass that every cluster has."""
+GROUP = "gateway.networking.k8s.io"
+INVALID_KIND, NOT_PERMITTED, NOT_FOUND = "InvalidKind", "RefNotPermitted", "BackendNotFound"
+
+
+class Reader(Protocol):
+    """The store, or a view of it."""
+
+    def get(self, kind: str, key: str) -> AnyObject | None: ...
+
+    def list(self, kind: str) -> Iterable[AnyObject]: ...
 
 
 def is_served(classes: Iterable[Any], gateway: Unsimulated) -> bool:
@@ -23,12 +37,104 @@ def is_served(classes: Iterable[Any], gateway: Unsimulated) -> bool:
     return wanted in (GATEWAY_CLASS, *made)
 
 
-def find_listeners(gateway: Unsimulated, namespace: str, reference: Json) -> list[Json]:
-    """Return the listeners that accept a route from a namespace. The reference may name one listener."""
-    found = []
-    for each in get_maps(get_map(gateway.rest, "spec"), "listeners"):
-        allowed = get_string(get_map(get_map(each, "allowedRoutes"), "namespaces"), "from", "Same")
-        is_allowed = allowed != "Same" or namespace == gateway.metadata.namespace
-        if is_allowed and get_string(reference, "sectionName") in ("", get_string(each, "name")):
-            found.append(each)
-    return found
+def reference_key(source: AnyObject, reference: Json) -> str:
+    """Return the key of the object that a reference names."""
+    namespace = get_string(reference, "namespace", source.metadata.namespace)
+    return f"{namespace}/{get_string(reference, 'name')}"
+
+
+def find_parent(view: Reader, route: AnyObject, reference: Json) -> Unsimulated | None:
+    """Return the Gateway that a parent reference names, if the lab serves it."""
+    gateway = view.get("Gateway", reference_key(route, reference))
+    is_gateway = get_string(reference, "kind", "Gateway") == "Gateway"
+    if not is_gateway or not isinstance(gateway, Unsimulated):
+        return None
+    return gateway if is_served(view.list("GatewayClass"), gateway) else None
+
+
+def named_listeners(gateway: Unsimulated, reference: Json) -> list[Json]:
+    """Return the listeners that a parent reference selects by name and port."""
+    return [
+        each
+        for each in get_maps(get_map(gateway.rest, "spec"), "listeners")
+        if get_string(reference, "sectionName") in ("", get_string(each, "name"))
+        and get_int(reference, "port") in (0, get_int(each, "port"))
+    ]
+
+
+def find_listeners(
+    view: Reader, gateway: Unsimulated, namespace: str, reference: Json
+) -> list[Json]:
+    """Return the selected listeners that allow HTTPRoutes from a namespace."""
+    named = named_listeners(gateway, reference)
+    return [each for each in named if _allows(view, gateway, each, namespace)]
+
+
+def _allows(view: Reader, gateway: Unsimulated, listener: Json, namespace: str) -> bool:
+    allowed = get_map(listener, "allowedRoutes")
+    kinds = [get_string(each, "kind") for each in get_maps(allowed, "kinds")] or ["HTTPRoute"]
+    if "HTTPRoute" not in kinds or get_string(listener, "protocol") in ("TCP", "TLS", "UDP"):
+        return False
+    namespaces = get_map(allowed, "namespaces")
+    origin = get_string(namespaces, "from", "Same")
+    if origin != "Selector":
+        return origin == "All" or (origin == "Same" and namespace == gateway.metadata.namespace)
+    found, given = view.get("Namespace", namespace), get_map(namespaces, "selector")
+    if found is None or "selector" not in namespaces:
+        return False
+    expressions = tuple(
+        SelectorExpression(
+            get_string(each, "key"), get_string(each, "operator"), (*get_strings(each, "values"),)
+        )
+        for each in get_maps(given, "matchExpressions")
+    )
+    if any(each.operator not in ("In", "NotIn", "Exists", "DoesNotExist") for each in expressions):
+        return False
+    selector = LabelSelector(get_map(given, "matchLabels"), expressions)
+    return matches_selector(selector, found.metadata.labels)
+
+
+def covers(hostname: str, host: str) -> bool:
+    """Return whether a hostname includes a host. Unlike an Ingress's, a wildcard spans several labels."""
+    return hostname in ("", host) or (hostname.startswith("*.") and host.endswith(hostname[1:]))
+
+
+def shared_hosts(route: AnyObject, listener: Json) -> list[str]:
+    """Return the hostnames that a route and a listener have in common."""
+    own = get_string(listener, "hostname")
+    return [
+        each if covers(own, each) else own
+        for each in get_strings(get_map(route.rest, "spec"), "hostnames") or [""]
+        if covers(own, each) or covers(each, own)
+    ]
+
+
+def is_permitted(view: Reader, source: Unsimulated, kind: str, key: str) -> bool:
+    """Return whether a Service or Secret is in the source's namespace, or a ReferenceGrant shares it."""
+    namespace, _, name = key.partition("/")
+    if namespace == source.metadata.namespace:
+        return True
+    origin = {"group": GROUP, "kind": kind_of(source), "namespace": source.metadata.namespace}
+    return any(
+        (get_string(to, "group"), get_string(to, "kind")) == ("", kind)
+        and get_string(to, "name", name) == name
+        for grant in view.list("ReferenceGrant")
+        if grant.metadata.namespace == namespace
+        and origin in get_maps(get_map(grant.rest, "spec"), "from")
+        for to in get_maps(get_map(grant.rest, "spec"), "to")
+    )
+
+
+def backend_error(view: Reader, route: Unsimulated, reference: Json) -> str:
+    """Return why a backend reference is invalid, as a reason for the ResolvedRefs condition."""
+    is_core = get_string(reference, "group", "core") == "core"
+    if not is_core or get_string(reference, "kind", "Service") != "Service":
+        return INVALID_KIND
+    key = reference_key(route, reference)
+    if not is_permitted(view, route, "Service", key):
+        return NOT_PERMITTED
+    service, port = view.get("Service", key), get_int(reference, "port", 80)
+    if not isinstance(service, Service):
+        return NOT_FOUND
+    has_port = service.spec.external_name or any(each.port == port for each in service.spec.ports)
+    return "" if has_port else NOT_FOUND

@@ -84,7 +84,7 @@ class Load(Fault, frozen=True, tag="load", omit_defaults=True):
             )
         url = parse_url(route)
         port = f":{url.port}" if url.host in SERVICE_ADDRESSES and url.port != 80 else ""
-        return cls(url.host + port + url.path, int(found[1]), shape, over, keeps)  # type: ignore[arg-type]
+        return cls(url.host + port + url.path + url.query, int(found[1]), shape, over, keeps)  # type: ignore[arg-type]
 
     def to_words(self) -> list[str]:
         """Return the rate, the URL and the options."""

@@ -8,7 +8,8 @@ from collections import Counter
 from collections.abc import Iterator
 
 from simulation.kube.network.ingress.annotations.options import parse_canary
-from simulation.kube.network.ingress.gateways import NOBODY, build_gateway_rules
+from simulation.kube.network.ingress.gateways import build_gateway_rules
+from simulation.kube.network.ingress.http_rules import NOBODY
 from simulation.kube.network.ingress.ingresses import build_ingress_rules, list_served_ingresses
 from simulation.kube.network.ingress.routing import RouteRule, match_rule
 from simulation.kube.network.routes import balancer_address
@@ -103,7 +104,11 @@ def _assign_routes(world: World, served: list[RouteRule]) -> dict[tuple[str, ...
         host, _, path = name.partition("/")
         rule = match_rule(forwarding, host, f"/{path}")
         if rule is not None:
-            found.setdefault(_identity(rule, rule.ingress, rule.backend), []).append(name)
+            backends = (
+                [e.name for e in rule.http.active_backends()] if rule.http else [rule.backend]
+            )
+            for identity in dict.fromkeys(_identity(rule, rule.ingress, each) for each in backends):
+                found.setdefault(identity, []).append(name)
             if rule.canary is not None and rule.canary.weight:
                 canary = _identity(rule, rule.canary.ingress, rule.canary.backend)
                 found.setdefault(canary, []).append(name)

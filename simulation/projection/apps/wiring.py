@@ -53,7 +53,7 @@ WIRED_KINDS = (
         "Ingress",
         "IngressClass",
     ),
-    *("NetworkPolicy", "Service"),
+    *("Namespace", "NetworkPolicy", "ReferenceGrant", "Service"),
 )
 """Kinds that change rarely enough to rewire after every change."""
 IN_EVERY_NAMESPACE = (("ConfigMap", root_ca_publisher.NAME), ("ServiceAccount", "default"))

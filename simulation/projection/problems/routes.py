@@ -3,8 +3,9 @@
 from collections.abc import Iterator
 
 from simulation.kernel.reasons import Reason
-from simulation.kernel.records import Json, Record
-from simulation.kube.network.ingress.gateways import NOBODY, build_gateway_rules
+from simulation.kernel.records import Record
+from simulation.kube.network.ingress.gateways import build_gateway_rules
+from simulation.kube.network.ingress.http_rules import WeightedBackend
 from simulation.kube.network.ingress.ingresses import (
     build_ingress_rules,
     list_served_ingresses,
@@ -44,9 +45,15 @@ def check_routing(view: View) -> Routing:
     rules = {"Ingress": build_ingress_rules(view, served), "HTTPRoute": build_gateway_rules(view)}
     for kind, of_kind in rules.items():
         for rule in of_kind:
+            if rule.http:
+                for each in rule.http.backends:
+                    _follow_reference(
+                        view, routing, (kind, rule.ingress), rule.host + rule.path, each
+                    )
+                continue
             canary = [(rule.canary.ingress, rule.canary.backend)] if rule.canary else []
             for key, backend in [(rule.ingress, rule.backend), *canary]:
-                if backend not in ("", NOBODY):
+                if backend:
                     _follow(view, routing, (kind, key), rule.host + rule.path, backend)
     routing.problems.extend(_check_ingresses(view, {key_of(each) for each in served}))
     routing.problems.extend(_check_gateways(view, {rule.ingress for rule in rules["HTTPRoute"]}))
@@ -73,8 +80,21 @@ def _check_gateways(view: View, attached: set[str]) -> Iterator[Problem]:
         for listener in get_maps(get_map(gateway.rest, "spec"), "listeners"):
             host = get_string(listener, "hostname")
             for reference in get_maps(get_map(listener, "tls"), "certificateRefs")[:1]:
-                secret = _key_of(gateway, reference)
+                secret = gateways.reference_key(gateway, reference)
                 yield from _check_tls(view, gateway, secret, (host,) if host else ())
+
+
+def _follow_reference(
+    view: View, routing: Routing, source: Ref, rule: str, backend: WeightedBackend
+) -> None:
+    if backend.error != gateways.NOT_PERMITTED:
+        _follow(view, routing, source, rule, backend.name)
+        return
+    key = backend.name.rpartition(":")[0]
+    namespace, _, name = key.partition("/")
+    reason = sentence("backend-grant", rule=rule, name=name, namespace=namespace)
+    id, shown = f"backend/{source[0]}/{source[1]}/{key}", symptom("not-served")
+    routing.problems.append(Problem(id, "source", source, shown, reason, service=key, fix=source))
 
 
 def _follow(view: View, routing: Routing, source: Ref, rule: str, backend: str) -> None:
@@ -116,13 +136,12 @@ def _first_backend(source: AnyObject) -> str:
         names = (each.service.name for each in backends if each and each.service)
         return next((f"{source.metadata.namespace}/{name}" for name in names), "")
     rules = get_maps(get_map(source.rest, "spec"), "rules")
-    keys = (_key_of(source, each) for rule in rules for each in get_maps(rule, "backendRefs"))
+    keys = (
+        gateways.reference_key(source, each)
+        for rule in rules
+        for each in get_maps(rule, "backendRefs")
+    )
     return next(keys, "")
-
-
-def _key_of(source: AnyObject, reference: Json) -> str:
-    namespace = get_string(reference, "namespace", source.metadata.namespace)
-    return f"{namespace}/{get_string(reference, 'name')}"
 
 
 def _unserved(source: AnyObject, reason: Reason) -> Problem:
@@ -153,14 +172,14 @@ def _explain_parent(view: View, route: AnyObject) -> Reason | None:
         return None
     if not references:
         return sentence("gateway-unset")
-    key = _key_of(route, references[0])
+    key = gateways.reference_key(route, references[0])
     gateway = view.get("Gateway", key)
     if not isinstance(gateway, Unsimulated):
         return sentence("gateway-missing", gateway=key)
     if not gateways.is_served(view.list("GatewayClass"), gateway):
         name = get_string(get_map(gateway.rest, "spec"), "gatewayClassName")
         return sentence("gateway-class", gateway=key, name=name, served=gateways.GATEWAY_CLASS)
-    listeners = gateways.find_listeners(gateway, route.metadata.namespace, references[0])
+    listeners = gateways.find_listeners(view, gateway, route.metadata.namespace, references[0])
     if not listeners:
         return sentence("gateway-listener", gateway=key, namespace=route.metadata.namespace)
     hosts = join_names(get_string(each, "hostname") for each in listeners)

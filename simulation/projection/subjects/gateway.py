@@ -1,12 +1,15 @@
 """The `gateway` table: the rule behind each address that customers use, and how its requests are split."""
 
+from collections import Counter
+
 from simulation.kube.network.flows import RESPONDS, MilliRate, Rates, Target
-from simulation.kube.network.ingress.gateways import NOBODY, list_places
+from simulation.kube.network.ingress.gateways import list_places
 from simulation.kube.network.ingress.handler import HTTP
+from simulation.kube.network.ingress.http_rules import NOBODY, HttpRule
 from simulation.kube.network.ingress.routing import RouteRule, match_rule
 from simulation.kube.network.ingress.tables import IngressTables, build_ingress_tables
 from simulation.kube.network.state import Route
-from simulation.kube.network.traffic.browser import split_canary_traffic
+from simulation.kube.network.traffic.browser import split_traffic
 from simulation.kube.network.traffic.call_graph import CallGraph
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.store.view import View
@@ -45,13 +48,17 @@ def _backends(tables: IngressTables, rule: RouteRule, rate: MilliRate) -> list[R
     """Return a rule's Services. A backend has a weight if there's another one to compare it with."""
     canary = rule.canary
     backends: list[tuple[str, int | None, str]] = [(rule.backend, None, "")]
-    if canary is not None:
+    if rule.http:
+        backends = _route_backends(tables, rule, rule.http)
+    elif canary is not None:
         header = f"{canary.header}: {canary.header_value}" if canary.header_value else ""
         backends = [
             (rule.backend, max(canary.total - canary.weight, 0), ""),
             (canary.backend, canary.weight, shorten(header)),
         ]
-    rates = dict(split_canary_traffic(tables, rule, rate))
+    rates: Counter[str] = Counter()
+    for each, part in split_traffic(tables, rule, rate):
+        rates[each.name] += part
     return [
         {
             "service": backend.partition(":")[0],
@@ -62,6 +69,27 @@ def _backends(tables: IngressTables, rule: RouteRule, rate: MilliRate) -> list[R
         }
         for backend, weight, header in backends
         if backend != NOBODY
+    ]
+
+
+def _route_backends(
+    tables: IngressTables, rule: RouteRule, http: HttpRule
+) -> list[tuple[str, int | None, str]]:
+    """Return an HTTPRoute rule's backends, and those that a header selects at the same address."""
+    headers: dict[str, str] = {}
+    for each in tables.rules:
+        is_here = (each.host, each.path, each.scheme) == (rule.host, rule.path, rule.scheme)
+        if is_here and each.http and each.http.headers:
+            text = ", ".join(f"{one.name}: {one.value}" for one in each.http.headers)
+            headers.setdefault(each.backend, shorten(text))
+    weights: Counter[str] = Counter()
+    for backend in http.backends:
+        weights[backend.name] += backend.weight
+    if len(weights) == 1:
+        weights[rule.backend] = 100
+    names = first_few({**weights, **headers})
+    return [
+        (name, weights[name] if len(names) > 1 else None, headers.get(name, "")) for name in names
     ]
 
 

@@ -82,6 +82,8 @@ const SENTENCES = {
     redirected: ({ kind }) => (kind === "Ingress" ? "{message}." : t("The matching rule redirects the request.")),
     rejected: () => "{message}.",
     "no-backend": () => t("The `{path}` rule matches, but it has no backend for this request."),
+    split: () => t("The `{path}` rule matches, and splits its requests between several Services by weight."),
+    "no-match": () => t("The `{path}` rule needs a different method, header, query parameter or listener."),
     "no-path": () => t("No rule matches the path `{path}`. This host only has rules for {paths}."),
     "no-host": () => t("No rule matches the host `{host}`. There are only rules for {hosts}."),
     "no-rules": () => t("The ingress controller has no rules. Create an Ingress or an HTTPRoute."),

@@ -12,6 +12,7 @@ export function causeWord(cause) {
     denied: t("denied by the Ingress"),
     "dns-timeout": t("DNS lookup timed out"),
     "gave-up": t("timed out after 3 s"),
+    "invalid-backend": t("invalid route backend"),
     limited: t("Ingress limit exceeded"),
     loop: t("the calls form a loop"),
     "no-name": t("name not found"),

@@ -16,9 +16,12 @@ export function ratesOf(state, serviceOf = (route) => route.service) {
       sum.failed[cause] = (sum.failed[cause] ?? 0) + rate / 1000;
       sum.errors += rate / 1000;
     }
-    const canaries = state.table("service")[route.canary]?.endpoints ?? [];
+    // An HTTPRoute can have more backends than the two that a row names.
+    const services = state.table("service");
+    const backends = route.canary ? [route.canary, route.service, ...Object.keys(services)] : [];
     for (const [pod, rate] of route.pods) {
-      const part = canaries.includes(pod) ? sumOf(route.canary) : sum;
+      const owner = backends.find((key) => services[key]?.endpoints?.includes(pod));
+      const part = owner && owner !== route.service ? sumOf(owner) : sum;
       part.pods[pod] = (part.pods[pod] ?? 0) + rate / 1000;
       if (part === sum) continue;
       // A canary's requests count for its own Service.

@@ -49,7 +49,7 @@ def ask(line: str, lab=None) -> dict:
         ),
         (
             "load 900/s http://shop.local/?a=b --ramp=90s",
-            [{"do": "load", "route": "shop.local/", "rps": 900, "shape": "ramp", "over_s": 90}],
+            [{"do": "load", "route": "shop.local/?a=b", "rps": 900, "shape": "ramp", "over_s": 90}],
         ),
         ("metric queue 1.5", [{"do": "metric", "name": "queue", "value": 1500}]),
         ("leak report 1Mi", [{"do": "leak", "pod": "default/report", "memory": 1 << 20}]),

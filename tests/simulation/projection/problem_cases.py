@@ -107,8 +107,8 @@ def gateway(class_name="nginx"):
     return manifest("gateway.networking.k8s.io/v1", "Gateway", "main", spec=spec)
 
 
-def route(backend="cart"):
-    rules = [{"backendRefs": [{"name": backend, "port": 80}]}]
+def route(backend="cart", **reference):
+    rules = [{"backendRefs": [{"name": backend, "port": 80, **reference}]}]
     spec = {"parentRefs": [{"name": "main"}], "hostnames": ["new.local"], "rules": rules}
     return manifest("gateway.networking.k8s.io/v1", "HTTPRoute", "new", spec=spec)
 
@@ -233,6 +233,12 @@ CASES = {
         [gateway(), route("basket"), 1], [route(), 1],
         "source", "HTTPRoute default/new", "", "Service not found",
         "`new.local/` routes to Service `basket`, which doesn’t exist. This namespace has `*`.", "default/basket",
+    ),
+    "route grant": Case(
+        [gateway(), route(namespace="billing"), 1], [route(), 1],
+        "source", "HTTPRoute default/new", "", "No address",
+        "`new.local/` routes to Service `cart` in another namespace. Create a ReferenceGrant in `billing` to allow that.",
+        "billing/cart",
     ),
     "gateway": Case(
         [route(), 1], [gateway(), 1],

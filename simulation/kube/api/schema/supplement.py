@@ -13,12 +13,13 @@ HTTPHeaderFilter: set=*HTTPHeader add=*HTTPHeader remove=*s
 HTTPHeaderMatch: type=s name=s value=s
 HTTPPathMatch: type=s value=s
 HTTPPathModifier: type=s replaceFullPath=s replacePrefixMatch=s
+HTTPQueryParamMatch: type=s name=s value=s
 HTTPRequestRedirectFilter: scheme=s hostname=s path=HTTPPathModifier port=i statusCode=i
 HTTPRoute: kind=s apiVersion=s metadata=ObjectMeta spec=HTTPRouteSpec status=a
 HTTPRouteFilter: type=s requestHeaderModifier=HTTPHeaderFilter
   responseHeaderModifier=HTTPHeaderFilter requestMirror=a requestRedirect=HTTPRequestRedirectFilter
   urlRewrite=HTTPURLRewriteFilter cors=a externalAuth=a extensionRef=a
-HTTPRouteMatch: path=HTTPPathMatch headers=*HTTPHeaderMatch queryParams=a method=s
+HTTPRouteMatch: path=HTTPPathMatch headers=*HTTPHeaderMatch queryParams=*HTTPQueryParamMatch method=s
 HTTPRouteRule: name=s matches=*HTTPRouteMatch filters=*HTTPRouteFilter backendRefs=*HTTPBackendRef
   timeouts=a retry=a sessionPersistence=a
 HTTPRouteSpec: parentRefs=*RouteParentReference hostnames=*s rules=*HTTPRouteRule
@@ -26,6 +27,10 @@ HTTPRouteSpec: parentRefs=*RouteParentReference hostnames=*s rules=*HTTPRouteRul
 HTTPURLRewriteFilter: hostname=s path=HTTPPathModifier
 Listener: name=s hostname=s port=i protocol=s tls=ListenerTLSConfig allowedRoutes=AllowedRoutes
 ListenerTLSConfig: mode=s certificateRefs=*SecretObjectReference frontendValidation=a options={s}
+ReferenceGrant: kind=s apiVersion=s metadata=ObjectMeta spec=ReferenceGrantSpec
+ReferenceGrantFrom: group=s kind=s namespace=s
+ReferenceGrantSpec: from=*ReferenceGrantFrom to=*ReferenceGrantTo
+ReferenceGrantTo: group=s kind=s name=s
 RouteNamespaces: from=s selector=LabelSelector
 RouteParentReference: group=s kind=s namespace=s name=s sectionName=s port=i
 SecretObjectReference: group=s kind=s name=s namespace=s

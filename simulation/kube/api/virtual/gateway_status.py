@@ -4,6 +4,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from simulation.kernel.records import Json
 from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of
@@ -12,13 +13,31 @@ from simulation.kube.rules import names
 from simulation.kube.rules.gateways import (
     GATEWAY_CLASS,
     GATEWAY_CONTROLLER,
+    INVALID_KIND,
+    NOT_FOUND,
+    NOT_PERMITTED,
+    backend_error,
     find_listeners,
+    find_parent,
+    is_permitted,
     is_served,
+    named_listeners,
+    reference_key,
+    shared_hosts,
 )
 from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
 from simulation.kube.rules.unstructured import get_map, get_maps, get_string
 
 VERSION = "gateway.networking.k8s.io/v1"
+MESSAGES = {
+    "InvalidCertificateRef": "Secret {} does not exist",
+    "NoMatchingListenerHostname": "No listener of Gateway {} matches the route's hostnames",
+    "NoMatchingParent": "Gateway {} has no listener with this sectionName and port",
+    "NotAllowedByListeners": "No listener of Gateway {} allows this route",
+    INVALID_KIND: "Backend {} is not a Service",
+    NOT_FOUND: "Service {} does not exist, or does not have this port",
+    NOT_PERMITTED: "No ReferenceGrant permits the reference to {}",
+}
 
 
 def list_gateway_classes(cluster: CoreCluster) -> list[AnyObject]:
@@ -61,8 +80,10 @@ def list_gateways(cluster: CoreCluster) -> list[AnyObject]:
         conditions = [_condition(cluster, each, sort) for sort in ("Accepted", "Programmed")]
         listeners = [
             {
-                "attachedRoutes": sum(_attaches(route, each, listener) for route in routes),
-                "conditions": conditions,
+                "attachedRoutes": sum(
+                    _attaches(cluster, route, each, listener) for route in routes
+                ),
+                "conditions": [*conditions, _certificates_resolved(cluster, each, listener)],
                 "name": listener.get("name"),
                 "supportedKinds": [{"group": VERSION.partition("/")[0], "kind": "HTTPRoute"}],
             }
@@ -74,47 +95,78 @@ def list_gateways(cluster: CoreCluster) -> list[AnyObject]:
     return found
 
 
-def _attaches(route: Unsimulated, gateway: Unsimulated, listener: dict[str, Any]) -> bool:
-    return any(
-        listener in find_listeners(gateway, route.metadata.namespace, reference)
+def _attaches(
+    cluster: CoreCluster, route: Unsimulated, gateway: Unsimulated, listener: Json
+) -> bool:
+    return bool(shared_hosts(route, listener)) and any(
+        listener in find_listeners(cluster.store, gateway, route.metadata.namespace, reference)
         for reference in get_maps(get_map(route.rest, "spec"), "parentRefs")
-        if _key(route, reference) == key_of(gateway)
+        if find_parent(cluster.store, route, reference) is gateway
     )
 
 
-def _key(route: Unsimulated, reference: dict[str, Any]) -> str:
-    return f"{get_string(reference, 'namespace', route.metadata.namespace)}/{get_string(reference, 'name')}"
+def _certificates_resolved(cluster: CoreCluster, gateway: Unsimulated, listener: Json) -> Json:
+    for reference in get_maps(get_map(listener, "tls"), "certificateRefs"):
+        key = reference_key(gateway, reference)
+        if not is_permitted(cluster.store, gateway, "Secret", key):
+            return _condition(cluster, gateway, "ResolvedRefs", NOT_PERMITTED, key)
+        if cluster.store.get("Secret", key) is None:
+            return _condition(cluster, gateway, "ResolvedRefs", "InvalidCertificateRef", key)
+    return _condition(cluster, gateway, "ResolvedRefs")
 
 
 def list_http_routes(cluster: CoreCluster) -> list[AnyObject]:
-    """Return the HTTPRoutes, with the Gateways that accepted them."""
-    served = {
-        key_of(each)
-        for each in _listed(cluster, "Gateway")
-        if is_served(cluster.store.list("GatewayClass"), each)
-    }
+    """Return the HTTPRoutes, with a status for each parent that the lab serves."""
     found: list[AnyObject] = []
     for each in _listed(cluster, "HTTPRoute"):
-        conditions = [_condition(cluster, each, sort) for sort in ("Accepted", "ResolvedRefs")]
+        resolved = _backends_resolved(cluster, each)
         parents = [
-            {"conditions": conditions, "controllerName": GATEWAY_CONTROLLER, "parentRef": reference}
+            {
+                "conditions": [_route_accepted(cluster, each, gateway, reference), resolved],
+                "controllerName": GATEWAY_CONTROLLER,
+                "parentRef": reference,
+            }
             for reference in get_maps(get_map(each.rest, "spec"), "parentRefs")
-            if _key(each, reference) in served
+            if (gateway := find_parent(cluster.store, each, reference))
         ]
         found.append(_with(each, {"parents": parents}))
     return found
+
+
+def _route_accepted(
+    cluster: CoreCluster, route: Unsimulated, gateway: Unsimulated, reference: Json
+) -> Json:
+    listeners = find_listeners(cluster.store, gateway, route.metadata.namespace, reference)
+    error = ""
+    if not named_listeners(gateway, reference):
+        error = "NoMatchingParent"
+    elif not listeners:
+        error = "NotAllowedByListeners"
+    elif not any(shared_hosts(route, each) for each in listeners):
+        error = "NoMatchingListenerHostname"
+    return _condition(cluster, route, "Accepted", error, key_of(gateway))
+
+
+def _backends_resolved(cluster: CoreCluster, route: Unsimulated) -> Json:
+    for rule in get_maps(get_map(route.rest, "spec"), "rules"):
+        for each in get_maps(rule, "backendRefs"):
+            if error := backend_error(cluster.store, route, each):
+                return _condition(cluster, route, "ResolvedRefs", error, reference_key(route, each))
+    return _condition(cluster, route, "ResolvedRefs")
 
 
 def _with(each: Unsimulated, status: dict[str, Any]) -> AnyObject:
     return replace(each, rest={**each.rest, "status": status})
 
 
-def _condition(cluster: CoreCluster, each: Unsimulated, sort: str) -> dict[str, Any]:
+def _condition(
+    cluster: CoreCluster, each: Unsimulated, sort: str, error: str = "", key: str = ""
+) -> dict[str, Any]:
     return {
         "lastTransitionTime": cluster.calendar.rfc3339(each.metadata.creation_timestamp or 0),
-        "message": "",
+        "message": MESSAGES[error].format(key) if error else "",
         "observedGeneration": each.metadata.generation or 1,
-        "reason": sort,
-        "status": "True",
+        "reason": error or sort,
+        "status": str(not error),
         "type": sort,
     }

@@ -30,6 +30,7 @@ from simulation.kube.rules.corefile import (
     parse_corefile,
     route_query,
 )
+from simulation.kube.rules.gateways import covers
 from simulation.kube.rules.hostnames import CLUSTER_DOMAIN
 from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
 from simulation.kube.rules.unstructured import get_map, get_strings
@@ -286,9 +287,11 @@ def lookup_external(cluster: NetworkCluster, name: str) -> Found:
     """Resolve a name with external name servers, which know the lab's public hosts and a few sites."""
     hosts = [route.partition("/")[0] for route in cluster.traffic.state.routes]
     hosts += [rule.host for each in cluster.store.list(Ingress) for rule in each.spec.rules]
-    for each in cluster.store.list("HTTPRoute"):
-        hosts += get_strings(get_map(each.rest, "spec"), "hostnames")
-    if best_host_match([*filter(None, hosts)], name):
+    specs = (get_map(each.rest, "spec") for each in cluster.store.list("HTTPRoute"))
+    hostnames = (each for spec in specs for each in get_strings(spec, "hostnames") if each)
+    if any(covers(each, name.lower()) for each in hostnames) or best_host_match(
+        [*filter(None, hosts)], name
+    ):
         return (LOAD_BALANCER_ADDRESS,), ()
     site = external_sites.site_address(name)
     return ((site,) if site else (), ())

@@ -4,65 +4,68 @@ Follows the Gateway API v1 specification. The lab's ingress controllers serve bo
 whereas a real cluster has a separate implementation for each.
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
 from msgspec.structs import replace
 
 from simulation.kernel.records import Json, Record
-from simulation.kube.network.ingress.annotations.options import Canary, Options
+from simulation.kernel.units import SECOND
+from simulation.kube.network.ingress.annotations.options import Options
 from simulation.kube.network.ingress.certificates import Certificate
 from simulation.kube.network.ingress.handler import HTTP, HTTPS
+from simulation.kube.network.ingress.http_rules import (
+    REGEX,
+    HeaderEdit,
+    HttpRule,
+    ValueMatch,
+    WeightedBackend,
+    edit_headers,
+)
 from simulation.kube.network.ingress.ingresses import load_certificate
 from simulation.kube.network.ingress.routing import EXACT, PREFIX, RouteRule
 from simulation.kube.objects.config import Unsimulated
-from simulation.kube.rules.gateways import find_listeners, is_served
+from simulation.kube.objects.kinds import key_of
+from simulation.kube.rules.gateways import (
+    backend_error,
+    covers,
+    find_listeners,
+    find_parent,
+    is_permitted,
+    reference_key,
+    shared_hosts,
+)
 from simulation.kube.rules.unstructured import get_int, get_map, get_maps, get_string, get_strings
 from simulation.kube.store.view import View
 
 FOUND = 302
-NOBODY = "-/-:0"
-"""The backend of a rule that forwards nothing, because it only redirects or all its weights are 0."""
+PORTS = {HTTP: 80, HTTPS: 443}
 
 
 class Place(Record):
-    """Where requests for a route come in: a host, by HTTP, by HTTPS or by both."""
+    """A host that a route serves on one listener."""
 
     host: str
     scheme: str
     gateway: str
+    excluded_hosts: tuple[str, ...]
 
 
 def build_gateway_rules(view: View) -> list[RouteRule]:
-    """Return the locations of all HTTPRoutes that one of the lab's Gateways has accepted."""
+    """Return the locations of all accepted HTTPRoutes, in the order that breaks ties between them."""
     found: list[RouteRule] = []
-    by_header: list[tuple[RouteRule, Json]] = []
-    for route in _listed(view, "HTTPRoute"):
-        for place in list_places(view, route):
-            for rule in get_maps(get_map(route.rest, "spec"), "rules"):
-                for match in get_maps(rule, "matches") or [{}]:
-                    made = _location(route, place, rule, match)
-                    if headers := get_maps(match, "headers"):
-                        by_header.append((made, headers[0]))
-                    else:
-                        found.append(made)
-    for made, header in by_header:
-        _add_header_match(found, made, header)
+    for route in sorted(_listed(view, "HTTPRoute"), key=_seniority):
+        places = dict.fromkeys(list_places(view, route))
+        for rule in get_maps(get_map(route.rest, "spec"), "rules"):
+            references = get_maps(rule, "backendRefs")
+            backends = tuple(_backend(view, route, rule, each) for each in references)
+            for match in get_maps(rule, "matches") or [{}]:
+                found += [_location(route, place, rule, match, backends) for place in places]
     return found
 
 
-def _add_header_match(found: list[RouteRule], made: RouteRule, header: Json) -> None:
-    """Add a location that needs a header. It shares the requests of the same path, as a canary does."""
-    name, value = get_string(header, "name"), get_string(header, "value")
-    chosen = Canary(made.backend, made.ingress, header=name, header_value=value)
-    place = (made.host, made.path, made.path_type, made.scheme)
-    for at, each in enumerate(found):
-        if (each.host, each.path, each.path_type, each.scheme) != place:
-            continue
-        canary = each.canary or Canary(made.backend, made.ingress)
-        if canary.backend == made.backend and not canary.header:
-            found[at] = replace(each, canary=replace(canary, header=name, header_value=value))
-            return
-    found.append(replace(made, backend=NOBODY, canary=chosen))
+def _seniority(route: Unsimulated) -> tuple[int, str]:
+    # The API's timestamps are in whole seconds, so routes that are applied together are ordered by name.
+    return (route.metadata.creation_timestamp or 0) // SECOND, key_of(route)
 
 
 def _listed(view: View, kind: str) -> list[Unsimulated]:
@@ -70,90 +73,106 @@ def _listed(view: View, kind: str) -> list[Unsimulated]:
 
 
 def list_places(view: View, route: Unsimulated) -> Iterator[Place]:
-    """Yield the hosts of the listeners that a route is attached to, as far as it wants them."""
-    spec, namespace = get_map(route.rest, "spec"), route.metadata.namespace
-    wanted = get_strings(spec, "hostnames") or [""]
-    for reference in get_maps(spec, "parentRefs"):
-        key = f"{get_string(reference, 'namespace', namespace)}/{get_string(reference, 'name')}"
-        gateway = view.get("Gateway", key)
-        if not isinstance(gateway, Unsimulated) or not is_served(
-            view.list("GatewayClass"), gateway
-        ):
+    """Yield the hosts that a route shares with the listeners it's attached to."""
+    for reference in get_maps(get_map(route.rest, "spec"), "parentRefs"):
+        gateway = find_parent(view, route, reference)
+        if gateway is None:
             continue
-        for listener in find_listeners(gateway, namespace, reference):
+        for listener in find_listeners(view, gateway, route.metadata.namespace, reference):
             scheme = HTTPS if get_string(listener, "protocol") == "HTTPS" else HTTP
-            for host in wanted:
-                both = _common(get_string(listener, "hostname"), host)
-                if both is not None:
-                    yield Place(both, scheme, key)
+            excluded = _excluded_hosts(gateway, listener, PORTS[scheme])
+            for host in shared_hosts(route, listener):
+                yield Place(host, scheme, key_of(gateway), excluded)
 
 
-def _common(one: str, other: str) -> str | None:
-    """Return the names that two hosts have in common, None if there are none."""
-    if not one or not other or one == other:
-        return one or other
-    for wide, narrow in ((one, other), (other, one)):
-        if wide.startswith("*.") and narrow.endswith(wide[1:]):
-            return narrow
-    return None
+def _excluded_hosts(gateway: Unsimulated, listener: Json, port: int) -> tuple[str, ...]:
+    """Return the hostnames of the listeners that win over this one: more specific, or on the lab's port."""
+    listeners = get_maps(get_map(gateway.rest, "spec"), "listeners")
+    hosts = [get_string(each, "hostname") for each in listeners if get_int(each, "port") == port]
+    if get_int(listener, "port") != port:
+        return tuple(hosts)
+    own = get_string(listener, "hostname")
+    return tuple(each for each in hosts if each != own and covers(own, each))
 
 
-def _location(route: Unsimulated, place: Place, rule: Json, match: Json) -> RouteRule:
-    path, namespace = get_map(match, "path"), route.metadata.namespace
-    sort, name = get_string(path, "type", "PathPrefix"), f"{namespace}/{route.metadata.name}"
-    backends = [
-        (_backend(namespace, each), max(get_int(each, "weight", 1), 0))
-        for each in get_maps(rule, "backendRefs")
-    ]
-    first, canary = backends[0][0] if any(weight for _, weight in backends) else NOBODY, None
-    if len(backends) > 1:
-        second, weight = backends[1]
-        canary = Canary(second, name, weight=weight, total=max(weight + backends[0][1], 1))
-    options = _options(rule, sort == "RegularExpression")
-    path_type = EXACT if sort == "Exact" else PREFIX
-    value = get_string(path, "value", "/")
+def _location(
+    route: Unsimulated, place: Place, rule: Json, match: Json, backends: tuple[WeightedBackend, ...]
+) -> RouteRule:
+    path, rewrite = get_map(match, "path"), _filter(rule, "urlRewrite")
+    redirect = _filter(rule, "requestRedirect")
+    changes = get_map(redirect or rewrite, "path")
+    new_path = {name: get_string(changes, name) for name in changes}
+    http = HttpRule(
+        place.excluded_hosts,
+        get_string(match, "method"),
+        _value_matches(get_maps(match, "headers"), str.lower),
+        _value_matches(get_maps(match, "queryParams"), str),
+        backends,
+        get_string(rewrite, "hostname"),
+        new_path.get("replaceFullPath"),
+        new_path.get("replacePrefixMatch"),
+    )
+    options = Options(ssl_redirect=False)
+    if redirect:
+        options = replace(
+            options,
+            redirect_to=_redirect(redirect, place.scheme),
+            redirect_code=get_int(redirect, "statusCode", FOUND),
+            headers=edit_headers({}, _header_edits("responseHeaderModifier", rule)),
+        )
+    path_type = get_string(path, "type")
     return RouteRule(
-        place.host, value, path_type, first, False, options, canary, name, place.scheme
+        place.host,
+        get_string(path, "value", "/"),
+        path_type if path_type in (EXACT, REGEX) else PREFIX,
+        http.active_backends()[0].name,
+        options=options,
+        ingress=key_of(route),
+        scheme=place.scheme,
+        http=http,
     )
 
 
-def _backend(namespace: str, reference: Json) -> str:
-    space = get_string(reference, "namespace", namespace)
-    return f"{space}/{get_string(reference, 'name')}:{get_int(reference, 'port', 80)}"
+def _value_matches(given: list[Json], normalize: Callable[[str], str]) -> tuple[ValueMatch, ...]:
+    """Return the first condition for each name."""
+    found: dict[str, ValueMatch] = {}
+    for each in given:
+        name, is_regex = get_string(each, "name"), get_string(each, "type") == REGEX
+        found.setdefault(normalize(name), ValueMatch(name, get_string(each, "value"), is_regex))
+    return tuple(found.values())
 
 
-def _options(rule: Json, is_pattern: bool) -> Options:
-    """Return what the filters of a rule ask for."""
-    to, code, headers, prefix = "", 0, dict[str, str](), ""
-    for each in get_maps(rule, "filters"):
-        redirect, path = (
-            get_map(each, "requestRedirect"),
-            get_map(get_map(each, "urlRewrite"), "path"),
-        )
-        if redirect:
-            to, code = _redirect(redirect), get_int(redirect, "statusCode", FOUND)
-        prefix = (
-            get_string(path, "replacePrefixMatch") or get_string(path, "replaceFullPath") or prefix
-        )
-        changed = get_map(each, "responseHeaderModifier")
-        for one in (*get_maps(changed, "add"), *get_maps(changed, "set")):
-            headers[get_string(one, "name")] = get_string(one, "value")
-    return Options(
-        use_regex=is_pattern,
-        ssl_redirect=False,
-        redirect_to=to,
-        redirect_code=code,
-        headers=headers,
-        new_prefix=prefix,
+def _backend(view: View, route: Unsimulated, rule: Json, reference: Json) -> WeightedBackend:
+    request_edits = _header_edits("requestHeaderModifier", rule, reference)
+    return WeightedBackend(
+        f"{reference_key(route, reference)}:{get_int(reference, 'port', 80)}",
+        max(get_int(reference, "weight", 1), 0),
+        backend_error(view, route, reference),
+        tuple(replace(each, name=each.name.lower()) for each in request_edits),
+        _header_edits("responseHeaderModifier", rule, reference),
     )
 
 
-def _redirect(given: Json) -> str:
+def _filter(owner: Json, name: str) -> Json:
+    return next((get_map(each, name) for each in get_maps(owner, "filters") if name in each), {})
+
+
+def _header_edits(name: str, *owners: Json) -> tuple[HeaderEdit, ...]:
+    edits = []
+    for given in (_filter(owner, name) for owner in owners):
+        edits += [HeaderEdit("remove", each) for each in get_strings(given, "remove")]
+        edits += [
+            HeaderEdit(action, get_string(each, "name"), get_string(each, "value"))
+            for action in ("set", "add")
+            for each in get_maps(given, action)
+        ]
+    return tuple(edits)
+
+
+def _redirect(given: Json, scheme: str) -> str:
     host, port = get_string(given, "hostname", "$host"), get_int(given, "port")
-    path = get_string(get_map(given, "path"), "replaceFullPath", "$request_uri")
-    scheme = get_string(given, "scheme", "$scheme")
-    is_usual = port in (0, {"http": 80, "https": 443}.get(scheme))
-    return f"{scheme}://{host}{'' if is_usual else f':{port}'}{path}"
+    scheme = get_string(given, "scheme", scheme)
+    return f"{scheme}://{host}{'' if port in (0, PORTS.get(scheme)) else f':{port}'}$request_uri"
 
 
 def build_gateway_certificates(view: View) -> dict[str, Certificate]:
@@ -164,7 +183,7 @@ def build_gateway_certificates(view: View) -> dict[str, Certificate]:
             references = get_maps(get_map(listener, "tls"), "certificateRefs")
             host = get_string(listener, "hostname")
             if references and host:
-                space = get_string(references[0], "namespace", gateway.metadata.namespace)
-                key = f"{space}/{get_string(references[0], 'name')}"
-                found[host] = load_certificate(view, key, host)
+                key = reference_key(gateway, references[0])
+                if is_permitted(view, gateway, "Secret", key):
+                    found[host] = load_certificate(view, key, host)
     return found

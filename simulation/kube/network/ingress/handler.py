@@ -87,7 +87,7 @@ def handle_request(
 ) -> NginxDecision:
     """Decide what nginx does with a request."""
     rules = [each for each in rules if each.scheme in ("", asked.scheme)]
-    rule = match_rule(rules, asked.host, asked.path)
+    rule = match_rule(rules, asked.host, asked.path + asked.query, asked.method, asked.headers)
     if rule is None or rule.default:
         www = _www(rules, asked)
         if www is not None:
@@ -97,6 +97,8 @@ def handle_request(
     before = _before_location(rule, asked)
     if before is not None:
         return before
+    if rule.http:
+        asked = replace(asked, path=rule.http.rewrite(rule.path, asked.path))
     headers = _headers(rule.options, asked)
     own = (
         _rewritten(rule, asked, means, headers)

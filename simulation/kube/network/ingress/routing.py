@@ -4,12 +4,20 @@ Follows the Ingress documentation and ingress-nginx. Hosts are matched first (ex
 any), and then paths (longest first, Exact before Prefix). If two rules are the same, the first wins. If any
 rule of a host uses a regular expression or a rewrite, all of its paths are matched as regular expressions,
 longest first (docs/user-guide/ingress-path-matching.md).
+
+HTTPRoutes have their own precedence, from the Gateway API's apis/v1/httproute_types.go.
 """
+
+from collections.abc import Mapping
+
+from msgspec import UNSET, UnsetType
 
 from simulation.kernel.records import Record
 from simulation.kube.limits import PATTERNS_MAX
 from simulation.kube.network.ingress.annotations.options import DEFAULT_OPTIONS, Canary, Options
 from simulation.kube.network.ingress.annotations.rewrite import matches_path
+from simulation.kube.network.ingress.http_rules import REGEX, HttpRule, matches_regex
+from simulation.kube.rules.gateways import covers
 
 EXACT = "Exact"
 PREFIX = "Prefix"
@@ -31,6 +39,7 @@ class RouteRule(Record):
     """Where it stands, "namespace/name"."""
     scheme: str = ""
     """http or https; empty for both."""
+    http: HttpRule | UnsetType = UNSET
 
     @property
     def is_http_route(self) -> bool:
@@ -72,8 +81,69 @@ def _order(rule: RouteRule, host: str) -> tuple[int, int, bool]:
     return host_rank(rule.host, host), length, rule.path_type == EXACT
 
 
-def match_rule(rules: list[RouteRule], host: str, path: str) -> RouteRule | None:
-    """Return the rule that matches a request, or None."""
+def match_rule(
+    rules: list[RouteRule],
+    host: str,
+    uri: str,
+    method: str = "GET",
+    headers: Mapping[str, str] = {},
+) -> RouteRule | None:
+    """Return the rule that matches a request, or None. An Ingress wins a tie with an HTTPRoute."""
+    path, _, query = uri.partition("?")
+    ingress = _match_ingress([each for each in rules if not each.http], host, path)
+    route = _match_http_route(rules, host, path, query, method, {"host": host, **headers})
+    if ingress is None or route is None:
+        return ingress or route
+    return max(
+        (ingress, route),
+        key=lambda each: (_specificity(each.host), not each.default, _order(each, host)[1:]),
+    )
+
+
+def _match_http_route(
+    rules: list[RouteRule],
+    host: str,
+    path: str,
+    query: str,
+    method: str,
+    headers: Mapping[str, str],
+) -> RouteRule | None:
+    host, patterns = host.lower().partition(":")[0], 0
+    served = [(each, each.http) for each in rules if each.http and covers(each.host, host)]
+    for rule, http in sorted(served, key=lambda pair: _precedence(*pair), reverse=True):
+        is_regex = rule.path_type == REGEX
+        if any(covers(each, host) for each in http.excluded_hosts):
+            continue
+        if not is_regex and not path_matches(rule.path, rule.path_type, path):
+            continue
+        needed = is_regex + sum(each.is_regex for each in (*http.headers, *http.query))
+        patterns += needed
+        if needed and patterns > PATTERNS_MAX:
+            continue
+        if http.accepts(method, headers, query) and (
+            not is_regex or matches_regex(rule.path, path)
+        ):
+            return rule
+    return None
+
+
+def _specificity(hostname: str) -> tuple[int, int]:
+    return 0 if hostname.startswith("*") else len(hostname), len(hostname)
+
+
+def _precedence(rule: RouteRule, http: HttpRule) -> tuple[int, ...]:
+    # The API leaves the rank of regular expressions to the implementation.
+    return (
+        *_specificity(rule.host),
+        (PREFIX, REGEX, EXACT).index(rule.path_type),
+        len(rule.path.rstrip("/")),
+        bool(http.method),
+        len(http.headers),
+        len(http.query),
+    )
+
+
+def _match_ingress(rules: list[RouteRule], host: str, path: str) -> RouteRule | None:
     best_host = max((host_rank(each.host, host) for each in rules), default=0)
     server = [each for each in rules if host_rank(each.host, host) == best_host > 0]
     named = [each for each in server if not each.default]

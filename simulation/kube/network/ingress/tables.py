@@ -29,7 +29,7 @@ class UpstreamServer(Record):
 HTTP_PORT = 80
 RULING = (
     *("ConfigMap", "Gateway", "GatewayClass", "HTTPRoute", "Ingress", "IngressClass", "Secret"),
-    "Service",
+    *("Namespace", "ReferenceGrant", "Service"),
 )
 """Kinds of which a change may be one of the rules."""
 
@@ -78,6 +78,8 @@ def _services(rules: tuple[RouteRule, ...]) -> list[str]:
 
 def backends_of(rule: RouteRule) -> list[str]:
     """Return every Service port that a rule may lead to, "namespace/service:port"."""
+    if rule.http:
+        return [each.name for each in rule.http.backends if not each.error]
     others = (rule.canary.backend if rule.canary else "", rule.options.default_backend)
     return [each for each in (rule.backend, *others) if each]
 

@@ -1,6 +1,8 @@
 """Upstream proxying: answers a routed request from the ingress controller itself or from an endpoint."""
 
+from bisect import bisect
 from collections.abc import Callable
+from itertools import accumulate
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -22,6 +24,7 @@ from simulation.kube.network.flows import (
 from simulation.kube.network.hops import NO_RESPONSE, OUTSIDE, Hop, Request, Trace, add_fact
 from simulation.kube.network.ingress.annotations.options import Options
 from simulation.kube.network.ingress.handler import (
+    BROKEN,
     NO_CONTENT,
     NO_LOCATION,
     UNAUTHORIZED,
@@ -32,11 +35,13 @@ from simulation.kube.network.ingress.handler import (
     hash_key,
     should_use_canary,
 )
+from simulation.kube.network.ingress.http_rules import NOBODY, HttpRule, edit_headers
 from simulation.kube.network.ingress.tables import IngressTables, active_canary
 from simulation.kube.network.nginx.upstream_targets import resolve_upstream_targets
 from simulation.kube.network.responses import attach_response
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.gateways import NOT_FOUND
 
 RESPONSE_TIME: Duration = 8
 BAD_GATEWAY, GATEWAY_TIMEOUT = 502, 504
@@ -72,11 +77,35 @@ def serve_request(visit: IngressRequest, hops: list[Hop], spent: Duration) -> Tr
     if judged.path != asked.path:
         event = phrase("hop-rewrite", ingress=rule.ingress, path=asked.path, target=judged.path)
         hops.append(Hop(spent, name, event))
-    done = _asked(visit, _backend(visit, hops, spent), judged.path, hops, spent)
+    if rule.http:
+        done = _serve_http_route(visit, rule.http, hops, spent)
+    else:
+        done = _asked(visit, _backend(visit, hops, spent), judged.path, hops, spent)
     if done.code in rule.options.replaced:
         done = _replaced(visit, done)
     path = judged.path if judged.path != asked.path else ""
     return replace(done, headers={**done.headers, **judged.headers}, path=path)
+
+
+def _serve_http_route(
+    visit: IngressRequest, http: HttpRule, hops: list[Hop], spent: Duration
+) -> Trace:
+    """Pick a backend by weight, and send it the request through the header filters."""
+    backends, request = http.active_backends(), visit.request
+    bounds = list(accumulate(each.weight for each in reversed(backends)))
+    backend = backends[-1 - bisect(bounds, _roll(visit)(bounds[-1]))]
+    if backend.error:
+        event = phrase("hop-invalid-backend", backend=backend.name, reason=backend.error)
+        if backend.name == NOBODY:
+            event = phrase("hop-no-backend")
+        elif backend.error == NOT_FOUND:
+            key, _, port = backend.name.partition(":")
+            add_fact(hops, EndpointLookup(key, port, 0, visit.controller.spec.node_name))
+        return Trace(BROKEN, "", spent, (*hops, Hop(spent, visit.controller.metadata.name, event)))
+    headers = edit_headers(request.headers, backend.request_edits)
+    request = replace(request, header=http.new_host or request.header, headers=headers)
+    done = _asked(visit._replace(request=request), backend.name, visit.judged.path, hops, spent)
+    return replace(done, headers=edit_headers(done.headers, backend.response_edits))
 
 
 def _own_headers(judged: NginxDecision) -> dict[str, str]:

@@ -21,6 +21,7 @@ from simulation.kube.network.ingress.handler import (
     best_host_match,
     handle_request,
 )
+from simulation.kube.network.ingress.http_rules import WeightedBackend
 from simulation.kube.network.ingress.routing import RouteRule
 from simulation.kube.network.ingress.tables import IngressTables, active_canary
 from simulation.kube.network.nginx.frontend import select_certificate
@@ -54,7 +55,8 @@ def follow_redirects(
     means = RequestHooks(
         lambda each: bool(best_host_match([*tables.certificates], each)), permission=permission
     )
-    asked = NginxRequest(host, path)
+    path, mark, query = path.partition("?")
+    asked = NginxRequest(host, path, query=mark + query)
     for _ in range(REDIRECTS_FOLLOWED):
         if asked.scheme == HTTPS and not select_certificate(tables, asked.host).secret:
             return Destination(failed="certificate")
@@ -73,18 +75,26 @@ def follow_redirects(
     return Destination(failed="redirects")
 
 
-def split_canary_traffic(
+def split_traffic(
     tables: IngressTables, rule: RouteRule, rate: MilliRate
-) -> list[tuple[str, MilliRate]]:
-    """Return how a location's requests are split between its Service and the canary."""
+) -> list[tuple[WeightedBackend, MilliRate]]:
+    """Return how a location's requests are split between its backends."""
+    if rule.http:
+        backends, parts = rule.http.active_backends(), []
+        total = sum(each.weight for each in backends)
+        for each in backends:
+            part = rate * each.weight // total
+            parts.append((each, part))
+            rate, total = rate - part, total - each.weight
+        return parts
     backend = rule.backend
     if not tables.peers.get(backend) and rule.options.default_backend:
         backend = rule.options.default_backend
     canary = active_canary(tables, rule)
     if canary is None or not canary.weight:
-        return [(backend, rate)]
+        return [(WeightedBackend(backend), rate)]
     part = rate * min(canary.weight, canary.total) // canary.total
-    return [(backend, rate - part), (canary.backend, part)]
+    return [(WeightedBackend(backend), rate - part), (WeightedBackend(canary.backend), part)]
 
 
 def build_retry_policy(options: Options, way: Duration) -> RetryPolicy:

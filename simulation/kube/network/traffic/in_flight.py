@@ -5,12 +5,14 @@ By Little's law, a pod is handling its request rate times its response time.
 
 from msgspec.structs import replace
 
+from simulation.kube.network import load_balancers
 from simulation.kube.network.cluster import NetworkCluster
-from simulation.kube.network.endpoints import ingress_pods
+from simulation.kube.network.endpoints import ingress_pods, is_serving
 from simulation.kube.network.flows import RESPONDS, MilliRate, solve_flow
 from simulation.kube.network.ingress.tables import backends_of
 from simulation.kube.network.nginx.upstream_targets import resolve_upstream_targets
 from simulation.kube.network.proxy_cache import get_ingress_tables
+from simulation.kube.network.routes import balancer_address
 from simulation.kube.network.state import Client, Route
 from simulation.kube.network.traffic.browser import build_retry_policy
 from simulation.kube.network.traffic.destinations import find_destination
@@ -36,6 +38,11 @@ def drop_requests(cluster: NetworkCluster, pod: str) -> None:
 
 
 def _lost_after_retries(cluster: NetworkCluster, name: str, pod: str, rate: MilliRate) -> MilliRate:
+    address, stopping = balancer_address(cluster, name), cluster.store.get(Pod, pod)
+    if address and (service := load_balancers.find_service(cluster, address[0])):
+        nodes = load_balancers.backends_by_node(cluster, service, address[1])
+        if ports := [each.port for listed in nodes.values() for each in listed if each.pod == pod]:
+            return 0 if stopping and is_serving(cluster, stopping, ports[0]) else rate
     rotation = cluster.traffic.state.rotation
     controller = next((each for key, each in ingress_pods(cluster) if rotation.get(key)), None)
     if controller is None:

@@ -29,7 +29,7 @@ from simulation.kube.network.traffic.browser import (
     Destination,
     build_retry_policy,
     follow_redirects,
-    split_canary_traffic,
+    split_traffic,
 )
 from simulation.kube.network.traffic.call_graph import CallGraph
 from simulation.kube.objects.pod import Pod
@@ -72,8 +72,12 @@ def solve_ingress_flow(
     parts = [Rates(failed={LIMITED: rate - passing} if rate > passing else {})]
     late = ROUND_TRIPS * cluster.links.round_trip_lag(INTERNET, controller.pod.spec.node_name)
     asked = _first(name)
-    for backend, part in split_canary_traffic(controller.tables, end.rule, passing):
-        canary = backend if end.rule.canary and backend != service else canary
+    for chosen, part in split_traffic(controller.tables, end.rule, passing):
+        backend = chosen.name
+        canary = backend if (end.rule.canary or end.rule.http) and backend != service else canary
+        if chosen.error:
+            parts.append(Rates(failed={"invalid-backend": part} if part else {}, latency_ms=2))
+            continue
         found = resolve_upstream_targets(cluster, controller.pod, controller.tables, backend)
         halved = [
             replace(each, capacity=each.capacity // count, late_ms=each.late_ms + late)

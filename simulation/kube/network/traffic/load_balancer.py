@@ -17,7 +17,7 @@ CAPACITY = 400_000
 
 def balance_route(cluster: NetworkCluster, route: str, rate: int) -> Rates:
     """Return the outcome rates for a route, in thousandths of a request per second."""
-    port = cluster.outside.balancer.get(route, 0)
+    port = cluster.outside.balancer.get(route.partition("?")[0], 0)
     known = [
         place.rpartition(":")[0]
         for place, is_open in sorted(cluster.traffic.state.rotation.items())

@@ -388,6 +388,7 @@ KIND_DESCRIPTIONS = {
     "Gateway": "An entry point for external traffic, which routes attach to.",
     "GatewayClass": "Identifies the controller that serves a class of Gateways.",
     "HTTPRoute": "Routes HTTP requests from a Gateway to Services.",
+    "ReferenceGrant": "Lets routes or Gateways in other namespaces refer to objects in this one.",
     "HorizontalPodAutoscaler": "Adjusts a workload's number of replicas to its load.",
     "Ingress": "Routes external requests to Services by host and path.",
     "IngressClass": "Identifies the controller that serves a class of Ingresses.",

@@ -26,8 +26,9 @@ from simulation.kube.network.facts import (
     RouteMatch,
 )
 from simulation.kube.network.hops import Request, Trace
-from simulation.kube.network.ingress.gateways import NOBODY, list_places
-from simulation.kube.network.ingress.routing import RouteRule, host_rank
+from simulation.kube.network.ingress.gateways import list_places
+from simulation.kube.network.ingress.http_rules import NOBODY
+from simulation.kube.network.ingress.routing import RouteRule, host_rank, path_matches
 from simulation.kube.network.policies import end_of, machine_end, policies_of
 from simulation.kube.network.policy_rules import (
     INGRESS,
@@ -181,8 +182,19 @@ class _Path:
             self._enter_node("node-port", service=params["service"])
         elif key == "hop-host-port":
             self._enter_node("host-port")
-        elif key == "hop-canary":
+        else:
+            self._read_backend_choice(event, params)
+
+    def _read_backend_choice(self, event: Message, params: dict[str, str]) -> None:
+        key = event.key
+        if key == "hop-canary":
             self.add("route", "canary", ("Ingress", params["ingress"]))
+        elif key == "hop-invalid-backend":
+            # This replaces the hop that says where the rule leads.
+            self.hops.pop()
+            self.fail(
+                "route", "rejected", self.route, message=msgspec.to_builtins(event), location=""
+            )
         elif key == "hop-default-backend":
             self.hops[-1]["uses_default_backend"] = True
         elif key == "hop-error-backend":
@@ -285,12 +297,12 @@ class _Path:
             self.stop({**missed, "pod": NO_OBJECT})
         if rule.backend == NOBODY:
             self.fail("route", "no-backend", self.route, path=rule.path)
-        canary = rule.canary
-        other = canary.backend.partition(":")[0] if canary and canary.weight else ""
-        slices = self.world.store.by(SLICES_BY_SERVICE, other)
+        other, percent = self._other_backend(rule)
         reason = "default" if rule.default else "matched"
-        if other and all(e.conditions.ready is False for _, one in slices for e in one.endpoints):
+        if other and self._is_down(other):
             reason = "canary-down" if self.route[0] == "Ingress" else "backend-down"
+        if rule.http and len(rule.http.active_backends()) > 2:
+            reason = "split"
         self.add(
             "route",
             reason,
@@ -300,8 +312,23 @@ class _Path:
             service=service,
             rewritten=decision.path if decision.path != self.request.path else "",
             other=other,
-            percent=round(canary.weight * 100 / canary.total) if canary else 0,
+            percent=percent,
         )
+
+    def _is_down(self, backend: str) -> bool:
+        slices = self.world.store.by(SLICES_BY_SERVICE, backend.partition(":")[0])
+        return all(e.conditions.ready is False for _, one in slices for e in one.endpoints)
+
+    def _other_backend(self, rule: RouteRule) -> tuple[str, int]:
+        """Return another Service that shares a rule's requests, and its percentage."""
+        if rule.canary and rule.canary.weight:
+            name, weight, total = rule.canary.backend, rule.canary.weight, rule.canary.total
+        elif rule.http and len(backends := rule.http.active_backends()) > 1:
+            other = backends[1]
+            name, weight, total = other.name, other.weight, sum(each.weight for each in backends)
+        else:
+            return "", 0
+        return name.partition(":")[0], round(weight * 100 / total)
 
     def _add_gateway(self, rule: RouteRule) -> None:
         route = self.world.store.get(*self.route)
@@ -324,6 +351,9 @@ class _Path:
         best = max((host_rank(each.host, host) for each in rules), default=0)
         of_host = [each for each in rules if host_rank(each.host, host) == best > 0]
         usable = [each for each in of_host if each.scheme in ("", self.request.scheme)]
+        for each in usable:
+            if each.http and path_matches(each.path, each.path_type, path):
+                self.fail("route", "no-match", _owner_of(each), path=each.path)
         if usable:
             paths = _some([each.path for each in usable])
             self.fail("route", "no-path", _owner_of(usable[0]), path=path, paths=paths)

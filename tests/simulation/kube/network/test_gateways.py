@@ -110,19 +110,19 @@ def test_backends_share_requests_by_weight_also_those_of_users(lab: Lab) -> None
     assert sum(rate for pod, rate in rates.pods if "/cart-" in pod) == 50_000
 
 
-def test_a_backend_without_endpoints_fails_its_share(lab: Lab) -> None:
+def test_a_missing_backend_fails_its_share(lab: Lab) -> None:
     lab.world.set_load("half.test/", 100)
     lab.advance(lab.now + 1_000)
     rates = lab.world.traffic.state.routes["half.test/"].rates
     responses = typed(lab, "curl -s -H Connection:close half.test/[1-20]").stdout
 
-    assert (rates.ok, rates.failed) == (50_000, {"no-endpoints": 50_000})
-    assert "503" in responses
+    assert (rates.ok, rates.failed) == (50_000, {"invalid-backend": 50_000})
+    assert "500" in responses
     assert "web-" in responses
 
 
 def test_a_rule_whose_weights_are_all_zero_forwards_nothing(lab: Lab) -> None:
-    assert "503" in typed(lab, "curl -s zero.test/").stdout
+    assert "500" in typed(lab, "curl -s zero.test/").stdout
 
 
 def test_a_header_match_works_before_a_rule_with_weights(lab: Lab) -> None:

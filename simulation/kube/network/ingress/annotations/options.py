@@ -86,7 +86,7 @@ class Options(Record):
     cookie_lasts: Duration = 0
     """0 for as long as the browser runs."""
     new_prefix: str = ""
-    """Replaces the matched prefix in a path: an HTTPRoute's ReplacePrefixMatch."""
+    """Replaces the matched prefix in a path. Only frozen proxy caches from before engine 10 have it."""
 
 
 class Canary(Record):

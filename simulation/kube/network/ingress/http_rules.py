@@ -1,0 +1,99 @@
+"""HTTPRoute rules: the conditions, backends and filters that Ingress rules don't have."""
+
+from collections.abc import Mapping
+from urllib.parse import parse_qsl
+
+from simulation.formats.regex import InvalidPattern, UnsupportedPattern, search
+from simulation.kernel.records import Record
+
+NOBODY = "-/-:0"
+"""The backend of a rule that forwards nothing, because it only redirects or all its weights are 0."""
+REGEX = "RegularExpression"
+
+
+class ValueMatch(Record):
+    """A condition on a header or a query parameter."""
+
+    name: str
+    value: str
+    is_regex: bool = False
+
+    def accepts(self, value: str | None) -> bool:
+        """Return whether a request's value meets the condition."""
+        if value is None:
+            return False
+        return matches_regex(self.value, value) if self.is_regex else value == self.value
+
+
+class HeaderEdit(Record):
+    """One step of a header filter."""
+
+    action: str
+    """set, add or remove."""
+    name: str
+    value: str = ""
+
+
+class WeightedBackend(Record):
+    """A Service port and its share of a rule's requests."""
+
+    name: str
+    weight: int = 1
+    error: str = ""
+    """Why the reference is invalid. Its share of the requests gets a 500."""
+    request_edits: tuple[HeaderEdit, ...] = ()
+    response_edits: tuple[HeaderEdit, ...] = ()
+
+
+class HttpRule(Record):
+    """One match of an HTTPRoute's rule, on one listener."""
+
+    excluded_hosts: tuple[str, ...]
+    """The hostnames whose requests go to other listeners."""
+    method: str
+    headers: tuple[ValueMatch, ...]
+    query: tuple[ValueMatch, ...]
+    backends: tuple[WeightedBackend, ...]
+    new_host: str
+    full_path: str | None
+    prefix: str | None
+    """Like `full_path`, this replaces part of the path in a rewrite or a redirect."""
+
+    def accepts(self, method: str, headers: Mapping[str, str], query: str) -> bool:
+        """Return whether a request meets all conditions. A repeated parameter's first value counts."""
+        values = dict(reversed(parse_qsl(query, keep_blank_values=True))) if self.query else {}
+        return (
+            self.method in ("", method)
+            and all(each.accepts(headers.get(each.name.lower())) for each in self.headers)
+            and all(each.accepts(values.get(each.name)) for each in self.query)
+        )
+
+    def rewrite(self, matched: str, path: str) -> str:
+        """Return a request's path after the rule's filters."""
+        if self.prefix is not None:
+            return self.prefix.rstrip("/") + path.removeprefix(matched.rstrip("/")) or "/"
+        return path if self.full_path is None else self.full_path or "/"
+
+    def active_backends(self) -> list[WeightedBackend]:
+        """Return the backends that get requests. A rule without any fails them all."""
+        active = [each for each in self.backends if each.weight]
+        return active or [WeightedBackend(NOBODY, error="NoBackends")]
+
+
+def matches_regex(pattern: str, text: str) -> bool:
+    """Return whether a whole text matches. An invalid expression matches nothing."""
+    try:
+        return search(f"^(?:{pattern})$", text).groups is not None
+    except (InvalidPattern, UnsupportedPattern):
+        return False
+
+
+def edit_headers(headers: Mapping[str, str], edits: tuple[HeaderEdit, ...]) -> dict[str, str]:
+    """Apply header filters. Names are case-insensitive."""
+    found = {name.lower(): (name, value) for name, value in headers.items()}
+    for edit in edits:
+        old = found.pop(edit.name.lower(), None)
+        if edit.action != "remove":
+            value = f"{old[1]},{edit.value}" if old and edit.action == "add" else edit.value
+            found[edit.name.lower()] = (edit.name, value)
+    return dict(found.values())
