@@ -333,6 +333,11 @@ class World(Cluster):
         script_events.on_network_changed(self)
         self.traffic.on_listening_changed(self, pod)
 
+    def calls_stale_endpoints(self, process: str) -> bool:
+        client, stale = self.traffic.state.clients.get(process), self.traffic.state.stale or {}
+        # A client without a Service may reach any of them through an Ingress.
+        return client is not None and (client.service in stale if client.service else bool(stale))
+
     def close_ports(self, process: Process) -> None:
         if not self.traffic.state.skips_shutdown_race:
             process.ports = ()

@@ -52,6 +52,9 @@ class KubeletCluster(CoreCluster, Protocol):
     def on_app_started(self, pod: Pod, container: str) -> None:
         """Called when an app starts that has dependencies, can fail or changes over time."""
 
+    def calls_stale_endpoints(self, process: str) -> bool:
+        """Return whether a process keeps calling a Service that still leads to deleted pods."""
+
     def close_ports(self, process: Process) -> None:
         """Make a process refuse connections, and drop the requests that it's handling."""
 

@@ -13,7 +13,13 @@ from simulation.containers.scripts import runner
 from simulation.containers.scripts.job_host import FileWrite
 from simulation.containers.scripts.limits import LAB_WORK_DEBT_MAX, LAB_WORK_EARNED_PER_MS
 from simulation.containers.scripts.state import NEVER, Job, ScriptRun
-from simulation.containers.scripts.steady_loops import READS_FILES, USES_NETWORK, WRITES_FILES
+from simulation.containers.scripts.steady_loops import (
+    IRREGULAR,
+    READS_FILES,
+    USES_NETWORK,
+    WRITES_FILES,
+    add_trait,
+)
 from simulation.kernel.units import SECOND, Duration, Instant, MilliCpu
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.container_timers import set_container_timer, set_process_timer
@@ -33,6 +39,8 @@ from simulation.shell.coreutils.dd import MARK
 BUSY_JOB_CPU: MilliCpu = 1000
 FAST_LOOP_REST: Duration = 10 * SECOND
 """The least time between two real runs of a loop that sends several requests a second."""
+POLLING_PAUSE: Duration = 50
+"""A loop that sleeps this long between requests is cheap enough to run for real while its server stops."""
 
 FileKey = tuple[int, str]
 """Identifies a file across containers. Compare it, but don't sort it."""
@@ -72,7 +80,9 @@ def _resume(host: EntrypointHost, script: ScriptRun) -> None:
     request, busy_jobs = script.request, script.busy_jobs
     state = cluster.kubelets.state
     paid_at = max(cluster.now, state.scripts_paid_at or 0)
+    _keep_polling(host, script)
     spent = runner.resume(script, host, cluster.now, paid_at - cluster.now > LAB_WORK_DEBT_MAX)
+    _keep_polling(host, script)
     state.scripts_paid_at = min(
         paid_at + spent // LAB_WORK_EARNED_PER_MS, cluster.now + 2 * LAB_WORK_DEBT_MAX
     )
@@ -85,6 +95,17 @@ def _resume(host: EntrypointHost, script: ScriptRun) -> None:
     if runner.has_steady_loop(script, USES_NETWORK):
         cluster.kubelets.network_users.add((host.kubelet.node, host.pod.uid, host.each.name))
     _set_timer(cluster, found)
+
+
+def _is_polling(job: Job) -> bool:
+    return job.request is not None and job.request.pause >= POLLING_PAUSE
+
+
+def _keep_polling(host: EntrypointHost, script: ScriptRun) -> None:
+    """Keep a loop from becoming steady on failures that only last a moment."""
+    if host.cluster.calls_stale_endpoints(process_key(host.pod.uid, host.each.name)):
+        for job in filter(_is_polling, script.jobs):
+            add_trait(job, IRREGULAR)
 
 
 def _update_cpu_usage(host: EntrypointHost, script: ScriptRun) -> None:
@@ -130,11 +151,17 @@ def stop_script(
 
 def on_network_changed(cluster: KubeletCluster, found: Found) -> None:
     """Make a steady loop that uses the network run for real again."""
-    script = found[2].script
+    kubelet, run, each = found
+    script = each.script
     for job in script.jobs if script is not UNSET else ():
         loop = job.steady
         if loop is not None and USES_NETWORK in loop.traits:
             due = max(cluster.now, loop.since + (FAST_LOOP_REST if loop.period < SECOND else 0))
+            if _is_polling(job) and due > cluster.now:
+                # A pod that stops during the rest ends it early.
+                cluster.kubelets.network_users.add((kubelet.node, run.uid, each.name))
+                if cluster.calls_stale_endpoints(process_key(run.uid, each.name)):
+                    due = cluster.now
             if due < job.until:
                 job.until = due
                 _set_timer(cluster, found)

@@ -153,6 +153,9 @@ class SmallWorld:
     def on_app_started(self, pod, container):
         pass
 
+    def calls_stale_endpoints(self, process: str) -> bool:
+        return False
+
     def close_ports(self, process: Process) -> None:
         process.ports = ()
 

@@ -96,6 +96,18 @@ def test_the_ingress_retries_and_a_service_does_not() -> None:
     assert not failures(lab)
 
 
+def test_a_loop_in_a_pod_sees_the_failures_and_then_recovers() -> None:
+    lab = a_site()
+    loop = "while true; do curl -s -o /dev/null -w %{http_code} site; echo; sleep 0.1; done"
+    typed(lab, f"kubectl run client --image=nginx:1.27 -- sh -c '{loop}'")
+    lab.advance(lab.now + 8 * SECOND)
+    scale(lab, 1)
+    lab.advance(lab.now + 5 * SECOND)
+    seen = typed(lab, "kubectl logs client").stdout.split()
+    assert "000" in seen
+    assert set(seen[-30:]) == {"200"}
+
+
 def test_without_retries_one_stopping_pod_loses_requests() -> None:
     lab = a_site()
     typed(lab, NO_RETRIES)
