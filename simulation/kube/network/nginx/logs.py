@@ -10,7 +10,6 @@ from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.facts import Connection, EndpointLookup
 from simulation.kube.network.flows import REFUSES, RESPONDS, Rates, Target
 from simulation.kube.network.hops import ComponentLog, Request, Trace
-from simulation.kube.network.ingress.gateways import NOBODY
 from simulation.kube.network.ingress.handler import USER_ADDRESS
 from simulation.kube.network.ingress.tables import IngressTables, backends_of
 from simulation.kube.network.nginx.upstream_targets import resolve_upstream_targets
@@ -90,7 +89,7 @@ def sample_failures(
 def log_missing_endpoints(cluster: NetworkCluster, controller: Pod, tables: IngressTables) -> None:
     """Warn about each Service that a rule names but that can't take requests."""
     lines = []
-    for backend in sorted({each for rule in tables.rules for each in backends_of(rule)} - {NOBODY}):
+    for backend in sorted({each for rule in tables.rules for each in backends_of(rule)}):
         service = backend.partition(":")[0]
         if tables.peers.get(backend):
             continue
