@@ -8,28 +8,86 @@ links:
   - concepts/services-networking/service
   - concepts/overview/working-with-objects/labels
   - concepts/configuration/liveness-readiness-startup-probes
+former: [lost, name, replaced, ready, joined, sick, eight, kept, told, mend, node-port, outage, balancer, external-ip, home]
+
+controls:
+  relabel:
+    kind: tap
+    each: pods("cart").map(p, p.name)
+    run: ["kubectl label pod {item} app=test --overwrite"]
+  selector:
+    kind: choice
+    options: [cart, test]
+    value: service("cart").selector["app"]
+    run: ["kubectl set selector service cart app={value}"]
+  delete:
+    kind: tap
+    each: pods("tickets").map(p, p.name)
+    run: ["kubectl delete pod {item} --wait=false"]
+  replicas:
+    kind: slider
+    options: [1, 2, 3]
+    value: deployment("pay").replicas
+    run: ["kubectl scale deployment pay --replicas={value}"]
 
 steps:
+  - id: steer
+    figures: ["service cart labels"]
+    controls: [relabel, selector]
+    do:
+      speed: 2
+      goal: >-
+        service("cart").endpoints == 1 && pods("cart").filter(p, p.ready).size() >= 3
+        && curl("web", "http://cart/")[0].startsWith("cart-")
+      holds: 4s
+      near:
+        fewer: 'deployment("cart").replicas < 3'
+        nobody: 'service("cart").endpoints == 0'
+        several: 'pods("test").size() > 1 && service("cart").selector["app"] == "test"'
+        replaced: 'pods("test").size() > 0 && service("cart").selector["app"] == "cart"'
+      values: {count: 'pods("test").size()'}
+      solution:
+        - &relabel kubectl label pods -l app=cart --field-selector spec.nodeName=worker-1 app=test --overwrite
+        - &select kubectl set selector service cart app=test
+      also:
+        - - kubectl label pods -l app=cart --field-selector spec.nodeName=worker-4 chosen=yes
+          - kubectl set selector service cart chosen=yes
+      half:
+        fewer: [kubectl scale deployment cart --replicas=1]
+        nobody: [*select]
+        several: [kubectl label pods -l app=cart app=test --overwrite, *select]
+        replaced: [*relabel]
+    after: {light: [service/cart]}
+
   - id: lost
-    figures: ["service tickets from=page"]
+    start: first
+    figures: ["service tickets labels ports addresses from=page"]
     recall: {first: true, right: c, about: two-programs-one-address/crash/predict}
     say: {light: [pod/tickets]}
 
   - id: name
-    figures: ["service tickets from=page"]
+    retired_phases: [say]
+    figures: ["service tickets labels ports addresses from=page"]
     say: {light: [service/tickets]}
     do:
       control: editor tickets.yaml
       goal: 'curl("page", "http://tickets/") != [""]'
+      near:
+        label: 'service("tickets").exists && service("tickets").endpoints == 0'
+        port: 'service("tickets").endpoints > 0 && curl("page", "http://tickets/") == [""]'
       solution: [kubectl apply -f tickets.yaml]
       also:
         - [kubectl expose deployment tickets --port=80 --target-port=9000]
       half:
+        label: [kubectl expose deployment tickets --port=80 --selector=app=ticket]
+        port: [kubectl expose deployment tickets --port=80 --target-port=80]
         another-name: [kubectl expose deployment tickets --name=ticket --port=80 --target-port=9000]
     after: {light: [service/tickets]}
 
   - id: replaced
-    figures: ["service tickets from=page"]
+    retired_phases: [see]
+    controls: [delete]
+    figures: ["service tickets labels ports addresses from=page"]
     predict:
       right: c
       outcomes:
@@ -38,7 +96,6 @@ steps:
         c: 'curl("page", "http://tickets/") != [""]'
       beliefs: {a: [43], b: [45]}
     do:
-      control: delete-pod tickets
       goal: 'pods("tickets").exists(p, p.status == "Terminating" || p.age <= seconds())'
       near:
         service: '!service("tickets").exists'
@@ -59,7 +116,9 @@ steps:
     after: {light: [service/tickets]}
 
   - id: ready
-    figures: ["service pay deployment"]
+    retired_phases: [see]
+    controls: [replicas]
+    figures: ["service pay"]
     predict:
       right: b
       outcomes:
@@ -68,7 +127,6 @@ steps:
         c: 'service("pay").endpoints == 0'
       beliefs: {a: [47]}
     do:
-      control: scale pay
       goal: 'deployment("pay").replicas == 2'
       near:
         many: 'deployment("pay").replicas > 2'
@@ -82,7 +140,182 @@ steps:
     see: {right: a}
     after: {}
 
+  - id: write
+    figures: ["service page labels ports from=web"]
+    do:
+      control: editor page-service.yaml
+      goal: 'curl("web", "http://page/")[0].startsWith("page-")'
+      holds: 2s
+      near:
+        label: 'service("page").exists && service("page").endpoints == 0'
+        other-pods: 'service("page").selector["app"] != "page"'
+        port: '!object("Service", "page").spec.ports.exists(p, p.port == 80)'
+        target: 'service("page").endpoints > 0 && curl("web", "http://page/") == [""]'
+        name: '!service("page").exists && objects("Service").exists(s, has(s.spec.selector) && s.spec.selector["app"] == "page")'
+      solution: [kubectl apply -f page-right.yaml]
+      also:
+        - [kubectl expose deployment page --port=80 --target-port=8080]
+      half:
+        label: [kubectl apply -f page.yaml]
+        other-pods: [kubectl expose deployment web --name=page --port=80 --target-port=8080]
+        port: [kubectl expose deployment page --port=8080]
+        target: [kubectl expose deployment page --port=80 --target-port=9000]
+        name: [kubectl expose deployment page --name=pages --port=80 --target-port=8080]
+    after: {light: [service/page]}
+
+  - id: told
+    retired_phases: [say, debrief]
+    figures: ["service cart labels"]
+    say: {light: [service/cart]}
+    debrief: [replaced, sick, eight, kept]
+    rule: {about: ready/after}
+
+  - id: your-turn
+    figures: ["service {app} labels ports from=web"]
+    challenge: {}
+
+  - id: eight
+    optional: true
+    retired_phases: [see]
+    # The random choices depend on the lab's time. At its first second, they don't look like a rotation.
+    start: first
+    figures: ["service cart replies from=tickets"]
+    predict:
+      right: c
+      outcomes:
+        a: >-
+          curl("tickets", "-H Connection:close http://cart/[1-8]").all(n, n == curl("tickets", "-H Connection:close http://cart/[1-8]")[0])
+        b: >-
+          curl("tickets", "-H Connection:close http://cart/[1-8]")[0] != curl("tickets", "-H Connection:close http://cart/[1-8]")[1]
+          && curl("tickets", "-H Connection:close http://cart/[1-8]")[0] == curl("tickets", "-H Connection:close http://cart/[1-8]")[4]
+          && curl("tickets", "-H Connection:close http://cart/[1-8]")[1] == curl("tickets", "-H Connection:close http://cart/[1-8]")[5]
+          && curl("tickets", "-H Connection:close http://cart/[1-8]")[2] == curl("tickets", "-H Connection:close http://cart/[1-8]")[6]
+        c: >-
+          curl("tickets", "-H Connection:close http://cart/[1-8]").exists(n, n != curl("tickets", "-H Connection:close http://cart/[1-8]")[0])
+          && !(curl("tickets", "-H Connection:close http://cart/[1-8]")[0] == curl("tickets", "-H Connection:close http://cart/[1-8]")[4]
+          && curl("tickets", "-H Connection:close http://cart/[1-8]")[1] == curl("tickets", "-H Connection:close http://cart/[1-8]")[5]
+          && curl("tickets", "-H Connection:close http://cart/[1-8]")[2] == curl("tickets", "-H Connection:close http://cart/[1-8]")[6])
+      beliefs: {a: [49], b: [49]}
+    do:
+      terminal: 'kubectl exec deploy/tickets -- curl -s -H "Connection: close" "http://cart/[1-8]"'
+      prints: '(cart-.*\n){7}cart-'
+    see: {right: b}
+    after: {light: [service/cart]}
+
+  - id: kept
+    optional: true
+    retired_phases: [see]
+    figures: ["service cart replies from=tickets"]
+    predict:
+      right: c
+      outcomes:
+        a: 'curl("tickets", "http://cart/[1-8]").exists(n, n != curl("tickets", "http://cart/")[0])'
+        b: 'false'
+        c: 'curl("tickets", "http://cart/[1-8]").all(n, n == curl("tickets", "http://cart/")[0])'
+      beliefs: {a: [49], b: [49, 57]}
+    do:
+      terminal: 'kubectl exec deploy/tickets -- curl -s "http://cart/[1-8]"'
+      prints: '(cart-.*\n){7}cart-'
+    see: {right: a}
+    after: {}
+
+  - id: mend
+    optional: true
+    retired_phases: [say]
+    figures: ["service page labels ports from=web"]
+    say: {light: [pod/page]}
+    do:
+      control: editor page.yaml
+      line: "app:"
+      goal: 'curl("web", "http://page/") != [""]'
+      near:
+        label: 'service("page").exists && service("page").endpoints == 0'
+        port: 'service("page").endpoints > 0 && curl("web", "http://page/") == [""]'
+      values:
+        label: 'service("page").selector["app"]'
+        count: 'service("page").endpoints'
+      solution: [kubectl apply -f page-right.yaml]
+      also:
+        - [kubectl expose deployment page --port=80 --target-port=8080]
+      half:
+        label: [kubectl apply -f page.yaml]
+        port: [kubectl expose deployment page --port=80 --target-port=80]
+    after: {light: [service/page]}
+
+  - id: node-port
+    optional: true
+    figures: ["service page http://10.0.0.23:30080/"]
+    say: {light: [browser]}
+    do:
+      control: editor node-port.yaml
+      line: "type:"
+      goal: 'curl("", "http://10.0.0.23:30080/")[0].startsWith("page-")'
+      holds: 2s
+      near:
+        changed: 'service("page").type != "ClusterIP" && curl("", "http://10.0.0.23:30080/") == [""]'
+      solution: [kubectl apply -f node-port.yaml]
+      also:
+        - [kubectl apply -f balancer.yaml]
+      half:
+        changed: ["kubectl patch service page -p '{\"spec\":{\"type\":\"NodePort\"}}'"]
+    after: {light: [worker-3]}
+
+  - id: outage
+    optional: true
+    figures: ["service page http://10.0.0.21:30080/"]
+    say: {light: [worker-1]}
+    run:
+      acts: [power-off worker-1]
+      # Long enough for the Service to drop the dead node's pod.
+      for: 75s
+      speed: 15
+    after: {light: [browser]}
+
+  - id: balancer
+    optional: true
+    figures: ["service page outside"]
+    do:
+      control: editor node-port.yaml
+      line: "type:"
+      goal: 'service("page").type == "LoadBalancer" && curl("web", "http://page/") != [""]'
+      near:
+        changed: 'curl("web", "http://page/") == [""]'
+      solution: [kubectl apply -f balancer.yaml]
+      also:
+        - ["kubectl patch service page -p '{\"spec\":{\"type\":\"LoadBalancer\"}}'"]
+      half:
+        changed: [kubectl apply -f page.yaml]
+    after: {light: [balancer]}
+
+  - id: external-ip
+    optional: true
+    figures: ["service page http://203.0.113.20/"]
+    run:
+      # A cloud provider reports the address in the Service's status.
+      acts:
+        - >-
+          kubectl patch service page --subresource=status
+          -p '{"status":{"loadBalancer":{"ingress":[{"ip":"203.0.113.20"}]}}}'
+      for: 4s
+      speed: 1
+    after: {light: [balancer]}
+
+  - id: home
+    optional: true
+    figures: ["service page http://page/ later"]
+    predict:
+      right: c
+      outcomes:
+        a: 'curl("", "http://page/")[0].startsWith("page-")'
+        b: 'curl("", "http://page/")[0].startsWith("web-")'
+        c: 'curl("", "http://page/") == [""]'
+      beliefs: {a: [44], b: [44]}
+    do: {terminal: 'curl http://page/', prints: 'Could not resolve host: page\b'}
+    after: {light: [browser]}
+    simplified: {}
+
   - id: joined
+    retired: true
     figures: ["service pay"]
     run:
       until: 'service("pay").endpoints >= 2 && pods("pay").all(p, p.ready && p.age >= 30)'
@@ -91,6 +324,7 @@ steps:
     after: {light: [service/pay]}
 
   - id: sick
+    retired: true
     figures: ["service cart labels nodes"]
     say: {light: [worker-1]}
     predict:
@@ -116,134 +350,3 @@ steps:
     run: {for: 15s, speed: 2}
     see: {right: b}
     after: {light: [service/cart]}
-
-  - id: eight
-    # The random choices depend on the lab's time. At its first second, they don't look like a rotation.
-    start: first
-    figures: ["service cart replies from=tickets"]
-    predict:
-      right: c
-      outcomes:
-        a: >-
-          curl("tickets", "-H Connection:close http://cart/[1-8]").all(n, n == curl("tickets", "-H Connection:close http://cart/[1-8]")[0])
-        b: >-
-          curl("tickets", "-H Connection:close http://cart/[1-8]")[0] != curl("tickets", "-H Connection:close http://cart/[1-8]")[1]
-          && curl("tickets", "-H Connection:close http://cart/[1-8]")[0] == curl("tickets", "-H Connection:close http://cart/[1-8]")[4]
-          && curl("tickets", "-H Connection:close http://cart/[1-8]")[1] == curl("tickets", "-H Connection:close http://cart/[1-8]")[5]
-          && curl("tickets", "-H Connection:close http://cart/[1-8]")[2] == curl("tickets", "-H Connection:close http://cart/[1-8]")[6]
-        c: >-
-          curl("tickets", "-H Connection:close http://cart/[1-8]").exists(n, n != curl("tickets", "-H Connection:close http://cart/[1-8]")[0])
-          && !(curl("tickets", "-H Connection:close http://cart/[1-8]")[0] == curl("tickets", "-H Connection:close http://cart/[1-8]")[4]
-          && curl("tickets", "-H Connection:close http://cart/[1-8]")[1] == curl("tickets", "-H Connection:close http://cart/[1-8]")[5]
-          && curl("tickets", "-H Connection:close http://cart/[1-8]")[2] == curl("tickets", "-H Connection:close http://cart/[1-8]")[6])
-      beliefs: {a: [49], b: [49]}
-    do: {terminal: 'kubectl exec deploy/tickets -- curl -s -H "Connection: close" "http://cart/[1-8]"'}
-    see: {right: b}
-    after: {light: [service/cart]}
-
-  - id: kept
-    figures: ["service cart replies from=tickets"]
-    predict:
-      right: c
-      outcomes:
-        a: 'curl("tickets", "http://cart/[1-8]").exists(n, n != curl("tickets", "http://cart/")[0])'
-        b: 'false'
-        c: 'curl("tickets", "http://cart/[1-8]").all(n, n == curl("tickets", "http://cart/")[0])'
-      beliefs: {a: [49], b: [49, 57]}
-    do: {terminal: 'kubectl exec deploy/tickets -- curl -s "http://cart/[1-8]"'}
-    see: {right: a}
-    after: {}
-
-  - id: told
-    figures: ["service cart labels"]
-    say: {light: [service/cart]}
-    debrief: [replaced, sick, eight, kept]
-    rule: {about: sick/after}
-
-  - id: mend
-    figures: ["service page labels ports from=web"]
-    say: {light: [pod/page]}
-    do:
-      control: editor page.yaml
-      line: "app:"
-      goal: 'curl("web", "http://page/") != [""]'
-      near:
-        label: 'service("page").exists && service("page").endpoints == 0'
-        port: 'service("page").endpoints > 0 && curl("web", "http://page/") == [""]'
-      values:
-        label: 'service("page").selector["app"]'
-        count: 'service("page").endpoints'
-      solution: [kubectl apply -f page-right.yaml]
-      also:
-        - [kubectl expose deployment page --port=80 --target-port=8080]
-      half:
-        label: [kubectl apply -f page.yaml]
-        port: [kubectl expose deployment page --port=80 --target-port=80]
-    after: {light: [service/page]}
-
-  - id: node-port
-    figures: ["service page http://10.0.0.23:30080/"]
-    say: {light: [browser]}
-    do:
-      control: editor node-port.yaml
-      line: "type:"
-      goal: 'curl("", "http://10.0.0.23:30080/")[0].startsWith("page-")'
-      holds: 2s
-      near:
-        changed: 'service("page").type != "ClusterIP" && curl("", "http://10.0.0.23:30080/") == [""]'
-      solution: [kubectl apply -f node-port.yaml]
-      also:
-        - [kubectl apply -f balancer.yaml]
-      half:
-        changed: ["kubectl patch service page -p '{\"spec\":{\"type\":\"NodePort\"}}'"]
-    after: {light: [worker-3]}
-
-  - id: outage
-    figures: ["service page http://10.0.0.21:30080/"]
-    say: {light: [worker-1]}
-    run:
-      acts: [power-off worker-1]
-      # Long enough for the Service to drop the dead node's pod.
-      for: 75s
-      speed: 15
-    after: {light: [browser]}
-
-  - id: balancer
-    figures: ["service page outside"]
-    do:
-      control: editor node-port.yaml
-      line: "type:"
-      goal: 'service("page").type == "LoadBalancer" && curl("web", "http://page/") != [""]'
-      near:
-        changed: 'curl("web", "http://page/") == [""]'
-      solution: [kubectl apply -f balancer.yaml]
-      also:
-        - ["kubectl patch service page -p '{\"spec\":{\"type\":\"LoadBalancer\"}}'"]
-      half:
-        changed: [kubectl apply -f page.yaml]
-    after: {light: [balancer]}
-
-  - id: external-ip
-    figures: ["service page http://203.0.113.20/"]
-    run:
-      # A cloud provider reports the address in the Service's status.
-      acts:
-        - >-
-          kubectl patch service page --subresource=status
-          -p '{"status":{"loadBalancer":{"ingress":[{"ip":"203.0.113.20"}]}}}'
-      for: 4s
-      speed: 1
-    after: {light: [balancer]}
-
-  - id: home
-    figures: ["service page http://page/ later"]
-    predict:
-      right: c
-      outcomes:
-        a: 'curl("", "http://page/")[0].startsWith("page-")'
-        b: 'curl("", "http://page/")[0].startsWith("web-")'
-        c: 'curl("", "http://page/") == [""]'
-      beliefs: {a: [44], b: [44]}
-    do: {terminal: 'curl http://page/'}
-    after: {light: [browser]}
-    simplified: {}

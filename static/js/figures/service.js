@@ -1,4 +1,4 @@
-// The `service` figure: a Service, who calls it, and the pods that are and aren't its endpoints.
+// The `service` figure: a caller looks up a Service, and its requests travel to the endpoints or stop where they fail.
 
 import { h } from "preact";
 import { isFailure } from "../browser/tab.js";
@@ -12,33 +12,50 @@ import { many, number, t } from "../words.js";
 import { Caller, belowBrowser, callerIn, podMarks, podsBehind, selects } from "./service-parts.js";
 import "../../css/figures/service.css";
 
+const HTTP_PORT = 80;
+
 export function draw(view, name, ...words) {
   const key = `default/${name}`;
   const service = view.store.table("service")[key];
   const has = Object.fromEntries(words.map((word) => [word, true]));
   const hasBrowser = words.some((word) => word.includes("://"));
-  const isOutside = has.outside || hasBrowser;
-  const app = callerIn(words);
-  const rate = demandOf(view.store)[key];
-  const pods = podsBehind(view, key);
-  const columns = [has.labels && "5.8em", has.ports && "4.7em", has.replies ? "12.6em" : "5.8em"].filter(Boolean).join(" ");
-  return h("div", { class: "narrow stack", style: `${laneStyle(service)};--columns:${columns}` },
+  const scene = { view, name, key, service, has, app: callerIn(words), rate: demandOf(view.store)[key], pods: podsBehind(view, key) };
+  return h("div", { class: "narrow stack", style: laneStyle(service) },
     belowBrowser(view, words, (url, page) => [
-      isOutside ? entrances(view, service, url, page, hasBrowser) : app ? h(Caller, { view, app, service: name }) : rate && customers(view, rate),
-      service ? serviceRow(view, key, service, has, isOutside) : named(view, [`service/${name}`], { class: "card vacant missing" }, h("span", null, sentence(t("No Service is named `{host}`."), { host: name }))),
-      isOutside
-        ? [link(page && !isFailure(page) ? "flowing" : "idle"), podMarks(view, pods, page, { hasNodes: true }), h("small", { class: "centered" }, many("{n} pod", "{n} pods", pods.length))]
-        : h("div", { class: "pod-rows" }, selectedFirst(view, service, pods).map((each) => podRow(view, each, service, rate, has))),
+      has.outside || hasBrowser ? fromOutside(scene, url, page, hasBrowser) : fromInside(scene),
       has.deployment && deployment(view, name),
     ]));
 }
 
+function fromInside(scene) {
+  const { view, name, service, app, rate, has } = scene;
+  const isOpen = service?.endpoints?.length > 0 && (!app || service.ports.includes(HTTP_PORT));
+  const isCalled = app ? !has.replies : rate?.rps > 0;
+  const flow = isOpen && (isCalled ? "flowing" : "connected");
+  return [
+    h("div", { class: "lookup" },
+      app ? h(Caller, { view, app, service: name, hasLink: false }) : customers(view, rate),
+      wire(service ? "idle" : "broken"),
+      describeService(scene)),
+    h("div", { class: "departure" }, service && wire(flow || "broken", "down"),
+      service && !isOpen && state("bad", service.endpoints?.length ? t("The Service has no port 80") : t("No pod to send requests to"))),
+    podRows(scene, flow),
+  ];
+}
+
+function fromOutside(scene, url, page, hasBrowser) {
+  const { view, service, pods } = scene;
+  return [
+    entrances(view, service, url, page, hasBrowser),
+    describeService(scene, true),
+    link(page && !isFailure(page) ? "flowing" : "idle"),
+    podMarks(view, pods, page, { hasNodes: true }),
+  ];
+}
+
 function customers(view, rate) {
   const { level, text } = healthOf(rate);
-  return [
-    thing(view, "Users", "", { class: `card spread caller ${level}` }, h("b", null, t("Customers")), state(level, text)),
-    link(level === "bad" ? "broken" : level ? "flowing" : "idle"),
-  ];
+  return thing(view, "Users", "", { class: `card spread caller ${level}` }, h("b", null, t("Customers")), state(level, text));
 }
 
 /** Draw the ways in from outside: the load balancer, and the node port on each worker. */
@@ -65,55 +82,66 @@ function entrances(view, service, url, page, hasBrowser) {
   ];
 }
 
-const cell = (label, value, isWrong = false) =>
-  h("span", { class: `cell ${isWrong ? "wrong" : ""}` }, h("small", null, label), h("code", null, isWrong && "✕ ", value));
-const pairs = (labels) => Object.entries(labels).map((pair) => pair.join("=")).join(" ") || "–";
+const fact = (label, value) => h("span", { class: "title" }, h("small", null, label), value);
+
+/** Draw labels, in the Service's color if its selector has them too. */
+const labelTags = (labels, service) => Object.entries(labels).map(([key, value]) =>
+  h("code", { class: `tag ${service?.selector[key] === value ? "matching" : "neutral dashed"}` }, `${key}=`, h("wbr"), value));
 
 /** A named port, or a pod that isn't listening yet, can't be compared. */
 const missesPort = ({ target_ports: [target] }, pod) => typeof target === "number" && pod.ports.length > 0 && !pod.ports.includes(target);
 
-function serviceRow(view, key, service, has, isOutside) {
-  const endpoints = (service.endpoints ?? []).map((each) => view.store.table("pod")[each]).filter(Boolean);
-  const hasWrongPort = endpoints.some((pod) => missesPort(service, pod));
-  const selectsNothing = !podsBehind(view, key).some((each) => selects(service, view.store.table("pod")[each]));
-  return serviceCard(view, key, { class: "columns", isBroken: !endpoints.length || hasWrongPort },
-    h("small", { class: "title" }, h("code", null, [service.cluster_ip, ...service.ports.slice(0, 1)].join(":")), (isOutside || service.type !== "ClusterIP") && service.type),
-    h("div", null,
-      has.labels && cell(t("Selector"), pairs(service.selector), view.explains && selectsNothing),
-      has.ports && cell(t("Target port"), service.target_ports[0], view.explains && hasWrongPort),
-      h("span", { class: "cell last" }, h("small", null, t("Endpoints")), state(endpoints.length ? "" : "bad", number(endpoints.length)))));
+function describeService({ view, name, key, service, has }, isOutside = false) {
+  if (!service) return named(view, [`service/${name}`], { class: "card vacant missing" }, h("span", null, sentence(t("No Service is named `{host}`."), { host: name })));
+  const count = service.endpoints?.length ?? 0;
+  return serviceCard(view, key, { class: isOutside ? "spread" : "", isBroken: !count },
+    h("span", { class: "title" },
+      h("code", null, [service.cluster_ip, ...service.ports.slice(0, 1)].join(":"), has.ports && ` → ${service.target_ports[0] ?? "–"}`),
+      (isOutside || service.type !== "ClusterIP") && h("small", null, service.type)),
+    has.labels && fact(t("Selector"), labelTags(service.selector, service)),
+    fact(t("Endpoints"), state(count ? "" : "bad", number(count))));
 }
 
-/** Put the pods that the selector doesn't match last, so that the Service's line doesn't run past them. */
-function selectedFirst({ store }, service, keys) {
-  const rank = (key) => (service && selects(service, store.table("pod")[key]) ? 0 : 1);
-  return [...keys].sort((a, b) => rank(a) - rank(b));
+/** Draw the pods, oldest first, so that they keep their places. A wire runs down the left side and along each row. */
+function podRows(scene, flow) {
+  const { pods, service, has } = scene;
+  const columns = has.addresses ? 3 : has.labels ? 5 : 4;
+  const isReached = (key) => flow && service.endpoints.includes(key);
+  return Array.from({ length: Math.max(1, Math.ceil(pods.length / columns)) }, (_, row) => {
+    const keys = pods.slice(row * columns, (row + 1) * columns);
+    const reach = keys.findLastIndex(isReached) + 1;
+    return h("div", { class: "pod-row", style: `--columns:${columns};--reach:${reach}` },
+      pods.slice((row + 1) * columns).some(isReached) && h("div", { class: "trunk" }, wire(flow, "down")),
+      reach > 0 && h("div", { class: "branch" }, wire(flow)),
+      keys.map((key) => destination(scene, key, isReached(key) && flow)));
+  });
 }
 
-function podRow(view, key, service, rate, has) {
+function destination({ view, name, service, rate, has }, key, flow) {
   const pod = view.store.table("pod")[key];
-  const name = has.labels && has.ports ? pod.app : pod.name.replace(/-[a-z0-9]+-(?=[a-z0-9]{5}$)/, "-…");
-  const isEndpoint = Boolean(service?.endpoints?.includes(key));
-  const isSelected = service && selects(service, pod);
-  return h("div", { key, class: `pod-row ${isEndpoint ? "endpoint" : service && !isSelected ? "unselected" : ""}` },
-    isEndpoint && wire(view.explains && missesPort(service, pod) ? "broken" : !has.replies && rate?.pods[key] > 0 ? "flowing" : "connected"),
-    podCard(view, key, { class: "columns", name, detail: has.nodes ? pod.node : pod.ip || "–", names: [...namesOf(view.store, "Pod", key), pod.node] },
-      has.labels && cell(t("Label"), pairs(pod.labels), view.explains && service && !isSelected),
-      has.ports && cell(t("Listens on"), pod.ports.join(" ") || "–", view.explains && isEndpoint && missesPort(service, pod)),
-      h("span", { class: "cell last" }, has.replies && isEndpoint ? replies(view, key) : service && membership(pod, isEndpoint, isSelected, rate?.pods[key]))));
+  const isRefused = flow && missesPort(service, pod);
+  const rps = !has.replies && rate?.pods[key];
+  const wireLabel = has.ports ? service?.target_ports[0] : rps > 0 && t("{n}/s", { n: number(Math.round(rps)) });
+  // A relabeled pod belongs to another app, but its name hasn't changed.
+  const look = { name: pod.name.startsWith(`${name}-`) ? name : pod.app, names: [...namesOf(view.store, "Pod", key), pod.node] };
+  return h("div", { key, class: `destination ${flow ? "reached" : ""}` },
+    link(isRefused ? "broken" : flow || "", flow && wireLabel),
+    podCard(view, key, look,
+      has.nodes ? h("small", null, pod.node) : (has.addresses || !has.labels) && h("small", null, pod.ip || "–"),
+      has.ports && h("small", { class: isRefused ? "state bad" : "" }, t("port {port}", { port: pod.ports.join(" ") || "–" })),
+      has.labels && labelTags(pod.labels, service)),
+    h("small", { class: "outcome" }, has.replies && flow ? replies(view, key) : service && !service.endpoints?.includes(key) && state("warn", whyLeftOut(service, pod))));
 }
 
-function membership(pod, isEndpoint, isSelected, rps) {
-  if (isEndpoint) return [state("ok", t("Endpoint")), rps > 0 && h("small", { class: "num" }, t("{n}/s", { n: number(rps) }))];
-  const reason = pod.deleting !== null ? t("Terminating") : isSelected ? t("Not ready") : t("Not selected");
-  return [state("warn", reason), h("small", null, t("no requests"))];
+function whyLeftOut(service, pod) {
+  if (pod.deleting !== null) return t("Terminating");
+  return selects(service, pod) ? t("Not ready") : t("Not selected");
 }
 
 /** Draw the numbers of the terminal's latest requests that a pod served. */
 function replies({ store }, key) {
   const numbers = store.sentRequest?.receivers?.flatMap((each, i) => (each === key ? [i + 1] : [])) ?? [];
-  if (!numbers.length) return state("", t("Endpoint"));
-  return [h("small", null, t("Request number")), h("span", { class: "replies" }, numbers.map((each) => h("i", null, each)))];
+  return numbers.length > 0 && [t("Request number"), h("span", { class: "replies" }, numbers.map((each) => h("i", null, each)))];
 }
 
 function deployment(view, name) {

@@ -1,0 +1,1 @@
+# Write a Service named page.
