@@ -6,6 +6,7 @@ from clusterlab.classroom.views import kubeconfigs
 from clusterlab.editor import views as editor
 from clusterlab.kubeapi.views import revoke_kubeconfig
 from clusterlab.labs import views
+from clusterlab.labs.first_frame import first_frame
 from clusterlab.lessons.pages import stills
 from clusterlab.lessons.views import lessons, preview, project_download
 
@@ -22,6 +23,7 @@ urlpatterns = [
     path("course/code", lessons.code, name="course-code"),
     path("course/enter", lessons.enter, name="course-enter"),
     path("gallery", views.gallery, name="gallery"),
+    path("first-frame", first_frame, name="first-frame"),
     path("lab", lessons.latest_lab, name="latest-lab"),
     path("lab/<str:lab_id>", lessons.lab, name="lab"),
     path("lab/<str:lab_id>/start-over", lessons.start_over, name="start-over"),

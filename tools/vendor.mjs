@@ -16,7 +16,7 @@ JetBrains Mono, Copyright 2020 The JetBrains Mono Project Authors: SIL Open Font
 @import "@fontsource-variable/jetbrains-mono";`;
 
 // Code is split by the set of scripts that use it. Apart from the others, the workspace's scripts need far fewer chunks.
-const isWorkspaceScript = (entry) => /\/pages\/|\/classroom\/(strip|helping)\./.test(entry);
+const isWorkspaceScript = (entry) => /\/pages\/(?!home\/)|\/classroom\/(strip|helping)\./.test(entry);
 const staticPath = (file) => `vendor/${basename(file)}`;
 
 /** Bundle a stylesheet, and return its file. */

@@ -32,7 +32,7 @@ def test_axe_finds_no_violations_on_the_home_lesson_and_error_pages(
 ) -> None:
     visitor = open_home(visit(lang, width=width, scheme=scheme, bypass_csp=True))
     page = visitor.page
-    expect(page.locator(".lead .term").first).to_be_visible()
+    expect(page.locator("#home-cluster [data-power=worker-4]")).to_be_in_viewport()
     assert visitor.axe_violations() == []
 
     start_first_lesson(visitor)
@@ -72,9 +72,25 @@ def test_a_lesson_can_be_started_and_resumed_by_keyboard(visit: Visit) -> None:
     page.wait_for_url(lesson, wait_until="commit")
 
 
+def test_one_click_breaks_the_home_cluster_and_leads_to_its_lab(visit: Visit) -> None:
+    page = open_home(visit()).page
+    expect(page.locator("#home-cluster [data-node]")).to_have_count(4)
+    # Opening a lab is what makes a visitor known.
+    assert all("csrf" in cookie["name"] for cookie in page.context.cookies())
+
+    page.get_by_role("button", name="Power off worker-3").click()
+
+    expect(page.locator("#home-caption")).to_contain_text("report was started by hand")
+    expect(
+        page.locator('[data-node]:not([data-node=worker-3]) [data-name~="pod/pay"]')
+    ).to_have_count(1)
+    page.get_by_role("link", name="Continue in the free lab").click()
+    expect(page.get_by_role("button", name="Power on worker-3").first).to_be_visible()
+
+
 def test_a_term_is_explained_on_click_tap_and_focus(visit: Visit) -> None:
     for touch in (False, True):
-        page = open_home(visit(width=390 if touch else 1280, has_touch=touch)).page
+        page = open_home(visit(width=800 if touch else 1280, has_touch=touch)).page
         word = page.locator(".lead .term", has_text="containers")
         (word.tap if touch else word.click)()
         expect(page.locator("#tip b")).to_have_text("Container")

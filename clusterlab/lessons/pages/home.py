@@ -14,7 +14,7 @@ from clusterlab.content.lessons.loader import BASICS, BASICS_LENGTH, REAL_APPS, 
 from clusterlab.content.texts import to_plain_text
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import progress, project
+from clusterlab.lessons.runs import progress, project, task_outcomes
 
 NEW, HERE, DONE = "new", "here", "done"
 INCIDENT_PREREQUISITE = "pod"
@@ -96,6 +96,7 @@ def _course_section(course: int, cards: list[dict[str, Any]], is_folded: bool) -
         "project": next((each for each in cards if not each["number"]), None),
         "columns": column_count(max(len(lessons), BASICS_LENGTH)),
         "done": sum(each["state"] == DONE for each in lessons),
+        "unaided": sum(each["challenge"] == task_outcomes.UNAIDED for each in lessons),
         "hours": hours,
         "minutes": minutes,
         "is_folded": is_folded,
@@ -105,7 +106,7 @@ def _course_section(course: int, cards: list[dict[str, Any]], is_folded: bool) -
 def _latest(runs: Iterable[Run], language: str) -> dict[str, Any] | None:
     """Return the lesson in which something was done last, of those that are open."""
     known = [(run, find_lesson(run.lesson)) for run in runs if run.step]
-    there = [(run, lesson) for run, lesson in known if lesson is not None]
+    there = [(run, lesson) for run, lesson in known if lesson and not _is_extra(run, lesson)]
     run, lesson = max(there, key=lambda each: each[0].changed_at, default=(None, None))
     return lesson_card(lesson, run, language) if lesson is not None else None
 
@@ -129,6 +130,7 @@ def column_count(count: int) -> int:
 
 def lesson_card(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any]:
     """Return the summary of a lesson that the home page and its cover page show."""
+    has_challenge = lesson.structure.challenge_step is not None
     lesson = progress.edition_of(run, lesson) if run else lesson
     structure, words = lesson.structure, lesson.words[language]
     count = len(progress.counted_steps(run, lesson))
@@ -144,13 +146,15 @@ def lesson_card(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any
         "drawing": [f"drawings/{structure.picture}.svg", "drawings/lesson.svg"],
         "earned": structure.earned,
         "state": NEW,
+        "has_challenge": has_challenge,
+        "challenge": task_outcomes.challenge_result(run) if run else "",
         "steps": count,
         "sentence": to_plain_text(words.steps[structure.steps[0].id].text[0]),
     }
     if run is None:
         return found
     place = next((n for n, each in enumerate(structure.steps) if each.id == run.step), None)
-    if place is None:
+    if place is None or _is_extra(run, lesson):
         return found | {"state": DONE}
     left = ceil(structure.minutes * (count - place) / count)
     return found | {
@@ -160,6 +164,12 @@ def lesson_card(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any
         "minutes_left": left,
         "sentence": to_plain_text(words.steps[run.step].text[0]),
     }
+
+
+def _is_extra(run: Run, lesson: Lesson) -> bool:
+    """Return whether a learner has completed a lesson, and is only in its optional part or back for its challenge."""
+    step = progress.edition_of(run, lesson).structure.step(run.step)
+    return bool(run.done_at and step and (step.optional or step.challenge))
 
 
 def _labs(person: Person) -> list[dict[str, Any]]:

@@ -1,0 +1,89 @@
+// The cluster on the home page. It's one recorded frame until the visitor powers off a worker, which opens a real lab.
+
+import { type VNode, render } from "preact";
+import { PowerButton } from "../../cluster/node-card.tsx";
+import { csrfToken } from "../../core/lab.ts";
+import { createRedraw } from "../../core/redraw.ts";
+import { Lab } from "../../net/lab.js";
+import { Store } from "../../state/store.js";
+import { NodesView } from "../../views/nodes/nodes-view.tsx";
+import { Viewport } from "../../views/viewport.ts";
+import { clock, t } from "../../words.js";
+import { stageOf } from "./outage.ts";
+
+const place = document.getElementById("home-cluster")!;
+const caption = document.getElementById("home-caption")!;
+const preview = new Store("viewer");
+let lab: Lab | null = null;
+let labUrl = "";
+let victim = "";
+let speed = 0;
+let error = "";
+
+const redraw = createRedraw(draw, () => speed > 0);
+const viewport = new Viewport(place, redraw.soon);
+
+async function powerOff(node: string): Promise<void> {
+  victim = node;
+  error = "";
+  redraw.soon();
+  try {
+    const response = await fetch("/", { method: "POST", body: new URLSearchParams({ csrfmiddlewaretoken: csrfToken(), paused: "1" }) });
+    if (!response.redirected) throw new Error(`The server responded with ${response.status}.`);
+    const { pathname, search } = new URL(response.url);
+    labUrl = pathname + search;
+    lab = new Lab(`/ws${labUrl}`, { changed: follow, moved: () => location.reload() });
+    await lab.order({ do: "power-off", node });
+  } catch {
+    lab?.leave();
+    lab = null;
+    victim = "";
+    error = t("The server couldn’t open a lab just now. Try again in a few minutes.");
+    redraw.soon();
+  }
+}
+
+const currentStage = () => lab?.store.table("machine")[victim]?.power === "off" && stageOf(victim, preview, lab.store);
+
+/** Set the lab's speed for each stage. This doesn't wait for a draw, because a hidden tab has none. */
+function follow(): void {
+  const stage = currentStage();
+  if (stage && stage.speed !== speed) {
+    speed = stage.speed;
+    // Once the outage is over, the lab belongs to the free lab's page.
+    const done = lab!.order({ pace: speed ? { mode: "manual", speed, paused: false } : { mode: "auto" } }).catch(redraw.soon);
+    if (!speed) done.then(() => lab!.leave());
+  }
+  redraw.soon();
+}
+
+function powerButton(name: string): VNode | undefined {
+  if (victim && name !== victim) return undefined;
+  const isOff = Boolean(currentStage());
+  return <PowerButton name={name} power={isOff ? "off" : "on"} isWaiting={Boolean(victim) && !isOff} isDisabled={Boolean(victim)} onPress={() => powerOff(name)} />;
+}
+
+function draw(): void {
+  if (!preview.loaded) return;
+  const store = lab?.store.loaded ? lab.store : preview;
+  const stage = currentStage();
+  viewport.show("nodes", <NodesView store={store} now={store.now()} size={viewport.size} shows={["services"]} powerButton={powerButton} />);
+  store.arrivals.length = 0;
+  render((
+    <>
+      <p role="status">{stage ? stage.sentence : error || (victim ? t("Starting the lab…") : t("Four machines run this shop. Power one off, and see what happens."))}</p>
+      {stage && (stage.speed ? <time>{clock(store.now())}</time> : <a href={labUrl}>{t("Continue in the free lab")}</a>)}
+    </>
+  ), caption);
+}
+
+// The whole card is easier to hit than its button.
+place.addEventListener("click", ({ target }) => {
+  const node = (target as Element).closest<HTMLElement>("[data-node]")?.dataset.node;
+  if (node && !victim) powerOff(node);
+});
+
+fetch(place.dataset.frame!).then((response) => response.json()).then(({ at, tables }) => {
+  preview.frame({ t: "snapshot", at, pace: { paused: true } }, tables);
+  redraw.soon();
+}, () => (place.parentElement!.hidden = true));
