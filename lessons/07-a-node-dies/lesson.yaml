@@ -90,7 +90,7 @@ steps:
     run: {for: 10s, speed: 1}
 
   - id: ask
-    retired_phases: [see, after]
+    retired_phases: [see]
     figures: [workers small]
     predict:
       right: a
@@ -100,7 +100,7 @@ steps:
         c: 'pods("pay").exists(p, p.status == "Pending")'
         d: 'pods("pay").size() == 0'
       beliefs: {b: [25], c: [26], d: [14]}
-    do: {terminal: kubectl get pods}
+    do: {terminal: kubectl get pods, prints: '^(default +)?(pod/)?pay-.* Running|^Status: +Running'}
     see: {right: a}
     after: {}
 

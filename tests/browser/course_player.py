@@ -14,7 +14,7 @@ POST_ACTION = """async ([url, action]) => {
 
 
 class CoursePlayer(Learner):
-    """A learner who answers `a` to every question, and solves each task with its last hint."""
+    """A learner who answers `a` to every question, and solves each task with its last hint. They skip the challenge."""
 
     @property
     def position(self) -> str:
@@ -38,6 +38,8 @@ class CoursePlayer(Learner):
             yield at
             if phase in ("recall", "predict", "see"):
                 self._answer(at, phase)
+            elif phase == "challenge":
+                self.page.locator("#help button").last.dblclick()
             elif phase == "do":
                 self._solve(at, details)
             else:

@@ -11,11 +11,18 @@ from tests.clusterlab.running import Site
 POWERED_OFF = re.compile("powered off", re.IGNORECASE)
 
 
-def test_a_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
-    learner = Learner(visit("ko", scheme="light", bypass_csp=True))
-    learner.press_continue("say")
+def find_the_weak_spot(learner: Learner) -> None:
+    """Play lesson 7 by keyboard up to its first prediction."""
+    learner.tab_to("[data-power=worker-3]")
+    learner.press("Enter")
+    learner.press_continue("after")
     learner.answer("recall", "a")
     learner.press_continue()
+
+
+def test_a_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
+    learner = Learner(visit("ko", scheme="light", bypass_csp=True))
+    find_the_weak_spot(learner)
 
     learner.wait_for_phase("predict")
     expect(learner.column.locator(".main")).to_have_text("답을 골라 주세요")
@@ -32,22 +39,17 @@ def test_a_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
 
     learner.wait_for_phase("predict")
     learner.press("b", "Tab", "Tab", "Enter")
-    learner.wait_for_task()
-    expect(learner.page.locator("#terminal")).to_contain_text("kubectl get pods")
-    # The next question is about the output, so a command that fails doesn't count.
-    learner.page.locator("#terminal textarea").press("Control+u")
+    learner.wait_for_phase("do")
+    # The next screen is about the output, so a command that fails doesn't count.
     learner.visitor.enter_command("kubectl get pod nothing")
     expect(learner.column.locator(".near")).to_be_visible()
-    learner.column.locator(".sentence").focus()
-    learner.press("Tab", "Enter")
-    learner.wait_for_phase("see")
+    learner.page.locator("#terminal textarea").press("Control+u")
+    learner.visitor.enter_command("kubectl get po -o wide")
+    learner.wait_for_phase("after")
     learner.page.locator("#fold").click()
     learner.column.locator(".offer").click()
     learner.page.reload()
     expect(learner.page.locator("#terminal")).to_contain_text("STATUS")
-    learner.answer("see", "c")
-    expect(learner.column).to_contain_text("STATUS 열을 보세요")
-    learner.press("a", "Tab", "Enter")
     learner.press_continue("after")
     learner.press_continue("say")
 
@@ -61,14 +63,6 @@ def test_a_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
     learner.fast_forward("wait", "given-up")
     learner.press_continue()
     learner.fast_forward("wait")
-    learner.answer("see", "a")
-    expect(learner.column.locator(".evidence tr")).to_have_count(2)
-    learner.press("d", "Tab", "Enter")
-    learner.wait_for_phase("debrief")
-    expect(learner.column.locator(".verdicts li")).to_have_count(3)
-    expect(learner.column.locator(".times")).to_contain_text("5분")
-    assert learner.visitor.axe_violations() == []
-    learner.press_continue()
     learner.press_continue("rule")
 
     learner.wait_for_phase("do")
@@ -79,11 +73,10 @@ def test_a_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
     expect(learner.page.locator("#inspector .scaler")).to_contain_text("2 / 2")
     assert learner.visitor.axe_violations() == []
     learner.press("Escape")
-    learner.tab_to("#place [data-kind=Node][data-key=worker-3]")
-    learner.press("Enter")
-    learner.tab_to("#inspector [data-do=power-off]")
-    learner.press("Enter")
-    learner.wait_for_phase("after")
+    learner.tab_to("[data-control=toleration] input")
+    learner.press("Home")
+    expect(learner.page.locator("#terminal")).to_contain_text("deployment.apps/pay patched")
+    expect(learner.page.locator("[data-control=toleration] [aria-busy=false]")).to_have_text("10초")
 
 
 def test_a_lesson_can_be_played_by_touch(visit: Visit) -> None:
@@ -126,10 +119,6 @@ def test_a_lesson_can_be_played_by_touch(visit: Visit) -> None:
 
 def test_a_lesson_survives_a_reload_and_killed_servers(visit: Visit, site: Site) -> None:
     learner = Learner(visit())
-    learner.press_continue()
-    learner.press("a", "Tab", "Enter")
-    learner.press_continue()
-    learner.answer("predict", "b")
     learner.wait_for_phase("do")
     learner.page.get_by_role("button", name="Hint", exact=True).click()
     expect(learner.column).to_contain_text("Hint 1 of 3")
@@ -145,16 +134,13 @@ def test_a_lesson_survives_a_reload_and_killed_servers(visit: Visit, site: Site)
     expect(learner.page.locator("#banner")).to_be_hidden()
     learner.page.get_by_role("button", name="Power off worker-3").click()
 
-    learner.fast_forward("plug")
-    learner.wait_for_phase("predict")
+    learner.wait_for_phase("after")
 
 
 def test_back_and_free_play_leave_the_lesson_as_it_was(visit: Visit) -> None:
     learner = Learner(visit())
     page = learner.page
-    learner.press_continue()
-    learner.press("a", "Tab", "Enter")
-    learner.press_continue()
+    find_the_weak_spot(learner)
     learner.answer("predict", "d")
     learner.wait_for_phase("do")
     page.get_by_role("button", name="Power off worker-3").click()
@@ -167,37 +153,30 @@ def test_back_and_free_play_leave_the_lesson_as_it_was(visit: Visit) -> None:
     page.get_by_role("button", name="Back", exact=True).click()
     expect(worker).not_to_contain_text(POWERED_OFF)
     expect(learner.column.locator("input:checked")).to_have_value("d")
-    page.get_by_role("navigation").get_by_text("Go to step 3").click()
+    page.get_by_role("navigation").get_by_text("Go to step 4").click()
     expect(worker).to_contain_text(POWERED_OFF)
     expect(outage).to_be_visible()
     page.get_by_role("button", name="Free play").click()
     page.wait_for_url("**/lab/**")
     learner.visitor.wait_for_lab().resize(360, 780)
     assert page.evaluate("document.documentElement.scrollWidth") <= 360
-    page.get_by_role("link", name="Back to step 3 of").click()
+    page.get_by_role("link", name="Back to step 4 of").click()
 
     learner.wait_for_lab()
     learner.wait_for_phase("predict")
 
 
-def test_a_near_miss_is_explained_and_can_be_fixed(visit: Visit) -> None:
+def test_a_near_miss_is_explained_and_can_be_undone(visit: Visit) -> None:
     learner = Learner(visit())
-    page = learner.page
-    learner.press_continue()
-    learner.press("a", "Tab", "Enter")
-    learner.press_continue()
-    learner.answer("predict", "b")
-    learner.wait_for_phase("do")
-    address = page.evaluate("JSON.parse(document.getElementById('run').textContent).lab.ws")
-    lab = page.context.new_page()
-    lab.goto(learner.visitor.site.url + address.replace("/ws/lab/", "/lab/"))
-    lab.locator("#inspector .line", has_text="worker-2").locator("[data-do=power-off]").click()
+    power_off = learner.page.get_by_role("button", name="Power off worker-2")
+    power_off.click()
+    expect(learner.column).to_contain_text("Payments still work without worker-2")
+    expect(learner.page.locator("#terminal")).to_contain_text("power-off worker-2")
 
-    expect(learner.column).to_contain_text("You powered off worker-2. Power it back on")
-    page.get_by_role("button", name="Power on worker-2").click()
+    learner.page.get_by_role("button", name="Undo").first.click()
 
-    expect(learner.column).not_to_contain_text("You powered off worker-2")
-    expect(learner.column.locator(".phase.do")).to_be_visible()
+    expect(power_off).to_be_visible()
+    expect(learner.column).not_to_contain_text("worker-2")
 
 
 def test_opening_the_terminal_in_an_incident_focuses_it(visit: Visit) -> None:

@@ -70,8 +70,8 @@ class RandomWalk(Learner):
             *(("back", state[way]) for way in ("back", "forward") if state[way]),
         ]
         moves.append(("back", {"step": self.dice.choice(state["visited"][-3:])}))
-        if state["phase"] in ("do", "run"):
-            moves.append(("reset", {}))
+        if state["phase"] in ("do", "run", "challenge"):
+            moves += [("reset", {}), ("undo", {})]
         do, more = self.dice.choice(moves)
         if do == "reload":
             self.look()
@@ -85,6 +85,10 @@ class RandomWalk(Learner):
             self.press("answer", choice=self.dice.choice("abcd?"))
         elif state["stop"] == "late":
             self._give_up()
+        elif phase == "challenge":
+            self.press("test")
+            assert not self.state["job_error"] and not self.state["challenge"]["passed"]
+            self.press("skip")
         elif phase not in ("do", "run") or state["stop"]:
             self.press("next")
         elif state["solved"] and self.dice.random() < 0.8:

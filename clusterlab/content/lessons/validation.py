@@ -41,7 +41,7 @@ ID = re.compile(r"[a-z][a-z0-9-]*")
 SPEED = re.compile(r"[0-9]+(\.[0-9]+)?")
 RANGE = f"from {SPEEDS[0]:g} to {SPEEDS[-1]:g}"
 DRAWINGS = Path(settings.BASE_DIR) / "templates" / "drawings"
-PARTS = ("lesson", "parts", "tile")
+PARTS = ("lesson", "parts")
 """What other drawings are made of, and the one of a lesson that names none."""
 
 

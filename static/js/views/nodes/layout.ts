@@ -23,7 +23,7 @@ const TRAFFIC_WIDTH = 17.6;
 const WORKER_WIDTH_MIN = 12;
 const GAP = 1.2;
 /** A phone's keyboard leaves only a strip, which scrolls over the usual picture. */
-const STRIP_PX = 300;
+const STRIP_PX = 200;
 const PHONE_HEIGHT_PX = 330;
 
 export function fontSize({ width, height }: { width: number; height: number }, isProjected = false): number {

@@ -18,11 +18,10 @@ from clusterlab.content.sheets import loader
 from clusterlab.lessons.management.commands.lesson import STARTER
 from clusterlab.lessons.models import Run
 from tests.clusterlab.learner import Learner
-from tests.clusterlab.lesson_copies import change
+from tests.clusterlab.lesson_copies import MODEL, change
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
-MODEL = registry.COURSE_DIR / "07-a-node-dies"
 PAGES = ("notes", "projector", "results", "results.csv")
 """Of a class, for its instructor."""
 Write = Callable[..., Path]

@@ -10,7 +10,7 @@ from django.test import Client
 from clusterlab.lessons.models import Run
 from tests.clusterlab.learner import Learner
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.usefixtures("former_lessons"), pytest.mark.django_db(transaction=True)]
 DONE = {"step": "", "phase": "", "done_at": datetime(2026, 3, 1, tzinfo=UTC)}
 
 

@@ -54,6 +54,7 @@ def powered_off(learner: Learner) -> list[str]:
 
 
 @pytest.mark.parametrize("way", [{"do": "hint", "n": 3}, {"do": "skip"}], ids=["hint", "skip"])
+@pytest.mark.usefixtures("former_lessons")
 def test_solving_a_task_for_the_learner_undoes_their_mistakes(way: dict) -> None:
     learner = at_the_plug()
     learner.command("power-off", node="worker-2")
@@ -64,6 +65,7 @@ def test_solving_a_task_for_the_learner_undoes_their_mistakes(way: dict) -> None
     assert powered_off(learner) == ["worker-3"]
 
 
+@pytest.mark.usefixtures("former_lessons")
 def test_reset_restores_the_lab_and_keeps_the_prediction() -> None:
     learner = at_the_plug()
     learner.command("power-off", node="worker-2")
@@ -74,6 +76,7 @@ def test_reset_restores_the_lab_and_keeps_the_prediction() -> None:
     assert learner.state["answers"]["plug/predict"]["choice"] == "a"
 
 
+@pytest.mark.usefixtures("former_lessons")
 def test_going_back_keeps_the_answer_the_solved_task_and_the_way_forward() -> None:
     learner = at_the_plug()
     learner.command("power-off", node="worker-3")
@@ -98,6 +101,7 @@ def test_going_back_keeps_the_answer_the_solved_task_and_the_way_forward() -> No
     assert (learner.state["step"], learner.state["forward"]["step"]) == ("friday", "plug")
 
 
+@pytest.mark.usefixtures("former_lessons")
 def test_an_unsolved_task_cannot_be_passed() -> None:
     learner = at_the_plug()
 
@@ -106,6 +110,7 @@ def test_an_unsolved_task_cannot_be_passed() -> None:
     assert learner.state["at"] == "plug/do"
 
 
+@pytest.mark.usefixtures("former_lessons")
 def test_commands_and_files_are_kept_within_limits(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(limits, "COMMANDS_MAX", 2)
     learner = Learner("one-name-for-many")
@@ -122,6 +127,7 @@ def test_commands_and_files_are_kept_within_limits(monkeypatch: pytest.MonkeyPat
     assert (learner.state["files"], statuses) == ({"tickets.yaml": "kind: Service"}, {409})
 
 
+@pytest.mark.usefixtures("former_lessons")
 def test_the_next_lesson_button_keeps_progress_in_that_lesson() -> None:
     learner = Learner()
     learner.begin()
@@ -133,6 +139,7 @@ def test_the_next_lesson_button_keeps_progress_in_that_lesson() -> None:
     assert learner.state["at"] != "friday/say"
 
 
+@pytest.mark.usefixtures("former_lessons")
 def test_a_run_finishes_its_own_commands_however_late_the_page_reports_the_goal() -> None:
     learner = Learner("release-a-canary")
     learner.begin()

@@ -127,7 +127,7 @@ export function ChallengeButtons({ player, challenge: { passed, is_open: isOpen 
     <div class={styles.buttons}>
       <Button look="filled" data-test aria-disabled={job === "test" || job === "open"} onClick={test}>{label}</Button>
       <Button aria-expanded={player.hint > 0} disabled={!isOpen} onClick={toggleHints}>{t("Hint")}</Button>
-      {!player.controls.all.length && <Button disabled={!isOpen} onClick={() => player.act("undo")}>{t("Undo")}</Button>}
+      <Button disabled={!isOpen} onClick={() => player.act("undo")}>{t("Undo")}</Button>
       <span />
       <Button look="plain" disabled={!isOpen} onClick={() => player.act("reset")}>{t("Reset")}</Button>
       <Button look="plain" onClick={skip}>{player.isSkipArmed ? t("Really skip?") : t("Skip")}</Button>

@@ -1,0 +1,42 @@
+"""A lesson's challenge: from the home page, through a failed test and its replay, to the result on the home page."""
+
+import re
+
+from playwright.sync_api import expect
+
+from tests.browser.visitor import Visit
+
+SLIDER_STOP_BY_DEADLINE = {"160": "2", "220": "3", "280": "4"}
+
+
+def test_a_challenge_is_failed_watched_and_passed(visit: Visit) -> None:
+    visitor = visit(bypass_csp=True)
+    page = visitor.page
+    page.goto(visitor.site.url)
+    link = page.locator(".path li", has_text="A node dies").get_by_role("button")
+    link.click()
+    test, serving = (
+        page.get_by_role("button", name="Test my solution"),
+        page.locator("[data-check=serving]"),
+    )
+
+    test.click()
+    expect(serving).to_contain_text("The only pay pod died with its worker")
+    serving.get_by_role("button", name="Watch").click()
+    page.locator("#replay input").press("End")
+    expect(page.locator("[data-node=worker-3]")).to_contain_text("NotReady")
+    assert visitor.axe_violations() == []
+    page.get_by_role("button", name="Back to my lab").click()
+    expect(page.get_by_role("button", name="Power off worker-3")).to_be_visible()
+
+    deadline = re.search(r"\d+", page.locator("[data-check=replaced]").inner_text())[0]
+    page.get_by_role("slider", name="pay pods").fill("1")
+    expect(page.locator("#terminal")).to_contain_text("deployment.apps/pay scaled")
+    page.get_by_role("slider", name="Toleration").fill(SLIDER_STOP_BY_DEADLINE[deadline])
+    expect(page.locator("#terminal")).to_contain_text("deployment.apps/pay patched")
+    test.click()
+    page.get_by_role("button", name="Continue").click()
+
+    expect(page.locator("#column")).to_contain_text("Lesson 7 complete")
+    page.goto(visitor.site.url)
+    expect(link).to_contain_text("Passed without hints")

@@ -1,0 +1,103 @@
+"""Challenges can't be passed by pressing buttons, and authors hear about their mistakes."""
+
+import shutil
+from contextlib import suppress
+
+import pytest
+
+from clusterlab.content.challenges.loader import SAMPLE_SEED, fill, load_challenge
+from clusterlab.content.challenges.proof import visit_challenge
+from clusterlab.content.control_proof import ControlCheck
+from clusterlab.content.lessons import controls, hands_on, registry
+from clusterlab.content.problems import InvalidContent
+from clusterlab.content.prove import folders_of, prove
+from clusterlab.content.tasks.grader import grade
+from clusterlab.content.tasks.proof import open_task
+from clusterlab.content.tasks.sandbox import open_sandbox
+from simulation.scenarios.runner import Snapshot
+from simulation.scenarios.script import ScriptError
+from tests.clusterlab.lesson_copies import change, copied
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.mark.parametrize("folder", list(registry.course_folders()), ids=lambda folder: folder.name)
+def test_pressing_every_offered_button_passes_no_challenge(folder):
+    lesson = registry.load_folder(folder, try_labs=False)
+    task = load_challenge(lesson, SAMPLE_SEED)
+    start = open_task(task)
+    runner = open_sandbox(start, {})
+
+    for control in controls.controls_at(
+        lesson.structure, lesson.structure.challenge_step, "challenge"
+    ).values():
+        control = fill(control, task)
+        # Going through the options from left to right ends at the last one.
+        value, lines = [("", control.run), *controls.commands_by_option(control).items()][-1]
+        for item in runner.value(control.each) or [] if control.each else [""]:
+            with suppress(ScriptError):
+                runner.run(
+                    [line.replace("{item}", item).replace("{value}", value) for line in lines]
+                )
+
+    assert grade(task, start, Snapshot.of(runner.lab)).points < task.points
+
+
+@pytest.fixture
+def folder(tmp_path):
+    return shutil.copytree(registry.COURSE_DIR / "07-a-node-dies", tmp_path / "ours")
+
+
+@pytest.mark.parametrize(
+    ("file", "old", "new", "message"),
+    [
+        ("lesson.yaml", "kind: slider", "kind: slidder", 'Did you mean "slider"'),
+        ("lesson.yaml", '    value: deployment("pay").replicas\n', "", 'needs "value"'),
+        ("lesson.yaml", "controls: [power]", "controls: [plug]", "not a valid value for controls"),
+        ("lesson.yaml", "told, again,", "told,", 'Nothing would play what "again" retires'),
+        ("lesson.yaml", "    optional: true\n", "", "Only optional steps can follow"),
+        ("lesson.yaml", "retired_phases: [say]", "retired_phases: [do]", "retired_phases"),
+        ("ko.md", "- 10초\n", "", "has 6 options"),
+    ],
+)
+def test_a_mistake_in_the_structure_names_its_file(folder, file, old, new, message):
+    change(folder / file, old, new)
+
+    with pytest.raises(InvalidContent, match=rf"ours/{file}:\d+: .*{message}"):
+        registry.load_folder(folder, try_labs=False)
+
+
+def test_a_missing_challenge_is_reported(folder):
+    shutil.rmtree(folder / "challenge")
+
+    assert "Add challenge/task.yaml" in str(prove(folder, lambda line: None)[0])
+
+
+def test_a_control_that_does_not_show_its_choice_is_reported(folder):
+    change(folder / "lesson.yaml", "pay --replicas={value}", "web --replicas={value}")
+    lesson = registry.load_folder(folder, try_labs=False)
+    check = ControlCheck(lesson)
+
+    visit_challenge(lesson, lambda lab, step, phase, _: check.visit(lab, step, phase))
+
+    (problem,) = check.problems
+    assert 'After choosing "2", its value is "1"' in problem.text
+
+
+def test_a_late_control_and_a_repeated_command_are_reported(folder):
+    change(folder / "lesson.yaml", "    controls: [power]\n", "")
+    change(folder / "lesson.yaml", "    do:\n", "    do:\n      commands: [kubectl get nodes]\n")
+
+    late, repeated, *_ = hands_on.find_problems(registry.load_folder(folder, try_labs=False))
+
+    assert "second screen" in late.text
+    assert 'ours/weak-spot already supplies "kubectl get"' in repeated.text
+
+
+def test_a_lesson_beside_an_incident_is_tested_too(tmp_path):
+    incident = shutil.copytree(
+        registry.COURSE_DIR.parent / "incidents" / "05-wrong-port", tmp_path / "05-port"
+    )
+    lesson = copied(tmp_path)
+
+    assert folders_of(tmp_path) == [incident, lesson]
