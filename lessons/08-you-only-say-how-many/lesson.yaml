@@ -8,49 +8,62 @@ links:
   - concepts/workloads/controllers/deployment
   - concepts/architecture/controller
   - concepts/architecture/self-healing
+former: [monday, fewer, number, template, typo, told, status, describe, mend, release, logs, undo, night, morning, declare, elsewhere, record]
+
+controls:
+  delete:
+    kind: tap
+    each: pods("cart").filter(p, p.status != "Terminating").map(p, p.name)
+    run: ["kubectl delete pod {item} --wait=false"]
+  replicas:
+    kind: slider
+    options: [0, 1, 2, 3, 4, 5, 6]
+    value: deployment("cart").replicas
+    run: ["kubectl scale deployment cart --replicas={value}"]
+  surge:
+    kind: slider
+    options: [1, 2, 3]
+    value: object("Deployment", "cart").spec.strategy.rollingUpdate.maxSurge
+    run:
+      - >-
+        kubectl patch deployment cart -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":{value}}}}}'
+  unavailable:
+    kind: slider
+    options: [0, 1, 2, 3]
+    value: object("Deployment", "cart").spec.strategy.rollingUpdate.maxUnavailable
+    run:
+      - >-
+        kubectl patch deployment cart -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":{value}}}}}'
+  version:
+    kind: choice
+    options: ["1.4", "1.5"]
+    value: '["1.4", "1.5", ""].filter(tag, deployment("cart").image.endsWith(tag))[0]'
+    run: ["kubectl set image deployment/cart cart=shop.local/cart:{value}"]
 
 steps:
-  - id: monday
+  - id: whack
     figures: [deployment cart customers]
-    recall: {first: true, right: b, about: a-node-dies/wait/see}
-    say: {light: [deployment/cart]}
-
-  - id: fewer
-    figures: [deployment cart loop]
-    predict:
-      right: c
-      outcomes:
-        a: 'pods("cart").size() < 4'
-        b: 'pods("cart").size() == 4 && !pods("cart").exists(p, p.age < 60)'
-        c: 'pods("cart").size() == 4 && pods("cart").exists(p, p.age < 60)'
-      beliefs: {a: [33], b: [27, 41]}
+    controls: [delete]
     do:
-      control: delete-pod cart
-      goal: >-
-        deployment("cart").replicas == 4
-        && pods("cart").exists(p, p.status == "Terminating" || p.age < 60)
+      speed: 2
+      goal: 'deployment("cart").replicas == 4 && pods("cart").filter(p, p.age <= seconds() && p.status != "Terminating").size() >= 3'
+      holds: 6s
       near:
-        number: 'deployment("cart").replicas != 4'
-        other: 'pods("web").size() != 6 || pods("pay").exists(p, p.age < 60)'
-      solution: [kubectl delete pod -l app=cart --field-selector spec.nodeName=worker-1]
+        scaled: 'deployment("cart").replicas != 4'
+        replaced: 'pods("cart").exists(p, p.age <= seconds())'
+      solution: [kubectl delete pod -l app=cart --field-selector spec.nodeName!=worker-1]
       also:
         - [kubectl delete pod -l app=cart]
       half:
-        number: [kubectl scale deployment cart --replicas=3]
-        other: [kubectl delete pod -l app=pay]
-    run:
-      for: 15s
-      speed: 2
-      values:
-        where: 'pods("cart").filter(p, p.age < 60)[0].node'
-    see: {right: b}
-    after: {light: [controller]}
+        scaled: [kubectl scale deployment cart --replicas=1]
+        replaced: [kubectl delete pod -l app=cart --field-selector spec.nodeName=worker-1]
+    after: {light: [deployment/cart]}
 
   - id: number
+    controls: [delete, replicas]
     figures: [deployment cart loop]
     explanations: always
     do:
-      control: scale cart down
       goal: 'deployment("cart").replicas == 3'
       near:
         again: 'deployment("cart").replicas == 4 && pods("cart").exists(p, p.age <= seconds())'
@@ -68,7 +81,14 @@ steps:
       speed: 1
     after: {light: [controller]}
 
+  - id: monday
+    retired_phases: [say]
+    figures: [deployment cart customers]
+    recall: {first: true, right: b, about: a-node-dies/wait/see}
+    say: {light: [deployment/cart]}
+
   - id: template
+    retired_phases: [say, see]
     figures: [deployment cart versions rollout customers]
     say: {light: [template]}
     predict:
@@ -107,98 +127,46 @@ steps:
     see: {right: b}
     after: {light: [rollout]}
 
-  - id: typo
+  - id: crash
     figures: [deployment web replicasets customers]
-    say: {light: [replicasets]}
     predict:
       right: c
       outcomes:
         a: 'failing("web") > 0'
-        b: 'answers("web") && deployment("web").image.endsWith("1.4") && deployment("web").revision > 1'
+        b: 'answers("web") && deployment("web").image.endsWith("1.4")'
         c: 'answers("web") && !deployment("web").image.endsWith("1.4")'
-        d: 'answers("web") && deployment("web").revision == 1'
-      beliefs: {a: [35], b: [35, 9], d: [35]}
-    run:
-      acts: [kubectl set image deployment/web web=shop.lcoal/web:1.5]
-      for: 15m
-      speed: 60
-      values: {served: 'answered("web")'}
-    see: {right: c}
-    after: {}
-
-  - id: told
-    figures: [deployment web replicasets customers]
-    debrief: [fewer, template, typo]
-    rule: {about: fewer/after}
-
-  - id: status
-    figures: [deployment web replicasets]
-    say: {}
-    run:
-      for: 1s
-      speed: 4
-      values: {pod: '(pods("web").filter(p, !p.ready) + pods("web"))[0].name'}
-
-  - id: describe
-    figures: [deployment web replicasets]
+      beliefs: {a: [35], b: [35, 9]}
     do:
-      terminal: kubectl describe pod {status.pod} | tail -n 3
-    see: {right: b}
-    after: {}
-
-  - id: mend
-    figures: [deployment web replicasets]
-    do:
-      control: editor web.yaml
-      line: "image:"
-      # The expected fixes count immediately. Any other image counts once its pods are ready.
-      goal: >-
-        deployment("web").replicas == 6
-        && (deployment("web").image in ["shop.local/web:1.4", "shop.local/web:1.5"]
-        || pods("web").exists(p, p.ready && p.image == deployment("web").image))
+      control: terminal
+      draft: kubectl set image deployment/web web=___
+      goal: 'deployment("web").image == "shop.local/v2/web:2.0"'
+      # A rollback would return to the mistyped image.
+      retry: &mistyped '!(deployment("web").image in ["shop.local/web:1.4", "shop.local/v2/web:2.0"])'
       near:
-        deleted: >-
-          deployment("web").image.startsWith("shop.lcoal/")
-          && pods("web").exists(p, !p.ready && p.age <= seconds())
-        scaled: 'deployment("web").replicas != 6'
-        no-such: >-
-          !deployment("web").image.startsWith("shop.lcoal/")
-          && pods("web").exists(p, p.status == "ErrImagePull" || p.status == "ImagePullBackOff")
-      values:
-        wanted: 'deployment("web").replicas'
-        image: 'deployment("web").image'
-      solution: [kubectl set image deployment/web web=shop.local/web:1.5]
+        other-image: *mistyped
+      values: {image: 'deployment("web").image'}
+      solution: [kubectl set image deployment/web web=shop.local/v2/web:2.0]
       also:
-        - [kubectl rollout undo deployment/web]
+        - ["kubectl set image deploy web '*=shop.local/v2/web:2.0'"]
       half:
-        deleted: [kubectl delete pod -l app=web --field-selector status.phase=Pending, wait 5s]
-        scaled: [kubectl scale deployment web --replicas=8]
-        no-such: [kubectl set image deployment/web web=shop.local/web:1.7, wait 10s]
+        other-image: [kubectl set image deployment/web web=web:2.0]
     run:
-      until: 'pods("web").size() == 6 && pods("web").all(p, p.ready && p.image == deployment("web").image)'
-      limit: 5m
-      speed: 3
-    after: {}
+      for: 11m
+      speed: 60
+      values:
+        served: 'answered("web")'
+        old: 'pods("web").filter(p, p.ready).size()'
+        pod: '(pods("web").filter(p, p.restarts > 0) + pods("web"))[0].name'
+    after: {light: [replicasets]}
 
-  - id: release
-    figures: [deployment web replicasets customers]
-    say: {light: [template]}
-    run:
-      acts: [kubectl set image deployment/web web=shop.local/v2/web:2.0]
-      until: 'pods("web").filter(p, p.restarts > 1 && p.status == "CrashLoopBackOff").size() == 3'
-      limit: 5m
-      speed: 4
-      values: {pod: '(pods("web").filter(p, !p.ready) + pods("web"))[0].name'}
-    after: {}
-
-  - id: logs
+  - id: read-log
     figures: [deployment web replicasets]
     do:
-      terminal: kubectl logs {release.pod}
-    see: {right: c}
+      terminal: kubectl logs {crash.pod}
     after: {}
 
   - id: undo
+    retired_phases: [after]
     figures: [deployment web replicasets]
     do:
       control: terminal
@@ -211,6 +179,7 @@ steps:
         other-image: >-
           !(deployment("web").image
           in ["shop.local/web:1.4", "shop.local/web:1.5", "shop.local/v2/web:2.0"])
+        other-app: '!deployment("cart").image.endsWith(":1.5")'
       values: {image: 'deployment("web").image'}
       solution: [kubectl rollout undo deployment/web]
       also:
@@ -218,6 +187,7 @@ steps:
       half:
         deleted: [wait 2s, kubectl delete pod -l app=web, wait 5s]
         other-image: [kubectl set image deployment/web web=shop.local/v2/web:2.1]
+        other-app: [kubectl rollout undo deployment/cart]
     run:
       until: >-
         pods("web").size() == deployment("web").replicas
@@ -226,7 +196,72 @@ steps:
       speed: 1
     after: {light: [template]}
 
+  - id: write
+    figures: [deployment catalog stored, workers small catalog]
+    explanations: always
+    do:
+      control: editor new-app.yaml
+      speed: 2
+      goal: >-
+        deployment("catalog").replicas == 2 && deployment("catalog").image == "shop.local/catalog:1.0"
+        && deployment("catalog").ready == 2 && object("Deployment", "catalog").spec.template.metadata.labels != {"app": "cart"}
+      near:
+        overwritten: 'deployment("cart").image.contains("catalog")'
+        label: 'deployment("catalog").exists && object("Deployment", "catalog").spec.template.metadata.labels == {"app": "cart"}'
+        other-image: 'deployment("catalog").exists && deployment("catalog").image != "shop.local/catalog:1.0"'
+        count: 'deployment("catalog").exists && deployment("catalog").replicas != 2'
+      values:
+        image: 'deployment("catalog").image'
+        wanted: 'deployment("catalog").replicas'
+      solution: [kubectl apply -f new-app-right.yaml]
+      also:
+        - [kubectl create deployment catalog --image=shop.local/catalog:1.0 --replicas=2]
+      half:
+        overwritten: [kubectl set image deployment/cart cart=shop.local/catalog:1.0]
+        label: ["kubectl create deployment catalog --image=shop.local/catalog:1.0 --replicas=2 --dry-run=client -o yaml | sed 's/app: catalog/app: cart/' | kubectl apply -f -"]
+        other-image: [kubectl create deployment catalog --image=catalog:1.0]
+        count: [kubectl create deployment catalog --image=shop.local/catalog:1.0]
+    after: {light: [deployment/catalog]}
+
+  - id: desired
+    figures: [deployment catalog stored loop, workers small catalog]
+    rule: {about: number/after}
+
+  - id: your-turn
+    figures: ["traffic plain small {app}", "deployment {app} stored", "workers {app}"]
+    challenge: {}
+
+  - id: pace
+    optional: true
+    start: new
+    lab: {scenario: default, adds: ./three-carts.yaml}
+    figures: [deployment cart versions customers]
+    controls: [surge, unavailable, version]
+    do:
+      goal: >-
+        pods("cart").filter(p, p.ready && p.status == "Running" && p.image != deployment("cart").image).size() == 3
+        && pods("cart").filter(p, !p.ready && p.status != "Terminating" && p.image == deployment("cart").image).size() == 3
+      holds: 1s
+      near:
+        short: 'deployment("cart").ready < 3'
+        again: 'deployment("cart").revision > 1 && pods("cart").size() < 6'
+      solution:
+        - &surge >-
+          kubectl patch deployment cart -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":3}}}}'
+        - &update kubectl set image deployment/cart cart=shop.local/cart:1.5
+      also:
+        - [*surge, kubectl set image deployment/cart cart=shop.local/cart:1.3]
+      half:
+        short:
+          - >-
+            kubectl patch deployment cart -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":3}}}}'
+          - *update
+        again: [*update]
+    run: {for: 15s, speed: 2}
+    after: {}
+
   - id: night
+    optional: true
     figures: [deployment pay versions]
     say: {}
     run:
@@ -236,6 +271,7 @@ steps:
       speed: 8
 
   - id: morning
+    optional: true
     figures: [deployment pay versions loop]
     predict:
       right: b
@@ -250,41 +286,9 @@ steps:
       speed: 8
     after: {light: [template, pod/pay]}
 
-  - id: declare
-    figures: [deployment catalog stored loop, workers catalog]
-    explanations: always
-    do:
-      control: editor catalog.yaml
-      line: ___
-      goal: 'deployment("catalog").replicas == 4 && deployment("catalog").image == "shop.local/catalog:1.0"'
-      near:
-        edited: >-
-          deployment("catalog").exists
-          && (deployment("catalog").replicas != 4 || deployment("catalog").image != "shop.local/catalog:1.0")
-      solution: [kubectl apply -f catalog-right.yaml]
-      also:
-        - [kubectl create deployment catalog --image=shop.local/catalog:1.0 --replicas=4]
-      half:
-        edited: [kubectl create deployment catalog --image=shop.local/catalog:1.0]
-    run:
-      until: 'pods("catalog").filter(p, p.ready).size() == 4'
-      limit: 3m
-      speed: 2
-    after: {light: [deployment/catalog, pod/catalog]}
-
-  - id: elsewhere
-    figures: [deployment catalog stored loop, workers catalog]
-    explanations: always
-    say: {light: [worker-2]}
-    run:
-      acts: [power-off worker-2]
-      until: 'pods("catalog").filter(p, p.ready && p.node != "worker-2").size() == 4'
-      limit: 10m
-      speed: 30
-    after: {light: [controller]}
-
   - id: record
-    # This undoes the power failure of the previous step.
+    optional: true
+    # In the former edition, this undoes a power failure.
     start: night
     figures: [deployment cart stored loop, workers small cart]
     explanations: always
@@ -311,3 +315,168 @@ steps:
           light: [controller, deployment/cart]
     after: {light: [controller]}
     simplified: {}
+
+  - id: fewer
+    retired: true
+    figures: [deployment cart loop]
+    predict:
+      right: c
+      outcomes:
+        a: 'pods("cart").size() < 4'
+        b: 'pods("cart").size() == 4 && !pods("cart").exists(p, p.age < 60)'
+        c: 'pods("cart").size() == 4 && pods("cart").exists(p, p.age < 60)'
+      beliefs: {a: [33], b: [27, 41]}
+    do:
+      control: delete-pod cart
+      goal: >-
+        deployment("cart").replicas == 4
+        && pods("cart").exists(p, p.status == "Terminating" || p.age < 60)
+      near:
+        number: 'deployment("cart").replicas != 4'
+        other: 'pods("web").size() != 6 || pods("pay").exists(p, p.age < 60)'
+      solution: [kubectl delete pod -l app=cart --field-selector spec.nodeName=worker-1]
+      also:
+        - [kubectl delete pod -l app=cart]
+      half:
+        number: [kubectl scale deployment cart --replicas=3]
+        other: [kubectl delete pod -l app=pay]
+    run:
+      for: 15s
+      speed: 2
+      values:
+        where: 'pods("cart").filter(p, p.age < 60)[0].node'
+    see: {right: b}
+    after: {light: [controller]}
+
+  - id: typo
+    retired: true
+    figures: [deployment web replicasets customers]
+    say: {light: [replicasets]}
+    predict:
+      right: c
+      outcomes:
+        a: 'failing("web") > 0'
+        b: 'answers("web") && deployment("web").image.endsWith("1.4") && deployment("web").revision > 1'
+        c: 'answers("web") && !deployment("web").image.endsWith("1.4")'
+        d: 'answers("web") && deployment("web").revision == 1'
+      beliefs: {a: [35], b: [35, 9], d: [35]}
+    run:
+      acts: [kubectl set image deployment/web web=shop.lcoal/web:1.5]
+      for: 15m
+      speed: 60
+      values: {served: 'answered("web")'}
+    see: {right: c}
+    after: {}
+
+  - id: told
+    retired: true
+    figures: [deployment web replicasets customers]
+    debrief: [fewer, template, typo]
+    rule: {about: fewer/after}
+
+  - id: status
+    retired: true
+    figures: [deployment web replicasets]
+    say: {}
+    run:
+      for: 1s
+      speed: 4
+      values: {pod: '(pods("web").filter(p, !p.ready) + pods("web"))[0].name'}
+
+  - id: describe
+    retired: true
+    figures: [deployment web replicasets]
+    do:
+      terminal: kubectl describe pod {status.pod} | tail -n 3
+    see: {right: b}
+    after: {}
+
+  - id: mend
+    retired: true
+    figures: [deployment web replicasets]
+    do:
+      control: editor web.yaml
+      line: "image:"
+      # The expected fixes count immediately. Any other image counts once its pods are ready.
+      goal: >-
+        deployment("web").replicas == 6
+        && (deployment("web").image in ["shop.local/web:1.4", "shop.local/web:1.5"]
+        || pods("web").exists(p, p.ready && p.image == deployment("web").image))
+      near:
+        deleted: >-
+          deployment("web").image.startsWith("shop.lcoal/")
+          && pods("web").exists(p, !p.ready && p.age <= seconds())
+        scaled: 'deployment("web").replicas != 6'
+        no-such: >-
+          !deployment("web").image.startsWith("shop.lcoal/")
+          && pods("web").exists(p, p.image == deployment("web").image && p.status in ["ErrImagePull", "ImagePullBackOff"])
+      values:
+        wanted: 'deployment("web").replicas'
+        image: 'deployment("web").image'
+      solution: [kubectl set image deployment/web web=shop.local/web:1.5]
+      also:
+        - [kubectl rollout undo deployment/web]
+      half:
+        deleted: [kubectl delete pod -l app=web --field-selector status.phase=Pending, wait 5s]
+        scaled: [kubectl scale deployment web --replicas=8]
+        no-such: [kubectl set image deployment/web web=shop.local/web:1.7, wait 10s]
+    run:
+      until: 'pods("web").size() == 6 && pods("web").all(p, p.ready && p.image == deployment("web").image)'
+      limit: 5m
+      speed: 3
+    after: {}
+
+  - id: release
+    retired: true
+    figures: [deployment web replicasets customers]
+    say: {light: [template]}
+    run:
+      acts: [kubectl set image deployment/web web=shop.local/v2/web:2.0]
+      until: 'pods("web").filter(p, p.restarts > 1 && p.status == "CrashLoopBackOff").size() == 3'
+      limit: 5m
+      speed: 4
+      values: {pod: '(pods("web").filter(p, !p.ready) + pods("web"))[0].name'}
+    after: {}
+
+  - id: logs
+    retired: true
+    figures: [deployment web replicasets]
+    do:
+      terminal: kubectl logs {release.pod}
+    see: {right: c}
+    after: {}
+
+  - id: declare
+    retired: true
+    figures: [deployment catalog stored loop, workers catalog]
+    explanations: always
+    do:
+      control: editor catalog.yaml
+      line: ___
+      goal: 'deployment("catalog").replicas == 4 && deployment("catalog").image == "shop.local/catalog:1.0"'
+      near:
+        edited: >-
+          deployment("catalog").exists
+          && (deployment("catalog").replicas != 4 || deployment("catalog").image != "shop.local/catalog:1.0")
+      solution: [kubectl apply -f catalog-right.yaml]
+      also:
+        - [kubectl create deployment catalog --image=shop.local/catalog:1.0 --replicas=4]
+      half:
+        edited: [kubectl create deployment catalog --image=shop.local/catalog:1.0]
+    run:
+      until: 'pods("catalog").filter(p, p.ready).size() == 4'
+      limit: 3m
+      speed: 2
+    after: {light: [deployment/catalog, pod/catalog]}
+
+  - id: elsewhere
+    retired: true
+    figures: [deployment catalog stored loop, workers catalog]
+    explanations: always
+    say: {light: [worker-2]}
+    run:
+      acts: [power-off worker-2]
+      until: 'pods("catalog").filter(p, p.ready && p.node != "worker-2").size() == 4'
+      limit: 10m
+      speed: 30
+    after: {light: [controller]}

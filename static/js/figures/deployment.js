@@ -29,7 +29,7 @@ function controlPlane(view, content) {
   return named(view, ["control-plane"], { class: "card tinted" }, h("b", { "data-term": "control-plane" }, t("Control plane")), content);
 }
 
-const podsIn = (view, row) => podsOf(view, [row.name]).map((key) => ({ key, ...view.store.table("pod")[key] }));
+const podsIn = (view, row) => podsOf(view, [row.name]).map((key) => ({ key, ...view.store.table("pod")[key] })).filter((pod) => pod.owner);
 const countActive = (pods) => pods.filter((pod) => pod.deleting === null && !["Succeeded", "Failed"].includes(pod.phase)).length;
 const shortImage = (image) => image.replace(/@.*/, "").replace(/.*\//, "");
 
