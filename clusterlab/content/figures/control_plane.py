@@ -8,6 +8,7 @@
 - `votes`: the latest kubectl command, and which nodes voted for it.
 - `election`: the leader, and who voted for whom.
 - `buildings`: the nodes in two buildings, with the cable between them and a count for each.
+- `sites`: three buildings, for the nodes with the label `pool=a`, `pool=b` or `pool=c`.
 - `sizes`: a table of how many nodes a control plane can lose, up to its current size.
 
 Naming a node that doesn't exist yet, such as `cp-5`, keeps a place for it in the large card.
@@ -22,7 +23,18 @@ from collections.abc import Iterator, Sequence
 from clusterlab.content.figures.figure import Figure, machine_names
 from simulation.projection.deltas import Tables
 
-OPTIONS = ("small", "paths", "api", "taints", "count", "votes", "election", "buildings", "sizes")
+OPTIONS = (
+    "small",
+    "paths",
+    "api",
+    "taints",
+    "count",
+    "votes",
+    "election",
+    "buildings",
+    "sites",
+    "sizes",
+)
 NODE = re.compile(r"cp-\d+")
 
 

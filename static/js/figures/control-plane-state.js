@@ -27,6 +27,13 @@ export function buildingsOf(store) {
   return { isCut, sides: [first, names.filter((name) => !first.includes(name))].filter((side) => side.length) };
 }
 
+/** Return the nodes that are in no building, and then three buildings, each with the nodes in its pool. */
+export function sitesOf(store) {
+  const sites = ["a", "b", "c"];
+  const siteOf = (name) => sites.find((site) => site === store.table("node")[name]?.pool) ?? "";
+  return ["", ...sites].map((site) => [site, nodesOf(store).filter((name) => siteOf(name) === site)]);
+}
+
 /** Return whom a node voted for in the current election, or "". A pre-candidate has given up on that election. */
 export function ballotOf(store, name) {
   const member = store.table("member")[name];

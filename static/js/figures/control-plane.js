@@ -6,11 +6,11 @@ import { nodeCard, podBlock, sparePlace } from "../views/figures/objects.tsx";
 import { icon, named, podsOf, state, thing } from "../views/figures/parts.tsx";
 import { t } from "../words.js";
 import { appCard, paths } from "./control-plane-paths.js";
-import { ballotOf, buildingsOf, changeOf, connectedVoters, nodesOf } from "./control-plane-state.js";
+import { ballotOf, buildingsOf, changeOf, connectedVoters, nodesOf, sitesOf } from "./control-plane-state.js";
 import { changeCard, sizes, tally } from "./control-plane-votes.js";
 import "../../css/figures/control-plane.css";
 
-const OPTIONS = ["small", "paths", "api", "taints", "count", "votes", "election", "buildings", "sizes"];
+const OPTIONS = ["small", "paths", "api", "taints", "count", "votes", "election", "buildings", "sites", "sizes"];
 const ICONS = {
   power: "M12 5v7M8 7.5a6 6 0 1 0 8 0",
   server: "M6 6.5h12v4.5H6zM6 13h12v4.5H6zM8.5 8.75h.1M8.5 15.25h.1",
@@ -23,7 +23,7 @@ export function draw(view, ...words) {
   const nodes = words.filter((word) => /^cp-\d+$/.test(word));
   const apps = words.filter((word) => !OPTIONS.includes(word) && !nodes.includes(word));
   if (options.paths) return paths(view, apps, smallPlane(view, options));
-  const plane = options.small ? smallPlane : options.buildings ? buildings : largePlane;
+  const plane = options.small ? smallPlane : options.buildings ? buildings : options.sites ? sites : largePlane;
   return [plane(view, options, nodes.filter((name) => !view.store.table("machine")[name])), options.sizes && sizes(view), apps.map((app) => appCard(view, app))];
 }
 
@@ -58,10 +58,12 @@ function apiServer(view) {
 }
 
 function smallPlane(view, options) {
-  return planeCard(view, "slim spread", false, options.api && apiServer(view), h("div", { class: "cp-nodes" }, nodesOf(view.store).map((name) => {
-    const word = powerWord(view.store.table("machine")[name]);
-    return nodeCard(view, name, { real: word && { level: "bad", text: word }, recorded: null });
-  })));
+  return planeCard(view, "slim spread", false, options.api && apiServer(view), h("div", { class: "cp-nodes" }, nodesOf(view.store).map((name) => smallNode(view, name))));
+}
+
+function smallNode(view, name) {
+  const word = powerWord(view.store.table("machine")[name]);
+  return nodeCard(view, name, { real: word && { level: "bad", text: word }, recorded: null });
 }
 
 function largePlane(view, options, missing) {
@@ -92,6 +94,19 @@ function buildings(view, options) {
   return named(view, ["control-plane"], { class: "campus" }, heading(view), first, second && [cable, second]);
 }
 
+/** A building is also a place where a drag control's items can be dropped. */
+function sites(view) {
+  const { store } = view;
+  const [[, unplaced], ...placed] = sitesOf(store);
+  return planeCard(view, "large", false,
+    h("div", { class: "sites" }, placed.map(([site, names]) =>
+      h("div", { class: `card building ${names.length ? "" : "dashed"}`, "data-place": site },
+        h("b", null, t("Building {name}", { name: site.toUpperCase() })),
+        h("div", { class: "cp-nodes" }, names.map((name) => smallNode(view, name)))))),
+    unplaced.length > 0 && h("div", { class: "centered" }, unplaced.map((name) => smallNode(view, name))),
+    tally(view, t("Nodes that can vote"), connectedVoters(store, nodesOf(store))));
+}
+
 /** Return a node's icon and the lines below its name. */
 function describe({ store, now }, name, options, change) {
   const word = powerWord(store.table("machine")[name]);
@@ -112,7 +127,8 @@ function describe({ store, now }, name, options, change) {
 function member(view, name, options, change) {
   const [symbol, ...lines] = describe(view, name, options, change);
   const look = symbol === "power" ? "off" : "ok";
-  return nodeCard(view, name, { class: `cp-node is-${symbol}`, look, power: icon(ICONS[symbol], 24), real: null, recorded: null },
+  const power = view.actions?.powerButton?.(name) || icon(ICONS[symbol], 24);
+  return nodeCard(view, name, { class: `cp-node is-${symbol}`, look, power, real: null, recorded: null },
     lines.map((line) => h("small", null, line)), options.votes && h("small", { class: "database" }, "etcd"));
 }
 
