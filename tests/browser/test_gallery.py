@@ -15,11 +15,11 @@ SCREENS: dict[str, ViewportSize] = {
     "laptop": {"width": 1366, "height": 650},
 }
 SERVICES = {
-    "name/say": (".caller", "Name not found"),
-    "ready/after": (".pod-row:not(.endpoint)", "Not ready"),
-    "sick/after": (".pod-row:not(.endpoint)", "app=sick"),
+    "lost/say": (".caller", "Name not found"),
+    "ready/after": (".destination:not(:has([data-wire]))", "Not ready"),
+    "steer/after": (".destination:has([data-wire=flowing])", "app=test"),
     "kept/after": (".replies", "12345678"),
-    "mend/say": (".pod-rows", "8080"),
+    "write/do": (".pod-row", "8080"),
     "node-port/after": (".window", "200 OK"),
     "outage/after": (".window", "Can’t connect"),
     "balancer/after": (".caller", "<pending>"),
@@ -27,8 +27,8 @@ SERVICES = {
 }
 BREAKAGES = {
     "cut off": ("ready/after", "#place [data-phase] b { max-width: 1em }"),
-    "overlap": ("ready/after", "#place .cell > * { grid-area: 1 / 1 }"),
-    "highlight out of view": ("name/say", "#place .lit { translate: 200vw }"),
+    "overlap": ("ready/after", "#place .caller > * { grid-area: 1 / 1 }"),
+    "highlight out of view": ("lost/say", "#place .lit { translate: 200vw }"),
     "answer out of view": ("replaced/predict", ".answer { margin-top: 50vh !important }"),
 }
 
@@ -103,7 +103,7 @@ def test_the_service_figure_shows_each_outcome(open_gallery: OpenGallery) -> Non
     for position, (selector, text) in SERVICES.items():
         show(page, "one-name-for-many", position)
         expect(page.locator(f"#place {selector}")).to_contain_text(text)
-        if position == "sick/after":
+        if position == "steer/after":
             assert Axe().run(page).response["violations"] == []
 
 

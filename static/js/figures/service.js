@@ -124,7 +124,7 @@ function destination({ view, name, service, rate, has }, key, flow) {
   const wireLabel = has.ports ? service?.target_ports[0] : rps > 0 && t("{n}/s", { n: number(Math.round(rps)) });
   // A relabeled pod belongs to another app, but its name hasn't changed.
   const look = { name: pod.name.startsWith(`${name}-`) ? name : pod.app, names: [...namesOf(view.store, "Pod", key), pod.node] };
-  return h("div", { key, class: `destination ${flow ? "reached" : ""}` },
+  return h("div", { key, class: "destination" },
     link(isRefused ? "broken" : flow || "", flow && wireLabel),
     podCard(view, key, look,
       has.nodes ? h("small", null, pod.node) : (has.addresses || !has.labels) && h("small", null, pod.ip || "–"),
