@@ -102,6 +102,9 @@ SOCKETS_PER_MEMBER_MAX = 4
 STUCK_TIMES = 3
 """A student counts as stuck after spending this multiple of the class's median time on a step."""
 
+STUCK_AFTER_TESTS = 3
+"""Failed tests of a challenge after which the dashboard shows a student as stuck, however busy they are."""
+
 STUCK_AFTER_S = 90
 """Minimum time on a step before a student counts as stuck. The fastest students aren't a fair
 baseline."""

@@ -15,7 +15,6 @@ from clusterlab.classroom.live import (
     self_paced,
 )
 from clusterlab.classroom.models import Classroom, Question
-from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.lessons.scenes import LATE
 from clusterlab.content.sheets.cues import Sheet
 from clusterlab.lessons.runs import class_control
@@ -212,7 +211,7 @@ def _be_on_their_own(room: Classroom, sheet: Sheet, until: str) -> None:
 
 def _until(command: Command) -> None:
     place = command.fields.get("place")
-    lesson = all_lessons().get(command.sheet.lesson)
+    lesson = command.sheet.edition
     if (
         not isinstance(place, str)
         or lesson is None

@@ -97,7 +97,7 @@ def _end(command: Command) -> None:
     revocation.release_members(room, members)
     persons = [each.person_id for each in members]
     class_control.mark_left_open(command.sheet.lesson, persons, room.started_at or timezone.now())
-    student_work.save_work(room, command.sheet.lesson)
+    student_work.save_work(room, command.sheet)
     lab_control.hand_over(room, None)
     room.ended_at, room.frozen = timezone.now(), False
     room.ended_code, room.code = room.code, None

@@ -14,7 +14,6 @@ from django.db import transaction
 from clusterlab.classroom.live import class_keys
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.content.lessons.loader import lesson_scenario
-from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.lessons.scenes import HURRIED_PACE, REAL_TIME_PACE, SKIP_SPEED
 from clusterlab.content.lessons.schema import LabSetup
 from clusterlab.content.sheets.cues import CuePart, Sheet
@@ -57,7 +56,7 @@ def send_scene(link: Link | None, body: dict[str, Any]) -> None:
 
 def open_lab(sheet: Sheet, step: str = "") -> Link:
     """Open the lab that a class, or a step of its lesson, begins with."""
-    lesson = all_lessons().get(sheet.lesson)
+    lesson = sheet.edition
     if lesson is None:
         return lifecycle.open_lab(sheet.scenario)
     found = lesson.structure.step(step)

@@ -116,7 +116,9 @@ def answer_lesson(lesson: str, key: str, votes: list[Vote]) -> dict[int, Refused
     Return the refusals by member. A vote that the lesson refuses doesn't count in class either.
     """
     found, (step, _, phase) = all_lessons().get(lesson), key.partition("/")
-    if found is None or found.structure.step(step) is None:
+    if found is None or not any(
+        each and each.structure.step(step) for each in (found, found.former)
+    ):
         return {}
     place = f"{step}/{phase or 'predict'}"
     by_person = {each.member.person_id: each for each in votes}
@@ -128,7 +130,9 @@ def answer_lesson(lesson: str, key: str, votes: list[Vote]) -> dict[int, Refused
             continue
         try:
             with transaction.atomic():
-                apply_action(run, found, Action("answer", place, vote.choice))
+                apply_action(
+                    run, progress.edition_of(run, found), Action("answer", place, vote.choice)
+                )
                 run.save()
         except Refused as why:
             refused[vote.member_id] = why

@@ -8,7 +8,7 @@ from clusterlab.accounts import api_keys
 from clusterlab.accounts.models import OwnedLab
 from clusterlab.classroom.live import lab_control, polls, visits
 from clusterlab.classroom.models import Classroom, Member, Question, Vote
-from clusterlab.content.lessons.registry import Lesson, all_lessons
+from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import AUTO_PACE, REAL_TIME_PACE
 from clusterlab.content.sheets.cues import Sheet
 from clusterlab.lessons.runs import class_control
@@ -58,7 +58,7 @@ def enter_own_lab(room: Classroom, sheet: Sheet, member: Member) -> str:
 
     Raise Refused if the pin that they start from hasn't been saved yet.
     """
-    lesson = all_lessons().get(sheet.lesson)
+    lesson = sheet.edition
     link: Link | None
     if lesson is not None and is_in_lesson(room, sheet):
         link, address = _enter_lesson(room, sheet, member, lesson), f"/lesson/{lesson.name}"

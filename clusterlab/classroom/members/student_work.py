@@ -15,12 +15,18 @@ from django.dispatch import receiver
 
 from clusterlab.accounts.models import OwnedLab
 from clusterlab.classroom.models import Classroom, Member
-from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.lessons.schema import Step
 from clusterlab.content.lessons.text_validation import HINT_COUNT
+from clusterlab.content.sheets.cues import Sheet
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import run_labs
-from clusterlab.lessons.runs.task_outcomes import HELPED, SOLUTION, SOLVED, check_for_help
+from clusterlab.lessons.runs.task_outcomes import (
+    CHALLENGE,
+    HELPED,
+    SOLUTION,
+    SOLVED,
+    check_for_help,
+)
 from clusterlab.runtime.actors import CLASS_ACTOR
 from clusterlab.runtime.models import JournalEntry, Link, Pin
 
@@ -92,29 +98,29 @@ class Journals:
         }
 
 
-def load_work(room: Classroom, lesson_name: str, members: list[Member]) -> dict[int, Work]:
+def load_work(room: Classroom, sheet: Sheet, members: list[Member]) -> dict[int, Work]:
     """Return each member's work, by member: as saved when the class ended, or else as it is now."""
     saved = {
         each.pk: msgspec.convert(each.work, Work, strict=False) for each in members if each.work
     }
-    return saved | _collect(room, lesson_name, [each for each in members if not each.work])
+    return saved | _collect(room, sheet, [each for each in members if not each.work])
 
 
-def save_work(room: Classroom, lesson_name: str) -> None:
+def save_work(room: Classroom, sheet: Sheet) -> None:
     """Save every member's work, because the class is ending."""
     members = list(room.members.all())
-    work = _collect(room, lesson_name, members)
+    work = _collect(room, sheet, members)
     for each in members:
         each.work = msgspec.to_builtins(work[each.pk], str_keys=True)
     Member.objects.bulk_update(members, ["work"])
 
 
-def _collect(room: Classroom, lesson_name: str, members: list[Member]) -> dict[int, Work]:
-    lesson, persons = all_lessons().get(lesson_name), [each.person_id for each in members]
+def _collect(room: Classroom, sheet: Sheet, members: list[Member]) -> dict[int, Work]:
+    steps, persons = sheet.steps, [each.person_id for each in members]
     runs = {
-        run.person_id: run for run in Run.objects.filter(lesson=lesson_name, person__in=persons)
+        run.person_id: run for run in Run.objects.filter(lesson=sheet.lesson, person__in=persons)
     }
-    owned = OwnedLab.objects.filter(Q(lesson=lesson_name) | Q(opened_at__gte=room.begun_at))
+    owned = OwnedLab.objects.filter(Q(lesson=sheet.lesson) | Q(opened_at__gte=room.begun_at))
     if room.ended_at is not None:
         owned = owned.filter(opened_at__lte=room.ended_at)
     labs: dict[int, dict[str, datetime]] = defaultdict(dict)
@@ -127,8 +133,7 @@ def _collect(room: Classroom, lesson_name: str, members: list[Member]) -> dict[i
     for member in members:
         run, work = runs.get(member.person_id), Work()
         in_class = {lab for lab, at in labs[member.person_id].items() if at >= member.joined_at}
-        if run is not None and lesson is not None:
-            steps = lesson.structure.steps
+        if run is not None and steps:
             work = _lesson_work(run, steps, journals)
             if run.begun_at < member.joined_at:
                 work.earlier_tasks = [
@@ -143,9 +148,16 @@ def _collect(room: Classroom, lesson_name: str, members: list[Member]) -> dict[i
 
 
 def step_number(run: Run, steps: list[Step]) -> int:
-    """Return the number of a run's step. A finished run is at the last one."""
+    """Return the number of a run's step. A finished run is at the last one, and a step of another edition is 0."""
     ids = [each.id for each in steps]
-    return ids.index(run.step) + 1 if run.step in ids else len(ids)
+    if run.step in ids:
+        return ids.index(run.step) + 1
+    return len(ids) if is_past_end(run, steps) else 0
+
+
+def is_past_end(run: Run, steps: list[Step]) -> bool:
+    """Return whether a run has finished these steps. It may have gone on to others, such as the optional part."""
+    return not run.step or (run.done_at is not None and all(run.step != each.id for each in steps))
 
 
 def has_reached_goal(run: Run, step: Step) -> bool:
@@ -153,6 +165,8 @@ def has_reached_goal(run: Run, step: Step) -> bool:
 
     The mark alone doesn't show that, because a fork of the shared lab inherits the marks of earlier steps.
     """
+    if step.challenge:
+        return CHALLENGE in run.task_outcomes
     return bool(step.do and step.do.goal) and step.id in run.marks and step.id in run.values
 
 
@@ -160,21 +174,23 @@ def _lesson_work(run: Run, steps: list[Step], journals: Journals) -> Work:
     tasks = {
         number: _outcome(run, step, journals)
         for number, step in enumerate(steps, 1)
-        if step.do and step.do.goal
+        if step.challenge or (step.do and step.do.goal)
         if step.id in run.pins or has_reached_goal(run, step)
     }
     # The class puts learners at its own step, so their position alone says nothing about their work.
     has_worked = (
-        any((run.values, run.hints, run.commands, not run.step))
+        any((run.values, run.hints, run.commands, run.task_outcomes, not run.step))
         or len(run.pins) > 1
         or journals.count(set(run.pins.values()), LEARNER) > 0
     )
-    return Work(step_number(run, steps) if has_worked else 0, not run.step, tasks)
+    return Work(step_number(run, steps) if has_worked else 0, is_past_end(run, steps), tasks)
 
 
 def _outcome(run: Run, step: Step, journals: Journals) -> str:
     if not has_reached_goal(run, step):
         return DISRUPTED if journals.count({run.pins[step.id]}, FAULT) else OPEN
+    if step.challenge:
+        return str(run.task_outcomes[CHALLENGE][0])
     if _is_help(journals.senders(run, step)):
         return HELPED
     return SOLUTION if run.hints.get(f"{step.id}/do") == HINT_COUNT else SOLVED
@@ -189,7 +205,11 @@ def was_helped(run: Run, step: Step, **_: Any) -> bool:
     """Return whether an instructor solved the task whose goal a run has just reached."""
     assert run.link is not None
     lab = run.link.lab_id
-    return _is_help(Journals({lab}).senders_in(lab, run, step))
+    # Undo copies commands into a new lab, while the instructor's link stays with the earlier one.
+    owned = OwnedLab.objects.filter(person=run.person_id, lesson=run.lesson)
+    return _is_help(
+        Journals({lab, *owned.values_list("link__lab", flat=True)}).senders_in(lab, run, step)
+    )
 
 
 def best_outcomes(run: Run, steps: list[Step]) -> dict[str, str]:
@@ -198,7 +218,8 @@ def best_outcomes(run: Run, steps: list[Step]) -> dict[str, str]:
     Runs from earlier releases didn't record outcomes, so theirs are worked out from the labs' journals.
     """
     recorded = run.task_outcomes
-    found = {step.id: recorded[step.id][0] for step in steps if step.id in recorded}
+    keys = {step.id: CHALLENGE if step.challenge else step.id for step in steps}
+    found = {id: recorded[key][0] for id, key in keys.items() if key in recorded}
     older = [step for step in steps if step.id not in found and has_reached_goal(run, step)]
     if older:
         journals = Journals(set(run.pins.values()))

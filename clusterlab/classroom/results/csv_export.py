@@ -26,6 +26,9 @@ def render_table(results: Fields) -> str:
     out.write("\ufeff")
     questions = results["questions"]
     rows: list[list[Any]] = [_headings(questions), *(_cells(each) for each in results["members"])]
+    if results["has_challenge"]:
+        column = [gettext("challenge"), *(each["challenge"] for each in results["members"])]
+        rows = [[*row, cell] for row, cell in zip(rows, column, strict=True)]
     csv.writer(out).writerows([escape_formula(cell) for cell in row] for row in rows)
     return out.getvalue()
 

@@ -7,7 +7,7 @@ themselves. A task that the instructor's fault disrupted doesn't count against t
 from typing import Any
 
 from django.utils import timezone
-from django.utils.translation import gettext
+from django.utils.translation import gettext, gettext_noop
 
 from clusterlab.classroom.live import polls
 from clusterlab.classroom.members import student_work
@@ -15,7 +15,6 @@ from clusterlab.classroom.members.student_work import DISRUPTED, Work
 from clusterlab.classroom.models import Classroom, Member, Question, Vote
 from clusterlab.classroom.results import csv_export
 from clusterlab.classroom.sheet_loader import load_sheet
-from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.lessons.schema import Step
 from clusterlab.content.sheets.cues import localize
 from clusterlab.content.texts import Text, to_plain_text
@@ -25,6 +24,11 @@ from clusterlab.lessons.runs.task_outcomes import HELPED, SOLUTION, SOLVED
 
 Fields = dict[str, Any]
 LATE_AFTER_MINUTES = 5
+CHALLENGE_OUTCOMES = {
+    SOLVED: gettext_noop("Passed the challenge"),
+    SOLUTION: gettext_noop("Passed the challenge after seeing its solution"),
+    HELPED: gettext_noop("Passed the challenge with an instructor’s help"),
+}
 
 
 def build_results(room: Classroom, language: str) -> Fields:
@@ -95,18 +99,18 @@ def _spread(tally: dict[str, int], answers: dict[str, str]) -> list[Fields]:
 
 def _members(room: Classroom, questions: list[Fields]) -> Fields:
     sheet = load_sheet(room)
-    lesson = all_lessons().get(sheet.lesson)
-    steps = lesson.structure.steps if lesson else []
+    steps = sheet.steps
     members = list(room.members.order_by("name"))
     found = Run.objects.filter(lesson=sheet.lesson, person__in=[each.person_id for each in members])
     runs = {run.person_id: run for run in found}
-    work = student_work.load_work(room, sheet.lesson, members)
+    work = student_work.load_work(room, sheet, members)
     votes: dict[tuple[int, int], dict[int, str]] = {}
     for vote in Vote.objects.filter(question__room=room).order_by("round"):
         votes.setdefault((vote.member_id, vote.question_id), {})[vote.round] = vote.choice
 
     graded = sum(each["is_graded"] for each in questions)
     tasks = {n for each in work.values() for n in each.tasks if n not in each.earlier_tasks}
+    challenge = next((n for n, step in enumerate(steps, 1) if step.challenge and n in tasks), 0)
     rows = []
     for member in members:
         own = work[member.pk]
@@ -116,6 +120,7 @@ def _members(room: Classroom, questions: list[Fields]) -> Fields:
             **_answers(questions, [votes.get((member.pk, each["id"]), {}) for each in questions]),
             **_tasks(own, tasks),
             "work": own,
+            "challenge": describe_challenge(own.tasks.get(challenge, "")) if challenge else "",
             "commands": member.commands if member.copy or member.commands else None,
         }
         row["score"] = row["correct"] + row["tasks_solved"]
@@ -125,11 +130,19 @@ def _members(room: Classroom, questions: list[Fields]) -> Fields:
         "members": rows,
         "has_scores": bool(graded or tasks),
         "has_tasks": bool(tasks),
+        "has_challenge": bool(challenge),
         "has_copies": any(each["commands"] is not None for each in rows),
         "has_lesson_work": any(each["step"] for each in rows),
         "has_repeats": any(len(each["rounds"]) > 1 for each in questions),
         "has_interventions": any(each.faults or each.instructor_commands for each in work.values()),
     }
+
+
+def describe_challenge(outcome: str) -> str:
+    """Return a sentence for instructors about a student's outcome in a challenge."""
+    return str(
+        gettext(CHALLENGE_OUTCOMES.get(outcome, gettext_noop("Hasn’t passed the challenge")))
+    )
 
 
 def _attendance(room: Classroom, member: Member) -> Fields:
@@ -149,9 +162,14 @@ def _position(run: Run | None, steps: list[Step], work: Work) -> Fields:
     """Return where a learner is in the lesson now, which includes what they did after the class."""
     if run is None or not steps:
         return {"step": 0, "of": len(steps), "solved": False, "tasks": ""}
-    number = student_work.step_number(run, steps)
+    current = student_work.step_number(run, steps)
+    # A learner who has moved to another edition stays where the class left them.
+    number = current or min(work.step, len(steps))
     step = steps[number - 1]
-    is_solved = run.step != step.id or _is_past_task(run, step)
+    if step.challenge or not current:
+        is_solved = student_work.has_reached_goal(run, step)
+    else:
+        is_solved = run.step != step.id or _is_past_task(run, step)
     solved = [
         place
         for place, each in enumerate(steps, 1)

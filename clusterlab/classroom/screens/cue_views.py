@@ -5,9 +5,7 @@ from typing import Any
 
 import msgspec
 
-from clusterlab.classroom.live.self_paced import step_at_cue
-from clusterlab.content.lessons.registry import all_lessons
-from clusterlab.content.lessons.schema import ALWAYS, AUTO, View
+from clusterlab.content.lessons.schema import ALWAYS, AUTO, Step, Structure, View
 from clusterlab.content.sheets.cues import Cue, Sheet
 from clusterlab.content.sheets.values import fill_values
 from clusterlab.labs.gallery import STARTING_POINTS
@@ -17,13 +15,12 @@ from clusterlab.runtime.mirror.secret_masking import mask_command
 
 def describe_view(sheet: Sheet, place: int, is_asking: bool) -> dict[str, Any]:
     """Return the fields of a state message that choose the view. `is_asking` means that votes still count."""
-    lesson = all_lessons().get(sheet.lesson)
+    lesson = sheet.edition
     view, changes = View(), _changes(sheet, place)
     is_settled = not is_asking
     if lesson is not None:
-        step = lesson.structure.step(step_at_cue(sheet, place)) or lesson.structure.steps[0]
-        view = lesson.structure.view_of(step)
-        phase = next((cue.phase for cue in reversed(sheet.cues[: place + 1]) if cue.step), "")
+        step, phase = pictured_step(lesson.structure, sheet.cues[: place + 1])
+        view = view if step.challenge else lesson.structure.view_of(step)
         is_settled = is_settled and step.is_settled(phase or "say")
     elif sheet.scenario in STARTING_POINTS:
         view = View(view=STARTING_POINTS[sheet.scenario].view)
@@ -36,6 +33,17 @@ def describe_view(sheet: Sheet, place: int, is_asking: bool) -> dict[str, Any]:
         "columns": list(view.columns),
         "explains": view.explanations == ALWAYS or (view.explanations == AUTO and is_settled),
     }
+
+
+def pictured_step(structure: Structure, cues: list[Cue]) -> tuple[Step, str]:
+    """Return the step and phase whose picture the class sees after these cues.
+
+    A challenge's figures describe each student's own variant, so the shared lab keeps its previous picture.
+    """
+    for cue in reversed(cues):
+        if (step := structure.step(cue.step)) and not step.challenge:
+            return step, cue.phase
+    return structure.steps[0], ""
 
 
 def describe_display(cue: Cue, values: dict[str, Any]) -> dict[str, Any] | None:

@@ -13,20 +13,22 @@ from django.utils import timezone
 
 from clusterlab.classroom import limits
 from clusterlab.classroom.live import lab_control, self_paced
-from clusterlab.classroom.members import presence
+from clusterlab.classroom.members import presence, student_work
 from clusterlab.classroom.models import Classroom, Member, Question
 from clusterlab.classroom.screens import learner_screen
-from clusterlab.content.lessons.registry import Lesson, all_lessons
+from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import extract_values
+from clusterlab.content.lessons.schema import Step
 from clusterlab.content.sheets.cues import Sheet
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import class_control
+from clusterlab.lessons.runs import challenge, class_control, task_outcomes
 from clusterlab.runtime.messaging import status_reports
 from clusterlab.runtime.models import Link
 
 HAND, FAILED, STUCK = "hand", "failed", "stuck"
 READ_OF_RUNS = (
-    "person", "step", "phase", "stop", "read", "waits", "solved", "changed_at", "link__lab"
+    "person", "step", "phase", "stop", "read", "waits", "solved", "changed_at", "link__lab",
+    "done_at", "challenge", "task_outcomes",
 )  # fmt: skip
 Row = dict[str, Any]
 
@@ -39,12 +41,13 @@ class Assignment(msgspec.Struct):
     end: int = 0
     tasks: list[str] = []
     """The steps in it that have a task."""
+    has_challenge: bool = False
 
 
 class DashboardData(msgspec.Struct):
     """The dashboard's inputs, loaded in bulk for the whole class."""
 
-    lesson: Lesson | None
+    steps: list[Step]
     runs: dict[int, Run]
     """By person, except for learners who are in a copy of the shared lab."""
     disrupted: set[int]
@@ -80,25 +83,26 @@ def _look(
     idle = [_idle_s(run) for run in runs.values() if run.step and not run.waits]
     times = limits.STUCK_TIMES * median(idle) if idle else 0
     slow = min(max(limits.STUCK_AFTER_S, times), limits.STUCK_AT_LATEST_S)
-    lesson = all_lessons().get(sheet.lesson)
     disrupted = class_control.disrupted_runs(runs.values())
-    reports, assignment = status_reports.load_reports(room.id), _assignment(room, sheet, lesson)
-    return DashboardData(lesson, runs, disrupted, here, reports, votes, knows, slow, assignment)
+    reports, assignment = status_reports.load_reports(room.id), _assignment(room, sheet)
+    return DashboardData(
+        sheet.steps, runs, disrupted, here, reports, votes, knows, slow, assignment
+    )
 
 
-def _assignment(room: Classroom, sheet: Sheet, lesson: Lesson | None) -> Assignment:
-    if lesson is None:
-        return Assignment()
-    places = lesson.positions()
+def _assignment(room: Classroom, sheet: Sheet) -> Assignment:
+    places = [f"{step.id}/{phase}" for step in sheet.steps for phase in step.phases()]
     positions = {place: index for index, place in enumerate(places)}
     first = f"{self_paced.step_at_cue(sheet, room.cue)}/"
     start = next((index for place, index in positions.items() if place.startswith(first)), 0)
     end = positions.get(room.until, len(places) - 1)
     tasks = [each.removesuffix("/do") for each in places[start : end + 1] if each.endswith("/do")]
-    return Assignment(positions, end, tasks)
+    # A task without an explanation can end at the challenge's first screen, which doesn't assign the challenge.
+    assigned = places[start : end if tasks and room.until else end + 1]
+    return Assignment(positions, end, tasks, any(each.endswith("/challenge") for each in assigned))
 
 
-def _completion(run: Run | None, assignment: Assignment) -> Row:
+def _completion(run: Run | None, steps: list[Step], assignment: Assignment) -> Row:
     """Return whether a learner has solved the assignment's tasks, and whether they have finished it at all.
 
     Someone who skips a task can finish without solving it.
@@ -106,12 +110,28 @@ def _completion(run: Run | None, assignment: Assignment) -> Row:
     if run is None:
         return {"solved": False, "finished": False}
     positions, tasks = assignment.positions, assignment.tasks
-    place = positions.get(f"{run.step}/{run.phase}", -1) if run.step else len(positions)
+    place = positions.get(f"{run.step}/{run.phase}", -1)
+    if student_work.is_past_end(run, steps):
+        place = len(positions)
     # A learner who waits for the class has completed the position that they're at.
     completed = place if run.waits else place - 1
     is_past = bool(tasks) and completed >= positions[f"{tasks[-1]}/do"]
     is_solved = is_past and set(tasks) <= set(run.solved)
+    if assignment.has_challenge:
+        is_solved = bool(task_outcomes.challenge_result(run))
     return {"solved": is_solved, "finished": is_solved or completed >= assignment.end}
+
+
+def _challenge(run: Run) -> Row:
+    """Return how a learner passed the challenge, if they did, and the result of their latest test."""
+    attempt = challenge.get_attempt(run)
+    checks = [each.passed for each in attempt.grade.checks.values()] if attempt.grade else []
+    return {
+        "result": task_outcomes.challenge_result(run),
+        "tests": attempt.tests,
+        "passed": sum(checks),
+        "of": len(checks),
+    }
 
 
 def request_reports(room: Classroom, sheet: Sheet, members: list[Member]) -> None:
@@ -144,11 +164,12 @@ def _row(room: Classroom, sheet: Sheet, member: Member, seen: DashboardData) -> 
         "asks": member.asks,
         "need": _need(room, member, run if is_here and not is_disrupted else None, seen.slow_s),
         "disrupted": is_disrupted,
-        **_place(run, seen.lesson),
-        **_completion(run, seen.assignment),
+        **_place(run, seen.steps),
+        **_completion(run, seen.steps, seen.assignment),
+        "challenge": _challenge(run) if run and seen.assignment.has_challenge else None,
         "answered": member.pk in seen.votes,
         "choice": seen.votes.get(member.pk, "") if seen.knows_votes else "",
-        "near": _near(run, seen.lesson, report.get("near", {})),
+        "near": _near(run, sheet.edition, report.get("near", {})),
         "last": report.get("last"),
         "error": report.get("error", ""),
         "failing": report.get("failing", 0),
@@ -166,20 +187,24 @@ def _need(room: Classroom, member: Member, run: Run | None, slow_s: float) -> st
     if class_control.has_failed(run):
         return FAILED
     is_working = room.mode == Classroom.OWN and run.step and not run.waits
+    if is_working and run.phase == "challenge":
+        if task_outcomes.challenge_result(run):
+            return ""
+        if challenge.get_attempt(run).tests >= limits.STUCK_AFTER_TESTS:
+            return STUCK
     return STUCK if is_working and _idle_s(run) > slow_s else ""
 
 
-def _place(run: Run | None, lesson: Lesson | None) -> Row:
+def _place(run: Run | None, steps: list[Step]) -> Row:
     """Return where a learner is in the lesson; step 0 is not begun."""
-    if run is None or lesson is None:
+    if run is None or not steps:
         return {"step": 0, "of": 0, "phase": "", "since": None, "done": False, "waits": False}
-    ids = [each.id for each in lesson.structure.steps]
     return {
-        "step": ids.index(run.step) + 1 if run.step in ids else len(ids),
-        "of": len(ids),
+        "step": student_work.step_number(run, steps),
+        "of": len(steps),
         "phase": run.phase,
         "since": int(run.changed_at.timestamp()),
-        "done": not run.step,
+        "done": student_work.is_past_end(run, steps),
         "waits": run.waits,
     }
 

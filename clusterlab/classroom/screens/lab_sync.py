@@ -13,7 +13,7 @@ from clusterlab.classroom.actions import dispatcher
 from clusterlab.classroom.live import lab_control
 from clusterlab.classroom.models import Classroom, Question
 from clusterlab.classroom.sheet_loader import load_sheet
-from clusterlab.content.lessons.registry import Lesson, all_lessons
+from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import END, GOAL, LATE, RETRY, extract_values, true_answer
 from clusterlab.content.sheets.cues import CuePart, Sheet
 from simulation.kernel.units import SECOND
@@ -66,7 +66,7 @@ def _is_about_time(lesson: Lesson | None, question: Question) -> bool:
 def _note(room: Classroom, sheet: Sheet, part: CuePart, came: dict[str, Any]) -> None:
     """Keep what was read at the end of a part: values for the texts, and what decides questions."""
     assert room.link is not None
-    lesson, marks = all_lessons().get(sheet.lesson), room.link.lab.watch["marks"]
+    lesson, marks = sheet.edition, room.link.lab.watch["marks"]
     step = lesson.structure.step(part.step) if lesson else None
     since = ""
     if step is not None:

@@ -13,7 +13,7 @@ from clusterlab.classroom.permissions import Visitor
 from clusterlab.content.sheets.cues import Sheet
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages import home
-from clusterlab.lessons.runs import class_control
+from clusterlab.lessons.runs import challenge, class_control, progress
 
 
 def helped_learner(request: HttpRequest) -> dict[str, Any]:
@@ -57,6 +57,15 @@ def describe_screen(sheet: Sheet, member: Member) -> dict[str, Any]:
 
 def _text(run: Run) -> dict[str, Any]:
     lesson = home.find_lesson(run.lesson)
+    lesson = lesson and progress.edition_of(run, lesson)
     if lesson is None or lesson.structure.step(run.step) is None:
         return {}
+    if run.phase == "challenge":
+        return {
+            language: [
+                *text.task.text,
+                *(text.task.items or [check.text[0] for check in text.checks.values()]),
+            ]
+            for language, text in challenge.get_task(run, lesson).texts.items()
+        }
     return lesson.said(run.step, run.phase, run.stop)

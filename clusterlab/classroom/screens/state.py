@@ -14,7 +14,6 @@ from clusterlab.classroom.models import Classroom, Member, Question
 from clusterlab.classroom.permissions import ASSISTANT, INSTRUCTOR, ROLES, STAFF
 from clusterlab.classroom.screens import cue_views, stops
 from clusterlab.content.languages import LANGUAGES
-from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.sheets.cues import Cue, LocalizedText, Sheet
 from clusterlab.content.sheets.language.draft import parse_inline
 from clusterlab.content.sheets.values import fill_values
@@ -112,12 +111,12 @@ def _cue(room: Classroom, sheet: Sheet) -> Fields:
 
 def _picture(room: Classroom, sheet: Sheet, is_asking: bool) -> Fields:
     """Return what the picture has, and what is lit: a lesson shows what it has taught so far."""
-    lesson, cue = all_lessons().get(sheet.lesson), sheet.cues[room.cue]
+    lesson, cue = sheet.edition, sheet.cues[room.cue]
     view = cue_views.describe_view(sheet, room.cue, is_asking)
     if lesson is None:
         return {"shows": SHOWN_FREELY, "names": [], "light": [], **view}
     structure = lesson.structure
-    step = structure.step(self_paced.step_at_cue(sheet, room.cue)) or structure.steps[0]
+    step = cue_views.pictured_step(structure, sheet.cues[: room.cue + 1])[0]
     known = step.run.stops if step.run and room.stop else []
     # What a question is about is not pointed at.
     spoken_of = [] if room.asked else cue.light
@@ -135,7 +134,7 @@ def _stop(room: Classroom, sheet: Sheet) -> LocalizedText | None:
 
 def _task(room: Classroom, sheet: Sheet) -> LocalizedText | None:
     """Return what learners do on their own: what the cue says, or the task of the lesson's step."""
-    lesson, cue = all_lessons().get(sheet.lesson), sheet.cues[room.cue]
+    cue = sheet.cues[room.cue]
     if room.mode != Classroom.OWN:
         return None
     if room.task:
@@ -146,11 +145,7 @@ def _task(room: Classroom, sheet: Sheet) -> LocalizedText | None:
         # A sheet may also show the task in one cue, and start the work in the next.
         earlier = sheet.cues[room.cue - 1] if cue.own is not None and room.cue else cue
         return None if sheet.lesson else earlier.show or None
-    id = self_paced.step_at_cue(sheet, room.cue)
-    step = lesson.structure.step(id) if lesson else None
-    if lesson is None or step is None or step.do is None:
-        return None
-    return lesson.said(id, "do")
+    return sheet.task_text(self_paced.step_at_cue(sheet, room.cue)) or None
 
 
 def _question(question: Question, people: int) -> Fields:

@@ -1,13 +1,12 @@
 """Lesson text for the stops at which the shared lab pauses during a cue."""
 
-from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.lessons.scenes import RESERVED_STOPS
 from clusterlab.content.sheets.cues import CuePart, LocalizedText, Sheet
 
 
 def stop_text(sheet: Sheet, part: CuePart, stop: str) -> LocalizedText | None:
     """Return the text that every screen shows at a stop, or None if the stop isn't from a lesson."""
-    lesson = all_lessons().get(sheet.lesson)
+    lesson = sheet.edition
     if lesson is None or not part.step:
         return None
     return lesson.said(part.step, part.phase, stop)

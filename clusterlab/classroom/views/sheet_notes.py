@@ -5,7 +5,6 @@ from typing import Any
 from django.utils.html import format_html, format_html_join
 
 from clusterlab.classroom.screens import stops
-from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.sheets.cues import (
     Cue,
     Display,
@@ -68,13 +67,12 @@ def _cue(cue: Cue, sheet: Sheet, language: str) -> Fields:
 
 def _task(cue: Cue, sheet: Sheet) -> LocalizedText:
     """Return the lesson's task, if the cue starts self-paced work at one."""
-    lesson = all_lessons().get(sheet.lesson)
-    return lesson.said(cue.own.step, "do") if lesson and cue.own and cue.own.step else {}
+    return sheet.task_text(cue.own.step) if cue.own else {}
 
 
 def _placeholders(sheet: Sheet) -> dict[str, Fields]:
     """Return stand-ins such as `<pod>` for the values that the lab only has during the class."""
-    lesson = all_lessons().get(sheet.lesson)
+    lesson = sheet.edition
     return {
         step.id: {
             name: f"<{name}>" for phase in (step.do, step.run) if phase for name in phase.values

@@ -23,7 +23,7 @@ END = "end"
 TEXTS = ("before", "note", "show")
 """Keywords that take a language suffix."""
 ONLY_IN = {
-    "show": ("say", "do", "run", "after", "rule", END),
+    "show": ("say", "do", "run", "after", "challenge", "rule", END),
     "skip": ("say", "do", "run", "see", "after"),
     "own": ("do",),
     "with": ("do",),

@@ -4,7 +4,9 @@ from typing import Any
 
 import msgspec
 
+from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.scenes import Scene
+from clusterlab.content.lessons.schema import Step
 from clusterlab.content.texts import Text
 
 Body = list[Text]
@@ -141,6 +143,26 @@ class Sheet(msgspec.Struct):
     scenario: str = ""
     minutes: int = 0
     cues: list[Cue] = []
+    edition: Lesson | None = None
+    """The edition of its lesson that the cues refer to."""
+
+    @property
+    def steps(self) -> list[Step]:
+        """The lesson steps that the class counts. Optional ones only count if a cue sends students there."""
+        if self.edition is None:
+            return []
+        structure, assigned = self.edition.structure, {cue.step for cue in self.cues if cue.own}
+        has_optional = any(step.optional and step.id in assigned for step in structure.steps)
+        return structure.steps if has_optional else structure.main_steps
+
+    def task_text(self, step_id: str) -> LocalizedText:
+        """Return what a step asks students to do. A challenge has variants, so its reminder stands in for them."""
+        lesson = self.edition
+        if lesson is None or (step := lesson.structure.step(step_id)) is None:
+            return {}
+        if step.challenge:
+            return {language: words.steps[step.id].text for language, words in lesson.words.items()}
+        return lesson.said(step.id, "do") if step.do else {}
 
     @property
     def is_demo(self) -> bool:

@@ -1,6 +1,7 @@
 """Cue sheet generator, which turns a lesson and its speaker notes into a class.
 
 Each phase becomes one cue. A task becomes two: the first shows its YAML or command, and the second runs it.
+Students do the challenge in their own labs, and the optional part is left out.
 """
 
 import math
@@ -16,6 +17,7 @@ from clusterlab.content.languages import LANGUAGES
 from clusterlab.content.lessons.loader import Lesson, lesson_scenario
 from clusterlab.content.lessons.schema import FIRST, NEW, Step, editor_file
 from clusterlab.content.lessons.speaker_notes import END, CueNotes, class_phases
+from clusterlab.content.sheets.language.lines import CURRENT_EDITION
 from clusterlab.content.sheets.writer import quote_name, write_file
 from clusterlab.content.texts import Text, to_plain_text
 from simulation.kernel.units import SECOND
@@ -55,6 +57,8 @@ class DraftCue(msgspec.Struct):
 def generate_for_lesson(lesson: Lesson) -> str:
     """Generate a cue sheet that leads a class through a lesson."""
     lines = [f"# lesson: {lesson.name}", f"# minutes: {class_minutes(lesson)}"]
+    if lesson.former:
+        lines.append(f"# edition: {CURRENT_EDITION}")
     minute = 0.0
     for cue in _plan(lesson):
         lines += ["", f"cue {min(int(minute), 999)}", *cue.before, *cue.actions, *cue.after]
@@ -87,10 +91,13 @@ class ClassPlanner:
         """The cues that show a phase's text, by STEP/PHASE."""
         self.bookmarks: dict[str, str] = {}
         """The bookmarks' names by step or by STEP/PHASE."""
-        for step in lesson.structure.steps:
-            self._step(step)
+        for step in lesson.structure.main_steps:
+            if not step.challenge:
+                self._step(step)
             if self._notes(step, "do").own == END:
                 break
+        if challenge := lesson.structure.challenge_step:
+            self._challenge(challenge)
         self._close()
 
     def _notes(self, step: Step, phase: str) -> CueNotes:
@@ -120,7 +127,7 @@ class ClassPlanner:
         return self.bookmarks.setdefault(place, str(len(self.bookmarks) + 1))
 
     def _step(self, step: Step) -> None:
-        steps = self.lesson.structure.steps
+        steps = self.lesson.structure.main_steps
         if step.start in (FIRST, NEW):
             self.next_actions.append(f"start-over {step.id}")
         elif step.start:
@@ -142,7 +149,7 @@ class ClassPlanner:
 
     def _discuss(self, step: Step, phases: list[str]) -> None:
         """Add what follows an experiment: what the class saw, who predicted it, and why it happened."""
-        steps = self.lesson.structure.steps
+        steps = self.lesson.structure.main_steps
         decided = [
             each for each in steps if each.predict and (each.predict.decided or each.id) == step.id
         ]
@@ -194,7 +201,7 @@ class ClassPlanner:
     def _close(self) -> None:
         """End with the lesson's rule, unless the class has just read it."""
         notes = self.notes.get(END, CueNotes())
-        step = next((step for step in self.lesson.structure.steps if step.rule), None)
+        step = next((step for step in self.lesson.structure.main_steps if step.rule), None)
         is_read = (
             step is not None and self.cues and f"quote {step.id}/rule" in self.cues[-1].actions
         )
@@ -241,11 +248,19 @@ class ClassPlanner:
             ]
         self._text(step, "do", display)
 
+    def _challenge(self, step: Step) -> None:
+        notes = self._notes(step, "challenge")
+        # A picture would move the class to another step.
+        notes.screen = [line for line in notes.screen if not line.startswith("picture ")]
+        self.next_actions = []
+        self._add("own", notes, [f"own {step.id}", *_written("show", notes.texts.get("show", {}))])
+        self.next_actions.append("together")
+
     def _position_after_task(self, step: Step) -> str:
         """Return where students wait for the class after a task, or "" if the lesson ends there."""
         if step.after:
             return f"{step.id}/after"
-        steps = self.lesson.structure.steps
+        steps = self.lesson.structure.main_steps
         later = steps[steps.index(step) + 1 :]
         return f"{later[0].id}/{later[0].phases()[0]}" if later else ""
 
@@ -293,7 +308,7 @@ class ClassPlanner:
         name, structure = editor_file(step), self.lesson.structure
         if not name or name in self.lesson.files:
             return self.lesson.files.get(name, "")
-        earlier = structure.steps[: structure.steps.index(step) + 1]
+        earlier = structure.main_steps[: structure.main_steps.index(step) + 1]
         setup = next((each.lab for each in reversed(earlier) if each.lab), structure.lab)
         files = yaml.safe_load(lesson_scenario(self.lesson, setup)).get("files") or {}
         return str(files.get(name, ""))
@@ -313,7 +328,7 @@ class ClassPlanner:
 def _default_self_paced(lesson: Lesson) -> dict[str, CueNotes]:
     """Make the first task after the rule self-paced, because that's where learners apply the rule."""
     has_rule = False
-    for step in lesson.structure.steps:
+    for step in lesson.structure.main_steps:
         if has_rule and step.do and step.do.goal:
             return {f"{step.id}/do": CueNotes(own="")}
         has_rule = has_rule or step.rule is not None

@@ -13,7 +13,14 @@ from clusterlab.content.sheets import loader
 from clusterlab.content.sheets.language.lines import exact_headers
 from simulation.scenarios.script import ScriptError
 
-NAMES = ("lesson", "scenario", "minutes", "title", *(f"title.{each}" for each in LANGUAGES))
+NAMES = (
+    "lesson",
+    "edition",
+    "scenario",
+    "minutes",
+    "title",
+    *(f"title.{each}" for each in LANGUAGES),
+)
 """The lesson comes first, because the cues may not parse without it."""
 INVISIBLE = re.compile("[\u200b\u2060\ufeff]")
 HEADER = re.compile(r"[#\uff03]([^:\uff1a]*)[:\uff1a](.*)")

@@ -1,6 +1,7 @@
 """A learner's attempt at a lesson's challenge, which is stored in `Run.challenge`."""
 
 import msgspec
+from django.dispatch import Signal
 
 from clusterlab.content.challenges.loader import SAMPLE_SEED, load_challenge
 from clusterlab.content.lessons.loader import Lesson
@@ -12,6 +13,9 @@ from clusterlab.lessons.runs import job_queue, run_labs
 from clusterlab.runtime.models import Pin
 
 TEST_PIN_PREFIX = "test/"
+
+check_access = Signal()
+"""Sent with the argument "run" when an action leaves a run in its challenge. A receiver may raise Refused."""
 
 
 class Attempt(msgspec.Struct):

@@ -27,9 +27,10 @@ MERGED_FIELDS = (
     "hints",
     "files",
     "marks",
-    "pins",
 )
-"""The dictionaries in which a run records progress."""
+"""The dictionaries in which a run records progress that holds in both editions of a lesson."""
+THROUGH_ENDING = "/ending"
+"""A limit that stops nobody. It tells the challenge that a class has covered the steps before it."""
 
 
 class ClassPosition(msgspec.Struct):
@@ -108,11 +109,15 @@ def transfer_run(run: Run, person: Person) -> None:
     """
     own = Run.objects.select_for_update().filter(person=person, lesson=run.lesson).first()
     if own is not None:
+        is_same_edition = _edition(own) is _edition(run)
+        # A class's limit is a position in the class's edition.
+        keeps_own = _progress(own) > _progress(run) >= 0 and (is_same_edition or not run.until)
         own.until, own.frozen = run.until, run.frozen
-        run, other = (own, run) if _progress(own) > _progress(run) >= 0 else (run, own)
+        run, other = (own, run) if keeps_own else (run, own)
         for name in MERGED_FIELDS:
             setattr(run, name, getattr(other, name) | getattr(run, name))
-        run.solved = list(dict.fromkeys([*other.solved, *run.solved]))
+        if is_same_edition:
+            _merge_labs(run, other)
         for line in other.commands:
             learner_work.record_command(run, line)
         task_outcomes.merge(run, other.task_outcomes)
@@ -122,32 +127,54 @@ def transfer_run(run: Run, person: Person) -> None:
     run.save()
 
 
-def _progress(run: Run) -> int:
-    """Return the index of a run's position in its lesson, or -1 if it's finished or the position is unknown."""
-    lesson, place = all_lessons().get(run.lesson), f"{run.step}/{run.phase}"
+def _merge_labs(run: Run, other: Run) -> None:
+    lesson, pins = _edition(run), dict(other.pins)
+    if run.challenge and lesson and (step := lesson.structure.challenge_step):
+        # A challenge's lab only suits its own variant.
+        pins.pop(step.id, None)
+    run.pins, run.challenge = pins | run.pins, run.challenge or other.challenge
+    run.solved = list(dict.fromkeys([*other.solved, *run.solved]))
+
+
+def _edition(run: Run) -> Lesson | None:
+    lesson = all_lessons().get(run.lesson)
+    return lesson and progress.edition_of(run, lesson)
+
+
+def _progress(run: Run) -> float:
+    """Return the share of its edition that a run has done, or -1 if it's finished or the position is unknown."""
+    lesson, place = _edition(run), f"{run.step}/{run.phase}"
     positions = lesson.positions() if lesson else []
-    return positions.index(place) if place in positions else -1
+    return positions.index(place) / len(positions) if place in positions else -1
 
 
 def join_lesson(person: Person, lesson: Lesson, moment: ClassPosition, until: str) -> Run:
-    """Move a learner to the class's position, unless they're already past it.
+    """Move a learner to the class's position, unless they're already past it in the class's edition.
 
     A step that starts with a fresh lab gets one. Any other step starts in a fork of the class's lab. Raise
     Refused if that pin hasn't been saved yet.
     """
     run = Run.objects.select_for_update().filter(person=person, lesson=lesson.name).first()
     run = run or Run(person=person, lesson=lesson.name)
-    run.until = until
+    is_same_edition = (_edition(run) or lesson).is_former == lesson.is_former
+    if not is_same_edition:
+        run.is_former, run.step, run.pins, run.solved = lesson.is_former, "", {}, []
     step = lesson.structure.step(moment.step) or lesson.structure.steps[0]
-    if _is_before(lesson, run, step.id):
+    run.until = until or (THROUGH_ENDING if step.challenge else "")
+    has_passed = (
+        step.challenge and is_same_edition and not run.step and task_outcomes.passed_at(run)
+    )
+    if _is_before(lesson, run, step.id) and not has_passed:
         run.answers = {**run.answers, **moment.answers}
         run.outcomes = {**run.outcomes, **moment.outcomes}
-        if step.start in (FIRST, NEW) or moment.lab is None:
+        if step.challenge:
+            progress.enter_step(run, lesson, step)
+        elif step.start in (FIRST, NEW) or moment.lab is None:
             run.link, run.pins = None, {}
-            run_labs.prepare_lab(run, lesson, step)
+            progress.enter_step(run, lesson, step)
         else:
             run_labs.switch_lab(run, forks.fork_lab(moment.lab, moment.pin))
-        progress.start_step(run, lesson, step)
+            progress.start_step(run, lesson, step)
     run.save()
     return run
 

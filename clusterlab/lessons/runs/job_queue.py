@@ -33,9 +33,14 @@ def pending(run: Run) -> str:
     return "" if "error" in run.job else str(run.job.get("kind", ""))
 
 
+def is_held(run: Run) -> bool:
+    """Return whether a run's job has to wait, because its new lab would escape a freeze or a takeover."""
+    return (run.frozen or run.taken) and pending(run) in (OPEN, REBUILD)
+
+
 def queue_if_due(run: Run) -> None:
     """Queue a run's job, unless that was done recently."""
-    if not pending(run) or run.job["due"] > clock.time():
+    if not pending(run) or is_held(run) or run.job["due"] > clock.time():
         return
     job = run.job = run.job | {"due": clock.time() + limits.JOB_RETRY_S}
 

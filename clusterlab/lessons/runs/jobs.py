@@ -51,6 +51,9 @@ def work(run_id: int, job_id: str) -> None:
         run = waiting.select_for_update(of=("self",)).first()
         if run is None:
             return
+        if job_queue.is_held(run):
+            waiting.update(job=run.job | {"due": 0})
+            return
         run.job = {}
         apply(run)
         run.save()

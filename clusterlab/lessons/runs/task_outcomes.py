@@ -36,6 +36,12 @@ def challenge_result(run: Run) -> str:
     return UNAIDED if UNAIDED_CHALLENGE in outcomes else str(outcomes.get(CHALLENGE, [""])[0])
 
 
+def passed_at(run: Run) -> float | None:
+    """Return the Unix time at which the learner first passed the challenge themselves, if they have."""
+    outcome, at = run.task_outcomes.get(CHALLENGE, ("", 0))
+    return float(at) if outcome == SOLVED else None
+
+
 def _outcome(run: Run, step: Step, used_solution: bool) -> str:
     outcome = SOLUTION if used_solution else SOLVED
     if run.had_instructor and any(

@@ -217,8 +217,10 @@ def start(request: HttpRequest, name: str) -> HttpResponse:
         if old is not None:
             run.missed, run.done_at, run.until = old.missed, old.done_at, old.until
             run.task_outcomes = old.task_outcomes
+            # A class's limit is a position in the class's edition.
+            run.is_former = old.is_former and bool(old.until)
             old.delete()
-        progress.start_run(run, found)
+        progress.start_run(run, progress.edition_of(run, found))
         if "challenge" in request.POST:
             challenge_actions.jump_to_challenge(run, found)
         run.save()
@@ -272,6 +274,8 @@ def _apply(request: HttpRequest, run: Run, lesson: Lesson, asked: actions.Action
     run = Run.objects.select_for_update(of=("self",)).get(pk=run.pk)
     before, job = run.link_id, run.job.get("id")
     actions.apply_action(run, lesson, asked)
+    if run.phase == "challenge":
+        challenge.check_access.send(Run, run=run)
     new_job = job_queue.pending(run) if run.job.get("id") != job else ""
     if new_job and not try_consume_as(
         f"person-{run.person_id}", "job", lesson_limits.JOBS_PER_HOUR

@@ -61,9 +61,10 @@ function needs(page, rows) {
 /** A copy of the shared lab has no goal to reach, so there we count who has started. */
 function classProgress(rows) {
   const isLesson = rows.some((row) => row.of);
-  const count = rows.filter((row) => (isLesson ? row.finished : row.last)).length;
+  const isChallenge = rows.some((row) => row.challenge);
+  const count = rows.filter((row) => (isChallenge ? row.solved : isLesson ? row.finished : row.last)).length;
   const counts = { n: number(count), of: number(rows.length) };
-  const text = isLesson ? t("{n} of {of} finished", counts) : t("{n} of {of} started", counts);
+  const text = isChallenge ? t("{n} of {of} passed the challenge", counts) : isLesson ? t("{n} of {of} finished", counts) : t("{n} of {of} started", counts);
   return h("div", { class: "class-progress" }, h("b", { class: "num" }, text),
     h("span", { "aria-hidden": true }, h("i", { style: { width: `${(100 * count) / rows.length}%` } })));
 }
@@ -125,6 +126,7 @@ function needOf(row, now) {
   const since = (at) => passed(now - at);
   if (row.need === "hand") return t("hand raised for {span}", { span: since(row.hand) });
   if (row.need === "failed") return t("needs to retry");
+  if (row.challenge && row.phase === "challenge") return t("stuck on the challenge");
   return t("{span} on step {n}", { span: since(row.since), n: row.step });
 }
 
@@ -133,11 +135,19 @@ const passed = (seconds) => (seconds < 60 ? span(Math.max(0, seconds) * 1000) : 
 
 /** Say that a student is done, or else what went wrong, or else what they did last. */
 function status(row) {
-  const { near, error } = row;
+  const { near, error, challenge } = row;
+  if (challenge?.result) return h("p", { class: "finished" }, tick(), passOf(challenge));
+  if (challenge && row.finished) return h("p", null, t("Skipped the challenge"));
+  const tested = challenge?.of > 0 && h("p", null, t("Test {tests}: {passed} of {of} checks passed", challenge));
   if (row.finished) return h("p", { class: "finished" }, tick(), row.solved ? t("Solved the task") : t("Reached the end"));
-  if (error) return [h("p", null, activity(row)), h("p", { class: "last-error", title: error }, error)];
+  if (error) return [tested, h("p", null, activity(row)), h("p", { class: "last-error", title: error }, error)];
   const explanation = near && said(near.text)?.[0];
-  return h("p", null, explanation ? written(explanation, near.values, near.step) : activity(row));
+  return [tested, h("p", null, explanation ? written(explanation, near.values, near.step) : activity(row))];
+}
+
+function passOf({ result }) {
+  if (result === "solution") return t("Passed the challenge after seeing its solution");
+  return result === "helped" ? t("Passed the challenge with an instructor’s help") : t("Passed the challenge");
 }
 
 function activity({ last, failing }) {
@@ -172,7 +182,7 @@ function chips(page, rows) {
     const isOpen = page.opened === row.id && !isUp(row);
     return h("li", { key: row.id, class: `${row.here ? "" : "away"} ${isOpen ? "opened" : ""}` },
       h("button", { type: "button", "aria-expanded": String(isOpen), onclick: () => page.open(row.id) },
-        (page.isAsking ? row.answered : row.finished) && tick(), h("b", null, row.name), !row.here && h("small", null, t("away")), h("span", null, row.seat)),
+        (page.isAsking ? row.answered : row.challenge ? row.solved : row.finished) && tick(), h("b", null, row.name), !row.here && h("small", null, t("away")), h("span", null, row.seat)),
       isOpen && !row.here && h("p", null, t("offline for {span}", { span: passed(page.room.now() - row.left) })),
       isOpen && acts(page, row));
   }));

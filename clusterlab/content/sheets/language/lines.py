@@ -10,7 +10,8 @@ from simulation.scenarios import script
 from simulation.shell.limits import LINE_CHARACTERS_MAX
 from simulation.shell.parser import find_incomplete
 
-HEADERS = ("title", "lesson", "scenario", "minutes")
+HEADERS = ("title", "lesson", "edition", "scenario", "minutes")
+CURRENT_EDITION = "current"
 KEYWORDS = (
     *("cue", "note", "show", "quote", "ask", "answer", "when", "right", "recall", "do", "mark"),
     *("run", "wait", "until", "own", "together", "start-over", "view", "rows", "columns"),

@@ -7,12 +7,17 @@ from contextlib import contextmanager
 from django.utils.translation import gettext
 
 from clusterlab.content.languages import LANGUAGES
-from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.content.lessons.registry import Lesson, all_lessons
 from clusterlab.content.sheets import limits
 from clusterlab.content.sheets.cues import Cue, Sheet
 from clusterlab.content.sheets.language import commands, files, flow, questions, screens
 from clusterlab.content.sheets.language.draft import CueSource, Draft, UnknownLesson
-from clusterlab.content.sheets.language.lines import Line, exact_headers, read_lines
+from clusterlab.content.sheets.language.lines import (
+    CURRENT_EDITION,
+    Line,
+    exact_headers,
+    read_lines,
+)
 from clusterlab.content.sheets.language.mistakes import mistake, suggest
 from simulation.scenarios import catalogue
 from simulation.scenarios.script import ScriptError
@@ -53,8 +58,23 @@ NEEDS_ARGUMENT = {*HANDLERS, "$"} - {"own", "together", "start-over", "reveal", 
 
 
 def read_draft(text: str, manifests: Mapping[str, str] = {}) -> Draft:
-    """Parse a cue sheet. Manifests count as files unless the sheet or its lesson has one of the same name."""
-    draft = Draft(Sheet({}), None, dict(manifests))
+    """Parse a cue sheet. Manifests count as files unless the sheet or its lesson has one of the same name.
+
+    A sheet that doesn't ask for the current edition may predate its lesson's rewrite. It gets the former
+    edition, unless its cues fit the current one better.
+    """
+    headers = {name: value for name, (_, value) in exact_headers(text).items()}
+    lesson = all_lessons().get(headers.get("lesson", ""))
+    if not (lesson and lesson.former) or headers.get("edition", "").lower() == CURRENT_EDITION:
+        return _read_for(lesson, text, manifests)
+    former = _read_for(lesson.former, text, manifests)
+    if not former.errors:
+        return former
+    return min(former, _read_for(lesson, text, manifests), key=lambda draft: len(draft.errors))
+
+
+def _read_for(lesson: Lesson | None, text: str, manifests: Mapping[str, str]) -> Draft:
+    draft = Draft(Sheet({}, edition=lesson), lesson, dict(manifests))
     lines: list[Line] = []
     with _collecting(draft):
         lines = _read_within_limits(text)
@@ -112,7 +132,6 @@ def _read_within_limits(text: str) -> list[Line]:
 def _read_headers(draft: Draft, headers: dict[str, tuple[int, str]]) -> None:
     sheet, lessons = draft.sheet, all_lessons()
     number, sheet.lesson = headers.get("lesson", (0, ""))
-    draft.lesson = lessons.get(sheet.lesson)
     if sheet.lesson and draft.lesson is None:
         text = gettext('Unknown lesson "{name}".').format(name=sheet.lesson)
         draft.errors.append(mistake(number, text, suggest(sheet.lesson, list(lessons))))

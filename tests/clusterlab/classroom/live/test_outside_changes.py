@@ -31,6 +31,7 @@ def send(person: Learner | Hall, method: str, url: str, body: Any = None) -> Non
     person.serve()
 
 
+@pytest.mark.usefixtures("former_lessons")
 def test_a_request_from_outside_reaches_a_lessons_goal() -> None:
     learner = Learner("you-only-say-how-many")
     learner.begin()

@@ -2,9 +2,11 @@
 
 import re
 import shutil
+from itertools import pairwise
 from pathlib import Path
 from typing import Any
 
+import msgspec
 import pytest
 from django.urls import reverse
 
@@ -25,6 +27,22 @@ from tests.clusterlab.lesson_copies import edit
 
 DEPLOYMENTS, INGRESS = "you-only-say-how-many", "the-way-in-from-outside"
 QUORUM = "why-three-not-four"
+NOTES = {
+    DEPLOYMENTS: "[template/do]\nedit cart:1.4 => cart:1.5\nnote It works like a thermostat.",
+    INGRESS: "[own/do]\nown\n[rule/after]\nshow The longest path wins.",
+    QUORUM: "[tie/predict]\npicture odd/say\n[island/verdict]\nnote {c}\nnote.ko {c}",
+}
+
+
+@pytest.fixture
+def sample_notes(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Serve three lessons with these notes, in their former editions, whose steps never change."""
+    lessons = {}
+    for name, text in NOTES.items():
+        lesson = all_lessons()[name].former or all_lessons()[name]
+        notes = speaker_notes.NotesParser("", lesson.structure, lesson.files).read(text, False)
+        lessons[name] = msgspec.structs.replace(lesson, notes=notes)
+    monkeypatch.setattr(registry, "_look", lambda: registry.ScanResult(lessons=lessons))
 
 
 def class_of(name: str) -> Sheet:
@@ -55,7 +73,7 @@ def test_every_lesson_is_a_class_with_notes_and_timing(lesson: Lesson) -> None:
     minutes = [cue.minute for cue in sheet.cues]
     with_notes = [cue for cue in sheet.cues if {*cue.note, *cue.after} == {"en", "ko"}]
     asked = {cue.question.key for cue in sheet.cues if cue.question}
-    predictions = {step.id for step in lesson.structure.steps if step.predict}
+    predictions = {step.id for step in lesson.structure.main_steps if step.predict}
 
     assert minutes == sorted(set(minutes)) and minutes[-1] < sheet.minutes <= 90
     assert len(with_notes) > len(sheet.cues) / 2
@@ -63,9 +81,12 @@ def test_every_lesson_is_a_class_with_notes_and_timing(lesson: Lesson) -> None:
     assert predictions == {cue.recall for cue in sheet.cues if cue.recall}
     assert not re.search(r"\{[a-d]\}", generator.generate_for_lesson(lesson))
     assert all(f"{id}/verdict" in lesson.notes for id in predictions)
-    assert sum(cue.own is not None for cue in sheet.cues) == sum(cue.together for cue in sheet.cues)
+    assert all(after.together or after.own for cue, after in pairwise(sheet.cues) if cue.own)
+    if challenge := lesson.structure.challenge_step:
+        assert sheet.cues[-2].own and sheet.cues[-2].step == challenge.id
 
 
+@pytest.mark.usefixtures("sample_notes")
 def test_a_task_shows_its_yaml_before_the_lab_changes_and_then_the_changed_line() -> None:
     before, after = [cue for cue in cues_of(DEPLOYMENTS, "template") if cue.display]
 
@@ -75,6 +96,7 @@ def test_a_task_shows_its_yaml_before_the_lab_changes_and_then_the_changed_line(
     assert "cart:1.5" in after.parts[0].files["cart.yaml"]
 
 
+@pytest.mark.usefixtures("sample_notes")
 def test_a_command_is_shown_first_and_its_output_stays_for_the_question() -> None:
     task, run, question, explanation = cues_of(INGRESS, "warned")
 
@@ -83,6 +105,7 @@ def test_a_command_is_shown_first_and_its_output_stays_for_the_question() -> Non
     assert question.output == explanation.output == "keep"
 
 
+@pytest.mark.usefixtures("sample_notes")
 def test_self_paced_work_is_followed_by_the_solution() -> None:
     task, solution, _ = cues_of(INGRESS, "own")
 
@@ -91,20 +114,25 @@ def test_self_paced_work_is_followed_by_the_solution() -> None:
     assert solution.together and marked(solution) == ["- path: /", "port: {number: 80}"]
 
 
+@pytest.mark.usefixtures("sample_notes")
 def test_a_step_that_rewinds_the_lab_keeps_what_came_before() -> None:
     name = cues_of(DEPLOYMENTS, "night")[0].bookmark
 
     assert name and cues_of(DEPLOYMENTS, "record")[0].revisit == name
 
 
+@pytest.mark.usefixtures("sample_notes")
 def test_the_closing_cue_returns_to_the_picture_that_the_rule_is_about() -> None:
     *earlier, closing = class_of(QUORUM).cues
-    (table,) = [cue for cue in earlier if cue.step == "odd" and cue.phase == "say" and cue.show]
+    step = next(step for step in all_lessons()[QUORUM].structure.steps if step.rule)
+    about = tuple((step.rule.about or f"{step.id}/rule").split("/"))
+    pictured = next(cue for cue in earlier if (cue.step, cue.phase) == about and cue.show)
 
-    assert (closing.step, closing.phase) == ("odd", "say")
-    assert table.bookmark and closing.revisit == table.bookmark
+    assert (closing.step, closing.phase) == about
+    assert pictured.bookmark and closing.revisit == pictured.bookmark
 
 
+@pytest.mark.usefixtures("sample_notes")
 def test_a_result_gets_its_own_cue_with_a_note_that_quotes_the_wrong_answers() -> None:
     _, run, result, _ = cues_of(QUORUM, "island")
 
@@ -113,19 +141,24 @@ def test_a_result_gets_its_own_cue_with_a_note_that_quotes_the_wrong_answers() -
     assert "C(“각자 리더를 뽑아서 양쪽 모두”)" in to_plain_text(result.after["ko"][0])
 
 
+@pytest.mark.usefixtures("sample_notes")
 def test_notes_can_replace_a_picture_that_contradicts_the_question() -> None:
     sheet = class_of(QUORUM)
     asks = next(n for n, cue in enumerate(sheet.cues) if cue.question and cue.question.key == "tie")
 
-    assert "election" not in describe_view(sheet, asks, True)["figures"][0]
-    assert "election" in describe_view(sheet, asks + 1, True)["figures"][0]
+    structure = all_lessons()[QUORUM].structure
+
+    for cue, step in ((asks, "odd"), (asks + 1, "tie")):
+        figures = structure.view_of(structure.step(step)).figures
+        assert describe_view(sheet, cue, True)["figures"] == list(figures)
 
 
+@pytest.mark.usefixtures("sample_notes")
 def test_class_wording_replaces_text_about_the_learners_own_screen() -> None:
     cue = cues_of(INGRESS, "rule")[-1]
 
     assert cue.phase == "after"
-    assert "address bar" not in " ".join(map(to_plain_text, cue.show["en"]))
+    assert to_plain_text(cue.show["en"][0]) == "The longest path wins."
 
 
 def test_only_known_values_are_filled_into_a_command() -> None:
@@ -140,12 +173,15 @@ def test_students_do_the_final_project_on_their_own() -> None:
     hall = Hall(generator.generate_for_lesson(all_lessons()["project"]))
     student = hall.join("gold tern")
 
-    hall.do("next")
+    while hall.room.mode != "own":
+        assert hall.state()["next"]["do"] == "go"
+        hall.do("next")
     student.post(f"/class/{hall.id}/own")
     run = Run.objects.get(lesson="project")
-    assert (run.step, run.until) == ("publish", "")
+    assert run.step == hall.state()["cue"]["step"] and hall.room.until == ""
     assert student.get("/lesson/project").status_code == 200
-    hall.do("next")
+    for _ in range(2):
+        hall.do("next")
     assert (hall.room.mode, hall.state()["next"]["do"]) == ("together", "end")
 
 
@@ -197,6 +233,7 @@ def test_a_lesson_in_one_language_needs_notes_in_only_one(school: Path) -> None:
 
 
 @pytest.mark.django_db
+@pytest.mark.usefixtures("sample_notes")
 def test_the_notes_page_shows_a_lessons_notes_and_files() -> None:
     _, browser = an_instructor()
 

@@ -1,0 +1,110 @@
+"""Classes and cue sheets from before a lesson's rewrite keep its former edition."""
+
+from pathlib import Path
+
+import pytest
+from django.db import transaction
+
+from clusterlab.accounts.models import Person
+from clusterlab.content.sheets import checker, headers, loader
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import class_control
+from tests.clusterlab.classroom.members.test_students import start_lesson, table
+from tests.clusterlab.classroom.school import Hall
+from tests.clusterlab.classroom.test_classroom import taught
+from tests.clusterlab.learner import LESSON, Learner
+
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+FORMER, CURRENT = f"# lesson: {LESSON}\n", f"# lesson: {LESSON}\n# edition: current\n"
+
+
+@pytest.mark.parametrize(
+    ("text", "is_former"),
+    [
+        ("cue\nask plug", True),
+        ("# edition: spring term\ncue\nask plug", True),
+        ("# Edition: Current\ncue\nask plug", False),
+        ("cue\nown your-turn", False),
+    ],
+)
+def test_a_sheet_gets_the_edition_that_it_was_written_for(text, is_former):
+    assert loader.parse_sheet(headers.normalize(FORMER + text)).edition.is_former == is_former
+
+
+def test_a_typo_is_the_only_error_in_a_sheet_for_either_edition():
+    for step in ("again", "faster"):
+        (problem,) = checker.quick_check(f"{FORMER}cue\ndo {step}\ndo plgu", {})
+        assert "plgu" in problem.text
+
+
+def test_a_released_sheet_plays_to_its_end():
+    hall = Hall(Path(__file__).with_name("released_sheet.txt").read_text(encoding="utf-8"))
+
+    assert taught(hall) == [] and hall.room.questions.filter(key="wait/see").exists()
+
+
+@pytest.mark.parametrize(("head", "place"), [(FORMER, (2, 10)), (CURRENT, (3, 9))])
+def test_a_student_from_the_other_edition_follows_the_class(head, place):
+    hall, learner = Hall(f"{head}cue\nown plug until plug/do"), Learner()
+    learner.client, learner.host = hall.join("Ada"), hall.host
+    learner.begin()
+    Run.objects.update(is_former=head == CURRENT, step="told", phase="rule")
+
+    learner.client.post(f"/class/{hall.id}/own")
+    learner.look()
+
+    assert (learner.state["number"], learner.state["of"]) == place
+    assert list(Run.objects.get().pins) == ["plug"]
+    learner.begin()
+    assert learner.state["of"] == place[1]
+
+
+def test_results_keep_their_step_numbers_when_a_student_moves_on_to_the_challenge():
+    hall = Hall(f"{FORMER}cue\nown again until again/after")
+    learner = start_lesson(hall, "Ada")
+    learner.act("hint", n=1)
+    hall.do("end")
+    before = table(hall)["Ada"]
+
+    learner.begin(challenge="1")
+
+    assert learner.state["phase"] == "challenge"
+    assert (before["step"], before["total steps"]) == ("7", "10")
+    assert table(hall)["Ada"] == before
+
+
+def merge(own: dict, incoming: dict) -> Run:
+    first, second = (
+        Run.objects.create(person=Person.new()[0], lesson=LESSON, **fields)
+        for fields in (own, incoming)
+    )
+    with transaction.atomic():
+        class_control.transfer_run(second, first.person)
+    return Run.objects.get()
+
+
+@pytest.mark.parametrize(("until", "step"), [("", "again"), ("plug/do", "plug")])
+def test_merged_runs_share_their_credit_but_not_the_other_editions_labs(until, step):
+    passed = {"/challenge": ["solved", 1]}
+
+    run = merge(
+        {"is_former": True, "step": "again", "phase": "do", "pins": {"again": "a"}},
+        {
+            "step": "plug",
+            "phase": "do",
+            "pins": {"plug": "b"},
+            "until": until,
+            "task_outcomes": passed,
+        },
+    )
+
+    assert (run.step, list(run.pins), run.is_former) == (step, [step], step == "again")
+    assert run.task_outcomes == passed
+
+
+def test_a_merged_challenge_keeps_the_variant_of_its_lab():
+    run = merge(
+        {"pins": {"your-turn": "a"}, "challenge": {"seed": 7}}, {"step": "plug", "phase": "do"}
+    )
+
+    assert (run.pins, run.challenge) == ({"your-turn": "a"}, {"seed": 7})
