@@ -1,17 +1,21 @@
-"""Middleware that refuses free play and kubeconfigs while a person is taking an exam."""
+"""Middleware that refuses free play, challenges and kubeconfigs while a person is taking an exam."""
 
 from collections.abc import Callable
 
 import msgspec
+from django.dispatch import receiver
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.utils.translation import gettext
 
 from clusterlab.accounts import visitors
 from clusterlab.kubeapi.views import error
 from clusterlab.labs.caching import disable_caching
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import challenge
 from clusterlab.lessons.runs.actions import Action
 from clusterlab.practice import attempts
 from clusterlab.practice.catalog_views import resume_exam_page
+from simulation.kernel.reasons import Refused
 
 OPENS_LAB = ("landing", "latest-lab", "start-over")
 """The names of the routes that open a free lab when they get a POST."""
@@ -44,9 +48,25 @@ class ExamGuard:
         return disable_caching(resume_exam_page(request, exam, 409))
 
 
+@receiver(challenge.check_access, sender=Run)
+def refuse_challenge(run: Run, **_: object) -> None:
+    """Refuse any action in or into a challenge, because its task may be one of the exam's."""
+    if attempts.running_exam(run.person):
+        raise Refused("exam-running")
+
+
+def _is_in_challenge(request: HttpRequest) -> bool:
+    person, name = visitors.get_person(request), request.resolver_match.kwargs["name"]
+    return person is not None and person.runs.filter(lesson=name, phase="challenge").exists()
+
+
 def _is_closed(request: HttpRequest, route: str) -> bool:
     if request.method != "POST":
-        return route == "lab"
+        return (
+            _is_in_challenge(request) if route == "lesson" else route in ("lab", "lesson-recording")
+        )
+    if route == "lesson-start":
+        return "challenge" in request.POST
     if route != LESSON_ACTION:
         return route in (*OPENS_LAB, KUBECONFIG)
     try:

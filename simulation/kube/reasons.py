@@ -252,7 +252,7 @@ WEB: dict[str, str] = {
     "nothing-due": "There are no upcoming events, so nothing will happen until you make a change",
     "time-is-up": "Time’s up, so this command didn’t run",
     "exam-no-trace": "The request command isn’t available during an exam; use curl instead",
-    "exam-running": "Free play isn’t available during an exam; submit the exam first",
+    "exam-running": "Free play and challenges aren’t available during an exam; submit the exam first",
     "exam-terminal-only": "During an exam, you can use only the terminal and the editor",
     "only-looking": "This link is view-only",
     "only-owner": "Only the lab’s owner can do that",

@@ -13,6 +13,7 @@ from clusterlab.accounts.models import ApiKey, Person
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.labs import examinee
 from clusterlab.labs.protocol import build_host_message
+from clusterlab.lessons.models import Run
 from clusterlab.practice.models import DRILL, EXAM, Attempt
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.labs.lifecycle import open_lab
@@ -184,3 +185,32 @@ def test_a_lesson_offers_no_free_play_during_an_exam() -> None:
 
     assert free.json()["refused"]["key"] == "exam-running"
     assert malformed.status_code == 400
+
+
+def test_no_challenge_opens_during_an_exam() -> None:
+    learner = Learner()
+    learner.begin()
+    Run.objects.update(step="faster", phase="after")
+    start_attempt(learner.client)
+
+    assert learner.client.post(f"{learner.lesson}/start", {"challenge": "1"}).status_code == 409
+    assert learner.act("next", at="faster/after").json()["refused"]["key"] == "exam-running"
+    assert (Run.objects.get().step, Run.objects.get().job) == ("faster", {})
+    assert learner.client.get(learner.lesson).status_code == 200
+
+
+@pytest.mark.slow
+def test_an_open_challenge_waits_until_the_exam_is_over() -> None:
+    learner = Learner()
+    learner.begin(challenge="1")
+    before = Run.objects.get().challenge
+    start_attempt(learner.client)
+
+    for action in ("test", "hint", "solution", "watch", "variant", "poll"):
+        assert learner.act(action, n=1).json()["refused"]["key"] == "exam-running"
+    for path in ("", "/recording/serving"):
+        assert learner.client.get(learner.lesson + path).status_code == 409
+    assert Run.objects.get().challenge == before
+
+    Attempt.objects.update(finished_at=timezone.now())
+    assert learner.act("hint", n=1).json()["challenge"]["hints"]
