@@ -170,6 +170,8 @@ class Assignment(models.Model):
     kind = models.CharField(max_length=10)
     items: Any = models.JSONField(default=list)
     """The names of its lessons or tasks."""
+    challenges: Any = models.JSONField(default=list, db_default=[])
+    """The lessons that had a challenge when they were assigned (grades/lesson_rules.py)."""
     weights: Any = models.JSONField(default=dict)
     """Each task's points when it was assigned. A lesson has a weight of 1."""
     points = models.FloatField()
@@ -249,11 +251,13 @@ class LessonRecord(models.Model):
     student = models.ForeignKey(Student, on_delete=models.CASCADE, related_name="lesson_records")
     lesson = models.CharField(max_length=100)
     completed_at = models.DateTimeField(null=True)
-    """When they had reached the end and solved every task themselves."""
+    """When they had passed the challenge, or reached the end and solved every graded step themselves."""
+    passed_at = models.DateTimeField(null=True)
+    """When they first passed the challenge themselves."""
     is_finished = models.BooleanField(default=False)
     """They have reached the end, possibly with help."""
     tasks: Any = models.JSONField(default=dict)
-    """The best outcome of each step that has a goal, as in classroom/members/student_work.py."""
+    """The best outcome of each goal and challenge by step, as in classroom/members/student_work.py."""
     wrong_answers: Any = models.JSONField(default=dict)
     """Their first answer to each prediction that they got wrong, by step. It never affects a grade."""
     commands: Any = models.JSONField(default=list)

@@ -9,7 +9,7 @@ from django.utils.translation import gettext
 from clusterlab.courses import limits
 from clusterlab.courses.assignments import content
 from clusterlab.courses.form_fields import TitleField, day_field, number_field, with_error
-from clusterlab.courses.grades import scoring
+from clusterlab.courses.grades import lesson_rules, scoring
 from clusterlab.courses.models import EXAM, LESSONS, TASKS, Assignment, Course, LessonRecord
 from clusterlab.practice.selection import pick_exam
 
@@ -211,6 +211,10 @@ class AssignmentForm(forms.Form):
         data, assignment = self.cleaned_data, self.instance
         kind, items = data["kind"], data["items"]
         weights = {each.name: each.weight for each in items}
+        earlier = assignment.items if assignment.kind == LESSONS else []
+        added = lesson_rules.with_challenges(name for name in weights if name not in earlier)
+        kept = [name for name in assignment.challenges if name in weights]
+        assignment.challenges = kept + added if kind == LESSONS else []
         # An exam that has started numbers its tasks in this order.
         if set(weights) != set(assignment.items):
             assignment.items = list(weights)

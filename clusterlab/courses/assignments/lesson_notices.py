@@ -12,12 +12,12 @@ from clusterlab.classroom.members.student_work import step_number
 from clusterlab.content.lessons.registry import Lesson, all_lessons
 from clusterlab.courses.access import signed_in_students
 from clusterlab.courses.assignments import assigned_work
-from clusterlab.courses.grades import lesson_credit, scoring
-from clusterlab.courses.models import LESSONS, Assignment, LessonRecord, Student
-from clusterlab.lessons.models import Run
+from clusterlab.courses.grades import scoring
+from clusterlab.courses.grades.lesson_rules import Standing, load_standing
+from clusterlab.courses.models import LESSONS, Assignment, Student
 from clusterlab.lessons.runs import run_labs
 
-Assigned = tuple[Student, Assignment, LessonRecord | None]
+Assigned = tuple[Student, Assignment, Standing]
 
 
 def assigned_lesson(request: HttpRequest) -> dict[str, Any]:
@@ -31,14 +31,12 @@ def _describe(request: HttpRequest) -> dict[str, Any] | None:
     assigned = _assignments(request, lesson) if lesson else []
     if lesson is None or not assigned:
         return None
-    return {"name": lesson.name, "steps": _unsolved_steps(lesson, assigned)}
+    return {"name": lesson.name, "steps": _unsolved_steps(assigned)}
 
 
-def _unsolved_steps(lesson: Lesson, assigned: list[Assigned]) -> str:
-    numbers = {
-        n for _, _, record in assigned for n in lesson_credit.remaining_steps(record, lesson)
-    }
-    return " ".join(lesson.structure.steps[n - 1].id for n in sorted(numbers))
+def _unsolved_steps(assigned: list[Assigned]) -> str:
+    steps = (step for _, _, standing in assigned for step in standing.remaining.values())
+    return " ".join(dict.fromkeys(step.id for step in steps))
 
 
 @never_cache
@@ -51,45 +49,46 @@ def show_credit(request: HttpRequest, name: str) -> HttpResponse:
         raise Http404
     return JsonResponse(
         {
-            "notices": [_notice(lesson, *each) for each in assigned],
-            "steps": _unsolved_steps(lesson, assigned),
-            "isFinished": any(record and record.is_finished for _, _, record in assigned),
+            "notices": [_notice(*each) for each in assigned],
+            "steps": _unsolved_steps(assigned),
+            "isFinished": any(each.record and each.record.is_finished for _, _, each in assigned),
         }
     )
 
 
-def redo_button(
-    student: Student, lesson: Lesson, record: LessonRecord | None
-) -> dict[str, str] | None:
-    """Describe the button for the first graded step that a student has left to solve after reaching the end."""
-    numbers, steps = lesson_credit.remaining_steps(record, lesson), lesson.structure.steps
-    if not (record and record.is_finished and numbers):
+def redo_button(standing: Standing) -> dict[str, str] | None:
+    """Describe the button for the challenge or the first graded step that is left after reaching the end."""
+    record, run, lesson = standing.record, standing.run, standing.edition
+    if not (lesson and record and record.is_finished) or standing.completed_at:
         return None
-    number, step = numbers[0], steps[numbers[0] - 1]
-    run = Run.objects.filter(person=student.person_id, lesson=lesson.name).first()
+    url = f"/lesson/{lesson.name}/start"
+    if standing.needs_challenge and standing.challenge:
+        label = gettext("Take the challenge")
+        return {"url": url, "field": "challenge", "step": standing.challenge.id, "label": label}
+    if not standing.remaining:
+        return None
+    number, step = next(iter(standing.remaining.items()))
     if run and step.id in run_labs.available_pins(run):
         label = gettext("Redo step %(n)s")
-    elif run and step_number(run, steps) < number:
+    elif run and step_number(run, lesson.structure.steps) < number:
         # They have already started over, and will get there by continuing.
         return None
     else:
         label = gettext("Start over to redo step %(n)s")
-    return {"url": f"/lesson/{lesson.name}/start", "step": step.id, "label": label % {"n": number}}
+    return {"url": url, "field": "redo", "step": step.id, "label": label % {"n": number}}
 
 
 def _assignments(request: HttpRequest, lesson: Lesson) -> list[Assigned]:
     return [
-        (student, assignment, student.lesson_records.filter(lesson=lesson.name).first())
+        (student, assignment, load_standing(student, assignment, lesson.name))
         for student in signed_in_students(request)
         for assignment in student.course.assignments.filter(kind=LESSONS)
         if lesson.name in assignment.items and scoring.has_opened(assignment)
     ]
 
 
-def _notice(
-    lesson: Lesson, student: Student, assignment: Assignment, record: LessonRecord | None
-) -> dict[str, Any]:
-    completed_at = record.completed_at if record else None
+def _notice(student: Student, assignment: Assignment, standing: Standing) -> dict[str, Any]:
+    completed_at = standing.completed_at
     due_at = assigned_work.due_date(student, assignment)
     is_late = bool(completed_at and due_at and completed_at > due_at)
     counts = completed_at is not None and (assignment.accepts_late or not is_late)
@@ -104,8 +103,8 @@ def _notice(
         text = gettext("The due date has passed, and this assignment doesn’t accept late work.")
     else:
         title = gettext("This lesson doesn’t count toward “%(title)s” yet")
-        text = _next_step(lesson_credit.remaining_steps(record, lesson))
-        redo = redo_button(student, lesson, record)
+        text = _next_step(standing)
+        redo = redo_button(standing)
     return {
         "counts": counts,
         "title": title % {"title": assignment.title},
@@ -116,11 +115,16 @@ def _notice(
     }
 
 
-def _next_step(steps: list[int]) -> str:
+def _next_step(standing: Standing) -> str:
+    if standing.needs_challenge:
+        return gettext("To get credit, pass the challenge yourself, without opening its solution.")
+    steps = list(standing.remaining)
     if not steps:
         return gettext("Continue to the end of the lesson.")
     if len(steps) == 1:
         text = gettext("To get credit, solve step %(steps)s yourself.")
     else:
         text = gettext("To get credit, solve steps %(steps)s yourself.")
+    if standing.challenge:
+        text += " " + gettext("You can pass the challenge instead.")
     return str(text % {"steps": ", ".join(map(str, steps))})

@@ -6,8 +6,11 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils.translation import get_language, gettext, gettext_noop
 
-from clusterlab.content.lessons.registry import Lesson, all_lessons
+from clusterlab.classroom.results.report import describe_challenge
+from clusterlab.content.lessons.registry import Lesson
+from clusterlab.content.lessons.schema import Step
 from clusterlab.courses.assignments import content
+from clusterlab.courses.grades import lesson_rules
 from clusterlab.courses.grades.misconceptions import without_values
 from clusterlab.courses.grades.submissions import best_share
 from clusterlab.courses.models import Assignment, LessonRecord, Student
@@ -29,24 +32,29 @@ OUTCOMES = {
 
 def lesson_cards(student: Student, assignment: Assignment) -> list[dict[str, Any]]:
     """Describe a student's work in each of an assignment's lessons."""
-    records = {each.lesson: each for each in student.lesson_records.all()}
     with_lab = set(_runs(student, assignment).values_list("lesson", flat=True))
-    lessons, cards = all_lessons(), []
+    cards = []
     for name in assignment.items:
-        lesson, record = lessons.get(name), records.get(name)
+        standing = lesson_rules.load_standing(student, assignment, name)
+        lesson, record, challenge = standing.edition, standing.record, standing.challenge
         cards.append(
             {
                 "name": name,
                 "title": lesson.words[get_language()].title if lesson else name,
                 "record": record,
-                "goals": _goals(lesson, record) if lesson and record else [],
+                "completed_at": standing.completed_at,
+                "needs_challenge": standing.needs_challenge,
+                "challenge": record
+                and challenge
+                and describe_challenge(record.tasks.get(challenge.id, "")),
+                "goals": _goals(lesson, record, standing.steps) if lesson and record else [],
                 "has_lab": name in with_lab,
             }
         )
     return cards
 
 
-def _goals(lesson: Lesson, record: LessonRecord) -> list[dict[str, Any]]:
+def _goals(lesson: Lesson, record: LessonRecord, graded: dict[int, Step]) -> list[dict[str, Any]]:
     steps = lesson.words[get_language()].steps
     return [
         {
@@ -57,8 +65,7 @@ def _goals(lesson: Lesson, record: LessonRecord) -> list[dict[str, Any]]:
                 OUTCOMES.get(record.tasks.get(step.id), gettext_noop("Not solved yet"))
             ),
         }
-        for number, step in enumerate(lesson.structure.steps, 1)
-        if step.do and step.do.goal
+        for number, step in graded.items()
     ]
 
 

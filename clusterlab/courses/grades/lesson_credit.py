@@ -1,36 +1,28 @@
 """Keeps each student's LessonRecords up to date.
 
-A lesson is complete when the student has reached its end and solved every task themselves. Credit only
-accumulates, so going back or starting over never loses any.
+lesson_rules.py says what counts. Credit only accumulates, so going back or starting over never loses any.
 """
 
+from collections.abc import Sequence
 from datetime import UTC, datetime
 from typing import Any
 
-from django.db.models.signals import post_save
+from django.apps import AppConfig
+from django.db.migrations import Migration
+from django.db.models.signals import post_migrate, post_save
 from django.dispatch import receiver
 from django.forms import model_to_dict
 
 from clusterlab.classroom.members import student_work
 from clusterlab.content.lessons.registry import Lesson, all_lessons
+from clusterlab.courses.grades import lesson_rules
 from clusterlab.courses.models import LessonRecord, Student
 from clusterlab.courses.roster.sign_in import signed_in
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import progress, task_outcomes
 from clusterlab.lessons.runs.actions import UNSURE
 from clusterlab.lessons.runs.task_outcomes import SOLVED
-
-
-def remaining_steps(record: LessonRecord | None, lesson: Lesson) -> list[int]:
-    """Return the numbers of the steps that a student still has to solve themselves."""
-    if record is not None and record.completed_at is not None:
-        return []
-    outcomes = record.tasks if record else {}
-    return [
-        number
-        for number, step in enumerate(lesson.structure.steps, 1)
-        if step.do and step.do.goal and outcomes.get(step.id) != SOLVED
-    ]
 
 
 @receiver(post_save, sender=Run)
@@ -55,16 +47,36 @@ def record_earlier_work(student: Student, **_: Any) -> None:
             _update_record(each.pk, run, lessons[run.lesson])
 
 
+@receiver(post_migrate)
+def record_shortened_lessons(
+    sender: AppConfig, plan: Sequence[tuple[Migration, bool]] = (), **_: Any
+) -> None:
+    """After the upgrade that adds challenges, credit the students who only lacked goals that have been cut."""
+    applied = {(each.app_label, each.name) for each, is_undone in plan if not is_undone}
+    if sender.label != "courses" or ("courses", "0003_challenges") not in applied:
+        return
+    records = LessonRecord.objects.filter(is_finished=True, completed_at=None)
+    for person, lesson in records.values_list("student__person", "lesson"):
+        for run in Run.objects.filter(person=person, lesson=lesson):
+            record_run(run)
+
+
 def _update_record(student_id: int, run: Run, lesson: Lesson) -> None:
     record, _ = LessonRecord.objects.get_or_create(student_id=student_id, lesson=lesson.name)
     before = model_to_dict(record)
-    unsolved = [step for step in lesson.structure.steps if record.tasks.get(step.id) != SOLVED]
+    steps = [*lesson.structure.steps, *(lesson.former.structure.steps if lesson.former else ())]
+    unsolved = [step for step in steps if record.tasks.get(step.id) != SOLVED]
     record.tasks = record.tasks | student_work.best_outcomes(run, unsolved)
     record.is_finished = record.is_finished or run.done_at is not None
-    record.wrong_answers = _wrong_answers(run, lesson) | record.wrong_answers
+    record.wrong_answers = (
+        _wrong_answers(run, progress.edition_of(run, lesson)) | record.wrong_answers
+    )
     record.commands = list(dict.fromkeys([*record.commands, *run.commands]))[-limits.COMMANDS_MAX :]
-    if record.completed_at is None and record.is_finished and not remaining_steps(record, lesson):
-        record.completed_at = _completion_time(run)
+    if record.passed_at is None and (passed_at := task_outcomes.passed_at(run)):
+        record.passed_at = datetime.fromtimestamp(passed_at, UTC)
+    if record.completed_at is None:
+        times = record.passed_at, _completion_time(record, run, lesson)
+        record.completed_at = min(filter(None, times), default=None)
     if model_to_dict(record) != before:
         record.save()
 
@@ -78,9 +90,17 @@ def _wrong_answers(run: Run, lesson: Lesson) -> dict[str, str]:
     }
 
 
-def _completion_time(run: Run) -> datetime:
-    """Return when the learner reached the end or solved their last task, whichever came later."""
-    solved = [at for outcome, at in run.task_outcomes.values() if outcome == SOLVED]
+def _completion_time(record: LessonRecord, run: Run, lesson: Lesson) -> datetime | None:
+    """Return when the learner had both reached the end and solved their last graded step, if they have."""
+    steps = lesson_rules.graded_steps(lesson, progress.edition_of(run, lesson))
+    if steps is None or not record.is_finished:
+        return None
+    ids = {step.id for step in steps.values()}
+    if any(record.tasks.get(id) != SOLVED for id in ids):
+        return None
+    solved = [
+        at for id, (outcome, at) in run.task_outcomes.items() if id in ids and outcome == SOLVED
+    ]
     times = [datetime.fromtimestamp(at, UTC) for at in solved]
     completed_at: datetime = max([*times, run.done_at or run.changed_at])
     return completed_at

@@ -7,6 +7,7 @@ from datetime import datetime
 from typing import NamedTuple
 
 from clusterlab.courses import dates
+from clusterlab.courses.grades import lesson_rules
 from clusterlab.courses.models import (
     EXAM,
     LESSONS,
@@ -121,10 +122,8 @@ def load_grades(
 ) -> dict[int, list[Grade]]:
     """Return each student's grades by student ID, in the order of the assignments. It takes three queries."""
     scope = {"student": students[0]} if len(students) == 1 else {"student__course": course}
-    lessons: dict[int, dict[str, datetime | None]] = defaultdict(dict)
-    records = LessonRecord.objects.filter(**scope)
-    for student, lesson, at in records.values_list("student", "lesson", "completed_at"):
-        lessons[student][lesson] = at
+    lessons = _load_completions(**scope)
+    challenges = {each.pk: lesson_rules.with_challenges(each.challenges) for each in assignments}
     rows = Submission.objects.filter(**scope).values_list("student", "assignment", *Work._fields)
     submitted = {(student, assignment): Work(*work) for student, assignment, *work in rows}
     adjustments = {
@@ -134,8 +133,10 @@ def load_grades(
 
     def grade(student: int, assignment: Assignment) -> Grade:
         cell = student, assignment.pk
-        is_lessons = assignment.kind == LESSONS
-        work = _lesson_work(assignment, lessons[student]) if is_lessons else submitted.get(cell)
+        if assignment.kind == LESSONS:
+            work = _lesson_work(assignment, challenges[assignment.pk], lessons[student])
+        else:
+            work = submitted.get(cell)
         return compute_grade(assignment, work, adjustments.get(cell), now)
 
     return {each.pk: [grade(each.pk, column) for column in assignments] for each in students}
@@ -149,8 +150,8 @@ def load_grade(student: Student, assignment: Assignment) -> Grade:
 def last_worked_at(student: Student, assignment: Assignment, grade: Grade) -> float | None:
     """Return the Unix time of the latest work that counts toward a grade, or None if there is none."""
     if assignment.kind == LESSONS:
-        completions = student.lesson_records.values_list("lesson", "completed_at")
-        work = _lesson_work(assignment, dict(completions))
+        challenges = lesson_rules.with_challenges(assignment.challenges)
+        work = _lesson_work(assignment, challenges, _load_completions(student=student)[student.pk])
     else:
         work = student.submissions.filter(assignment=assignment).first()
     scores = work.scores if work else {}
@@ -159,8 +160,28 @@ def last_worked_at(student: Student, assignment: Assignment, grade: Grade) -> fl
     return max((at for at in times if at <= deadline), default=None)
 
 
-def _lesson_work(assignment: Assignment, completions: dict[str, datetime | None]) -> Work | None:
-    started = {name: completions[name] for name in assignment.items if name in completions}
+Completions = dict[str, tuple[datetime | None, datetime | None]]
+"""When a student completed each lesson that they started, and when they passed its challenge."""
+
+
+def _load_completions(**scope: object) -> dict[int, Completions]:
+    found: dict[int, Completions] = defaultdict(dict)
+    fields = "student", "lesson", "completed_at", "passed_at"
+    for student, lesson, completed_at, passed_at in LessonRecord.objects.filter(
+        **scope
+    ).values_list(*fields):
+        found[student][lesson] = completed_at, passed_at
+    return found
+
+
+def _lesson_work(
+    assignment: Assignment, challenges: list[str], completions: Completions
+) -> Work | None:
+    started = {}
+    for name in assignment.items:
+        if name in completions:
+            completed_at, passed_at = completions[name]
+            started[name] = passed_at if name in challenges else completed_at
     scores: dict[str, Sequence[Sequence[float]]] = {
         name: [(1, at.timestamp())] for name, at in started.items() if at
     }

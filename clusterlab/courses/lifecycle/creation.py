@@ -8,7 +8,8 @@ from django.contrib.auth.models import User
 from django.db import transaction
 
 from clusterlab.courses import limits
-from clusterlab.courses.models import Assignment, Course, Staff
+from clusterlab.courses.grades import lesson_rules
+from clusterlab.courses.models import LESSONS, Assignment, Course, Staff
 
 
 @cache
@@ -39,6 +40,8 @@ def copy_course(user: User, course: Course, title: str, days: int) -> Course:
             assignment.pk, assignment.course, assignment.is_released = None, copy, False
             assignment.opens_at = _shift(assignment.opens_at, days, course.zone)
             assignment.due_at = _shift(assignment.due_at, days, course.zone)
+            if assignment.kind == LESSONS:
+                assignment.challenges = lesson_rules.with_challenges(assignment.items)
             assignment.save(force_insert=True)
     return copy
 

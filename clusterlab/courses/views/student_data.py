@@ -47,7 +47,13 @@ def _collect(student: Student) -> dict[str, Any]:
             "at", "author", "action", "subject", "before", "after", "note"
         ),
         "lessons": student.lesson_records.values(
-            "lesson", "completed_at", "is_finished", "tasks", "wrong_answers", "commands"
+            "lesson",
+            "completed_at",
+            "passed_at",
+            "is_finished",
+            "tasks",
+            "wrong_answers",
+            "commands",
         ),
         "submissions": submissions.exclude(assignment__in=_unreleased(student)).values(
             "scores", "failed_checks", "is_finished", **title

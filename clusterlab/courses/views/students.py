@@ -7,11 +7,10 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext
 from django.views.decorators.http import require_POST, require_safe
 
-from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.courses.access import for_students, refusal_page
 from clusterlab.courses.assignments import assigned_work, content, student_summary
 from clusterlab.courses.assignments.lesson_notices import redo_button
-from clusterlab.courses.grades import lesson_credit, scoring, submissions
+from clusterlab.courses.grades import lesson_rules, scoring, submissions
 from clusterlab.courses.models import (
     EXAM,
     LESSONS,
@@ -65,7 +64,9 @@ def show_assignment(request: HttpRequest, student: Student, assignment_id: int) 
     submission = assignment.submissions.filter(student=student).first()
     context: dict[str, Any] = {"course": student.course, "assignment": assignment, "row": row}
     if assignment.kind == LESSONS:
-        context["lessons"] = _lessons(student, assignment)
+        context["lessons"] = lessons = _lessons(student, assignment)
+        context["has_challenges"] = any(each["challenge"] for each in lessons)
+        context["has_graded_steps"] = not all(each["needs_challenge"] for each in lessons)
     elif assignment.kind == TASKS:
         context["tasks"] = _tasks(assignment, adjustment, submission or Submission())
     else:
@@ -107,20 +108,18 @@ def _titles(assignment: Assignment) -> dict[str, str]:
 
 
 def _lessons(student: Student, assignment: Assignment) -> list[dict[str, Any]]:
-    records, lessons = {each.lesson: each for each in student.lesson_records.all()}, all_lessons()
     items, titles = [], _titles(assignment)
     for name in assignment.items:
-        record, lesson, steps = records.get(name), lessons.get(name), []
-        if record and lesson and record.is_finished and not record.completed_at:
-            steps = lesson_credit.remaining_steps(record, lesson)
+        standing = lesson_rules.load_standing(student, assignment, name)
+        is_finished = standing.record and standing.record.is_finished
         items.append(
             {
+                **standing._asdict(),
                 "name": name,
                 "title": titles[name],
-                "exists": bool(lesson),
-                "record": record,
-                "steps": steps,
-                "redo": lesson and redo_button(student, lesson, record),
+                "exists": bool(standing.edition),
+                "steps": list(standing.remaining) if is_finished else [],
+                "redo": redo_button(standing),
             }
         )
     return items

@@ -20,7 +20,7 @@ export class Credit extends Component {
         h("div", null, h("h3", null, title), text && h("p", null, text)),
         redo && h("form", { method: "post", action: redo.url },
           h("input", { type: "hidden", name: "csrfmiddlewaretoken", value: token }),
-          h("button", { class: "main", name: "redo", value: redo.step }, redo.label)),
+          h("button", { class: "main", name: redo.field, value: redo.step }, redo.label)),
         h("a", { class: "ending-other", href }, label)));
   }
 }

@@ -1,4 +1,4 @@
-"""A lesson counts when the student has reached its end and solved every task themselves."""
+"""A lesson without a challenge counts when the student has reached its end and solved every task themselves."""
 
 from datetime import timedelta
 
@@ -9,7 +9,7 @@ from django.test.utils import CaptureQueriesContext
 from clusterlab.classroom.live import lab_control
 from clusterlab.content.lessons import registry, scenes
 from clusterlab.courses import dates
-from clusterlab.courses.grades import lesson_credit
+from clusterlab.courses.grades import lesson_rules
 from clusterlab.courses.models import LESSONS, LessonRecord, Student
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import class_control, run_labs
@@ -17,7 +17,11 @@ from clusterlab.runtime.messaging.mailbox import Message, post
 from tests.clusterlab.courses.school import assign, enroll, new_course
 from tests.clusterlab.random_walk import RandomWalk
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.django_db(transaction=True),
+    pytest.mark.usefixtures("former_lessons"),
+]
 LESSON, TASK, TASK_NUMBER = "container-or-virtual-machine", "full", 6
 BUILT_IN = [folder.name.split("-", 1)[-1] for folder in registry.course_folders()]
 
@@ -76,7 +80,10 @@ class Walker(RandomWalk):
 
 
 def remaining():
-    return lesson_credit.remaining_steps(LessonRecord.objects.get(), registry.all_lessons()[LESSON])
+    student = Student.objects.get()
+    return list(
+        lesson_rules.load_standing(student, student.course.assignments.get(), LESSON).remaining
+    )
 
 
 @pytest.mark.parametrize("lesson", BUILT_IN)

@@ -183,6 +183,7 @@ def test_a_task_shows_its_variant_and_opens_copies_of_its_cluster():
     assert Cell().post("cluster", item=row.pk)["Location"].startswith("/teach/courses/")
 
 
+@pytest.mark.usefixtures("former_lessons")
 def test_a_lesson_shows_who_solved_each_goal_and_opens_a_copy():
     cell = Cell(LESSONS, [LESSON, "removed-lesson"])
     cell.post("cluster", item=LESSON)

@@ -1,0 +1,133 @@
+"""New assignments need a lesson's challenge. Older ones also accept the old goals that it still has."""
+
+import pytest
+from django.apps import apps
+from django.contrib.auth.models import User
+from django.db.migrations import Migration
+from msgspec.structs import replace
+
+from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.courses import dates
+from clusterlab.courses.assignments.forms import AssignmentForm
+from clusterlab.courses.grades import lesson_credit, lesson_rules, scoring
+from clusterlab.courses.lifecycle.creation import copy_course
+from clusterlab.courses.models import LESSONS, LessonRecord
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs.task_outcomes import CHALLENGE
+from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
+from tests.clusterlab.learner import LESSON
+
+pytestmark = pytest.mark.django_db
+
+
+class Term:
+    """A student whose lesson was assigned twice: before and after it got its challenge."""
+
+    def __init__(self):
+        self.course = new_course()
+        self.student, self.client = enroll(self.course)
+        self.old, self.new = assign(self.course, LESSONS, [LESSON]), self.submit_form()
+
+    def submit_form(self, instance=None):
+        form = AssignmentForm(
+            {"kind": LESSONS, "lessons": [LESSON]}, course=self.course, instance=instance
+        )
+        assert form.is_valid(), form.errors
+        return form.save()
+
+    def work(self, outcomes, is_finished=True, **fields):
+        fields["task_outcomes"] = {
+            key: [each, dates.now().timestamp()] for key, each in outcomes.items()
+        }
+        fields["done_at"] = dates.now() if is_finished else None
+        Run.objects.update_or_create(person=self.student.person, lesson=LESSON, defaults=fields)
+
+    def notices(self):
+        return self.client.get(f"/lesson/{LESSON}/credit").json()["notices"]
+
+    def counts(self):
+        """Return whether the lesson counts for each assignment, after checking that every page agrees."""
+        staff = staff_client(self.course)
+        for assignment, notice in zip((self.old, self.new), self.notices(), strict=True):
+            grade = scoring.load_grade(self.student, assignment)
+            review = staff.get(f"{self.course.url}/grades/{self.student.pk}/{assignment.pk}")
+            assert {
+                grade.points == assignment.points,
+                scoring.last_worked_at(self.student, assignment, grade) is not None,
+                "✓ Completed" in self.client.get(notice["href"]).text,
+                "✓</span> Completed" in review.text,
+            } == {notice["counts"]}
+        return [notice["counts"] for notice in self.notices()]
+
+
+@pytest.mark.parametrize(
+    ("outcomes", "is_finished", "counts"),
+    [
+        ({CHALLENGE: "solved"}, False, [True, True]),
+        ({CHALLENGE: "solution"}, True, [False, False]),
+        ({CHALLENGE: "helped"}, True, [False, False]),
+        ({"plug": "solved"}, True, [True, False]),
+        ({"plug": "solved"}, False, [False, False]),
+        ({"weak-spot": "solved", "faster": "solved"}, True, [False, False]),
+    ],
+)
+def test_what_counts_for_an_old_and_a_new_assignment(outcomes, is_finished, counts):
+    term = Term()
+
+    term.work(outcomes, is_finished)
+
+    assert term.counts() == counts
+
+
+def test_a_completed_lesson_keeps_its_time_when_the_challenge_is_passed_later(clock):
+    term, completed_at = Term(), dates.now()
+    LessonRecord.objects.create(student=term.student, lesson=LESSON, completed_at=completed_at)
+    term.work({}, is_finished=False)
+    assert term.counts() == [True, False]
+    clock.advance(3600)
+
+    term.work({CHALLENGE: "solved"})
+
+    record = LessonRecord.objects.get()
+    assert record.completed_at == completed_at
+    assert (record.passed_at - completed_at).seconds == 3600
+
+
+@pytest.mark.parametrize(("is_former", "number"), [(True, 2), (False, 3)])
+def test_notices_say_what_is_left_in_the_students_edition(is_former, number):
+    term = Term()
+    term.work({}, is_former=is_former)
+
+    old, new = term.notices()
+
+    assert f"solve step {number} yourself. You can pass the challenge instead" in old["text"]
+    assert new["text"].startswith("To get credit, pass the challenge")
+    assert 'name="challenge"' in term.client.get(new["href"]).text
+
+
+def test_editing_keeps_an_assignments_rule_and_copying_renews_it():
+    term = Term()
+
+    assert [term.submit_form(each).challenges for each in (term.old, term.new)] == [[], [LESSON]]
+    copy = copy_course(User.objects.create_user("kim"), term.course, "Next term", 180)
+    assert [each.challenges for each in copy.assignments.all()] == [[LESSON]] * 2
+
+
+def test_reaching_the_end_is_not_enough_when_every_old_goal_was_cut():
+    lesson = all_lessons()[LESSON]
+    steps = [step for step in lesson.structure.steps if step.id != "plug"]
+    lesson = replace(lesson, structure=replace(lesson.structure, steps=steps))
+
+    assert lesson_rules.graded_steps(lesson, lesson) is None
+    assert list(lesson_rules.graded_steps(lesson, lesson.former)) == [2, 7, 10]
+
+
+def test_the_upgrade_credits_a_student_who_only_lacked_a_retired_goal():
+    term = Term()
+    term.work({"plug": "solved", "again": "solution"}, is_former=True)
+    LessonRecord.objects.update(completed_at=None)
+    plan = [(Migration("0003_challenges", "courses"), False)]
+
+    lesson_credit.record_shortened_lessons(apps.get_app_config("courses"), plan)
+
+    assert term.counts() == [True, False]
