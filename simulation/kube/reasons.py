@@ -203,6 +203,13 @@ CONTROLLERS: dict[str, str] = {
     "storage-unused": "{name} is no longer in use, so it can be deleted",
     "token-issued": "The {secret} Secret got a token for the {account} service account",
     "token-orphaned": "The {account} service account is gone, so the {secret} Secret was deleted",
+    "disk-attaching": "A pod on {node} needs the disk for {claim}, so the disk is being attached",
+    "disk-attached": "The disk for {claim} was attached to {node}",
+    "disk-detached": "{node} no longer uses the disk for {claim}, so the disk was detached",
+    "disk-force-detached": "{node} didn’t unmount the disk for {claim} within 6 minutes, so the disk was detached by force",
+    "disk-multi-attach": "{pod} can’t start, because the disk for {claim} is still attached to {node}",
+    "disk-out-of-service": "{node} is marked out of service, so the disk for {claim} was detached immediately",
+    "node-reports-volumes": "The kubelet on {node} reported which disks are in use",
     "volume-deleted": "The volume {volume} was released and deleted, along with its data",
     "volume-free": "The volume {volume} is available",
     "volume-grown": "The {claim} claim was expanded to {size}",
@@ -213,7 +220,9 @@ CONTROLLERS: dict[str, str] = {
 
 WAITS: dict[str, str] = {
     "waiting-for-answer": "waiting for etcd to respond",
+    "waiting-for-attach": "waiting for a disk to attach to {node}",
     "waiting-for-boot": "waiting for {node} to start",
+    "waiting-for-detach": "waiting to detach a disk from {node} by force",
     "waiting-for-goal": "waiting for {command} to finish",
     "waiting-for-image": "waiting for {node} to pull an image",
     "waiting-for-lease": "waiting for {node}’s lease to time out ({limit} s limit)",

@@ -14,6 +14,7 @@ from simulation.kernel.timeline import Event
 from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.controllers.job import backoff
 from simulation.kube.controllers.taint_eviction.timers import EvictionTimer
+from simulation.kube.controllers.volume.attach_detach import ATTACH_TIME, MAX_WAIT_FOR_UNMOUNT
 from simulation.kube.kubelet.pod_state import ContainerRun, crash_delay, pull_delay
 from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
 from simulation.kube.objects.node import Node
@@ -21,9 +22,11 @@ from simulation.kube.objects.workload import CronJob, Job
 from simulation.kube.rules.autoscaling.behavior import DOWNSCALE_WINDOW
 from simulation.kube.rules.pods import get_condition
 from simulation.kube.rules.taints import NO_EXECUTE
+from simulation.kube.store import disks
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.world import World
 from simulation.lab import autoscaler_preview
+from simulation.lab.disk_waits import forced_detach_at
 
 POD_WAITS = {
     "kubelet/pull-again": "waiting-for-pull-again",
@@ -66,6 +69,7 @@ def next_countdown(world: World) -> Countdown | None:
         *_silent_nodes(world),
         *_tolerations(world),
         *_boots(world),
+        *_disks(world),
         *_leases(world),
         *_pods(world),
         *_autoscalers(world),
@@ -157,6 +161,21 @@ def _boots(world: World) -> list[Countdown]:
         for _, machine in sorted(world.machines.items())
         if machine.power == "booting"
     ]
+
+
+def _disks(world: World) -> list[Countdown]:
+    waits = []
+    for attachment in world.store.list(disks.ATTACHMENT):
+        params: dict[str, str | int] = {"node": disks.node_of(attachment)}
+        if due := forced_detach_at(world, attachment):
+            reason = Reason("waiting-for-detach", params)
+            waits.append(Countdown(due, due - MAX_WAIT_FOR_UNMOUNT, reason))
+        elif not disks.is_attached(attachment):
+            since = attachment.metadata.creation_timestamp or 0
+            waits.append(
+                Countdown(since + ATTACH_TIME, since, Reason("waiting-for-attach", params))
+            )
+    return waits
 
 
 def _pods(world: World) -> list[Countdown]:

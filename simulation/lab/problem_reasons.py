@@ -81,6 +81,9 @@ PROBLEMS: dict[str, str] = {
     "problem-missing-later": "{kind} `{name}` doesn’t exist in the `{namespace}` namespace, so the next pod won’t start.",
     "problem-missing-key": "The pods need the key `{key}`, but {kind} `{name}` only has `{keys}`.",
     "problem-missing-key-empty": "The pods need the key `{key}`, but {kind} `{name}` is empty.",
+    "problem-disk-in-use": "The disk for claim `{claim}` is attached to `{node}`, and only one node can use it at a time. Use one replica with the `Recreate` strategy, or give each pod its own claim.",
+    "problem-disk-on-lost-node": "The disk for claim `{claim}` is still attached to `{node}`, which isn’t responding. If that node is really off, add the `node.kubernetes.io/out-of-service` taint to release the disk.",
+    "problem-disk-on-deleted-node": "The disk for claim `{claim}` is still attached to the deleted node `{node}`. It will be detached by force within 6 minutes.",
     "problem-host-path": "A `hostPath` volume can’t be mounted on `{node}`: `{message}`.",
     # Claims
     "problem-claim-class": "The claim asks for StorageClass `{name}`, which doesn’t exist. This cluster has `{names}`.",

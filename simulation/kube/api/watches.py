@@ -17,6 +17,7 @@ from simulation.kernel.units import SECOND, Instant
 from simulation.kube.api.server import Api
 from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.pod import Pod
+from simulation.kube.store import disks
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 
@@ -26,7 +27,7 @@ ROUTING_KINDS = (
 )
 """Kinds that every machine's proxies watch, and so do ingress controllers."""
 
-REFERENCED = ("ConfigMap", "PersistentVolumeClaim", "Secret")
+REFERENCED = ("CSIDriver", "ConfigMap", "PersistentVolumeClaim", "Secret")
 """Kinds that pods refer to, and that kubelets watch for that."""
 
 RECONNECT_AFTER = SECOND
@@ -93,6 +94,8 @@ class News:
             elif change.kind in ROUTING_KINDS or change.kind in REFERENCED:
                 self.common.append(change)
                 self.is_for_all = self.is_for_all or change.kind in REFERENCED
+            elif change.kind == disks.ATTACHMENT:
+                self.own.setdefault(disks.node_of(change.either), []).append(change)
             elif change.kind == "Pod":
                 old, new = change.old, change.new
                 node = new.spec.node_name if isinstance(new, Pod) else ""

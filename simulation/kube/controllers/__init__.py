@@ -27,6 +27,7 @@ from simulation.kube.controllers.serviceaccount.tokens_controller import TokensC
 from simulation.kube.controllers.statefulset.controller import StatefulSetController
 from simulation.kube.controllers.taint_eviction.controller import TaintEvictionController
 from simulation.kube.controllers.ttl_after_finished import TtlAfterFinishedController
+from simulation.kube.controllers.volume.attach_detach import AttachDetachController
 from simulation.kube.controllers.volume.ephemeral import EphemeralVolumeController
 from simulation.kube.controllers.volume.persistent_volume import PersistentVolumeController
 from simulation.kube.controllers.volume.protection import StorageProtectionController
@@ -60,5 +61,6 @@ RECONCILERS = (
     EphemeralVolumeController(),
     TokensController(),
     EndpointSliceMirroringController(),
+    AttachDetachController(),
 )
 """All controllers, in the order in which they receive watch events."""

@@ -19,6 +19,7 @@ from simulation.kube.objects.meta import Condition
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import get_condition, is_finished, is_terminating, set_condition
+from simulation.kube.rules.taints import OUT_OF_SERVICE
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
@@ -26,7 +27,6 @@ from simulation.kube.store.writes import Write
 
 QUARANTINE: Duration = 40 * SECOND
 """How long a node has to be gone until its pods count as orphans."""
-OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
 ORPHANS, TERMINATED, UNSCHEDULED, STUCK = "orphans", "terminated", "unscheduled", "out-of-service"
 BEGAN = "began"
 """When this controller first ran. Later runs follow at fixed intervals from that time."""

@@ -48,6 +48,8 @@ from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import MIRROR_ANNOTATION, is_finished
+from simulation.kube.rules.volumes import claim_names
+from simulation.kube.store.disks import ATTACHMENT
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.store.store import Change
 from simulation.kube.store.writes import Committed, Refused, Result
@@ -63,7 +65,7 @@ def on_watch_events(cluster: KubeletCluster, node: str, changes: Sequence[Change
     kubelet = cluster.kubelets.state.kubelets.get(node)
     if kubelet is None or not cluster.kubelets.is_alive(cluster, node):
         return
-    may_go_on = has_room = False
+    may_go_on = has_room = affects_disks = False
     for change in changes:
         if change.kind == "Node" and change.key == node:
             node_status.on_node_updated(cluster, kubelet, change.new)
@@ -72,11 +74,17 @@ def on_watch_events(cluster: KubeletCluster, node: str, changes: Sequence[Change
         elif change.kind == "Pod":
             _heard_pod(cluster, kubelet, change)
             has_room = has_room or change.new is None
+            pod = change.either
+            affects_disks = affects_disks or (isinstance(pod, Pod) and bool(claim_names(pod)))
+        elif change.kind in (ATTACHMENT, "CSIDriver"):
+            may_go_on = affects_disks = True
         elif change.kind in references.KINDS:
             may_go_on = True
             refresh.on_config_changed(cluster, kubelet, change)
     if may_go_on:
         setup_retry.schedule_setup_retries(cluster, kubelet)
+    if affects_disks:
+        node_status.report_volumes_in_use(cluster, kubelet)
     if has_room:
         pod_resize.retry_pending_resizes(cluster, kubelet)
 
@@ -305,6 +313,8 @@ def clean_up_pod(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) ->
     """Drop a pod, or report to the API server that it is fully cleaned up."""
     if run.gone:
         forget_pod(kubelet, run)
+        if claim_names(run.pod):
+            node_status.report_volumes_in_use(cluster, kubelet)
         if run.is_static:
             cluster.timeline.at(cluster.now, "kubelet/manifest", kubelet.node, (run.key,))
         return

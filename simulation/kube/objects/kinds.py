@@ -111,6 +111,7 @@ ReferenceGrant/gateway.networking.k8s.io/v1/referencegrants/refgrant/
 
 WORKING = (
     *(
+        "CSIDriver",
         "CertificateSigningRequest",
         "ClusterRole",
         "ClusterRoleBinding",
@@ -124,7 +125,7 @@ WORKING = (
         "ReferenceGrant",
     ),
     *("IPAddress", "LimitRange", "NetworkPolicy", "PersistentVolume", "PriorityClass", "Role"),
-    *("RoleBinding", "ServiceCIDR", "StorageClass"),
+    *("RoleBinding", "ServiceCIDR", "StorageClass", "VolumeAttachment"),
 )
 """Stored kinds that something comes of: no note says that they are not simulated."""
 SELECTABLE = {

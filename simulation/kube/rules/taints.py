@@ -15,6 +15,7 @@ from simulation.kube.rules.label_selectors import parse_int64
 NO_EXECUTE = "NoExecute"
 NO_SCHEDULE = "NoSchedule"
 NOT_READY = "node.kubernetes.io/not-ready"
+OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
 UNREACHABLE = "node.kubernetes.io/unreachable"
 UNSCHEDULABLE = "node.kubernetes.io/unschedulable"
 DECIMAL = re.compile(r"^(0|-?[1-9][0-9]*)$")

@@ -29,6 +29,7 @@ OLD_CLASS = "volume.beta.kubernetes.io/storage-class"
 DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
 WAIT_FOR_FIRST_CONSUMER = "WaitForFirstConsumer"
 LOCAL_PATH = "rancher.io/local-path"
+ZONAL_DISK = "disk.csi.example.com"
 NO_PROVISIONER = "kubernetes.io/no-provisioner"
 COMMON_FIELDS = frozenset(
     (

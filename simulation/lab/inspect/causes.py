@@ -12,6 +12,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import get_condition, is_finished, ready_since
 from simulation.kube.store.ledger import Entry
 from simulation.kube.world import World
+from simulation.lab.disk_waits import find_disk_holder
 from simulation.lab.limits import OWNER_DEPTH_MAX
 from simulation.lab.setup.initial_world import OPENS_AT
 
@@ -27,6 +28,7 @@ BOOKKEEPING = frozenset(
         "job-lets-go",
         "kubelet-reports",
         "node-found-silent",
+        "node-reports-volumes",
         "node-tainted-no-execute",
         "node-untainted",
         "pod-scheduled",
@@ -60,6 +62,7 @@ def _is_on_lost_node(world: World, pod: Pod) -> bool:
 
 TROUBLES: dict[str, Callable[[World, Any], bool]] = {
     "container-crashes": lambda world, pod: _is_unready(pod),
+    "disk-multi-attach": lambda world, pod: find_disk_holder(world, pod) is not None,
     "image-pull-failed": lambda world, pod: _is_pulling(pod),
     "lease-not-renewed": lambda world, node: not world.heartbeats.renewing(node.metadata.name),
     "node-not-ready": lambda world, node: _is_down(node),

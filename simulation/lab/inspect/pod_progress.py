@@ -12,6 +12,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import TERMINAL_PHASES
 from simulation.kube.scheduler.binding import other_scheduler
 from simulation.kube.world import World
+from simulation.lab.disk_waits import find_disk_holder
 from simulation.lab.limits import PROBE_RESULTS_MAX
 
 STEPS = ("scheduled", "volumes", "init", "image", "started", "ready")
@@ -99,7 +100,7 @@ def _setup_cause(world: World, pod: Pod, run: PodRun | None, containers: list[Js
         series = world.events.state.series.get(f"{run.uid}//mount")
         if series is not None:
             return _cause("volumes", "mount-failed", message=series.row.message)
-        return _cause("volumes", "sandbox")
+        return _cause("volumes", "multi-attach" if find_disk_holder(world, pod) else "sandbox")
     return None
 
 

@@ -1,7 +1,7 @@
 """Bootstrap objects of every new cluster: those that the API servers create, and the StorageClasses.
 
 The two priority classes come from pkg/apis/scheduling/helpers.go. The StorageClasses are those that ship
-with kind and csi-driver-nfs.
+with kind and csi-driver-nfs, and one like a cloud's default class.
 """
 
 from collections.abc import Sequence
@@ -10,7 +10,7 @@ from simulation.kube.api.admission.mutation import SYSTEM_PRIORITY_CLASSES
 from simulation.kube.api.kubernetes_service import build_endpoint_slice
 from simulation.kube.objects.kinds import AnyObject, Unsimulated
 from simulation.kube.objects.meta import ObjectMeta
-from simulation.kube.rules.volumes import DEFAULT_CLASS
+from simulation.kube.rules.volumes import DEFAULT_CLASS, ZONAL_DISK
 
 DESCRIPTIONS = {
     "system-cluster-critical": "Used for system critical pods that must run in the cluster, but "
@@ -41,7 +41,7 @@ def system_objects(addresses: Sequence[str]) -> list[AnyObject]:
 
 
 def storage_classes() -> list[AnyObject]:
-    """Return the classes: one whose volumes stay on their node, and one whose volumes follow the pod."""
+    """Return the classes: for volumes on one node, on a file server, and in one zone."""
     local = {
         "provisioner": "rancher.io/local-path",
         "reclaimPolicy": "Delete",
@@ -55,8 +55,10 @@ def storage_classes() -> list[AnyObject]:
         "allowVolumeExpansion": True,
         "mountOptions": ["nfsvers=4.1"],
     }
+    zonal = {**local, "provisioner": ZONAL_DISK, "allowVolumeExpansion": True}
     default = ObjectMeta(name="standard", annotations={DEFAULT_CLASS: "true"})
     return [
         Unsimulated(default, "storage.k8s.io/v1", local, "StorageClass"),
         Unsimulated(ObjectMeta(name="nfs-csi"), "storage.k8s.io/v1", shared, "StorageClass"),
+        Unsimulated(ObjectMeta(name="zonal-disk"), "storage.k8s.io/v1", zonal, "StorageClass"),
     ]

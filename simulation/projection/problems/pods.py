@@ -9,6 +9,7 @@ from simulation.kube.kubelet.volumes.host_path import check_host_paths
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import get_condition
+from simulation.lab.disk_waits import find_disk_holder
 from simulation.projection.limits import PROBLEM_CANDIDATES_MAX
 from simulation.projection.problems import containers
 from simulation.projection.problems.pod_index import Suspect
@@ -62,7 +63,7 @@ def _diagnose(
         return
     elif suspect.state == "starting":
         yield from check_claims(scan, pod)
-        yield _check_host_paths(scan, pod)
+        yield _check_host_paths(scan, pod) or _check_disks(scan, pod)
     else:
         name = suspect.container
         status = next(each for each in pod.status.every_container if each.name == name)
@@ -94,6 +95,18 @@ def _check_host_paths(scan: Scan, pod: Pod) -> Problem | None:
     error = check_host_paths(scan.world.machines[node], scan.world.kubelets.get(node), pod)
     reason = sentence("host-path", node=node, message=error.rpartition(": ")[2])
     return _problem(scan, pod, "ContainerCreating", reason) if error else None
+
+
+def _check_disks(scan: Scan, pod: Pod) -> Problem | None:
+    held = find_disk_holder(scan.world, pod)
+    if held is None:
+        return None
+    disk, node = held
+    key = "disk-in-use" if scan.is_node_ready(node) else "disk-on-lost-node"
+    if scan.store.get(Node, node) is None:
+        key = "disk-on-deleted-node"
+    reason = sentence(key, claim=disk.claim.partition("/")[2], node=node)
+    return _problem(scan, pod, "ContainerCreating", reason)
 
 
 def _check_failed(scan: Scan, pod: Pod) -> Problem | None:

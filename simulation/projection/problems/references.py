@@ -124,6 +124,8 @@ def _explain_claim(view: View, claim: PersistentVolumeClaim) -> Reason | None:
     name = str(storage_class.rest.get("provisioner") or "") if storage_class else ""
     if name == provisioner.LOCAL:
         return _explain_local_claim(claim, volumes.is_delay_binding_mode(storage_class))
+    if name == provisioner.ZONAL and (error := provisioner.check_zonal_claim(claim)):
+        return sentence("claim-refused", message=error)
     if name in provisioner.TAKES:
         return None
     alike = [

@@ -25,6 +25,9 @@ def read(world: World) -> Rows:
     store = world.store
     rows: Rows = {}
     for each in user_objects(store.list("StorageClass")):
+        if each.rest.get("provisioner") == volumes.ZONAL_DISK:
+            # The figure compares a node's directory with a file server. The Nodes view draws disks.
+            continue
         is_local = each.rest.get("provisioner") in (volumes.LOCAL_PATH, volumes.NO_PROVISIONER)
         rows[f"StorageClass/{key_of(each)}"] = {"is_local": is_local}
     for volume in user_objects(store.list("PersistentVolume")):

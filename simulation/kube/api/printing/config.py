@@ -19,6 +19,7 @@ from simulation.kube.objects.config import (
 from simulation.kube.objects.policy import PodDisruptionBudget, ResourceQuota
 from simulation.kube.rules.ages import format_age_since
 from simulation.kube.rules.volumes import DEFAULT_CLASS, class_of
+from simulation.kube.store import disks
 
 METRICS_SHOWN = 2
 """How many of an autoscaler's metrics are named."""
@@ -298,6 +299,13 @@ def _driver_node(obj: Unsimulated, now: Instant) -> Cells:
     return [obj.metadata.name, len(drivers), age_cell(obj, now)]
 
 
+def _attachment(obj: Unsimulated, now: Instant) -> Cells:
+    attacher = (obj.rest.get("spec") or {}).get("attacher") or ""
+    attached = str(disks.is_attached(obj)).lower()
+    volume, node = disks.volume_of(obj), disks.node_of(obj)
+    return [obj.metadata.name, attacher, volume, node, attached, age_cell(obj, now)]
+
+
 PRINTERS: dict[str, Callable[[Any, Instant], Cells]] = {
     "CSINode": _driver_node,
     "CertificateSigningRequest": _signing_request,
@@ -321,4 +329,5 @@ PRINTERS: dict[str, Callable[[Any, Instant], Cells]] = {
     "ServiceAccount": _account,
     "StorageClass": _storage_class,
     "ValidatingWebhookConfiguration": _webhooks,
+    "VolumeAttachment": _attachment,
 }

@@ -112,6 +112,7 @@ COLUMNS: dict[str, tuple[Column, ...]] = {
         "Name|Provisioner|ReclaimPolicy|VolumeBindingMode|AllowVolumeExpansion|Age"
     ),
     "ValidatingWebhookConfiguration": _columns("Name|Webhooks|Age"),
+    "VolumeAttachment": _columns("Name|Attacher|PV|Node|Attached|Age"),
 }
 GENERIC = _columns("Name|Created At")
 

@@ -7,6 +7,7 @@ one succeeds. All of this state is lost when the process exits, so the next lead
 """
 
 from collections.abc import Callable, Iterable, Mapping
+from functools import partial
 from typing import Protocol
 
 from simulation.kernel.calendar import Calendar
@@ -38,6 +39,7 @@ PROCESS = "kube-controller-manager"
 LISTED = Reason("listed")
 
 SOURCES = {
+    "attach-detach": "attachdetach-controller",
     "cronjob": "cronjob-controller",
     "daemonset": "daemonset-controller",
     "deployment": "deployment-controller",
@@ -56,7 +58,7 @@ RESYNC: Duration = 15 * SECOND
 """--pvclaimbinder-sync-period: how often a controller looks at what waits, and says so again."""
 
 
-def _unheard(*_: object) -> None:
+def _unheard(*_: object, **__: object) -> None:
     """Say nothing: where nobody listens."""
 
 
@@ -102,6 +104,8 @@ class SyncContext(Record):
     """Says an event about an object again and again, until something else is said under its key."""
     lookup: Callable[[str, str], AnyObject | None] = lambda kind, key: None
     """Gets an object from the API by kind and key. Unlike the view, it finds built-in objects that aren't stored."""
+    story: Callable[..., object] = _unheard
+    """Records a decision that writes nothing, with this sync's causes."""
 
 
 class Reconciler(Protocol):
@@ -287,7 +291,8 @@ class ControllerManager:
         waiting = queue.queued.pop(key)
         queue.wait_for.pop(key, None)
         kept = self._kept.setdefault(name, {})
-        tools = _tools(cluster, self.state.holder, name, queue, queue.refused.get(key, ""), kept)
+        refused = queue.refused.get(key, "")
+        tools = _tools(cluster, self.state.holder, name, queue, refused, kept, waiting.causes)
         outcome = self.reconcilers[name].reconcile(key, view, cluster.now, tools)
         queue.remember(outcome.notes, outcome.decisions)
         if outcome.again_in is not None:
@@ -400,6 +405,7 @@ def _tools(
     queue: QueueState,
     refused: str,
     kept: dict[str, object],
+    causes: tuple[int, ...],
 ) -> SyncContext:
     """Return what a controller may use beside its view."""
     source = SOURCES.get(controller, controller)
@@ -438,6 +444,7 @@ def _tools(
         cluster.calendar,
         repeat,
         cluster.lookup,
+        partial(cluster.story, causes=causes),
     )
 
 

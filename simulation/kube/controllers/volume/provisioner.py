@@ -2,8 +2,8 @@
 
 They create a volume for a claim and delete it once it's released. rancher.io/local-path creates a directory
 on the pod's node. nfs.csi.k8s.io creates one on a file server outside the cluster that every node can
-reach. Neither is part of Kubernetes, and neither runs as a pod here. Each uses the real provisioner's error
-messages.
+reach. Both use the real provisioner's error messages. disk.csi.example.com stands in for a cloud's driver, and
+creates a block disk in one zone. None of them runs as a pod here.
 """
 
 from collections.abc import Iterable
@@ -21,13 +21,14 @@ from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.node import Node
 from simulation.kube.rules import volumes
 from simulation.kube.rules.pods import get_condition
+from simulation.kube.rules.zones import ZONE_LABEL
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
 
-LOCAL, SHARED = volumes.LOCAL_PATH, "nfs.csi.k8s.io"
+LOCAL, SHARED, ZONAL = volumes.LOCAL_PATH, "nfs.csi.k8s.io", volumes.ZONAL_DISK
 FOLDER = "/opt/local-path-provisioner"
-TAKES = {LOCAL: (1_500, 3_000), SHARED: (200, 800)}
+TAKES = {LOCAL: (1_500, 3_000), SHARED: (200, 800), ZONAL: (1_500, 3_000)}
 """Milliseconds: the first starts a pod on the node that makes the folder."""
 RETRY = 15 * SECOND
 MODES = ("ReadWriteOnce", "ReadWriteOncePod")
@@ -88,6 +89,10 @@ def _made(
     trouble = check_local_claim(claim, bool(place)) if provisioner == LOCAL else ""
     if not trouble and provisioner == LOCAL and not _is_ready(node):
         trouble = f"failed to create volume pvc-{uid}: create process timeout after 120 seconds"
+    if provisioner == ZONAL:
+        zones = _list_zones([node] if node else view.list(Node), storage_class)
+        trouble = check_zonal_claim(claim) or ("" if zones else "no available topology found")
+        place = zones[tools.dice.below(len(zones), "volume zone", uid)] if zones else ""
     if trouble:
         text = f'failed to provision volume with StorageClass "{storage_class.metadata.name}": {trouble}'
         tools.event(claim, "Warning", "ProvisioningFailed", text, provisioner)
@@ -111,15 +116,35 @@ def check_local_claim(claim: PersistentVolumeClaim, has_node: bool) -> str:
     return "" if has_node else "configuration error, no node was specified"
 
 
+def check_zonal_claim(claim: PersistentVolumeClaim) -> str:
+    """Return why a block disk can't satisfy a claim, or an empty string."""
+    if any(each not in MODES for each in claim.spec.get("accessModes") or ()):
+        return "rpc error: code = InvalidArgument desc = only ReadWriteOnce and ReadWriteOncePod are supported"
+    return "claim Selector is not supported" if claim.spec.get("selector") else ""
+
+
+def _list_zones(nodes: Iterable[Node], storage_class: AnyObject) -> list[str]:
+    allowed = volumes.allowed_topologies(storage_class)
+    places = (volumes.NodeTopology(each.metadata.name, each.metadata.labels) for each in nodes)
+    return sorted(
+        {e.labels.get(ZONE_LABEL, "") for e in places if volumes.is_reachable(allowed, e)}
+    )
+
+
+def _affinity(label: str, value: str) -> Json:
+    term = {"key": label, "operator": "In", "values": [value]}
+    return {"required": {"nodeSelectorTerms": [{"matchExpressions": [term]}]}}
+
+
 def _is_ready(node: Node | None) -> bool:
     ready = get_condition(node, "Ready") if node is not None else None
     return ready is not None and ready.status == "True"
 
 
 def _volume(
-    claim: PersistentVolumeClaim, storage_class: AnyObject, provisioner: str, node: str
+    claim: PersistentVolumeClaim, storage_class: AnyObject, provisioner: str, place: str
 ) -> Unsimulated:
-    """Return the volume that a provisioner makes for a claim."""
+    """Return the volume that a provisioner makes for a claim. `place` is its node or zone."""
     rest, name = storage_class.rest, f"pvc-{claim.metadata.uid}"
     spec: Json = {
         "accessModes": list(claim.spec.get("accessModes") or ()),
@@ -133,12 +158,15 @@ def _volume(
         spec["mountOptions"] = rest["mountOptions"]
     notes = {volumes.PROVISIONED_BY: provisioner}
     if provisioner == LOCAL:
-        notes["local.path.provisioner/selected-node"] = node
+        notes["local.path.provisioner/selected-node"] = place
         meta = claim.metadata
         path = f"{FOLDER}/{name}_{meta.namespace}_{meta.name}"
         spec["hostPath"] = {"path": path, "type": "DirectoryOrCreate"}
-        term = {"key": "kubernetes.io/hostname", "operator": "In", "values": [node]}
-        spec["nodeAffinity"] = {"required": {"nodeSelectorTerms": [{"matchExpressions": [term]}]}}
+        spec["nodeAffinity"] = _affinity("kubernetes.io/hostname", place)
+    elif provisioner == ZONAL:
+        spec["csi"] = {"driver": provisioner, "volumeHandle": f"vol-{claim.metadata.uid}"}
+        if place:
+            spec["nodeAffinity"] = _affinity(ZONE_LABEL, place)
     else:
         given = rest.get("parameters") or {}
         server, share = str(given.get("server") or ""), str(given.get("share") or "/")
@@ -173,23 +201,21 @@ def _resized(claim: PersistentVolumeClaim, view: View, tools: SyncContext) -> Sy
     volume = view.get("PersistentVolume", volumes.claim_volume_name(claim))
     has = (claim.status.get("capacity") or {}).get("storage") or "0"
     wanted = volumes.requested_storage(claim)
-    is_ours = (
-        volume is not None and volume.metadata.annotations.get(volumes.PROVISIONED_BY) == SHARED
-    )
+    driver = volume.metadata.annotations.get(volumes.PROVISIONED_BY) if volume else None
     if (
         volume is None
-        or not is_ours
+        or driver not in (SHARED, ZONAL)
         or quantities.parse_quantity(wanted) <= quantities.parse_quantity(has)
     ):
         return SyncResult()
     text = f"External resizer is resizing volume {volume.metadata.name}"
-    tools.event(claim, "Normal", "Resizing", text, f"external-resizer {SHARED}")
+    tools.event(claim, "Normal", "Resizing", text, f"external-resizer {driver}")
     tools.event(
         claim,
         "Normal",
         "VolumeResizeSuccessful",
         "Resize volume succeeded",
-        f"external-resizer {SHARED}",
+        f"external-resizer {driver}",
     )
     spec = {**volumes.spec_of(volume), "capacity": {"storage": wanted}}
     larger = replace(volume, rest={**volume.rest, "spec": spec})

@@ -28,7 +28,9 @@ from simulation.kube.objects.node import (
     NodeSystemInfo,
     Taint,
 )
+from simulation.kube.rules.pods import is_finished
 from simulation.kube.rules.zones import ZONE_LABEL
+from simulation.kube.store import disks
 from simulation.kube.store.writes import Committed, Result, Write
 from simulation.machines.machine import CONTROL_PLANE, Machine
 
@@ -173,6 +175,20 @@ def on_node_updated(cluster: KubeletCluster, kubelet: KubeletState, node: Any) -
     is_wrong = not isinstance(node, Node) or not is_ready(node)
     if is_wrong or node.spec.unschedulable != kubelet.unschedulable:
         _post_at_next_look(cluster, kubelet)
+    report_volumes_in_use(cluster, kubelet)
+
+
+def report_volumes_in_use(cluster: KubeletCluster, kubelet: KubeletState) -> None:
+    """Post the node's status if it lists the wrong disks. A listed disk isn't safe to detach."""
+    node = cluster.watches.view(cluster, kubelet.node).get(Node, kubelet.node)
+    if node is not None and disks.volumes_in_use(node) != _list_volumes_in_use(cluster, kubelet):
+        update_status_now(cluster, kubelet)
+
+
+def _list_volumes_in_use(cluster: KubeletCluster, kubelet: KubeletState) -> list[str]:
+    view = cluster.watches.view(cluster, kubelet.node)
+    pods = (run.pod for run in kubelet.pods.values() if not is_finished(run.pod))
+    return sorted({disk.unique_name for pod in pods for disk in disks.list_pod_disks(view, pod)})
 
 
 def on_runtime_stopped(cluster: KubeletCluster, kubelet: KubeletState) -> None:
@@ -226,8 +242,12 @@ def post(cluster: KubeletCluster, happened: Event) -> None:
             machine, known, cluster.now, pods_max, not trouble, trouble, pressures
         )
         same = node.status.node_info.boot_id == status.node_info.boot_id
-        if same and _states(status.conditions).items() <= _states(known).items():
+        is_current = same and _states(status.conditions).items() <= _states(known).items()
+        in_use = _list_volumes_in_use(cluster, kubelet)
+        if is_current and in_use == disks.volumes_in_use(node):
             return
+        if in_use:
+            status = msgspec.structs.replace(status, rest={disks.IN_USE: in_use})
         changed = msgspec.structs.replace(node, status=status)
         _tell(cluster, node, status, same)
         reason = Reason("node-ready-again", {"node": kubelet.node})
@@ -236,6 +256,8 @@ def post(cluster: KubeletCluster, happened: Event) -> None:
         if trouble:
             params: dict[str, str | int] = {"node": kubelet.node, "trouble": trouble}
             reason = Reason("node-reports-trouble", params)
+        if is_current:
+            reason = Reason("node-reports-volumes", {"node": kubelet.node})
         write = Write("patch", changed, reason, fields=("status",))
     elif kubelet.registered:
         # The Node was deleted. The kubelet keeps running and registers again only after a restart.

@@ -17,6 +17,8 @@ from simulation.kube.kubelet.pod_state import (
 )
 from simulation.kube.kubelet.status.status_manager import start_event_series, stop_event_series
 from simulation.kube.kubelet.volumes import host_path, references
+from simulation.kube.rules.volumes import claim_names
+from simulation.kube.store import disks
 from simulation.kube.store.events import Recurrence
 
 MOUNT_FIRST = 500 * MILLISECOND
@@ -28,11 +30,14 @@ START_AGAIN = (10 * SECOND, 15 * SECOND)
 def block_on_volume_error(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> bool:
     """Return whether a volume blocks a pod from starting. If so, start a repeating warning event."""
     run.held_since = -1
-    if not references.has_references(run.pod) and not host_path.requires_host_paths(run.pod):
+    if _awaits_disk(cluster, kubelet, run):
+        # The attach/detach controller reports this wait.
+        run.held_since = cluster.now
+    elif not references.has_references(run.pod) and not host_path.requires_host_paths(run.pod):
         return False
     text = _volume_trouble(cluster, kubelet, run)
     if not text:
-        return False
+        return run.held_since >= 0
     run.held_since = cluster.now
     start_event_series(cluster, run, "", "mount", _mounts(run.held_since), "FailedMount", text)
     return True
@@ -64,6 +69,9 @@ def schedule_setup_retries(cluster: KubeletCluster, kubelet: KubeletState) -> No
         if is_held and not _volume_trouble(cluster, kubelet, run):
             stop_event_series(cluster, run)
             due = _mounts(run.held_since).next_after(cluster.now)
+            if disks.list_pod_disks(cluster.watches.view(cluster, kubelet.node), run.pod):
+                # Waiting for an attachment has no back-off.
+                due = cluster.now + MOUNT_FIRST
             data = (run.uid, "", run.attempt)
             cluster.timeline.at(due, "kubelet/mount-again", kubelet.node, data)
         for each in run.runs():
@@ -73,6 +81,12 @@ def schedule_setup_retries(cluster: KubeletCluster, kubelet: KubeletState) -> No
                 due = _starts(cluster, run, each).next_after(cluster.now)
                 data = (run.uid, each.name, each.attempt)
                 cluster.timeline.at(due, "kubelet/configure-again", kubelet.node, data)
+
+
+def _awaits_disk(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> bool:
+    if not claim_names(run.pod):
+        return False
+    return bool(disks.list_unattached_disks(cluster.watches.view(cluster, kubelet.node), run.pod))
 
 
 def _volume_trouble(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> str:
