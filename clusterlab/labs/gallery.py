@@ -64,6 +64,18 @@ STARTING_POINTS = {
             gettext_noop("Run {command} and watch the other two zones take over the traffic."),
         ),
         StartingPoint(
+            "zonal-disk",
+            gettext_noop("A disk in one zone"),
+            "power-off worker-3",
+            gettext_noop("Run {command} and see why the replacement pod can’t get its disk."),
+        ),
+        StartingPoint(
+            "node-autoscaler",
+            gettext_noop("Node autoscaling"),
+            "kubectl scale deployment/web --replicas=18",
+            gettext_noop("Run {command} and watch new nodes boot for the Pending pods."),
+        ),
+        StartingPoint(
             "five-control-plane-nodes",
             gettext_noop("Five control plane nodes"),
             "kubectl get nodes",

@@ -60,6 +60,12 @@ raise it."""
 OBJECTS_MAX = 10_000
 """Objects of all kinds in a small lab. Past this, etcd reports that it's full."""
 
+AUTOSCALER_CHECKS_MAX = 50_000
+"""Pod and node pairs that the node autoscaler tries in one scan. The rest wait until the cluster changes."""
+
+EMPTY_NODE_GROUPS_MAX = 12
+"""Node groups with no nodes that the autoscaler can still grow. Each Pending pod is tried against every group."""
+
 WORKERS_MAX = 1_000
 """Workers in a lab. At this size, with 10,000 pods, a lab loads in one second of CPU, is stored in
 half a second and survives losing a zone. Its picture takes 0.5 MB of the 0.9 MB frame limit."""

@@ -40,6 +40,8 @@ class Settings(Record, forbid_unknown_fields=True):
     scheduler_cycle: Duration = 8
     kubelet_latency: Duration = 30
     boot_duration: Duration = 20 * SECOND
+    node_provision_duration: Duration = 210 * SECOND
+    """How long a machine that the node autoscaler requests takes to boot."""
     pod_gc_period: Duration = 20 * SECOND
     terminated_pods_max: int = 12_500
     """--terminated-pod-gc-threshold: pods that have ended and are kept, in the whole cluster."""

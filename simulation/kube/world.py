@@ -35,6 +35,7 @@ from simulation.kube.api.history import VirtualHistory
 from simulation.kube.api.registry import custom_resources
 from simulation.kube.api.server import Api
 from simulation.kube.api.watches import Watch, Watches
+from simulation.kube.autoscaler import scan, triggers
 from simulation.kube.cluster import Cluster
 from simulation.kube.controllers import leases
 from simulation.kube.controllers.framework import heartbeats, leader_election, manager
@@ -139,6 +140,7 @@ class World(Cluster):
         self.traffic = Traffic(state.traffic)
         self.leadership = LeadershipObserver(state.leadership)
         self.members = Members(state.members)
+        self.autoscaler = state.autoscaler or None
         self.ledger = state.ledger
         self.events = EventLog(state.events)
         self.quota = state.quota
@@ -162,6 +164,7 @@ class World(Cluster):
             **leader_election.HANDLERS,
             **watches.HANDLERS,
             **scheduler.HANDLERS,
+            **scan.HANDLERS,
             **health.HANDLERS,
             **solver.HANDLERS,
             **engine.HANDLERS,
@@ -182,6 +185,7 @@ class World(Cluster):
         state.now, state.last_fault = self.now, self.last_fault
         state.aftermath, state.workers_made = self.aftermath, self.workers_made
         state.docker_scripts = self.docker_scripts or msgspec.UNSET
+        state.autoscaler = self.autoscaler or msgspec.UNSET
         state.timeline = self.timeline.events()
         state.consensus = self.consensus.state
         state.events = self.events.snapshot(self.now)
@@ -272,6 +276,7 @@ class World(Cluster):
         if policies.affects_filtering(self, change):
             self.traffic_changed()
         system_logs.on_commit(self, change)
+        triggers.on_commit(self, change)
         for observer in self.observers:
             observer(change)
 
@@ -307,6 +312,7 @@ class World(Cluster):
         self.server_health.review(self, cause)
         self.heartbeats.review(self, cause)
         self.leader_election.review(self, cause)
+        triggers.schedule_scan(self)
 
     def cables_changed(self, cause: int, before_ticks: bool = False) -> None:
         self.api.released(self)
@@ -480,6 +486,7 @@ class World(Cluster):
     def on_started_leading(self, lease: str, holder: str) -> None:
         part = self.manager if lease == manager.PROCESS else self.scheduler
         part.start(self, holder)
+        triggers.schedule_scan(self)
 
     def on_stopped_leading(self, lease: str, holder: str) -> None:
         part = self.manager if lease == manager.PROCESS else self.scheduler

@@ -9,6 +9,7 @@ from simulation.kernel.units import Instant
 from simulation.kube.api.health import ServerHealthState
 from simulation.kube.api.server import ApiState
 from simulation.kube.api.watches import WatchesState
+from simulation.kube.autoscaler.state import AutoscalerState
 from simulation.kube.controllers.framework.heartbeats import HeartbeatsState
 from simulation.kube.controllers.framework.leader_election import LeaderElectionState
 from simulation.kube.controllers.framework.manager import ManagerState
@@ -56,6 +57,7 @@ class WorldState(State):
     traffic: TrafficState = msgspec.field(default_factory=TrafficState)
     leadership: LeadershipState = msgspec.field(default_factory=LeadershipState)
     members: MembersState = msgspec.field(default_factory=MembersState)
+    autoscaler: AutoscalerState | msgspec.UnsetType = msgspec.UNSET
     ledger: Ledger = msgspec.field(default_factory=Ledger)
     events: EventLogState = msgspec.field(default_factory=EventLogState)
     quota: dict[str, int] = {}

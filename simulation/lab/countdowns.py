@@ -73,6 +73,7 @@ def next_countdown(world: World) -> Countdown | None:
         *_leases(world),
         *_pods(world),
         *_autoscalers(world),
+        *_node_removals(world),
         *_jobs(world),
         *_schedules(world),
     ]
@@ -211,6 +212,18 @@ def _autoscalers(world: World) -> list[Countdown]:
         reason = Reason("waiting-for-scale-down", {"target": target})
         waits.append(Countdown(due, due - DOWNSCALE_WINDOW, reason))
     return waits
+
+
+def _node_removals(world: World) -> list[Countdown]:
+    state = world.autoscaler
+    if state is None or not is_monitoring_nodes(world):
+        return []
+    return [
+        Countdown(
+            due, state.unneeded[node].since, Reason("waiting-for-node-removal", {"node": node})
+        )
+        for node, due in state.removals.items()
+    ]
 
 
 def _jobs(world: World) -> list[Countdown]:

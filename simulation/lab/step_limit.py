@@ -18,6 +18,7 @@ LANDING: Duration = SECOND
 """After a wait's end: what follows from it is written within a second."""
 
 UNDER_WAY = (
+    "autoscaler/scan",
     "docker/fills",
     "docker/process-ends",
     "docker/restarts",

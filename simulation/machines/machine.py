@@ -88,6 +88,10 @@ class Machine(State):
     """The container engine of a server without an orchestrator, or of the workstation."""
     digests: dict[str, str] | UnsetType = UNSET
     """For each of its `images` that a learner pushed, the digest that the name had when it was pulled."""
+    labels: dict[str, str] | UnsetType = UNSET
+    """The kubelet's --node-labels."""
+    taints: tuple[tuple[str, str, str], ...] | UnsetType = UNSET
+    """The kubelet's --register-with-taints, as key, effect and value."""
 
     @property
     def is_on(self) -> bool:

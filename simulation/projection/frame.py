@@ -17,6 +17,7 @@ from simulation.lab.lab import Lab
 from simulation.lab.setup import initial_world
 from simulation.projection import rows, servers
 from simulation.projection.autoscalers import autoscaler_rows
+from simulation.projection.capacity import disk_rows, scaling_rows
 from simulation.projection.deltas import Delta, Rows, Tables, compute_delta, update_rows
 from simulation.projection.dirty_set import DirtySet, DirtyTracker
 from simulation.projection.fault_clocks import clocks_row
@@ -119,6 +120,8 @@ class FrameFolder:
             "route": rows.route_rows(world, is_whole),
             "client": rows.client_rows(world),
             "autoscaler": autoscaler_rows(world),
+            "disk": disk_rows(world) if is_whole else {},
+            "scaling": scaling_rows(world, is_whole),
             "totals": {"users": rows.totals_row(world)},
             "link": links,
             "story": self._story.read(world.ledger),

@@ -101,6 +101,7 @@ LINES = {
     "note-over-quota": "Note: {what} asks for {wanted} pods, but the quota allows only {limit}. See kubectl describe quota -n {namespace}",
     "note-deleted": "Note: {what} was deleted {age} ago",
     "note-field": "Note: {field}: {remark}",
+    "note-autoscaler-option": "Note: The node autoscaler won’t run until you fix {option} in this ConfigMap. It accepts: {valid}",
     "note-rule-skipped": "Note: ClusterLab skips this validation rule because it uses an unsupported function: {rule}",
     "note-kind-taken": "Note: this definition has no effect. The kind {kind} already exists, and ClusterLab needs kind names to be unique across API groups.",
     "note-annotations-not-simulated": "Note: ClusterLab does not simulate {names}",

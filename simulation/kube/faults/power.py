@@ -80,6 +80,11 @@ def _all_on(cluster: "FaultsCluster", called: str) -> None:
 def lose_power(cluster: "FaultsCluster", name: str, reason: str = "machine-off") -> None:
     """Cut a machine's power, which stops everything on it immediately. The reason appears in the story."""
     cause = cluster.fault(reason, f"Machine/{name}", node=name)
+    cut_power(cluster, name, cause)
+
+
+def cut_power(cluster: "FaultsCluster", name: str, cause: int) -> None:
+    """Cut a machine's power for a reason that is already in the ledger."""
     _end_all(cluster, cluster.machines[name])
     cluster.reality_changed(cause)
 

@@ -6,8 +6,8 @@ and pflag).
 
 from functools import partial
 
+from simulation.formats.durations import duration_error
 from simulation.kernel.records import Record
-from simulation.kubectl.cli.durations import duration_error
 from simulation.kubectl.cli.flags import (
     DURATION_FLAGS,
     INTEGER_FLAGS,

@@ -8,9 +8,10 @@ from simulation.kernel.messages import message
 from simulation.kube.api.admission.lab_quota import QUOTA_NAME, pod_usage
 from simulation.kube.api.registry.custom_resources import CRD_KIND
 from simulation.kube.api.schema.cel_rules import unsupported_rules
+from simulation.kube.autoscaler.options import CONFIG_KEY, Options, parse_options
 from simulation.kube.network.ingress.annotations.support import check_annotations
-from simulation.kube.objects.config import Unsimulated
-from simulation.kube.objects.kinds import KINDS, AnyObject
+from simulation.kube.objects.config import ConfigMap, Unsimulated
+from simulation.kube.objects.kinds import KINDS, AnyObject, key_of
 from simulation.kube.objects.policy import ResourceQuota
 from simulation.kube.objects.service import Ingress
 from simulation.kube.world import World
@@ -27,6 +28,10 @@ def object_note(resource: Resource, obj: AnyObject, name: str = "") -> str:
     said = check_annotations(obj) if isinstance(obj, Ingress) else ignored_field_notes(obj)
     if isinstance(obj, Unsimulated) and obj.actual_kind == CRD_KIND:
         said = _about_definition(obj)
+    if isinstance(obj, ConfigMap) and key_of(obj) == CONFIG_KEY:
+        parsed = parse_options(obj.data)
+        if not isinstance(parsed, Options):
+            said = [message("note-autoscaler-option", **parsed.params)]
     return "\n".join(said)
 
 

@@ -31,6 +31,7 @@ BOOKKEEPING = frozenset(
         "node-reports-volumes",
         "node-tainted-no-execute",
         "node-untainted",
+        "nodes-taints",
         "pod-scheduled",
         "replicaset-counted",
         "replicationcontroller-counted",
@@ -60,6 +61,11 @@ def _is_on_lost_node(world: World, pod: Pod) -> bool:
     return node is None or _is_down(node)
 
 
+def _is_seen_by_autoscaler(world: World, pod: Pod) -> bool:
+    state = world.autoscaler
+    return not pod.spec.node_name and state is not None and pod.metadata.uid in state.pods
+
+
 TROUBLES: dict[str, Callable[[World, Any], bool]] = {
     "container-crashes": lambda world, pod: _is_unready(pod),
     "disk-multi-attach": lambda world, pod: find_disk_holder(world, pod) is not None,
@@ -68,6 +74,9 @@ TROUBLES: dict[str, Callable[[World, Any], bool]] = {
     "node-not-ready": lambda world, node: _is_down(node),
     "node-reports-trouble": lambda world, node: _is_down(node),
     "node-tainted": lambda world, node: node.spec.unschedulable and not _is_down(node),
+    "nodes-at-maximum": _is_seen_by_autoscaler,
+    "nodes-awaited": _is_seen_by_autoscaler,
+    "nodes-would-not-help": _is_seen_by_autoscaler,
     "pod-not-ready-with-node": _is_on_lost_node,
     "pod-unschedulable": lambda world, pod: not pod.spec.node_name,
 }

@@ -84,7 +84,8 @@ def make_initial_node(machine: Machine, now: Instant, pods_max: int, ready: bool
         labels["node.kubernetes.io/exclude-from-external-load-balancers"] = ""
     if machine.zone:
         labels[ZONE_LABEL] = machine.zone
-    taints = []
+    labels.update(machine.labels or {})
+    taints = [Taint(*each) for each in machine.taints or ()]
     if is_control_plane:
         taints.append(Taint(key="node-role.kubernetes.io/control-plane", effect="NoSchedule"))
     if not ready:

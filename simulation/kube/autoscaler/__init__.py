@@ -1,0 +1,1 @@
+"""Node autoscaler, modeled on Cluster Autoscaler."""

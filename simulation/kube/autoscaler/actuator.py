@@ -1,0 +1,147 @@
+"""Actuator: creates machines, and taints, drains and deletes nodes."""
+
+from msgspec.structs import replace
+
+from simulation.kernel.reasons import Reason
+from simulation.kernel.units import MINUTE, SECOND, Duration, Instant
+from simulation.kube.api.server import Reply
+from simulation.kube.autoscaler.groups import CANDIDATE, TO_BE_DELETED
+from simulation.kube.autoscaler.simulator import build_machine, is_node_agent
+from simulation.kube.autoscaler.state import AutoscalerState, NodeGroup, Verdict
+from simulation.kube.autoscaler.triggers import AutoscalerCluster, schedule_scan
+from simulation.kube.faults import workers
+from simulation.kube.kubelet.status.node_status import is_ready
+from simulation.kube.objects.kinds import AnyObject, key_of
+from simulation.kube.objects.node import Node, Taint
+from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.pods import is_finished, is_terminating
+from simulation.kube.rules.taints import NO_SCHEDULE, NOT_READY
+from simulation.kube.store.indexes import PODS_BY_NODE
+from simulation.kube.store.view import View
+from simulation.kube.store.writes import Write
+
+COMPONENT = "cluster-autoscaler"
+MAX_NODE_PROVISION_TIME: Duration = 15 * MINUTE
+MAX_POD_EVICTION_TIME: Duration = 2 * MINUTE
+MAX_GRACEFUL_TERMINATION: Duration = 10 * MINUTE
+DELAY_AFTER_FAILURE: Duration = 3 * MINUTE
+
+
+class Actuator:
+    """Carries out the decisions of one scan, and continues those of earlier scans."""
+
+    def __init__(self, cluster: AutoscalerCluster, state: AutoscalerState, view: View) -> None:
+        self.cluster, self.state, self.view = cluster, state, view
+
+    def record(self, reason: Reason, cause: int, subject: str = "") -> Verdict:
+        """Add a decision to the ledger. The default subject is the reason's node."""
+        subject, now = subject or f"Machine/{reason.params['node']}", self.cluster.now
+        return Verdict(
+            reason, now, self.cluster.ledger.add(now, reason, subject, (cause,), COMPONENT)
+        )
+
+    def event(self, about: AnyObject, reason: str, message: str, type: str = "Normal") -> None:
+        self.cluster.events.add(self.cluster.now, COMPONENT, "", about, type, reason, message)
+
+    def has_passed(self, deadline: Instant) -> bool:
+        """Return whether a deadline has passed. If it hasn't, schedule a scan for it."""
+        if self.cluster.now < deadline:
+            schedule_scan(self.cluster, deadline)
+        return self.cluster.now >= deadline
+
+    def add_node(self, name: str, group: NodeGroup, pod: Pod, cause: int) -> None:
+        workers.provision_worker(self.cluster, build_machine(group, name))
+        reason = Reason("nodes-scale-up", {"node": name, "pod": key_of(pod)})
+        self.state.upcoming[name] = self.record(reason, cause)
+        self.state.groups[name], self.state.added_at = group, self.cluster.now
+        schedule_scan(self.cluster, self.cluster.now + MAX_NODE_PROVISION_TIME)
+
+    def check_upcoming(self) -> None:
+        """Stop waiting for the nodes that are Ready, and delete those that took too long."""
+        for name, verdict in list(self.state.upcoming.items()):
+            node = self.view.get(Node, name)
+            if node and is_ready(node) and not _has_taint(node, NOT_READY):
+                self.record(Reason("nodes-joined", verdict.reason.params), verdict.entry)
+                del self.state.upcoming[name]
+            elif self.has_passed(verdict.since + MAX_NODE_PROVISION_TIME):
+                self._delete("nodes-never-joined", name, self.state.upcoming.pop(name))
+
+    def list_pods_to_evict(self, node: str) -> list[Pod]:
+        """Return the pods that have to leave a node, including those still in their grace period."""
+        return [
+            pod
+            for pod in self.view.by(PODS_BY_NODE, node)
+            if not is_node_agent(pod)
+            and not is_finished(pod)
+            and (pod.metadata.deletion_timestamp or self.cluster.now) >= self.cluster.now
+        ]
+
+    def continue_drains(self) -> None:
+        for name, verdict in list(self.state.draining.items()):
+            schedule_scan(self.cluster)
+            node = self.view.get(Node, name)
+            if node is None or _has_taint(node, TO_BE_DELETED):
+                self._drain(name, node, verdict)
+
+    def _drain(self, name: str, node: Node | None, verdict: Verdict) -> None:
+        pods, elapsed = self.list_pods_to_evict(name), self.cluster.now - verdict.since
+        staying = [pod for pod in pods if not is_terminating(pod)]
+        if node and staying and elapsed > MAX_POD_EVICTION_TIME:
+            pod = key_of(staying[0])
+            self.record(Reason("nodes-drain-failed", {"node": name, "pod": pod}), verdict.entry)
+            self.event(
+                node, "ScaleDownFailed", f"failed to drain the node: cannot evict {pod}", "Warning"
+            )
+            self.state.retry_at = self.cluster.now + DELAY_AFTER_FAILURE
+            del self.state.draining[name]
+        elif not node or not pods or elapsed > MAX_POD_EVICTION_TIME + MAX_GRACEFUL_TERMINATION:
+            self._delete("nodes-removed", name, self.state.draining.pop(name))
+        else:
+            for each in staying:
+                self._evict(each, verdict.entry)
+
+    def _evict(self, pod: Pod, cause: int) -> None:
+        self.event(pod, "ScaleDown", "deleting pod for node scale down")
+        because = Reason("nodes-evicts", {"pod": key_of(pod), "node": pod.spec.node_name})
+        limit = MAX_GRACEFUL_TERMINATION // SECOND
+        grace = limit if (pod.spec.termination_grace_period_seconds or 0) > limit else None
+        self._send(
+            Write("evict", pod, because, require_uid=pod.metadata.uid, grace_seconds=grace), cause
+        )
+
+    def _delete(self, key: str, name: str, verdict: Verdict) -> None:
+        entry = self.record(Reason(key, {"node": name}), verdict.entry).entry
+        workers.terminate_worker(self.cluster, name, entry)
+
+    def sync_taints(self) -> bool:
+        """Keep new pods off the nodes that will be removed. Return whether the taints were already right."""
+        is_synced = True
+        for name, node in self.view.items(Node):
+            verdict = self.state.draining.get(name) or self.state.unneeded.get(name)
+            taints = [e for e in node.spec.taints if e.key not in (CANDIDATE, TO_BE_DELETED)]
+            if name in self.state.draining:
+                taints.append(Taint(TO_BE_DELETED, NO_SCHEDULE))
+            elif verdict:
+                taints.append(Taint(CANDIDATE, "PreferNoSchedule"))
+            if name in self.cluster.machines and set(taints) != set(node.spec.taints):
+                is_synced = False
+                changed = replace(node, spec=replace(node.spec, taints=tuple(taints)))
+                because, version = (
+                    Reason("nodes-taints", {"node": name}),
+                    node.metadata.resource_version,
+                )
+                write = Write("patch", changed, because, ("spec.taints",), version)
+                self._send(write, verdict.entry if verdict else 0)
+        return is_synced
+
+    def _send(self, write: Write, cause: int) -> None:
+        """Send a write. If it fails, the next scan sends it again."""
+        cluster, reply = self.cluster, Reply("api/ignored", COMPONENT)
+        cluster.api.send(
+            cluster, COMPONENT, cluster.controller_manager(), (write,), reply, (cause,)
+        )
+        schedule_scan(cluster)
+
+
+def _has_taint(node: Node, key: str) -> bool:
+    return any(each.key == key for each in node.spec.taints)

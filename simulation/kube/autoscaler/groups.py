@@ -1,0 +1,36 @@
+"""Node group discovery: workers with the same zone, size, labels and taints form a group."""
+
+from collections.abc import Mapping
+
+from simulation.kube.autoscaler.state import NodeGroup
+from simulation.kube.limits import EMPTY_NODE_GROUPS_MAX
+from simulation.kube.objects.node import Node
+from simulation.kube.rules.zones import POOL_LABEL
+from simulation.kube.scheduler.framework import HOSTNAME
+from simulation.machines.machine import Machine
+
+CANDIDATE, TO_BE_DELETED = "DeletionCandidateOfClusterAutoscaler", "ToBeDeletedByClusterAutoscaler"
+TRANSIENT_TAINTS = (CANDIDATE, TO_BE_DELETED, "node.kubernetes.io/")
+
+
+def discover_groups(
+    known: dict[str, NodeGroup], nodes: dict[str, Node], machines: Mapping[str, Machine]
+) -> dict[str, NodeGroup]:
+    """Return each worker's group, and each empty group under the name of its last node."""
+    groups = {name: group for name, group in known.items() if name in machines}
+    groups |= {name: _group_of(node, machines[name]) for name, node in nodes.items()}
+    live = set(groups.values())
+    empty = {e: name for name, e in known.items() if name not in machines and e not in live}
+    return {name: group for group, name in list(empty.items())[-EMPTY_NODE_GROUPS_MAX:]} | groups
+
+
+def _group_of(node: Node, machine: Machine) -> NodeGroup:
+    labels = sorted(each for each in node.metadata.labels.items() if each[0] != HOSTNAME)
+    lasting = (each for each in node.spec.taints if not each.key.startswith(TRANSIENT_TAINTS))
+    taints = sorted((each.key, each.effect, each.value) for each in lasting)
+    return NodeGroup(machine.zone, machine.cpu, machine.memory, tuple(labels), tuple(taints))
+
+
+def group_name(group: NodeGroup) -> str:
+    """Return a group's name for events, such as workers-a."""
+    return f"{dict(group.labels).get(POOL_LABEL, 'workers')}-{group.zone}".rstrip("-")

@@ -1,0 +1,212 @@
+"""The node autoscaler's main loop.
+
+It runs next to the active controller manager and shares its watch, so it stops when the control plane does.
+"""
+
+from collections import Counter
+from itertools import count
+
+from simulation.kernel.reasons import Reason
+from simulation.kernel.timeline import Event
+from simulation.kernel.units import Instant
+from simulation.kube.autoscaler.actuator import Actuator
+from simulation.kube.autoscaler.groups import discover_groups, group_name
+from simulation.kube.autoscaler.options import CONFIG_KEY, Options, parse_options
+from simulation.kube.autoscaler.scale_down import UNNEEDED, plan_scale_down
+from simulation.kube.autoscaler.scale_up import (
+    Placement,
+    considered_at,
+    list_unschedulable,
+    plan_scale_up,
+)
+from simulation.kube.autoscaler.simulator import Simulator
+from simulation.kube.autoscaler.state import AutoscalerState, NodeGroup
+from simulation.kube.autoscaler.triggers import (
+    SCAN,
+    WATCHED_KINDS,
+    AutoscalerCluster,
+    scan_time,
+    schedule_scan,
+)
+from simulation.kube.controllers.framework.manager import PROCESS
+from simulation.kube.kubelet.status.node_status import is_ready
+from simulation.kube.objects.config import ConfigMap
+from simulation.kube.objects.kinds import key_of
+from simulation.kube.objects.node import Node
+from simulation.kube.store.view import View
+
+OK_TOTAL_UNREADY_COUNT, MAX_TOTAL_UNREADY_PERCENTAGE = 3, 45
+MAX_EMPTY_BULK_DELETE = 10
+
+
+def _on_timer(cluster: AutoscalerCluster, event: Event) -> None:
+    state = cluster.autoscaler
+    if state is None or event.due not in state.wakes:
+        return
+    state.wakes.remove(event.due)
+    if not cluster.runs(cluster.controller_manager(), PROCESS) or not cluster.has_quorum():
+        # The world schedules a scan when the control plane recovers.
+        return
+    view = cluster.watches.view(cluster, PROCESS)
+    if any(view.changed_at(kind) is None for kind in (*WATCHED_KINDS, "ConfigMap")):
+        schedule_scan(cluster)
+    _Scan(cluster, state, view).run()
+
+
+HANDLERS = {SCAN: _on_timer}
+
+
+class _Scan:
+    """One pass over the cluster."""
+
+    def __init__(self, cluster: AutoscalerCluster, state: AutoscalerState, view: View) -> None:
+        self.cluster, self.state, self.view = cluster, state, view
+        self.actuator = Actuator(cluster, state, view)
+        self.simulator = Simulator(view, cluster.settings.max_pods_per_node)
+
+    def run(self) -> None:
+        state, machines = self.state, self.cluster.machines
+        for table in (state.upcoming, state.unneeded, state.draining, state.causes):
+            for name in [each for each in table if each not in machines and each != CONFIG_KEY]:
+                del table[name]
+        state.removals = {}
+        options = self._load_options()
+        if options is None:
+            state.unneeded, state.draining, state.kept, state.pods = {}, {}, {}, {}
+        else:
+            self._autoscale(options)
+        is_synced = self.actuator.sync_taints()
+        if is_synced and not state.config and not self.cluster.store.get(ConfigMap, CONFIG_KEY):
+            self.cluster.autoscaler = None
+
+    def _load_options(self) -> Options | None:
+        """Return the options, or None if the autoscaler can't run. Record any change of status."""
+        config, state = self.view.get(ConfigMap, CONFIG_KEY), self.state
+        options = parse_options(config.data) if config else Reason("nodes-autoscaler-off")
+        nodes = [node for name, node in self.view.items(Node) if name not in state.upcoming]
+        tolerated = max(OK_TOTAL_UNREADY_COUNT, len(nodes) * MAX_TOTAL_UNREADY_PERCENTAGE // 100)
+        cause = state.causes.get(CONFIG_KEY, 0)
+        if isinstance(options, Reason):
+            status = options
+        elif sum(not is_ready(each) for each in nodes) > tolerated:
+            options = status = Reason("nodes-cluster-unhealthy")
+            cause = self.cluster.last_fault
+        else:
+            status = Reason(
+                "nodes-autoscaler-on", {"min": options.min_nodes, "max": options.max_nodes}
+            )
+        if status != (state.config.reason if state.config else Reason("nodes-autoscaler-off")):
+            verdict = self.actuator.record(status, cause, f"ConfigMap/{CONFIG_KEY}")
+            state.config = verdict if config else None
+        return options if isinstance(options, Options) else None
+
+    def _autoscale(self, options: Options) -> None:
+        state, cluster, simulator = self.state, self.cluster, self.simulator
+        self.actuator.check_upcoming()
+        self.actuator.continue_drains()
+        nodes = {name: node for name in cluster.workers() if (node := self.view.get(Node, name))}
+        state.groups = discover_groups(state.groups, nodes, cluster.machines)
+        for name in list(simulator.nodes):
+            if name in state.draining or name not in cluster.machines:
+                del simulator.nodes[name]
+        for name in state.upcoming:
+            simulator.add_node(name, state.groups[name])
+        self._scale_up(options)
+        if not state.draining:
+            # Running pods can't move to a node that is still booting.
+            for name in state.upcoming:
+                del simulator.nodes[name]
+                nodes.pop(name, None)
+            self._find_unneeded(nodes, options)
+            self._scale_down(nodes, options)
+
+    def _group_sizes(self) -> Counter[NodeGroup]:
+        sizes: Counter[NodeGroup] = Counter()
+        for name, group in self.state.groups.items():
+            sizes[group] += name in self.cluster.machines
+        return sizes
+
+    def _scale_up(self, options: Options) -> None:
+        cluster, state = self.cluster, self.state
+        pods = [
+            e
+            for e in list_unschedulable(self.view)
+            if self.actuator.has_passed(considered_at(e, options))
+        ]
+        reported, state.pods = state.pods, {}
+        if not pods:
+            return
+        entries = cluster.ledger.entries.values()
+        causes = {e.subject: e.id for e in entries if e.reason.key == "pod-unschedulable"}
+        names = (f"worker-{number}" for number in count(cluster.workers_made + 1))
+        before, after = self._group_sizes(), self._group_sizes()
+        room = options.max_nodes - len(cluster.workers())
+        for each in list(plan_scale_up(self.simulator, pods, after, room, names)):
+            cause = causes.get(f"Pod/{key_of(each.pod)}", 0)
+            if each.group is not None:
+                self.actuator.add_node(each.node, each.group, each.pod, cause)
+            if each.node in state.upcoming and state.upcoming[each.node].since == cluster.now:
+                group = state.groups[each.node]
+                change = f"{group_name(group)} {before[group]}->{after[group]} (max: {options.max_nodes})"
+                self.actuator.event(
+                    each.pod, "TriggeredScaleUp", f"pod triggered scale-up: [{{{change}}}]"
+                )
+            self._explain(each, cause, reported)
+
+    def _explain(self, placement: Placement, cause: int, reported: dict[str, Reason]) -> None:
+        """Record what a Pending pod is waiting for, if that has changed."""
+        pod, reason = placement.pod, placement.refusal
+        if upcoming := self.state.upcoming.get(placement.node):
+            reason, cause = Reason("nodes-awaited", {"pod": key_of(pod)}), upcoming.entry
+        if reason is None:
+            return
+        self.state.pods[pod.metadata.uid] = reason
+        if reason != reported.get(pod.metadata.uid):
+            self.actuator.record(reason, cause, f"Pod/{key_of(pod)}")
+            if placement.refusal:
+                detail = reason.params.get("detail", "max total nodes in cluster reached")
+                self.actuator.event(
+                    pod, "NotTriggerScaleUp", f"pod didn't trigger scale-up: {detail}"
+                )
+
+    def _find_unneeded(self, nodes: dict[str, Node], options: Options) -> None:
+        state, record = self.state, self.actuator.record
+        earlier, kept = state.unneeded, state.kept
+        state.unneeded, state.kept = {}, {}
+        for name, reason in plan_scale_down(self.simulator, nodes, options, earlier).items():
+            cause = max(state.causes.get(name, 0), state.causes.get(CONFIG_KEY, 0))
+            if reason.key == UNNEEDED:
+                state.unneeded[name] = earlier.get(name) or record(reason, cause)
+                continue
+            state.kept[name] = reason
+            was_blocked = name in kept and "pod" in kept[name].params
+            is_new = name not in kept or kept[name].key != reason.key
+            if is_new and (name in earlier or was_blocked or "pod" in reason.params):
+                record(reason, 0)
+
+    def _scale_down(self, nodes: dict[str, Node], options: Options) -> None:
+        """Start removing the empty nodes that are due, or else one node with pods."""
+        state, actuator = self.state, self.actuator
+        state.removals = {name: self._removal_time(nodes[name], options) for name in state.unneeded}
+        due = [name for name, at in state.removals.items() if actuator.has_passed(at)]
+        empty = [name for name in due if not actuator.list_pods_to_evict(name)]
+        for name in empty[:MAX_EMPTY_BULK_DELETE] or due[:1]:
+            verdict = state.unneeded.pop(name)
+            del state.removals[name]
+            state.draining[name] = actuator.record(
+                Reason("nodes-scale-down", {"node": name}), verdict.entry
+            )
+            actuator.event(nodes[name], "ScaleDown", "marked the node as toBeDeleted/unschedulable")
+            schedule_scan(self.cluster)
+
+    def _removal_time(self, node: Node, options: Options) -> Instant:
+        state = self.state
+        wait = (
+            options.scale_down_unneeded_time if is_ready(node) else options.scale_down_unready_time
+        )
+        cooldown = (
+            0 if state.added_at is None else state.added_at + options.scale_down_delay_after_add
+        )
+        return scan_time(
+            max(state.unneeded[node.metadata.name].since + wait, cooldown, state.retry_at)
+        )

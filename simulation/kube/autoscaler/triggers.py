@@ -1,0 +1,50 @@
+"""Scan scheduling. A scan runs on the 10-second grid, but only after a change or when a timer expires."""
+
+from typing import Protocol
+
+from simulation.kernel.units import SECOND, Duration, Instant
+from simulation.kube.autoscaler.options import CONFIG_KEY
+from simulation.kube.autoscaler.state import AutoscalerState
+from simulation.kube.faults.cluster import FaultsCluster
+from simulation.kube.objects.pod import Pod
+from simulation.kube.scheduler.cache import STORAGE
+from simulation.kube.store.store import Change
+
+SCAN = "autoscaler/scan"
+SCAN_INTERVAL: Duration = 10 * SECOND
+WATCHED_KINDS = ("DaemonSet", "Namespace", "Node", "Pod", "PodDisruptionBudget", *STORAGE)
+
+
+class AutoscalerCluster(FaultsCluster, Protocol):
+    """What the node autoscaler uses."""
+
+    autoscaler: AutoscalerState | None
+    """None while the autoscaler is off and has nothing to clean up."""
+
+    def controller_manager(self) -> str:
+        """Return the node that runs the active controller manager, or an empty string."""
+
+
+def on_commit(cluster: AutoscalerCluster, change: Change) -> None:
+    """Schedule a scan if a change could affect a decision."""
+    if change.key == CONFIG_KEY and change.kind == "ConfigMap":
+        cluster.autoscaler = cluster.autoscaler or AutoscalerState()
+        cluster.autoscaler.causes[CONFIG_KEY] = change.id
+    elif cluster.autoscaler is None or change.kind not in WATCHED_KINDS:
+        return
+    elif isinstance(pod := change.either, Pod) and pod.metadata.deletion_timestamp is not None:
+        cluster.autoscaler.causes[pod.spec.node_name] = change.id
+    schedule_scan(cluster)
+
+
+def scan_time(earliest: Instant) -> Instant:
+    """Return the time of the first scan at or after an instant."""
+    return earliest + -earliest % SCAN_INTERVAL
+
+
+def schedule_scan(cluster: AutoscalerCluster, earliest: Instant = 0) -> None:
+    """Schedule a scan, unless one comes sooner. Every scan sets its own timers again."""
+    state, due = cluster.autoscaler, scan_time(max(earliest, cluster.now + 1))
+    if state is not None and not (state.wakes and state.wakes[0] <= due):
+        state.wakes.insert(0, due)
+        cluster.timeline.at(due, SCAN)
