@@ -60,7 +60,7 @@ raise it."""
 OBJECTS_MAX = 10_000
 """Objects of all kinds in a small lab. Past this, etcd reports that it's full."""
 
-AUTOSCALER_CHECKS_MAX = 50_000
+AUTOSCALER_CHECKS_MAX = 20_000
 """Pod and node pairs that the node autoscaler tries in one scan. The rest wait until the cluster changes."""
 
 EMPTY_NODE_GROUPS_MAX = 12

@@ -112,7 +112,6 @@ TOLD: dict[str, str] = {
     "nodes-joined": GOOD,
     "nodes-autoscaler-off": INFO,
     "nodes-autoscaler-on": INFO,
-    "nodes-evicts": INFO,
     "nodes-kept-annotation": INFO,
     "nodes-kept-bare-pod": INFO,
     "nodes-kept-budget": INFO,

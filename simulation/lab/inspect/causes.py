@@ -78,7 +78,8 @@ TROUBLES: dict[str, Callable[[World, Any], bool]] = {
     "nodes-awaited": _is_seen_by_autoscaler,
     "nodes-would-not-help": _is_seen_by_autoscaler,
     "pod-not-ready-with-node": _is_on_lost_node,
-    "pod-unschedulable": lambda world, pod: not pod.spec.node_name,
+    "pod-unschedulable": lambda world, pod: not pod.spec.node_name
+    and not _is_seen_by_autoscaler(world, pod),
 }
 """Entries that report a problem, each with a check that the object still has it."""
 

@@ -38,6 +38,8 @@ export interface MachineRow {
   address: string;
   power: "on" | "off" | "booting";
   since: number;
+  /** When it will have booted, or null if it isn't booting. */
+  ready_at?: number | null;
   cut: boolean;
   stopped: string[];
   cpu: number;
@@ -106,6 +108,8 @@ export interface Rows {
   workload: WorkloadRow;
   link: LinkRow;
   member: MemberRow;
+  disk: { node: string; claim: string; attached: boolean; detaches_at: number | null };
+  scaling: { stage: "on" | "kept" | "upcoming" | "unneeded" | "draining"; reason: { key: string; params: object } | null; removes_at?: number | null };
   office: { holder: string; lost: boolean };
   ingress: { rules: { host: string }[] };
   route: { host: string };

@@ -8,6 +8,7 @@ import { act, outcome, whyNot } from "../panels/act.js";
 import { cables } from "../panels/cable.js";
 import { log } from "../panels/entry.js";
 import { explained } from "../panels/terms.js";
+import { autoscalerVerdict } from "./node-autoscaler.tsx";
 import { breakable, kv, tiles } from "./parts.js";
 import { power, powerWord } from "./power.js";
 
@@ -36,6 +37,7 @@ export function node(store, actions, name, now) {
       })),
     outcome(store, `power ${name}`), outcome(store, place),
     row && maintenance(store, actions, name, row),
+    autoscalerVerdict(store, name),
     machine && cables(store, actions, name),
     machine && member && memberActs(store, actions, name, member),
     machine && processes(store, actions, name, machine, cp),

@@ -6,6 +6,7 @@ import { act, outcome } from "../panels/act.js";
 import { firstLooks } from "../panels/first.js";
 import { whyNotScheduled } from "../state/scheduling.js";
 import { isMany } from "../tiles/size.js";
+import { autoscalerSwitch } from "./node-autoscaler.tsx";
 import { power, powerWord } from "./power.js";
 import { scaler } from "./scaler.js";
 import { scalableWorkloads } from "../cluster/inventory.ts";
@@ -27,7 +28,8 @@ export function overview(store, actions, now, missing) {
       place: "split", term: "split-vote", label: t("Force a split vote"),
       command: "provoke-split-vote", body: { do: "provoke-split-vote" },
     })),
-    outcome(store, "split"));
+    outcome(store, "split"),
+    autoscalerSwitch(store, actions));
 }
 
 /** Two lines that are always there: what to do here, or what is wrong and where that is explained. */

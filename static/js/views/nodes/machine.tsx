@@ -28,10 +28,10 @@ export function SpareCard({ light = [] }: Pick<ViewOptions, "light">): VNode {
   return <NodeCard name={SPARE} look="spare" data-name={SPARE} isLit={light.includes(SPARE)} recorded={{ level: "", text: t("not added yet") }} />;
 }
 
-/** A cluster needs three zones to survive the loss of any one. With fewer, the labels would only be clutter. */
+/** A cluster needs three zones to survive the loss of any one. With fewer, the labels would only be clutter, unless a disk is tied to one. */
 const ZONES_MIN = 3;
-/** The picture already shows these taints as a role, a cordon or NotReady. */
-const OBVIOUS_TAINT = /^(node-role\.kubernetes\.io\/control-plane|node\.kubernetes\.io\/(unschedulable|unreachable|not-ready)):/;
+/** The picture already shows these taints as a role, a cordon, NotReady or the autoscaler's note. */
+const OBVIOUS_TAINT = /^(\w+ClusterAutoscaler|node-role\.kubernetes\.io\/control-plane|node\.kubernetes\.io\/(unschedulable|unreachable|not-ready)):/;
 /** A control plane node has room for only one. The inspector lists the rest. */
 const REASONS_MAX = 2;
 
@@ -39,7 +39,7 @@ const REASONS_MAX = 2;
 export function Placement({ view: { store, shows }, name }: { view: ViewOptions; name: string }): VNode {
   const machines = store.table("machine");
   const zones = new Set(Object.values(machines).map((machine) => machine.zone).filter(Boolean));
-  const zone = shows.includes("zones") && zones.size >= ZONES_MIN && machines[name].zone;
+  const zone = shows.includes("zones") && (zones.size >= ZONES_MIN || Object.keys(store.table("disk")).length > 0) && machines[name].zone;
   return (
     <>
       {shows.includes("restrictions") && restrictions(store, name)}

@@ -8,8 +8,10 @@ import { type Badge, nodeStatus } from "../../cluster/status.ts";
 import { noteOf, silence } from "../../cluster/wording.ts";
 import { roomOf } from "../../state/room.js";
 import { many } from "../../words.js";
+import { Disks } from "./disks.tsx";
 import { machineProps, Placement, SpareCard } from "./machine.tsx";
 import { PodGrid, podsOn } from "./pods.tsx";
+import { Scaling } from "./scaling.tsx";
 import type { Scene } from "./scene.ts";
 import { Unchanged } from "./unchanged.ts";
 import styles from "./worker.module.css";
@@ -32,6 +34,8 @@ export function Worker({ scene, name }: { scene: Scene; name: string }): VNode {
     <NodeCard {...machineProps(scene, name)} look={look} label={label} recorded={isHealthy ? null : recorded} aside={usage && <Unchanged scene={scene}>{usage}</Unchanged>}>
       {shows.includes("resources") && node && <FreeResources node={node} />}
       <Unchanged scene={scene}><PodGrid scene={scene} node={name} /></Unchanged>
+      <Disks scene={scene} node={name} />
+      <Scaling scene={scene} node={name} />
       <div class={styles.placement}><Placement view={scene} name={name} /></div>
       <Note scene={scene} name={name} real={real} />
     </NodeCard>

@@ -1,0 +1,27 @@
+"""Disks and the node autoscaler in the free lab's picture."""
+
+from playwright.sync_api import expect
+
+from tests.browser.visitor import Visit
+
+
+def test_a_disk_stays_on_its_dead_node_while_the_autoscaler_boots_another(visit: Visit) -> None:
+    visitor = visit()
+    visitor.open_lab(visitor.create_lab(scenario="zonal-disk"))
+    page, disk = visitor.page, visitor.page.locator("[data-node=worker-3] [data-disk]")
+    expect(disk).to_have_text("wiki-data")
+
+    visitor.show_tab("inspector")
+    page.get_by_role("button", name="Turn on the node autoscaler").dblclick()
+    visitor.advance_until(page.get_by_role("button", name="Turn off the node autoscaler"))
+    visitor.power_off("worker-3")
+    visitor.advance(60)
+    visitor.kubectl("cordon worker-1")
+    visitor.kubectl("delete pod -l app=wiki --force --grace-period=0")
+    visitor.advance(90)
+
+    expect(disk).to_contain_text("detaches in")
+    expect(page.locator("[data-node=worker-5] [data-scaling]")).to_contain_text("Boots in")
+    visitor.select("Node", "worker-5")
+    expect(page.locator("[data-verdict]")).to_contain_text("is Pending and would fit there")
+    assert visitor.axe_violations() == []
