@@ -60,7 +60,7 @@ def _explain(check: Check, section: Section, result: CheckResult) -> Text:
         else value
         for name, value in result.values.items()
     }
-    own, mistake = _fill(section.parts[result.found].text[0], values), result.mistake
+    own, mistake = _fill(section.parts.get(result.found, section).text[0], values), result.mistake
     if mistake is None:
         return own
     # Every second part is the name of a value.

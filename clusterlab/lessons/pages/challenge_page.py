@@ -2,12 +2,15 @@
 
 from typing import Any
 
+from django.utils.translation import gettext
+
 from clusterlab.content.challenges.loader import fill
 from clusterlab.content.lessons import controls
 from clusterlab.content.lessons.loader import Lesson
+from clusterlab.content.problems import InvalidContent
 from clusterlab.content.tasks.check_text import describe_checks
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import challenge
+from clusterlab.lessons.runs import challenge, job_queue
 
 
 def describe_controls(run: Run, lesson: Lesson, language: str) -> list[dict[str, Any]]:
@@ -19,7 +22,7 @@ def describe_controls(run: Run, lesson: Lesson, language: str) -> list[dict[str,
         controls.describe(name, control, lesson.words[language].controls[name])
         for name, control in controls.controls_at(lesson.structure, step, run.phase).items()
     ]
-    return fill(described, challenge.get_task(run, lesson)) if step.challenge else described
+    return challenge.fill_variables(described, run, lesson) if step.challenge else described
 
 
 def describe_challenge(run: Run, lesson: Lesson, language: str) -> dict[str, Any] | None:
@@ -27,7 +30,10 @@ def describe_challenge(run: Run, lesson: Lesson, language: str) -> dict[str, Any
     step = lesson.structure.step(run.step)
     if step is None or step.challenge is None:
         return None
-    attempt, task = challenge.get_attempt(run), challenge.get_task(run, lesson)
+    try:
+        attempt, task = challenge.get_attempt(run), challenge.get_task(run, lesson)
+    except InvalidContent as mistakes:
+        return _describe_broken(mistakes)
     text, view = task.texts[language], fill(lesson.structure.view_of(step), task)
     solution = {
         "text": [*text.solution.text, *text.solution.items],
@@ -39,7 +45,7 @@ def describe_challenge(run: Run, lesson: Lesson, language: str) -> dict[str, Any
         "requirements": text.task.items,
         "view": {"figures": view.figures, "rows": view.rows},
         "files": task.definition.files,
-        "is_open": run.job.get("kind") != "open",
+        "is_open": run.job.get("kind") != job_queue.OPEN,
         "checks": describe_checks(task, attempt.grade, language),
         "tests": attempt.tests,
         "passed": attempt.has_passed,
@@ -47,4 +53,16 @@ def describe_challenge(run: Run, lesson: Lesson, language: str) -> dict[str, Any
         "hint_count": len(text.hints.items),
         "saw_solution": attempt.saw_solution,
         "solution": solution if attempt.saw_solution or attempt.has_passed else None,
+    }
+
+
+def _describe_broken(mistakes: InvalidContent) -> dict[str, Any]:
+    """A school's challenge may be unfinished. The learner can still skip it, and sees no part of its solution."""
+    problem = mistakes.problems[0]
+    place = f"{'/'.join(problem.file.split('/')[-2:])}:{problem.line}"
+    return {
+        "title": gettext("This challenge has a mistake in its files. Tell your instructor."),
+        "text": [[["code", place]]],
+        "is_open": False,
+        **{name: [] for name in ("requirements", "checks", "hints")},
     }

@@ -3,8 +3,9 @@
 import msgspec
 from django.dispatch import Signal
 
-from clusterlab.content.challenges.loader import SAMPLE_SEED, load_challenge
+from clusterlab.content.challenges.loader import SAMPLE_SEED, Part, fill, load_challenge
 from clusterlab.content.lessons.loader import Lesson
+from clusterlab.content.problems import InvalidContent
 from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.tasks.registry import new_seed
 from clusterlab.content.tasks.schema import Task
@@ -49,6 +50,14 @@ def update(run: Run, **changes: object) -> None:
 def get_task(run: Run, lesson: Lesson) -> Task:
     """Return a run's variant of its lesson's challenge."""
     return load_challenge(lesson, get_attempt(run).seed)
+
+
+def fill_variables(part: Part, run: Run, lesson: Lesson) -> Part:
+    """Fill a run's variant into a part of its lesson. A challenge that doesn't load leaves the part as it is."""
+    try:
+        return fill(part, get_task(run, lesson))
+    except InvalidContent:
+        return part
 
 
 def request_new_variant(run: Run) -> None:

@@ -7,7 +7,6 @@ from datetime import UTC, datetime
 from typing import Any
 
 from clusterlab import clock
-from clusterlab.content.challenges.loader import fill
 from clusterlab.content.lessons import scenes
 from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import ASKED, END, GOAL, LATE, RETRY
@@ -189,7 +188,7 @@ def current_scene(run: Run, lesson: Lesson, step: Step) -> scenes.Scene:
     if is_offered and ASKED not in run.read:
         return scenes.Scene()
     scene = scenes.build_scene(lesson.structure, step, run.phase)
-    return fill(scene, challenge.get_task(run, lesson)) if step.challenge else scene
+    return challenge.fill_variables(scene, run, lesson) if step.challenge else scene
 
 
 def follow_lab(run: Run, lesson: Lesson, step: Step) -> None:

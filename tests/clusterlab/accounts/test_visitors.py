@@ -15,7 +15,11 @@ from clusterlab.runtime.models import Lab, Link
 from tests.clusterlab.classroom.school import a_browser
 from tests.clusterlab.learner import Learner
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = [
+    pytest.mark.usefixtures("former_lessons"),
+    pytest.mark.slow,
+    pytest.mark.django_db(transaction=True),
+]
 
 
 def test_looking_leaves_no_trace_and_opening_a_lab_does() -> None:

@@ -165,7 +165,7 @@ def test_a_lesson_in_one_language_is_shown_in_that_one_and_says_so(
 
 
 def test_a_lesson_without_a_rule_leaves_nothing_to_look_up(school: Write) -> None:
-    folder = school("our-shop", without="speaker-notes.txt")
+    folder = school("our-shop")
     change(folder / "lesson.yaml", "    rule: {about: told/rule}\n", "")
     for language in ("en", "ko"):
         text = (folder / f"{language}.md").read_text(encoding="utf-8")

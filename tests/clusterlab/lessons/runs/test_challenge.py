@@ -2,11 +2,13 @@
 
 import gzip
 import json
+import shutil
 
 import pytest
 
 from clusterlab import clock
 from clusterlab.content import limits as content_limits
+from clusterlab.content.lessons import registry
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
@@ -142,3 +144,16 @@ def test_a_run_from_before_the_rewrite_keeps_its_steps_and_can_take_the_challeng
 
     learner.begin(challenge="1")
     assert learner.state["challenge"]["is_open"]
+
+
+def test_a_broken_school_challenge_says_where_and_can_be_left(tmp_path, settings, monkeypatch):
+    settings.LESSONS_DIR = shutil.copytree(all_lessons()[LESSON].folder, tmp_path / "ours")
+    (settings.LESSONS_DIR / "challenge" / "task.yaml").write_text("checks: [")
+    monkeypatch.setattr(registry, "_known", registry.ScanResult())
+    learner = Learner("ours")
+
+    learner.begin(challenge="1")
+    assert learner.state["challenge"]["text"] == [[["code", "challenge/task.yaml:1"]]]
+
+    learner.act("skip")
+    assert learner.state["number"] == 1

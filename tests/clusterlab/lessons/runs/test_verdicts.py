@@ -45,6 +45,7 @@ def test_every_prediction_of_the_course_is_judged_exactly_once(lesson: Lesson) -
 
 
 @pytest.mark.parametrize(("choice", "result"), [("a", "correct"), ("b", "wrong"), ("?", "unsure")])
+@pytest.mark.usefixtures("former_lessons")
 def test_a_verdict_follows_the_observation_that_it_would_give_away(
     choice: str, result: str
 ) -> None:
@@ -55,12 +56,14 @@ def test_a_verdict_follows_the_observation_that_it_would_give_away(
     assert (verdict["mine"] is None) == (choice == "?")
 
 
+@pytest.mark.usefixtures("former_lessons")
 def test_a_verdict_waits_for_the_stop_that_shows_the_outcome() -> None:
     ((position, _),) = shown(run_with({"plug": "a"}))
 
     assert position == "wait/run/given-up"
 
 
+@pytest.mark.usefixtures("former_lessons")
 def test_a_correct_observation_gets_a_verdict() -> None:
     run = Run(lesson=LESSON, answers={"ask/see": {"choice": "a", "wrong": False}})
 
@@ -69,6 +72,7 @@ def test_a_correct_observation_gets_a_verdict() -> None:
     ]
 
 
+@pytest.mark.usefixtures("former_lessons")
 def test_a_correct_observation_is_confirmed_before_the_earlier_prediction() -> None:
     run = run_with({"ask": "b"})
     run.answers["ask/see"] = {"choice": "a", "wrong": False}
@@ -76,12 +80,14 @@ def test_a_correct_observation_is_confirmed_before_the_earlier_prediction() -> N
     assert [each["result"] for _, each in shown(run)] == ["correct", "wrong"]
 
 
+@pytest.mark.usefixtures("former_lessons")
 def test_a_prediction_is_not_marked_wrong_if_the_run_went_differently() -> None:
     ((_, verdict),) = shown(run_with({"wait": "c"}, outcomes={"wait": "a"}))
 
     assert (verdict["result"], verdict["said"]) == ("untested", None)
 
 
+@pytest.mark.usefixtures("former_lessons")
 def test_feedback_is_left_out_until_its_values_are_known() -> None:
     values = {"wait": {"took": {"seconds": 380}, "lost": 9}}
 
@@ -92,11 +98,13 @@ def test_feedback_is_left_out_until_its_values_are_known() -> None:
     assert ["value", "took"] in complete["said"]
 
 
+@pytest.mark.usefixtures("former_lessons")
 def test_a_class_that_stops_before_the_explanation_leaves_the_answer_to_its_instructor() -> None:
     assert shown(run_with({"ask": "b"}, until="ask/see")) == []
     assert len(shown(run_with({"ask": "b"}, until="ask/after"))) == 1
 
 
+@pytest.mark.usefixtures("former_lessons")
 def test_the_scorecard_includes_a_prediction_that_was_never_tested() -> None:
     choices = {"plug": "a", "ask": "a", "wait": "?", "other": "a"}
     run = run_with(choices, outcomes={"plug": "b", "ask": "a"}, step="told", phase="debrief")

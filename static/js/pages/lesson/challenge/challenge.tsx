@@ -42,7 +42,7 @@ interface Props {
 export function ChallengeText({ player }: { player: Player }): VNode {
   const challenge = player.challenge!;
   const { title, text, requirements, checks, tests, solution, passed } = challenge;
-  const isTested = checks[0].passed !== null;
+  const isTested = checks.some((check) => check.passed !== null);
   return (
     <div class={styles.challenge}>
       <p class={styles.kicker}>{t("Your turn")}</p>
