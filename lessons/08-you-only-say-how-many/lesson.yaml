@@ -228,7 +228,7 @@ steps:
     rule: {about: number/after}
 
   - id: your-turn
-    figures: ["traffic plain small {app}", "deployment {app} stored", "workers {app}"]
+    figures: ["traffic plain small {app}", workers small, "deployment {app} stored"]
     challenge: {}
 
   - id: pace
