@@ -1,5 +1,6 @@
 """What a lesson's page is told about the challenge and the controls at a learner's position."""
 
+from itertools import chain
 from typing import Any
 
 from django.utils.translation import gettext
@@ -7,6 +8,7 @@ from django.utils.translation import gettext
 from clusterlab.content.challenges.loader import fill
 from clusterlab.content.lessons import controls
 from clusterlab.content.lessons.loader import Lesson
+from clusterlab.content.lessons.subjects import names_in
 from clusterlab.content.problems import InvalidContent
 from clusterlab.content.tasks.check_text import describe_checks
 from clusterlab.lessons.models import Run
@@ -45,6 +47,7 @@ def describe_challenge(run: Run, lesson: Lesson, language: str) -> dict[str, Any
         "requirements": text.task.items,
         "view": {"figures": view.figures, "rows": view.rows},
         "files": task.definition.files,
+        "about": names_in(chain(task.definition.solution, *task.definition.also), task.files),
         "is_open": run.job.get("kind") != job_queue.OPEN,
         "checks": describe_checks(task, attempt.grade, language),
         "tests": attempt.tests,

@@ -16,6 +16,7 @@ from clusterlab.content.lessons.loader import INCIDENT, PROJECT, REAL_APPS
 from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import ASKED, LATE, RETRY
 from clusterlab.content.lessons.schema import NEW, Step
+from clusterlab.content.lessons.subjects import names_in
 from clusterlab.content.texts import Section, Text
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages import challenge_page, home, review, stills
@@ -141,8 +142,14 @@ def _do(lesson: Lesson, step: Step, said: Section) -> dict[str, Any]:
     files = {}
     if control == EDITOR and file in lesson.files:
         files = {file: lesson.files[file]}
+    # In an incident, finding the object at fault is the exercise.
+    is_secret = lesson.source == INCIDENT
+    solutions = [] if is_secret else [line for way in (task.solution, *task.also) for line in way]
+    subjects = [] if is_secret else [task.goal, task.terminal, task.control, *solutions]
     return {
         "text": said.text,
+        "solutions": [line.partition("\n")[0] for line in solutions],
+        "about": names_in(subjects, lesson.files),
         "control": task.control,
         "terminal": task.terminal,
         "prints": task.prints,

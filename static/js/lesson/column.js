@@ -3,6 +3,7 @@
 import { h } from "preact";
 import { many, t } from "../words.js";
 import { ChallengeText } from "../pages/lesson/challenge/challenge.tsx";
+import { CoachCard } from "../pages/lesson/coach/coach-card.tsx";
 import { reopenButton } from "../pages/lesson/tool-buttons.tsx";
 import { creditAfterTask } from "./credit.js";
 import { debrief } from "./debrief.js";
@@ -51,7 +52,7 @@ function ahead() {
 function spoken(page) {
   const { told, step, phase } = page.run;
   const leadsToReview = told.phase === "say" && step.recall?.answers.length > 0 && !step.recall.first;
-  return [paragraphs(page, phase.text), !page.isExperimenting && reopenButton(page), goOn(page, leadsToReview ? t("Continue to a quick review") : undefined)];
+  return [paragraphs(page, phase.text), page.isExperimenting ? h(CoachCard, { player: page }) : reopenButton(page), goOn(page, leadsToReview ? t("Continue to a quick review") : undefined)];
 }
 
 /** The lesson's rule, with its terms. In a lesson with two parts, it ends the first one, and the terms wait for the ending. */

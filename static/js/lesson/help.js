@@ -27,6 +27,7 @@ export function helpBar(page) {
     page.isDoing && needsSolving(run) && h("p", { class: "credit-warning" }, assigned().warning),
     button(t("Hint"), () => page.showHint(page.hint ? 0 : Math.max(1, hintsSeen(run))), { class: "hint-button", "aria-expanded": String(page.hint > 0) }),
     page.free && button(t("Terminal"), () => dock.toggleTerminal(), { "aria-pressed": String(dock.shown === "terminal") }),
+    page.mayChange && !page.controls.all.length && button(t("Undo"), () => page.act("undo")),
     button(t("Reset step"), () => page.act("reset"), { class: "quiet reset" }),
     button(isBusy ? t("Skipping…") : page.isSkipArmed ? t("Really skip?") : t("Skip"), () => isBusy || confirmSkip(page), { "aria-disabled": isBusy ? "true" : undefined }),
   ];

@@ -45,7 +45,7 @@ export class ViewPicker {
     }
     // Servers without Kubernetes have no workloads.
     const view = chosen === "apps" && store.settings.kind !== "servers" ? "apps" : "nodes";
-    lab.subscription?.set(view === "apps" ? ["problems", "apps"] : []);
+    lab.subscription?.set(view === "apps" ? ["problems", "apps"] : actions && store.settings.kind !== "servers" ? ["problems"] : []);
     const { viewport } = this;
     if (view === "nodes") {
       viewport.element.style.fontSize = "";

@@ -5,6 +5,7 @@ import { t } from "../words.js";
 import { mainButton, paragraphs, reveal } from "./parts.js";
 import { chips, commandsOf } from "./chips.js";
 import { isControlBelowText, underThumb } from "./control.js";
+import { CoachCard } from "../pages/lesson/coach/coach-card.tsx";
 import { reopenButton } from "../pages/lesson/tool-buttons.tsx";
 import { hintCard, solvedCard } from "./help.js";
 import { written } from "./texts.js";
@@ -18,6 +19,7 @@ export function task(page) {
     meanwhile(page),
     page.free && h("p", { class: "more" }, t("Select anything in the diagram to see what you can do with it.")),
     !run.told.retry && chips(page, commandsBelowText(page)),
+    isCoached(page) && h(CoachCard, { player: page }),
     h("div", { class: "nearly", role: "status" }, run.told.retry ? retry(page) : near(page)),
     h("div", { class: `thumb ${isControlBelowText(page) ? "needed" : ""}` }, underThumb(page)),
     reopenButton(page),
@@ -37,14 +39,28 @@ function meanwhile({ run, dock }) {
   return text && h("p", { class: "more", role: "status" }, written(text));
 }
 
-/** What is nearly right says so in one line, with what is so in this lab; a line that just failed comes first. */
-function near(page) {
-  const { run, watch, failed } = page;
-  const now = watch?.now ?? {};
+/** Return the name of the author's near miss that applies. A line that just failed comes first. */
+function nearName({ run, watch, failed }) {
   const slip = failed && Object.entries(run.phase.slips ?? {}).find(([, pattern]) => new RegExp(`^(?:${pattern})`).test(failed));
-  const name = slip ? slip[0] : Object.keys(run.phase.near ?? {}).find((each) => each in now);
-  if (!name && page.ranOther && run.phase.prints) return nearMiss("other", t("That output doesn’t show what this step asks for yet."));
-  if (!name && page.ranOther) return nearMiss("other", t("To continue, run the command that’s now in the terminal."));
+  return slip ? slip[0] : Object.keys(run.phase.near ?? {}).find((each) => each in (watch?.now ?? {}));
+}
+
+/** The author's feedback wins. But a near miss that describes the lab says nothing about a command that failed. */
+function isCoached(page) {
+  const { run, coach } = page;
+  const name = nearName(page);
+  if (run.told.retry || name in run.phase.slips) return false;
+  return !name || (coach.attempts.at(-1)?.hasFailed && !coach.feedback?.delayMs);
+}
+
+/** Draw the near miss, with the values from this lab. */
+function near(page) {
+  const { run, watch, coach } = page;
+  const now = watch?.now ?? {};
+  const name = nearName(page);
+  if (!name && page.ranOther && !run.phase.prints) return nearMiss("other", t("To continue, run the command that’s now in the terminal."));
+  if (!name && coach.feedback) return null;
+  if (!name && page.ranOther) return nearMiss("other", t("That output doesn’t show what this step asks for yet."));
   if (!name) return page.savedUnchanged && nearMiss("unchanged", t("The file hasn’t changed yet. Edit it, and then try again."));
   const values = { [run.told.step]: { ...run.told.values[run.told.step], ...now[name] } };
   return nearMiss(name, run.phase.near[name].flatMap((text) => written(text, values, run.told.step)));

@@ -51,7 +51,7 @@ export class Editor {
    * @param {HTMLElement} place
    * @param {{ask: Function, order: Function, files: import("../workspace/editor/files.ts").LabFiles, isExam?: boolean,
    *   mayCommand: boolean, isPaused?: Function, play?: Function, say?: Function,
-   *   sent?: (line: string, text: string) => void,
+   *   sent?: (line: string, text: string, outcome: any) => void,
    *   saved?: (name: string, text: string) => void, wraps?: boolean, hasGaps?: boolean, listener?: {edited: Function}}} lab
    */
   constructor(place, lab) {
@@ -309,7 +309,7 @@ export class Editor {
       if (!object && !await files.saveOpen()) return this.note("");
       const command = replaces ? await this.replacement(target.name, run.text) : !isFile && applyCommand(run, object);
       const outcome = command ? await this.outcome(run, command) : { lines: [], problems: [], status: 0 };
-      if (command) this.lab.sent?.(command.argv.map(quote).join(" "), run.text);
+      if (command) this.lab.sent?.(command.argv.map(quote).join(" "), run.text, outcome);
       if (!object && outcome.status === 0) this.lab.saved?.(run.name, run.text);
       if (object && outcome.status === 0) files.removeApplied(target.name, run.text).catch(() => {});
       if (this.run === run) {

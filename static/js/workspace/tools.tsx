@@ -32,7 +32,7 @@ interface Hooks {
   preload?(name: string): Promise<void>;
   loaded?(screen: unknown): void;
   ran?(line: string, hasFailed: boolean, output: { stdout: string; stderr: string }): void;
-  sent?(line: string, text: string): void;
+  sent?(line: string, text: string, outcome: { lines: { stream: string; text: string }[]; status: number }): void;
   saved?(name: string, text: string): void;
   stored?(name: string, text: string): void;
 }

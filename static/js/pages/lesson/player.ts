@@ -16,6 +16,7 @@ import { Lab } from "../../net/lab.js";
 import { timeActions } from "../../workspace/actions.ts";
 import type { Challenge } from "./challenge/challenge.tsx";
 import { Watching } from "./challenge/watching.ts";
+import { Coach } from "./coach/coach.ts";
 import type { Result } from "./coach/command.ts";
 import { completes } from "./coach/completion.ts";
 import { Controls } from "./controls/controls.ts";
@@ -47,6 +48,7 @@ export class Player {
   readonly selection = new LessonSelection(this);
   readonly controls = new Controls(this);
   readonly watching = new Watching(this);
+  readonly coach = new Coach(this);
   readonly dock: LessonTools;
   /** The lab's latest report on what the lesson waits for. */
   watch: { readings?: Record<string, unknown> } | null = null;
@@ -200,8 +202,9 @@ export class Player {
     this.changed();
     if (this.isDoing && run.phase.draft) dock.offerAgain(line, hasFailed);
     if (!hasFailed) this.act("ran", { text: line });
+    this.ranOther = this.isLooking && !completes(result, { model: dock.model, offered: commandsOf(run), prints: run.phase.prints });
+    if (!this.isLooking || this.ranOther) this.coach.note(result);
     if (!this.isLooking) return;
-    this.ranOther = !completes(result, { model: dock.model, offered: commandsOf(run), prints: run.phase.prints });
     if (!this.ranOther) this.act("looked");
     // Skip has to get past a lab in which the author's command prints something else.
     else if (this.isGivingUp && line === dock.model) this.act("skip");
@@ -212,6 +215,7 @@ export class Player {
   prepare(): void {
     const { store } = this.lab;
     if (this.moment !== this.#begun) this.#begin();
+    this.coach.update();
     store.isLocked = !this.mayChange;
     if (this.watching.replay) this.stage?.drawReplay(this.watching.replay.store);
     else this.stage?.draw(store);
@@ -232,6 +236,7 @@ export class Player {
     const replayed = told.wrong ? told.marks?.[run.phase.replay] : undefined;
     timeActions(this.lab).look(replayed === undefined ? null : replayed + REPLAY_DELAY_MS);
     this.watching.close();
+    this.coach.begin();
     this.dock.follow();
   }
 

@@ -27,6 +27,8 @@ export class LessonTools extends Tools {
   readonly introduced = new Set<string>();
   /** The command that a control ran last. */
   controlLine = "";
+  /** All the commands of the control that was used last. */
+  controlLines: string[] = [];
   #labId = "";
   /** Names the step whose output the terminal shows. */
   #outputKey = "";
@@ -40,9 +42,19 @@ export class LessonTools extends Tools {
     Object.assign(host, { wraps: true, hasGaps: true, autosaves: false, isPaused: undefined, preload: undefined });
     host.maySave = () => this.#mayChangeLab;
     host.ran = (line, hasFailed, output) => player.ran({ line, hasFailed, ...output });
+    host.sent = (line, text, { lines, status }) => {
+      const read = (stream: string) => lines.filter((each) => each.stream === stream).map((each) => `${each.text}\n`).join("");
+      player.coach.note({ line, hasFailed: status !== 0, stdout: read("stdout"), stderr: read("stderr") }, text);
+    };
+    const drawFile = this.files.onChange;
+    this.files.onChange = (change) => {
+      drawFile(change);
+      player.coach.noteFile(this.files.text, change !== "status");
+    };
     host.saved = (name, text) => this.#noteSubmission(name, text);
     host.order = async (command) => {
       player.watching.close();
+      player.coach.beforeChange();
       // An explanation's picture holds still until the learner tries something.
       if (player.isExperimenting && player.lab.store.pace?.paused) host.play();
       if (this.#mayChangeLab || command.do === "cancel") return player.lab.order(command);
@@ -142,6 +154,7 @@ export class LessonTools extends Tools {
     if (terminal?.running && performance.now() - terminal.running.since > HANGING_MS) terminal.interrupt();
     if (this.player.lab.store.pace?.paused && !this.player.isExperimenting) this.host.play();
     this.introduced.add("terminal");
+    this.controlLines = lines;
     this.controlLine = lines.at(-1) ?? "";
     for (const line of lines) terminal?.enterOutside(line);
     while (terminal?.running) await new Promise((resolve) => setTimeout(resolve, CHECK_MS));

@@ -7,6 +7,7 @@ import { written } from "../../../lesson/texts.js";
 import { mark, verdictCard } from "../../../lesson/verdict.js";
 import { Button } from "../../../ui/button.tsx";
 import { t } from "../../../words.js";
+import { CoachCard } from "../coach/coach-card.tsx";
 import type { Player } from "../player.ts";
 import styles from "./challenge.module.css";
 
@@ -24,6 +25,7 @@ export interface Challenge {
   text: Text[];
   requirements: Text[];
   files: string[];
+  about: string[];
   is_open: boolean;
   checks: Check[];
   tests: number;
@@ -54,6 +56,7 @@ export function ChallengeText({ player }: { player: Player }): VNode {
           {checks.map((check) => <CheckRow key={check.id} player={player} check={check} isFirstFailure={check === checks.find((each) => each.passed === false)} />)}
         </ol>
       )}
+      <CoachCard player={player} />
       {passed ? <div ref={reveal}>{verdictCard("correct", t("Challenge passed"), <p>{passNote(challenge)}</p>)}</div> : <Hints player={player} challenge={challenge} />}
       {solution && (
         <details class={styles.solution} open={!passed} ref={passed ? undefined : reveal}>

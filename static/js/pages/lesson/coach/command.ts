@@ -78,3 +78,15 @@ function takeKind({ verb, args }: Command): string {
   args[0] = name;
   return kindOf(kind);
 }
+
+/** Return a pod's name without its random parts. */
+export const appOf = (pod: string): string => pod.replace(/(-[^\Waeiou]{6,10})?-[^\Waeiou]{5}$/, "");
+
+/** Return the command that a button's request stands for. */
+export function buttonLine(body: { do: string; argv?: string[]; kind?: string; key?: string; pod?: string; node?: string; a?: string; replicas?: number }): string {
+  const target = body.key ?? body.pod ?? body.node ?? body.a ?? "";
+  const [name, ns = "default"] = target.split("/").reverse();
+  const object = `${body.kind?.toLowerCase() ?? "pod"} ${name}${ns === "default" ? "" : ` -n ${ns}`}`;
+  if (body.do === "scale") return `kubectl scale ${object} --replicas=${body.replicas}`;
+  return body.argv?.join(" ") ?? (/^delete/.test(body.do) ? `kubectl delete ${object}` : `${body.do} ${target}`);
+}

@@ -1,9 +1,9 @@
 // Decides whether a command completes a task that has no goal in the cluster.
 
-import { type Command, type Result, parse, parseLine } from "./command.ts";
+import { type Command, type Result, appOf, parse, parseLine } from "./command.ts";
 
 /** The command was never understood, so its error can't be the one that a step wants to show. */
-const USAGE_ERROR = /command not found|unknown (command|(shorthand )?flag)|is unknown|doesn't have a resource type|--help|-h' for help/;
+const USAGE_ERROR = /command not found|unknown (command|(shorthand )?flag)|is unknown|unable to (match|parse)|doesn't have a resource type|--help|-h' for help/;
 const NOT_FOUND = /not found|No such/;
 /** These flags change what a command is about, so adding one makes it a different command. */
 const SCOPE_FLAGS = ["namespace", "as", "context", "previous", "header", "insecure", "dry-run", "help", "h"];
@@ -23,8 +23,10 @@ export function completes(result: Result, { model, offered, prints }: TerminalTa
   if (line !== model && USAGE_ERROR.test(stderr)) return false;
   const [typed, wanted] = [parseLine(line), parseLine(model)];
   const isSame = wanted.every((each) => typed.some((command) => isEquivalent(command, each, NOT_FOUND.test(stderr))));
-  // Every command in a pipeline has to work, and `echo` is only there to feed one.
-  if (!prints) return isSame && !(line.includes("|") && result.hasFailed) && (parse(model).program !== "echo" || line.includes("|"));
+  // The author's command may be meant to fail, but then the error mustn't come from something that the learner added.
+  const addsFlag = Object.keys(parse(line).flags).some((name) => !(name in parse(model).flags) && !COSMETIC_FLAGS.includes(name));
+  const isOwnError = result.hasFailed && (line.includes("|") || (addsFlag && /error/i.test(stderr)));
+  if (!prints) return isSame && !isOwnError && (parse(model).program !== "echo" || line.includes("|"));
   const matches = (text: string) => [...text.matchAll(new RegExp(prints, "gm"))].map(([found]) => found);
   if (isSame) return matches(stdout + stderr).length > 0;
   const isEcho = /^(echo|printf)\b/.test(line);
@@ -42,7 +44,7 @@ export function differingFlag(typed: Command, wanted: Command): string | undefin
 /** Return what a command names. `deploy/pay`, `-l app=pay` and one of pay's pods all count as "pay". */
 export function subjectOf({ args, flags, kind }: Command): string {
   const names = flags.selector ? [flags.selector.replace(/^.*=/, ""), ...args] : args;
-  const withoutSuffix = (name: string) => (kind === "pod" ? name.replace(/(-[^\Waeiou]{6,10})?-[^\Waeiou]{5}$/, "") : name);
+  const withoutSuffix = (name: string) => (kind === "pod" ? appOf(name) : name);
   return names.map((name) => withoutSuffix(name).replace(/^http:\/\/|^\.\/|\/$/g, "")).join(" ");
 }
 

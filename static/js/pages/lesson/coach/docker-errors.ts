@@ -1,0 +1,55 @@
+// Errors of Docker commands.
+
+import { t } from "../../../words.js";
+import { type Failure, type Rule, helpFor, lookAt, misspelled, tryThis } from "./rule.ts";
+import { type Feedback, codeWords } from "./situation.ts";
+
+const imageNames = ({ table }: Failure): string[] => Object.values(table("image")).flatMap((each) => each.names);
+const lookWith = ({ flags }: Failure, command: string) => lookAt(`docker ${flags.context ? `-c ${flags.context} ` : ""}${command}`);
+const lacksRegistry = (image: string) => !/^[^/]+\.[^/]+\//.test(image);
+const registryCause = (image: string) => t("`{image}` names no registry, so Docker tried Docker Hub. Start the name with the registry, as in `shop.local/{image}`.", { image });
+
+function notPulled(failure: Failure): Feedback {
+  const image = failure.stderr.match(/Unable to find image '(.*?)'/)?.[1] ?? failure.args[0];
+  const symptom = t("Docker couldn’t download the image `{image}`.", { image });
+  const known = [...imageNames(failure), ...codeWords(failure.text).filter((word) => word.includes("/"))];
+  const look = t("Check each part of the name: `registry/repository:tag`.");
+  const short = image.replace(/:latest$/, "");
+  if (lacksRegistry(image) && known.some((each) => each === image || each.includes(`/${short}`))) return { symptom, look, cause: registryCause(short) };
+  if (imageNames(failure).includes(image)) return { symptom, cause: t("The image isn’t in the registry yet. Push it first.") };
+  return misspelled(symptom, short, known, look);
+}
+
+function noContainer(failure: Failure, name: string): Feedback {
+  const all = Object.values(failure.table("container"));
+  const server = all.find((each) => each.name === name)?.server;
+  if (!server) return misspelled(t("There’s no container named `{name}`.", { name }), name, all.map((each) => each.name), lookWith(failure, "ps -a"));
+  return { symptom: t("`{name}` is on a different server from the one that ran this command.", { name }), cause: tryThis(`docker -c ${server} ${failure.verb} …`) };
+}
+
+export const DOCKER_ERRORS: Rule[] = [
+  [/build' requires 1 argument/, (failure) => ({
+    symptom: t("`docker build` needs exactly one folder to build from."),
+    look: helpFor(failure),
+    cause: failure.args.length ? tryThis("docker build -t NAME .") : t("End the command with a space and a dot (`.`), which means the current folder."),
+  })],
+  [/"(.*?)" for "-c, --cpu-shares"/, ({ verb }, server) => ({ symptom: t("`-c` only chooses a server when it comes right after `docker`."), cause: tryThis(`docker -c ${server} ${verb} …`) })],
+  [/invalid reference format/, () => ({ symptom: t("Docker couldn’t read the image’s name. Use lowercase letters, in the form `name:tag`.") })],
+  [/does not exist locally|No such image|tag does not exist/, (failure) => misspelled(
+    t("This machine has no image named `{image}`. Build or tag it first.", { image: failure.args[0] }), failure.args[0], imageNames(failure), lookWith(failure, "images"),
+  )],
+  [/denied/, ({ verb, args: [image] }) => verb === "push" && lacksRegistry(image) && ({
+    symptom: t("Docker Hub refused the push of `{image}`.", { image }), look: t("Check each part of the name: `registry/repository:tag`."), cause: registryCause(image),
+  })],
+  [/pull access denied|manifest unknown|manifest for|no such host/, (failure) => /^(run|pull|create)$/.test(failure.verb) && notPulled(failure)],
+  [/container name "\/?(.*?)" is already in use/, (failure, name) => ({
+    symptom: t("This server already has a container named `{name}`.", { name }), look: lookWith(failure, "ps -a"),
+    cause: t("Even a stopped container keeps its name. Remove it with `docker rm`, or choose another name."),
+  })],
+  [/:(\d+) failed: port is already allocated/, (failure, port) => ({
+    symptom: t("Port {port} on this server is already taken.", { port }), look: lookWith(failure, "ps"),
+    cause: t("Only one container can use a server’s port. Change the first number after `-p`, or stop the other container."),
+  })],
+  [/No such container: (\S+)/, noContainer],
+  [/container is running/, () => ({ symptom: t("Docker won’t remove a running container. Stop it first, or add `-f`.") })],
+];

@@ -1,0 +1,124 @@
+"""Feedback and help in a lesson whose author predicted almost no mistakes."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Browser, expect
+
+from tests.browser.learner import Learner
+from tests.browser.visitor import Visitor, replace_text
+from tests.clusterlab.running import NO_BACKGROUND_WORKERS, TEST_SETTINGS, Site
+
+STEPS = """minutes: 3
+steps:
+  - id: look
+    do: {terminal: kubectl get nodes, prints: 'worker-1 +Ready'}
+  - id: scale
+    do:
+      control: terminal
+      goal: deployment("pay").replicas == 3
+      near: {cart: 'deployment("cart").replicas == 5'}
+      solution: [kubectl scale deployment pay --replicas=3]
+  - id: expose
+    do:
+      control: editor till.yaml
+      goal: object("Service", "till").spec.selector.app == "pay"
+      solution: [kubectl expose deployment pay --name till --port 80]
+    rule: {}
+"""
+TEXT = """# Mistakes
+pods
+
+## look
+Look.
+### do
+List the nodes.
+#### hints
+1. Use kubectl.
+2. Use get.
+3. Do it: list the nodes.
+
+## scale
+Scale.
+### do
+Scale `pay` to 3 pods.
+#### cart
+The carts are fine.
+#### hints
+1. Use kubectl.
+2. Use scale.
+3. Do it: scale it.
+
+## expose
+Expose.
+### do
+Point the Service `till` at `pay`.
+#### hints
+1. Look for the Apply button.
+2. Check the selector.
+3. Do it: create the Service.
+### rule
+**Read the feedback.**
+"""
+SERVICE = "{apiVersion: v1, kind: Service, metadata: {name: till}, spec: {selector: {app: ___}, ports: [{port: 80}]}}"
+
+
+@pytest.fixture
+def learner(browser: Browser, tmp_path: Path) -> Iterator[Learner]:
+    folder = tmp_path / "mistakes"
+    folder.mkdir()
+    for name, text in {"lesson.yaml": STEPS, "en.md": TEXT, "till.yaml": SERVICE}.items():
+        (folder / name).write_text(text, "utf-8")
+    site = Site(
+        tmp_path / "state", "lesson", "try", str(folder), **TEST_SETTINGS | NO_BACKGROUND_WORKERS
+    )
+    page = browser.new_page(locale="en-US", reduced_motion="reduce", bypass_csp=True)
+    try:
+        yield Learner(Visitor(site, page), "mistakes")
+    finally:
+        page.close()
+        site.end()
+
+
+def test_feedback_follows_what_the_learner_does(learner: Learner) -> None:
+    page, column, run = learner.page, learner.column, learner.visitor.enter_command
+    coach = page.locator("#coach")
+
+    run("kubctl get nodes")
+    expect(coach).to_contain_text("Did you mean kubectl?")
+    run("kubectl get ndoes")
+    expect(coach).to_contain_text("Did you mean nodes?")
+    expect(column).not_to_contain_text("kubectl get nodes")
+    run("k get no worker-1")
+    expect(column).to_contain_text("Scale pay")
+
+    run("kubectl scale deploy web --replicas=7")
+    expect(coach).to_contain_text("You changed web")
+    coach.get_by_role("button", name="Undo").click()
+    expect(coach).to_be_hidden()
+    learner.wait_for_lab()
+    expect(page.locator("#place [data-kind=Pod][data-key^='default/web-']")).to_have_count(6)
+    page.locator("#place [data-kind=Pod][data-key^='default/pay-']").click()
+    page.get_by_role("button", name="Delete pod").click()
+    expect(coach).to_contain_text("Deleting a pod")
+    page.get_by_role("tab", name="Terminal").click()
+    run("kubectl scale deploy cart --replicas=5")
+    expect(column).to_contain_text("The carts are fine.")
+    expect(coach).to_be_hidden()
+    run("kubectl scale deploy pay --replicas=3")
+
+    editor = page.locator("#editor .cm-content")
+    expect(editor).to_contain_text("till")
+    replace_text(editor, SERVICE.replace("___", "payments"))
+    page.get_by_role("tab", name="Terminal").click()
+    run("kubectl get services")
+    expect(coach).to_contain_text("aren’t in the cluster yet")
+    page.get_by_role("tab", name="Editor").click()
+    page.locator("#editor .apply").click()
+    expect(coach).to_contain_text("No endpoints")
+    expect(coach).not_to_contain_text("selects")
+    coach.get_by_role("button", name="Where should I look?").click()
+    coach.get_by_role("button", name="What’s wrong?").click()
+    expect(coach).to_contain_text("The Service selects app=payments")
+    assert learner.visitor.axe_violations() == []

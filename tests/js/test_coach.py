@@ -1,0 +1,233 @@
+"""A lesson's feedback on mistakes that no author predicted."""
+
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from clusterlab.content.lessons.subjects import names_in
+from simulation.kernel.units import SECOND
+from simulation.lab.genesis import Genesis
+from simulation.lab.lab import Lab
+from simulation.scenarios import catalogue
+from simulation.scenarios.player import CREATED_AT
+from simulation.scenarios.runner import first_snapshot
+from tests.js.coaching import Call, read_tables, start_coach, type_line
+
+SHOP = catalogue.with_control_plane(catalogue.content_of("default"), 1)
+SERVERS = """title: Two servers
+servers: [{name: laptop}, {name: server}]
+files: {Dockerfile: FROM nginx}
+"""
+MANIFEST = """apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop
+spec:
+  selector:
+    matchLabels: {app: shop}
+  template:
+    metadata:
+      labels:
+        app: "shop"
+    spec:
+      containers:
+      - name: main
+        image: nginx:1.27
+"""
+SCALE = ("Scale `pay` to 3 pods.", "kubectl scale deployment pay --replicas=3")
+WRONG_PORT = """kubectl patch svc pay -p '{"spec":{"ports":[{"port":80,"targetPort":81}]}}'"""
+
+
+@pytest.fixture(scope="module")
+def call() -> Iterator[Call]:
+    with start_coach() as function:
+        yield function
+
+
+def new_lab(content: str = SHOP) -> Lab:
+    return first_snapshot(Genesis(7, "default", content, CREATED_AT)).thaw()
+
+
+def coach(
+    call: Call,
+    lab: Lab,
+    lines: str,
+    task: tuple[str, str] = SCALE,
+    manifest: str = "",
+    **situation: Any,
+) -> str:
+    """Run commands, and return all the feedback as "symptom | where to look | cause"."""
+    known, attempts = read_tables(lab)["problem"], []
+    for line in lines.split("; "):
+        attempt = type_line(lab, line, {"shop.yaml": manifest} if manifest else {})
+        if lookup := call("lookupFor", attempt):
+            attempt["lookup"] = type_line(lab, lookup)["stdout"]
+        if manifest:
+            written = [each for each in manifest.split("\n") if each not in MANIFEST.split("\n")]
+            attempt["file"] = {"text": manifest, "written": written}
+        attempts.append(attempt)
+    lab.advance(lab.now + 10 * SECOND)
+    text, solution = task
+    step = {
+        "mode": "task",
+        "text": text,
+        "solutions": [solution],
+        "about": names_in([solution], {"shop.yaml": MANIFEST}),
+    }
+    found = call("advise", attempts, step | situation, read_tables(lab), known) or {}
+    return " | ".join(found[part] for part in ("symptom", "look", "cause") if found.get(part))
+
+
+@pytest.mark.parametrize(
+    ("lines", "expected"),
+    [
+        ("kubctl get pods", "Did you mean `kubectl`?"),
+        ("ㅏㅕㅠㄷㅊ시", "keyboard"),
+        ("get pods", "`kubectl get pods`"),
+        ("kubectl gte pods", "Did you mean `get`?"),
+        ("kubectl rollout und deploy/pay", "Did you mean `undo`?"),
+        ("kubectl get pdos", "Did you mean `pods`?"),
+        ("kubectl get pods -o wid", "Did you mean `wide`?"),
+        ("kubectl scale pay --replicas=3", "`kubectl scale deployment pay`"),
+        ("kubectl scale deploy pay --replica=3", "Did you mean `--replicas`?"),
+        ("kubectl scale deploy pay -replicas=3", "Did you mean `--replicas`?"),
+        ("kubectl scale deploy pay 3", "needs a value for `--replicas`"),
+        ("kubectl scale deploy pya --replicas=3", "Did you mean `pay`?"),
+        ("kubectl scale svc pay --replicas=3", "no replicas to scale"),
+        ("kubectl scale deploy web --replicas=3; kubectl get pods", "You changed `web`"),
+        ("kubectl scale deploy pay --replicas=2", "You wrote `2`, but the instructions say `3`"),
+        ("kubectl delete pod -l app=pay --wait=false", "Deleting a pod"),
+        ("kubectl logs pay", "full name, such as `pay-"),
+        ("kubectl logs deploy/pay -c app", "The choices are `pay`"),
+        ("kubectl get configmap coredns", "`-n kube-system`"),
+        ("kubectl get pods -n kube-sytem", "Did you mean `kube-system`?"),
+        ("kubectl delete pods -l app=pya", "label `app=pya`"),
+        ("kubectl set image deploy/pay shop.local/pay:2", "container’s name"),
+        ("kubectl set image deploy/pay pay=shop.local/pay:99", "problem image tag"),
+        ("kubectl set selector svc pay app=payments", "problem selector"),
+        (WRONG_PORT, "problem port"),
+        ("kubectl apply -f nope.yaml", "no file named `nope.yaml`"),
+        ("kubectl exec deploy/web curl pay", "needs `--`"),
+        ("kubectl exec deploy/web -- curl -sS http://pya", "Did you mean `pay`?"),
+        ("kubectl exec deploy/web -- curl -sS -m 1 pay:81", "which is 80"),
+        ("curl http://pay", "only works in a pod"),
+        ("kubectl drain worker-3", "--ignore-daemonsets"),
+        ("kubectl uncordon worker-1", "changed nothing"),
+        ("kubectl label pod -l app=pay app=x", "--overwrite"),
+        ("kubectl annotate deploy pay replicas=3", "goal isn’t met yet"),
+        ("kubectl get 'pods", "isn’t closed"),
+    ],
+)
+def test_a_wrong_command_is_explained(call: Call, lines: str, expected: str) -> None:
+    assert expected in coach(call, new_lab(), lines)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "expected"),
+    [
+        ('"shop"', "app=shop", "Write only `shop`"),
+        ('app: "shop"', "app=shop", "key: value"),
+        ('"shop"', "myshop", "selector wouldn’t find its own pods"),
+        ('"shop"', "___", "still a gap"),
+        ("  image:", "   image:", "Line 15 doesn’t line up"),
+        ("image:", "imgae:", "Did you mean `image`?"),
+        ("apps/v1", "v1", "`apiVersion: apps/v1`"),
+        ("Deployment", "deployment", "Did you mean `Deployment`?"),
+        ("nginx:1.27", "ngnix:1.27", "problem image"),
+        ("name: shop", "name: shpo", "You wrote `shpo`"),
+    ],
+)
+def test_a_wrong_manifest_is_explained(call: Call, old: str, new: str, expected: str) -> None:
+    line = "kubectl apply -f shop.yaml"
+    assert expected in coach(
+        call, new_lab(), line, ("Deploy `shop`.", line), MANIFEST.replace(old, new)
+    )
+
+
+@pytest.mark.parametrize(
+    ("lines", "expected"),
+    [
+        ("docker biuld .", "Did you mean `build`?"),
+        ("docker build -t shop:1", "a space and a dot"),
+        ("docker build -t shop:1 .; docker push shop:1", "`shop.local/shop:1`"),
+        ("docker build -t shop.local/a:1 .; docker -c server run shop.local/a:1", "Push it first"),
+        ("docker run -d --name web nginx; docker run --name web nginx", "keeps its name"),
+        ("docker run -d -p 80:80 nginx; docker run -d -p 80:80 nginx", "Port 80"),
+        ("docker run -d --name web nginx; docker -c server stop web", "docker -c laptop stop"),
+        ("docker run -d --nmae web nginx", "Did you mean `--name`?"),
+        ("docker -c sever ps", "Did you mean `server`?"),
+        ("docker run -d nginx", "which server"),
+    ],
+)
+def test_a_docker_slip_is_explained(call: Call, lines: str, expected: str) -> None:
+    task = ("Run `nginx` on `server`.", "docker -c server run -d nginx")
+    assert expected in coach(call, new_lab(SERVERS), lines, task)
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        "kubectl get jobs",
+        "kubectl logs deploy/web",
+        "kubectl get pods --as jun",
+        "kubectl create deploy a --image=nginx --dry-run=client -o yaml",
+        "kubctl get pods; kubectl get pods",
+        "k scale deploy/pay --replicas 3",
+    ],
+)
+def test_exploring_and_solving_get_no_comment(call: Call, lines: str) -> None:
+    assert coach(call, new_lab(), lines) == ""
+
+
+def test_a_pod_name_from_its_tile_is_completed(call: Call) -> None:
+    lab = new_lab()
+    name = max(pod["name"] for pod in read_tables(lab)["pod"].values() if pod["app"] == "web")
+
+    assert f"`{name}`" in coach(call, lab, f"kubectl logs web-{name[-5:]}")
+
+
+def test_an_object_in_the_wrong_namespace_is_noticed(call: Call) -> None:
+    task = ("Create `menu` in the `cafe` namespace.", "kubectl create cm menu -n cafe")
+
+    feedback = coach(
+        call, new_lab(), "kubectl create cm menu", task, mode="challenge", solutions=[]
+    )
+
+    assert "created in the `default` namespace" in feedback
+
+
+def test_the_problems_that_a_step_starts_with_are_not_given_away(call: Call) -> None:
+    lab = new_lab()
+    coach(call, lab, f"{WRONG_PORT}; kubectl set selector svc pay app=payments")
+
+    assert coach(call, lab, "kubectl label svc pay team=a", mode="challenge") == ""
+    uncovered = coach(call, lab, "kubectl set selector svc pay app=pay", mode="challenge")
+    assert "symptom refused" in uncovered
+    assert "81" not in uncovered
+
+
+@pytest.mark.parametrize(
+    ("model", "prints", "line", "counts"),
+    [
+        ("kubectl get pods", "", "k get po -o wide", True),
+        ("kubectl get pods", "", "kubectl get nodes", False),
+        ("kubectl get pods", "", "kubectl get pods -n kube-system", False),
+        ("kubectl get pods", "", "kubectl get pods -o wid", False),
+        ("kubectl logs deploy/pay", "", "kubectl logs -l app=pay", True),
+        ("kubectl logs deploy/pay", "", "kubectl logs pay", False),
+        ("kubectl get pods --as jun", "", "kubectl get po --as=jun", True),
+        ("kubectl logs deploy/pay", "", "kubectl logs deploy/pay -c app", False),
+        ("curl http://pay/", "", "curl pay", True),
+        ("kubectl get nodes", "worker-1", "kubectl get pods -o wide", True),
+        ("kubectl get nodes", "worker-1", "kubectl logs worker-1", False),
+        ("kubectl get nodes", "worker-1", "kubectl get nodes -o worker-1", False),
+        ("kubectl get nodes", "worker-1", "echo worker-1", False),
+        ("kubectl get pods --as jun", "Forbidden", "kubectl describe pods --as jun", True),
+    ],
+)
+def test_only_the_right_output_completes_a_task(
+    call: Call, model: str, prints: str, line: str, counts: bool
+) -> None:
+    task = {"model": model, "prints": prints, "offered": []}
+    assert call("completes", type_line(new_lab(), line), task) is counts
