@@ -14,6 +14,7 @@ from simulation.scenarios import encodings
 log = logging.getLogger(__name__)
 Content = TypeVar("Content")
 LESSON_FILE, INCIDENT_FILE, TASK_FILE = "lesson.yaml", "incident.yaml", "task.yaml"
+CHALLENGE_FOLDER = "challenge"
 IGNORED_PREFIXES = (".", "_")
 
 

@@ -120,8 +120,7 @@ def folders_of(path: Path) -> list[Path]:
     found = find_folders(path, INCIDENT_FILE)
     # The incidents' shared text makes their parent folder look like a lesson.
     lessons = find_folders(path, LESSON_FILE) if found else registry.find_lesson_folders(path)
-    # A lesson's challenge is tested with the lesson.
-    found += [*lessons, *([] if path in lessons else task_folders(path))]
+    found += [*lessons, *task_folders(path)]
     if not found:
         raise InvalidContent(
             [Problem(str(path), 0, 'The folder is empty. Create a lesson with "lesson new".')]

@@ -5,7 +5,7 @@ from typing import TypeVar
 
 import msgspec
 
-from clusterlab.content.files import TASK_FILE, cached_loader
+from clusterlab.content.files import CHALLENGE_FOLDER, TASK_FILE, cached_loader
 from clusterlab.content.lessons.loader import COURSE, Lesson
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks.loader import load_task
@@ -13,7 +13,6 @@ from clusterlab.content.tasks.registry import find_folder, source_of
 from clusterlab.content.tasks.schema import BUNDLED, Task
 from clusterlab.content.variants import fill_all
 
-FOLDER = "challenge"
 SAMPLE_SEED = 1
 """The variant that pictures and tests show."""
 
@@ -25,12 +24,12 @@ def challenge_folder(lesson: Lesson) -> Path:
     step = lesson.structure.challenge_step
     assert step is not None and step.challenge is not None
     name = step.challenge.task
-    folder = find_folder(name) if name else lesson.folder / FOLDER
+    folder = find_folder(name) if name else lesson.folder / CHALLENGE_FOLDER
     if folder is None or not (folder / TASK_FILE).is_file():
         text = (
             f'There is no task named "{name}".'
             if name
-            else f"Add {FOLDER}/{TASK_FILE}, or name a task."
+            else f"Add {CHALLENGE_FOLDER}/{TASK_FILE}, or name a task."
         )
         place = lesson.structure.steps.index(step)
         raise InvalidContent([lesson.problem(text, "steps", place, "challenge")])

@@ -7,7 +7,13 @@ from pathlib import Path
 from django.conf import settings
 
 from clusterlab.content import limits, variants
-from clusterlab.content.files import TASK_FILE, cached_loader, find_folders
+from clusterlab.content.files import (
+    CHALLENGE_FOLDER,
+    LESSON_FILE,
+    TASK_FILE,
+    cached_loader,
+    find_folders,
+)
 from clusterlab.content.lessons.loader import SCHOOL_FOLDER_NAME
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks.incident import incident_names, load_incident
@@ -20,8 +26,9 @@ TASKS_DIR = Path(settings.BASE_DIR) / "tasks"
 
 
 def task_folders(root: Path) -> list[Path]:
-    """Return the task folders in a folder, or the folder itself if it's a task."""
-    return find_folders(root, TASK_FILE)
+    """Return the task folders in a folder, or the folder itself if it's a task. A lesson's challenge isn't one."""
+    challenge = root / CHALLENGE_FOLDER if (root / LESSON_FILE).is_file() else None
+    return [each for each in find_folders(root, TASK_FILE) if each != challenge]
 
 
 def source_of(folder: Path) -> str:

@@ -94,6 +94,10 @@ def test_a_late_control_and_a_repeated_command_are_reported(folder):
     assert 'ours/weak-spot already supplies "kubectl get"' in repeated.text
 
 
+def test_a_challenge_is_not_a_task_by_itself(folder):
+    assert folders_of(folder) == [folder]
+
+
 def test_a_lesson_beside_an_incident_is_tested_too(tmp_path):
     incident = shutil.copytree(
         registry.COURSE_DIR.parent / "incidents" / "05-wrong-port", tmp_path / "05-port"
