@@ -3,12 +3,14 @@
 import csv
 import io
 import json
+import re
 import uuid
 
 import pytest
 from playwright.sync_api import Page, Route, expect
 
 from clusterlab.accounts.visitors import HANGUL_TO_LATIN
+from tests.browser.test_challenge import SLIDER_STOP_BY_DEADLINE
 from tests.browser.visitor import Visit, Visitor
 from tests.clusterlab.running import Site
 
@@ -188,6 +190,32 @@ def test_the_instructor_can_inject_faults_help_learners_and_export_results(room:
     rows = list(csv.reader(io.StringIO(download.value.path().read_text(encoding="utf-8-sig"))))
     assert {row[0] for row in rows[1:]} == {"gold tern", "회색 토끼"}
     expect(tern.page.locator("#column")).to_contain_text("The class has ended")
+
+
+def pass_challenge(page: Page) -> None:
+    """Solve the challenge of "A node dies" with its sliders, and continue to the lesson's ending."""
+    test = page.get_by_role("button", name="Test my solution")
+    expect(test).to_be_enabled()
+    deadline = re.search(r"\d{3}", page.locator("[data-check=replaced]").inner_text())[0]
+    page.get_by_role("slider", name="pay pods").fill("1")
+    expect(page.locator("#terminal")).to_contain_text("deployment.apps/pay scaled")
+    page.get_by_role("slider", name="Toleration").fill(SLIDER_STOP_BY_DEADLINE[deadline])
+    expect(page.locator("#terminal")).to_contain_text("deployment.apps/pay patched")
+    test.click()
+    page.get_by_role("button", name="Continue").click()
+
+
+def test_the_dashboard_follows_a_student_through_the_challenge(visit: Visit, site: Site) -> None:
+    room = Classroom(visit, site, sheet="# lesson: a-node-dies\ncue\nown your-turn\n")
+    projector, tern = room.project("en"), room.join("gold tern", "en")
+    room.next("Start class")
+    expect(projector.locator("body")).to_contain_text("prepare payments")
+
+    tern.page.get_by_role("button", name="Test my solution").click()
+    expect(room.page.locator("#wall")).to_contain_text("Test 1: 2 of 4 checks passed")
+    pass_challenge(tern.page)
+
+    expect(room.page.locator("#wall")).to_contain_text("1 of 1 passed the challenge")
 
 
 def test_a_class_led_by_remote_survives_killed_servers(room: Classroom, site: Site) -> None:

@@ -1,10 +1,20 @@
-"""Browser test of redoing a graded step that a hint solved."""
+"""Browser test of redoing a graded step in an assignment that predates its lesson's challenge."""
+
+import sqlite3
+from contextlib import closing
 
 from playwright.sync_api import expect
 
 from tests.browser.course_player import CoursePlayer
 from tests.browser.test_term import LESSON, assign, follow, import_roster, press, sign_in
 from tests.browser.visitor import PHONE, Visit
+from tests.clusterlab.running import PATIENCE_S, Site
+
+
+def update_latest(site: Site, table: str, changes: str) -> None:
+    """Change a table's newest row, to set up what an earlier release would have stored."""
+    with closing(sqlite3.connect(site.folder / "clusterlab.sqlite3", timeout=PATIENCE_S)) as db, db:
+        db.execute(f"UPDATE {table} SET {changes} WHERE id = (SELECT MAX(id) FROM {table})")
 
 
 def test_a_student_redoes_a_graded_step_on_a_phone(visit: Visit) -> None:
@@ -19,15 +29,23 @@ def test_a_student_redoes_a_graded_step_on_a_phone(visit: Visit) -> None:
     assign(instructor.page, "lessons", LESSON, {"Title": "Reading"})
     sign_in(student, link)
     page, player = student.page, CoursePlayer(student, LESSON)
-    for _ in player.positions():
+    for position in player.positions():
         expect(page.locator(".credit")).to_have_count(0)
+        if position == "ask/predict":
+            break
+    update_latest(student.site, "courses_assignment", "challenges = '[]'")
+    update_latest(student.site, "courses_lessonrecord", "is_finished = 1")
+    update_latest(
+        student.site, "lessons_run", "is_former = 1, step = '', phase = '', done_at = changed_at"
+    )
+    page.reload()
 
-    press(page, "Redo step 6")
+    press(page, "Redo step 2")
 
     expect(page.locator("#help")).to_contain_text("This step is graded.")
-    assert player.position == "full/do"
+    assert player.position == "plug/do"
     expect(page.locator(".solved")).to_have_count(0)
-    player.column.get_by_role("button", name="Fill server-b").click()
+    page.locator("#control .main:visible, #column .main:visible").first.click()
     expect(page.locator(".credit")).to_contain_text("This lesson counts toward “Reading”")
     follow(page, "Back to the assignment")
     expect(page.locator(".work-list")).to_contain_text("Completed")

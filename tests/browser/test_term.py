@@ -6,7 +6,7 @@ import re
 
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.course_player import CoursePlayer
+from tests.browser.test_classroom import pass_challenge
 from tests.browser.visitor import PHONE, Visit, Visitor
 
 ROSTER = """클라우드 컴퓨팅 수강생 명단,,
@@ -16,18 +16,11 @@ ROSTER = """클라우드 컴퓨팅 수강생 명단,,
 00456,학생 02,student02@example.edu
 00789,학생 03,
 """.replace("\n", "\r\n").encode("cp949")
-LESSON, TASK = "container-or-virtual-machine", "fix-a-service"
+LESSON, TASK = "a-node-dies", "fix-a-service"
 LONG_AGO, FAR_AHEAD = "2020-03-02", "2099-03-02"
 FIX_PORT = (
     """--type=json -p '[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 80}]'"""
 )
-
-
-class HonestPlayer(CoursePlayer):
-    """Solves each task with the lesson's own button, because the last hint earns no credit."""
-
-    def _solve(self, at: str, task: dict) -> None:
-        self.page.locator("#control .main:visible, [data-run]:visible").first.click()
 
 
 def follow(page: Page, name: str) -> None:
@@ -173,7 +166,11 @@ def test_a_term_from_the_roster_to_the_exported_grades(visit: Visit) -> None:
     expect(laptop.page.get_by_role("link", name="Start")).to_have_attribute(
         "href", f"/lesson/{LESSON}"
     )
-    assert "full/do" in list(HonestPlayer(laptop, LESSON).positions())
+    expect(laptop.page.locator(".work-list")).to_contain_text("pass the challenge yourself")
+    laptop.page.get_by_role("link", name="Start").click()
+    press(laptop.page, "Take the challenge")
+    pass_challenge(laptop.page)
+    expect(laptop.page.locator(".credit")).to_contain_text("This lesson counts toward “Reading”")
     open_assignment(laptop, "Homework")
     check_on_a_phone(laptop)
     laptop.page.get_by_role("button", name="Start").click()
