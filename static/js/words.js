@@ -69,7 +69,7 @@ function said(name, value) {
   if (typeof value !== "number" || NAMES.includes(name)) return value;
   if (name === "since") return value < opened ? t("{span} before the lab opened", { span: span(between(value, opened)) }) : clock(value);
   if (name.endsWith("bytes")) return quantity(value);
-  return value.toLocaleString(locale, { maximumFractionDigits: 2 });
+  return decimal.format(value);
 }
 
 /** Templates of reasons count in the plural; English alone has another word for one. */
@@ -127,6 +127,8 @@ export function toldAt({ at, reason }) {
 }
 
 const whole = new Intl.NumberFormat(locale);
+const decimal = new Intl.NumberFormat(locale, { maximumFractionDigits: 2 });
+const list = new Intl.ListFormat(locale);
 
 /** Rates below this many requests per second round to zero. */
 export const RATE_MIN = 0.5;
@@ -138,7 +140,7 @@ export function number(value) {
 
 /** Return names as a sentence holds them: a, b and c. Korean has a particle for "and" that fits no name. */
 export function listed(names) {
-  return language === "ko" ? names.join(", ") : new Intl.ListFormat(locale).format(names);
+  return language === "ko" ? names.join(", ") : list.format(names);
 }
 
 /** Return a whole number for a narrow place: 1B or 10억 if it is as large as `from`. */

@@ -15,9 +15,28 @@ export function WirePath({ d, state = "flowing", color }: Look & { d: string }):
   return (
     <g class={styles.wire} style={{ "--app": color }} data-wire={state}>
       <path d={d} />
-      {state === "flowing" && <path d={d} class={styles.beads} />}
     </g>
   );
+}
+
+/** A straight part of a wire, in pixels and degrees. `traveled` is the length of the wire before it. */
+export interface Stretch {
+  x: number;
+  y: number;
+  length: number;
+  angle: number;
+  traveled: number;
+}
+
+/** With a common start, a bead that leaves one stretch enters the next. */
+function synchronize({ target }: AnimationEvent): void {
+  for (const animation of (target as Element).getAnimations()) animation.startTime = 0;
+}
+
+/** Draw beads over a stretch of a WirePath. They're a sliding strip of HTML, which a browser moves without painting it again. */
+export function Beads({ x, y, length, angle, traveled, color }: Stretch & Pick<Look, "color">): VNode {
+  const style = { left: `${x}px`, top: `${y}px`, width: `${length}px`, rotate: `${angle}deg`, "--traveled": `${traveled}px`, "--app": color };
+  return <span class={styles.beads} style={style} onAnimationStart={synchronize}><span /></span>;
 }
 
 export function Cross({ x, y }: { x: number | string; y: number | string }): VNode {
@@ -34,10 +53,12 @@ export function Cross({ x, y }: { x: number | string; y: number | string }): VNo
 export function Wire({ state = "flowing", color, direction = "right", class: extra }: Look & { direction?: "right" | "down"; class?: string }): VNode {
   const ends = direction === "right" ? { x1: 0, x2: "100%", y1: "50%", y2: "50%" } : { x1: "50%", x2: "50%", y1: 0, y2: "100%" };
   return (
-    <svg class={classes(styles.wire, styles[direction], extra)} style={{ "--app": color }} data-wire={state} aria-hidden="true">
-      <line {...ends} />
-      {state === "flowing" && <line {...ends} class={styles.beads} />}
-      {state === "broken" && <Cross x="50%" y="50%" />}
-    </svg>
+    <span class={classes(styles.wire, styles[direction], extra)} style={{ "--app": color }} data-wire={state} aria-hidden="true">
+      <svg>
+        <line {...ends} />
+        {state === "broken" && <Cross x="50%" y="50%" />}
+      </svg>
+      {state === "flowing" && <span class={styles.beads}><span /></span>}
+    </span>
   );
 }

@@ -1,6 +1,8 @@
-// Decides when a page draws: once per frame after a change, and a few times a second while clocks are running.
+// Decides when a page draws: once per frame after a change, and twice a second while clocks are running.
 
-const TICK_MS = 250;
+const TICK_MS = 500;
+/** A draw this close to the next tick takes its place. */
+const EARLY_MS = 150;
 /** Messages and double-click guards expire without an event. The longest lasts 30 seconds. */
 const SETTLE_MS = 31_000;
 
@@ -21,7 +23,9 @@ export function createRedraw(draw: () => void, isTicking: () => boolean): Redraw
     cancelAnimationFrame(frame);
     clearTimeout(timer);
     frame = 0;
-    if (!document.hidden && (isTicking() || performance.now() - changedAt < SETTLE_MS)) timer = setTimeout(run, TICK_MS);
+    // Ticks keep their rhythm whatever is drawn in between, so that a clock's seconds are even.
+    const delay = TICK_MS - (performance.now() + EARLY_MS) % TICK_MS + EARLY_MS;
+    if (!document.hidden && (isTicking() || performance.now() - changedAt < SETTLE_MS)) timer = setTimeout(run, delay);
     isDrawing = true;
     try {
       draw();

@@ -62,6 +62,8 @@ export function split(sentence, { pattern, names }) {
   return found;
 }
 
+export const hasGlossary = () => marker !== null;
+
 /** Return the parts of a sentence, or null as long as no term is known. */
 export function parts(sentence) {
   if (!marker) return null;

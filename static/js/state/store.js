@@ -100,6 +100,8 @@ export class Store {
 
   frame(frame, tables) {
     const before = this.live;
+    const keepsPace = !frame.pace || ["paused", "mode", "speed"].every((field) => frame.pace[field] === this.pace?.[field]);
+    const onlyMovesClock = frame.t === "delta" && !frame.d.length && keepsPace && this.pace?.paused === false;
     this.live = tables;
     if (tables.settings?.lab) setOpened(tables.settings.lab.opened);
     if (frame.pace) this.pace = frame.pace;
@@ -112,7 +114,8 @@ export class Store {
     }
     if (this.loaded && frame.t === "delta" && !this.isPast) this.arrivals.push({ frame, before });
     this.loaded = true;
-    this.changed();
+    // A running lab's clocks are redrawn anyway.
+    if (!onlyMovesClock) this.changed();
   }
 
   connected(state) {

@@ -1,5 +1,7 @@
 // Routes wires through the gaps between measured boxes. All lengths are in pixels.
 
+import type { Stretch } from "../../cluster/wire.tsx";
+
 export type Point = [number, number];
 
 export interface Rect {
@@ -65,6 +67,29 @@ export function cableRoute(a: Rect, b: Rect, em: number): Point[] {
 }
 
 export const distance = (a: Point, b: Point): number => Math.hypot(a[0] - b[0], a[1] - b[1]);
+
+/** Boxes are measured in whole pixels, so two routes through one gap can be this far apart. */
+const ROUNDING_PX = 2;
+
+/** Split routes into straight stretches of at least some length. Where routes run together, they share one stretch. */
+export function stretchesOf(routes: Point[][], lengthMin: number): Stretch[] {
+  const stretches: Stretch[] = [];
+  for (const route of routes) {
+    let traveled = 0;
+    let start: Omit<Stretch, "length"> | undefined;
+    for (const [i, to] of route.slice(1).entries()) {
+      const [x, y] = route[i];
+      const angle = Math.atan2(to[1] - y, to[0] - x) * 180 / Math.PI;
+      if (start?.angle !== angle) start = { x, y, angle, traveled };
+      traveled += distance(route[i], to);
+      const stretch = { ...start, length: traveled - start.traveled };
+      const shared = stretches.find((each) => each.angle === angle && distance([each.x, each.y], [stretch.x, stretch.y]) <= ROUNDING_PX);
+      if (shared) shared.length = Math.max(shared.length, stretch.length);
+      else stretches.push(stretch);
+    }
+  }
+  return stretches.filter(({ length }) => length >= lengthMin);
+}
 
 /** Return the point that's `length` along the way from one point to another, but at most halfway. */
 function toward(from: Point, to: Point, length: number): Point {

@@ -3,12 +3,12 @@
 import type { VNode } from "preact";
 import { serviceColor } from "../../cluster/color.ts";
 import { namesOf } from "../../cluster/inventory.ts";
-import { Cross, WirePath } from "../../cluster/wire.tsx";
+import { Beads, Cross, WirePath } from "../../cluster/wire.tsx";
 import { isLed } from "../../state/ingresses.js";
 import type { Boxes } from "./measure.ts";
 import styles from "./overlay.module.css";
 import { podRowGap } from "./pods.tsx";
-import { centerX, centerY, type Lane, pastApp, pathOf, podRail, type Point, toWorker } from "./routes.ts";
+import { centerX, centerY, type Lane, pastApp, pathOf, podRail, type Point, stretchesOf, toWorker } from "./routes.ts";
 import type { Scene } from "./scene.ts";
 import { hasIngressController } from "./traffic.tsx";
 
@@ -25,14 +25,21 @@ export function Wires({ scene, boxes }: Props): VNode {
   const { store, shows, rates, layout: { fontPx: em, isStacked } } = scene;
   const services = namesOf(store).services.filter((id) => (shows.includes("services") ? boxes.has(`app ${id}`) : rates[id]));
   const gap = Math.min(LANE_GAP, LANES_WIDTH / services.length) * em;
+  const lanes = services.map((_, i) => ({ grid: boxes.get("workers")!, em, isStacked, offset: (i - (services.length - 1) / 2) * gap }));
+  const feeds = services.map((id, i) => (hasRequests(scene, id) ? approach(boxes, id, lanes[i], false).feed : []));
   return (
-    <svg class={styles.traffic} aria-hidden="true">
-      {services.map((id, i) => {
-        const lane = { grid: boxes.get("workers")!, em, isStacked, offset: (i - (services.length - 1) / 2) * gap };
-        return <ServiceWires key={id} scene={scene} boxes={boxes} id={id} lane={lane} />;
-      })}
-    </svg>
+    <div class={styles.traffic} aria-hidden="true">
+      {services.map((id, i) => <ServiceWires key={id} scene={scene} boxes={boxes} id={id} lane={lanes[i]} />)}
+      <Flow routes={feeds} em={em} />
+    </div>
   );
+}
+
+const hasRequests = ({ store, rates, shows }: Scene, id: string): boolean =>
+  Boolean(rates[id]?.rps) && (!shows.includes("ingress") || hasIngressController(store));
+
+function Flow({ routes, em, color }: { routes: Point[][]; em: number; color?: string }): VNode {
+  return <div class={styles.beads}>{stretchesOf(routes, em).map((stretch) => <Beads {...stretch} color={color} />)}</div>;
 }
 
 function ServiceWires({ scene, boxes, id, lane }: Props & { id: string; lane: Lane }): VNode {
@@ -40,21 +47,23 @@ function ServiceWires({ scene, boxes, id, lane }: Props & { id: string; lane: La
   const service = store.table("service")[id];
   const color = serviceColor(service);
   const { feed, head } = approach(boxes, id, lane, !service.endpoints?.length);
-  const isAsked = Boolean(rate?.rps) && (!scene.shows.includes("ingress") || hasIngressController(store));
+  const isAsked = hasRequests(scene, id);
   const branches = (service.endpoints ?? []).flatMap((key) => branchTo({ scene, boxes }, lane, head[1], key, isAsked && !rate?.pods[key]) ?? []);
   const served = branches.filter(({ fails }) => !fails).map(({ points }) => points);
   const failed = branches.filter(({ fails }) => fails).map(({ points }) => [head[1], ...points]);
   const deadEnds = service.endpoints?.length ? failed.map((points) => points.at(-1)!) : [head[1]];
-  // The branches are one path with a common start, so their beads overlap until they part.
-  const tree = served.map((points) => pathOf([...head, ...points])).join("") || pathOf(head);
+  const tree = served.length ? served.map((points) => [...head, ...points]) : [head];
   return (
-    <g opacity={store.follow && store.follow !== id ? 0.2 : 1} data-service={id}>
-      {(rate || isLed(store, id)) && <WirePath d={pathOf(feed)} state={isAsked ? "flowing" : "idle"} />}
-      {failed.length > 0 && <WirePath d={failed.map((points) => pathOf(points)).join("")} state="broken" />}
-      <WirePath d={tree} color={color} state={isAsked ? "flowing" : "lookup"} />
-      {served.map((points) => points.at(-1)!).map(([x, y]) => <circle class={styles.socket} cx={x} cy={y} r={0.2 * lane.em} stroke={color} />)}
-      {deadEnds.map(([x, y]) => <Cross x={x} y={y} />)}
-    </g>
+    <div style={{ opacity: store.follow && store.follow !== id ? 0.2 : 1 }} data-service={id}>
+      <svg>
+        {(rate || isLed(store, id)) && <WirePath d={pathOf(feed)} state={isAsked ? "flowing" : "idle"} />}
+        {failed.length > 0 && <WirePath d={failed.map((points) => pathOf(points)).join("")} state="broken" />}
+        <WirePath d={tree.map((points) => pathOf(points)).join("")} color={color} state={isAsked ? "flowing" : "lookup"} />
+        {served.map((points) => points.at(-1)!).map(([x, y]) => <circle class={styles.socket} cx={x} cy={y} r={0.2 * lane.em} stroke={color} />)}
+        {deadEnds.map(([x, y]) => <Cross x={x} y={y} />)}
+      </svg>
+      {isAsked && <Flow routes={tree} em={lane.em} color={color} />}
+    </div>
   );
 }
 

@@ -1,7 +1,7 @@
 // The workspace of a lab without a task. Its guide has the story and the experiments.
 
 import type { ComponentChildren, VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
 import { hasServers } from "../../core/lab.ts";
 import { phone } from "../../core/screen.ts";
 import { clocksCard } from "../../panels/clocks.js";
@@ -9,6 +9,7 @@ import { ending } from "../../panels/ending.js";
 import { experiments, waysBack } from "../../panels/experiments.js";
 import { firstLooksBeside } from "../../panels/first.js";
 import { story } from "../../panels/story.js";
+import { hasGlossary } from "../../state/glossary.js";
 import { storage } from "../../storage.js";
 import { isMany } from "../../tiles/size.js";
 import { IconButton } from "../../ui/button.tsx";
@@ -27,7 +28,7 @@ export function FreeLab({ session, buttons }: { session: LabSession; buttons?: C
       {isCluster && waysBack(store, actions)}
       {isCluster && (isMany(store) ? session.tab !== "inspector" && firstLooksBeside(store, actions) : ending(store, actions))}
       {!store.clocks && <Suggestion session={session} />}
-      {story(store, actions)}
+      <Story session={session} />
     </div>
   );
   const panels: Panel[] = [{ id: "story", label: t("Story"), content: events }];
@@ -40,6 +41,11 @@ export function FreeLab({ session, buttons }: { session: LabSession; buttons?: C
       <Workspace {...labAreas(session, { panels, buttons })} />
     </>
   );
+}
+
+/** The story is long, and most redraws leave it alone. An open explanation may change at any time. */
+function Story({ session: { lab: { store }, actions } }: { session: LabSession }): VNode {
+  return useMemo(() => story(store, actions), [store.table("story"), store.showSystem, store.mayEver, hasGlossary(), store.why && {}]);
 }
 
 /** The starting point's one thing to try. */
