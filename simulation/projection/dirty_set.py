@@ -49,6 +49,7 @@ class DirtyTracker:
         """Machines that are off, or hear nothing."""
         self._counting: tuple[Any, ...] = ()
         """Who counts the silence of nodes, and since when."""
+        self._has_quorum = True
         self._links: dict[str, Any] = {}
 
     def look(self, world: World, links: dict[str, Any], is_whole: bool = True) -> DirtySet:
@@ -67,6 +68,9 @@ class DirtyTracker:
         evicting, self._evicting = self._evicting, _evicting(world)
         counting, self._counting = self._counting, _counting(world)
         before, self._links = self._links, links
+        had_quorum, self._has_quorum = self._has_quorum, world.has_quorum()
+        if had_quorum != self._has_quorum:
+            marked |= self._dark
         known, marked = self._dark, dict.fromkeys(world.machines) if news.is_all else marked
         now_dark = [name for name in marked if not _is_heard(world, name)]
         self._dark = {name: None for name in known if name not in marked} | dict.fromkeys(now_dark)

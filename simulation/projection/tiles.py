@@ -27,7 +27,7 @@ WAITING = "w"
 LETTERS = {
     FREE_SLOT: "a place that is free",
     READY: "ready",
-    "s": "starting",
+    "s": "starting, or running but not ready",
     "t": "terminating",
     "g": "a ghost: believed to run, on a machine that is off",
     "o": "an orphan: it runs, and its machine hears nothing",
@@ -54,6 +54,10 @@ def letter_of(world: World, pod: Pod) -> str:
         is_unfit = scheduled is not None and scheduled.reason == "Unschedulable"
         return UNFIT if is_unfit else WAITING
     parted = rows.pod_discrepancy(world, pod)
+    is_unheard = parted != rows.GHOST and not world.watches.connected(pod.spec.node_name)
+    # Without a control plane, every node is out of touch, and that says nothing about this pod.
+    if is_unheard and is_ready(pod) and not world.has_quorum():
+        return READY if parted == rows.ORPHAN else FAILING
     if parted:
         return "g" if parted == rows.GHOST else "o"
     if pod.status.phase == "Succeeded":

@@ -3,6 +3,7 @@ import { test } from "node:test";
 
 import { appColor } from "../../static/js/cluster/color.ts";
 import { nodeStatus, podStatus } from "../../static/js/cluster/status.ts";
+import { tilesOf } from "../../static/js/tiles/reading.js";
 
 const pod = (changes) => ({ deleting: null, node: "worker-1", phase: "Running", status: "Running", ready: true, reality: "running", ...changes });
 const lab = (tables) => ({ table: (name) => tables[name] ?? {} });
@@ -12,7 +13,8 @@ const withoutQuorum = lab({ member: { "cp-1": { role: "down" } } });
 for (const [name, changes, store, expected] of [
   ["a ready pod is ok", {}, healthy, "ok"],
   ["a pod without a node is pending", { node: "", ready: false }, healthy, "pend"],
-  ["a pod that isn't ready yet is starting", { ready: false }, healthy, "start"],
+  ["a pod without containers is starting", { ready: false, phase: "Pending", status: "ContainerCreating" }, healthy, "start"],
+  ["a running pod that fails its readiness probe isn't ready", { ready: false }, healthy, "unready"],
   ["a failed image pull is a failure", { ready: false, status: "ErrImagePull" }, healthy, "bad"],
   ["a crash loop is a failure", { ready: false, status: "CrashLoopBackOff" }, healthy, "bad"],
   ["a finished pod is done", { ready: false, phase: "Succeeded" }, healthy, "done"],
@@ -37,4 +39,11 @@ test("an app has the color of the Service that selects it, in its own namespace"
 
   assert.equal(appColor(store, { ns: "shop", app: "web", labels: { tier: "web" } }), "var(--l-1)");
   assert.equal(appColor(store, { ns: "other", app: "web", labels: { tier: "web" } }), undefined);
+});
+
+test("a large cluster's tiles follow the quorum, even if no pod has changed", () => {
+  const pods = { "default/web": pod({ orphan: true, slot: 0 }) };
+  const letters = (role) => tilesOf(lab({ pod: pods, member: { "cp-1": { role } } }))["worker-1"].pods;
+
+  assert.deepEqual(["leader", "down"].map(letters), ["o", "r"]);
 });

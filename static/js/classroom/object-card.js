@@ -10,7 +10,7 @@ import { isApiObject } from "../state/detail.js";
 import { because, many, number, quantity, t } from "../words.js";
 
 const LIST_MAX = 3;
-const TONES = { ok: "ok", bad: "bad", ghost: "bad", pend: "warn", orphan: "warn", start: "warn" };
+const TONES = { ok: "ok", bad: "bad", ghost: "bad", pend: "warn", orphan: "warn", start: "warn", unready: "warn" };
 
 const list = (items) => [...items.slice(0, LIST_MAX), ...(items.length > LIST_MAX ? [t("+{n} more", { n: items.length - LIST_MAX })] : [])].join(", ");
 const shortImage = (image) => image.replace(/@.*/, "").replace(/.*\//, "");

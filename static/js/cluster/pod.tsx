@@ -14,6 +14,7 @@ const CHECK = "M-2.3 .2l1.7 1.7 3-3.5";
 const ICONS: Record<PodStatus, [string, string]> = {
   ok: [CIRCLE, CHECK],
   start: [CIRCLE, "M0-4.8a4.8 4.8 0 0 1 4.8 4.8"],
+  unready: [CIRCLE, "M-1.4-1.8v3.6M1.4-1.8v3.6"],
   pend: [CIRCLE, "M0-2.2v2.4l1.7 1"],
   bad: ["M0-5.2l5.2 5.2-5.2 5.2-5.2-5.2z", "M0-2.4v2.4M0 2.4v.1"],
   gone: [CIRCLE, "M-2 0h4"],

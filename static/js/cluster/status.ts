@@ -4,29 +4,29 @@ import { quorumOf } from "../state/quorum.js";
 import { t } from "../words.js";
 import type { PodRow, Tables } from "./rows.ts";
 
-export type PodStatus = "ok" | "start" | "pend" | "bad" | "gone" | "ghost" | "orphan" | "done";
+export type PodStatus = "ok" | "start" | "unready" | "pend" | "bad" | "gone" | "ghost" | "orphan" | "done";
 
 /** The color token of each status. */
 export const STATUS_TOKEN: Record<PodStatus, string> = {
-  ok: "ok", start: "ok", pend: "warn", bad: "bad", gone: "gone", ghost: "gone", orphan: "warn", done: "gone",
+  ok: "ok", start: "ok", unready: "warn", pend: "warn", bad: "bad", gone: "gone", ghost: "gone", orphan: "warn", done: "gone",
 };
 
-/** A large lab sends one letter per pod instead of a row. See simulation/projection/tiles.py. */
+/** A large lab sends one letter per pod instead of a row, and the same one for all pods that aren't ready. See simulation/projection/tiles.py. */
 export const STATUS_OF_LETTER: Record<string, PodStatus> = {
-  r: "ok", s: "start", t: "gone", g: "ghost", o: "orphan", c: "done", f: "bad", w: "pend", u: "pend",
+  r: "ok", s: "unready", t: "gone", g: "ghost", o: "orphan", c: "done", f: "bad", w: "pend", u: "pend",
 };
 
 const FAILING = /Err|BackOff|Failed|Evicted|OOMKilled|Invalid|Unknown/;
 
-function isControlPlaneDown(store: Tables): boolean {
+export function isControlPlaneDown(store: Tables): boolean {
   const { all, has } = quorumOf(store);
   return all > 0 && !has;
 }
 
 /** Return a pod's status. Where the API's record is out of date, what the pod is really doing wins. */
-export function podStatus(pod: PodRow, store?: Tables): PodStatus {
+export function podStatus(pod: PodRow, store: Tables): PodStatus {
   // Without a control plane, every node is out of touch, and that says nothing about this pod.
-  if (pod.ready && !pod.ghost && pod.deleting === null && store && isControlPlaneDown(store)) {
+  if (pod.ready && !pod.ghost && pod.deleting === null && isControlPlaneDown(store)) {
     return pod.reality === "running" ? "ok" : "bad";
   }
   // An evicted pod keeps running on a node that never got the message.
@@ -37,12 +37,14 @@ export function podStatus(pod: PodRow, store?: Tables): PodStatus {
   if (pod.phase === "Succeeded") return "done";
   // kubectl prints Completed for an evicted pod whose container exited with code 0.
   if (pod.phase === "Failed" || FAILING.test(pod.status)) return "bad";
-  return pod.ready ? "ok" : "start";
+  if (pod.ready) return "ok";
+  return pod.phase === "Running" ? "unready" : "start";
 }
 
 const WORDS: Record<PodStatus, () => string> = {
   ok: () => t("Ready"),
   start: () => t("Starting"),
+  unready: () => t("Not ready"),
   pend: () => t("Pending"),
   bad: () => t("Failing"),
   gone: () => t("Terminating"),

@@ -13,7 +13,7 @@ export const podsOn = (view, worker, apps) =>
 export function workerAsServer(view, worker, apps) {
   const boxes = podsOn(view, worker, apps).map((pod) => {
     const look = podStatus(pod, view.store);
-    const status = pod.ghost ? t("server is off") : { ok: t("running"), start: t("starting") }[look] ?? statusWord(look);
+    const status = pod.ghost ? t("server is off") : { ok: t("running"), start: t("starting"), unready: t("starting") }[look] ?? statusWord(look);
     return podCard(view, pod.key, { detail: null }, h("small", null, status));
   });
   return serverCard(view, worker, "",

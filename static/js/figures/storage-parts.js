@@ -21,7 +21,7 @@ export function rowsOf({ store }, kind) {
 export function storagePod(view, key, props, ...content) {
   const pod = view.store.table("pod")[key];
   const status = podStatus(pod, view.store);
-  const words = { ghost: t("Not running"), start: t("Starting") }[status] ?? pod.status;
+  const words = { ghost: t("Not running"), start: t("Starting"), unready: t("Not ready") }[status] ?? pod.status;
   return podCard(view, key, { key: pod.uid, class: "storage-pod", ...props }, h("small", { class: "condition" }, state(POD_LEVELS[status] ?? "", words)), content);
 }
 

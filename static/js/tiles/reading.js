@@ -4,13 +4,13 @@
 // the same letters are made here. Nothing is worked out again for a table that has not changed.
 
 import { many, number, t } from "../words.js";
-import { podStatus, statusWord, STATUS_OF_LETTER } from "../cluster/status.ts";
+import { isControlPlaneDown, podStatus, statusWord, STATUS_OF_LETTER } from "../cluster/status.ts";
 import { MISSING_MS } from "../state/belief.js";
 import { once, workersOf } from "./size.js";
 
 /** Letter to phase; a dot is a place that is free. */
 export const PHASES = Object.fromEntries([..."rsftgoc"].map((letter) => [letter, STATUS_OF_LETTER[letter]]));
-const LETTER_OF = Object.fromEntries(Object.entries(PHASES).map(([letter, phase]) => [phase, letter]));
+const LETTER_OF = { start: "s", ...Object.fromEntries(Object.entries(PHASES).map(([letter, phase]) => [phase, letter])) };
 
 const zonesIn = once((machines) => {
   const zones = {};
@@ -18,13 +18,16 @@ const zonesIn = once((machines) => {
   return Object.keys(zones).sort().map((name) => ({ name, workers: zones[name] }));
 });
 
-const lettersFrom = once((pods) => {
+function lettersOf(pods, state) {
   const places = {};
   for (const pod of Object.values(pods)) {
-    if (pod.node && !pod.system) (places[pod.node] ??= [])[pod.slot] = LETTER_OF[podStatus(pod)];
+    if (pod.node && !pod.system) (places[pod.node] ??= [])[pod.slot] = LETTER_OF[podStatus(pod, state)];
   }
   return Object.fromEntries(Object.entries(places).map(([name, letters]) => [name, { pods: Array.from(letters, (each) => each ?? ".").join("") }]));
-});
+}
+
+const [withQuorum, withoutQuorum] = [once(lettersOf), once(lettersOf)];
+const lettersFrom = (state) => (isControlPlaneDown(state) ? withoutQuorum : withQuorum)(state.table("pod"), state);
 
 /** Return the workers of each zone, in their order. */
 export const zonesOf = (state) => zonesIn(state.table("machine"));
@@ -60,7 +63,7 @@ export function found(zones, typed) {
 }
 
 /** Return the tile of each node. */
-export const tilesOf = (state) => (state.table("census").pods || !Object.keys(state.table("pod")).length ? state.table("tile") : lettersFrom(state.table("pod")));
+export const tilesOf = (state) => (state.table("census").pods || !Object.keys(state.table("pod")).length ? state.table("tile") : lettersFrom(state));
 
 /** How a worker stands, the gravest first. */
 export const STANDINGS = ["lost", "silent", "failing", "starting", "cordoned", "well"];

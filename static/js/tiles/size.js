@@ -8,8 +8,8 @@ const byNumber = new Intl.Collator("en", { numeric: true }).compare;
 /** Return a function that remembers its result for each table. */
 export function once(work) {
   const known = new WeakMap();
-  return (table) => {
-    if (!known.has(table)) known.set(table, work(table));
+  return (table, ...rest) => {
+    if (!known.has(table)) known.set(table, work(table, ...rest));
     return known.get(table);
   };
 }

@@ -70,6 +70,21 @@ def test_a_pod_that_fails_has_a_letter_and_a_row_of_its_own(large: Lab) -> None:
     assert ["tile", pod["node"]] in [each[:2] for each in delta]
 
 
+def test_pods_keep_serving_without_a_quorum(large: Lab) -> None:
+    folder = FrameFolder(large)
+    node = next(name for name, tile in folder.snapshot()["tile"].items() if tile["pods"])
+    typed(large, f"cut {node}")
+    large.advance(large.now + 10 * SECOND)
+    folder.delta()
+    assert "o" in folder.snapshot()["tile"][node]["pods"]
+
+    typed(large, "power-off cp-1; power-off cp-2")
+    large.advance(large.now + MINUTE)
+    folder.delta()
+
+    assert folder.snapshot()["census"]["pods"] == {"r": 12}
+
+
 def test_a_pod_that_was_evicted_has_failed_though_its_program_ended_well(large: Lab) -> None:
     name = typed(
         large, "kubectl get pods -l app=web -o jsonpath={.items[0].spec.nodeName}"
