@@ -43,14 +43,14 @@ def describe_checks(task: Task, grade: Grade | None, language: str) -> list[dict
 
 
 def describe_required(task: Task, language: str) -> list[Text]:
-    """Return the conditions without which a task earns nothing."""
+    """Return one list item with the conditions without which a task earns nothing, if it has any."""
     with override(language):
         label = gettext("Required for any points:")
-    return [
-        [["strong", label], ["text", " "], *task.texts[language].checks[name].text[0]]
-        for name, check in task.definition.checks.items()
-        if not check.points
-    ]
+    conditions: Text = []
+    for name, check in task.definition.checks.items():
+        if not check.points:
+            conditions += [["text", " "], *task.texts[language].checks[name].text[0]]
+    return [[["strong", label], *conditions]] if conditions else []
 
 
 def _explain(check: Check, section: Section, result: CheckResult) -> Text:

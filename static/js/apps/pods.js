@@ -34,7 +34,7 @@ function podTile(view, row, pod, size) {
   const status = known ? podStatus(known, view.store) : STATUS_OF_LETTER[pod.letter];
   const service = row.fronts.find((each) => each.service.matches)?.service;
   return pickable(view, "Pod", key, {
-    as: Pod, size, status, class: size === "tile" ? "tile" : "square", label: describePod(pod, status),
+    as: Pod, size, status, class: size === "tile" ? "tile" : "square", label: describePod(pod, status), title: pod.name,
     name: known?.app ?? row.name, detail: nameSuffix(pod.name), color: service && serviceColor(service), load: known?.cpu ? known.used_cpu / known.cpu : 0,
   });
 }

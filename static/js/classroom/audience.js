@@ -25,7 +25,7 @@ export function describeScreens(state, mirror, typed) {
 function sidebar(state) {
   const shown = shownOf(state);
   if (shown === "question") return isRevealed(state.question) ? t("Votes") : t("Question");
-  if (shown === "own") return t("Task");
+  if (shown === "own") return t("Class task");
   return shown === "lab" ? "" : t("Cue text");
 }
 

@@ -43,11 +43,15 @@ export interface PodProps extends BoxProps {
   size?: "tile" | "compact" | "dot" | "card";
   /** CPU used, as a fraction of CPU requested. */
   load?: number;
+  "data-key"?: string;
 }
 
 const OVERLOADED = 1.25;
 
 export function Pod({ status, name, detail, color, size = "tile", load = 0, children, ...rest }: PodProps): VNode {
+  // "web" above "x7k2p" would suggest that the pod's name is web-x7k2p.
+  const key = rest["data-key"] ?? "";
+  const isShortened = typeof detail === "string" && key.endsWith(`-${detail}`) && !key.endsWith(`/${name}-${detail}`);
   return (
     <Box
       aria-label={size === "dot" || !rest.onSelect ? rest.label : undefined}
@@ -58,7 +62,7 @@ export function Pod({ status, name, detail, color, size = "tile", load = 0, chil
     >
       <StatusIcon status={status} />
       {size !== "dot" && <b class={styles.name}>{name}</b>}
-      {size !== "dot" && size !== "compact" && detail && <small class={styles.detail}>{detail}</small>}
+      {size !== "dot" && size !== "compact" && detail && <small class={classes(styles.detail, isShortened && styles.shortened)}>{detail}</small>}
       {size === "tile" && load > 0 && <i class={classes(styles.load, load > OVERLOADED && styles.overloaded)} style={{ "--load": Math.min(1, load).toFixed(2) }} />}
       {children && <div class={styles.content}>{children}</div>}
     </Box>

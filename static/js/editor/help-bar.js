@@ -12,12 +12,14 @@ import { isGap } from "./schema.js";
 /** List the errors, one for each line. The editor's own come before the API server's, because they can have a fix. */
 function errorsOf(state) {
   const byLine = new Map();
+  const listed = new Set();
   forEachDiagnostic(state, (diagnostic, from, to) => {
     const line = state.doc.lineAt(from).number;
+    if (!diagnostic.isLive && diagnostic.severity === "error") listed.add(line);
     const isFirst = !byLine.has(line) || (diagnostic.isLive && !byLine.get(line).isLive);
     if (diagnostic.severity === "error" && isFirst) byLine.set(line, { ...diagnostic, from, to, line });
   });
-  return [...byLine.values()];
+  return [...byLine.values()].map((error) => ({ ...error, isListed: listed.has(error.line) }));
 }
 
 /** Move the cursor to the next error. */
@@ -49,7 +51,9 @@ export function helpBar(view) {
     const errors = errorsOf(state);
     const option = completionStatus(state) && selectedCompletion(state);
     const error = !option && errors.find((each) => each.line === line.number);
-    const field = option ? { name: option.name ?? option.label, text: option.text } : !error && await explain(state.doc.toString(), head, true);
+    // The API server's errors are already in the list below this bar.
+    const message = error && !error.isListed && error.message;
+    const field = option ? { name: option.name ?? option.label, text: option.text } : !message && await explain(state.doc.toString(), head, true);
     if (state !== view.state) return;
     const fix = () => {
       view.dispatch({ changes: { from: error.from, to: error.to, insert: error.fix }, selection: { anchor: error.from + error.fix.length } });
@@ -61,8 +65,8 @@ export function helpBar(view) {
     };
     const others = errors.length - (error ? 1 : 0);
     render([
-      h("p", { class: `${error ? "error" : field ? "" : "idle"} ${isExpanded ? "expanded" : ""}`, "aria-live": "polite", onClick: toggle },
-        error ? error.message : field ? [h("b", null, field.name), " ", field.text] : hintFor(state.doc, line)),
+      h("p", { class: `${message ? "error" : field ? "" : "idle"} ${isExpanded ? "expanded" : ""}`, "aria-live": "polite", onClick: toggle },
+        message || (field ? [h("b", null, field.name), " ", field.text] : hintFor(state.doc, line))),
       error?.fix && h("button", { type: "button", class: "fix", onClick: fix }, t("Fix it")),
       others > 0 && h("button", { type: "button", title: t("Go to the next error (F8)"), onClick: () => nextError(view) },
         errors.length === 1 ? t("Error on line {line}", { line: errors[0].line }) : t("{n} errors", { n: errors.length })),

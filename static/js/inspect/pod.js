@@ -1,6 +1,8 @@
 // The inspector's panel for a pod.
 
 import { h } from "preact";
+import { say } from "../panels/notice.js";
+import { copyText } from "../ui/clipboard.ts";
 import { between, moment, quantity, span, t } from "../words.js";
 import { podStatus, statusWord } from "../cluster/status.ts";
 import { Pod, podProps } from "../cluster/pod.tsx";
@@ -55,7 +57,13 @@ function header(store, key, row, inside) {
   const words = [t("Pod"), row && statusWord(podStatus(row, store)), (row ?? inside)?.status];
   return h("header", null,
     row && h(Pod, { ...podProps(store, row), "aria-hidden": true }),
-    h("div", null, h("b", { class: "mono pod-name", title: name }, name), h("small", null, [...new Set(words.filter(Boolean))].join(" · "))));
+    h("div", null, h("b", { class: "mono pod-name", title: name }, name), h("small", null, [...new Set(words.filter(Boolean))].join(" · "))),
+    h("button", { type: "button", class: "pill", onclick: copyName }, t("Copy name")));
+}
+
+async function copyName({ currentTarget: button }) {
+  const name = button.parentElement.querySelector(".pod-name");
+  if (await copyText(name)) say(t("Copied: {text}", { text: name.textContent }));
 }
 
 const runButton = (actions, label, line) =>

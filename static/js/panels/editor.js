@@ -326,7 +326,7 @@ export class Editor {
       return outcome.status === 0;
     } catch (problem) {
       if (this.run !== run) return;
-      this.note(t("rejected"), "bad");
+      this.note(t("Couldn’t apply"), "bad");
       this.problems(explain(problem), problem.reason?.params);
     } finally {
       if (this.runs.get(run.name) === run) this.runs.delete(run.name);
@@ -367,7 +367,7 @@ export class Editor {
   tell({ lines, problems, status }, sent) {
     const text = (stream) => lines.filter((each) => (each.stream === "stderr") === stream).map((each) => each.text);
     const bad = status !== 0;
-    this.note(bad ? t("rejected") : text(false).slice(-3).join(" · ") || t("applied"), bad ? "bad" : "good");
+    this.note(bad ? t("Couldn’t apply") : text(false).slice(-3).join(" · ") || t("applied"), bad ? "bad" : "good");
     const placed = problems.filter((each) => each.line && !this.lab.isExam);
     for (const each of placed) this.problem(each.text, each.line, each.column || 1);
     if (bad && !placed.length) this.problems(text(true).join("\n"));
