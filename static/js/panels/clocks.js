@@ -73,6 +73,12 @@ export function clocksCard(store, now, folds = false) {
       : [title, content]);
 }
 
+/** Draw the clocks of an ongoing fault without their card, or return null. */
+export function ongoingClocks(store, now) {
+  const fault = store.clocks;
+  return fault?.over_at === null ? h("dl", null, machineClock(store, fault, now), beliefClock(store, fault, now), usersClock(store, fault, now)) : null;
+}
+
 /** Return in one line what users paid. */
 function cost(store, now) {
   const { failed, slow } = suffering(store, now);

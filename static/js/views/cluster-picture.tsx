@@ -21,6 +21,8 @@ interface Props {
   view: "nodes" | "apps";
   /** False hides the problems, where they would give away a task's answer. */
   explains?: boolean;
+  /** The names in a task's text. */
+  mentioned?: string[];
   /** A problem to scroll to, once. */
   sought?: { app?: string; object: Target } | null;
 }
@@ -29,7 +31,7 @@ export function ClusterPicture(props: Props): VNode {
   const { lab: { store }, view, sought } = props;
   const place = useRef<HTMLDivElement>(null);
   const viewport = useRef<Viewport>(null);
-  const revealed = useRef<{ sought?: Props["sought"]; subject?: string }>({});
+  const revealed = useRef<{ sought?: Props["sought"]; layout?: string; subject?: Element | null }>({});
   const select = props.actions?.select ?? ((kind, key) => store.select(kind, key));
 
   useLayoutEffect(() => {
@@ -42,9 +44,10 @@ export function ClusterPicture(props: Props): VNode {
     const port = viewport.current!;
     if (!store.loaded) return;
     draw(port, props, select);
-    const subject = JSON.stringify([store.selection, port.shown, port.size]);
-    if (subject !== revealed.current.subject) revealSelection(port, store.selection);
-    revealed.current.subject = subject;
+    const layout = JSON.stringify([store.selection, port.shown, port.size]);
+    const subject = store.selection ? null : port.subject(props.mentioned);
+    if (layout !== revealed.current.layout || subject !== revealed.current.subject) port.reveal(store.selection ? findSelection(port, store.selection) : subject);
+    Object.assign(revealed.current, { layout, subject });
     if (!sought || sought === revealed.current.sought || port.shown !== view) return;
     revealed.current.sought = sought;
     const row = sought.app && port.element.querySelector(`[data-app="${CSS.escape(sought.app)}"]`);
@@ -76,10 +79,8 @@ function draw(viewport: Viewport, { lab, now, actions, view, explains = true }: 
   store.arrivals.length = 0;
 }
 
-/** Without a selection, the workers matter most. */
-function revealSelection(viewport: Viewport, selection: Target | null): void {
-  if (!selection) return viewport.revealWorkers();
+function findSelection(viewport: Viewport, selection: Target): Element | undefined {
   const elements = viewport.find(selection);
   // The Apps view can show an object twice.
-  viewport.reveal(elements.find((element) => element.matches(":focus, :hover")) ?? elements[0]);
+  return elements.find((element) => element.matches(":focus, :hover")) ?? elements[0];
 }

@@ -23,6 +23,8 @@ export interface Guide {
   panels: Panel[];
   shown: string;
   onShow?(id: string): void;
+  /** Stays in view below whichever panel is open. */
+  footer?: ComponentChildren;
   /** Whether the guide has instructions, which stay visible beside a tool even on a phone. */
   isPinned?: boolean;
   /** Take room from the tools until the guide fits. "text" leaves them usable, "question" may fold them away, and "page" covers the picture too. */
@@ -93,6 +95,7 @@ export function Workspace({ guide, tools, picture }: WorkspaceProps): VNode {
             </div>
           )}
           <Panels panels={guide.panels} shown={sharesTabs && tool ? guide.isPinned && guide.panels[0].id : guide.shown} hasTabs={hasGuideTabs} />
+          {guide.footer}
         </div>
         {picture ? !isPhone && tool && splitDivider : sideDivider}
         {tools && (

@@ -23,7 +23,14 @@ const CLOCK_MS = 250;
 /** Edits are saved every second when this little time is left. */
 const LAST_SAVES_S = 5;
 
-const { url, state, task } = pageData<{ url: string; state: { mode: string; left_s: number | null }; task: { view: string } }>("task-page");
+interface Task {
+  view: string;
+  paragraphs: string[][][];
+  requirements: string[][][];
+}
+
+const { url, state, task } = pageData<{ url: string; state: { mode: string; left_s: number | null }; task: Task }>("task-page");
+const mentioned = [...task.paragraphs, ...task.requirements].flat().filter(([kind]) => kind === "code").map(([, name]) => name);
 let session: LabSession | undefined;
 let isLeaving = false;
 /** The action that waits for confirmation: "submit", "reset" or "". */
@@ -44,7 +51,7 @@ function areas(): WorkspaceProps {
     if (!phone.matches) session.tools.shown ||= "terminal";
     return { guide, tools: session.tools.area() };
   }
-  const all = labAreas(session, { panels, explains: mayExplain(attempt.state) });
+  const all = labAreas(session, { panels, mentioned, explains: mayExplain(attempt.state) });
   return { ...all, guide: { ...all.guide, isPinned: true } };
 }
 

@@ -54,6 +54,7 @@ export function NodesView(options: ViewOptions): VNode {
       class={styles.scene}
       style={{ fontSize: `${layout.fontPx}px`, minHeight: only ? undefined : `${layout.heightPx}px`, "--columns": layout.columns }}
       data-stacked={layout.isStacked || undefined}
+      data-dims={Boolean(options.light?.length) || undefined}
       data-dense={layout.isDense || undefined}
       onPointerDown={(event) => controls && dragCable(event, moving.current!, store, controls)}
     >

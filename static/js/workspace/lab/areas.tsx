@@ -25,11 +25,13 @@ interface Options {
   panels: Panel[];
   /** False while explaining a problem would give away a task's answer. */
   explains?: boolean;
+  /** The names in a task's text, which a small picture keeps in view. */
+  mentioned?: string[];
   /** More buttons for the bar above the picture. */
   buttons?: ComponentChildren;
 }
 
-export function labAreas(session: LabSession, { panels: [first, ...others], explains = true, buttons }: Options): WorkspaceProps {
+export function labAreas(session: LabSession, { panels: [first, ...others], explains = true, mentioned, buttons }: Options): WorkspaceProps {
   const { lab, lab: { store }, actions, tools } = session;
   const now = store.now();
   const isCluster = store.loaded && !hasServers(store);
@@ -55,7 +57,7 @@ export function labAreas(session: LabSession, { panels: [first, ...others], expl
       content: store.loaded ? (
         <>
           {isCluster && session.view === "apps" && <div id="apps-tools" class={styles.appsTools}>{appsTools(store, actions)}</div>}
-          <div data-fills><ClusterPicture lab={lab} now={now} actions={actions} view={session.view} explains={explains} sought={session.sought} /></div>
+          <div data-fills><ClusterPicture lab={lab} now={now} actions={actions} view={session.view} explains={explains} mentioned={mentioned} sought={session.sought} /></div>
           {session.hasCharts && <div id="charts" class={styles.charts}>{charts(store, now)}</div>}
           <Clients {...time} />
         </>

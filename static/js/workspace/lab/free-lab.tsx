@@ -4,7 +4,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { hasServers } from "../../core/lab.ts";
 import { phone } from "../../core/screen.ts";
-import { clocksCard } from "../../panels/clocks.js";
+import { clocksCard, ongoingClocks } from "../../panels/clocks.js";
 import { ending } from "../../panels/ending.js";
 import { experiments, waysBack } from "../../panels/experiments.js";
 import { firstLooksBeside } from "../../panels/first.js";
@@ -35,10 +35,14 @@ export function FreeLab({ session, buttons }: { session: LabSession; buttons?: C
   if (isCluster && store.mayEver) {
     panels.push({ id: "experiments", label: t("Experiments"), content: session.tab === "experiments" && <div class={styles.cards} data-scrolls>{experiments(store, actions)}</div> });
   }
+  const areas = labAreas(session, { panels, buttons });
+  const isStoryCovered = areas.guide.shown !== "story" || (phone.matches && Boolean(session.tools.shown));
+  const clocks = isCluster && isStoryCovered && !session.tools.isExpanded && ongoingClocks(store, store.now());
+  const footer = clocks && <div id="outage" class={styles.outage}>{clocks}</div>;
   return (
     <>
       <h1 class="unseen">{t("Lab")}</h1>
-      <Workspace {...labAreas(session, { panels, buttons })} />
+      <Workspace {...areas} guide={{ ...areas.guide, footer }} />
     </>
   );
 }
