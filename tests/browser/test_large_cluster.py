@@ -18,7 +18,6 @@ def open_large(visitor: Visitor) -> Page:
 
 
 def wait_for_tiles(page: Page) -> Page:
-    expect(page.locator("body.many:not(.loading)")).to_be_attached()
     expect(page.locator(".tiles-field h2")).to_have_count(3)
     return page
 

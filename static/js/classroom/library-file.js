@@ -3,7 +3,8 @@
 import { lasting } from "../storage.js";
 import { many, number, t } from "../words.js";
 import { openEditor } from "./library-editor.js";
-import { dismissMenus, element, showNotice, submitOnce } from "./page-controls.js";
+import { closeMenusOnLeave } from "../ui/menu.ts";
+import { element, showNotice, submitOnce } from "./page-controls.js";
 
 const POLL_MS = 600;
 const REQUEST_TIMEOUT_MS = 20_000;
@@ -209,7 +210,7 @@ addEventListener("beforeunload", (event) => {
   event.returnValue = true;
 });
 checkButton.addEventListener("click", check);
-dismissMenus();
+closeMenusOnLeave();
 submitOnce();
 restoreDraft();
 update();

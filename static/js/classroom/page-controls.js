@@ -1,17 +1,4 @@
-// Controls that the instructor's home page and the library's editor share: menus, notices and busy buttons.
-
-/** Close a menu when the user clicks elsewhere or presses Escape. */
-export function dismissMenus() {
-  const close = (menu) => [menu, ...menu.querySelectorAll("details")].forEach((each) => (each.open = false));
-  const openMenus = () => [...document.querySelectorAll(".menu[open]")];
-  document.addEventListener("click", ({ target }) => openMenus().filter((menu) => !menu.contains(target)).forEach(close));
-  document.addEventListener("keydown", ({ key }) => {
-    for (const menu of key === "Escape" ? openMenus() : []) {
-      close(menu);
-      menu.querySelector("summary").focus();
-    }
-  });
-}
+// Controls that the instructor's home page and the library's editor share: notices and busy buttons.
 
 /** Show that a submit button is waiting, and ignore further clicks. A double click would open two classes. */
 export function submitOnce() {

@@ -58,7 +58,6 @@ export class Picture {
       return;
     }
     const hasMany = isMany(store);
-    document.body.classList.toggle("many", hasMany);
     document.body.classList.toggle("still", !isRunning(store));
     // Only the projector opens the selected worker, because that takes a query every few seconds.
     if (hasMany && this.isProjected) {

@@ -1,9 +1,10 @@
 // The instructor's home page. Its forms work without this script, which adds local times and one-step uploads.
 
 import { language, t } from "../words.js";
-import { dismissMenus, showNotice, submitOnce } from "./page-controls.js";
+import { closeMenusOnLeave } from "../ui/menu.ts";
+import { showNotice, submitOnce } from "./page-controls.js";
 
-dismissMenus();
+closeMenusOnLeave();
 submitOnce();
 
 const localTime = new Intl.DateTimeFormat(language, { month: "short", day: "numeric", hour: "numeric", minute: "2-digit" });

@@ -35,7 +35,7 @@ export function scaler(store, actions, row, { hasCount = true, where = "" } = {}
       if (replicas >= 0) actions.command({ do: "scale", kind: row.kind, key: `${row.ns}/${row.name}`, replicas }, place, label);
     },
   }, sign);
-  return h("div", { class: "scaler" },
+  return h("div", { class: `scaler ${isMany(store) ? "wide" : ""}` },
     button(-1, "−", t("Scale {name} down", { name: row.name })),
     hasCount && count(store, row, target),
     button(1, "+", t("Scale {name} up", { name: row.name })),

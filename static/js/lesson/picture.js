@@ -2,6 +2,7 @@
 
 import { h } from "preact";
 import { appsView } from "../apps/view.js";
+import { chooseView } from "../views/choose-view.ts";
 import { Figures } from "../views/figures/figures.tsx";
 import { namesOf } from "../state/names.js";
 import { MachinesView } from "../views/nodes/machines-view.tsx";
@@ -43,21 +44,19 @@ export class ViewPicker {
       this.drawFigures({ store, now: store.now(), lab: lab.subscription ? lab : null, actions, explains, light }, figures);
       return;
     }
-    // Servers without Kubernetes have no workloads.
-    const view = chosen === "apps" && store.settings.kind !== "servers" ? "apps" : "nodes";
-    lab.subscription?.set(view === "apps" ? ["problems", "apps"] : actions && store.settings.kind !== "servers" ? ["problems"] : []);
+    const view = chooseView(lab, chosen, Boolean(actions));
     const { viewport } = this;
     if (view === "nodes") {
       viewport.element.style.fontSize = "";
       viewport.show(view, h(MachinesView, { store, now: store.now(), size: viewport.size, shows, names, light, select: actions?.select, powerButton: actions?.powerButton, ...nodes }));
-    } else if (store.tables.namespace) {
+    } else if (view) {
       const shown = columns.filter((each) => each !== "uses" || hasUses(store, rows));
       // The ref runs before the pods take off, so they fly to their final places.
       viewport.show(view, h("div", { class: `apps-frame ${shown.length ? "" : "only-workloads"}`, ref: (frame) => frame && this.fit(frame, rows, { ...this.fontPx, widthEm: appsWidth(shown) }) },
         appsView(store, store.now(), { actions, only: rows, columns: shown, explains, namesOf: (kind, key) => namesInApps(store, kind, key),
           isLit: (kind, key) => namesInApps(store, kind, key).some((name) => light.includes(name)) })));
     }
-    this.place.ariaBusy = String(viewport.shown !== view);
+    this.place.ariaBusy = String(!view && viewport.shown !== "apps");
   }
 
   /**

@@ -49,7 +49,6 @@ export class Stage {
     const { page, page: { run }, views, views: { viewport } } = this;
     if (!store.loaded || !viewport.size.width || page.isPreparing || run.told.done) return;
     const hasMany = isMany(store);
-    document.body.classList.toggle("many", hasMany);
     if (hasMany) store.opened.follow();
     const light = store.isPast && !run.told.wrong ? [] : run.light;
     // Figures and the Apps view highlight exactly what a control acts on.

@@ -42,6 +42,7 @@ export class Past {
   look(at) {
     this.at = Math.round(at / NEAR_MS) * NEAR_MS;
     this.wanted = this.at;
+    this.reach = Math.min(this.reach ?? Infinity, this.at);
     this.isNearest = false;
     this.changed();
     return this.next();

@@ -3,8 +3,8 @@
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { appsView } from "../apps/view.js";
-import { hasServers, type Lab } from "../core/lab.ts";
-import { isMany } from "../tiles/size.js";
+import type { Lab } from "../core/lab.ts";
+import { chooseView } from "./choose-view.ts";
 import styles from "./cluster-picture.module.css";
 import { MachinesView } from "./nodes/machines-view.tsx";
 import { LAB_PARTS, type PictureActions, type Target } from "./nodes/scene.ts";
@@ -60,14 +60,11 @@ export function ClusterPicture(props: Props): VNode {
 
 function draw(viewport: Viewport, { lab, now, actions, view, explains = true }: Props, select: PictureActions["select"]): void {
   const { store } = lab;
-  const wantsApps = view === "apps" && !hasServers(store);
-  document.body.classList.toggle("many", isMany(store));
+  const chosen = chooseView(lab, view, Boolean(actions));
   store.opened.follow();
-  lab.subscription.set(wantsApps ? ["problems", "apps"] : actions && !hasServers(store) ? ["problems"] : []);
-  // The Apps view's tables take a moment to arrive, also after the lab moves to another host. Until then, the last view stays.
-  if (wantsApps && store.tables.namespace) {
+  if (chosen === "apps") {
     viewport.show("apps", appsView(store, now, { actions, search: store.search, explains } as Parameters<typeof appsView>[2]));
-  } else if (!wantsApps || viewport.shown !== "apps") {
+  } else if (chosen || viewport.shown !== "apps") {
     const { size } = viewport;
     viewport.show("nodes", (
       <MachinesView

@@ -6,6 +6,7 @@ import { type Redraw, createRedraw } from "../core/redraw.ts";
 import { phone } from "../core/screen.ts";
 import { onInk } from "../ink.js";
 import { keepFocus } from "../panels/focus.js";
+import { learnVerdicts } from "../state/detail.js";
 import { closeMenusOnLeave } from "../ui/menu.ts";
 import "./page.css";
 
@@ -18,6 +19,7 @@ export function startPage(getLab: () => Lab | undefined, content: () => Componen
     const states = store && { loading: !store.loaded, past: store.isPast, still: !isRunning(store), bare: hasServers(store) };
     for (const [name, isOn] of Object.entries(states ?? {})) document.body.classList.toggle(name, Boolean(isOn));
     keepFocus(() => render(content(), main));
+    if (store) learnVerdicts(getLab()!);
   }
 
   const redraw = createRedraw(draw, () => !getLab()?.store.pace?.paused || getLab()?.store.connection !== "open");

@@ -4,7 +4,6 @@ import type { ComponentChildren } from "preact";
 import type { Selection, Store } from "../../core/lab.ts";
 import { SCALABLE_KINDS, scaler } from "../../inspect/scaler.js";
 import { inspector } from "../../panels/inspector.js";
-import { learnVerdicts } from "../../state/detail.js";
 import { t } from "../../words.js";
 import { type ObjectActions, objectActions } from "../../workspace/actions.ts";
 import { SelectionFocus } from "../../workspace/inspector/inspector.tsx";
@@ -48,7 +47,6 @@ export class LessonSelection {
     const actions = objectActions(lab, dock, this.select);
     const options = { hasOverview: false, explains: run.explains, extra: mayChange && ownerScaler(store, store.selection, actions) };
     const content = inspector(store, actions, store.now(), options);
-    learnVerdicts(lab);
     // The object no longer exists.
     if (!content) this.select(null);
     return content;

@@ -8,7 +8,6 @@ import { charts } from "../../panels/charts.js";
 import { inspector } from "../../panels/inspector.js";
 import { serversInspector } from "../../panels/servers.js";
 import { paceSentence } from "../../panels/toolbar.js";
-import { learnVerdicts } from "../../state/detail.js";
 import { Button } from "../../ui/button.tsx";
 import { Tabs } from "../../ui/tabs.tsx";
 import { ClusterPicture } from "../../views/cluster-picture.tsx";
@@ -37,21 +36,19 @@ export function labAreas(session: LabSession, { panels: [first, ...others], expl
   const isCluster = store.loaded && !hasServers(store);
   const wanted = session.isInspecting && store.selection ? "inspector" : session.tab;
   const details = store.loaded && wanted === "inspector" && (isCluster ? inspector(store, actions, now, { explains }) : serversInspector(store, actions));
-  learnVerdicts(lab);
   const panels = [first, { id: "inspector", label: t("Inspector"), content: <Inspector lab={lab}>{details}</Inspector> }, ...others];
-  if (tools.shown === "browser") session.opening ??= {};
   const browser = (
     <div id="browser" data-fills>
-      {store.loaded && session.opening && <AppBrowser lab={lab} actions={actions} opening={session.opening} isHidden={tools.shown !== "browser"} />}
+      {store.loaded && (session.hasBrowsed || tools.shown === "browser") && <AppBrowser lab={lab} actions={actions} opening={session.opening} isHidden={tools.shown !== "browser"} />}
     </div>
   );
   const toolArea = tools.area([{ id: "browser", label: t("Browser"), content: browser }], isCluster && <Button look="plain" data-connect aria-haspopup="dialog">{t("Connect kubectl")}</Button>);
-  const [terminal] = toolArea.panels;
-  terminal.content = <>{terminal.content}<FirstCommands isCluster={!hasServers(store)} /></>;
+  const [terminal, ...otherTools] = toolArea.panels;
+  const content = <>{terminal.content}<FirstCommands isCluster={!hasServers(store)} /></>;
   const time = { store, actions, mayPause: store.mayEver, hasSpeed: true };
   return {
     guide: { panels, shown: panels.some(({ id }) => id === wanted) ? wanted : first.id, onShow: (id) => session.showTab(id) },
-    tools: toolArea,
+    tools: { ...toolArea, panels: [{ ...terminal, content }, ...otherTools] },
     picture: {
       bar: store.loaded && <ViewBar session={session} explains={explains}>{buttons}</ViewBar>,
       content: store.loaded ? (

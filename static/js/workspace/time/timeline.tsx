@@ -32,7 +32,6 @@ export function Timeline({ store, actions, history }: Props): VNode {
   const { past, settings: { opened }, history: { samples } } = store;
   const now = store.liveNow();
   // The range only grows during one look back, so the marks don't slide away from the pointer.
-  if (store.isPast) past.reach = Math.min(past.reach ?? now, past.at);
   const from = history ? opened : Math.max(opened, Math.min(now - WINDOW_MS, store.isPast ? past.reach - BEFORE_PLAYHEAD_MS : now));
   const length = Math.max(SHORTEST_MS, now - from);
   const shown = past.place ?? now;
