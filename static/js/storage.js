@@ -3,7 +3,7 @@
 // Where cookies are blocked the mere name `sessionStorage` throws, and a storage that is full throws when
 // something is put into it. What cannot be kept there is remembered here, until the page is left.
 
-/** @returns {Pick<Storage, "getItem"|"setItem">} */
+/** @returns {Pick<Storage, "getItem"|"setItem"|"removeItem">} */
 function guarded(area) {
   const remembered = new Map();
   return {
@@ -13,6 +13,14 @@ function guarded(area) {
         return area().getItem(name);
       } catch {
         return null;
+      }
+    },
+    removeItem(name) {
+      try {
+        area().removeItem(name);
+        remembered.delete(name);
+      } catch {
+        remembered.set(name, null);
       }
     },
     setItem(name, value) {

@@ -3,7 +3,8 @@ import { test } from "node:test";
 
 import { appsOf } from "../../static/js/cluster/inventory.ts";
 import { arrangePods, chooseLayout } from "../../static/js/views/nodes/layout.ts";
-import { cableRoute, pastApp, pathOf, podRail, toWorker } from "../../static/js/views/nodes/routes.ts";
+import { imageTag } from "../../static/js/views/nodes/pods.tsx";
+import { cableRoute, pastApp, pathOf, podRail, stretchesOf, toWorker } from "../../static/js/views/nodes/routes.ts";
 
 const EM = 10;
 const rect = (left, top, width, height) => ({ left, top, right: left + width, bottom: top + height });
@@ -81,4 +82,14 @@ test("every Service and every scalable workload is listed once", () => {
   const apps = appsOf({ table: (name) => tables[name] ?? {} });
 
   assert.deepEqual(apps.map((app) => [app.service?.name, app.workload?.name]), [["front", "shop"], ["unused", undefined], [undefined, "batch"]]);
+});
+
+test("a registry's port isn't an image's tag", () => {
+  assert.deepEqual(["registry:5000/web:2.0", "registry:5000/web"].map(imageTag), ["2.0", "latest"]);
+});
+
+test("routes share their beads until they part", () => {
+  const routes = [[[0, 0], [20, 0], [20, 30]], [[0, 0], [20, 0], [50, 0], [50, 4]]];
+
+  assert.deepEqual(stretchesOf(routes, EM), [{ x: 0, y: 0, angle: 0, traveled: 0, length: 50 }, { x: 20, y: 0, angle: 90, traveled: 20, length: 30 }]);
 });

@@ -14,9 +14,12 @@ export function guardUnsavedEdits(files: LabFiles, showEditor: () => void): () =
   let warnedText: string | null = null;
 
   async function mayProceed(): Promise<boolean> {
+    // A warning only lets the next try through.
+    const wasWarned = warnedText === files.text;
+    warnedText = null;
     if (!files.unsavedNames.length) return true;
     await Promise.race([files.save(), new Promise((resolve) => setTimeout(resolve, SAVE_TIMEOUT_MS))]);
-    if (!files.unsavedNames.length || warnedText === files.text) return true;
+    if (!files.unsavedNames.length || wasWarned) return true;
     warnedText = files.text;
     showEditor();
     say(t("Your edits to {name} aren’t saved, so they won’t be graded. Check the editor, or try again to continue without them.", { name: files.unsavedNames.join(", ") }));

@@ -81,9 +81,11 @@ function shortName(name: string): string {
   return name.length > NAME_LENGTH && end > 2 ? name.slice(0, end) : name;
 }
 
+export const imageTag = (image: string): string => image.split("/").at(-1)!.split(":")[1] ?? "latest";
+
 function detailOf({ shows, names = [] }: Scene, pod: PodRow): string {
   if (shows.includes("addresses") && pod.ip) return pod.ip;
-  if (shows.includes("versions")) return pod.image.split("/").at(-1)!.split(":")[1] ?? "latest";
+  if (shows.includes("versions")) return imageTag(pod.image);
   if (shows.includes("labels")) return Object.entries(pod.labels)[0]?.join("=") ?? "";
   return [pod.node, pod.app, "all"].some((name) => names.includes(name)) ? nameSuffix(pod.name) : "";
 }

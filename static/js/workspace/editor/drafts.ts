@@ -24,6 +24,9 @@ export interface Target {
 }
 
 interface Stored {
+  /** Each draft has its own key, so that a keystroke only writes one file. */
+  names: string[];
+  /** Earlier releases kept all drafts here. */
   drafts: [string, Draft][];
   target?: Target;
 }
@@ -37,7 +40,7 @@ export class Drafts {
   constructor(labId: string) {
     this.#key = `clusterlab.files.${labId}`;
     // Each tab has its own copy, so that two tabs can't overwrite each other's edits.
-    this.all = new Map([...this.#read(lasting).drafts, ...this.#read(storage).drafts]);
+    this.all = new Map([...this.#drafts(lasting), ...this.#drafts(storage)]);
   }
 
   get target(): Target | undefined {
@@ -51,7 +54,7 @@ export class Drafts {
 
   /** Take over the edits that another tab left in a file, unless this tab has its own. */
   adopt(name: string): void {
-    const left = new Map(this.#read(lasting).drafts).get(name);
+    const left = new Map(this.#drafts(lasting)).get(name);
     if (left && (this.all.get(name)?.state ?? "saved") === "saved") this.all.set(name, left);
   }
 
@@ -60,17 +63,31 @@ export class Drafts {
     const previous = this.all.get(name);
     if (draft) this.all.set(name, draft);
     else this.all.delete(name);
-    this.#update(storage, () => ({ drafts: [...this.all] }));
+    this.#write(storage, name, draft);
     // Without edits of its own, this tab leaves another tab's draft alone.
     if ([previous, draft].every((each) => !each || each.state === "saved")) return;
-    this.#update(lasting, ({ drafts }) => {
-      const others = drafts.filter(([other]) => other !== name);
-      return { drafts: draft && draft.state !== "saved" ? [...others, [name, draft]] : others };
-    });
+    this.#write(lasting, name, draft?.state === "saved" ? undefined : draft);
+  }
+
+  #drafts(area: Area): [string, Draft][] {
+    const { names, drafts } = this.#read(area);
+    const named = names.map((name): [string, Draft] => [name, JSON.parse(area.getItem(`${this.#key}/${name}`) ?? "null")]);
+    // A full storage may have taken a name and refused its draft.
+    return [...drafts, ...named.filter(([, draft]) => draft)];
+  }
+
+  #write(area: Area, name: string, draft?: Draft): void {
+    if (draft) area.setItem(`${this.#key}/${name}`, JSON.stringify(draft));
+    else area.removeItem(`${this.#key}/${name}`);
+    if (draft && this.#read(area).names.includes(name)) return;
+    this.#update(area, ({ names, drafts }) => ({
+      names: draft ? [...names, name] : names.filter((other) => other !== name),
+      drafts: drafts.filter(([other]) => other !== name),
+    }));
   }
 
   #read(area: Area): Stored {
-    return { drafts: [], ...JSON.parse(area.getItem(this.#key) ?? "{}") };
+    return { names: [], drafts: [], ...JSON.parse(area.getItem(this.#key) ?? "{}") };
   }
 
   #update(area: Area, change: (stored: Stored) => Partial<Stored>): void {
