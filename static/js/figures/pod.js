@@ -12,7 +12,7 @@ import "../../css/figures/pod.css";
 const OPTIONS = ["calls", "outside", "requests", "small", "uptime", "volumes"];
 /** More pods than this wrap, so no arrow can be drawn between them. */
 const IN_ONE_ROW_MAX = 3;
-const LEVELS = { ok: "ok", bad: "bad", pend: "warn" };
+const LEVELS = { ok: "ok", bad: "bad", pend: "warn", unready: "warn" };
 
 export function draw(view, ...words) {
   const options = new Set(words.filter((word) => OPTIONS.includes(word)));

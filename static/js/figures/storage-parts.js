@@ -8,7 +8,7 @@ import { many, t } from "../words.js";
 import "../../css/figures/storage-parts.css";
 
 const ORDERS_SHOWN = 2;
-const POD_LEVELS = { ok: "ok", bad: "bad", pend: "warn" };
+const POD_LEVELS = { ok: "ok", bad: "bad", pend: "warn", unready: "warn" };
 const CLAIM_LEVELS = { Bound: "ok", Pending: "warn", Terminating: "warn" };
 
 /** Return the table's rows of one kind, by key. */

@@ -44,7 +44,7 @@ export class Scrolling {
     const subject = { top: Math.min(...boxes.map((box) => box.top)), bottom: Math.max(...boxes.map((box) => box.bottom)) };
     const layout = [moment, width, height, Math.round((subject.top - room.top + scroller.scrollTop) / MORE_PX), boxes.length].join(" ");
     if (layout !== this.layout && boxes.length) scroller.scrollBy(0, distanceTo(subject, room));
-    else if (layout !== this.layout) viewport.revealWorkers();
+    else if (layout !== this.layout) viewport.reveal(viewport.subject());
     Object.assign(this, { moment, layout, subjectHeight: boxes.length ? subject.bottom - subject.top : 0 });
     const scroll = () => scroller.scrollBy({ top: 0.7 * scroller.clientHeight, behavior: matchMedia("(prefers-reduced-motion: reduce)").matches ? "auto" : "smooth" });
     render(hasMoreBelow(scroller) && h("button", { type: "button", "aria-label": t("More below"), onclick: scroll }, h("span", { class: "words" }, t("More below"), " "), "↓"), this.cue);

@@ -81,7 +81,7 @@ export class Tools {
   /** The id of the open panel, or "". */
   shown = "";
   isExpanded = false;
-  onShow: (id: string, previous: string) => void = () => {};
+  onShow: (id: string) => void = () => {};
   /** Null until it has loaded. */
   terminal: Terminal | null = null;
   readonly files: LabFiles;
@@ -107,10 +107,9 @@ export class Tools {
 
   /** Open a panel, or fold the tools away with "". */
   show(id: string): void {
-    const previous = this.shown;
     this.shown = id;
     this.isExpanded &&= Boolean(id);
-    this.onShow(id, previous);
+    this.onShow(id);
     this.redraw.now();
   }
 

@@ -1,6 +1,7 @@
 // Fills a workspace from a lab session. A page adds the first tabs of the guide.
 
 import type { ComponentChildren, VNode } from "preact";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { appsTools } from "../../apps/tools.js";
 import { AppBrowser } from "../../browser/panel.js";
 import { hasServers } from "../../core/lab.ts";
@@ -37,12 +38,7 @@ export function labAreas(session: LabSession, { panels: [first, ...others], expl
   const wanted = session.isInspecting && store.selection ? "inspector" : session.tab;
   const details = store.loaded && wanted === "inspector" && (isCluster ? inspector(store, actions, now, { explains }) : serversInspector(store, actions));
   const panels = [first, { id: "inspector", label: t("Inspector"), content: <Inspector lab={lab}>{details}</Inspector> }, ...others];
-  const browser = (
-    <div id="browser" data-fills>
-      {store.loaded && (session.hasBrowsed || tools.shown === "browser") && <AppBrowser lab={lab} actions={actions} opening={session.opening} isHidden={tools.shown !== "browser"} />}
-    </div>
-  );
-  const toolArea = tools.area([{ id: "browser", label: t("Browser"), content: browser }], isCluster && <Button look="plain" data-connect aria-haspopup="dialog">{t("Connect kubectl")}</Button>);
+  const toolArea = tools.area([{ id: "browser", label: t("Browser"), content: <BrowserPanel session={session} /> }], isCluster && <Button look="plain" data-connect aria-haspopup="dialog">{t("Connect kubectl")}</Button>);
   const [terminal, ...otherTools] = toolArea.panels;
   const content = <>{terminal.content}<FirstCommands isCluster={!hasServers(store)} /></>;
   const time = { store, actions, mayPause: store.mayEver, hasSpeed: true };
@@ -62,6 +58,18 @@ export function labAreas(session: LabSession, { panels: [first, ...others], expl
       footer: store.loaded && <TimeBar {...time} status={paceSentence(store, now)} />,
     },
   };
+}
+
+/** The browser starts when its tab first opens, and keeps its page after that. */
+function BrowserPanel({ session: { lab, actions, opening, tools } }: { session: LabSession }): VNode {
+  const isShown = tools.shown === "browser";
+  const [wasShown, setWasShown] = useState(false);
+  useLayoutEffect(() => setWasShown((was) => was || isShown), [isShown]);
+  return (
+    <div id="browser" data-fills>
+      {lab.store.loaded && (isShown || wasShown) && <AppBrowser lab={lab} actions={actions} opening={opening} isHidden={!isShown} />}
+    </div>
+  );
 }
 
 /** Suggests what to type, until the terminal has printed something. */

@@ -34,8 +34,6 @@ export class LabSession {
   sought: Problem | null = null;
   /** The last request to show a URL in the browser panel. */
   opening: { url?: string } = {};
-  /** That panel stays mounted once it has been opened. */
-  hasBrowsed = false;
   readonly tools: Tools;
   readonly actions;
   /** The console passes these on to the class. */
@@ -50,10 +48,6 @@ export class LabSession {
     this.view = (storage.getItem(`clusterlab.view.${id}`) ?? firstView) === "apps" ? "apps" : "nodes";
     this.tools = new Tools(id, () => lab, redraw);
     this.tools.shown = phone.matches ? "" : "terminal";
-    this.tools.onShow = (shown, previous) => {
-      this.hasBrowsed ||= [shown, previous].includes("browser");
-      this.#savePanels();
-    };
     // A student's copy of a lab starts with the instructor's latest file.
     queueMicrotask(() => this.tools.editor.restore(pageData("lab-file")));
     store.onChange(() => this.tools.files.followLab());
@@ -92,6 +86,7 @@ export class LabSession {
     this.tools.shown = names.includes("terminal") ? "terminal" : "";
     this.hasCharts = names.includes("charts");
     this.tab = Object.keys(STORED_TABS).find((tab) => names.includes(STORED_TABS[tab])) ?? "";
+    this.tools.onShow = () => this.#savePanels();
   }
 
   showTab(tab: string): void {
