@@ -1,6 +1,8 @@
 """The layout and content of every lesson's screens, drawn in the gallery from recorded frames."""
 
 from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from itertools import product
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
@@ -41,9 +43,9 @@ def gallery_url() -> Iterator[str]:
         yield url
 
 
-@pytest.fixture
-def open_gallery(browser: Browser, gallery_url: str) -> Iterator[OpenGallery]:
-    """Return a function that opens the gallery on a screen and in a language. Any page error fails the test."""
+@contextmanager
+def gallery_pages(browser: Browser, gallery_url: str) -> Iterator[OpenGallery]:
+    """Yield a function that opens the gallery on a screen and in a language. Any page error fails the test."""
     pages: list[Page] = []
     errors: set[str] = set()
 
@@ -64,24 +66,40 @@ def open_gallery(browser: Browser, gallery_url: str) -> Iterator[OpenGallery]:
     assert not errors
 
 
+@pytest.fixture
+def open_gallery(browser: Browser, gallery_url: str) -> Iterator[OpenGallery]:
+    with gallery_pages(browser, gallery_url) as open_page:
+        yield open_page
+
+
 def show(page: Page, lesson: str, position: str) -> None:
     page.evaluate("place => gallery.showScreen(...place)", [lesson, position])
 
 
-@pytest.mark.parametrize("language", ["en", "ko"])
-@pytest.mark.parametrize("screen", SCREENS)
+@pytest.fixture(scope="module")
+def layout_pages(browser: Browser, gallery_url: str) -> Iterator[dict[str, Page]]:
+    """One page for each screen and language, which all lessons share."""
+    with gallery_pages(browser, gallery_url) as open_page:
+        pages = {" ".join(each): open_page(*each) for each in product(SCREENS, ("en", "ko"))}
+        for page in pages.values():
+            # The checks need the layout, but not the pixels.
+            page.add_style_tag(content="body { opacity: 0 }")
+        yield pages
+
+
+@pytest.mark.parametrize("name", all_lessons())
 def test_nothing_is_cut_off_overlapping_or_out_of_view(
-    open_gallery: OpenGallery, screen: str, language: str
+    layout_pages: dict[str, Page], name: str
 ) -> None:
-    page = open_gallery(screen, language)
-    # The checks need the layout, but not the pixels.
-    page.add_style_tag(content="body { opacity: 0 }")
+    # A page mostly waits for animation frames, so they all run at once.
+    for page in layout_pages.values():
+        page.evaluate("name => { window.checking = gallery.checkLesson(name) }", name)
     problems = []
 
-    for name, lesson in all_lessons().items():
-        found = page.evaluate("name => gallery.checkLesson(name)", name)
-        assert found.keys() >= set(lesson.positions())
-        problems += [f"?{name}#{at}: {each}" for at in found for each in found[at]]
+    for screen, page in layout_pages.items():
+        found = page.evaluate("checking")
+        assert found.keys() >= set(all_lessons()[name].positions())
+        problems += [f"{screen} ?{name}#{at}: {each}" for at in found for each in found[at]]
 
     assert not problems, "\n".join(problems)
 

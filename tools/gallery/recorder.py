@@ -3,11 +3,12 @@
 Recordings are cached in .run/gallery under a hash of their inputs. A lesson's text isn't one of them.
 """
 
+import fcntl
 import gzip
 import hashlib
-import os
+from functools import lru_cache
 from pathlib import Path
-from typing import Any
+from typing import Any, TypedDict
 
 import msgspec
 
@@ -29,21 +30,33 @@ from tools.vendor import ROOT
 CACHE = ROOT / ".run" / "gallery"
 
 
-def load_recording(lesson: Lesson) -> dict[str, Any]:
+class Recording(TypedDict):
+    """The frames' fields stay encoded, because they only pass through the server."""
+
+    frames: dict[str, dict[str, msgspec.Raw]]
+    values: dict[str, Any]
+
+
+def load_recording(lesson: Lesson) -> Recording:
     """Return a lesson's frames by position, and the values that its text refers to."""
-    return dict(msgspec.json.decode(gzip.decompress(ensure_recording(lesson).read_bytes())))
+    return msgspec.json.decode(
+        gzip.decompress(ensure_recording(lesson).read_bytes()), type=Recording
+    )
 
 
 def ensure_recording(lesson: Lesson) -> Path:
     """Record a lesson unless it's cached, and return the file."""
     name = f"{lesson.name}{'_former' * lesson.is_former}"
     path = CACHE / f"{name}.{_digest(lesson)}.json.gz"
-    if not path.exists():
-        CACHE.mkdir(parents=True, exist_ok=True)
-        for outdated in set(CACHE.glob(f"{name}.*.json.gz")) - {path}:
-            outdated.unlink(missing_ok=True)
-        # Another test process may be recording the same lesson.
-        partial = path.with_suffix(f".{os.getpid()}")
+    CACHE.mkdir(parents=True, exist_ok=True)
+    # Another page or test process may be recording the same lesson.
+    with (CACHE / f"{name}.lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if path.exists():
+            return path
+        for outdated in CACHE.glob(f"{name}.*.json.gz"):
+            outdated.unlink()
+        partial = path.with_suffix(".partial")
         partial.write_bytes(gzip.compress(msgspec.json.encode(_record(lesson)), compresslevel=1))
         partial.replace(path)
     return path
@@ -65,11 +78,15 @@ def _record(lesson: Lesson) -> dict[str, Any]:
     frames = {}
     receivers: list[str] = []
 
-    def visit(lab: Lab, step: Step, phase: str, stop: str) -> None:
+    @lru_cache(maxsize=1)
+    def folder_of(lab: Lab) -> FrameFolder:
         folder = FrameFolder(lab)
         folder.subscribe(TOPICS)
+        return folder
+
+    def visit(lab: Lab, step: Step, phase: str, stop: str) -> None:
         words = " ".join(lesson.structure.view_of(step).figures).split()
-        tables = msgspec.to_builtins(folder.snapshot())
+        tables = msgspec.to_builtins(folder_of(lab).snapshot())
         frame = {
             "at": lab.now,
             "tables": tables,

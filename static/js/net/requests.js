@@ -15,7 +15,7 @@ export class Requests {
    */
   send(message) {
     const id = identity();
-    const size = new Blob([JSON.stringify(message)]).size;
+    const size = new TextEncoder().encode(JSON.stringify(message)).length;
     if (size > MESSAGE_BYTES_MAX) {
       const params = { size_bytes: size, limit_bytes: MESSAGE_BYTES_MAX };
       return [id, Promise.reject({ reason: { key: "message-too-large", params } })];

@@ -3,7 +3,7 @@
 import "../lesson/styles.ts";
 import { render } from "preact";
 import { pageData } from "../../core/lab.ts";
-import { loadLesson, showScreen } from "./screens.tsx";
+import { freeze, loadLesson, showScreen } from "./screens.tsx";
 import { findLayoutProblems } from "./layout-check.ts";
 import { Overview } from "./overview.tsx";
 
@@ -14,6 +14,7 @@ async function checkLesson(name: string): Promise<Record<string, string[]>> {
     await showScreen(name, position);
     problems[position] = findLayoutProblems();
   }
+  freeze();
   return problems;
 }
 

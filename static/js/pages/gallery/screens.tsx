@@ -1,5 +1,6 @@
 // Shows any screen of any lesson, with the lesson page's own components.
 
+import type { VNode } from "preact";
 import { Run } from "../../lesson/run.js";
 import { Playhead } from "../../state/playhead.js";
 import { startPage } from "../../workspace/page.tsx";
@@ -8,6 +9,7 @@ import { type Lesson, type LessonRun, Player } from "../lesson/player.ts";
 import { type Frame, RecordedSocket } from "./recorded-socket.ts";
 
 const LOADING = "#place[aria-busy=true], #place [aria-busy=true]";
+const LOADING_POLL_MS = 50;
 const LOADING_MS_MAX = 60_000;
 
 interface Recording {
@@ -16,6 +18,7 @@ interface Recording {
 }
 
 let player: Player | undefined;
+let isFrozen = false;
 let loaded: { name: string; recording: Recording } | undefined;
 
 export async function loadLesson(name: string): Promise<Recording> {
@@ -26,6 +29,7 @@ export async function loadLesson(name: string): Promise<Recording> {
 /** Show a position such as "crash/predict", and wait until its layout has settled. */
 export async function showScreen(name: string, position: string): Promise<void> {
   const { lesson, screens: { [position]: screen } } = await loadLesson(name);
+  isFrozen = false;
   player ??= startPlayer(lesson, screen.run);
   Object.assign(player.run, { lesson, told: screen.run });
   // A playhead never goes back in time.
@@ -34,12 +38,20 @@ export async function showScreen(name: string, position: string): Promise<void> 
   await settle();
 }
 
+/** Stop redrawing until the next screen, which may have to be recorded first. */
+export function freeze(): void {
+  isFrozen = true;
+}
+
 function startPlayer(lesson: Lesson, state: Run["told"]): Player {
   Object.assign(globalThis, { WebSocket: RecordedSocket });
+  let page: VNode;
   const redraw = startPage(() => player!.lab, () => {
+    if (isFrozen) return page;
     player!.prepare();
     document.body.classList.toggle("recalling", player!.run.told.phase === "recall");
-    return <LessonWorkspace player={player!} />;
+    page = <LessonWorkspace player={player!} />;
+    return page;
   });
   const run = new Run(lesson, state, { changed: redraw.soon, token: "", fetch: async () => new Response("{}") });
   return new Player(run as LessonRun, redraw);
@@ -55,7 +67,9 @@ async function settle(): Promise<void> {
     const isLoading = document.fonts.status === "loading" || document.querySelector(LOADING) || !document.querySelector("#place[aria-busy]");
     if (!isLoading && layout === previous) return;
     previous = isLoading ? "" : layout;
-    if (isLoading) player!.changed();
+    if (!isLoading) continue;
+    await Promise.all([document.fonts.ready, new Promise((resolve) => setTimeout(resolve, LOADING_POLL_MS))]);
+    player!.changed();
   }
   throw new Error(`The screen ${player!.moment} didn't settle.`);
 }
