@@ -27,15 +27,6 @@ def test_the_first_screen_scales_and_powers_off_with_one_click(visit: Visit, scr
     assert plus.bounding_box() == before
 
 
-def test_a_viewer_and_the_projector_have_no_power_buttons(visit: Visit) -> None:
-    owner = visit(panels="").open_lab()
-    viewer = visit(panels="").open_lab(owner.share_link("viewer"))
-
-    expect(owner.page.locator("#scene [data-power]")).to_have_count(7)
-    expect(viewer.page.locator("#scene [data-power]")).to_have_count(0)
-    expect(owner.open_projector().page.locator("#scene [data-power]")).to_have_count(0)
-
-
 def test_an_app_is_added_changed_and_downloaded(visit: Visit) -> None:
     learner = visit(panels="", bypass_csp=True).open_lab()
     page = learner.page

@@ -50,9 +50,8 @@ def show_apps(visitor: Visitor) -> Locator:
     return apps
 
 
-@pytest.mark.parametrize("name", BROKEN_LINKS)
-def test_a_broken_link_is_drawn_until_it_is_fixed(visit: Visit, name: str) -> None:
-    case, visitor = CASES[name], visit(panels="").open_lab()
+def check_a_broken_link_is_drawn_until_it_is_fixed(visitor: Visitor, name: str) -> None:
+    case = CASES[name]
     apps, count = show_apps(visitor), visitor.page.locator("#problem-list summary")
     mark, explanation = apps.locator(BROKEN_LINKS[name]), apps.locator(".explanation")
 
@@ -89,8 +88,7 @@ def test_the_problem_list_leads_from_the_nodes_view_to_the_problem_by_keyboard(
     expect(page.locator('[data-app="default/Deployment/demo"] .workload :focus')).to_be_visible()
 
 
-def test_the_header_shows_an_outage_before_the_cluster_notices_it(visit: Visit) -> None:
-    visitor = visit().open_lab()
+def check_the_header_shows_an_outage_before_the_cluster_notices_it(visitor: Visitor) -> None:
     count = visitor.page.locator("#problem-list summary")
 
     visitor.power_off("worker-3")
@@ -119,8 +117,7 @@ def test_the_same_pods_fly_between_the_views_and_the_choice_survives_a_reload(vi
     expect(apps.locator(".tile")).to_have_count(len(pods))
 
 
-def test_scaling_shows_more_pods_and_looking_back_shows_the_old_ones(visit: Visit) -> None:
-    visitor = visit(panels="timeline").open_lab()
+def check_scaling_shows_more_pods_and_looking_back_shows_the_old_ones(visitor: Visitor) -> None:
     pay = show_apps(visitor).locator('[data-app="default/Deployment/pay"]')
     play(visitor, [*CASES["selector"].breaks, 10])
 
@@ -167,3 +164,21 @@ def test_sixty_workloads_with_long_names_fit_and_can_be_searched(
     visitor.page.get_by_role("searchbox").fill("shop.local")
     expect(apps.locator(".app")).to_have_count(3)
     assert visitor.axe_violations() == []
+
+
+def test_each_kind_of_broken_link(visit: Visit) -> None:
+    learner = visit(panels="").open_lab()
+    for name in BROKEN_LINKS:
+        check_a_broken_link_is_drawn_until_it_is_fixed(learner, name)
+        learner.kubectl("delete deployment,service demo --ignore-not-found")
+        learner.advance(60)
+
+
+def test_scaling_and_an_outage_in_the_apps_view(visit: Visit) -> None:
+    learner = visit().open_lab()
+    check_scaling_shows_more_pods_and_looking_back_shows_the_old_ones(learner)
+    learner.page.get_by_role("button", name="Back to now").click()
+    learner.show_tab("nodes")
+    learner.kubectl("scale deployment pay --replicas=1")
+    learner.advance(60)
+    check_the_header_shows_an_outage_before_the_cluster_notices_it(learner)

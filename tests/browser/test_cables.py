@@ -4,7 +4,7 @@ import re
 
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.visitor import Visit
+from tests.browser.visitor import Visit, Visitor
 
 
 def machine(page: Page, name: str) -> Locator:
@@ -24,8 +24,8 @@ def drag(page: Page, start: str, end: str) -> None:
     page.mouse.up()
 
 
-def test_dragging_cuts_a_cable_and_dragging_again_heals_it(visit: Visit) -> None:
-    page = visit().open_lab().page
+def check_dragging_cuts_a_cable_and_dragging_again_heals_it(learner: Visitor) -> None:
+    page = learner.page
     story = page.locator("#pane-story")
     cable = page.locator('#scene [data-kind="Cable"]')
 
@@ -68,8 +68,7 @@ def test_a_cable_is_delayed_held_healed_and_cut_by_keyboard(visit: Visit) -> Non
     expect(page.locator('#scene [data-kind="Cable"]')).to_have_count(0)
 
 
-def test_a_log_entry_lists_its_writes(visit: Visit) -> None:
-    learner = visit(panels="machines terminal").open_lab()
+def check_a_log_entry_lists_its_writes(learner: Visitor) -> None:
     page = learner.page
     learner.enter_command("kubectl scale deployment web --replicas=5")
     learner.advance_until_output("scaled")
@@ -106,10 +105,17 @@ def test_the_scheduling_queue_explains_a_lost_quorum(visit: Visit) -> None:
         expect(page.locator("#inspector .explain")).to_contain_text(sentence)
 
 
-def test_a_provoked_split_vote_appears_in_the_story(visit: Visit) -> None:
-    learner = visit().open_lab()
-
+def check_a_provoked_split_vote_appears_in_the_story(learner: Visitor) -> None:
     learner.page.locator("button[data-do=provoke-split-vote]").click()
     learner.advance(10)
 
     expect(learner.page.locator("#pane-story")).to_contain_text("The vote in term 2 was split")
+
+
+def test_experimenting_with_etcd(visit: Visit) -> None:
+    learner = visit(panels="machines terminal").open_lab()
+    check_a_provoked_split_vote_appears_in_the_story(learner)
+    learner.advance(60)
+    check_a_log_entry_lists_its_writes(learner)
+    learner.close_inspector()
+    check_dragging_cuts_a_cable_and_dragging_again_heals_it(learner)

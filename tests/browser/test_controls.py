@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.visitor import Visit, replace_text
+from tests.browser.visitor import Visit, Visitor, replace_text
 
 BROKEN = (
     "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: nginx\nspec:\n  replicas: many\n"
@@ -23,8 +23,7 @@ spec:
 """
 
 
-def test_scaling_by_mouse_and_by_keyboard(visit: Visit) -> None:
-    learner = visit().open_lab()
+def check_scaling_by_mouse_and_by_keyboard(learner: Visitor) -> None:
     page = learner.page
     cart = page.locator("#inspector .line").filter(has_text="cart").first
 
@@ -37,8 +36,7 @@ def test_scaling_by_mouse_and_by_keyboard(visit: Visit) -> None:
     expect(cart.locator(".scaler b")).to_have_text("4 / 4")
 
 
-def test_a_bad_rollout_is_undone(visit: Visit) -> None:
-    learner = visit(panels="machines terminal").open_lab()
+def check_a_bad_rollout_is_undone(learner: Visitor) -> None:
     page = learner.page
 
     learner.enter_command("kubectl set image deployment/web *=registry.example/web:oops")
@@ -56,14 +54,17 @@ def test_a_bad_rollout_is_undone(visit: Visit) -> None:
     expect(page.locator("#inspector .scaler b")).to_have_text("6 / 6")
 
 
-def test_without_a_quorum_writes_wait_and_traffic_flows(visit: Visit) -> None:
-    learner = visit(panels="charts machines terminal").open_lab()
+def check_without_a_quorum_writes_wait_and_traffic_flows(learner: Visitor) -> None:
     page = learner.page
     learner.power_off("cp-1")
     learner.power_off("cp-2")
     learner.advance(10)
     control = page.locator("#scene")
     expect(control).to_contain_text("writes blocked")
+
+    learner.select("Pod", "default/report")
+    expect(page.locator("#inspector header small").last).to_have_text("Pod · Ready · Running")
+    learner.close_inspector()
 
     learner.enter_command("kubectl scale deployment/web --replicas=5")
 
@@ -84,8 +85,7 @@ def test_without_a_quorum_writes_wait_and_traffic_flows(visit: Visit) -> None:
     expect(web.locator(".scaler b")).to_have_text("5 / 5")
 
 
-def test_the_editor_marks_an_invalid_line_and_applies_a_valid_manifest(visit: Visit) -> None:
-    learner = visit().open_lab()
+def check_the_editor_marks_an_invalid_line_and_applies_a_valid_manifest(learner: Visitor) -> None:
     page = learner.page
     area = learner.open_editor()
 
@@ -99,6 +99,8 @@ def test_the_editor_marks_an_invalid_line_and_applies_a_valid_manifest(visit: Vi
     )
     problem.get_by_role("button").click()
     expect(area).to_be_focused()
+    expect(page.locator("#editor .help-bar b")).to_have_text("replicas")
+    expect(page.locator("#editor .save-status")).to_be_hidden()
     replace_text(area, VALID)
     area.press("Control+Enter")
 
@@ -145,8 +147,7 @@ def test_the_editor_scrolls_to_the_first_error(visit: Visit, lang: str) -> None:
     expect(wrong).to_be_in_viewport(ratio=0.99)
 
 
-def test_the_keyboard_indents_in_the_editor_and_leaves_it(visit: Visit) -> None:
-    learner = visit().open_lab()
+def check_the_keyboard_indents_in_the_editor_and_leaves_it(learner: Visitor) -> None:
     area = learner.open_editor()
     replace_text(area, "kind: Pod")
 
@@ -160,8 +161,7 @@ def test_the_keyboard_indents_in_the_editor_and_leaves_it(visit: Visit) -> None:
     expect(area.locator(".cm-line")).to_have_text("  kind: Pod")
 
 
-def test_tab_moves_through_the_editor_without_indenting(visit: Visit) -> None:
-    learner = visit().open_lab()
+def check_tab_moves_through_the_editor_without_indenting(learner: Visitor) -> None:
     page = learner.page
     area = learner.open_editor()
     expect(area).to_be_visible()
@@ -177,8 +177,9 @@ def test_tab_moves_through_the_editor_without_indenting(visit: Visit) -> None:
     assert area.inner_text() == before
 
 
-def test_the_terminal_and_the_editor_keep_their_contents_when_switching_tabs(visit: Visit) -> None:
-    learner = visit().open_lab()
+def check_the_terminal_and_the_editor_keep_their_contents_when_switching_tabs(
+    learner: Visitor,
+) -> None:
     page = learner.page
     area = learner.open_editor()
     replace_text(area, "kind: Pod")
@@ -195,8 +196,7 @@ def test_the_terminal_and_the_editor_keep_their_contents_when_switching_tabs(vis
     assert "pod/web" in learner.terminal_text()
 
 
-def test_a_double_click_powers_a_machine_off_once(visit: Visit) -> None:
-    learner = visit().open_lab()
+def check_a_double_click_powers_a_machine_off_once(learner: Visitor) -> None:
     row = learner.machine_row("worker-2")
 
     # The lab responds between the two clicks, so the second one lands on the Power on button.
@@ -205,13 +205,16 @@ def test_a_double_click_powers_a_machine_off_once(visit: Visit) -> None:
         learner.finish_double_click()
     learner.sync()
 
+    states = learner.page.locator("#inspector .machines .state").all_inner_texts()
+    assert [each for each in states if each != "on"] == ["off"]
     assert row.locator(".state").inner_text() == "off"
     events = learner.story(".story li").filter(has_text="worker-2 was powered off")
     expect(events).to_have_count(1)
+    learner.select("Node", "worker-2")
+    expect(learner.page.locator("#outage")).to_contain_text("off for")
 
 
-def test_the_toolbar_plays_speeds_up_and_pauses_the_lab(visit: Visit) -> None:
-    learner = visit().open_lab()
+def check_the_toolbar_plays_speeds_up_and_pauses_the_lab(learner: Visitor) -> None:
     page, speed = learner.page, learner.page.locator("#pace")
     expect(speed).to_have_text("Paused")
 
@@ -226,8 +229,7 @@ def test_the_toolbar_plays_speeds_up_and_pauses_the_lab(visit: Visit) -> None:
     assert learner.sync() == learner.sync()
 
 
-def test_a_disconnected_worker_becomes_not_ready_and_recovers(visit: Visit) -> None:
-    learner = visit().open_lab()
+def check_a_disconnected_worker_becomes_not_ready_and_recovers(learner: Visitor) -> None:
     page = learner.page
     learner.select("Node", "worker-2")
 
@@ -274,8 +276,7 @@ def test_everything_works_without_a_mouse(visit: Visit) -> None:
     assert page.evaluate(found) == name, "the focus is back where it came from"
 
 
-def test_pods_keep_serving_when_their_kubelet_is_killed(visit: Visit) -> None:
-    learner = visit(panels="charts machines").open_lab()
+def check_pods_keep_serving_when_their_kubelet_is_killed(learner: Visitor) -> None:
     page = learner.page
     learner.select("Node", "worker-2")
     page.locator("#inspector details").filter(has_text="process").locator("summary").click()
@@ -290,10 +291,9 @@ def test_pods_keep_serving_when_their_kubelet_is_killed(visit: Visit) -> None:
     expect(learner.node("worker-2")).not_to_contain_text("NotReady")
 
 
-def test_a_fourth_control_plane_node_raises_the_quorum_but_not_the_fault_tolerance(
-    visit: Visit,
+def check_a_fourth_control_plane_node_raises_the_quorum_but_not_the_fault_tolerance(
+    learner: Visitor,
 ) -> None:
-    learner = visit().open_lab()
     page = learner.page
     scene = page.locator("#scene")
     expect(scene).to_contain_text("3/3 members up · quorum 2 · can lose 1")
@@ -310,3 +310,34 @@ def test_a_fourth_control_plane_node_raises_the_quorum_but_not_the_fault_toleran
     learner.advance(60)
 
     expect(scene).to_contain_text("3/3 members up · quorum 2 · can lose 1")
+
+
+def test_changing_workloads(visit: Visit) -> None:
+    learner = visit(panels="charts machines terminal").open_lab()
+    check_scaling_by_mouse_and_by_keyboard(learner)
+    check_a_bad_rollout_is_undone(learner)
+    learner.close_inspector()
+    learner.enter_command("clear")
+    check_without_a_quorum_writes_wait_and_traffic_flows(learner)
+
+
+def test_editing_a_manifest(visit: Visit) -> None:
+    learner = visit().open_lab()
+    check_tab_moves_through_the_editor_without_indenting(learner)
+    check_the_keyboard_indents_in_the_editor_and_leaves_it(learner)
+    check_the_terminal_and_the_editor_keep_their_contents_when_switching_tabs(learner)
+    check_the_editor_marks_an_invalid_line_and_applies_a_valid_manifest(learner)
+
+
+def test_breaking_and_adding_machines(visit: Visit) -> None:
+    learner = visit(panels="charts machines").open_lab()
+    check_pods_keep_serving_when_their_kubelet_is_killed(learner)
+    check_a_disconnected_worker_becomes_not_ready_and_recovers(learner)
+    learner.close_inspector()
+    check_a_fourth_control_plane_node_raises_the_quorum_but_not_the_fault_tolerance(learner)
+
+
+def test_controlling_time_and_power(visit: Visit) -> None:
+    learner = visit(animated=True).open_lab()
+    check_the_toolbar_plays_speeds_up_and_pauses_the_lab(learner)
+    check_a_double_click_powers_a_machine_off_once(learner)

@@ -5,13 +5,12 @@ import re
 from playwright.sync_api import expect
 
 from tests.browser.course_player import CoursePlayer
-from tests.browser.visitor import Visit, replace_text
+from tests.browser.visitor import Visit, Visitor, replace_text
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n"
 
 
-def test_the_editor_completes_explains_and_fixes_a_field(visit: Visit) -> None:
-    learner = visit("ko").open_lab()
+def check_the_editor_completes_explains_and_fixes_a_field(learner: Visitor) -> None:
     page = learner.page
     area = learner.open_editor()
     bar = page.locator("#editor .help-bar")
@@ -34,8 +33,7 @@ def test_the_editor_completes_explains_and_fixes_a_field(visit: Visit) -> None:
     expect(bar.get_by_text("입력하면 자동 완성이 나오고")).to_be_visible()
 
 
-def test_the_cursor_stays_visible_when_the_editor_shrinks(visit: Visit) -> None:
-    learner = visit("en").open_lab()
+def check_the_cursor_stays_visible_when_the_editor_shrinks(learner: Visitor) -> None:
     area = learner.open_editor()
     replace_text(area, "# comment\n" * 30 + "name: ___")
     area.press("Control+End")
@@ -63,8 +61,7 @@ def test_a_lessons_gap_must_be_filled_and_takes_what_the_learner_types(visit: Vi
     expect(line).to_have_text("name: sale")
 
 
-def test_a_tap_in_a_gap_selects_all_of_it(visit: Visit) -> None:
-    learner = visit("en", has_touch=True).open_lab()
+def check_a_tap_in_a_gap_selects_all_of_it(learner: Visitor) -> None:
     area = learner.open_editor()
     replace_text(area, "name: ___")
     area.press("Home")
@@ -95,3 +92,10 @@ def test_a_commands_gap_must_be_filled_and_takes_what_the_learner_types(visit: V
 
     player.visitor.wait_until(lambda: player.position != "bind/do", lambda: "stuck at bind/do")
     expect(terminal.get_by_text("jun-read created").last).to_be_visible()
+
+
+def test_the_editor_helps_with_a_manifest(visit: Visit) -> None:
+    learner = visit("ko", has_touch=True).open_lab()
+    check_the_editor_completes_explains_and_fixes_a_field(learner)
+    check_a_tap_in_a_gap_selects_all_of_it(learner)
+    check_the_cursor_stays_visible_when_the_editor_shrinks(learner)

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from clusterlab.content.tasks.registry import find_task
 from tests.browser.test_exam import Exam
-from tests.browser.visitor import Visitor, replace_text
+from tests.browser.visitor import Visit, Visitor, replace_text
 
 WITHOUT_AUTOSAVE = """
 const schedule = setTimeout;
@@ -97,8 +97,7 @@ def test_edits_survive_a_discarded_tab_and_a_conflict_keeps_both_versions(visit)
     laptop.wait_for_output(r"phone 1\nlaptop 2")
 
 
-def test_an_open_tab_finds_the_edits_that_a_closed_tab_left(visit):
-    first = new_visitor(visit).open_lab()
+def check_an_open_tab_finds_the_edits_that_a_closed_tab_left(first: Visitor) -> None:
     second = Visitor(first.site, first.page.context.new_page()).open_lab(first.page.url)
     replace_text(open_file(second, "z.txt"), "left behind")
     first.page.wait_for_function("() => JSON.stringify(localStorage).includes('left behind')")
@@ -122,8 +121,7 @@ def test_an_edit_that_does_not_fit_is_saved_once_there_is_room(visit):
     learner.wait_for_output("kept")
 
 
-def test_a_rejected_edit_leaves_a_file_that_replaces_the_pod(visit):
-    learner = new_visitor(visit).open_lab()
+def check_a_rejected_edit_leaves_a_file_that_replaces_the_pod(learner: Visitor) -> None:
     page = learner.page
     learner.kubectl("run p1 --image=nginx")
     run(learner, "kubectl edit pod p1")
@@ -235,3 +233,9 @@ def test_a_dropped_folder_is_listed_and_replaces_nothing_without_a_backup(visit,
     for index, text in ((1, "# earlier"), (0, "# mine")):
         listed.nth(index).click()
         expect(editor).to_have_text(text)
+
+
+def test_edits_are_not_lost(visit: Visit) -> None:
+    learner = new_visitor(visit).open_lab()
+    check_a_rejected_edit_leaves_a_file_that_replaces_the_pod(learner)
+    check_an_open_tab_finds_the_edits_that_a_closed_tab_left(learner)

@@ -39,8 +39,7 @@ def test_both_languages_use_the_bundled_fonts(visit: Visit, lang: str) -> None:
     wait_for_font(visitor, "#labclock", "JetBrains Mono")
 
 
-def test_fonts_are_cached_and_do_not_hide_text_while_loading(visit: Visit) -> None:
-    visitor = visit()
+def check_fonts_are_cached_and_do_not_hide_text_while_loading(visitor: Visitor) -> None:
     visitor.page.goto(visitor.site.url)
     link = visitor.page.locator('link[href*="/vendor/fonts-"]').get_attribute("href")
     address = urljoin(visitor.site.url, str(link))
@@ -64,8 +63,7 @@ HAS_ACCENT = """() => {
 }"""
 
 
-def test_charts_take_their_colors_from_the_theme_without_moving(visit: Visit) -> None:
-    visitor = visit(panels="charts").open_lab()
+def check_charts_take_their_colors_from_the_theme_without_moving(visitor: Visitor) -> None:
     page = visitor.page
     visitor.advance(10)
     chart = page.get_by_role("img", name="Requests per second")
@@ -78,8 +76,7 @@ def test_charts_take_their_colors_from_the_theme_without_moving(visit: Visit) ->
     assert chart.bounding_box() == place
 
 
-def test_the_page_follows_the_system_theme_until_the_user_chooses_one(visit: Visit) -> None:
-    visitor = visit(scheme="dark").open_lab()
+def check_the_page_follows_the_system_theme_until_the_user_chooses_one(visitor: Visitor) -> None:
     page = visitor.page
     root, button = page.locator("html"), page.locator("#theme")
     page.emulate_media(color_scheme="light")
@@ -115,3 +112,10 @@ def test_on_a_phone_the_header_is_one_row_with_a_menu(visit: Visit) -> None:
     header.get_by_role("button", name="한국어").click()
 
     expect(page.locator("html")).to_have_attribute("lang", "ko")
+
+
+def test_themes_and_fonts(visit: Visit) -> None:
+    learner = visit(scheme="dark", panels="charts").open_lab()
+    check_the_page_follows_the_system_theme_until_the_user_chooses_one(learner)
+    check_charts_take_their_colors_from_the_theme_without_moving(learner)
+    check_fonts_are_cached_and_do_not_hide_text_while_loading(learner)

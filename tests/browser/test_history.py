@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.visitor import ALL_PANELS, Visit
+from tests.browser.visitor import ALL_PANELS, Visit, Visitor
 from tests.clusterlab.running import Site
 
 INKED = """() => {
@@ -29,10 +29,10 @@ def expect_outage_in_charts(page: Page) -> None:
     page.wait_for_function(f"() => ({INKED})() > 3")
 
 
-def test_the_story_is_the_same_after_a_reload_and_for_a_late_viewer(visit: Visit) -> None:
-    learner = visit(panels=ALL_PANELS).open_lab()
+def check_the_story_is_the_same_after_a_reload_and_for_a_late_viewer(
+    learner: Visitor, visit: Visit
+) -> None:
     page = learner.page
-    learner.power_off("worker-3")
     learner.advance_until_not_ready("worker-3")
     before = story_lines(page)
     assert any("worker-3 was powered off" in line for line in before)
@@ -48,19 +48,10 @@ def test_the_story_is_the_same_after_a_reload_and_for_a_late_viewer(visit: Visit
         expect(each.page.locator("#timeline [data-term=mark-bad]").first).to_be_attached()
         expect(each.page.locator(".norecord")).to_have_count(0)
 
-
-def test_a_late_viewer_sees_charts_in_the_present_and_the_past(visit: Visit) -> None:
-    learner = visit().open_lab()
-    learner.power_off("worker-3")
-    learner.advance_until_not_ready("worker-3")
-    page = visit(panels="charts").open_lab(learner.page.url).page
-    expect_outage_in_charts(page)
-
-    page.locator("#timeline").focus()
-    page.keyboard.press("PageUp")
-
-    expect(page.get_by_role("button", name="Back to now")).to_be_visible()
-    expect_outage_in_charts(page)
+    late.page.locator("#timeline").press("PageUp")
+    expect(late.page.get_by_role("button", name="Back to now")).to_be_visible()
+    expect_outage_in_charts(late.page)
+    late.page.close()
 
 
 @pytest.mark.parametrize("lang", ["ko", pytest.param("en", marks=pytest.mark.soak)])
@@ -80,8 +71,7 @@ def test_after_a_takeover_the_charts_say_when_their_data_starts(
     expect(page.locator(".norecord")).to_contain_text(said)
 
 
-def test_the_toolbar_and_the_clocks_show_the_same_deadline(visit: Visit) -> None:
-    learner = visit().open_lab()
+def check_the_toolbar_and_the_clocks_show_the_same_deadline(learner: Visitor) -> None:
     page = learner.page
     learner.power_off("worker-3")
 
@@ -94,8 +84,7 @@ def test_the_toolbar_and_the_clocks_show_the_same_deadline(visit: Visit) -> None
     )
 
 
-def test_the_clocks_card_shows_the_latest_fault(visit: Visit) -> None:
-    learner = visit().open_lab()
+def check_the_clocks_card_shows_the_latest_fault(learner: Visitor) -> None:
     card = learner.story(".clocks")
     learner.power_off("worker-3")
     expect(card.locator("h2")).to_contain_text("worker-3")
@@ -106,8 +95,7 @@ def test_the_clocks_card_shows_the_latest_fault(visit: Visit) -> None:
     expect(learner.story("button[data-do=power-off]")).to_have_count(0)
 
 
-def test_the_cluster_recovers_after_a_cable_is_healed(visit: Visit) -> None:
-    learner = visit().open_lab()
+def check_the_cluster_recovers_after_a_cable_is_healed(learner: Visitor) -> None:
     page = learner.page
     card = learner.story(".clocks")
     learner.select("Node", "worker-2")
@@ -146,9 +134,7 @@ def test_without_a_quorum_the_page_says_that_waiting_does_not_help(visit: Visit)
     expect(ending).to_contain_text("Was any data lost while cp-2 was down?")
 
 
-def test_similar_events_are_grouped_into_one_expandable_line(visit: Visit) -> None:
-    learner = visit().open_lab()
-    learner.power_off("worker-3")
+def check_similar_events_are_grouped_into_one_expandable_line(learner: Visitor) -> None:
     learner.advance_until_calm()
 
     group = learner.story(".story .many").filter(has_text="were marked not ready")
@@ -187,3 +173,17 @@ def test_the_clock_and_the_diagram_agree_on_the_silence_and_names_do_not_wrap(
     assert seen["names"] and not seen["broken"]
     mark = page.locator("#timeline [data-term=mark-bad]").first
     expect(mark).to_have_attribute("data-more", re.compile(r"^\d\d:\d\d:\d\d .*worker-3"))
+
+
+def test_the_history_of_an_outage(visit: Visit) -> None:
+    learner = visit(panels=ALL_PANELS).open_lab()
+    check_the_toolbar_and_the_clocks_show_the_same_deadline(learner)
+    check_the_story_is_the_same_after_a_reload_and_for_a_late_viewer(learner, visit)
+    check_similar_events_are_grouped_into_one_expandable_line(learner)
+
+
+def test_the_clocks_follow_one_fault_after_another(visit: Visit) -> None:
+    learner = visit().open_lab()
+    check_the_cluster_recovers_after_a_cable_is_healed(learner)
+    learner.close_inspector()
+    check_the_clocks_card_shows_the_latest_fault(learner)

@@ -49,8 +49,7 @@ def test_axe_finds_no_violations_on_the_home_lesson_and_error_pages(
     assert visitor.axe_violations() == []
 
 
-def test_a_lesson_can_be_started_and_resumed_by_keyboard(visit: Visit) -> None:
-    visitor = open_home(visit())
+def check_a_lesson_can_be_started_and_resumed_by_keyboard(visitor: Visitor) -> None:
     page = visitor.page
 
     def reach(name: str) -> None:
@@ -101,10 +100,10 @@ def test_a_term_is_explained_on_click_tap_and_focus(visit: Visit) -> None:
     expect(page.locator("#tip")).to_be_visible()
 
 
-def test_progress_transfers_to_another_device_after_a_mistyped_code(
-    visit: Visit,
+def check_progress_transfers_to_another_device_after_a_mistyped_code(
+    visitor: Visitor, visit: Visit
 ) -> None:
-    here = start_first_lesson(visit()).page
+    here = open_home(visitor).page
     here.locator("#me > summary").click()
     here.get_by_role("button", name="Continue on another device").click()
     code = here.locator("#given").inner_text()
@@ -123,10 +122,8 @@ def test_progress_transfers_to_another_device_after_a_mistyped_code(
     expect(other.page.locator(".kicker")).to_have_text("Pick up where you left off")
 
 
-def test_deleting_your_data_warns_first_and_resets_the_home_page(
-    visit: Visit,
-) -> None:
-    page = start_first_lesson(visit()).page
+def check_deleting_your_data_warns_first_and_resets_the_home_page(visitor: Visitor) -> None:
+    page = open_home(visitor).page
     page.locator("#me > summary").click()
     page.get_by_text("Delete my data").click()
     expect(page.get_by_text("You can’t undo this.")).to_be_visible()
@@ -135,3 +132,10 @@ def test_deleting_your_data_warns_first_and_resets_the_home_page(
 
     expect(page.locator(".primary")).to_have_text("Start the first lesson")
     expect(page.locator("#me")).to_have_count(0)
+
+
+def test_a_learners_progress_from_start_to_deletion(visit: Visit) -> None:
+    learner = open_home(visit())
+    check_a_lesson_can_be_started_and_resumed_by_keyboard(learner)
+    check_progress_transfers_to_another_device_after_a_mistyped_code(learner, visit)
+    check_deleting_your_data_warns_first_and_resets_the_home_page(learner)

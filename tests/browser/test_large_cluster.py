@@ -33,9 +33,8 @@ def test_the_gallery_opens_a_cluster_of_the_chosen_size(visit: Visit, site: Site
     expect(wait_for_tiles(page).locator(".tiles-field h2").first).to_contain_text("34")
 
 
-def test_the_one_broken_worker_can_be_found_and_inspected(visit: Visit) -> None:
-    visitor = visit(panels="machines terminal")
-    page = open_large(visitor)
+def check_the_one_broken_worker_can_be_found_and_inspected(visitor: Visitor) -> None:
+    page = visitor.page
     looks = page.locator(".first-looks button")
     expect(looks).to_have_count(0)
     page.keyboard.press("Escape")
@@ -60,27 +59,12 @@ def test_the_one_broken_worker_can_be_found_and_inspected(visit: Visit) -> None:
     expect(page.locator("canvas").first).to_be_visible()
     expect(node).to_be_hidden()
 
-
-def test_problems_are_listed_beside_the_diagram_when_the_machines_panel_is_closed(
-    visit: Visit,
-) -> None:
-    visitor = visit(panels="terminal")
-    page = open_large(visitor)
-    looks = page.locator(".looks-beside button")
-    expect(looks).to_have_count(0)
-    visitor.enter_command(f"power-off {BROKEN}")
-    visitor.wait_for_output("done")
-    visitor.advance(20)
-
-    expect(looks).to_have_count(1)
-    looks.click()
-
+    visitor.story(".looks-beside button").click()
     expect(page.locator("#inspector header")).to_contain_text(BROKEN)
 
 
-def test_on_a_phone_the_heading_leads_to_the_silent_worker(visit: Visit) -> None:
-    visitor = visit(width=390, height=844)
-    page = open_large(visitor)
+def check_on_a_phone_the_heading_leads_to_the_silent_worker(visitor: Visitor) -> None:
+    page = visitor.page
     page.locator("[data-tab=terminal]").click()
     visitor.enter_command(f"power-off {BROKEN}")
     visitor.wait_for_output("done")
@@ -93,9 +77,8 @@ def test_on_a_phone_the_heading_leads_to_the_silent_worker(visit: Visit) -> None
     expect(page.locator("#inspector header")).to_contain_text(BROKEN)
 
 
-@pytest.mark.parametrize("width", [1440, 390])
-def test_a_worker_is_found_by_its_name_and_nothing_covers_it(visit: Visit, width: int) -> None:
-    page = open_large(visit(width=width))
+def check_a_worker_is_found_by_its_name_and_nothing_covers_it(learner: Visitor) -> None:
+    page = learner.page
     find = page.get_by_role("searchbox")
     find.fill("worker-777")
     expect(page.get_by_text("No matching worker")).to_be_visible()
@@ -111,11 +94,8 @@ def test_a_worker_is_found_by_its_name_and_nothing_covers_it(visit: Visit, width
     assert head["y"] + head["height"] <= box["y"] + 1
 
 
-@pytest.mark.parametrize(("lang", "scheme", "width"), [("en", "dark", 1440), ("ko", "light", 390)])
-def test_arrow_keys_move_between_workers_and_announce_each_one(
-    visit: Visit, lang: str, scheme: str, width: int
-) -> None:
-    page = open_large(visit(lang, width=width, scheme=scheme))
+def check_arrow_keys_move_between_workers_and_announce_each_one(learner: Visitor) -> None:
+    page = learner.page
     at = page.locator(".tiles-at")
     at.focus()
     expect(at).to_have_attribute("aria-label", re.compile("^worker-1,"))
@@ -135,12 +115,8 @@ def test_arrow_keys_move_between_workers_and_announce_each_one(
     expect(page.locator("#scene [data-kind=Node]")).to_be_hidden()
 
 
-@pytest.mark.parametrize(
-    ("lang", "scheme"), [("ko", "light"), pytest.param("en", "dark", marks=pytest.mark.soak)]
-)
-def test_axe_finds_no_violations_in_a_large_cluster(visit: Visit, lang: str, scheme: str) -> None:
-    visitor = visit(lang, scheme=scheme, bypass_csp=True, panels=ALL_PANELS)
-    page = open_large(visitor)
+def check_axe_finds_no_violations_in_a_large_cluster(visitor: Visitor) -> None:
+    page = visitor.page
     assert visitor.axe_violations() == []
 
     page.locator(".tiles-at").click()
@@ -191,3 +167,31 @@ def test_a_pool_can_be_inspected_and_drained(visit: Visit) -> None:
 
     visitor.advance_until(inspector.locator(".kv", has_text=re.compile(r"cordoned\s33")))
     expect(inspector.get_by_role("button", name="Uncordon")).to_be_visible()
+
+
+def test_finding_a_worker(visit: Visit) -> None:
+    learner = visit(panels="machines terminal")
+    open_large(learner)
+    check_arrow_keys_move_between_workers_and_announce_each_one(learner)
+    check_a_worker_is_found_by_its_name_and_nothing_covers_it(learner)
+    learner.close_inspector()
+    check_the_one_broken_worker_can_be_found_and_inspected(learner)
+
+
+def test_finding_a_worker_on_a_phone(visit: Visit) -> None:
+    learner = visit(width=390, height=844)
+    open_large(learner)
+    check_arrow_keys_move_between_workers_and_announce_each_one(learner)
+    check_a_worker_is_found_by_its_name_and_nothing_covers_it(learner)
+    learner.close_inspector()
+    check_on_a_phone_the_heading_leads_to_the_silent_worker(learner)
+
+
+@pytest.mark.parametrize(
+    ("lang", "scheme"), [("ko", "light"), pytest.param("en", "dark", marks=pytest.mark.soak)]
+)
+def test_a_large_cluster_is_accessible(visit: Visit, lang: str, scheme: str) -> None:
+    learner = visit(lang, scheme=scheme, bypass_csp=True, panels=ALL_PANELS)
+    open_large(learner)
+    check_arrow_keys_move_between_workers_and_announce_each_one(learner)
+    check_axe_finds_no_violations_in_a_large_cluster(learner)

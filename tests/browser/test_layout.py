@@ -70,24 +70,8 @@ def test_errors_explanations_and_tooltips_move_no_button(visit: Visit) -> None:
         expect(refusal).to_have_count(0)
 
 
-def test_a_double_click_hits_one_machine(visit: Visit) -> None:
-    learner = visit(animated=True).open_lab()
-    line = learner.page.locator("#inspector .machines .line")
-
-    with learner.frozen_clocks():
-        learner.power_off("worker-1")
-        learner.finish_double_click()
-    learner.sync()
-
-    off = [each for each in line.locator(".state").all_inner_texts() if each != "on"]
-    assert off == ["off"]
-
-
-def test_looking_back_keeps_the_diagrams_size_and_shows_the_playhead(visit: Visit) -> None:
-    learner = visit(animated=True, panels=ALL_PANELS).open_lab()
+def check_looking_back_keeps_the_diagrams_size_and_shows_the_playhead(learner: Visitor) -> None:
     page = learner.page
-    learner.power_off("worker-3")
-    learner.advance(310)
     picture = page.locator("#diagram")
     before = picture.bounding_box()
 
@@ -141,10 +125,7 @@ def test_labels_in_the_diagram_stay_in_their_frames(visit: Visit, lang: str) -> 
     expect_labels_in_frames(learner)
 
 
-def test_the_ending_starts_with_its_action_and_leaves_the_story_visible(
-    visit: Visit,
-) -> None:
-    learner = visit(panels="").open_lab()
+def check_the_ending_starts_with_its_action_and_leaves_the_story_visible(learner: Visitor) -> None:
     page = learner.page
     learner.select("Node", "worker-3")
     page.locator("#inspector button[data-do=power-off]").click()
@@ -166,8 +147,8 @@ def test_the_ending_starts_with_its_action_and_leaves_the_story_visible(
 TERM_AT = """([x, y]) => document.elementFromPoint(x, y)?.closest("[data-term]")?.dataset.term"""
 
 
-def test_each_part_of_the_diagram_explains_its_own_term(visit: Visit) -> None:
-    page = visit(panels="").open_lab().page
+def check_each_part_of_the_diagram_explains_its_own_term(learner: Visitor) -> None:
+    page = learner.page
 
     def term_at(selector: str, across: float, down: float) -> object:
         box = page.locator(selector).first.bounding_box()
@@ -183,8 +164,8 @@ def test_each_part_of_the_diagram_explains_its_own_term(visit: Visit) -> None:
     assert found == {"requested", "used"}
 
 
-def test_the_tab_order_of_pods_is_their_reading_order(visit: Visit) -> None:
-    page = visit().open_lab().page
+def check_the_tab_order_of_pods_is_their_reading_order(learner: Visitor) -> None:
+    page = learner.page
     rows = page.evaluate(
         """() => [...document.querySelectorAll("#scene [data-kind=Pod]")].map((pod) => {
           const { x, y } = pod.getBoundingClientRect();
@@ -199,8 +180,8 @@ def test_the_tab_order_of_pods_is_their_reading_order(visit: Visit) -> None:
     expect(page.locator("#inspector header .pick")).to_have_count(0)
 
 
-def test_the_pods_of_the_system_have_readable_names(visit: Visit) -> None:
-    page = visit().open_lab().page
+def check_the_pods_of_the_system_have_readable_names(learner: Visitor) -> None:
+    page = learner.page
 
     page.locator("#system").click()
 
@@ -211,8 +192,7 @@ def test_the_pods_of_the_system_have_readable_names(visit: Visit) -> None:
     assert cut_off == []
 
 
-def test_share_copies_and_closes(visit: Visit) -> None:
-    learner = visit(permissions=["clipboard-read", "clipboard-write"]).open_lab()
+def check_share_copies_and_closes(learner: Visitor) -> None:
     page = learner.page
     share = page.locator("#share")
     summary = share.locator("summary")
@@ -232,8 +212,7 @@ def test_share_copies_and_closes(visit: Visit) -> None:
     expect(share).not_to_have_attribute("open", "")
 
 
-def test_the_editor_says_how_to_leave_it_and_keeps_its_row(visit: Visit) -> None:
-    learner = visit().open_lab()
+def check_the_editor_says_how_to_leave_it_and_keeps_its_row(learner: Visitor) -> None:
     page = learner.page
     area = learner.open_editor()
     apply = page.locator("#editor .apply")
@@ -255,3 +234,21 @@ def test_the_editor_says_how_to_leave_it_and_keeps_its_row(visit: Visit) -> None
     right = page.locator("#picture").bounding_box()
     line = page.locator("#editor .cm-scroller").bounding_box()
     assert right and line and line["x"] + line["width"] <= right["x"]
+
+
+def test_exploring_a_healthy_lab(visit: Visit) -> None:
+    learner = visit(panels="", permissions=["clipboard-read", "clipboard-write"]).open_lab()
+    check_each_part_of_the_diagram_explains_its_own_term(learner)
+    check_the_tab_order_of_pods_is_their_reading_order(learner)
+    check_the_pods_of_the_system_have_readable_names(learner)
+    check_share_copies_and_closes(learner)
+    check_the_editor_says_how_to_leave_it_and_keeps_its_row(learner)
+
+
+def test_the_layout_after_an_outage(visit: Visit) -> None:
+    learner = visit(panels="").open_lab()
+    check_the_ending_starts_with_its_action_and_leaves_the_story_visible(learner)
+    learner.page.locator("#show-charts").click()
+    learner.show_tab("terminal")
+    expect(learner.page.locator("#charts canvas").first).to_be_visible()
+    check_looking_back_keeps_the_diagrams_size_and_shows_the_playhead(learner)

@@ -13,11 +13,12 @@ WIRED_PODS = """() => {
     return ends.some((end) => end.right > left && end.left < right && end.bottom > top && end.top < bottom);
   }).map((pod) => [pod.querySelector("b").textContent, pod.dataset.phase]);
 }"""
-# The built-in lessons have figures. A teacher's lesson may only have `shows`.
+# A teacher's lesson may only have `shows` and a task's `control`.
 WITHOUT_FIGURES = """{
   const parse = JSON.parse;
   const shows = ["users", "services", "members", "resources", "addresses"];
-  JSON.parse = (text) => parse(text, (_, value) => value?.figures ? { ...value, figures: [], shows } : value);
+  const plain = (step) => ({ ...step, figures: [], controls: [], shows, do: step.do && { ...step.do, control: "power worker-3" } });
+  JSON.parse = (text) => parse(text, (_, value) => value?.figures ? plain(value) : value);
 }"""
 
 
@@ -55,13 +56,11 @@ def test_a_lesson_without_figures_has_its_control_in_the_nodes_view(visit: Visit
     visitor = visit()
     visitor.page.add_init_script(WITHOUT_FIGURES)
     learner = Learner(visitor)
-    learner.press_continue("say")
-    learner.answer("recall", "a")
-    learner.press_continue()
-    learner.answer("predict", "b")
     learner.wait_for_task()
     scene = learner.page.locator("#scene")
     expect(scene.locator(".lit")).to_have_attribute("data-node", "worker-3")
+    expect(scene.locator(".lit")).to_have_css("filter", "none")
+    expect(scene.locator("[data-node=worker-1]")).not_to_have_css("filter", "none")
     expect(scene.locator("[data-kind=Pod]").first).to_contain_text("10.244.")
     expect(scene.locator("[data-kind=Ingress], [data-power]")).to_have_count(0)
 

@@ -17,6 +17,8 @@ def test_a_killed_container_shows_its_restart_and_offers_the_previous_logs(visit
     learner = visit().open_lab()
     panel = learner.page.locator("#inspector")
     name = select_web_pod(learner)
+    with learner.expect_briefly("#notice", f"Copied: {name}"):
+        panel.get_by_role("button", name="Copy name").click()
     previous = panel.get_by_role("button", name="Previous logs")
     expect(panel.locator(".results .passed").first).to_be_visible()
     expect(previous).to_have_count(0)

@@ -50,6 +50,10 @@ spec: {{ports: [{{port: {port}, targetPort: 80}}], selector: {{app: {app}}}}}"""
     expect(page.locator("#terminal")).to_be_hidden()
     opener.click()
     visitor.wait_for_output(f"service/{app} selector updated")
+    page.locator("#terminal textarea").focus()
+    visitor.resize(390, 360)
+    expect(page.locator(f'[data-app$="/{app}"] [data-kind=Pod]').first).to_be_in_viewport(ratio=0.9)
+    visitor.resize(390, 844)
     page.get_by_role("tab", name="Task").click()
     expect(page.locator("#terminal")).to_be_hidden()
 

@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from tests.browser.visitor import Visit
+from tests.browser.visitor import Visit, Visitor
 
 POLICY = """
 apiVersion: networking.k8s.io/v1
@@ -14,8 +14,7 @@ spec:
 """
 
 
-def test_a_blocked_request_turns_green_when_the_policy_is_deleted(visit: Visit) -> None:
-    learner = visit(bypass_csp=True).open_lab()
+def check_a_blocked_request_turns_green_when_the_policy_is_deleted(learner: Visitor) -> None:
     panel = learner.page.locator("#inspector")
     learner.kubectl("apply -f app.yaml", POLICY)
     learner.select("Ingress", "default/shop")
@@ -40,8 +39,7 @@ def test_a_blocked_request_turns_green_when_the_policy_is_deleted(visit: Visit) 
     expect(url).to_be_focused()
 
 
-def test_a_request_can_be_sent_from_a_pod_with_the_keyboard(visit: Visit) -> None:
-    learner = visit().open_lab()
+def check_a_request_can_be_sent_from_a_pod_with_the_keyboard(learner: Visitor) -> None:
     panel, keyboard = learner.page.locator("#inspector"), learner.page.keyboard
     learner.select("Users", "internet")
     panel.get_by_role("button", name="Follow a request").click()
@@ -64,3 +62,9 @@ def test_a_request_can_be_sent_from_a_pod_with_the_keyboard(visit: Visit) -> Non
     expect(result).to_contain_text("200 OK")
     expect(panel.get_by_role("button", name="From: pod report")).to_be_focused()
     expect(panel).to_contain_text("kubectl exec report -- curl -v http://pay/")
+
+
+def test_following_requests(visit: Visit) -> None:
+    learner = visit(bypass_csp=True).open_lab()
+    check_a_blocked_request_turns_green_when_the_policy_is_deleted(learner)
+    check_a_request_can_be_sent_from_a_pod_with_the_keyboard(learner)

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from websockets.sync.client import connect
 
 from clusterlab.labs import limits
-from tests.browser.visitor import ALL_PANELS, Visit
+from tests.browser.visitor import ALL_PANELS, Visit, Visitor
 from tests.clusterlab.running import PATIENCE_S, Site
 
 
@@ -19,6 +19,8 @@ def test_a_view_only_link_follows_the_lab_and_cannot_change_it(visit: Visit) -> 
 
     expect(viewer.page.locator("#inspector button[data-do]").first).to_be_disabled()
     expect(viewer.page.locator("button[data-do]:enabled")).to_have_count(0)
+    expect(teacher.page.locator("#scene [data-power]")).to_have_count(7)
+    expect(viewer.page.locator("#scene [data-power]")).to_have_count(0)
     address = viewer.page.locator("body").get_attribute("data-ws")
     url, origin = f"ws://127.0.0.1:{viewer.site.port}{address}", viewer.site.url
     with connect(url, origin=origin, open_timeout=PATIENCE_S) as socket:  # type: ignore[arg-type]
@@ -49,10 +51,8 @@ def test_a_lab_that_does_not_exist_says_so_and_offers_a_new_one(visit: Visit, la
     stranger.wait_for_lab()
 
 
-def test_a_lost_connection_is_reported_and_restored(visit: Visit, site: Site) -> None:
-    learner = visit().open_lab()
+def check_a_lost_connection_is_reported_and_restored(learner: Visitor, site: Site) -> None:
     page = learner.page
-    learner.power_off("worker-3")
     expect(learner.story(".clocks")).to_be_visible()
 
     with site.without("daphne"):
@@ -64,10 +64,9 @@ def test_a_lost_connection_is_reported_and_restored(visit: Visit, site: Site) ->
     expect(learner.story(".clocks")).to_be_visible()
 
 
-def test_a_click_while_valkey_is_down_takes_effect_when_it_is_back(
-    visit: Visit, site: Site
+def check_a_click_while_valkey_is_down_takes_effect_when_it_is_back(
+    learner: Visitor, site: Site
 ) -> None:
-    learner = visit().open_lab()
     row = learner.machine_row("worker-3")
 
     # The page gives up after ten tries, so its timers mustn't run out while Valkey starts.
@@ -163,10 +162,8 @@ def test_many_machines_that_are_off_take_one_line_of_the_projector(visit: Visit,
     teacher.wait_until(has_room, page.locator("#stage-side .plot").bounding_box)
 
 
-def test_stepping_with_no_upcoming_event_leaves_the_clock_unchanged(visit: Visit) -> None:
-    teacher = visit().open_lab()
+def check_stepping_with_no_upcoming_event_leaves_the_clock_unchanged(teacher: Visitor) -> None:
     page = teacher.page
-    teacher.open_projector()
 
     with teacher.expect_briefly("#notice", "There are no upcoming events"):
         page.keyboard.press("PageDown")
@@ -175,10 +172,8 @@ def test_stepping_with_no_upcoming_event_leaves_the_clock_unchanged(visit: Visit
     assert teacher.lab_seconds() == 0
 
 
-def test_a_machine_can_be_chosen_on_the_projector_by_key(visit: Visit) -> None:
-    teacher = visit().open_lab()
+def check_a_machine_can_be_chosen_on_the_projector_by_key(teacher: Visitor) -> None:
     page = teacher.page
-    teacher.open_projector()
     frame = page.locator("#scene [aria-current]")
 
     page.locator('#scene [data-kind=Node][data-key="worker-1"]').focus()
@@ -246,3 +241,17 @@ def test_nothing_is_cut_off(visit: Visit, lang: str, width: int, height: int, sc
     learner.select("Node", "worker-1")
     expect(page.locator("#inspector header")).to_contain_text("worker-1")
     assert page.evaluate(CUT_OFF) == []
+
+
+def test_the_projector_of_a_healthy_lab(visit: Visit) -> None:
+    learner = visit()
+    learner.open_lab(f"{learner.create_lab()}&view=stage")
+    expect(learner.page.locator("#scene [data-power]")).to_have_count(0)
+    check_stepping_with_no_upcoming_event_leaves_the_clock_unchanged(learner)
+    check_a_machine_can_be_chosen_on_the_projector_by_key(learner)
+
+
+def test_a_lab_survives_server_outages(visit: Visit, site: Site) -> None:
+    learner = visit().open_lab()
+    check_a_click_while_valkey_is_down_takes_effect_when_it_is_back(learner, site)
+    check_a_lost_connection_is_reported_and_restored(learner, site)

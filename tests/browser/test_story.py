@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.visitor import ALL_PANELS, Visit
+from tests.browser.visitor import ALL_PANELS, Visit, Visitor
 
 GRACE_S = 50
 OFF = {"ko": "전원이 꺼졌어요", "en": "was powered off"}
@@ -47,9 +47,7 @@ def test_the_story_follows_a_dead_worker_from_outage_to_recovery(visit: Visit, l
     expect(ending.locator("details").filter(has_text=empty)).to_be_visible()
 
 
-def test_why_traces_an_event_back_to_its_first_cause(visit: Visit) -> None:
-    learner = visit().open_lab()
-    learner.power_off("worker-3")
+def check_why_traces_an_event_back_to_its_first_cause(learner: Visitor) -> None:
     learner.advance_until_calm()
     group = learner.story(".story .many").filter(has_text="scheduled to").last
     expect(group).to_be_visible()
@@ -63,8 +61,7 @@ def test_why_traces_an_event_back_to_its_first_cause(visit: Visit) -> None:
     assert chain.count() >= 2
 
 
-def test_looking_back_shows_the_past_while_the_lab_advances(visit: Visit) -> None:
-    learner = visit(panels="machines").open_lab()
+def check_looking_back_shows_the_past_while_the_lab_advances(learner: Visitor) -> None:
     learner.power_off("worker-3")
     page = learner.page
     worker = learner.node("worker-3")
@@ -94,3 +91,9 @@ def test_auto_plays_an_outage_with_animations(visit: Visit) -> None:
 
     expect(learner.node("worker-3")).to_contain_text("NotReady")
     expect(learner.page.locator("#pace")).to_contain_text("Auto")
+
+
+def test_investigating_an_outage(visit: Visit) -> None:
+    learner = visit().open_lab()
+    check_looking_back_shows_the_past_while_the_lab_advances(learner)
+    check_why_traces_an_event_back_to_its_first_cause(learner)

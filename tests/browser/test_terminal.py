@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.visitor import PHONE, Visit, Visitor
@@ -31,6 +30,16 @@ def press(page: Page, *keys: str) -> None:
         page.keyboard.press(key)
 
 
+def clear(learner: Visitor) -> None:
+    """Empty the command line and the screen, so that a check can't match an earlier one's output."""
+    learner.page.locator("#terminal textarea").focus()
+    press(learner.page, "End", "Control+u")
+    advance_until_prompt(learner, "$")
+    learner.enter_command("clear")
+    expect(learner.page.get_by_role("log")).to_have_text("")
+    learner.wait_for_prompt()
+
+
 def paste(page: Page, text: str) -> None:
     """Paste text without using the system clipboard."""
     page.locator("#terminal textarea").evaluate(
@@ -56,16 +65,15 @@ def swipe(page: Page, target: Locator, down: int) -> None:
     tool.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
 
 
-def test_opening_the_terminal_focuses_it(visit: Visit) -> None:
-    page = visit(panels="").open_lab().page
+def check_opening_the_terminal_focuses_it(learner: Visitor) -> None:
+    page = learner.page
 
     page.locator("[data-tab=terminal]").click()
 
     expect(page.locator("#terminal textarea")).to_be_focused()
 
 
-def test_a_line_can_be_edited_and_recalled_from_history(visit: Visit) -> None:
-    learner = open_terminal(visit)
+def check_a_line_can_be_edited_and_recalled_from_history(learner: Visitor) -> None:
     page = learner.page
     page.keyboard.type("get nodesX")
     press(page, "Backspace", "Home")
@@ -92,8 +100,7 @@ def test_a_line_can_be_edited_and_recalled_from_history(visit: Visit) -> None:
     learner.wait_for_prompt("kubectl get pods")
 
 
-def test_tab_completes_a_word_or_lists_the_choices(visit: Visit) -> None:
-    learner = open_terminal(visit)
+def check_tab_completes_a_word_or_lists_the_choices(learner: Visitor) -> None:
     page = learner.page
 
     page.keyboard.type("kubectl desc")
@@ -113,9 +120,7 @@ def test_tab_completes_a_word_or_lists_the_choices(visit: Visit) -> None:
     learner.wait_for_prompt("power-off worker-")
 
 
-def test_pasted_lines_run_in_their_order_and_the_last_one_waits(visit: Visit) -> None:
-    learner = open_terminal(visit)
-
+def check_pasted_lines_run_in_their_order_and_the_last_one_waits(learner: Visitor) -> None:
     paste(
         learner.page,
         "kubectl get deployment cart \\\n -o name\nkubectl get service pay -o name\nkubectl get \x1b[31mpods",
@@ -126,8 +131,7 @@ def test_pasted_lines_run_in_their_order_and_the_last_one_waits(visit: Visit) ->
     learner.wait_for_prompt("kubectl get [31mpods")
 
 
-def test_a_manifest_is_pasted_written_changed_in_the_editor_and_applied(visit: Visit) -> None:
-    learner = open_terminal(visit)
+def check_a_manifest_is_pasted_written_changed_in_the_editor_and_applied(learner: Visitor) -> None:
     page = learner.page
     manifest = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: greeting}\ndata:\n  a: before\n"
 
@@ -148,8 +152,7 @@ def test_a_manifest_is_pasted_written_changed_in_the_editor_and_applied(visit: V
     learner.advance_until_output(r"a: after\n[^$]*\n1\n")
 
 
-def test_the_prompt_shows_the_working_directory(visit: Visit) -> None:
-    learner = open_terminal(visit)
+def check_the_prompt_shows_the_working_directory(learner: Visitor) -> None:
     page = learner.page
 
     learner.enter_command("mkdir -p demo/base && cd demo")
@@ -166,9 +169,7 @@ def test_the_prompt_shows_the_working_directory(visit: Visit) -> None:
     advance_until_prompt(learner, "$")
 
 
-def test_an_interactive_shell_runs_in_a_container_until_exit(visit: Visit) -> None:
-    learner = open_terminal(visit)
-
+def check_an_interactive_shell_runs_in_a_container_until_exit(learner: Visitor) -> None:
     learner.enter_command("kubectl run tmp -it --rm --restart=Never --image=busybox -- sh")
     learner.advance_until_output("press")
     advance_until_prompt(learner, "/ #")
@@ -182,9 +183,7 @@ def test_an_interactive_shell_runs_in_a_container_until_exit(visit: Visit) -> No
     learner.advance_until_output("service/pay")
 
 
-def test_kubectl_debug_opens_a_shell_in_an_ephemeral_container(visit: Visit) -> None:
-    learner = open_terminal(visit)
-
+def check_kubectl_debug_opens_a_shell_in_an_ephemeral_container(learner: Visitor) -> None:
     learner.enter_command("kubectl debug report -it --image=busybox -c tools")
     advance_until_prompt(learner, "/ #")
     learner.enter_command("hostname")
@@ -193,9 +192,7 @@ def test_kubectl_debug_opens_a_shell_in_an_ephemeral_container(visit: Visit) -> 
     learner.advance_until_output("the ephemeral container will not be restarted")
 
 
-def test_exit_leaves_a_chroot_before_the_node_shell(visit: Visit) -> None:
-    learner = open_terminal(visit)
-
+def check_exit_leaves_a_chroot_before_the_node_shell(learner: Visitor) -> None:
     learner.enter_command("kubectl debug node/worker-1 -it --image=busybox")
     advance_until_prompt(learner, "/ #")
     learner.enter_command("chroot /host")
@@ -209,8 +206,7 @@ def test_exit_leaves_a_chroot_before_the_node_shell(visit: Visit) -> None:
     advance_until_prompt(learner, "$")
 
 
-def test_korean_can_be_composed_and_gets_a_hint_as_a_command(visit: Visit) -> None:
-    learner = open_terminal(visit, "ko")
+def check_korean_can_be_composed_and_gets_a_hint_as_a_command(learner: Visitor) -> None:
     page = learner.page
     hint, ime = page.get_by_text("한/영"), page.context.new_cdp_session(page)
     for text in "ㅎ하한":
@@ -229,18 +225,19 @@ def test_korean_can_be_composed_and_gets_a_hint_as_a_command(visit: Visit) -> No
     press(page, "Enter")
 
     learner.wait_for_output(r"echo 한글\n한글\n")
+    learner.enter_command("ㅏㅕㅠㄷㅊ시")
+    learner.wait_for_output("command not found")
+    learner.wait_for_prompt()
+    expect(hint).to_be_visible()
 
 
-def test_help_is_in_korean_on_a_korean_page(visit: Visit) -> None:
-    learner = open_terminal(visit, "ko")
-
+def check_help_is_in_korean_on_a_korean_page(learner: Visitor) -> None:
     learner.enter_command("help")
 
     learner.wait_for_output("먼저 해 볼 만한 세 가지")
 
 
-def test_a_wide_table_scrolls_sideways_and_other_lines_are_folded(visit: Visit) -> None:
-    learner = open_terminal(visit, **PHONE)
+def check_a_wide_table_scrolls_sideways_and_other_lines_are_folded(learner: Visitor) -> None:
     page = learner.page
     screen = page.get_by_role("log")
     overflow = "(screen) => screen.scrollWidth - screen.clientWidth"
@@ -257,8 +254,7 @@ def test_a_wide_table_scrolls_sideways_and_other_lines_are_folded(visit: Visit) 
     assert screen.get_by_text("worker-3").last.evaluate("word => word.getClientRects().length") == 1
 
 
-def test_control_c_copies_the_selection_or_else_interrupts(visit: Visit) -> None:
-    learner = open_terminal(visit, permissions=["clipboard-read", "clipboard-write"])
+def check_control_c_copies_the_selection_or_else_interrupts(learner: Visitor) -> None:
     page = learner.page
     learner.enter_command("echo kubectl")
     learner.wait_for_prompt()
@@ -277,9 +273,14 @@ def test_control_c_copies_the_selection_or_else_interrupts(visit: Visit) -> None
     learner.wait_for_prompt()
     learner.wait_for_output(r"\$ kubectl\^C")
 
+    learner.enter_command("echo docker")
+    page.get_by_role("log").get_by_text("docker", exact=True).dblclick(position={"x": 9, "y": 9})
+    press(page, "Control+Shift+C")
+    read = "navigator.clipboard.readText()"
+    learner.wait_until(lambda: page.evaluate(read) == "docker", lambda: page.evaluate(read))
 
-def test_the_stop_button_interrupts_a_running_command(visit: Visit) -> None:
-    learner = open_terminal(visit)
+
+def check_the_stop_button_interrupts_a_running_command(learner: Visitor) -> None:
     learner.enter_command("kubectl get pods -w")
     learner.advance_until_output("Running")
 
@@ -290,9 +291,7 @@ def test_the_stop_button_interrupts_a_running_command(visit: Visit) -> None:
     learner.wait_for_output("service/pay")
 
 
-@pytest.mark.parametrize("keys", [["Tab"], ["k", "Escape", "Tab"], ["k", "Shift+Tab"]])
-def test_the_keyboard_leaves_the_terminal(visit: Visit, keys: list[str]) -> None:
-    learner = open_terminal(visit)
+def check_the_keyboard_leaves_the_terminal(learner: Visitor, keys: list[str]) -> None:
     area = learner.page.locator("#terminal textarea")
     expect(area).to_have_accessible_name(re.compile("Tab"))
     expect(area).to_be_focused()
@@ -302,17 +301,7 @@ def test_the_keyboard_leaves_the_terminal(visit: Visit, keys: list[str]) -> None
     expect(area).not_to_be_focused()
 
 
-def test_a_viewers_command_is_refused_in_the_terminal(visit: Visit) -> None:
-    viewer = visit(panels="terminal").open_lab(visit(panels="").open_lab().share_link("viewer"))
-
-    viewer.enter_command("power-off worker-1")
-
-    viewer.wait_for_output("only")
-    viewer.wait_for_prompt()
-
-
-def test_on_a_phone_commands_are_tapped_together_and_output_is_swiped(visit: Visit) -> None:
-    learner = open_terminal(visit, **PHONE)
+def check_on_a_phone_commands_are_tapped_together_and_output_is_swiped(learner: Visitor) -> None:
     page = learner.page
     terminal, log = page.locator("#terminal"), page.get_by_role("log")
     terminal.evaluate("box => box.style.cssText = 'flex: none; height: 150px'")
@@ -339,3 +328,47 @@ def test_on_a_phone_commands_are_tapped_together_and_output_is_swiped(visit: Vis
     page.keyboard.type("kubectl get networkp")
     terminal.get_by_role("button", name="Tab").click()
     learner.wait_for_prompt("kubectl get networkpolicies")
+
+
+def test_typing_at_the_command_line(visit: Visit) -> None:
+    learner = visit(panels="", permissions=["clipboard-read", "clipboard-write"]).open_lab()
+    check_opening_the_terminal_focuses_it(learner)
+    learner.wait_for_prompt()
+    check_control_c_copies_the_selection_or_else_interrupts(learner)
+    clear(learner)
+    check_a_line_can_be_edited_and_recalled_from_history(learner)
+    clear(learner)
+    check_tab_completes_a_word_or_lists_the_choices(learner)
+    clear(learner)
+    check_pasted_lines_run_in_their_order_and_the_last_one_waits(learner)
+    clear(learner)
+    check_the_stop_button_interrupts_a_running_command(learner)
+    for keys in (["Tab"], ["k", "Escape", "Tab"], ["k", "Shift+Tab"]):
+        clear(learner)
+        check_the_keyboard_leaves_the_terminal(learner, keys)
+
+
+def test_working_with_files_and_shells(visit: Visit) -> None:
+    learner = open_terminal(visit)
+    check_a_manifest_is_pasted_written_changed_in_the_editor_and_applied(learner)
+    clear(learner)
+    check_an_interactive_shell_runs_in_a_container_until_exit(learner)
+    clear(learner)
+    check_kubectl_debug_opens_a_shell_in_an_ephemeral_container(learner)
+    clear(learner)
+    check_exit_leaves_a_chroot_before_the_node_shell(learner)
+    clear(learner)
+    check_the_prompt_shows_the_working_directory(learner)
+
+
+def test_the_terminal_in_korean(visit: Visit) -> None:
+    learner = open_terminal(visit, "ko")
+    check_korean_can_be_composed_and_gets_a_hint_as_a_command(learner)
+    check_help_is_in_korean_on_a_korean_page(learner)
+
+
+def test_the_terminal_on_a_phone(visit: Visit) -> None:
+    learner = open_terminal(visit, **PHONE)
+    check_a_wide_table_scrolls_sideways_and_other_lines_are_folded(learner)
+    clear(learner)
+    check_on_a_phone_commands_are_tapped_together_and_output_is_swiped(learner)

@@ -4,7 +4,7 @@ from tests.browser.test_terminal import open_terminal
 from tests.browser.visitor import Visit
 
 
-def test_only_a_learners_request_is_logged(visit: Visit) -> None:
+def test_only_a_learners_request_is_logged_and_a_viewers_command_is_refused(visit: Visit) -> None:
     learner = open_terminal(visit)
     learner.kubectl("run site --image=nginx:1.27")
     learner.advance(30)
@@ -18,3 +18,7 @@ def test_only_a_learners_request_is_logged(visit: Visit) -> None:
     assert learner.terminal_text().count("200 OK") == 1
     learner.enter_command("echo logged: $(kubectl logs site | grep -c HEAD)")
     learner.wait_for_output("logged: 1")
+
+    viewer.enter_command("power-off worker-1")
+    viewer.wait_for_output("only")
+    viewer.wait_for_prompt()

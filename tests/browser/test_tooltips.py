@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.visitor import PHONE, Visit, Visitor
@@ -50,18 +49,8 @@ def wait_for_terms(visitor: Visitor) -> None:
     expect(visitor.story(".term").first).to_be_attached()
 
 
-def lose_a_worker(learner: Visitor) -> None:
-    """Power off worker-3 and advance until the page has something to say about its pods."""
-    learner.power_off("worker-3")
-    learner.advance_until_not_ready("worker-3")
-    expect(learner.story(".clocks .term").filter(has_text=PODS).first).to_be_visible()
-
-
-@pytest.mark.parametrize(("lang", "word"), [("en", "pod"), ("ko", "파드")])
-def test_terms_in_sentences_are_marked_and_explained(visit: Visit, lang: str, word: str) -> None:
-    learner = visit(lang).open_lab()
+def check_terms_in_sentences_are_marked_and_explained(learner: Visitor, word: str) -> None:
     page = learner.page
-    lose_a_worker(learner)
 
     learner.story(".story .term").filter(has_text=word).first.hover()
 
@@ -86,12 +75,11 @@ def test_a_tooltip_stays_when_the_focused_button_is_removed(
     assert_tip_settles(learner, is_visible=True)
 
 
-def test_clicking_a_term_shows_its_tooltip_and_clicking_elsewhere_hides_it(
-    visit: Visit,
+def check_clicking_a_term_shows_its_tooltip_and_clicking_elsewhere_hides_it(
+    learner: Visitor,
 ) -> None:
-    learner = open_with_fake_timers(visit())
     page = learner.page
-    lose_a_worker(learner)
+    learner.advance_until_not_ready("worker-3")
     # In the story, clicking a term in a group's title would open the group.
     word = learner.story(".clocks .term").filter(has_text=PODS).first
     tip = page.locator("#tip")
@@ -105,8 +93,7 @@ def test_clicking_a_term_shows_its_tooltip_and_clicking_elsewhere_hides_it(
     expect(tip).to_be_hidden()
 
 
-def test_tapping_a_term_shows_its_tooltip_and_tapping_elsewhere_hides_it(visit: Visit) -> None:
-    learner = open_with_fake_timers(visit(**PHONE))
+def check_tapping_a_term_shows_its_tooltip_and_tapping_elsewhere_hides_it(learner: Visitor) -> None:
     page = learner.page
     tip = page.locator("#tip")
     expect(tip).to_be_attached()
@@ -120,8 +107,7 @@ def test_tapping_a_term_shows_its_tooltip_and_tapping_elsewhere_hides_it(visit: 
     assert_tip_settles(learner, is_visible=False)
 
 
-def test_a_long_press_explains_a_button_and_does_not_press_it(visit: Visit) -> None:
-    learner = visit(**PHONE).open_lab()
+def check_a_long_press_explains_a_button_and_does_not_press_it(learner: Visitor) -> None:
     page = learner.page
     expect(page.locator("#tip")).to_be_attached()
     button = page.get_by_role("button", name="Play", exact=True)
@@ -142,8 +128,7 @@ def test_a_long_press_explains_a_button_and_does_not_press_it(visit: Visit) -> N
     expect(page.locator("#pace")).to_contain_text("Paused")
 
 
-def test_no_tooltip_opens_under_a_pointer_that_rests_after_a_click(visit: Visit) -> None:
-    learner = open_with_fake_timers(visit())
+def check_no_tooltip_opens_under_a_pointer_that_rests_after_a_click(learner: Visitor) -> None:
     page = learner.page
     expect(page.locator("#tip")).to_be_attached()
     button = learner.machine_row("worker-3").locator("button[data-do=power-off]")
@@ -163,11 +148,9 @@ def test_no_tooltip_opens_under_a_pointer_that_rests_after_a_click(visit: Visit)
     expect(page.locator("#tip")).to_be_visible()
 
 
-def test_the_focus_moves_to_the_clocks_when_its_button_disappears(visit: Visit) -> None:
-    learner = visit().open_lab()
+def check_the_focus_moves_to_the_clocks_when_its_button_disappears(learner: Visitor) -> None:
     page = learner.page
     place = "document.activeElement.getAttribute('aria-label')"
-    learner.power_off("worker-3")
     learner.advance_until_calm()
     back = learner.story(".ending > .act")
     expect(back).to_have_text(re.compile("Power worker-3 back on"))
@@ -179,8 +162,7 @@ def test_the_focus_moves_to_the_clocks_when_its_button_disappears(visit: Visit) 
     learner.wait_until(lambda: page.evaluate(place) == "Three clocks", lambda: page.evaluate(place))
 
 
-def test_a_button_keeps_the_focus_when_it_becomes_disabled(visit: Visit) -> None:
-    learner = visit().open_lab()
+def check_a_button_keeps_the_focus_when_it_becomes_disabled(learner: Visitor) -> None:
     page = learner.page
     learner.power_off("worker-2")
     switch = learner.machine_row("worker-2").locator(".act")
@@ -190,3 +172,26 @@ def test_a_button_keeps_the_focus_when_it_becomes_disabled(visit: Visit) -> None
 
     expect(switch).to_have_attribute("aria-disabled", "true")
     expect(switch).to_be_focused()
+
+
+def test_tooltips_and_focus_during_an_outage(visit: Visit) -> None:
+    learner = open_with_fake_timers(visit())
+    check_no_tooltip_opens_under_a_pointer_that_rests_after_a_click(learner)
+    check_clicking_a_term_shows_its_tooltip_and_clicking_elsewhere_hides_it(learner)
+    check_terms_in_sentences_are_marked_and_explained(learner, "pod")
+    check_the_focus_moves_to_the_clocks_when_its_button_disappears(learner)
+    check_a_button_keeps_the_focus_when_it_becomes_disabled(learner)
+
+
+def test_korean_terms_are_explained(visit: Visit) -> None:
+    learner = visit("ko").open_lab()
+    learner.power_off("worker-3")
+    learner.advance_until_not_ready("worker-3")
+    check_terms_in_sentences_are_marked_and_explained(learner, "파드")
+
+
+def test_tooltips_on_a_phone(visit: Visit) -> None:
+    learner = open_with_fake_timers(visit(**PHONE))
+    check_a_long_press_explains_a_button_and_does_not_press_it(learner)
+    learner.page.locator("[data-tab=story]").tap()
+    check_tapping_a_term_shows_its_tooltip_and_tapping_elsewhere_hides_it(learner)

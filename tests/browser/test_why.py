@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from tests.browser.visitor import Visit
+from tests.browser.visitor import Visit, Visitor
 
 PICKY_POD = """
 apiVersion: v1
@@ -22,8 +22,9 @@ spec:
 """
 
 
-def test_a_pending_pod_shows_each_nodes_reason_and_then_why_it_got_its_node(visit: Visit) -> None:
-    learner = visit(panels="").open_lab()
+def check_a_pending_pod_shows_each_nodes_reason_and_then_why_it_got_its_node(
+    learner: Visitor,
+) -> None:
     page = learner.page
     inspector, diagram = page.locator("#inspector"), page.locator("#scene")
     learner.kubectl("taint node worker-1 gpu=true:NoSchedule")
@@ -57,10 +58,9 @@ def test_a_pending_pod_shows_each_nodes_reason_and_then_why_it_got_its_node(visi
     expect(inspector).to_contain_text("gpu=true:NoScheduleNew pods must tolerate it")
 
 
-def test_a_service_account_leads_to_its_binding_and_a_missing_object_can_be_created(
-    visit: Visit,
+def check_a_service_account_leads_to_its_binding_and_a_missing_object_can_be_created(
+    learner: Visitor,
 ) -> None:
-    learner = visit(panels="").open_lab()
     page = learner.page
     inspector = page.locator("#inspector")
     learner.kubectl("create serviceaccount ci")
@@ -87,3 +87,9 @@ def test_a_service_account_leads_to_its_binding_and_a_missing_object_can_be_crea
 
     learner.advance_until(inspector.locator(".entries", has_text="value"))
     expect(inspector.locator(".object-facts", has_text="Used by")).to_contain_text("Pod robot")
+
+
+def test_asking_why(visit: Visit) -> None:
+    learner = visit(panels="").open_lab()
+    check_a_pending_pod_shows_each_nodes_reason_and_then_why_it_got_its_node(learner)
+    check_a_service_account_leads_to_its_binding_and_a_missing_object_can_be_created(learner)

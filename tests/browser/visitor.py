@@ -216,6 +216,10 @@ class Visitor:
         """Click an object in the diagram."""
         self.page.locator(f'#scene [data-kind="{kind}"][data-key="{key}"]').first.click()
 
+    def close_inspector(self) -> None:
+        """Clear the selection."""
+        self.page.locator("#inspector > section > .close").click()
+
     def show_tab(self, name: str) -> None:
         """Open a tab of the workspace without moving the pointer or the focus."""
         self.page.locator(f"[data-tab={name}]").dispatch_event("click")
