@@ -76,7 +76,7 @@ export function clocksCard(store, now, folds = false) {
 /** Draw the clocks of an ongoing fault without their card, or return null. */
 export function ongoingClocks(store, now) {
   const fault = store.clocks;
-  return fault?.over_at === null ? h("dl", null, machineClock(store, fault, now), beliefClock(store, fault, now), usersClock(store, fault, now)) : null;
+  return fault?.over_at === null ? h("dl", null, machineClock(store, fault, now, fault.machine), beliefClock(store, fault, now), usersClock(store, fault, now)) : null;
 }
 
 /** Return in one line what users paid. */
@@ -112,19 +112,19 @@ function one(term, name, value, detail, tone, share, more) {
         h("u", { style: `width:${Math.round(Math.min(1, share) * 100)}%` }))));
 }
 
-function machineClock(store, fault, now) {
+function machineClock(store, fault, now, label = t("Machine")) {
   const machine = store.table("machine")[fault.machine];
-  if (!machine) return one("machine-clock", t("Machine"), t("removed"), "", "bad");
+  if (!machine) return one("machine-clock", label, t("removed"), "", "bad");
   const since = span(between(Math.max(machine.since, 0), now));
-  if (machine.power === "off") return one("machine-clock", t("Machine"), t("off for {span}", { span: span(between(fault.fault_at, now)) }), "", "bad");
-  if (machine.cut) return one("machine-clock", t("Machine"), t("cut off for {span}", { span: span(between(fault.fault_at, now)) }), t("It’s running, but the cluster can’t reach it."), "bad");
+  if (machine.power === "off") return one("machine-clock", label, t("off for {span}", { span: span(between(fault.fault_at, now)) }), "", "bad");
+  if (machine.cut) return one("machine-clock", label, t("cut off for {span}", { span: span(between(fault.fault_at, now)) }), t("It’s running, but the cluster can’t reach it."), "bad");
   const process = silencedBy(machine);
-  if (process) return one("machine-clock", t("Machine"), t("{process} stopped for {span}", { process, span: span(between(fault.fault_at, now)) }), t("The machine and its pods are still running, but nothing is managing the pods."), "bad");
-  if (machine.power === "booting") return one("machine-clock", t("Machine"), t("starting for {span}", { span: since }), "", "warn");
+  if (process) return one("machine-clock", label, t("{process} stopped for {span}", { process, span: span(between(fault.fault_at, now)) }), t("The machine and its pods are still running, but nothing is managing the pods."), "bad");
+  if (machine.power === "booting") return one("machine-clock", label, t("starting for {span}", { span: since }), "", "warn");
   const back = { span: span(between(fault.back_at ?? machine.since, now)) };
   const word = fault.process ? t("{process} restarted {span} ago", { ...back, process: fault.process })
     : machine.since > fault.fault_at ? t("back on for {span}", back) : t("reconnected {span} ago", back);
-  return one("machine-clock", t("Machine"), word, "", "good");
+  return one("machine-clock", label, word, "", "good");
 }
 
 function beliefClock(store, fault, now) {
