@@ -73,12 +73,13 @@ def test_a_pod_that_fails_has_a_letter_and_a_row_of_its_own(large: Lab) -> None:
 def test_pods_keep_serving_without_a_quorum(large: Lab) -> None:
     folder = FrameFolder(large)
     node = next(name for name, tile in folder.snapshot()["tile"].items() if tile["pods"])
-    typed(large, f"cut {node}")
-    large.advance(large.now + 10 * SECOND)
+    large.submit(commands.parse({"do": "cut", "a": node, "b": "*"}), "cut", "me")
+    large.advance(large.now + SECOND)
     folder.delta()
     assert "o" in folder.snapshot()["tile"][node]["pods"]
 
-    typed(large, "power-off cp-1; power-off cp-2")
+    for name in ("cp-1", "cp-2"):
+        large.submit(commands.parse({"do": "power-off", "node": name}), name, "me")
     large.advance(large.now + MINUTE)
     folder.delta()
 

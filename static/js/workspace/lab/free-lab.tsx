@@ -48,7 +48,7 @@ export function FreeLab({ session, buttons }: { session: LabSession; buttons?: C
 }
 
 /** The story is long, and most redraws leave it alone. An open explanation may change at any time. */
-function Story({ session: { lab: { store }, actions } }: { session: LabSession }): VNode {
+function Story({ session: { lab: { store }, actions } }: { session: LabSession }): ComponentChildren {
   return useMemo(() => story(store, actions), [store.table("story"), store.showSystem, store.mayEver, hasGlossary(), store.why && {}]);
 }
 
