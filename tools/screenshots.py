@@ -110,16 +110,12 @@ def capture_apps(page: Page) -> Image.Image:
 
 
 def capture_lesson(page: Page) -> Image.Image:
-    """Play lesson 7 up to its first prediction."""
+    """Fail lesson 7's challenge, and replay the outage."""
     page.goto("/lesson/a-node-dies")
-    page.locator("main form button").first.click()
-    column = page.locator("#column")
-    column.locator(".main:not(.off)").click()
-    column.locator(".phase.recall label:has([value=a])").click()
-    column.locator(".main:not(.off)").click()
-    expect(column.locator(".phase.recall input:enabled")).to_have_count(0)
-    column.locator(".main:not(.off)").click()
-    column.locator(".phase.predict label:has([value=b])").click()
+    page.locator("main [name=challenge]").click()
+    page.locator("[data-test]").click()
+    page.locator("[data-check=serving] button").click()
+    page.locator("#replay input").fill("10")
     return capture(page)
 
 

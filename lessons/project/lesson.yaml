@@ -1,5 +1,5 @@
 # The steps of the final project. The text is in en.md and ko.md, and docs/lessons.md explains the format.
-minutes: 15
+minutes: 20
 picture: own-shop
 lab: {scenario: default, adds: ./cluster.yaml}
 figures: [workers small shop]
@@ -7,13 +7,23 @@ earned: [pod, service, worker, deployment, image, registry]
 links:
   - concepts/containers/images
   - concepts/workloads/autoscaling/horizontal-pod-autoscale
+former: [empty, publish, deploy, expose, route, visit, night, again, morning]
 
 steps:
   - id: empty
+    retired_phases: [recall]
     recall: {first: true}
     say: {}
 
+  - id: your-turn
+    view: nodes
+    shows: [users, ingress, services, queue]
+    challenge: {speed: 4}
+    rule: {about: route/after}
+    simplified: {}
+
   - id: publish
+    retired: true
     do:
       control: terminal
       commands:
@@ -31,6 +41,7 @@ steps:
     after: {}
 
   - id: deploy
+    retired: true
     figures: [deployment shop]
     do:
       control: editor deployment.yaml
@@ -60,6 +71,7 @@ steps:
     after: {light: [pod/shop]}
 
   - id: expose
+    retired: true
     figures: [service shop labels ports]
     do:
       control: editor service.yaml
@@ -79,6 +91,7 @@ steps:
     after: {light: [service/shop]}
 
   - id: route
+    retired: true
     figures: [ingress http://shop.local/ shop plain ports]
     do:
       control: editor ingress.yaml
@@ -98,10 +111,12 @@ steps:
     after: {light: [ingress]}
 
   - id: visit
+    retired: true
     figures: [browser http://shop.local/]
     say: {}
 
   - id: night
+    retired: true
     figures: [workers small shop, report shop]
     say: {}
     run:
@@ -115,6 +130,7 @@ steps:
     after: {light: [report]}
 
   - id: again
+    retired: true
     start: night
     figures: [workers small shop, report shop goal]
     say: {light: [setup]}
@@ -150,6 +166,7 @@ steps:
     after: {light: [report]}
 
   - id: morning
+    retired: true
     figures: [browser http://shop.local/, workers small shop]
     run:
       acts: [power-on pool/workers, load 40/s http://shop.local/]

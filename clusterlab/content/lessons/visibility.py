@@ -66,7 +66,7 @@ class PictureCheck:
     def _check_reference(self, step: Step, phase: str, about: str) -> None:
         """Check that a rule or a review question refers to a picture that exists."""
         lesson = self.lesson
-        known = lesson.positions()
+        known = [*lesson.positions(), *(lesson.former or lesson).positions()]
         if phase == "recall":
             known = [
                 f"{name}/{at}"

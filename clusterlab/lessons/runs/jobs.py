@@ -17,7 +17,15 @@ from clusterlab.content.lessons.schema import Step
 from clusterlab.content.tasks.fresh_lab import open_fresh_lab
 from clusterlab.content.tasks.grader import grade, record_check
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import actions, challenge, job_queue, progress, run_labs, task_outcomes
+from clusterlab.lessons.runs import (
+    actions,
+    challenge,
+    job_queue,
+    progress,
+    project,
+    run_labs,
+    task_outcomes,
+)
 from clusterlab.runtime.labs import forks, recordings
 from simulation.scenarios.runner import TooMuchWork
 
@@ -61,7 +69,9 @@ def work(run_id: int, job_id: str) -> None:
 
 
 def _open(run: Run, lesson: Lesson, step: Step) -> Apply:
-    lab = open_fresh_lab(challenge.get_task(run, lesson))
+    task = challenge.get_task(run, lesson)
+    scenario = project.with_learner_files(run, lesson, task.scenario)
+    lab = open_fresh_lab(msgspec.structs.replace(task, scenario=scenario))
 
     def apply(run: Run) -> None:
         run_labs.switch_lab(run, forks.adopt_lab(lab))

@@ -37,12 +37,13 @@ def start_project(source: str = "", language: str = "en") -> Learner:
         person = Run.objects.get().person
         Run.objects.create(person=person, lesson=project.SOURCE_LESSON, files={"shop.py": source})
         learner.begin()
+    learner.act("next")
     return learner
 
 
 def finish(learner: Learner) -> None:
-    Run.objects.filter(lesson="project").update(step="morning", phase="simplified")
-    learner.act("next", at="morning/simplified")
+    for action in ("skip", "next", "next"):
+        learner.act(action)
 
 
 def test_the_project_follows_lesson_12_without_being_a_lesson() -> None:
