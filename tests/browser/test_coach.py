@@ -21,10 +21,15 @@ steps:
       near: {cart: 'deployment("cart").replicas == 5'}
       solution: [kubectl scale deployment pay --replicas=3]
   - id: expose
+    predict:
+      right: a
+      outcomes: {a: 'deployment("cart").replicas == 4', b: 'deployment("cart").replicas != 4'}
     do:
       control: editor till.yaml
       goal: object("Service", "till").spec.selector.app == "pay"
       solution: [kubectl expose deployment pay --name till --port 80]
+    see: {right: a}
+    after: {}
     rule: {}
 """
 TEXT = """# Mistakes
@@ -52,12 +57,24 @@ The carts are fine.
 
 ## expose
 Expose.
+### predict
+How many carts will there be?
+- a. Four
+- b. More
 ### do
 Point the Service `till` at `pay`.
 #### hints
-1. Look for the Apply button.
+1. Look for the **Apply** button.
 2. Check the selector.
 3. Do it: create the Service.
+### see
+How many carts are there?
+- a. Four
+- b. More
+#### wrong
+Count again.
+### after
+There are still four carts.
 ### rule
 **Read the feedback.**
 """
@@ -107,6 +124,8 @@ def test_feedback_follows_what_the_learner_does(learner: Learner) -> None:
     expect(column).to_contain_text("The carts are fine.")
     expect(coach).to_be_hidden()
     run("kubectl scale deploy pay --replicas=3")
+    column.locator("label:has([value=a])").click()
+    column.locator(".main button, button.main").first.click()
 
     editor = page.locator("#editor .cm-content")
     expect(editor).to_contain_text("till")
@@ -122,3 +141,12 @@ def test_feedback_follows_what_the_learner_does(learner: Learner) -> None:
     coach.get_by_role("button", name="What’s wrong?").click()
     expect(coach).to_contain_text("The Service selects app=payments")
     assert learner.visitor.axe_violations() == []
+    page.locator(".hint-button").click()
+    expect(column.locator(".clue")).to_contain_text("Check the selector.")
+
+    # The learner scaled `cart`, so the lesson's question and explanation no longer hold.
+    replace_text(editor, SERVICE.replace("___", "pay"))
+    page.locator("#editor .apply").click()
+    learner.wait_for_phase("after")
+    expect(column.get_by_text("There are still four carts.")).to_be_hidden()
+    expect(column.get_by_role("button", name="Try again")).to_be_visible()

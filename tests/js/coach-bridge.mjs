@@ -4,10 +4,13 @@ import { createInterface } from "node:readline";
 
 import { advise, lookupFor } from "../../static/js/pages/lesson/coach/advice.ts";
 import { completes } from "../../static/js/pages/lesson/coach/completion.ts";
+import { isDone, stepWords } from "../../static/js/pages/lesson/coach/hints.ts";
 
 const FUNCTIONS = {
   lookupFor,
   completes,
+  isDone,
+  stepWords,
   advise: (attempts, situation, tables, known) => advise(attempts, { ...situation, table: (name) => tables[name] ?? {} }, known),
 };
 

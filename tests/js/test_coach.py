@@ -1,10 +1,12 @@
 """A lesson's feedback on mistakes that no author predicted."""
 
+import re
 from collections.abc import Iterator
 from typing import Any
 
 import pytest
 
+from clusterlab.content.lessons.registry import course_lessons
 from clusterlab.content.lessons.subjects import names_in
 from simulation.kernel.units import SECOND
 from simulation.lab.genesis import Genesis
@@ -173,6 +175,7 @@ def test_a_docker_slip_is_explained(call: Call, lines: str, expected: str) -> No
         "kubectl get pods --as jun",
         "kubectl create deploy a --image=nginx --dry-run=client -o yaml",
         "kubctl get pods; kubectl get pods",
+        "kubectl create cm notes; kubectl delete cm notes",
         "k scale deploy/pay --replicas 3",
     ],
 )
@@ -231,3 +234,65 @@ def test_only_the_right_output_completes_a_task(
 ) -> None:
     task = {"model": model, "prints": prints, "offered": []}
     assert call("completes", type_line(new_lab(), line), task) is counts
+
+
+def misspellings(line: str) -> set[str]:
+    """Return a command with a typo in its program, and with one in its verb."""
+    first = re.split(r"\n|;|\||<<|>|\$\(", line)[0]
+    places = (r"^(\S)", r"^((?:kubectl|docker(?: -c \S+)?) \w)")
+    return {re.sub(place, r"\1q", first) for place in places} - {first}
+
+
+def test_a_misspelled_command_completes_no_task_of_any_lesson(call: Call) -> None:
+    """The prover shows that no goal is true from the start, so a goal needs a command that changes the lab."""
+    labs = {False: new_lab(), True: new_lab(SERVERS)}
+    tasks = [
+        step.do
+        for lesson in course_lessons().values()
+        for step in lesson.structure.steps
+        if step.do
+    ]
+
+    def state() -> list[Any]:
+        tables = [read_tables(lab) for lab in labs.values()]
+        return [
+            each.get(name)
+            for each in tables
+            for name in ("workload", "service", "ingress", "file", "container", "image")
+        ]
+
+    before = state()
+    for task in tasks:
+        model = task.terminal or task.solution[0]
+        assert misspellings(model)
+        for line in misspellings(model):
+            result = type_line(labs[model.startswith("docker")], line)
+            step = {"mode": "task", "text": "", "about": [], "solutions": [model]}
+
+            assert result["hasFailed"], line
+            assert not call(
+                "completes",
+                result,
+                {"model": model, "prints": task.prints, "offered": task.commands},
+            ), line
+            assert call("advise", [result], step, {}, {}), result
+    assert tasks
+    assert state() == before
+
+
+@pytest.mark.parametrize(
+    ("line", "is_done"),
+    [("k get svc", True), ("kubectl get pods", False), ("kubectl get svc nope", False)],
+)
+def test_a_hint_is_skipped_once_its_command_has_worked(
+    call: Call, line: str, is_done: bool
+) -> None:
+    hint = [["code", "kubectl get services"], ["text", " lists the names."]]
+    assert call("isDone", hint, [type_line(new_lab(), line)], "Apply") is is_done
+
+
+def test_completions_have_the_steps_names_and_flags_but_not_its_answer(call: Call) -> None:
+    step = {"text": "Create `menu`.", "solutions": ["kubectl create cm menu --from-literal=tea=3"]}
+
+    assert call("stepWords", "kubectl create cm ", step) == ["menu"]
+    assert call("stepWords", "kubectl create cm menu -", step) == ["--from-literal="]

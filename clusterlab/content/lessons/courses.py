@@ -32,3 +32,13 @@ def lessons_of(course: int) -> list[Lesson]:
 def last_number(course: int) -> int:
     """Return the number of a course's last lesson, or 0 if it has none."""
     return max((each.number for each in lessons_of(course)), default=0)
+
+
+def taught_terms(lesson: Lesson) -> list[str] | None:
+    """Return the glossary terms of a numbered lesson and of those before it, or None for any other lesson."""
+    if not (lesson.course and lesson.number):
+        return None
+    so_far = [
+        each for each in registry.course_lessons().values() if 0 < each.number <= lesson.number
+    ]
+    return sorted({term for each in so_far for term in each.structure.earned})

@@ -43,6 +43,7 @@ def serialize_lesson(lesson: Lesson, language: str) -> dict[str, Any]:
         "only": lesson.only_in,
         "number": lesson.number,
         "of": courses.last_number(lesson.course),
+        "taught": courses.taught_terms(lesson),
         "title": words.title,
         "minutes": structure.minutes,
         "next": _next(lesson, language),
@@ -212,7 +213,7 @@ def _times(step: Step) -> dict[str, Any]:
 def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
     """Return a run's state, with only what the learner may see at its position."""
     steps = [step.id for step in progress.counted_steps(run, lesson)]
-    link = run.link
+    link, here = run.link, lesson.structure.step(run.step)
     return {
         "url": f"/lesson/{lesson.name}/act",
         "lesson": lesson.name,
@@ -229,6 +230,7 @@ def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
         "values": run.values,
         "outcomes": run.outcomes,
         "ways": run.ways,
+        "differed": here is not None and progress.went_differently(run, lesson, here),
         "marks": run.marks,
         "begun": run_labs.phase_started_at(run) if run.phase == "run" else None,
         # The lab begins a moment after that: the page need not wait for it.

@@ -109,8 +109,19 @@ def _is_there(run: Run, lesson: Lesson, step: Step, phase: str) -> bool:
         return missed_questions.get_question(run) is not None
     if phase == "see":
         # Where another way led here, what was to be seen did not happen.
-        return step.id not in run.ways and bool(right_observation(run, step))
+        is_fixed = bool(step.see and step.see.right)
+        is_void = step.id in run.ways or (is_fixed and went_differently(run, lesson, step))
+        return not is_void and bool(right_observation(run, step))
     return phase != "debrief" or bool(debrief_predictions(run, lesson, step))
+
+
+def went_differently(run: Run, lesson: Lesson, step: Step) -> bool:
+    """Return whether a step had another ending, or decided a prediction otherwise than the lesson teaches."""
+    return step.id in run.ways or any(
+        run.outcomes.get(each.id, each.predict.right) != each.predict.right
+        for each in lesson.structure.steps
+        if each.predict and (each.predict.decided or each.id) == step.id
+    )
 
 
 def has_to_wait(run: Run, lesson: Lesson) -> bool:

@@ -11,6 +11,7 @@ import { explained } from "../panels/terms.js";
 import { autoscalerVerdict } from "./node-autoscaler.tsx";
 import { breakable, kv, tiles } from "./parts.js";
 import { power, powerWord } from "./power.js";
+import { topic } from "./topics.tsx";
 
 /** Longer than etcd's election timeout, so a leader with such a disk loses its leadership. */
 const SLOW_FSYNC_MS = 3000;
@@ -36,29 +37,32 @@ export function node(store, actions, name, now) {
         command: `${cut ? "heal" : "cut"} ${name}`, body: { do: cut ? "heal" : "cut", a: name, b: "" },
       })),
     outcome(store, `power ${name}`), outcome(store, place),
-    row && maintenance(store, actions, name, row),
+    row && topic("cordon drain uncordon", maintenance(store, actions, name, row)),
     autoscalerVerdict(store, name),
-    machine && cables(store, actions, name),
-    machine && member && memberActs(store, actions, name, member),
-    machine && processes(store, actions, name, machine, cp),
+    machine && topic("cut heal", cables(store, actions, name)),
+    machine && member && topic("slow-disk", memberActs(store, actions, name, member)),
+    machine && topic("kill-process start-process", processes(store, actions, name, machine, cp)),
     kv(
       machine && [t("Machine"), `${powerWord(machine)}${machine.power === "on" ? "" : ` · ${span(between(machine.since, now))}`}`, "machine-clock"],
       row && [t("Cluster’s view"), h("span", { class: row.ready === "True" ? "" : "bad" }, readyWord(row), typeof row.heartbeat === "number" && ` · ${silence(row, now)}`), "belief-clock"],
-      member && [t("etcd"), `${roleWord(member.role)} · ${t("term")} ${member.term}`, "etcd"],
-      member && [t("Log"), t("last index {n}, committed through {commit}", { n: member.last, commit: member.commit }), "log"],
-      member && [t("Voted for"), member.vote ? t("{name} in term {term}", { name: member.vote, term: member.term }) : t("no one in term {term}", { term: member.term }), "vote"],
-      member && [t("Current leader"), member.leader || t("unknown"), "role-leader"],
+    ),
+    member && topic("quorum", kv([t("Current leader"), member.leader || t("unknown"), "role-leader"], [t("Quorum"), quorumSentence(store), "quorum"])),
+    member && topic("election-timer", kv(
+      [t("etcd"), `${roleWord(member.role)} · ${t("term")} ${member.term}`, "etcd"],
+      [t("Log"), t("last index {n}, committed through {commit}", { n: member.last, commit: member.commit }), "log"],
+      [t("Voted for"), member.vote ? t("{name} in term {term}", { name: member.vote, term: member.term }) : t("no one in term {term}", { term: member.term }), "vote"],
       member?.timer && [t("Starts election after"), !member.leader
         ? t("{n} ms, unless it hears from a leader", { n: Math.max(0, Math.round(member.timer.from + member.timer.timeout - now)) })
         : t("{n} ms without a heartbeat", { n: member.timer.timeout }), "election-timer"],
-      member && [t("Quorum"), quorumSentence(store), "quorum"],
+    )),
+    topic("millicores autoscaler", kv(
       row && [t("Requested"), `${row.requested_cpu}m / ${row.allocatable_cpu}m CPU · ${quantity(row.requested_memory)}`, "requested"],
       // A large lab tells it of the machine that is looked into, a moment later.
       machine && [t("Used"), machine.used_cpu === undefined ? "…" : `${machine.used_cpu}m / ${machine.cpu}m CPU · ${quantity(machine.used_memory)}`, "used"],
       row && [t("Scheduling"), row.unschedulable ? t("Cordoned: it accepts no new pods") : t("Not cordoned"), "cordon"],
       row && [t("Version"), row.version],
-    ),
-    row && taintsAndLabels(store, row),
+    )),
+    row && topic("toleration node-selector", taintsAndLabels(store, row)),
     pods.length > 0 && h("div", { class: "tiles" }, tiles(store, actions, pods)),
     !cp && machine && returned(machine, row, pods) && h("p", { class: "explain" },
       explained(t("This node is empty. Kubernetes never moves running pods, so only new pods can be scheduled here."))),

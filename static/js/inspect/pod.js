@@ -17,6 +17,7 @@ import { placement } from "./placement.js";
 import { podBox, startupSteps } from "./podbox.js";
 import { explainPod } from "./podstate.js";
 import { notScheduled } from "./queue.js";
+import { topic } from "./topics.tsx";
 
 /** With more containers than this, the explanation goes above the box so that it stays in view. */
 const CONTAINERS_ABOVE_MAX = 3;
@@ -34,12 +35,12 @@ export function pod(store, actions, key, now) {
   return [
     // The buttons stay with the header, above anything that changes height, so they never move under the pointer.
     [header(store, key, row, inside), podButtons(store, actions, key, inside), outcome(store, `pod ${key}`)],
-    inside && startupSteps(inside),
+    inside && topic("init-container", startupSteps(inside)),
     inside?.containers.length > CONTAINERS_ABOVE_MAX ? [explanation, box] : [box, explanation],
-    callList(store, actions),
+    topic("label", callList(store, actions)),
     inside?.containers.some(isRunning) && h("div", { class: "pod-buttons", key: "trace" },
       h("button", { type: "button", class: "pill", onclick: () => actions.trace({ from: key }) }, t("Send a request from this pod"))),
-    (store.detail || store.isPast || store.detailRefused) && [placed && placement(store, key, placed), facts(store, actions, row, inside, now)],
+    (store.detail || store.isPast || store.detailRefused) && [placed && topic("node-selector", placement(store, key, placed)), facts(store, actions, row, inside, now)],
   ];
 }
 

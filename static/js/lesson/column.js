@@ -52,7 +52,17 @@ function ahead() {
 function spoken(page) {
   const { told, step, phase } = page.run;
   const leadsToReview = told.phase === "say" && step.recall?.answers.length > 0 && !step.recall.first;
-  return [paragraphs(page, phase.text), page.isExperimenting ? h(CoachCard, { player: page }) : reopenButton(page), goOn(page, leadsToReview ? t("Continue to a quick review") : undefined)];
+  return [told.phase === "after" && told.differed ? usualOutcome(page) : paragraphs(page, phase.text), page.isExperimenting ? h(CoachCard, { player: page }) : reopenButton(page), goOn(page, leadsToReview ? t("Continue to a quick review") : undefined)];
+}
+
+/** The explanation describes a run that the learner didn't have, so it's folded away. */
+function usualOutcome(page) {
+  const { told, phase } = page.run;
+  return [
+    sentence(t("Try this step again to see what usually happens.")),
+    h("details", { class: "more" }, h("summary", null, t("Read about the usual result")), phase.text.map((text) => h("p", null, written(text, told.values, told.step)))),
+    h("button", { type: "button", class: "offer", onclick: () => page.act("back", { step: told.step }) }, t("Try again")),
+  ];
 }
 
 /** The lesson's rule, with its terms. In a lesson with two parts, it ends the first one, and the terms wait for the ending. */

@@ -16,6 +16,7 @@ import { pod } from "../inspect/pod.js";
 import { networkPolicy } from "../inspect/policy.js";
 import { queue } from "../inspect/queue.js";
 import { request } from "../inspect/request.js";
+import { foldUntaught, topic } from "../inspect/topics.tsx";
 import { why } from "../inspect/why.js";
 import { workload } from "../inspect/workload.js";
 import { describeCommand } from "../state/commands.js";
@@ -57,15 +58,17 @@ const PANELS = {
  * @param {boolean} [options.explains] whether to explain the object's problems
  * @param {boolean} [options.hasOverview] whether to draw the Machines panel when there's no object to show
  * @param {any} [options.extra] content for below an object's header
+ * @param {string[] | null} [options.taught] the terms that a learner knows. Other topics are folded away.
  */
-export function inspector(store, actions, now, { explains = true, hasOverview = true, extra } = {}) {
+export function inspector(store, actions, now, { explains = true, hasOverview = true, extra, taught } = {}) {
   const { kind, key } = store.selection ?? {};
   const draw = kind && (PANELS[kind] ?? object);
   const content = draw?.(store, actions, key, now);
   if (!content) return hasOverview ? overview(store, actions, now, kind ? key : "") : null;
+  const sections = isApiObject(kind) ? withCommonSections(store, actions, now, content, extra, explains) : content;
   return h("section", { class: "inspector", "aria-label": t("Inspector") },
     h("button", { class: "close", "aria-label": t("Close"), onclick: () => actions.select(null) }, "×"),
-    isApiObject(kind) ? withCommonSections(store, actions, now, content, extra, explains) : content);
+    taught ? foldUntaught(sections, taught) : sections);
 }
 
 /** Add the sections that every Kubernetes object has. */
@@ -74,14 +77,14 @@ function withCommonSections(store, actions, now, [header, ...body], extra, expla
   const diagnoses = h("div", { class: "diagnoses", key: "diagnoses" }, explains && selectionProblems(store, actions, now));
   // The object doesn't exist, such as a ConfigMap that a pod refers to.
   if (store.detailRefused) return [header, [[diagnoses], body]];
-  const reasons = [diagnoses, origin(store, actions), why(store, actions)];
+  const reasons = [diagnoses, topic("controller", origin(store, actions)), why(store, actions)];
   return [
     header,
     extra,
     // A node's buttons come first, so that they stay in place while it fails and recovers.
     kind === "Node" ? [body, reasons] : [reasons, body],
-    manifest(store, actions),
+    topic("manifest rollout", manifest(store, actions)),
     seeWithKubectl(actions, describeCommand(kind, key)),
-    events(store),
+    topic("event", events(store)),
   ];
 }

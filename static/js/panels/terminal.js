@@ -23,6 +23,7 @@ export class Terminal {
   /**
    * @param {HTMLElement} place
    * @param {{ask: Function, order: Function, table: Function, files: import("../workspace/editor/files.ts").LabFiles,
+   *   suggest?: (line: string) => string[],
    *   mayCommand: boolean, isPaused?: () => boolean, play?: Function, ran?: (line: string, hasFailed: boolean, output: {stdout: string, stderr: string}) => void,
    *   listener?: {typed: Function, printed: Function, ended: Function, cleared: Function}}} lab
    */
@@ -228,7 +229,11 @@ export class Terminal {
 
   completions() {
     const { lab: { table, files }, line, faults, kinds } = this;
-    return complete(line.text.slice(0, line.at), { table, files: files.text && !files.target.object ? [files.target.name] : [], faults, kinds });
+    const typed = line.text.slice(0, line.at);
+    const { from, options } = complete(typed, { table, files: files.text && !files.target.object ? [files.target.name] : [], faults, kinds });
+    // A bare `web` beside `web-5dd68-x2x7q` would stop Tab from completing the pod's name.
+    const more = (this.lab.suggest?.(typed) ?? []).filter((word) => !options.some((each) => each.startsWith(word)));
+    return { from, options: [...options, ...new Set(more)] };
   }
 
   /** Replace the word before the cursor with one of its completions. */

@@ -33,6 +33,8 @@ interface Hooks {
   loaded?(screen: unknown): void;
   ran?(line: string, hasFailed: boolean, output: { stdout: string; stderr: string }): void;
   sent?(line: string, text: string, outcome: { lines: { stream: string; text: string }[]; status: number }): void;
+  /** Return more completions for the end of a line. */
+  suggest?(line: string): string[];
   saved?(name: string, text: string): void;
   stored?(name: string, text: string): void;
 }

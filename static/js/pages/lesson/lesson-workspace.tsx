@@ -78,6 +78,7 @@ function Instructions({ player }: { player: Player }): VNode {
       <section
         id="column" ref={text} class={`${styles.text} ${run.told.answered ? "answered" : ""}`} lang={run.lesson.only || undefined} tabIndex={0}
         aria-label={t("Instructions")} aria-busy={Boolean(run.asking || run.told.job)} data-at={run.told.at} data-scrolls
+        data-types={(player.isDoing && !player.dock.offered) || undefined}
       >
         {column(player)}
       </section>

@@ -35,6 +35,8 @@ export interface Lesson {
   of: number;
   /** The lesson's language, if it has only one. */
   only: string;
+  /** The glossary terms of the course so far, or null outside a course. */
+  taught: string[] | null;
   steps: { id: string; do?: { control?: string }; rule?: { next: unknown[] } }[];
 }
 
@@ -179,7 +181,8 @@ export class Player {
     reveal(document.querySelector("#column .main"));
   }
 
-  showHint(n: number): void {
+  showHint(from: number): void {
+    const n = this.coach.nextHint(from);
     this.hint = n;
     if (this.isPhone) this.lab.store.select(null);
     // The server would run the last hint, so it only hears of that one when the learner asks for it.

@@ -45,7 +45,9 @@ export class LessonSelection {
     const { lab, lab: { store }, run, dock, mayChange, mayInspect } = this.player;
     if (!store.selection || !mayInspect || this.hasMenu) return null;
     const actions = objectActions(lab, dock, this.select);
-    const options = { hasOverview: false, explains: run.explains, extra: mayChange && ownerScaler(store, store.selection, actions) };
+    // Whatever the step's own solutions use stays in view.
+    const taught = run.lesson.taught && [...run.lesson.taught, ...run.phase.about ?? []];
+    const options = { taught, hasOverview: false, explains: run.explains, extra: mayChange && ownerScaler(store, store.selection, actions) };
     const content = inspector(store, actions, store.now(), options);
     // The object no longer exists.
     if (!content) this.select(null);

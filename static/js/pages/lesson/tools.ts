@@ -51,6 +51,7 @@ export class LessonTools extends Tools {
       drawFile(change);
       player.coach.noteFile(this.files.text, change !== "status");
     };
+    host.suggest = (line) => player.coach.completions(line);
     host.saved = (name, text) => this.#noteSubmission(name, text);
     host.order = async (command) => {
       player.watching.close();

@@ -2,7 +2,7 @@
 
 import { because, t } from "../../../words.js";
 import { type Result, parse } from "./command.ts";
-import { SETTLE_MS, isChange, noEffect, unfinished, wrongChange, wrongOutput } from "./detours.ts";
+import { SETTLE_MS, isChange, isCleanup, noEffect, unfinished, wrongChange, wrongOutput } from "./detours.ts";
 import { DOCKER_ERRORS } from "./docker-errors.ts";
 import { KUBECTL_ERRORS, NOT_FOUND, UNKNOWN_FIELD, explainCommand } from "./kubectl-errors.ts";
 import { type Failure, lookAt } from "./rule.ts";
@@ -39,11 +39,9 @@ export function advise(attempts: Attempt[], situation: Situation, known: Record<
   const change = changes.at(-1);
   if (!change) return undefined;
   const isRight = change.isOffered || situation.mode === "experiment" || (!change.file && situation.solutions.includes(change.line));
-  // Changing the same thing again may be the learner's way of undoing it.
-  const isRepeat = changes.slice(0, -1).some((each) => changesOf(each).some(({ name }) => name === changesOf(change)[0]?.name));
   const problem = newProblem(changes, situation, known);
-  if (isRight) return problem;
-  const wrong = wrongChange(change, isRepeat);
+  if (isRight || isCleanup(change, changes.slice(0, -1))) return problem;
+  const wrong = wrongChange(change);
   return (problem?.cause && change.file ? problem : wrong) ?? problem ?? unfinished(change);
 }
 

@@ -7,6 +7,7 @@ import { t } from "../../../words.js";
 import type { Player } from "../player.ts";
 import type * as Advice from "./advice.ts";
 import { type Result, buttonLine, parse } from "./command.ts";
+import { isDone, stepWords } from "./hints.ts";
 import type { Attempt, Feedback, Row, Situation } from "./situation.ts";
 
 /** After this long without typing, an edit looks finished. */
@@ -68,7 +69,18 @@ export class Coach {
     // `lab.ask` would count the lookup as one of the learner's commands.
     const answer = line ? await lab.requests.send({ ask: "line", line })[1].catch(() => null) : null;
     if (attempts.push({ ...result, file, isOffered, lookup: answer?.stdout }) > ATTEMPTS_MAX) attempts.shift();
+    if (this.nextHint(player.hint) !== player.hint) player.hint = 0;
     player.changed();
+  }
+
+  /** Return the number of the first hint from `n` on that still has something to say. */
+  nextHint(n: number): number {
+    const { hints = [] } = this.player.run.phase;
+    return n > 0 && n < hints.length && isDone(hints[n - 1], this.attempts, t("Apply")) ? this.nextHint(n + 1) : n;
+  }
+
+  completions(line: string): string[] {
+    return this.isActive ? stepWords(line, this.#situation()) : [];
   }
 
   /** Call this before each draw. */

@@ -11,6 +11,7 @@ import { type Feedback, changesOf, codeWords, lastPart, listedObjects, namespace
 export const SETTLE_MS = 1_200;
 const UNFINISHED_MS = 5_000;
 const FAULTS = /^(power-off|shut-down|reboot|cut|kill-container|kill-process)$/;
+const REPAIRS = /^(power-on|heal|start-process)$/;
 
 const mentions = (text: string, name: string) => wordsOf(text).some((word) => word === name || word.split(/[/:.]/).includes(name));
 const actionOf = ({ program, verb }: Command) => verb || program;
@@ -22,7 +23,13 @@ function targetsOf(done: Failure): string[] {
 }
 
 export const isChange = (done: Failure): boolean => changesOf(done).length > 0
-  || (!done.hasFailed && (targetsOf(done).length > 0 || (done.program === "docker" && /^(run|build|tag|push)$/.test(done.verb))));
+  || (!done.hasFailed && (targetsOf(done).length > 0 || REPAIRS.test(done.program) || (done.program === "docker" && /^(run|build|tag|push)$/.test(done.verb))));
+
+/** Return whether the learner is taking back one of their own changes. */
+export function isCleanup(done: Failure, earlier: Failure[]): boolean {
+  const isOwn = earlier.some((each) => changesOf(each).some(({ name }) => targetsOf(done).includes(name)) || targetsOf(done).includes(each.flags.name));
+  return REPAIRS.test(done.program) || (isOwn && /^(delete|rm|stop|rollout undo|uncordon)$/.test(done.verb));
+}
 
 export function noEffect({ stdout, file, ...done }: Failure): Feedback | undefined {
   const [report] = stdout.match(/^\S+\/\S+ (unchanged|.*\(no change\)|already \w+|not labeled|skipped rollback|.*dry run\))/m) ?? [];
@@ -62,10 +69,11 @@ const differs = (typed: string, wanted: string): Feedback => ({ symptom: t("You 
 function miscopied(done: Failure): Feedback | undefined {
   const used = done.file ? [] : wordsOf(done.line);
   const missing = codeWords(done.text).filter((word) => !used.includes(word));
-  for (const word of wordsOf(typedText(done))) {
-    const isKnown = word.length < 3 || /\d/.test(word) || done.about.includes(word) || mentions(done.text, word) || kindOf(word) === done.kind;
+  // The cluster has accepted the fields and the flags, so only values can be wrong.
+  for (const word of wordsOf(typedText(done).replace(/\w+"?:(?=[\s"{[]|$)|\s--?[\w-]+/g, " "))) {
+    const isKnown = word.length < 3 || /\d/.test(word) || done.about.includes(word) || mentions(done.text, word) || kindOf(word) === done.kind || done.verb.includes(word);
     const wanted = !isKnown && closest(word, missing);
-    if (wanted) return differs(word, wanted);
+    if (wanted && kindOf(wanted) !== kindOf(word)) return differs(word, wanted);
   }
   return undefined;
 }
@@ -105,8 +113,8 @@ function wrongAction(done: Failure): Feedback | undefined {
   return effect ? { symptom: `${effect} ${t("Compare that with what this step asks for.")}` } : undefined;
 }
 
-export function wrongChange(done: Failure, isRepeat = false): Feedback | undefined {
-  const found = (isRepeat ? undefined : wrongObject(done)) ?? wrongNamespace(done) ?? wrongValue(done) ?? miscopied(done) ?? wrongAction(done);
+export function wrongChange(done: Failure): Feedback | undefined {
+  const found = wrongObject(done) ?? wrongNamespace(done) ?? wrongValue(done) ?? miscopied(done) ?? wrongAction(done);
   return found && { ...found, offersUndo: true, delayMs: SETTLE_MS };
 }
 

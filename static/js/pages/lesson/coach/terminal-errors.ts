@@ -80,7 +80,7 @@ export const TERMINAL_ERRORS: Rule[] = [
   }],
   [/Could not resolve host: (\S+)/, unreachable],
   [/curl: \((?:7|28)\)/, wrongPort],
-  [/unexpected EOF|[Uu]nterminated quot/, () => ({ symptom: t("A quote or a bracket in the command isn’t closed.") })],
+  [/unexpected (?:EOF|end of file)|[Uu]nterminated quot/, () => ({ symptom: t("A quote or a bracket in the command isn’t closed.") })],
 ];
 
 export function invalid(value: string, field: string): string {
