@@ -55,6 +55,8 @@ steps:
   - id: friday
     start: first
     retired_phases: [say]
+    # Cue sheets power off the control plane in this picture.
+    figures: [control-plane small, traffic plain, workers]
     say: {light: [worker-3]}
     recall: {right: a, about: nobody-left-to-decide/off/predict}
 
