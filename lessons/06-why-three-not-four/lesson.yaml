@@ -77,7 +77,7 @@ steps:
       near:
         booting: *booting
         enough: 'writes() && deployment("web").replicas < 7'
-      solution: [power-on zone/a, power-on zone/b, wait 60s, &scale kubectl scale deployment web --replicas=7]
+      solution: [power-on zone/a, power-on zone/b, wait 30s, &scale kubectl scale deployment web --replicas=7]
       also:
         - [power-on cp-4, wait 60s, *scale]
       half:

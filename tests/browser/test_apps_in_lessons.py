@@ -13,29 +13,28 @@ SMALLEST_TEXT_PX = """apps => Math.min(...[...apps.querySelectorAll("*")]
   .map((each) => parseFloat(getComputedStyle(each).fontSize) * (each.getScreenCTM?.().a ?? 1)))"""
 
 
-@pytest.mark.parametrize(
-    ("screen", "controls"), [({}, "#control"), (PHONE, ".thumb")], ids=["desktop", "phone"]
-)
+@pytest.mark.parametrize("screen", [{}, PHONE], ids=["desktop", "phone"])
 def test_a_lesson_step_shows_a_deployment_with_a_working_control(
-    visit: Visit, screen: dict, controls: str
+    visit: Visit, screen: dict
 ) -> None:
     learner = Learner(visit(bypass_csp=True, **screen), "you-only-say-how-many")
-    page = learner.page
-    learner.pass_opening("b")
-    learner.answer("predict", "c")
-    figure = page.locator(".figure-deployment")
-    expect(figure.locator("[data-kind=Pod].lit")).to_have_count(1)
-    doomed = figure.locator("[data-kind=Pod].lit").get_attribute("data-key") or ""
+    figure = learner.page.locator(".figure-deployment")
+    pods = figure.locator("[data-kind=Pod]")
+    expect(pods).to_have_count(4)
     assert learner.visitor.axe_violations() == []
-    page.locator(f"{controls} [data-do=delete-pod]").click()
-    learner.fast_forward("fewer")
 
-    learner.wait_for_phase("see")
-    expect(figure.locator(".removed small")).to_have_text(doomed[-5:])
-    expect(figure.locator("[data-kind=Pod]")).to_have_count(4)
+    for key in [pod.get_attribute("data-key") for pod in pods.all()[:3]]:
+        figure.locator(f'[data-key="{key}"]').click()
+        expect(figure.locator(f'[data-key="{key}"]')).to_have_count(0)
+
+    learner.wait_for_phase("after")
+    expect(pods).to_have_count(4)
     expect(figure.locator(".loop")).to_be_hidden()
-    learner.answer("see", "b")
-    expect(figure.get_by_text("counted 3")).to_be_visible()
+    learner.continue_button.click()
+    learner.page.locator("[data-control=replicas] input").fill("3")
+    learner.wait_for_phase("after")
+    expect(figure.locator(".loop")).to_contain_text("wants 3")
+    expect(figure.locator(".removed")).to_have_count(1)
 
 
 def test_an_incident_is_explained_only_after_a_hint(visit: Visit) -> None:

@@ -40,3 +40,19 @@ def test_a_challenge_is_failed_watched_and_passed(visit: Visit) -> None:
     expect(page.locator("#column")).to_contain_text("Lesson 7 complete")
     page.goto(visitor.site.url)
     expect(link).to_contain_text("Passed without hints")
+
+
+def test_a_node_is_dragged_to_another_building_in_the_picture(visit: Visit) -> None:
+    visitor = visit()
+    page = visitor.page
+    page.goto(visitor.site.url)
+    page.locator(".path li", has_text="Why three, not four").get_by_role("button").click()
+    first, second = (page.locator(f"#diagram [data-place={name}]") for name in "ab")
+
+    first.get_by_role("button", name="cp-1").drag_to(second)
+
+    expect(second).to_contain_text("cp-1")
+    expect(page.locator("#step-controls [data-place]")).to_have_count(0)
+    page.get_by_role("button", name="Test my solution").click()
+    page.locator("[data-check=building-b]").get_by_role("button", name="Watch").click()
+    expect(second.locator("[data-node=cp-1]")).to_have_attribute("data-look", "off")

@@ -83,38 +83,29 @@ def test_a_lesson_can_be_played_by_touch(visit: Visit) -> None:
     learner = Learner(visit("en", scheme="dark", bypass_csp=True, **PHONE), "why-three-not-four")
     page, column = learner.page, learner.column
 
-    def power_off(node: str) -> None:
-        column.get_by_role("button", name=f"Power off {node}").tap()
-        learner.wait_for_server()
-
-    learner.wait_for_phase("recall")
-    expect(page.locator(".review-origin")).to_contain_text("Review of lesson 5")
-    expect(page.locator("#place > .cluster-viewport")).to_be_hidden()
-    learner.tap_answer("b", ".main")
-    learner.tap_continue()
-    learner.wait_for_phase("say")
-    learner.tap_continue()
-    learner.wait_for_phase("predict")
-    learner.tap_answer("c")
     learner.wait_for_phase("do")
+    for node in ("cp-3", "cp-4"):
+        page.get_by_role("button", name=f"Power off {node}").tap()
+    expect(column).to_have_attribute("data-at", "revive/do")
     # The second tap of a double tap lands on the new step's buttons, and must do nothing.
     page.get_by_role("button", name="Hint", exact=True).dispatch_event("click", {"detail": 2})
     page.get_by_role("button", name="Hint", exact=True).tap()
     expect(column).to_contain_text("Hint 1 of 3")
     assert learner.visitor.axe_violations() == []
-    power_off("cp-3")
-    learner.fast_forward("first-plug")
-    learner.wait_for_phase("say")
-    learner.tap_continue()
-    learner.fast_forward("seventh")
-    learner.wait_for_phase("after")
-    learner.tap_continue()
-    learner.wait_for_phase("do")
-    page.get_by_role("button", name="Hint", exact=True).tap()
     for name in ("Next hint", "Next hint", "Do it"):
         column.get_by_role("button", name=name).tap()
-    learner.fast_forward("second-plug")
-    learner.wait_for_phase("see")
+    learner.wait_for_phase("after")
+    learner.tap_continue()
+    learner.wait_for_phase("recall")
+    expect(page.locator(".review-origin")).to_contain_text("Review of lesson 5")
+    expect(page.locator("#place > .cluster-viewport")).to_be_hidden()
+    learner.tap_answer("b", ".main")
+    learner.tap_continue()
+    learner.wait_for_phase("predict")
+    learner.tap_answer("c")
+    page.get_by_role("switch", name="Cable").tap()
+    learner.fast_forward("cable")
+    learner.wait_for_phase("after")
 
 
 def test_a_lesson_survives_a_reload_and_killed_servers(visit: Visit, site: Site) -> None:

@@ -1,7 +1,8 @@
 """`control-plane [OPTION…] [APP…]`: the control plane's nodes, and whether it accepts changes.
 
 - `small`: one slim card, for steps about something else.
-- `paths`: customers' requests and kubectl's changes, side by side. Put `workers` in the next row.
+- `paths`: the workers, with customers' requests arriving from above and kubectl's changes from below.
+- `kubelets`: each worker's kubelet, with `paths`, while explanations are shown.
 - `api`: the API server, with `small` or `paths`.
 - `taints`: each node's free CPU, its taints and the pods on it.
 - `count`: how many nodes can vote, against the quorum.
@@ -13,7 +14,7 @@
 
 Naming a node that doesn't exist yet, such as `cp-5`, keeps a place for it in the large card.
 
-Any other word names an app. The figure shows its Service's traffic and, without `paths`, its pods. The quorum
+Any other word names an app. The figure shows its Service's traffic and its pods. The quorum
 is only marked when explanations are shown.
 """
 
@@ -27,6 +28,7 @@ OPTIONS = (
     "small",
     "paths",
     "api",
+    "kubelets",
     "taints",
     "count",
     "votes",
@@ -41,13 +43,13 @@ NODE = re.compile(r"cp-\d+")
 def _shows(tables: Tables, words: Sequence[str]) -> Iterator[str]:
     yield from ("control-plane", *machine_names(tables, "control-plane"))
     if "paths" in words:
-        yield "users"
+        yield from ("users", *machine_names(tables, "worker"))
+        if "kubelets" in words:
+            yield "kubelet"
     if "api" in words and {"small", "paths"} & set(words):
         yield "api-server"
     for app in (word for word in words if word not in OPTIONS and not NODE.fullmatch(word)):
-        yield f"service/{app}"
-        if "paths" not in words:
-            yield from (f"pod/{app}", "new-pods")
+        yield from (f"service/{app}", f"pod/{app}", "new-pods")
 
 
 FIGURE = Figure(_shows, options=OPTIONS, takes_names=True)

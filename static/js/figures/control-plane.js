@@ -5,12 +5,12 @@ import { quorumOf } from "../state/quorum.js";
 import { nodeCard, podBlock, sparePlace } from "../views/figures/objects.tsx";
 import { icon, named, podsOf, state, thing } from "../views/figures/parts.tsx";
 import { t } from "../words.js";
-import { appCard, paths } from "./control-plane-paths.js";
+import { paths, service } from "./control-plane-paths.tsx";
 import { ballotOf, buildingsOf, changeOf, connectedVoters, nodesOf, sitesOf } from "./control-plane-state.js";
 import { changeCard, sizes, tally } from "./control-plane-votes.js";
 import "../../css/figures/control-plane.css";
 
-const OPTIONS = ["small", "paths", "api", "taints", "count", "votes", "election", "buildings", "sites", "sizes"];
+const OPTIONS = ["small", "paths", "api", "kubelets", "taints", "count", "votes", "election", "buildings", "sites", "sizes"];
 const ICONS = {
   power: "M12 5v7M8 7.5a6 6 0 1 0 8 0",
   server: "M6 6.5h12v4.5H6zM6 13h12v4.5H6zM8.5 8.75h.1M8.5 15.25h.1",
@@ -22,10 +22,15 @@ export function draw(view, ...words) {
   const options = Object.fromEntries(OPTIONS.map((option) => [option, words.includes(option)]));
   const nodes = words.filter((word) => /^cp-\d+$/.test(word));
   const apps = words.filter((word) => !OPTIONS.includes(word) && !nodes.includes(word));
-  if (options.paths) return paths(view, apps, smallPlane(view, options));
+  if (options.paths) return paths(view, apps, smallPlane(view, options), options.kubelets);
   const plane = options.small ? smallPlane : options.buildings ? buildings : options.sites ? sites : largePlane;
   return [plane(view, options, nodes.filter((name) => !view.store.table("machine")[name])), options.sizes && sizes(view), apps.map((app) => appCard(view, app))];
 }
+
+/** Draw an app's traffic and its pods. */
+const appCard = (view, app) =>
+  h("div", { class: "card app-card", key: app }, service(view, app),
+    h("div", { class: "worker-list small" }, h("div", { class: "slots" }, podsOf(view, [app]).map((key) => podBlock(view, key, { size: "compact" })))));
 
 /** Draw whether some nodes accept changes. A figure that shows the leader also shows that changes wait for one. */
 function status(store, names, showsLeader) {
@@ -94,16 +99,16 @@ function buildings(view, options) {
   return named(view, ["control-plane"], { class: "campus" }, heading(view), first, second && [cable, second]);
 }
 
-/** A building is also a place where a drag control's items can be dropped. */
+/** While the nodes can be moved, the drag control's places are the buildings. */
 function sites(view) {
   const { store } = view;
   const [[, unplaced], ...placed] = sitesOf(store);
+  const control = view.actions?.dragControl?.();
+  const apart = control ? nodesOf(store).filter((name) => store.table("machine")[name].power !== "on") : unplaced;
   return planeCard(view, "large", false,
-    h("div", { class: "sites" }, placed.map(([site, names]) =>
-      h("div", { class: `card building ${names.length ? "" : "dashed"}`, "data-place": site },
-        h("b", null, t("Building {name}", { name: site.toUpperCase() })),
-        h("div", { class: "cp-nodes" }, names.map((name) => smallNode(view, name)))))),
-    unplaced.length > 0 && h("div", { class: "centered" }, unplaced.map((name) => smallNode(view, name))),
+    h("div", { class: "sites" }, control ?? h("div", null, placed.map(([site, names]) =>
+      h("div", { "data-place": site }, h("small", null, t("Building {name}", { name: site.toUpperCase() })), names.map((name) => smallNode(view, name)))))),
+    apart.length > 0 && h("div", { class: "centered" }, apart.map((name) => smallNode(view, name))),
     tally(view, t("Nodes that can vote"), connectedVoters(store, nodesOf(store))));
 }
 

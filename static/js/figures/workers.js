@@ -44,7 +44,7 @@ export function workerList(view, words, { hasQueue = true, onWorker = () => null
 }
 
 /** Draw a worker's kubelet. Restart counts are only reported through the control plane, so it goes by the lab's events. */
-function kubelet(view, node, shown) {
+export function kubelet(view, node, shown) {
   const { power, stopped } = view.store.table("machine")[node];
   const crashed = Object.values(view.store.table("story")).filter(({ reason }) => CRASHES.includes(reason.key)).map(({ subject }) => subject);
   const restarted = shown.filter((key) => crashed.includes(`Pod/${key}`)).map((key) => view.store.table("pod")[key])

@@ -1,7 +1,7 @@
 // The lesson's picture: a step's figures or view, with its highlights and its control.
 
 import { h, render } from "preact";
-import { powerButton } from "../pages/lesson/controls/control-panel.tsx";
+import { dragControl, powerButton } from "../pages/lesson/controls/control-panel.tsx";
 import { storage } from "../storage.js";
 import { isMany } from "../tiles/size.js";
 import { Tabs } from "../ui/tabs.tsx";
@@ -28,6 +28,7 @@ export class Stage {
     this.actions = {
       select: (...selected) => page.selection.select(...selected),
       powerButton: (name) => powerButton(page.controls, name),
+      dragControl: () => dragControl(page.controls),
       toggleSystem() {
         page.lab.store.showSystem = !page.lab.store.showSystem;
         changed();

@@ -10,7 +10,7 @@ pytestmark = pytest.mark.slow
 
 
 def test_the_recovery_ends_although_a_control_plane_node_stays_off() -> None:
-    lesson = registry.all_lessons()["nobody-left-to-decide"]
+    lesson = registry.all_lessons()["nobody-left-to-decide"].former
     step = lesson.structure.step("back")
     solution = [
         *(f"power-off {node}" for node in ("cp-3", "worker-2")),
@@ -30,7 +30,7 @@ def test_the_recovery_ends_although_a_control_plane_node_stays_off() -> None:
 
 def test_the_leader_starts_in_the_smaller_building() -> None:
     lesson = registry.all_lessons()["why-three-not-four"]
-    structure = replace(lesson.structure, steps=[lesson.structure.step("island")])
+    structure = replace(lesson.structure, steps=[lesson.structure.step("uneven")])
     leaders = {}
 
     def visit(lab, step, phase, stop):

@@ -38,6 +38,7 @@ function Group({ controls, control }: Pick<Props, "controls" | "control">): VNod
   const items = controls.items(control).filter((item) => !isInPicture(kind, item));
   // Power buttons on the nodes explain themselves, so their label gives way to other controls.
   if (kind === "power" && !items.length && controls.all.length > 1) return null;
+  if (kind === "drag" && document.querySelector("#diagram [data-place]")) return null;
   const hasOwnLabel = !hasItems && (kind === "button" || kind === "switch");
   return (
     <div class={styles.group} role="group" aria-label={label} data-control={name} data-kind-of-control={kind}>
@@ -54,6 +55,12 @@ function isInPicture(kind: Control["kind"], item: string): boolean {
   const name = CSS.escape(item);
   const selector = kind === "power" ? `[data-power="${name}"]` : kind === "tap" && `[data-key="${name}"], [data-key$="/${name}"]`;
   return Boolean(selector && document.getElementById("diagram")?.querySelector(selector));
+}
+
+/** Return the drag control, for a figure that draws its places, while it can be used. */
+export function dragControl(controls: Controls): VNode | undefined {
+  const control = controls.all.find(({ kind }) => kind === "drag");
+  return control && controls.areEnabled ? <DragControl controls={controls} control={control} /> : undefined;
 }
 
 /** Return a node's power button, if a control has one for it. */
