@@ -160,7 +160,7 @@ steps:
     rule: {about: blackout/after}
 
   - id: your-turn
-    figures: [control-plane paths api web pay]
+    figures: [control-plane paths web pay]
     controls: [power, start-kubelet]
     challenge: {speed: 4}
 

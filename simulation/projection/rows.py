@@ -145,7 +145,7 @@ def owner_of(world: World, pod: Pod) -> str:
 def pod_row(world: World, key: str, pod: Pod, slot: int, services: list[str]) -> Row:
     """Return a pod's row, with both its reported state and its actual state."""
     meta = pod.metadata
-    reality = world.kubelets.reality_of(pod)
+    reality = _reality_of(world, pod)
     parted = pod_discrepancy(world, pod)
     workload = owner_of(world, pod)
     status = pod_status(pod)
@@ -188,6 +188,14 @@ def pod_row(world: World, key: str, pod: Pod, slot: int, services: list[str]) ->
     }
 
 
+def _reality_of(world: World, pod: Pod) -> str:
+    """Return a pod's actual state. A stopped kubelet doesn't notice that its containers have exited."""
+    reality, machine = world.kubelets.reality_of(pod), world.machines.get(pod.spec.node_name)
+    if reality == "running" and machine is not None and "kubelet" in machine.stopped:
+        return reality if processes_of(machine, pod.metadata.uid) else "stopped"
+    return reality
+
+
 def _listening_ports(world: World, pod: Pod) -> list[int]:
     machine = world.machines.get(pod.spec.node_name)
     processes = processes_of(machine, pod.metadata.uid) if machine else ()
@@ -209,7 +217,7 @@ def pod_discrepancy(world: World, pod: Pod) -> str:
         return GHOST if believed and world.kubelets.reality_of(pod) in ("stopped", "none") else ""
     if world.watches.connected(node):
         return ""
-    return ORPHAN if world.kubelets.reality_of(pod) == "running" else ""
+    return ORPHAN if _reality_of(world, pod) == "running" else ""
 
 
 def _containers_of(pod: Pod) -> list[Row]:

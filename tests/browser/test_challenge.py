@@ -56,3 +56,18 @@ def test_a_node_is_dragged_to_another_building_in_the_picture(visit: Visit) -> N
     page.get_by_role("button", name="Test my solution").click()
     page.locator("[data-check=building-b]").get_by_role("button", name="Watch").click()
     expect(second.locator("[data-node=cp-1]")).to_have_attribute("data-look", "off")
+
+
+def test_a_pod_that_crashes_without_a_kubelet_is_drawn_as_down(visit: Visit) -> None:
+    visitor = visit()
+    page = visitor.page
+    page.goto(visitor.site.url)
+    page.locator(".path li", has_text="The control plane goes down").get_by_role("button").click()
+    pay = page.locator('#diagram [data-kind=Pod][data-key^="default/pay-"]')
+    expect(pay).to_have_attribute("data-phase", "ok")
+
+    page.get_by_role("button", name="Test my solution").click()
+    page.locator("[data-check=repairs]").get_by_role("button", name="Watch").click()
+
+    expect(pay).to_have_attribute("data-phase", "bad")
+    expect(page.locator("#diagram g[data-wire=broken]")).to_have_count(1)

@@ -108,8 +108,8 @@ def test_a_lesson_taught_as_a_class_follows_its_steps_and_keeps_its_secrets() ->
 
     shown = dict(zip(places, views(text), strict=True))
 
-    assert list(shown["mend", "do"]["figures"]) == ["deployment web replicasets"]
-    explained = [("fewer", "do"), ("fewer", "after"), ("number", "do")]
+    assert list(shown["undo", "do"]["figures"]) == ["deployment web replicasets"]
+    explained = [("whack", "do"), ("whack", "after"), ("number", "do")]
     assert [shown[place]["explains"] for place in explained] == [False, True, True]
 
 
