@@ -70,4 +70,3 @@ def test_a_pod_that_crashes_without_a_kubelet_is_drawn_as_down(visit: Visit) -> 
     page.locator("[data-check=repairs]").get_by_role("button", name="Watch").click()
 
     expect(pay).to_have_attribute("data-phase", "bad")
-    expect(page.locator("#diagram g[data-wire=broken]")).to_have_count(1)

@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { serviceColor } from "../cluster/color.ts";
 import { namesOf } from "../cluster/inventory.ts";
 import { nodeStatus } from "../cluster/status.ts";
-import { Cross, WirePath } from "../cluster/wire.tsx";
+import { Wire } from "../cluster/wire.tsx";
 import { demandOf, healthOf } from "../state/demand.js";
 import { quorumOf } from "../state/quorum.js";
 import { nodeCard, podBlock, serviceCard } from "../views/figures/objects.tsx";
@@ -32,14 +32,16 @@ export function service(view: FigureView, app: string): VNode {
   return serviceCard(view, `default/${app}`, { class: "spread", isBroken: level === "bad" }, state(level as Parameters<typeof state>[0], brief ?? text));
 }
 
-function Fan({ routes, class: extra }: { routes: Route[]; class: string }): VNode {
+/** The height is a percentage of the width too, so the angles are the same on every screen. */
+function Fan({ routes, height }: { routes: Route[]; height: number }): VNode {
   return (
-    <svg class={`${styles.fan} ${extra}`} aria-hidden="true">
-      <svg viewBox="0 0 100 100" preserveAspectRatio="none">
-        {routes.map(({ from, to, ...look }) => <WirePath key={`${from} ${to}`} d={`M${from} 0C${from} 60 ${to} 20 ${to} 100`} {...look} />)}
-      </svg>
-      {routes.map(({ from, to, state: status }) => status === "broken" && <Cross key={`${from} ${to}`} x={`${to}%`} y="75%" />)}
-    </svg>
+    <div class={styles.fan} style={{ aspectRatio: `100 / ${height}` }}>
+      {routes.map(({ from, to, ...look }) => (
+        <div key={`${from} ${to}`} style={{ left: `${from}%`, width: `${Math.hypot(to - from, height)}%`, rotate: `${Math.atan2(height, to - from)}rad` }}>
+          <Wire {...look} />
+        </div>
+      ))}
+    </div>
   );
 }
 
@@ -82,9 +84,9 @@ export function paths(view: FigureView, apps: string[], plane: VNode, hasKubelet
   return (
     <div class={styles.paths}>
       {thing(view, "Users", "", { class: `tag ${styles.customers}` }, <b>{t("Customers")}</b>)}
-      <Fan class={styles.short} routes={apps.map((app, lane) => ({ from: 50, to: middle(lane, apps.length), state: health(view, app).level ? "flowing" : "idle" }))} />
+      <Fan height={4} routes={apps.map((app, lane) => ({ from: 50, to: middle(lane, apps.length), state: health(view, app).level ? "flowing" : "idle" }))} />
       <div class={`${styles.row} ${styles.centered}`}>{apps.map((app) => service(view, app))}</div>
-      <Fan class={styles.long} routes={requestRoutes(view, apps, workers)} />
+      <Fan height={9} routes={requestRoutes(view, apps, workers)} />
       <div class={styles.row}>{workers.map(worker)}</div>
       <div class={`${styles.row} ${styles.centered}`}>{workers.map((name) => wire(takesChanges(name) ? "connected" : "broken", "down"))}</div>
       {plane}
