@@ -7,14 +7,64 @@ earned: [pod, worker, deployment]
 links:
   - concepts/workloads/pods
   - concepts/workloads/pods/pod-lifecycle
+former: [raffle, inside, neighbor, by-address, outside, volume, crash, settings, stale, three, winners, told, apart, photo]
+
+controls:
+  home:
+    kind: drag
+    each: '["tickets"]'
+    value: '[deployment("web").images.size() > 1 ? "web" : "raffle"]'
+    runs:
+      web:
+        - &remove >-
+          kubectl patch deployment raffle --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/1"}]'
+        - &add >-
+          kubectl patch deployment web --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/-",
+          "value":{"name":"tickets","image":"ghcr.io/shop/tickets:1.0","ports":[{"containerPort":9000}]}}]'
+      raffle: [kubectl rollout undo deployment web, kubectl rollout undo deployment raffle]
+  call:
+    kind: button
+    run:
+      - &call kubectl exec deploy/web -c web -- curl localhost:9000
+  crash:
+    kind: button
+    run: [kill-container raffle tickets]
+  replicas:
+    kind: slider
+    options: [1, 2, 3]
+    value: deployment("raffle").replicas
+    run: ["kubectl scale deployment raffle --replicas={value}"]
 
 steps:
+  - id: move
+    figures: [pod web raffle calls]
+    controls: [call, home]
+    do:
+      speed: 4
+      # The next number is 1 until the learner has taken a ticket.
+      goal: >-
+        request("http://localhost:9000/", "web").code == 200
+        && !request("http://localhost:9000/", "web").body.contains("number 1.")
+      near:
+        moving: 'pods("web").size() > 1'
+        moved: 'request("http://localhost:9000/", "web").code == 200'
+      solution: [*remove, *add, wait 1m, *call]
+      also:
+        - [*add, wait 1m, *call]
+      half:
+        moving: [*add]
+        moved: [*add, wait 1m]
+    after: {light: [address]}
+
   - id: raffle
+    start: first
+    retired_phases: [say]
     figures: [pod raffle]
     recall: {first: true, right: b, about: you-only-say-how-many/typo/predict}
     say: {light: [container/page, container/tickets]}
 
   - id: inside
+    retired_phases: [predict, see]
     figures: [pod raffle calls]
     predict:
       right: b
@@ -27,44 +77,26 @@ steps:
     see: {right: c}
     after: {light: [address]}
 
-  - id: neighbor
-    figures: [pod web raffle calls]
-    predict:
-      right: c
-      outcomes:
-        a: 'curl("web", "http://localhost:9000/")[0].startsWith("raffle-")'
-        b: 'curl("web", "http://localhost:9000/")[0].startsWith("web-")'
-        c: 'curl("web", "http://localhost:9000/")[0] == ""'
-      beliefs: {a: [39], b: [39]}
-    do: {terminal: 'kubectl exec deploy/web -- curl localhost:9000'}
-    after: {light: [pod/web]}
-
   - id: by-address
     figures: [pod web raffle calls]
-    do: {terminal: 'kubectl exec deploy/web -- curl 10.244.11.2:9000'}
+    do:
+      terminal: 'kubectl exec deploy/web -- curl 10.244.11.2:9000'
+      prints: 'ticket number \d+'
     after: {light: [address]}
 
-  - id: outside
-    figures: [pod raffle outside]
-    predict:
-      right: c
-      outcomes:
-        a: 'curl("", "http://10.244.11.2:8080/")[0].startsWith("raffle-")'
-        b: 'curl("", "http://10.244.11.2:8080/")[0].startsWith("web-")'
-        c: 'curl("", "http://10.244.11.2:8080/")[0] == ""'
-      beliefs: {a: [6, 44], b: [44]}
-    do: {terminal: 'curl http://10.244.11.2:8080/'}
-    see: {right: b}
-    after: {light: [pod/raffle]}
-
   - id: volume
+    retired_phases: [say]
     start: new
     figures: [pod raffle volumes]
     say: {light: [volumes]}
-    do: {terminal: 'kubectl exec deploy/raffle -c page -- cat /shared/prize.txt'}
+    do:
+      terminal: 'kubectl exec deploy/raffle -c page -- cat /shared/prize.txt'
+      prints: 'wins a bicycle'
     after: {light: [volumes]}
 
   - id: crash
+    retired_phases: [see]
+    controls: [crash]
     figures: [pod raffle uptime]
     predict:
       right: c
@@ -74,7 +106,6 @@ steps:
         c: 'pods("raffle").exists(p, p.age >= 60 && p.restarts == 1)'
       beliefs: {a: [41], b: [39]}
     do:
-      control: kill-container raffle tickets
       # At normal speed, the container is back before the learner has seen it stop.
       speed: 0.3
       goal: 'pods("raffle").exists(p, p.restarts > 0)'
@@ -89,7 +120,41 @@ steps:
     see: {right: a}
     after: {light: [address, container/tickets]}
 
+  - id: copies
+    figures: [pod raffle small]
+    controls: [replicas]
+    predict:
+      right: c
+      outcomes:
+        a: 'pods("raffle").filter(p, p.ready).size() == 1'
+        b: 'false'
+        c: 'pods("raffle").filter(p, p.ready).size() == 3'
+      beliefs: {a: [40], b: [40]}
+    do:
+      speed: 4
+      goal: 'deployment("raffle").replicas == 3 && deployment("raffle").ready == 3'
+      near:
+        other: '!(deployment("raffle").replicas in [1, 3])'
+      values: {count: 'deployment("raffle").replicas'}
+      solution: [kubectl scale deployment raffle --replicas=3]
+      also:
+        - [kubectl scale deployment raffle --replicas=2, kubectl scale deployment raffle --replicas=3]
+      half:
+        other: [kubectl scale deployment raffle --replicas=2]
+    after: {light: [container/tickets]}
+
+  - id: told
+    retired_phases: [debrief]
+    figures: [pod raffle small]
+    debrief: [inside, crash, three]
+    rule: {about: crash/after}
+
+  - id: your-turn
+    figures: ["pod {app} backup volumes"]
+    challenge: {speed: 4}
+
   - id: settings
+    optional: true
     start: first
     figures: [pod web raffle small]
     say: {light: [pod/raffle]}
@@ -122,11 +187,84 @@ steps:
     after: {light: [pod/raffle]}
 
   - id: stale
+    optional: true
     figures: [pod web raffle small calls]
-    do: {terminal: 'kubectl exec deploy/web -- curl 10.244.11.2:9000'}
+    do:
+      terminal: 'kubectl exec deploy/web -- curl 10.244.11.2:9000'
+      prints: 'curl: \((7|28)\)'
     after: {}
 
+  - id: apart
+    optional: true
+    start: new
+    figures: [pod tickets page small]
+    lab: {scenario: default, adds: ./apart.yaml}
+    say: {light: [pod/page, pod/tickets]}
+    do:
+      control: terminal
+      goal: 'deployment("page").replicas == 3 && deployment("tickets").replicas == 1'
+      near:
+        tickets: 'deployment("tickets").replicas > 1'
+        none: 'deployment("tickets").replicas == 0'
+      values: {count: 'deployment("tickets").replicas'}
+      solution: [kubectl scale deployment page --replicas=3]
+      also:
+        - ["kubectl patch deployment page -p '{\"spec\":{\"replicas\":3}}'"]
+      half:
+        tickets: [kubectl scale deployment tickets page --replicas=3]
+        none: [kubectl scale deployment tickets --replicas=0]
+    run:
+      until: 'pods("page").filter(p, p.ready).size() == 3'
+      limit: 5m
+      speed: 4
+    after: {light: [pod/page, pod/tickets]}
+
+  - id: photo
+    optional: true
+    figures: [pod photo requests, capacity]
+    predict:
+      right: c
+      outcomes:
+        a: 'pods("photo").exists(p, p.running) && pods("photo").size() == 2'
+        b: 'pods("photo").exists(p, p.running) && pods("photo").size() == 1'
+        c: 'pods("photo").size() == 1 && pods("photo")[0].node == ""'
+      beliefs: {a: [12, 39], b: [39]}
+    run:
+      acts: [kubectl scale deployment photo --replicas=1]
+      for: 10s
+      speed: 1
+    after: {light: [queue]}
+    simplified: {}
+
+  - id: neighbor
+    retired: true
+    figures: [pod web raffle calls]
+    predict:
+      right: c
+      outcomes:
+        a: 'curl("web", "http://localhost:9000/")[0].startsWith("raffle-")'
+        b: 'curl("web", "http://localhost:9000/")[0].startsWith("web-")'
+        c: 'curl("web", "http://localhost:9000/")[0] == ""'
+      beliefs: {a: [39], b: [39]}
+    do: {terminal: 'kubectl exec deploy/web -- curl localhost:9000'}
+    after: {light: [pod/web]}
+
+  - id: outside
+    retired: true
+    figures: [pod raffle outside]
+    predict:
+      right: c
+      outcomes:
+        a: 'curl("", "http://10.244.11.2:8080/")[0].startsWith("raffle-")'
+        b: 'curl("", "http://10.244.11.2:8080/")[0].startsWith("web-")'
+        c: 'curl("", "http://10.244.11.2:8080/")[0] == ""'
+      beliefs: {a: [6, 44], b: [44]}
+    do: {terminal: 'curl http://10.244.11.2:8080/'}
+    see: {right: b}
+    after: {light: [pod/raffle]}
+
   - id: three
+    retired: true
     figures: [pod raffle small]
     predict:
       right: c
@@ -148,56 +286,8 @@ steps:
     after: {light: [container/tickets]}
 
   - id: winners
+    retired: true
     figures: [pod raffle small]
     do:
       terminal: kubectl exec deploy/raffle -c page -- sh -c 'curl {three.first}:9000; curl {three.second}:9000; curl {three.third}:9000'
     after: {light: [container/tickets]}
-
-  - id: told
-    figures: [pod raffle small]
-    debrief: [inside, crash, three]
-    rule: {about: crash/after}
-
-  - id: apart
-    start: new
-    figures: [pod tickets page small]
-    lab: {scenario: default, adds: ./apart.yaml}
-    say: {light: [pod/page, pod/tickets]}
-    do:
-      control: terminal
-      commands:
-        - kubectl scale deployment tickets --replicas=3
-        - kubectl scale deployment page --replicas=3
-        - kubectl scale deployment tickets --replicas=1
-      goal: 'deployment("page").replicas == 3 && deployment("tickets").replicas == 1'
-      near:
-        tickets: 'deployment("tickets").replicas > 1'
-        none: 'deployment("tickets").replicas == 0'
-      values: {count: 'deployment("tickets").replicas'}
-      solution: [kubectl scale deployment page --replicas=3]
-      also:
-        - ["kubectl patch deployment page -p '{\"spec\":{\"replicas\":3}}'"]
-      half:
-        tickets: [kubectl scale deployment tickets page --replicas=3]
-        none: [kubectl scale deployment tickets --replicas=0]
-    run:
-      until: 'pods("page").filter(p, p.ready).size() == 3'
-      limit: 5m
-      speed: 4
-    after: {light: [pod/page, pod/tickets]}
-
-  - id: photo
-    figures: [pod photo requests, capacity]
-    predict:
-      right: c
-      outcomes:
-        a: 'pods("photo").exists(p, p.running) && pods("photo").size() == 2'
-        b: 'pods("photo").exists(p, p.running) && pods("photo").size() == 1'
-        c: 'pods("photo").size() == 1 && pods("photo")[0].node == ""'
-      beliefs: {a: [12, 39], b: [39]}
-    run:
-      acts: [kubectl scale deployment photo --replicas=1]
-      for: 10s
-      speed: 1
-    after: {light: [queue]}
-    simplified: {}

@@ -8,14 +8,57 @@ links:
   - concepts/services-networking/ingress
   - concepts/configuration/secret
   - concepts/services-networking/ingress-controllers
+former: [home, rule, ask, nginx, door, names, told, own, lock, warned, authority, secret, inside]
+
+controls:
+  path:
+    kind: text
+    options: [/win]
+    run:
+      - kubectl delete ingress prize --ignore-not-found
+      - kubectl create ingress prize --class=nginx --rule=shop.local{value}'*=page:80'
+  controller:
+    kind: switch
+    value: deployment("ingress-nginx/ingress-nginx-controller").replicas > 0
+    runs:
+      "on": [kubectl scale deployment ingress-nginx-controller -n ingress-nginx --replicas=2]
+      "off": [&stop kubectl scale deployment ingress-nginx-controller -n ingress-nginx --replicas=0]
+  service:
+    kind: switch
+    value: service("cart").exists
+    runs:
+      "on": [kubectl expose deployment cart --port=80 --target-port=8080]
+      "off": [kubectl delete service cart]
 
 steps:
+  - id: match
+    figures: ["ingress http://shop.local/cart/win/bike plain web cart page"]
+    controls: [path]
+    do:
+      goal: >-
+        ["bike", "hat"].all(p, request("http://shop.local/cart/win/" + p).pod.startsWith("page-"))
+        && request("http://shop.local/cart").pod.startsWith("cart-")
+      holds: 2s
+      near:
+        narrow: '["bike", "hat"].filter(p, request("http://shop.local/cart/win/" + p).pod.startsWith("page-")).size() == 1'
+        missed: 'ingress("prize").exists && !request("http://shop.local/cart/win/bike").pod.startsWith("page-")'
+      solution: [kubectl create ingress prize --class=nginx "--rule=shop.local/cart/win*=page:80"]
+      also:
+        - [kubectl create ingress prize --class=nginx --rule=shop.local/cart/win/bike=page:80 --rule=shop.local/cart/win/hat=page:80]
+      half:
+        narrow: [kubectl create ingress prize --class=nginx "--rule=shop.local/cart/win/bike*=page:80"]
+        missed: [kubectl create ingress prize --class=nginx "--rule=shop.local/win*=page:80"]
+    after: {light: [ingress]}
+
   - id: home
+    start: first
+    retired_phases: [say]
     figures: ["ingress http://shop.local/cart plain web cart pay page"]
     recall: {first: true, right: b, about: one-name-for-many/replaced/predict}
     say: {light: [ingress]}
 
   - id: rule
+    retired_phases: [predict]
     figures: ["ingress http://shop.local/raffle plain web cart pay page"]
     predict:
       right: b
@@ -39,55 +82,6 @@ steps:
         port: [kubectl create ingress raffle --class=nginx "--rule=shop.local/raffle*=page:8080"]
     after: {light: [service/page]}
 
-  - id: ask
-    figures: ["ingress http://shop.local/sale later plain web cart pay page"]
-    do: {terminal: 'curl http://shop.local/sale'}
-    see: {right: c}
-    after: {light: [service/web]}
-
-  - id: nginx
-    figures: ["ingress nginx"]
-    say: {light: [controller]}
-    after: {light: [nginx]}
-
-  - id: door
-    figures: ["ingress http://shop.local/ web cart pay page"]
-    say: {light: [controller]}
-    predict:
-      right: c
-      outcomes:
-        a: 'answers("web") && answers("cart")'
-        b: 'answers("web") && curl("", "http://shop.local/raffle") == [""]'
-        c: '!answers("web") && !answers("cart") && ingress("shop").exists'
-      beliefs: {a: [51]}
-    run:
-      acts: [kubectl scale deployment ingress-nginx-controller -n ingress-nginx --replicas=0]
-      for: 20s
-      speed: 2
-    after: {}
-
-  - id: names
-    start: door
-    figures: ["ingress http://shop.local/cart web cart pay page"]
-    predict:
-      right: b
-      outcomes:
-        a: 'curl("", "http://shop.local/cart")[0].startsWith("cart-")'
-        b: 'curl("", "http://shop.local/cart") == [""] && pods("cart").all(p, p.ready)'
-        c: 'curl("", "http://shop.local/cart")[0].startsWith("web-")'
-      beliefs: {a: [52]}
-    run:
-      acts: [kubectl delete service cart]
-      for: 10s
-      speed: 1
-    after: {light: [service/cart]}
-
-  - id: told
-    start: door
-    figures: ["ingress http://shop.local/raffle web cart pay page"]
-    debrief: [rule, door, names]
-    rule: {about: told/rule}
-
   - id: own
     figures: ["ingress http://raffle.local/ ports plain web cart pay page"]
     do:
@@ -106,7 +100,72 @@ steps:
         port: [kubectl create ingress own --class=nginx "--rule=raffle.local/*=page:8080"]
     after: {light: [service/page]}
 
+  - id: stop
+    figures: ["ingress http://shop.local/cart cart from=web"]
+    controls: [controller]
+    predict:
+      right: b
+      outcomes:
+        a: 'answers("cart")'
+        b: '!answers("cart") && curl("web", "http://cart/")[0].startsWith("cart-")'
+        c: '!answers("cart") && curl("web", "http://cart/") == [""]'
+      beliefs: {a: [51], c: [53]}
+    do:
+      speed: 4
+      goal: 'deployment("ingress-nginx/ingress-nginx-controller").replicas == 0 && !answers("cart")'
+      holds: 4s
+      near:
+        one-left: 'deployment("ingress-nginx/ingress-nginx-controller").replicas == 1'
+      solution: [*stop]
+      also:
+        - [kubectl delete deployment ingress-nginx-controller -n ingress-nginx]
+      half:
+        one-left: [kubectl scale deployment ingress-nginx-controller -n ingress-nginx --replicas=1]
+    after: {light: [controller]}
+
+  - id: unlisted
+    start: stop
+    figures: ["ingress http://shop.local/cart plain web cart pay"]
+    controls: [service]
+    predict:
+      right: b
+      outcomes:
+        a: 'curl("", "http://shop.local/cart")[0].startsWith("cart-")'
+        b: 'curl("", "http://shop.local/cart") == [""] && pods("cart").all(p, p.ready)'
+        c: 'curl("", "http://shop.local/cart")[0].startsWith("web-")'
+      beliefs: {a: [52]}
+    do:
+      speed: 2
+      goal: '!service("cart").exists'
+      holds: 4s
+      near:
+        other: '!service("web").exists || !service("pay").exists'
+      solution: [kubectl delete service cart]
+      also:
+        - [kubectl delete service -l app=cart]
+      half:
+        other: [kubectl delete service pay]
+    after: {light: [service/cart]}
+
+  - id: summary
+    start: stop
+    figures: ["ingress http://shop.local/raffle web cart pay page"]
+    rule: {about: summary/rule}
+
+  - id: your-turn
+    figures: ["ingress http://{host}/{path}/42 plain ports web site api"]
+    challenge: {}
+    simplified: {}
+
+  - id: https
+    optional: true
+    start: first
+    figures: ["ingress https://raffle.local/ later page"]
+    say: {}
+
   - id: lock
+    optional: true
+    retired_phases: [say]
     figures: ["ingress https://raffle.local/ later page"]
     say: {}
     predict:
@@ -128,19 +187,24 @@ steps:
         changed: 'ingress("own").exists && curl("", "--insecure https://raffle.local/") == [""]'
       solution: [kubectl apply -f secure.yaml]
       also:
-        - ["kubectl patch ingress own -p '{\"spec\":{\"tls\":[{\"hosts\":[\"raffle.local\"],\"secretName\":\"raffle-cert\"}]}}'"]
+        - [kubectl apply -f own-right.yaml, "kubectl patch ingress own -p '{\"spec\":{\"tls\":[{\"hosts\":[\"raffle.local\"],\"secretName\":\"raffle-cert\"}]}}'"]
       half:
         changed: [kubectl apply -f own.yaml]
     run: {for: 2s, speed: 1}
     after: {light: [browser]}
 
   - id: warned
+    optional: true
+    retired_phases: [see]
     figures: ["ingress https://raffle.local/ page"]
-    do: {terminal: 'curl https://raffle.local/'}
+    do:
+      terminal: 'curl https://raffle.local/'
+      prints: 'self-signed certificate'
     see: {right: a}
     after: {light: [browser]}
 
   - id: authority
+    optional: true
     figures: ["ingress https://raffle.local/ page tls=raffle"]
     run:
       # The lab's browser trusts certificates from this issuer.
@@ -153,6 +217,7 @@ steps:
     after: {light: [files]}
 
   - id: secret
+    optional: true
     figures: ["ingress https://raffle.local/ page tls=raffle"]
     say: {light: [secret]}
     do:
@@ -170,7 +235,63 @@ steps:
         rejected: [kubectl create secret tls raffle-cert --cert=raffle.key --key=raffle.crt]
     after: {light: [browser]}
 
+  - id: nginx
+    optional: true
+    retired_phases: [say]
+    figures: ["ingress nginx"]
+    say: {light: [controller]}
+    after: {light: [nginx]}
+
+  - id: ask
+    retired: true
+    figures: ["ingress http://shop.local/sale later plain web cart pay page"]
+    do: {terminal: 'curl http://shop.local/sale'}
+    see: {right: c}
+    after: {light: [service/web]}
+
+  - id: door
+    retired: true
+    figures: ["ingress http://shop.local/ web cart pay page"]
+    say: {light: [controller]}
+    predict:
+      right: c
+      outcomes:
+        a: 'answers("web") && answers("cart")'
+        b: 'answers("web") && curl("", "http://shop.local/raffle") == [""]'
+        c: '!answers("web") && !answers("cart") && ingress("shop").exists'
+      beliefs: {a: [51]}
+    run:
+      acts: [kubectl scale deployment ingress-nginx-controller -n ingress-nginx --replicas=0]
+      for: 20s
+      speed: 2
+    after: {}
+
+  - id: names
+    retired: true
+    start: door
+    figures: ["ingress http://shop.local/cart web cart pay page"]
+    predict:
+      right: b
+      outcomes:
+        a: 'curl("", "http://shop.local/cart")[0].startsWith("cart-")'
+        b: 'curl("", "http://shop.local/cart") == [""] && pods("cart").all(p, p.ready)'
+        c: 'curl("", "http://shop.local/cart")[0].startsWith("web-")'
+      beliefs: {a: [52]}
+    run:
+      acts: [kubectl delete service cart]
+      for: 10s
+      speed: 1
+    after: {light: [service/cart]}
+
+  - id: told
+    retired: true
+    start: door
+    figures: ["ingress http://shop.local/raffle web cart pay page"]
+    debrief: [rule, door, names]
+    rule: {about: told/rule}
+
   - id: inside
+    retired: true
     start: door
     figures: ["ingress http://shop.local/cart cart from=web"]
     predict:

@@ -9,25 +9,60 @@ links:
   - concepts/workloads/autoscaling/horizontal-pod-autoscale
   - tasks/run-application/horizontal-pod-autoscale-walkthrough
   - concepts/configuration/manage-resources-containers
+former: [evening, crowd, wish, rush, status, calm, told, bare, mend, memory, metrics, per-pod, count, room, chat, kept]
+
+controls:
+  replicas:
+    kind: slider
+    options: [2, 3, 4, 5, 6, 7, 8, 9, 10]
+    value: deployment("web").replicas
+    run: ["kubectl scale deployment web --replicas={value}"]
+  target:
+    kind: slider
+    options: [30, 40, 50, 60, 70, 80, 90]
+    value: object("hpa", "web").spec.metrics[0].resource.target.averageUtilization
+    run:
+      - >-
+        kubectl patch hpa web --type=json
+        -p '[{"op":"replace","path":"/spec/metrics/0/resource/target/averageUtilization","value":{value}}]'
+  show:
+    kind: switch
+    value: asked("shop.local/") > 160
+    runs:
+      "on": [load 300/s http://shop.local/]
+      "off": [load 160/s http://shop.local/]
+  traffic:
+    kind: slider
+    options: [40, 160, 240, 300, 360, 600]
+    value: asked("shop.local/")
+    run: ["load {value}/s http://shop.local/"]
 
 steps:
+  - id: by-hand
+    controls: [show, replicas]
+    do:
+      speed: 4
+      goal: 'asked("shop.local/") >= 290 && deployment("web").ready > 0 && pods("web").all(p, p.ready && p.used >= 45 && p.used <= 55)'
+      holds: 4s
+      near:
+        early: 'asked("shop.local/") < 290 && deployment("web").replicas != 4'
+        busy: 'pods("web").all(p, p.ready && p.used > 55)'
+        idle: 'pods("web").all(p, p.ready && p.used < 45)'
+      values: {count: 'deployment("web").replicas', rate: 'asked("shop.local/")'}
+      solution: [&rush load 300/s http://shop.local/, kubectl scale deployment web --replicas=8]
+      also:
+        - [kubectl scale deployment web --replicas=7, *rush]
+      half:
+        early: [kubectl scale deployment web --replicas=8]
+        busy: [*rush]
+        idle: [*rush, kubectl scale deployment web --replicas=10, wait 30s]
+    after: {}
+
   - id: evening
+    start: first
+    retired_phases: [say]
     recall: {first: true, right: b, about: who-decides-who-works/order/predict}
     say: {light: [service/web]}
-
-  - id: crowd
-    do:
-      control: load shop.local/
-      goal: 'pods("web").size() == 4 && pods("web").all(p, p.used > 90)'
-      holds: 1s
-      near:
-        few: 'asked("shop.local/") > 160 && asked("shop.local/") < 290'
-      solution: [load 300/s http://shop.local/]
-      also:
-        - [load 500/s http://shop.local/]
-      half:
-        few: [load 240/s http://shop.local/]
-    after: {}
 
   - id: wish
     start: first
@@ -48,6 +83,7 @@ steps:
     after: {light: [formula]}
 
   - id: rush
+    retired_phases: [see]
     predict:
       right: b
       outcomes:
@@ -83,35 +119,101 @@ steps:
     after: {}
 
   - id: status
-    do: {terminal: kubectl get hpa}
+    do:
+      terminal: kubectl get hpa
+      prints: 'Deployment/web'
     after: {}
 
-  - id: calm
+  - id: tune
+    controls: [target]
+    do:
+      goal: 'asked("shop.local/") >= 290 && autoscaler("web").needed in [1, 2, 3, 4, 5]'
+      holds: 2s
+      near:
+        lower: 'autoscaler("web").goal > 0 && autoscaler("web").goal < 50'
+        higher: 'autoscaler("web").goal > 50 && autoscaler("web").needed > 5'
+      values: {target: 'autoscaler("web").goal', needed: 'autoscaler("web").needed'}
+      solution:
+        - >-
+          kubectl patch hpa web --type=json
+          -p '[{"op":"replace","path":"/spec/metrics/0/resource/target/averageUtilization","value":90}]'
+      also:
+        - [kubectl delete hpa web, kubectl autoscale deployment web --cpu=80% --min=4 --max=10]
+      half:
+        lower: [kubectl delete hpa web, kubectl autoscale deployment web --cpu=30% --min=4 --max=10]
+        higher: [kubectl delete hpa web, kubectl autoscale deployment web --cpu=60% --min=4 --max=10]
+    after: {light: [formula]}
+
+  - id: quiet
+    start: tune
+    controls: [show]
     predict:
       right: b
       outcomes:
-        a: 'seconds() < 60'
-        b: 'seconds() >= 60 && deployment("web").replicas < 8'
+        a: 'seconds("quiet") < 60'
+        b: 'seconds("quiet") >= 60 && deployment("web").replicas < 8'
         c: 'deployment("web").replicas >= 8'
       beliefs: {a: [56]}
+    do:
+      goal: 'asked("shop.local/") <= 160'
+      near:
+        busy: 'asked("shop.local/") > 160 && asked("shop.local/") < 290'
+      solution: [load 160/s http://shop.local/]
+      also:
+        - [load 100/s http://shop.local/]
+      half:
+        busy: [load 240/s http://shop.local/]
     run:
-      acts: [load 160/s http://shop.local/]
       until: 'deployment("web").replicas <= 5 && pods("web").size() == deployment("web").replicas'
       limit: 10m
-      speed: 12
-      stops:
-        - id: idle
-          when: 'autoscaler("web").held && autoscaler("web").needed <= 4'
-          holds: 45s
-      values: {took: 'seconds()'}
-    see: {right: b, replay: idle}
+      speed: 20
+      values: {took: 'seconds("quiet")'}
     after: {}
 
   - id: told
+    retired_phases: [debrief]
     debrief: [rush, calm]
     rule: {about: rush/after}
 
+  - id: your-turn
+    controls: [traffic]
+    challenge: {speed: 8}
+
+  - id: custom
+    optional: true
+    start: first
+    say: {}
+
+  - id: per-pod
+    optional: true
+    do:
+      control: editor requests.yaml
+      line: averageValue
+      goal: 'autoscaler("web").goal == 40000'
+      near:
+        changed: 'autoscaler("web").exists && autoscaler("web").goal != 40000'
+      solution: [kubectl apply -f requests.yaml]
+      also:
+        - [kubectl apply -f autoscaler.yaml, kubectl apply -f requests.yaml]
+      half:
+        changed: [kubectl apply -f autoscaler.yaml]
+
+  - id: count
+    optional: true
+    predict:
+      right: b
+      outcomes:
+        a: 'deployment("web").replicas < 7'
+        b: 'deployment("web").replicas == 7'
+        c: 'deployment("web").replicas > 7'
+    run:
+      acts: [load 280/s http://shop.local/]
+      for: 50s
+      speed: 6
+    after: {light: [formula]}
+
   - id: bare
+    optional: true
     figures: [scaling gift]
     say: {}
     predict:
@@ -130,6 +232,7 @@ steps:
     after: {}
 
   - id: mend
+    optional: true
     figures: [scaling gift]
     do:
       control: editor gift.yaml
@@ -165,6 +268,7 @@ steps:
     after: {}
 
   - id: memory
+    optional: true
     start: new
     lab: {scenario: default, adds: ./cart-memory.yaml}
     figures: [scaling cart]
@@ -181,43 +285,8 @@ steps:
       speed: 8
     after: {}
 
-  - id: metrics
-    start: first
-    say: {}
-    do:
-      terminal: >-
-        kubectl get --raw
-        /apis/custom.metrics.k8s.io/v1beta1/namespaces/default/services/web/http_requests_per_second
-        | jq '.items[] | {metricName, value}'
-    after: {}
-
-  - id: per-pod
-    do:
-      control: editor requests.yaml
-      line: averageValue
-      goal: 'autoscaler("web").goal == 40000'
-      near:
-        changed: 'autoscaler("web").exists && autoscaler("web").goal != 40000'
-      solution: [kubectl apply -f requests.yaml]
-      also:
-        - [kubectl apply -f autoscaler.yaml, kubectl apply -f requests.yaml]
-      half:
-        changed: [kubectl apply -f autoscaler.yaml]
-
-  - id: count
-    predict:
-      right: b
-      outcomes:
-        a: 'deployment("web").replicas < 7'
-        b: 'deployment("web").replicas == 7'
-        c: 'deployment("web").replicas > 7'
-    run:
-      acts: [load 280/s http://shop.local/]
-      for: 50s
-      speed: 6
-    after: {light: [formula]}
-
   - id: room
+    optional: true
     start: first
     figures: [capacity web]
     predict:
@@ -239,6 +308,7 @@ steps:
     after: {light: [queue]}
 
   - id: chat
+    optional: true
     start: first
     say: {}
     run:
@@ -247,6 +317,7 @@ steps:
       speed: 1
 
   - id: kept
+    optional: true
     predict:
       right: c
       outcomes:
@@ -262,3 +333,51 @@ steps:
       speed: 6
     after: {}
     simplified: {}
+
+  - id: crowd
+    retired: true
+    do:
+      control: load shop.local/
+      goal: 'pods("web").size() == 4 && pods("web").all(p, p.used > 90)'
+      holds: 1s
+      near:
+        few: 'asked("shop.local/") > 160 && asked("shop.local/") < 290'
+      solution: [load 300/s http://shop.local/]
+      also:
+        - [load 500/s http://shop.local/]
+      half:
+        few: [load 240/s http://shop.local/]
+    after: {}
+
+  - id: calm
+    retired: true
+    predict:
+      right: b
+      outcomes:
+        a: 'seconds() < 60'
+        b: 'seconds() >= 60 && deployment("web").replicas < 8'
+        c: 'deployment("web").replicas >= 8'
+      beliefs: {a: [56]}
+    run:
+      acts: [load 160/s http://shop.local/]
+      until: 'deployment("web").replicas <= 5 && pods("web").size() == deployment("web").replicas'
+      limit: 10m
+      speed: 12
+      stops:
+        - id: idle
+          when: 'autoscaler("web").held && autoscaler("web").needed <= 4'
+          holds: 45s
+      values: {took: 'seconds()'}
+    see: {right: b, replay: idle}
+    after: {}
+
+  - id: metrics
+    retired: true
+    start: first
+    say: {}
+    do:
+      terminal: >-
+        kubectl get --raw
+        /apis/custom.metrics.k8s.io/v1beta1/namespaces/default/services/web/http_requests_per_second
+        | jq '.items[] | {metricName, value}'
+    after: {}

@@ -1,32 +1,42 @@
 """What the picture of the Ingress lesson shows while its lab is running."""
 
+from collections.abc import Iterator
+
 from playwright.sync_api import expect
 
 from tests.browser.course_player import CoursePlayer
 from tests.browser.visitor import Visit
 
 INGRESS = {
-    "rule/predict": (".route.matched", "web"),
+    "match/after": (".route.matched", "/cart/win"),
+    "rule/do": (".route.matched", "web"),
     "rule/after": (".route.matched", "/raffle"),
-    "door/after": (".stack", "647/s failing"),
-    "names/after": (".window", "503"),
+    "stop/after": (".stack", "647/s failing"),
+    "unlisted/after": (".window", "503"),
     "lock/predict": (".window", "Not opened yet"),
     "lock/after": (".window", "Not secure"),
     "authority/after": (".tls", "raffle.key"),
     "secret/after": (".window", "200 OK"),
-    "inside/after": (".caller", "200 OK"),
 }
+
+
+def with_optional_part(player: CoursePlayer) -> Iterator[str]:
+    yield from player.positions()
+    player.page.get_by_role("button", name="Explore", exact=True).click()
+    expect(player.column).to_have_attribute("data-at", "https/say")
+    yield from player.positions()
 
 
 def test_each_outcome_is_in_the_picture(visit: Visit) -> None:
     player = CoursePlayer(visit("en", scheme="light", bypass_csp=True), "the-way-in-from-outside")
     checked = set()
-    for position in player.positions():
+    for position in with_optional_part(player):
         if position in INGRESS:
             selector, text = INGRESS[position]
             expect(player.page.locator(f"#place {selector}")).to_contain_text(text)
             checked.add(position)
-        if position == "door/after":
+        if position == "stop/after":
+            expect(player.page.locator("#place .caller")).to_contain_text("200 OK")
             assert player.visitor.axe_violations() == []
     # The recap gets the whole page.
     expect(player.page.locator("#place")).to_be_hidden()

@@ -27,7 +27,10 @@ export function draw(view, ...words) {
   return h("div", { class: "narrow stack" }, belowBrowser(view, words, (url, page) => {
     const match = url && !isDown && !page?.stopped_by ? matchRule(rules, url.hostname, url.pathname) : undefined;
     const shown = rules.filter((rule) => rule === match || keys.includes(rule.serviceKey));
-    const status = isDown || (page && isFailure(page)) ? "broken" : url ? "flowing" : "idle";
+    // A replay has no page, but it has the customers' requests to the same address.
+    const route = url && store.table("route")[url.hostname + url.pathname];
+    const hasFailed = page ? isFailure(page) : route?.rps > 0 && route.ok + route.slow === 0;
+    const status = isDown || hasFailed ? "broken" : url ? "flowing" : "idle";
     const total = (field) => Object.values(demand).reduce((sum, rate) => sum + rate[field], 0);
     const table = ruleTable(view, shown, match, words.includes("ports"));
     const backends = h("div", { class: "cards backends" }, keys.map((key) => {

@@ -36,8 +36,17 @@ export function draw(view, ...words) {
 /** Return a workload's pods. If it has none, return its template as a pod without a key. */
 function podsOfWorkload(view, name) {
   const specs = Object.values(view.store.table("app")).find((row) => row.is_workload && !row.system && row.name === name)?.containers ?? [];
-  const pods = podsOf(view, [name]).map((key) => ({ ...view.store.table("pod")[key], key, specs }));
+  const pods = podsOf(view, [name]).map((key) => {
+    const pod = view.store.table("pod")[key];
+    return { ...pod, key, specs: ownSpecs(pod, specs) };
+  });
   return pods.length || !specs.length ? pods : [{ app: name, specs }];
+}
+
+/** During a rollout, an old pod can have other containers than its workload's template. */
+function ownSpecs(pod, specs) {
+  if (pod.containers?.length) return pod.containers.map(({ name }) => specs.find((spec) => spec.name === name) ?? { name, cpu: 0, ports: [], volumes: [] });
+  return specs.length > 1 ? [specs.find(({ name }) => name === pod.app) ?? specs[0]] : specs;
 }
 
 function card(view, pod, options, call) {

@@ -1,0 +1,54 @@
+"""The controls that open the lessons about pods, Services and Ingress."""
+
+from playwright.sync_api import expect
+
+from tests.browser.course_player import CoursePlayer
+from tests.browser.visitor import Visit
+
+
+def open_lesson(visit: Visit, name: str) -> CoursePlayer:
+    player = CoursePlayer(visit("en"), name)
+    next(player.positions())
+    return player
+
+
+def test_localhost_only_reaches_a_container_in_the_same_pod(visit: Visit) -> None:
+    player = open_lesson(visit, "two-programs-one-address")
+    page = player.page
+    call = page.get_by_role("button", name="Call localhost:9000 from web")
+    call.click()
+    expect(page.locator("#place .call")).to_contain_text("Connection refused")
+
+    page.get_by_role("button", name="tickets", exact=True).click()
+    page.get_by_role("button", name="Move here").click()
+    expect(player.column).to_contain_text("share a pod now")
+    call.click()
+
+    expect(player.column).to_have_attribute("data-at", "move/after")
+
+
+def test_requests_stop_until_a_label_matches_the_selector(visit: Visit) -> None:
+    player = open_lesson(visit, "one-name-for-many")
+    page = player.page
+    reached = page.locator(".destination:has([data-wire=flowing])")
+    expect(reached).to_have_count(4)
+
+    page.get_by_role("button", name="app=test", exact=True).click()
+    expect(page.locator(".departure [data-wire=broken]")).to_be_visible()
+    expect(reached).to_have_count(0)
+
+    page.locator(".destination [data-kind=Pod]").first.click()
+    expect(reached).to_have_count(1)
+    expect(player.column).to_have_attribute("data-at", "steer/after")
+
+
+def test_a_typed_path_becomes_the_matching_rule(visit: Visit) -> None:
+    player = open_lesson(visit, "the-way-in-from-outside")
+    path = player.page.get_by_role("combobox", name="Send this path to page")
+    path.press("Enter")
+    expect(player.column).to_contain_text("Compare the marked rule")
+
+    path.fill("/cart/win")
+    path.press("Enter")
+
+    expect(player.column).to_have_attribute("data-at", "match/after")
