@@ -206,7 +206,8 @@ class Player:
         files = with_examples(tuple(words), files)
         if tuple(words[:2]) == BASH_C:
             for name in BESIDE.findall(words[2]):
-                files |= self.file(name) or {}
+                if home_relative(name) not in self.lab.world.outside.files:
+                    files |= self.file(name) or {}
             return files
         files |= self._beside(words)
         for place, part in enumerate(pipelines.split_pipeline(words)):

@@ -273,3 +273,10 @@ def test_a_script_asks_how_its_last_line_ended():
     said = played("kubectl get pod nope\necho $?\necho $?")
 
     assert said[-4:] == ["$ echo $?", "1", "$ echo $?", "0"]
+
+
+def test_appending_to_a_file_keeps_earlier_edits(tmp_path: Path) -> None:
+    (tmp_path / "settings.yaml").write_text(MANIFEST)
+    lines = "sed -i s/blue/red/ settings.yaml\ncat >> settings.yaml <<EOF\n# end\nEOF\ncat settings.yaml\n"
+
+    assert "{colour: red}\n# end" in run(a_script(tmp_path, lines)).stdout
