@@ -9,9 +9,49 @@ links:
   - tasks/debug/debug-application/debug-pods
   - concepts/workloads/pods/init-containers
   - concepts/workloads/pods/sidecar-containers
+former: [pending, events, cpu, tag, crash, summary, restarted, previous, init, repair, helper, sidecar]
+
+controls:
+  cpu:
+    kind: switch
+    value: quantity(object("Deployment", "cart").spec.template.spec.containers[0].resources.requests.cpu) > quantity("2")
+    runs:
+      "on": [kubectl set resources deploy/cart --requests=cpu=64]
+      "off": [kubectl set resources deploy/cart --requests=cpu=400m]
+  image:
+    kind: switch
+    value: deployment("cart").image.endsWith(":9.9")
+    runs:
+      "on": ["kubectl set image deploy/cart cart=shop.local/v2/cart:9.9"]
+      "off": ["kubectl set image deploy/cart cart=shop.local/v2/cart:2.0"]
+  port:
+    kind: switch
+    value: object("Deployment", "cart").spec.template.spec.containers.exists(c, has(c.env) && c.env.exists(e, e.name == "PORT"))
+    runs:
+      "on": [kubectl set env deploy/cart PORT=abc]
+      "off": [kubectl set env deploy/cart PORT-]
 
 steps:
+  - id: sabotage
+    figures: [startup cart events log]
+    controls: [cpu, image, port]
+    do:
+      speed: 3
+      goal: 'pods("cart").exists(p, p.restarts > 0 && log(p.name).contains("FATAL"))'
+      near:
+        no-node: 'pods("cart").exists(p, p.reserved > 2000)'
+        no-image: 'pods("cart").exists(p, p.status in ["ErrImagePull", "ImagePullBackOff"])'
+      solution: [&port kubectl set env deploy/cart PORT=abc]
+      also:
+        - [&cpu kubectl set resources deploy/cart --requests=cpu=64, *port, kubectl set resources deploy/cart --requests=cpu=400m]
+      half:
+        no-node: [*cpu, *port]
+        no-image: ["kubectl set image deploy/cart cart=shop.local/v2/cart:9.9", wait 10s]
+    after: {light: [stages]}
+
   - id: pending
+    retired_phases: [after]
+    start: first
     figures: [startup pay log, browser http://shop.local/ compact]
     recall: {first: true, right: c, about: two-programs-one-address/crash/predict}
     say: {light: [stages]}
@@ -25,6 +65,7 @@ steps:
     after: {light: [log]}
 
   - id: events
+    retired_phases: [say, see, after]
     figures: [startup pay events]
     say: {light: [events]}
     do: {terminal: kubectl describe pod -l app=pay}
@@ -36,7 +77,7 @@ steps:
     explanations: always
     do:
       control: terminal
-      draft: kubectl set resources deploy/pay --requests=cpu=700m
+      draft: kubectl set resources deploy/pay --requests=cpu=___
       goal: 'pods("pay").exists(p, p.node != "")'
       near:
         too-much: 'pods("pay").exists(p, p.reserved > 2000 && p.reserved != 700000)'
@@ -52,6 +93,7 @@ steps:
     after: {light: [pod/pay]}
 
   - id: tag
+    retired_phases: [say]
     figures: [startup pay events, browser http://shop.local/ compact]
     explanations: always
     say: {light: [events]}
@@ -73,13 +115,10 @@ steps:
     after: {light: [pod/pay]}
 
   - id: crash
+    retired_phases: [after]
     do:
       control: terminal
       speed: 2
-      draft: kubectl set env deploy/pay ___
-      commands:
-        - kubectl describe pod -l app=pay
-        - kubectl logs deploy/pay
       goal: 'pods("pay").exists(p, p.ready) && answers("shop.local/")'
       holds: 2s
       near:
@@ -94,9 +133,14 @@ steps:
     after: {light: [browser]}
 
   - id: summary
-    rule: {about: tag/say}
+    rule: {about: tag/do}
+
+  - id: your-turn
+    figures: [startup web]
+    challenge: {}
 
   - id: restarted
+    optional: true
     start: new
     lab: {scenario: shop-v2, adds: ./lab-restarted.yaml, control_plane: 1}
     figures: [startup cart log]
@@ -107,15 +151,21 @@ steps:
         a: 'pods("cart")[0].restarts > 0 && !log("cart").contains("FATAL") && log("cart").contains("Connected")'
         b: 'log("cart").contains("FATAL") && !log("cart").contains("Connected")'
         c: 'log("cart").contains("FATAL") && log("cart").contains("Connected")'
-    do: {terminal: kubectl logs deploy/cart}
+    do:
+      terminal: kubectl logs deploy/cart
+      prints: '^Connected to the database'
     after: {light: [log]}
 
   - id: previous
+    optional: true
     figures: [startup cart previous log]
-    do: {terminal: kubectl logs deploy/cart --previous}
+    do:
+      terminal: kubectl logs deploy/cart --previous
+      prints: '^FATAL cannot connect'
     after: {light: [previous]}
 
   - id: init
+    optional: true
     start: new
     lab: {scenario: shop-v2, adds: ./lab-init.yaml, control_plane: 1}
     figures: [startup cart log, browser http://shop.local/ compact]
@@ -126,16 +176,18 @@ steps:
         a: 'log("cart").contains("bad address")'
         b: 'previousLog("cart").contains("bad address")'
         c: 'log("cart", "check-db").contains("bad address")'
-    do: {terminal: kubectl logs deploy/cart -c check-db}
+    do:
+      terminal: kubectl logs deploy/cart -c check-db
+      prints: 'bad address'
     after: {light: [log]}
 
   - id: repair
+    optional: true
     figures: [startup cart, browser http://shop.local/ compact]
     do:
       control: editor cart.yaml
       line: database
       speed: 2
-      commands: [kubectl get services]
       goal: >-
         has(object("Deployment", "cart").spec.template.spec.initContainers)
         && deployment("cart").updated > 0 && pods("cart").all(p, p.ready) && answers("shop.local/")
@@ -151,6 +203,7 @@ steps:
     after: {light: [stages]}
 
   - id: helper
+    optional: true
     figures: [startup cart, browser http://shop.local/ compact]
     say: {}
     predict:
@@ -166,6 +219,7 @@ steps:
     after: {light: [pod/cart]}
 
   - id: sidecar
+    optional: true
     figures: [startup cart, browser http://shop.local/ compact]
     say: {}
     do:
