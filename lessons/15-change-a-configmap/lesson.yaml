@@ -8,14 +8,88 @@ earned: [configmap, environment-variable, mount, subpath]
 links:
   - concepts/configuration/configmap
   - tutorials/configuration/updating-configuration-via-a-configmap
+former: [create, connect, change, one-pod, restart, mount, files, sub-path, summary, typo, recover]
+
+controls:
+  banner:
+    kind: choice
+    options: [10% OFF, 50% OFF]
+    value: 'has(object("ConfigMap", "shop").data.BANNER) ? object("ConfigMap", "shop").data.BANNER : ""'
+    run:
+      - >-
+        kubectl patch configmap shop -p '{"data":{"BANNER":"{value}"}}'
+  delete:
+    kind: tap
+    each: pods("web").map(p, p.name)
+    run: ["kubectl delete pod {item} --wait=false"]
+  discount:
+    kind: choice
+    options: [10% OFF, 50% OFF, 70% OFF]
+    value: object("ConfigMap", "sale").data.BANNER
+    run:
+      - >-
+        kubectl patch configmap sale -p '{"data":{"BANNER":"{value}"}}'
 
 steps:
+  - id: mixed
+    figures: &opening [config shop BANNER web, browser http://shop.local/ compact]
+    controls: [banner, delete]
+    do:
+      speed: 4
+      goal: >-
+        ["10% OFF", "50% OFF"].all(text, pods("web").exists(p,
+        p.ready && p.status == "Running" && env(p.name, "BANNER") == text))
+      holds: 4s
+      near:
+        stale: >-
+          pods("web").all(p, p.ready && env(p.name, "BANNER") != object("ConfigMap", "shop").data.BANNER)
+      solution:
+        - &ten >-
+          kubectl patch configmap shop -p '{"data":{"BANNER":"10% OFF"}}'
+        - &delete kubectl delete $(kubectl get pods -l app=web --sort-by=.metadata.creationTimestamp -o name | head -n 1)
+        - wait 10s
+        - &fifty >-
+          kubectl patch configmap shop -p '{"data":{"BANNER":"50% OFF"}}'
+        - *delete
+      also:
+        - [*fifty, kubectl delete pods -l app=web, wait 10s, *ten, *delete]
+      half:
+        stale: [*ten]
+    after: {light: [pod/web]}
+
+  - id: everyone
+    figures: *opening
+    do:
+      control: terminal
+      commands: [kubectl edit configmap shop, kubectl rollout restart deployment web]
+      speed: 4
+      goal: >-
+        object("ConfigMap", "shop").data.BANNER.contains("30") && pods("web").size() > 0
+        && pods("web").all(p, p.ready && env(p.name, "BANNER").contains("30"))
+      near:
+        stale: >-
+          object("ConfigMap", "shop").data.BANNER.contains("30")
+          && pods("web").all(p, p.ready && !env(p.name, "BANNER").contains("30"))
+        early: 'deployment("web").revision > 1 && !object("ConfigMap", "shop").data.BANNER.contains("30")'
+      solution:
+        - &thirty >-
+          kubectl patch configmap shop -p '{"data":{"BANNER":"30% OFF"}}'
+        - kubectl rollout restart deployment web
+      also:
+        - [*thirty, kubectl delete pods -l app=web]
+      half:
+        stale: [*thirty]
+        early: [kubectl rollout restart deployment web]
+    after: {light: [pod/web]}
+
   - id: create
+    retired_phases: [say, after]
+    start: first
     recall: {first: true, right: b, about: you-only-say-how-many/template/predict}
     say: {light: [browser]}
     do:
-      control: editor sale.yaml
-      line: "BANNER:"
+      control: editor new-sale.yaml
+      commands: [kubectl create configmap demo --from-literal=A=b --dry-run=client -o yaml]
       goal: 'object("ConfigMap", "sale").data.BANNER == "10% OFF"'
       near:
         edited: >-
@@ -30,6 +104,7 @@ steps:
     after: {light: [configmap/sale]}
 
   - id: connect
+    retired_phases: [say, after]
     # The labels on the lines would give away the next prediction.
     explanations: never
     say: {light: [pod/web]}
@@ -63,71 +138,8 @@ steps:
       speed: 4
     after: {light: [browser]}
 
-  - id: change
-    say: {light: [configmap/sale]}
-    predict:
-      right: c
-      outcomes:
-        a: 'pods("web").all(p, env(p.name, "BANNER").contains("50") && p.age > seconds("change"))'
-        b: 'pods("web").all(p, env(p.name, "BANNER").contains("50") && p.age <= seconds("change"))'
-        c: 'pods("web").all(p, env(p.name, "BANNER") == "10% OFF")'
-    do:
-      control: editor sale.yaml
-      line: "BANNER:"
-      goal: 'object("ConfigMap", "sale").data.BANNER.contains("50")'
-      near:
-        other: '!object("ConfigMap", "sale").data.BANNER.matches("50|^10% OFF$")'
-      solution:
-        - >-
-          kubectl patch configmap sale -p '{"data":{"BANNER":"50% OFF"}}'
-      also:
-        - [kubectl delete configmap sale, 'kubectl create configmap sale --from-literal=BANNER="50% OFF"']
-      half:
-        other:
-          - >-
-            kubectl patch configmap sale -p '{"data":{"BANNER":"5% OFF"}}'
-    run: {for: 10m, speed: 100}
-    after: {light: [pod/web]}
-
-  - id: one-pod
-    figures: [config sale BANNER web, browser http://shop.local/]
-    predict:
-      right: a
-      outcomes:
-        a: 'pods("web").filter(p, env(p.name, "BANNER").contains("50")).size() == 1'
-        b: 'pods("web").all(p, env(p.name, "BANNER") == "10% OFF")'
-        c: 'pods("web").all(p, env(p.name, "BANNER").contains("50"))'
-    do:
-      control: delete-pod web
-      goal: 'deployment("web").replicas == 3 && pods("web").filter(p, p.age <= seconds()).size() == 1'
-      holds: 1s
-      near:
-        many: 'pods("web").filter(p, p.age <= seconds()).size() > 1'
-      solution: ["kubectl delete $(kubectl get pods -l app=web -o name | head -n 1)"]
-      also:
-        - ["kubectl delete $(kubectl get pods -l app=web -o name | tail -n 1)"]
-      half:
-        many: [kubectl delete pods -l app=web]
-    run:
-      until: 'pods("web").size() == 3 && pods("web").all(p, p.ready && p.age >= 20)'
-      limit: 3m
-      speed: 2
-    after: {light: [browser]}
-
-  - id: restart
-    do:
-      control: terminal
-      draft: kubectl rollout restart deployment web
-      speed: 4
-      goal: 'pods("web").size() == 3 && pods("web").all(p, p.ready && env(p.name, "BANNER").contains("50"))'
-      solution: [kubectl rollout restart deployment web]
-      also:
-        - [kubectl delete pods -l app=web]
-      half:
-        wait: [wait 2m]
-    after: {light: [pod/web]}
-
   - id: mount
+    retired_phases: [after]
     explanations: never
     say: {light: [pod/web]}
     do:
@@ -164,7 +176,13 @@ steps:
       speed: 4
     after: {light: [pod/web]}
 
+  - id: inside
+    explanations: never
+    do: {terminal: kubectl exec deploy/web -- cat /etc/shop/BANNER}
+
   - id: files
+    controls: [discount]
+    retired_phases: [say]
     say: {light: [pod/web]}
     predict:
       right: d
@@ -174,11 +192,9 @@ steps:
         c: 'pods("web").all(p, file(p.name, "/etc/shop/BANNER").contains("70")) && seconds("files") < 1'
         d: 'pods("web").all(p, file(p.name, "/etc/shop/BANNER").contains("70") && p.restarts == 0) && seconds("files") >= 1'
     do:
-      control: editor sale.yaml
-      line: "BANNER:"
       goal: 'object("ConfigMap", "sale").data.BANNER.contains("70")'
       near:
-        other: '!object("ConfigMap", "sale").data.BANNER.matches("70|50")'
+        other: '!object("ConfigMap", "sale").data.BANNER.matches("70|50|10")'
       solution:
         - >-
           kubectl patch configmap sale -p '{"data":{"BANNER":"70% OFF"}}'
@@ -195,7 +211,15 @@ steps:
       values: {took: 'seconds("files")'}
     after: {light: [pod/web]}
 
+  - id: recap
+    rule: {about: mixed/after}
+
+  - id: your-turn
+    figures: ["config {name} BANNER web"]
+    challenge: {speed: 4}
+
   - id: sub-path
+    optional: true
     start: new
     lab: {scenario: shop-v2, adds: ./lab-three-ways.yaml, control_plane: 1}
     figures: [config sale BANNER web-a web-b web-c, browser http://shop.local/ plain]
@@ -214,12 +238,9 @@ steps:
       speed: 40
     after: {light: [pod/web-c]}
 
-  - id: summary
-    figures: [config sale BANNER web-a web-b web-c]
-    debrief: [change, one-pod, files, sub-path]
-    rule: {about: summary/rule}
-
   - id: typo
+    optional: true
+    retired_phases: [see]
     start: new
     lab: {scenario: shop-v2, adds: ./lab-typo.yaml, control_plane: 1}
     figures: [config shop PAY_URL web, browser http://shop.local/ compact]
@@ -244,14 +265,11 @@ steps:
     see: {right: c}
 
   - id: recover
+    optional: true
     figures: [config shop PAY_URL web, browser http://shop.local/ compact]
     do:
       control: terminal
       speed: 4
-      commands:
-        - kubectl logs deploy/web | grep pay
-        - kubectl rollout restart deploy/pay
-        - kubectl rollout restart deploy/web
       goal: 'answers("shop.local/") && pods("web").size() == deployment("web").replicas && pods("web").all(p, p.ready)'
       near:
         payments: 'deployment("pay").revision > 1 && deployment("web").revision == 1'
@@ -262,3 +280,76 @@ steps:
         payments: [kubectl rollout restart deployment pay]
     after: {light: [browser]}
     simplified: {}
+
+  - id: change
+    retired: true
+    say: {light: [configmap/sale]}
+    predict:
+      right: c
+      outcomes:
+        a: 'pods("web").all(p, env(p.name, "BANNER").contains("50") && p.age > seconds("change"))'
+        b: 'pods("web").all(p, env(p.name, "BANNER").contains("50") && p.age <= seconds("change"))'
+        c: 'pods("web").all(p, env(p.name, "BANNER") == "10% OFF")'
+    do:
+      control: editor sale.yaml
+      line: "BANNER:"
+      goal: 'object("ConfigMap", "sale").data.BANNER.contains("50")'
+      near:
+        other: '!object("ConfigMap", "sale").data.BANNER.matches("50|^10% OFF$")'
+      solution:
+        - >-
+          kubectl patch configmap sale -p '{"data":{"BANNER":"50% OFF"}}'
+      also:
+        - [kubectl delete configmap sale, 'kubectl create configmap sale --from-literal=BANNER="50% OFF"']
+      half:
+        other:
+          - >-
+            kubectl patch configmap sale -p '{"data":{"BANNER":"5% OFF"}}'
+    run: {for: 10m, speed: 100}
+    after: {light: [pod/web]}
+
+  - id: one-pod
+    retired: true
+    figures: [config sale BANNER web, browser http://shop.local/]
+    predict:
+      right: a
+      outcomes:
+        a: 'pods("web").filter(p, env(p.name, "BANNER").contains("50")).size() == 1'
+        b: 'pods("web").all(p, env(p.name, "BANNER") == "10% OFF")'
+        c: 'pods("web").all(p, env(p.name, "BANNER").contains("50"))'
+    do:
+      control: delete-pod web
+      goal: 'deployment("web").replicas == 3 && pods("web").filter(p, p.age <= seconds()).size() == 1'
+      holds: 1s
+      near:
+        many: 'pods("web").filter(p, p.age <= seconds()).size() > 1'
+      solution: ["kubectl delete $(kubectl get pods -l app=web -o name | head -n 1)"]
+      also:
+        - ["kubectl delete $(kubectl get pods -l app=web -o name | tail -n 1)"]
+      half:
+        many: [kubectl delete pods -l app=web]
+    run:
+      until: 'pods("web").size() == 3 && pods("web").all(p, p.ready && p.age >= 20)'
+      limit: 3m
+      speed: 2
+    after: {light: [browser]}
+
+  - id: restart
+    retired: true
+    do:
+      control: terminal
+      draft: kubectl rollout restart deployment web
+      speed: 4
+      goal: 'pods("web").size() == 3 && pods("web").all(p, p.ready && env(p.name, "BANNER").contains("50"))'
+      solution: [kubectl rollout restart deployment web]
+      also:
+        - [kubectl delete pods -l app=web]
+      half:
+        wait: [wait 2m]
+    after: {light: [pod/web]}
+
+  - id: summary
+    retired: true
+    figures: [config sale BANNER web-a web-b web-c]
+    debrief: [change, one-pod, files, sub-path]
+    rule: {about: summary/rule}
