@@ -9,18 +9,92 @@ links:
   - concepts/configuration/secret
   - concepts/security/secrets-good-practices
   - tasks/administer-cluster/encrypt-data
+former: [look, decode, denied, write, peek, log, sandbox, create, check, rotate, recover]
+
+controls:
+  read:
+    kind: button
+    run: [kubectl get secret db --as mina]
+  enter:
+    kind: button
+    run: [kubectl exec deploy/web --as mina -- printenv DB_PASSWORD]
+  start:
+    kind: button
+    run: ["sed s/___/db/ peek.yaml | kubectl apply --as mina -f -"]
+  pods:
+    kind: switch
+    value: can("mina", "create", "pods")
+    runs:
+      "on":
+        - >-
+          kubectl patch role developer --type=json -p '[{"op":"replace","path":"/rules/0/verbs","value":["get","list","create"]}]'
+      "off":
+        - &no-pods >-
+          kubectl patch role developer --type=json -p '[{"op":"replace","path":"/rules/0/verbs","value":["get","list"]}]'
+  logs:
+    kind: switch
+    value: can("mina", "get", "pods/log")
+    runs:
+      "on":
+        - &logs >-
+          kubectl patch role developer --type=json
+          -p '[{"op":"add","path":"/rules/1","value":{"apiGroups":[""],"resources":["pods/log"],"verbs":["get"]}}]'
+      "off":
+        - &no-logs >-
+          kubectl patch role developer --type=json -p '[{"op":"remove","path":"/rules/1"}]'
 
 steps:
+  - id: audit
+    figures: [secret db as=mina later web peek]
+    controls: [read, enter, start]
+    do:
+      speed: 3
+      goal: 'pod("peek").status == "Completed" && log("peek").contains(env("web", "DB_PASSWORD"))'
+      slips: {forbidden: 'kubectl (get secret|exec).*mina'}
+      solution: ["sed s/___/db/ peek.yaml | kubectl apply --as mina -f -"]
+      also:
+        - [sed -i s/___/db/ peek.yaml, kubectl create -f peek.yaml --as mina]
+      half:
+        forbidden: [kubectl get secret db --as mina]
+
+  - id: log
+    retired_phases: [after]
+    do:
+      terminal: kubectl logs peek --as mina
+      prints: '^blue-teapot-42'
+    after: {light: [pod/peek]}
+
+  - id: lock
+    explanations: never
+    controls: [pods, logs]
+    do:
+      goal: '!can("mina", "create", "pods") && can("mina", "get", "pods/log")'
+      holds: 1s
+      near:
+        hidden: 'can("mina", "create", "pods") && !can("mina", "get", "pods/log")'
+        both: '!can("mina", "create", "pods") && !can("mina", "get", "pods/log")'
+      solution: [*no-pods]
+      also:
+        - [*no-logs, *no-pods, *logs]
+      half:
+        hidden: [*no-logs]
+        both: [*no-logs, *no-pods]
+    after: {light: [user]}
+
   - id: look
+    retired_phases: [say, after]
+    start: first
     figures: [secret db web, browser http://shop.local/orders compact]
-    recall: {first: true, right: a, about: change-a-configmap/change/predict}
+    recall: {first: true, right: a, about: change-a-configmap/connect/do}
     say: {light: [secret/db]}
     do:
       terminal: kubectl get secret db -o yaml
+      prints: 'Ymx1ZS10ZWFwb3QtNDI='
       values: {text: 'object("Secret", "db").data.password'}
     after: {}
 
   - id: decode
+    retired_phases: [say]
     figures: [secret db as=anyone web]
     say: {light: [secret/db]}
     predict:
@@ -33,54 +107,6 @@ steps:
     do:
       terminal: echo {look.text} | base64 -d
     after: {light: [secret/db]}
-
-  - id: denied
-    figures: [secret db as=mina later web]
-    say: {light: [user]}
-    do:
-      terminal: kubectl get secret db --as mina
-    after: {light: [user]}
-
-  - id: write
-    do:
-      control: editor peek.yaml
-      line: ___
-      goal: 'file("peek.yaml").matches("(?m)^ {14}name: +[\"'']?db[\"'']? *$") && file("peek.yaml").matches("(?m)^ {14}key: password *$")'
-      near:
-        other: '!file("peek.yaml").contains("___")'
-      solution: [sed -i 's/___/db/' peek.yaml]
-      also:
-        - [sed -i 's/___/"db"/' peek.yaml]
-      half:
-        other: [sed -i 's/___/password/' peek.yaml]
-
-  - id: peek
-    # The mark on the log would give away the answer, which the next step shows.
-    explanations: never
-    say: {light: [user]}
-    predict:
-      right: d
-      decided: log
-      outcomes:
-        a: '!pod("peek").exists'
-        b: 'pod("peek").exists && pod("peek").status != "Completed"'
-        c: 'pod("peek").status == "Completed" && !log("peek").contains(env("web", "DB_PASSWORD"))'
-        d: 'pod("peek").status == "Completed" && log("peek").contains(env("web", "DB_PASSWORD")) && can("mina", "get", "pods/log")'
-    do:
-      control: terminal
-      draft: kubectl apply -f peek.yaml --as mina
-      goal: 'pod("peek").exists'
-      solution: [kubectl apply -f peek.yaml --as mina]
-      also:
-        - [kubectl create -f peek.yaml --as mina]
-      half:
-        stranger: [kubectl apply -f peek.yaml --as jun]
-    run: {until: 'pod("peek").status == "Completed"', limit: 2m, speed: 2}
-
-  - id: log
-    do:
-      terminal: kubectl logs peek --as mina
-    after: {light: [pod/peek]}
 
   - id: sandbox
     start: new
@@ -95,7 +121,6 @@ steps:
         c: 'pod("sandbox/peek").status == "Completed" && !log("sandbox/peek").contains(env("web", "DB_PASSWORD"))'
     do:
       control: terminal
-      draft: kubectl apply -f peek.yaml -n sandbox --as mina
       goal: 'pod("sandbox/peek").exists'
       slips: {default: 'kubectl (?!.*sandbox).*mina'}
       solution: [kubectl apply -f peek.yaml -n sandbox --as mina]
@@ -125,7 +150,65 @@ steps:
         namespace: [kubectl create secret generic db --from-literal=password=test-only -n default]
     run: {until: 'pod("sandbox/peek").status == "Completed"', limit: 6m, speed: 8}
 
+  - id: recap
+    explanations: never
+    figures: [secret db as=mina web sandbox/peek]
+    say: {light: [pod/peek]}
+    rule: {about: sandbox/say}
+
+  - id: your-turn
+    figures: [secret db web, traffic plain web]
+    challenge: {speed: 4}
+    simplified: {}
+
+  - id: denied
+    retired: true
+    figures: [secret db as=mina later web]
+    say: {light: [user]}
+    do:
+      terminal: kubectl get secret db --as mina
+    after: {light: [user]}
+
+  - id: write
+    retired: true
+    do:
+      control: editor peek.yaml
+      line: ___
+      goal: 'file("peek.yaml").matches("(?m)^ {14}name: +[\"'']?db[\"'']? *$") && file("peek.yaml").matches("(?m)^ {14}key: password *$")'
+      near:
+        other: '!file("peek.yaml").contains("___")'
+      solution: [sed -i 's/___/db/' peek.yaml]
+      also:
+        - [sed -i 's/___/"db"/' peek.yaml]
+      half:
+        other: [sed -i 's/___/password/' peek.yaml]
+
+  - id: peek
+    retired: true
+    # The mark on the log would give away the answer, which the next step shows.
+    explanations: never
+    say: {light: [user]}
+    predict:
+      right: d
+      decided: log
+      outcomes:
+        a: '!pod("peek").exists'
+        b: 'pod("peek").exists && pod("peek").status != "Completed"'
+        c: 'pod("peek").status == "Completed" && !log("peek").contains(env("web", "DB_PASSWORD"))'
+        d: 'pod("peek").status == "Completed" && log("peek").contains(env("web", "DB_PASSWORD")) && can("mina", "get", "pods/log")'
+    do:
+      control: terminal
+      draft: kubectl apply -f peek.yaml --as mina
+      goal: 'pod("peek").exists'
+      solution: [kubectl apply -f peek.yaml --as mina]
+      also:
+        - [kubectl create -f peek.yaml --as mina]
+      half:
+        stranger: [kubectl apply -f peek.yaml --as jun]
+    run: {until: 'pod("peek").status == "Completed"', limit: 2m, speed: 2}
+
   - id: check
+    retired: true
     explanations: never
     figures: [secret db as=mina web sandbox/peek]
     do:
@@ -135,6 +218,7 @@ steps:
     rule: {about: log/after}
 
   - id: rotate
+    retired: true
     figures: [secret db web, browser http://shop.local/orders compact]
     say: {light: [secret/db]}
     do:
@@ -160,6 +244,7 @@ steps:
     after: {light: [browser]}
 
   - id: recover
+    retired: true
     figures: [secret db web, browser http://shop.local/orders compact]
     do:
       control: terminal
