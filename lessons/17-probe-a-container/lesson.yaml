@@ -8,13 +8,38 @@ earned: [pod, service, deployment, probe, crashloopbackoff]
 links:
   - concepts/configuration/liveness-readiness-startup-probes
   - tasks/configure-pod-container/configure-liveness-readiness-startup-probes
+former: [bug, freeze, readiness, unready, later, both, liveness, restart, slow, events, startup, told, database, fix]
+
+controls:
+  freeze:
+    kind: tap
+    each: pods("cart").map(p, p.name)
+    run: ["kubectl exec {item} -- touch /tmp/freeze"]
+  period:
+    kind: slider
+    options: [2, 3, 5, 10]
+    value: object("Deployment", "cart").spec.template.spec.containers[0].readinessProbe.periodSeconds
+    run:
+      - >-
+        kubectl patch deploy cart -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","readinessProbe":{"periodSeconds":{value}}}]}}}}'
+  threshold:
+    kind: slider
+    options: [1, 2, 3, 5]
+    value: object("Deployment", "cart").spec.template.spec.containers[0].readinessProbe.failureThreshold
+    run:
+      - >-
+        kubectl patch deploy cart -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","readinessProbe":{"failureThreshold":{value}}}]}}}}'
+  startup:
+    kind: slider
+    options: [2s, 5s, 8s, 30s]
+    value: 'has(object("ConfigMap", "cart").data.STARTUP_DELAY) ? object("ConfigMap", "cart").data.STARTUP_DELAY : "2s"'
+    run:
+      - kubectl patch configmap cart -p '{"data":{"STARTUP_DELAY":"{value}"}}'
+      - kubectl delete pods -l app=cart --wait=false
 
 steps:
-  - id: bug
-    recall: {first: true, right: b, about: one-name-for-many/ready/after}
-    say: {light: [pod/cart]}
-
   - id: freeze
+    controls: [freeze]
     predict:
       right: c
       outcomes:
@@ -22,8 +47,6 @@ steps:
         b: 'service("cart").endpoints < 2'
         c: 'pods("cart").all(p, p.ready && p.restarts == 0) && failing("cart") > 0'
     do:
-      control: terminal
-      draft: kubectl exec deploy/cart -- touch /tmp/freeze
       goal: 'failing("cart") > 0 && deployment("cart").ready == 2'
       solution: [kubectl exec deploy/cart -- touch /tmp/freeze]
       also:
@@ -33,7 +56,13 @@ steps:
     run: {for: 60s, speed: 10}
     after: {light: [service/cart]}
 
+  - id: bug
+    retired_phases: [say]
+    recall: {first: true, right: b, about: one-name-for-many/ready/after}
+    say: {light: [pod/cart]}
+
   - id: readiness
+    retired_phases: [say]
     explanations: never
     say: {}
     do:
@@ -56,85 +85,105 @@ steps:
       speed: 15
     after: {light: [readiness]}
 
-  - id: unready
+  - id: sideline
+    controls: [period, threshold, freeze]
     predict:
       right: a
-      decided: later
       outcomes:
-        a: 'service("cart").endpoints == 1 && pods("cart").all(p, p.restarts == 0)'
+        a: 'service("cart").endpoints < 2 && pods("cart").all(p, p.restarts == 0)'
         b: 'pods("cart").exists(p, p.restarts > 0)'
-        c: 'pods("cart").exists(p, p.age <= seconds())'
-    run:
-      acts: [kubectl exec deploy/cart -- touch /tmp/freeze]
-      until: 'service("cart").endpoints == 1 && answers("cart")'
-      limit: 2m
-      speed: 3
+        c: 'pods("cart").exists(p, p.age < seconds())'
+    do:
+      speed: 4
+      goal: >-
+        object("Deployment", "cart").spec.template.spec.containers.exists(c, c.readinessProbe.periodSeconds * c.readinessProbe.failureThreshold <= 6
+        && c.readinessProbe.failureThreshold > 1)
+        && deployment("cart").updated == 2 && pods("cart").size() == 2 && service("cart").endpoints == 1
+        && pods("cart").all(p, p.status == "Running" && p.age > 10)
+      holds: 2s
+      near:
+        jumpy: object("Deployment", "cart").spec.template.spec.containers[0].readinessProbe.failureThreshold == 1
+        both: service("cart").endpoints == 0
+        slow: >-
+          object("Deployment", "cart").spec.template.spec.containers.exists(c, c.readinessProbe.periodSeconds * c.readinessProbe.failureThreshold > 6)
+          && service("cart").endpoints == 1 && pods("cart").size() == 2
+      values:
+        delay: object("Deployment", "cart").spec.template.spec.containers.map(c, c.readinessProbe.periodSeconds * c.readinessProbe.failureThreshold)[0]
+      solution:
+        - &often >-
+          kubectl patch deploy cart -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","readinessProbe":{"periodSeconds":2}}]}}}}'
+        - wait 20s
+        - &freeze kubectl exec deploy/cart -- touch /tmp/freeze
+      also:
+        - [*freeze, wait 20s, *often, wait 60s, *freeze]
+      half:
+        jumpy:
+          - >-
+            kubectl patch deploy cart -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","readinessProbe":{"failureThreshold":1}}]}}}}'
+        both: [*freeze, wait 20s, *freeze, wait 20s]
+        slow: [*freeze, wait 20s]
+    run: {for: 5m, speed: 60}
     after: {light: [readiness]}
 
-  - id: later
-    run: {for: 5m, speed: 60}
-    after: {light: [pod/cart]}
-
-  - id: both
-    run:
-      acts: [kubectl exec deploy/cart -- touch /tmp/freeze]
-      until: 'service("cart").endpoints == 0 && !answers("cart")'
-      limit: 2m
-      speed: 4
-    after: {light: [browser]}
-
-  - id: liveness
+  - id: write
     do:
-      control: editor liveness.yaml
-      line: ___
+      control: editor readiness.yaml
+      line: failureThreshold
+      speed: 6
       goal: >-
-        object("Deployment", "cart").spec.template.spec.containers.exists(c,
-          has(c.livenessProbe) && has(c.readinessProbe)
-          && c.livenessProbe.httpGet.path in ["/healthz", "healthz", "/ready"] && c.livenessProbe.httpGet.port == 8080)
+        object("Deployment", "cart").spec.template.spec.containers.exists(c, has(c.readinessProbe) && has(c.livenessProbe.httpGet)
+        && c.livenessProbe.periodSeconds == 5 && c.livenessProbe.failureThreshold == 3
+        && !has(c.livenessProbe.initialDelaySeconds) && !has(c.startupProbe))
+        && deployment("cart").updated == 2 && pods("cart").size() == 2 && pods("cart").all(p, p.ready && p.restarts == 0 && p.age > 20)
+      holds: 1s
       near:
-        path: >-
-          object("Deployment", "cart").spec.template.spec.containers.exists(c, has(c.livenessProbe))
+        replaced: '!has(object("Deployment", "cart").spec.template.spec.containers[0].readinessProbe)'
+        failing: pods("cart").exists(p, p.restarts > 0)
+        timing: >-
+          object("Deployment", "cart").spec.template.spec.containers.exists(c, c.livenessProbe.periodSeconds != 5
+          || c.livenessProbe.failureThreshold != 3 || has(c.livenessProbe.initialDelaySeconds) || has(c.startupProbe))
       solution: [kubectl apply -f liveness-right.yaml]
       also:
-        - ["sed 's|___|healthz|' liveness.yaml | kubectl apply -f -"]
+        - ["sed 's|___|/ready|' liveness.yaml | kubectl apply -f -"]
       half:
-        path: ["sed 's|___|/health|' liveness.yaml | kubectl apply -f -"]
-    run:
-      until: 'deployment("cart").updated == 2 && pods("cart").size() == 2 && pods("cart").all(p, p.ready && p.age > 65)'
-      limit: 3m
-      speed: 15
+        replaced: ["sed s/readiness/liveness/ readiness.yaml | kubectl apply -f -"]
+        failing: ["sed 's|___|/health|' liveness.yaml | kubectl apply -f -", wait 30s]
+        timing: ["sed 's/Seconds: 5/Seconds: 10/' liveness-right.yaml | kubectl apply -f -"]
 
-  - id: restart
-    say: {light: [liveness]}
-    run:
-      acts: [kubectl exec deploy/cart -- touch /tmp/freeze]
-      until: 'pods("cart").exists(p, p.restarts > 0) && deployment("cart").ready == 2 && seconds() >= 35'
-      limit: 3m
+  - id: revive
+    controls: [freeze]
+    do:
       speed: 3
-    see: {right: b}
+      goal: 'pods("cart").exists(p, p.restarts > 0) && pods("cart").all(p, p.ready)'
+      holds: 4s
+      solution: [*freeze]
+      also:
+        - [*freeze, wait 15s, *freeze]
+      half:
+        deleted: [kubectl delete pods -l app=cart]
     after: {light: [liveness]}
 
-  - id: slow
-    predict:
-      right: c
-      outcomes:
-        a: 'pods("cart").all(p, p.ready && p.restarts == 0)'
-        b: 'pods("cart").all(p, p.ready && p.restarts > 0)'
-        c: 'pods("cart").all(p, !p.ready && p.restarts > 1)'
-    run:
-      acts:
-        - kubectl patch configmap cart -p '{"data":{"STARTUP_DELAY":"30s"}}'
-        - kubectl delete pods -l app=cart --wait=false
-      until: 'pods("cart").all(p, p.status == "CrashLoopBackOff" && p.restarts >= 3)'
-      limit: 4m
-      speed: 5
+  - id: slow-start
+    controls: [startup]
+    do:
+      speed: 6
+      goal: 'object("ConfigMap", "cart").data.STARTUP_DELAY == "30s" && pods("cart").size() == 2 && pods("cart").all(p, !p.ready && p.restarts >= 2)'
+      near:
+        in-time: 'has(object("ConfigMap", "cart").data.STARTUP_DELAY) && pods("cart").all(p, p.ready && p.age <= seconds())'
+      solution:
+        - &slow kubectl patch configmap cart -p '{"data":{"STARTUP_DELAY":"30s"}}'
+        - &replace kubectl delete pods -l app=cart --wait=false
+      also:
+        - [*slow, kubectl delete replicasets -l app=cart]
+      half:
+        in-time:
+          - kubectl patch configmap cart -p '{"data":{"STARTUP_DELAY":"8s"}}'
+          - *replace
+          - wait 20s
     after: {light: [liveness]}
-
-  - id: events
-    do: {terminal: 'kubectl events | grep liveness | tail -1'}
-    after: {}
 
   - id: startup
+    retired_phases: [say]
     say: {}
     do:
       control: editor startup.yaml
@@ -166,10 +215,24 @@ steps:
     after: {light: [startup]}
 
   - id: told
+    retired_phases: [debrief]
     debrief: [freeze, unready, slow]
     rule: {about: startup/after}
 
+  - id: your-turn
+    figures: [probes cart]
+    controls: [freeze]
+    challenge: {speed: 8}
+
+  - id: dependency
+    optional: true
+    start: first
+    figures: [probes web db, browser http://shop.local/ compact]
+    say: {light: [liveness, pod/db]}
+
   - id: database
+    optional: true
+    retired_phases: [say]
     figures: [probes web db, browser http://shop.local/ compact]
     say: {light: [liveness, pod/db]}
     predict:
@@ -186,6 +249,7 @@ steps:
     after: {light: [liveness]}
 
   - id: fix
+    optional: true
     figures: [probes web db, browser http://shop.local/ compact]
     do:
       control: editor web.yaml
@@ -200,6 +264,7 @@ steps:
         failing: >-
           deployment("web").revision > 1 && pods("db").size() == 0
           && object("Deployment", "web").spec.template.spec.containers.exists(c, has(c.livenessProbe.httpGet))
+      slips: {merged: .*kubectl apply}
       solution: [kubectl apply -f web-right.yaml]
       also:
         - - >-
@@ -210,6 +275,7 @@ steps:
           - >-
             kubectl patch deployment web --type=json -p
             '[{"op":"remove","path":"/spec/template/spec/containers/0/livenessProbe"}]'
+        merged: ["sed -e /path:/d -e s/httpGet/tcpSocket/ web.yaml | kubectl apply -f -"]
         database: [kubectl scale statefulset db --replicas=1]
         failing: ["sed 's|/ready|/orders|' web.yaml | kubectl apply -f -"]
     run:
@@ -218,3 +284,88 @@ steps:
       speed: 8
     after: {light: [browser]}
     simplified: {}
+
+  - id: unready
+    retired: true
+    predict:
+      right: a
+      decided: later
+      outcomes:
+        a: 'service("cart").endpoints == 1 && pods("cart").all(p, p.restarts == 0)'
+        b: 'pods("cart").exists(p, p.restarts > 0)'
+        c: 'pods("cart").exists(p, p.age <= seconds())'
+    run:
+      acts: [kubectl exec deploy/cart -- touch /tmp/freeze]
+      until: 'service("cart").endpoints == 1 && answers("cart")'
+      limit: 2m
+      speed: 3
+    after: {light: [readiness]}
+
+  - id: later
+    retired: true
+    run: {for: 5m, speed: 60}
+    after: {light: [pod/cart]}
+
+  - id: both
+    retired: true
+    run:
+      acts: [kubectl exec deploy/cart -- touch /tmp/freeze]
+      until: 'service("cart").endpoints == 0 && !answers("cart")'
+      limit: 2m
+      speed: 4
+    after: {light: [browser]}
+
+  - id: liveness
+    retired: true
+    do:
+      control: editor liveness.yaml
+      line: ___
+      goal: >-
+        object("Deployment", "cart").spec.template.spec.containers.exists(c,
+          has(c.livenessProbe) && has(c.readinessProbe)
+          && c.livenessProbe.httpGet.path in ["/healthz", "healthz", "/ready"] && c.livenessProbe.httpGet.port == 8080)
+      near:
+        path: >-
+          object("Deployment", "cart").spec.template.spec.containers.exists(c, has(c.livenessProbe))
+      solution: [kubectl apply -f liveness-right.yaml]
+      also:
+        - ["sed 's|___|healthz|' liveness.yaml | kubectl apply -f -"]
+      half:
+        path: ["sed 's|___|/health|' liveness.yaml | kubectl apply -f -"]
+    run:
+      until: 'deployment("cart").updated == 2 && pods("cart").size() == 2 && pods("cart").all(p, p.ready && p.age > 65)'
+      limit: 3m
+      speed: 15
+
+  - id: restart
+    retired: true
+    say: {light: [liveness]}
+    run:
+      acts: [kubectl exec deploy/cart -- touch /tmp/freeze]
+      until: 'pods("cart").exists(p, p.restarts > 0) && deployment("cart").ready == 2 && seconds() >= 35'
+      limit: 3m
+      speed: 3
+    see: {right: b}
+    after: {light: [liveness]}
+
+  - id: slow
+    retired: true
+    predict:
+      right: c
+      outcomes:
+        a: 'pods("cart").all(p, p.ready && p.restarts == 0)'
+        b: 'pods("cart").all(p, p.ready && p.restarts > 0)'
+        c: 'pods("cart").all(p, !p.ready && p.restarts > 1)'
+    run:
+      acts:
+        - kubectl patch configmap cart -p '{"data":{"STARTUP_DELAY":"30s"}}'
+        - kubectl delete pods -l app=cart --wait=false
+      until: 'pods("cart").all(p, p.status == "CrashLoopBackOff" && p.restarts >= 3)'
+      limit: 4m
+      speed: 5
+    after: {light: [liveness]}
+
+  - id: events
+    retired: true
+    do: {terminal: 'kubectl events | grep liveness | tail -1'}
+    after: {}
