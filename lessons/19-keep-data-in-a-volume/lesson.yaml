@@ -9,11 +9,27 @@ links:
   - concepts/storage/volumes
   - concepts/storage/persistent-volumes
   - concepts/storage/storage-classes
+former: [order, crash, replace, claim, mount, again, kept, outage, back, cleanup, network, third, moved]
+
+controls:
+  kill:
+    kind: button
+    run: [kill-container db]
+  delete:
+    kind: button
+    run: [kubectl delete pod -l app=db --wait=false]
+  order:
+    kind: button
+    run: [curl -d item=mug shop.local/orders]
+  power:
+    kind: power
+    each: '["worker-2"]'
 
 steps:
   - id: order
+    retired_phases: [recall, say, after]
     figures: ["volumes db worker-2 | browser http://shop.local/ plain"]
-    recall: {first: true, right: b, about: probe-a-container/restart/say}
+    recall: {first: true, right: b, about: probe-a-container/revive/do}
     say: {light: [volumes]}
     do: &place-order
       control: browser
@@ -26,56 +42,26 @@ steps:
         only-looks: [curl shop.local/orders]
     after: {light: [volumes]}
 
-  - id: crash
-    figures: &close-up ["volumes db worker-2 | browser http://shop.local/orders plain"]
-    predict:
-      right: a
-      outcomes:
-        a: 'request("http://shop.local/orders").body.contains("#")'
-        b: 'request("http://shop.local/orders").body.contains("No orders")'
-        c: 'request("http://shop.local/orders").code != 200'
+  - id: lose
+    figures: ["volumes db worker-2 | browser http://shop.local/orders plain"]
+    controls: [kill, delete]
     do:
-      control: kill-container db postgres
-      # At normal speed, the container is back before the learner has seen it stop.
-      speed: 0.4
-      goal: 'pods("db").exists(p, p.restarts > 0)'
-      retry: 'pods("db").all(p, p.age <= seconds())'
+      speed: 1
+      goal: 'pods("db").size() == 1 && pods("db")[0].age <= seconds() && request("http://shop.local/orders").body.contains("No orders")'
       near:
-        deleted: 'pods("db").all(p, p.age <= seconds())'
-      solution: [kill-container db]
-      also:
-        - [kill-container db postgres]
-      half:
-        deleted: [kubectl delete pod -l app=db]
-    run:
-      until: 'seconds() >= 4 && answers("shop.local/orders")'
-      limit: 2m
-      speed: 2
-    after: {light: [volumes]}
-
-  - id: replace
-    figures: *close-up
-    predict:
-      right: c
-      outcomes:
-        a: 'pods("db")[0].node != "worker-2" && request("http://shop.local/orders").body.contains("#")'
-        b: 'pods("db")[0].node == "worker-2" && request("http://shop.local/orders").body.contains("#")'
-        c: 'request("http://shop.local/orders").body.contains("No orders")'
-    do: &delete-pod
-      control: delete-pod db
-      goal: 'pods("db").exists(p, p.status == "Terminating" || p.age < seconds())'
-      solution: [kubectl delete pod -l app=db]
+        survived: 'pods("db").exists(p, p.restarts > 0 && p.status == "Running")'
+      solution: [kill-container db, wait 10s, kubectl delete pod -l app=db]
       also:
         - [kubectl rollout restart deployment db]
       half:
-        same-pod: [kill-container db]
-    run:
-      until: &back 'seconds() >= 4 && pods("db").size() == 1 && answers("shop.local/orders")'
-      limit: 2m
-      speed: 1.5
-    after: {light: [browser]}
+        survived: [kill-container db, wait 10s]
+    after: {light: [volumes]}
+
+  - id: review
+    recall: {right: b, about: probe-a-container/revive/do}
 
   - id: claim
+    retired_phases: [after]
     figures: [volumes db]
     say: {}
     do:
@@ -107,19 +93,35 @@ steps:
         - [kubectl apply -f db.yaml, wait 10s, kubectl apply -f db-right.yaml]
       half:
         unknown: [kubectl apply -f db.yaml]
-    run: {until: *back, limit: 2m, speed: 2}
+    run: {until: &back 'seconds() >= 4 && pods("db").size() == 1 && answers("shop.local/orders")', limit: 2m, speed: 2}
     after: {light: [volumes]}
 
   - id: again
+    controls: [order]
     figures: &ordering ["volumes db | browser http://shop.local/ plain"]
-    do: *place-order
+    do: &order-again
+      control: browser
+      goal: 'request("http://shop.local/orders").body.contains("#")'
+      solution: [curl -d item=mug shop.local/orders]
+      also:
+        - ["curl -d 'item=cap&name=Mina' http://shop.local/orders"]
+      half:
+        only-looks: [curl shop.local/orders]
 
   - id: kept
-    do: *delete-pod
+    controls: [delete]
+    do: &delete-pod
+      goal: 'pods("db").exists(p, p.status == "Terminating" || p.age < seconds())'
+      solution: [kubectl delete pod -l app=db]
+      also:
+        - [kubectl rollout restart deployment db]
+      half:
+        same-pod: [kill-container db]
     run: {until: *back, limit: 2m, speed: 1.5}
     after: {light: [volumes]}
 
   - id: outage
+    controls: [power]
     predict:
       right: c
       outcomes:
@@ -127,7 +129,6 @@ steps:
         b: 'request("http://shop.local/orders").body.contains("No orders")'
         c: 'pods("db").exists(p, p.status == "Pending" && p.node == "")'
     do: &power-off
-      control: power worker-2
       goal: '!machine("worker-2").on && machine("worker-1").on'
       near:
         other: '!machine("worker-1").on'
@@ -143,9 +144,9 @@ steps:
     after: {light: [volumes]}
 
   - id: back
+    retired_phases: [debrief]
+    controls: [power]
     do:
-      control: power worker-2
-      commands: [kubectl get events --field-selector reason=FailedScheduling]
       goal: 'machine("worker-2").on || machine("worker-2").booting'
       solution: [power-on worker-2]
       also:
@@ -157,7 +158,28 @@ steps:
     debrief: [crash, replace, outage]
     rule: {about: kept/after}
 
+  - id: your-turn
+    figures: [volumes db classes]
+    controls: [order, delete]
+    challenge: {speed: 4}
+
+  - id: restore
+    optional: true
+    start: first
+    run:
+      acts: [kubectl apply -f claim.yaml, kubectl apply -f db-right.yaml]
+      until: 'seconds() >= 10 && pods("db").size() == 1 && answers("shop.local/orders")'
+      limit: 2m
+      speed: 4
+
+  - id: last-order
+    optional: true
+    figures: *ordering
+    controls: [order]
+    do: *order-again
+
   - id: cleanup
+    optional: true
     say: {light: [claims]}
     predict:
       right: b
@@ -167,7 +189,6 @@ steps:
         c: 'objects("pv").exists(v, v.status.phase == "Available")'
     do:
       control: terminal
-      commands: [kubectl delete deployment db, kubectl delete pvc orders --wait=false]
       goal: '!object("pvc", "orders").exists && !deployment("db").exists'
       near:
         in-use: 'deployment("db").exists && has(object("pvc", "orders").metadata.deletionTimestamp)'
@@ -181,7 +202,57 @@ steps:
     run: {for: 6s, speed: 2}
     after: {}
 
+  - id: limits
+    optional: true
+    simplified: {}
+
+  - id: crash
+    retired: true
+    figures: &close-up ["volumes db worker-2 | browser http://shop.local/orders plain"]
+    predict:
+      right: a
+      outcomes:
+        a: 'request("http://shop.local/orders").body.contains("#")'
+        b: 'request("http://shop.local/orders").body.contains("No orders")'
+        c: 'request("http://shop.local/orders").code != 200'
+    do:
+      control: kill-container db postgres
+      # At normal speed, the container is back before the learner has seen it stop.
+      speed: 0.4
+      goal: 'pods("db").exists(p, p.restarts > 0)'
+      retry: 'pods("db").all(p, p.age <= seconds())'
+      near:
+        deleted: 'pods("db").all(p, p.age <= seconds())'
+      solution: [kill-container db]
+      also:
+        - [kill-container db postgres]
+      half:
+        deleted: [kubectl delete pod -l app=db]
+    run:
+      until: 'seconds() >= 4 && answers("shop.local/orders")'
+      limit: 2m
+      speed: 2
+    after: {light: [volumes]}
+
+  - id: replace
+    retired: true
+    controls: [delete]
+    figures: *close-up
+    predict:
+      right: c
+      outcomes:
+        a: 'pods("db")[0].node != "worker-2" && request("http://shop.local/orders").body.contains("#")'
+        b: 'pods("db")[0].node == "worker-2" && request("http://shop.local/orders").body.contains("#")'
+        c: 'request("http://shop.local/orders").body.contains("No orders")'
+    do: *delete-pod
+    run:
+      until: *back
+      limit: 2m
+      speed: 1.5
+    after: {light: [browser]}
+
   - id: network
+    retired: true
     figures: [volumes db classes]
     say: {light: [volumes]}
     do:
@@ -210,10 +281,13 @@ steps:
     after: {light: [file-server]}
 
   - id: third
+    retired: true
     figures: *ordering
     do: *place-order
 
   - id: moved
+    retired: true
+    controls: [power]
     do: *power-off
     run:
       until: 'pods("db").exists(p, p.node == "worker-1" && p.ready) && answers("shop.local/orders")'

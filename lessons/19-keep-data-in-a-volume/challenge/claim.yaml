@@ -1,0 +1,1 @@
+# Write your claim here.
