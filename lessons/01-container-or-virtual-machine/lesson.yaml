@@ -8,28 +8,41 @@ earned: [container]
 links:
   - docker/get-started/docker-concepts/the-basics/what-is-a-container
   - concepts/containers
+former: [conflict, boxed, together, two, sixth, full, kernel, risk, ends, told, smaller]
+
+controls:
+  flask:
+    kind: choice
+    options: [2, 3]
+    value: 'container("server-a/chat").running ? 3 : 2'
+    run: ["sh install-flask.sh {value}"]
+  vm:
+    kind: button
+    run: [add-vm server-a shop.local/catalog]
+  container:
+    kind: button
+    run: [docker -c server-b run -d shop.local/catalog]
+  remove-vm:
+    kind: button
+    each: machines("vm").map(m, m.name)
+    run: ["remove-vm {item}"]
 
 steps:
-  - id: conflict
+  - id: versions
     start: new
-    lab: {scenario: ./one-library.yaml}
+    lab: {scenario: ./one-library.yaml, adds: ./installer.yaml}
     figures: [servers libraries server-a]
-    say: {light: [pod/chat]}
-    predict:
-      right: b
-      outcomes:
-        a: 'container("server-a/blog").running && container("server-a/chat").running'
-        b: '!container("server-a/blog").running && container("server-a/chat").running'
-        c: 'container("server-a/blog").running && !container("server-a/chat").running'
-    run:
-      acts:
-        # One line, so that the restart waits for the upgrade.
-        - docker exec blog sh -c 'echo 3 > /libraries/Flask' && docker restart -t 0 blog chat
-      for: 2s
-      speed: 1
-    after: {light: [pod/blog]}
+    controls: [flask]
+    do:
+      goal: 'container("server-a/chat").running && !container("server-a/blog").running'
+      holds: 1s
+      solution: [sh install-flask.sh 3]
+      also:
+        - [sh install-flask.sh 2, sh install-flask.sh 3]
+    after: {}
 
   - id: boxed
+    retired_phases: [after]
     figures: [servers libraries]
     do:
       terminal: docker -c server-b run -d --name blog team.local/blog
@@ -43,54 +56,57 @@ steps:
       speed: 1
     after: {light: [server-b]}
 
-  - id: together
+  - id: beside
     figures: [servers libraries]
     predict:
       right: a
       outcomes:
-        a: 'container("server-b/blog").running && container("server-b/chat").running'
-        b: '!container("server-b/blog").running && container("server-b/chat").running'
-        c: '!container("server-b/chat").running'
+        a: 'container("server-b/blog").running'
+        b: '!container("server-b/blog").running'
+        c: '!containers("server-b").exists(c, c.running && c.image.contains("chat"))'
     do:
-      terminal: docker -c server-b run -d --name chat team.local/chat
+      control: terminal
+      goal: '["blog", "chat"].all(app, containers("server-b").exists(c, c.running && c.image.contains(app)))'
+      holds: 1s
+      near:
+        same-app: 'containers("server-b").filter(c, c.image.contains("blog")).size() > 1'
+        other-server: 'containers("server-a").size() > 2'
       slips:
-        typo: 'docker .*\brun\b(?!.*team\.local/chat\s*$)'
+        no-server: 'docker run\b'
+      solution: [docker -c server-b run -d --name chat team.local/chat]
+      also:
+        - [docker -c server-b run -d team.local/chat]
       half:
-        typo: [docker -c server-b run -d --name chat team.local/caht]
-    run:
-      until: 'container("server-b/chat").running && container("server-b/chat").age >= 1'
-      limit: 30s
-      speed: 1
+        same-app: [docker -c server-b run -d --name chat team.local/blog]
+        other-server: [docker run -d team.local/chat]
+        no-server: [docker run -d --name chat team.local/chat]
     after: {light: [server-b]}
 
-  - id: two
+  - id: race
     start: new
-    say: {}
-
-  - id: sixth
+    controls: [vm, container]
     predict:
       right: c
       outcomes:
         a: 'seconds() < 10'
-        b: 'seconds() >= 10 && seconds() - seconds("quick") >= 10'
-        c: 'seconds() >= 10 && seconds() - seconds("quick") < 10'
+        b: 'seconds() >= 10 && containers("server-b").exists(c, c.running && c.age > 10 && !c.serves)'
+        c: 'seconds() >= 10 && !containers("server-b").exists(c, c.running && c.age > 10 && !c.serves)'
       beliefs: {a: [1], b: [1]}
-    run:
-      acts:
-        - add-vm server-a shop.local/catalog
-        - docker -c server-b run -d --name catalog-6 shop.local/catalog
-      until: 'server("server-a").serving_vms == 6'
-      limit: 1m
-      speed: 2
-      stops:
-        - id: quick
-          when: 'container("catalog-6").serves'
-          light: [pod/catalog-6, vm-6]
-      values: {took: 'seconds()'}
-    see: {right: b}
+    do:
+      speed: 3
+      goal: 'server("server-a").serving_vms >= 6 && containers("server-b").filter(c, c.serves).size() >= 6'
+      near:
+        booting: 'server("server-a").serving_vms < 6 && machine("vm-6").booting'
+      solution: [add-vm server-a shop.local/catalog, docker -c server-b run -d shop.local/catalog]
+      also:
+        - [docker -c server-b run -d --name catalog-6 shop.local/catalog, add-vm server-a shop.local/catalog]
+      half:
+        booting: [add-vm server-a shop.local/catalog]
     after: {light: [vm-6]}
 
   - id: full
+    retired_phases: [see]
+    controls: [container]
     predict:
       right: c
       outcomes:
@@ -115,24 +131,28 @@ steps:
     see: {right: b}
     after: {light: [server-a]}
 
-  - id: kernel
+  - id: inside
     start: new
     lab: {scenario: ./two-systems.yaml}
-    figures: [servers kernel server-b]
-    say: {light: [system]}
+    figures: [servers kernel]
     do:
-      terminal: docker -c server-b run --rm alpine uname -r
-    run: {for: 3s, speed: 1}
-    see: {right: b}
+      terminal: docker -c server-b exec web uname -r
     after: {light: [system]}
 
-  - id: risk
+  - id: told
+    retired_phases: [debrief]
     figures: [servers kernel]
-    say: {}
-    see: {right: b}
-    after: {}
+    debrief: [conflict, together, sixth, full, ends]
+    rule: {about: full/after}
 
-  - id: ends
+  - id: your-turn
+    controls: [remove-vm]
+    challenge: {}
+
+  - id: finishes
+    optional: true
+    start: new
+    lab: {scenario: ./two-systems.yaml}
     figures: [servers kernel server-b]
     predict:
       right: b
@@ -141,19 +161,21 @@ steps:
         b: 'container("hello").status == "exited" && container("hello").restarts == 0'
         c: 'container("hello").restarts > 0'
       beliefs: {a: [3]}
-    do:
-      terminal: docker -c server-b run --name hello alpine echo Hello
     run:
+      acts: [docker -c server-b run --name hello alpine echo Hello]
       for: 10s
       speed: 4
     after: {light: [pod/hello]}
 
-  - id: told
-    figures: [servers kernel]
-    debrief: [conflict, together, sixth, full, ends]
-    rule: {about: full/after}
+  - id: listed
+    optional: true
+    figures: [servers kernel server-b]
+    do:
+      terminal: docker -c server-b ps -a
+    after: {light: [pod/hello]}
 
   - id: smaller
+    optional: true
     start: new
     lab: {scenario: ./empty-servers.yaml}
     predict:
@@ -183,3 +205,109 @@ steps:
         copies: 'server("server-b").containers'
     after: {}
     simplified: {}
+
+  - id: conflict
+    retired: true
+    start: new
+    lab: {scenario: ./one-library.yaml}
+    figures: [servers libraries server-a]
+    say: {light: [pod/chat]}
+    predict:
+      right: b
+      outcomes:
+        a: 'container("server-a/blog").running && container("server-a/chat").running'
+        b: '!container("server-a/blog").running && container("server-a/chat").running'
+        c: 'container("server-a/blog").running && !container("server-a/chat").running'
+    run:
+      acts:
+        # One line, so that the restart waits for the upgrade.
+        - docker exec blog sh -c 'echo 3 > /libraries/Flask' && docker restart -t 0 blog chat
+      for: 2s
+      speed: 1
+    after: {light: [pod/blog]}
+
+  - id: together
+    retired: true
+    figures: [servers libraries]
+    predict:
+      right: a
+      outcomes:
+        a: 'container("server-b/blog").running && container("server-b/chat").running'
+        b: '!container("server-b/blog").running && container("server-b/chat").running'
+        c: '!container("server-b/chat").running'
+    do:
+      terminal: docker -c server-b run -d --name chat team.local/chat
+      slips:
+        typo: 'docker .*\brun\b(?!.*team\.local/chat\s*$)'
+      half:
+        typo: [docker -c server-b run -d --name chat team.local/caht]
+    run:
+      until: 'container("server-b/chat").running && container("server-b/chat").age >= 1'
+      limit: 30s
+      speed: 1
+    after: {light: [server-b]}
+
+  - id: two
+    retired: true
+    start: new
+    say: {}
+
+  - id: sixth
+    retired: true
+    predict:
+      right: c
+      outcomes:
+        a: 'seconds() < 10'
+        b: 'seconds() >= 10 && seconds() - seconds("quick") >= 10'
+        c: 'seconds() >= 10 && seconds() - seconds("quick") < 10'
+      beliefs: {a: [1], b: [1]}
+    run:
+      acts:
+        - add-vm server-a shop.local/catalog
+        - docker -c server-b run -d --name catalog-6 shop.local/catalog
+      until: 'server("server-a").serving_vms == 6'
+      limit: 1m
+      speed: 2
+      stops:
+        - id: quick
+          when: 'container("catalog-6").serves'
+          light: [pod/catalog-6, vm-6]
+      values: {took: 'seconds()'}
+    see: {right: b}
+    after: {light: [vm-6]}
+
+  - id: kernel
+    retired: true
+    start: new
+    lab: {scenario: ./two-systems.yaml}
+    figures: [servers kernel server-b]
+    say: {light: [system]}
+    do:
+      terminal: docker -c server-b run --rm alpine uname -r
+    run: {for: 3s, speed: 1}
+    see: {right: b}
+    after: {light: [system]}
+
+  - id: risk
+    retired: true
+    figures: [servers kernel]
+    say: {}
+    see: {right: b}
+    after: {}
+
+  - id: ends
+    retired: true
+    figures: [servers kernel server-b]
+    predict:
+      right: b
+      outcomes:
+        a: 'container("hello").running'
+        b: 'container("hello").status == "exited" && container("hello").restarts == 0'
+        c: 'container("hello").restarts > 0'
+      beliefs: {a: [3]}
+    do:
+      terminal: docker -c server-b run --name hello alpine echo Hello
+    run:
+      for: 10s
+      speed: 4
+    after: {light: [pod/hello]}

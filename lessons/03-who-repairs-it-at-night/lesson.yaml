@@ -7,38 +7,35 @@ figures: [servers users]
 links:
   - docker/engine/containers/start-containers-automatically
   - concepts/overview
+former: [evening, crash, night, help, morning, grown, script, weeks, kubernetes, told, room]
+
+controls:
+  crash:
+    kind: button
+    run: [kill-container web]
+  power:
+    kind: power
+    each: machines("server").map(m, m.name)
 
 steps:
-  - id: evening
-    recall: {first: true, right: c, about: build-once-run-anywhere/orders/after}
-    say: {light: [pod/web]}
-
-  - id: crash
-    predict:
-      right: a
-      outcomes:
-        a: 'answers("shop.local/") && container("server-a/web").restarts > 0'
-        b: '!containers("").exists(c, c.running)'
-        c: 'containers("server-b").size() + containers("server-c").size() > 0'
-      beliefs: {b: [3]}
+  - id: sabotage
+    controls: [crash, power]
     do:
-      control: kill-container web
-      goal: 'container("server-a/web").restarts > 0'
+      goal: '!machine("server-a").on && !machine("server-a").booting && machine("server-b").on && machine("server-c").on'
+      holds: 4s
       near:
-        by-hand: 'container("server-a/web").status == "exited"'
-      solution: [kill-container web]
+        idle: '!machine("server-b").on || !machine("server-c").on'
+        restarted: 'container("server-a/web").running && container("server-a/web").restarts > 0'
+        by-hand: 'machine("server-a").on && container("server-a/web").status in ["exited", ""]'
+      solution: [power-off server-a]
       also:
-        - [kill-container server-a/web]
+        - [kill-container web, wait 5s, power-off server-a]
       half:
+        idle: [power-off server-b]
+        restarted: [kill-container web]
         by-hand: [docker stop web]
-      # At full speed, the restart is too quick to see.
-      speed: 0.25
-    run:
-      for: 2s
-      speed: 0.5
-    after: {light: [pod/web]}
 
-  - id: night
+  - id: asleep
     predict:
       right: c
       outcomes:
@@ -46,35 +43,21 @@ steps:
         b: 'answers("shop.local/") && !container("server-a/web").running'
         c: '!answers("shop.local/")'
       beliefs: {a: [7], b: [7]}
-    do:
-      control: power server-a
-      goal: '!machine("server-a").on'
-      near:
-        other: '!machine("server-b").on || !machine("server-c").on'
-      solution: [power-off server-a]
-      also:
-        - [shut-down server-a]
-      half:
-        other: [power-off server-b]
     run:
       for: 30m
       speed: 100
-      stops:
-        - id: dark
-          when: 'failing("shop.local/") > 0'
-          holds: 10s
-          light: [users]
-      values: {lost: 'failed("shop.local/", "night")'}
-    see: {right: b}
+      values: {lost: 'failed("shop.local/", "sabotage")'}
     after: {light: [server-b, server-c]}
+
+  - id: evening
+    retired_phases: [say]
+    recall: {first: true, right: c, about: build-once-run-anywhere/lose/do}
+    say: {light: [pod/web]}
 
   - id: help
     do:
       control: terminal
       draft: docker -c server-a run -d --name web -p 8080:8080 --restart always shop.local/web:1.4
-      commands:
-        - docker -c server-b run -d --name web -p 8080:8080 --restart always shop.local/web:1.4
-        - docker -c server-c run -d --name web -p 8080:8080 --restart always shop.local/web:1.4
       goal: 'answers("shop.local/") && !machine("server-a").on'
       near:
         back: 'machine("server-a").on || machine("server-a").booting'
@@ -123,36 +106,21 @@ steps:
       speed: 8
     after: {light: [serving]}
 
-  - id: grown
-    start: new
-    lab: {scenario: ./deploy-script.yaml}
-    figures: [servers]
-    do: {terminal: cat deploy.sh}
-    after: {}
-
-  - id: script
-    figures: [servers]
+  - id: tidy
     do:
-      terminal: sh deploy.sh
-    run:
-      until: 'containers("").filter(c, c.serves).size() == 6'
-      limit: 1m
-      speed: 4
-    after: {}
-
-  - id: weeks
-    figures: [servers]
-    predict:
-      right: c
-      outcomes:
-        a: 'containers("").size() > 6'
-        b: 'containers("").size() == 6 && containers("").all(c, c.running)'
-        c: 'containers("").filter(c, c.running).size() == 4'
-    run:
-      acts: [power-off server-b]
-      for: 10m
-      speed: 100
-    after: {light: [server-b]}
+      control: terminal
+      goal: >-
+        containers("").filter(c, c.running).size() == 1 && answers("shop.local/")
+        && machines("server").all(m, m.on)
+      near:
+        powered-off: 'machines("server").exists(m, !m.on)'
+        none: '!containers("").exists(c, c.running)'
+      solution: [docker -c server-a rm -f web]
+      also:
+        - [docker -c server-a stop web]
+      half:
+        powered-off: [power-off server-a]
+        none: [docker -c server-a rm -f web, docker -c server-b rm -f web]
 
   - id: kubernetes
     start: new
@@ -187,11 +155,51 @@ steps:
     after: {light: [new-pods]}
 
   - id: told
+    retired_phases: [debrief]
     figures: [servers users web]
     debrief: [crash, night, morning, weeks, kubernetes]
     rule: {about: kubernetes/after}
 
+  - id: your-turn
+    controls: [power]
+    challenge: {speed: 4}
+
+  - id: grown
+    optional: true
+    start: new
+    lab: {scenario: ./deploy-script.yaml}
+    figures: [servers]
+    do: {terminal: cat deploy.sh}
+    after: {}
+
+  - id: script
+    optional: true
+    figures: [servers]
+    do:
+      terminal: sh deploy.sh
+    run:
+      until: 'containers("").filter(c, c.serves).size() == 6'
+      limit: 1m
+      speed: 4
+    after: {}
+
+  - id: weeks
+    optional: true
+    figures: [servers]
+    predict:
+      right: c
+      outcomes:
+        a: 'containers("").size() > 6'
+        b: 'containers("").size() == 6 && containers("").all(c, c.running)'
+        c: 'containers("").filter(c, c.running).size() == 4'
+    run:
+      acts: [power-off server-b]
+      for: 10m
+      speed: 100
+    after: {light: [server-b]}
+
   - id: room
+    optional: true
     start: new
     figures: [servers memory]
     predict:
@@ -216,3 +224,60 @@ steps:
       speed: 0.25
     after: {light: [server-a]}
     simplified: {}
+
+  - id: crash
+    retired: true
+    predict:
+      right: a
+      outcomes:
+        a: 'answers("shop.local/") && container("server-a/web").restarts > 0'
+        b: '!containers("").exists(c, c.running)'
+        c: 'containers("server-b").size() + containers("server-c").size() > 0'
+      beliefs: {b: [3]}
+    do:
+      control: kill-container web
+      goal: 'container("server-a/web").restarts > 0'
+      near:
+        by-hand: 'container("server-a/web").status == "exited"'
+      solution: [kill-container web]
+      also:
+        - [kill-container server-a/web]
+      half:
+        by-hand: [docker stop web]
+      # At full speed, the restart is too quick to see.
+      speed: 0.25
+    run:
+      for: 2s
+      speed: 0.5
+    after: {light: [pod/web]}
+
+  - id: night
+    retired: true
+    predict:
+      right: c
+      outcomes:
+        a: 'answers("shop.local/") && container("server-a/web").running'
+        b: 'answers("shop.local/") && !container("server-a/web").running'
+        c: '!answers("shop.local/")'
+      beliefs: {a: [7], b: [7]}
+    do:
+      control: power server-a
+      goal: '!machine("server-a").on'
+      near:
+        other: '!machine("server-b").on || !machine("server-c").on'
+      solution: [power-off server-a]
+      also:
+        - [shut-down server-a]
+      half:
+        other: [power-off server-b]
+    run:
+      for: 30m
+      speed: 100
+      stops:
+        - id: dark
+          when: 'failing("shop.local/") > 0'
+          holds: 10s
+          light: [users]
+      values: {lost: 'failed("shop.local/", "night")'}
+    see: {right: b}
+    after: {light: [server-b, server-c]}

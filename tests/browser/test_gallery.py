@@ -140,7 +140,7 @@ def test_a_review_picture_shows_its_subject_but_not_the_answer(open_gallery: Ope
     page = open_gallery("phone", "en")
     review = page.locator(".review-stage")
 
-    show(page, "who-repairs-it-at-night", all_lessons()["who-repairs-it-at-night"].positions()[0])
+    show(page, "who-repairs-it-at-night", "evening/recall")
     expect(review.get_by_text("orders")).to_be_in_viewport()
     # Layers fade in, and a still must not freeze them at the start.
     page.emulate_media(reduced_motion="no-preference")

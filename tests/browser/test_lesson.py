@@ -182,7 +182,15 @@ def test_opening_the_terminal_in_an_incident_focuses_it(visit: Visit) -> None:
 def test_a_file_is_edited_kept_across_a_reload_and_built(visit: Visit) -> None:
     learner = Learner(visit(), "build-once-run-anywhere")
     page = learner.page
-    learner.pass_opening("b")
+    for name in ("Python", "Flask"):
+        page.get_by_role("switch", name=name).click()
+        expect(page.locator(".figures .card.file")).to_contain_text(
+            "FROM python" if name == "Python" else "install flask"
+        )
+    page.get_by_role("button", name="Try it").click()
+    learner.press_continue("after")
+    learner.answer("recall", "b")
+    learner.press_continue()
     line = page.locator("#editor .cm-activeLine")
     expect(line).to_contain_text("<h1>")
     page.locator("#editor .cm-content").focus()
@@ -204,7 +212,6 @@ def test_a_file_is_edited_kept_across_a_reload_and_built(visit: Visit) -> None:
     expect(line).to_contain_text(", Mina</h1>")
     page.keyboard.press("Control+s")
     learner.press_continue("after")
-    learner.answer("predict", "c")
     learner.wait_for_task()
 
     page.locator("#terminal textarea").focus()

@@ -33,7 +33,9 @@ def former(whole: Structure) -> Structure:
     """Return the lesson as it was before its rewrite."""
     steps = [replace(step, optional=False) for id in whole.former if (step := whole.step(id))]
     # The old opening may now rewind past a new one.
-    return replace(whole, steps=[*(replace(step, start="") for step in steps[:1]), *steps[1:]])
+    if steps and not steps[0].lab:
+        steps[0] = replace(steps[0], start="")
+    return replace(whole, steps=steps)
 
 
 def renumber(places: dict[Path, Value], whole: Structure, edition: Structure) -> dict[Path, Value]:

@@ -106,10 +106,12 @@ SERVER: dict[str, Field] = {
     "containers": (0, lambda facts, it: sum(engine.process_of(it, e) is not None for e in it.docker.containers.values())),
     "vms": (0, lambda facts, it: sum(each.is_on for each in facts.world.virtual_on(it.name))),
     "serving_vms": (0, lambda facts, it: sum(virtual_machines.is_serving(facts.world, each) for each in facts.world.virtual_on(it.name))),
+    "vm_images": ([], lambda facts, it: [each.program for each in facts.world.virtual_on(it.name) if virtual_machines.is_serving(facts.world, each)]),
     "free": (0, lambda facts, it: max(0, memory.free_bytes(it)) // MIB),
     "full": (False, lambda facts, it: it.docker.filling is not None and it.docker.filling.is_full),
 }  # fmt: skip
-"""containers and vms: those that run. serving_vms: those whose program answers. free: memory in MiB. full: somebody filled it until the next had no room."""
+"""containers and vms: those that run. serving_vms: those whose program answers. vm_images: their images.
+free: memory in MiB. full: somebody filled it until the next had no room."""
 
 
 def server(facts: Facts, name: str) -> Fact:

@@ -22,16 +22,16 @@ export function memoryCard(view, server) {
     h("div", { class: "memory" },
       freeShare > 0.15 && h("small", { class: "vacant", style: `height:${freeShare * 100}%` }, t("{n} GiB free", { n: gibibytes(free) })),
       things.map((each) => h("div", { key: each.key, class: "share arriving", style: position(boxes[each.key]) },
-        each.isVirtual ? virtualMachine(view, each) : containerBox(view, each, { size: "tile", name: each.app, label: each.name, "aria-label": each.name })))),
+        each.isVirtual ? virtualMachine(view, each, apps.length > 1) : containerBox(view, each, { size: "tile", name: each.app, label: each.name, "aria-label": each.name })))),
     named(view, ["system"], { class: "tag neutral base" }, t("operating system")));
 }
 
 const position = ({ x, y, w, h: tall }) => `left:${x / AREA.w * 100}%;top:${y / AREA.h * 100}%;width:${w / AREA.w * 100}%;height:${tall / AREA.h * 100}%`;
 
-function virtualMachine(view, { key, app, serves, program, memory }) {
+function virtualMachine(view, { key, app, serves, program, memory }, showsName) {
   const { since, power } = view.store.table("machine")[key];
   const isOn = power === "on";
   return thing(view, "Machine", key, { class: "vm" },
-    h("span", { class: "guest" }, isOn ? t("own OS") : [h(StatusIcon, { status: "start" }), t("booting"), h("span", { class: "num" }, span(Math.max(0, view.now - since)))]),
+    h("span", { class: "guest" }, showsName && h("b", null, key), isOn ? t("own OS") : [h(StatusIcon, { status: "start" }), t("booting"), h("span", { class: "num" }, span(Math.max(0, view.now - since)))]),
     isOn && h("span", { class: "program", style: `height:${program / memory * 100}%` }, serves ? app : h(StatusIcon, { status: "start" })));
 }
