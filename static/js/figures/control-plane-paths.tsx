@@ -37,7 +37,7 @@ function Fan({ routes, height }: { routes: Route[]; height: number }): VNode {
   return (
     <div class={styles.fan} style={{ aspectRatio: `100 / ${height}` }}>
       {routes.map(({ from, to, ...look }) => (
-        <div key={`${from} ${to}`} style={{ left: `${from}%`, width: `${Math.hypot(to - from, height)}%`, rotate: `${Math.atan2(height, to - from)}rad` }}>
+        <div key={`${from} ${to}`} style={{ left: `${from}%`, width: `${Math.hypot(to - from, height)}%`, "--angle": `${Math.atan2(height, to - from)}rad` }}>
           <Wire {...look} />
         </div>
       ))}
