@@ -9,15 +9,44 @@ links:
   - concepts/workloads/controllers/statefulset
   - tasks/run-application/run-replicated-stateful-application
   - tasks/run-application/force-delete-stateful-set-pod
+former: [order, replace, grow, write, mixed, pin, shrink, regrow, update, cleanup]
+
+controls:
+  replicas:
+    kind: slider
+    options: [1, 2, 3]
+    value: object("statefulset", "db").spec.replicas
+    run: ["kubectl scale statefulset db --replicas={value}"]
+  delete:
+    kind: tap
+    each: pods("db").map(p, p.name)
+    run: ["kubectl delete pod {item}"]
 
 steps:
+  - id: leftover
+    controls: [replicas]
+    do:
+      speed: 4
+      goal: 'objects("pv").size() == 3 && pods("db").size() == 1 && object("statefulset", "db").spec.replicas == 1'
+      near:
+        grown: 'objects("pv").size() == 3 && object("statefulset", "db").spec.replicas > 1'
+        two: 'objects("pv").size() == 2'
+      solution: [&up kubectl scale statefulset db --replicas=3, wait 60s, kubectl scale statefulset db --replicas=1]
+      also:
+        - [*up, kubectl rollout status sts/db, kubectl scale sts/db --replicas=1]
+      half:
+        grown: [*up, wait 60s]
+        two: [kubectl scale statefulset db --replicas=2, wait 10s]
+    after: {light: [claims]}
+
   - id: order
+    start: first
+    retired_phases: [say, after]
     figures: ["statefulset db | browser http://shop.local/ plain"]
     recall: {first: true, right: b, about: keep-data-in-a-volume/kept/do}
     say: {light: [statefulset/db]}
     do:
       control: browser
-      commands: [curl -d item=mug shop.local/orders]
       goal: 'request("http://shop.local/orders").body.contains("#")'
       solution: [curl -d item=mug shop.local/orders]
       also:
@@ -27,6 +56,7 @@ steps:
     after: {light: [volumes]}
 
   - id: replace
+    controls: [delete]
     figures: ["statefulset db addresses | browser http://shop.local/orders plain"]
     predict:
       right: c
@@ -35,7 +65,6 @@ steps:
         b: '!pod("db-0").exists && !pod("db-1").exists'
         c: 'pod("db-0").exists && request("http://shop.local/orders").body.contains("#")'
     do:
-      control: delete-pod db-0
       goal: 'pods("db").exists(p, p.status == "Terminating" || p.age < seconds())'
       solution: [kubectl delete pod db-0]
       also:
@@ -72,35 +101,12 @@ steps:
       speed: 4
     after: {light: [claims]}
 
-  - id: write
-    do:
-      control: terminal
-      draft: &insert kubectl exec db-2 -- psql -U shop -c "INSERT INTO orders (item, customer) VALUES ('Cap', 'test')"
-      goal: 'file("db-2", "/var/lib/postgresql/18/docker/base/data.json").contains("\"test\"")'
-      solution: [*insert]
-      also:
-        - ["kubectl exec db-2 -- psql -U shop -c \"INSERT INTO orders (item, customer) VALUES ('Mug', 'test')\""]
-      half:
-        other-pod: ["kubectl exec db-1 -- psql -U shop -c \"INSERT INTO orders (item, customer) VALUES ('Cap', 'test')\""]
-    after: {light: [volumes]}
-
-  - id: mixed
-    figures: ["statefulset db from=web | browser http://shop.local/orders plain"]
-    say: {light: [deployment/web]}
-    run: {for: 12s, speed: 1}
-    see: {right: c}
-    after: {light: [browser]}
-
   - id: pin
     figures: ["statefulset db from=web | browser http://shop.local/orders compact"]
     say: {light: [service/db]}
     do:
       control: terminal
       draft: kubectl set env deploy/web DB_HOST=___
-      commands:
-        - kubectl set env deploy/web DB_HOST=db-0
-        - kubectl set env deploy/web DB_HOST=db-0.db
-        - kubectl set env deploy/web DB_HOST=db-2.db
       speed: 3
       goal: 'pods("web").size() == 1 && env("web", "DB_HOST").startsWith("db-0.db") && answers("shop.local/orders")'
       near:
@@ -116,7 +122,114 @@ steps:
         unknown: [kubectl set env deploy/web DB_HOST=db-0, wait 20s]
     after: {light: [deployment/web]}
 
+  - id: cleanup
+    controls: [replicas, delete]
+    retired_phases: [simplified]
+    figures: ["statefulset db | browser http://shop.local/orders compact"]
+    do:
+      control: terminal
+      goal: >-
+        pods("db").size() == 1 && object("statefulset", "db").spec.replicas == 1 && objects("pvc").size() == 1
+        && !has(object("pvc", "data-db-0").metadata.deletionTimestamp) && request("http://shop.local/orders").body.contains("#")
+      retry: >-
+        !object("statefulset", "db").exists || !object("pvc", "data-db-0").exists
+        || has(object("pvc", "data-db-0").metadata.deletionTimestamp)
+      near:
+        no-set: '!object("statefulset", "db").exists'
+        own-claim: '!object("pvc", "data-db-0").exists || has(object("pvc", "data-db-0").metadata.deletionTimestamp)'
+        in-use: 'object("statefulset", "db").spec.replicas > 1 && objects("pvc").exists(c, has(c.metadata.deletionTimestamp))'
+        replaced: 'object("statefulset", "db").spec.replicas == 3 && pods("db").exists(p, p.age < seconds())'
+        claims-left: 'pods("db").size() == 1 && objects("pvc").filter(c, !has(c.metadata.deletionTimestamp)).size() > 1'
+      solution: [kubectl scale statefulset db --replicas=1, kubectl delete pvc data-db-1 data-db-2]
+      also:
+        - [kubectl delete pvc data-db-1 data-db-2 --wait=false, kubectl scale statefulset db --replicas=1]
+      half:
+        no-set: [kubectl delete statefulset db]
+        own-claim: [kubectl delete pvc --all --wait=false]
+        in-use: [kubectl delete pvc data-db-1 data-db-2 --wait=false]
+        replaced: [kubectl delete pod db-1 db-2, wait 10s]
+        claims-left: [kubectl scale statefulset db --replicas=1, wait 10s]
+    after: {light: [volumes]}
+    simplified: {}
+
+  - id: told
+    rule: {about: grow/after}
+
+  - id: your-turn
+    figures: ["statefulset {app}"]
+    challenge: {speed: 4}
+
+  - id: three-pods
+    optional: true
+    start: first
+    controls: [replicas]
+    do:
+      speed: 8
+      goal: *three
+      solution: [*up]
+      also:
+        - [kubectl apply -f db-right.yaml]
+      half:
+        two: [kubectl scale statefulset db --replicas=2]
+
+  - id: update
+    optional: true
+    figures: ["statefulset db images | browser http://shop.local/orders plain"]
+    predict:
+      right: b
+      outcomes:
+        a: 'pod("db-0").age > pod("db-2").age + 5'
+        b: 'pod("db-2").age > pod("db-0").age + 5'
+        c: 'pod("db-0").age <= pod("db-2").age + 5 && pod("db-2").age <= pod("db-0").age + 5'
+    do:
+      control: terminal
+      goal: 'object("statefulset", "db").spec.template.spec.containers[0].image == "postgres:18.1"'
+      retry: &other-image '!(object("statefulset", "db").spec.template.spec.containers[0].image in ["postgres:18.0", "postgres:18.1"])'
+      near:
+        image: *other-image
+      solution: [kubectl set image statefulset/db postgres=postgres:18.1]
+      also:
+        - ["kubectl set image sts db *=postgres:18.1"]
+      half:
+        image: [kubectl set image statefulset/db postgres=postgres:17]
+    run:
+      until: 'pods("db").size() == 3 && pods("db").all(p, p.ready && p.image == "postgres:18.1") && answers("shop.local/orders")'
+      limit: 5m
+      speed: 4
+      stops:
+        - id: gap
+          when: 'pod("db-0").image == "postgres:18.1" && !pod("db-0").ready'
+          holds: 2s
+          light: [pod/db-0]
+    after: {}
+
+  - id: differences
+    optional: true
+    simplified: {}
+
+  - id: write
+    retired: true
+    do:
+      control: terminal
+      draft: &insert kubectl exec db-2 -- psql -U shop -c "INSERT INTO orders (item, customer) VALUES ('Cap', 'test')"
+      goal: 'file("db-2", "/var/lib/postgresql/18/docker/base/data.json").contains("\"test\"")'
+      solution: [*insert]
+      also:
+        - ["kubectl exec db-2 -- psql -U shop -c \"INSERT INTO orders (item, customer) VALUES ('Mug', 'test')\""]
+      half:
+        other-pod: ["kubectl exec db-1 -- psql -U shop -c \"INSERT INTO orders (item, customer) VALUES ('Cap', 'test')\""]
+    after: {light: [volumes]}
+
+  - id: mixed
+    retired: true
+    figures: ["statefulset db from=web | browser http://shop.local/orders plain"]
+    say: {light: [deployment/web]}
+    run: {for: 12s, speed: 1}
+    see: {right: c}
+    after: {light: [browser]}
+
   - id: shrink
+    retired: true
     predict:
       right: a
       decided: regrow
@@ -143,6 +256,7 @@ steps:
     after: {light: [claims]}
 
   - id: regrow
+    retired: true
     run:
       acts: [kubectl scale statefulset db --replicas=3]
       until: *three
@@ -151,67 +265,3 @@ steps:
     after: {light: [pod/db-2]}
     debrief: [replace, grow, shrink]
     rule: {about: shrink/after}
-
-  - id: update
-    figures: ["statefulset db images | browser http://shop.local/orders plain"]
-    predict:
-      right: b
-      outcomes:
-        a: 'pod("db-0").age > pod("db-2").age + 5'
-        b: 'pod("db-2").age > pod("db-0").age + 5'
-        c: 'pod("db-0").age <= pod("db-2").age + 5 && pod("db-2").age <= pod("db-0").age + 5'
-    do:
-      control: terminal
-      draft: kubectl set image statefulset/db postgres=postgres:18.1
-      goal: 'object("statefulset", "db").spec.template.spec.containers[0].image == "postgres:18.1"'
-      retry: &other-image '!(object("statefulset", "db").spec.template.spec.containers[0].image in ["postgres:18.0", "postgres:18.1"])'
-      near:
-        image: *other-image
-      solution: [kubectl set image statefulset/db postgres=postgres:18.1]
-      also:
-        - ["kubectl set image sts db *=postgres:18.1"]
-      half:
-        image: [kubectl set image statefulset/db postgres=postgres:17]
-    run:
-      until: 'pods("db").size() == 3 && pods("db").all(p, p.ready && p.image == "postgres:18.1") && answers("shop.local/orders")'
-      limit: 5m
-      speed: 4
-      stops:
-        - id: gap
-          when: 'pod("db-0").image == "postgres:18.1" && !pod("db-0").ready'
-          holds: 2s
-          light: [pod/db-0]
-    after: {}
-
-  - id: cleanup
-    figures: ["statefulset db | browser http://shop.local/orders compact"]
-    do:
-      control: terminal
-      commands:
-        - kubectl delete pod db-1 db-2
-        - kubectl delete pvc data-db-1 data-db-2 --wait=false
-        - kubectl delete statefulset db
-        - kubectl scale statefulset db --replicas=1
-      goal: >-
-        pods("db").size() == 1 && object("statefulset", "db").spec.replicas == 1 && objects("pvc").size() == 1
-        && !has(object("pvc", "data-db-0").metadata.deletionTimestamp) && request("http://shop.local/orders").body.contains("#")
-      retry: >-
-        !object("statefulset", "db").exists || !object("pvc", "data-db-0").exists
-        || has(object("pvc", "data-db-0").metadata.deletionTimestamp)
-      near:
-        no-set: '!object("statefulset", "db").exists'
-        own-claim: '!object("pvc", "data-db-0").exists || has(object("pvc", "data-db-0").metadata.deletionTimestamp)'
-        in-use: 'object("statefulset", "db").spec.replicas > 1 && objects("pvc").exists(c, has(c.metadata.deletionTimestamp))'
-        replaced: 'object("statefulset", "db").spec.replicas == 3 && pods("db").exists(p, p.age < seconds())'
-        claims-left: 'pods("db").size() == 1 && objects("pvc").filter(c, !has(c.metadata.deletionTimestamp)).size() > 1'
-      solution: [kubectl scale statefulset db --replicas=1, kubectl delete pvc data-db-1 data-db-2]
-      also:
-        - [kubectl delete pvc data-db-1 data-db-2 --wait=false, kubectl scale statefulset db --replicas=1]
-      half:
-        no-set: [kubectl delete statefulset db]
-        own-claim: [kubectl delete pvc --all --wait=false]
-        in-use: [kubectl delete pvc data-db-1 data-db-2 --wait=false]
-        replaced: [kubectl delete pod db-1 db-2, wait 10s]
-        claims-left: [kubectl scale statefulset db --replicas=1, wait 10s]
-    after: {light: [volumes]}
-    simplified: {}
