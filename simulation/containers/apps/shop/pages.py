@@ -17,7 +17,7 @@ header b{font-size:18px}header a{color:#fff}header nav{display:flex;gap:14px;mar
 main,footer{max-width:640px;margin:auto;padding:16px 20px}
 footer{padding-top:0;color:var(--muted);font-size:13px}
 h1{margin:0 0 12px;font-size:20px}
-.notice{margin:0 0 14px;padding:9px 14px;border-left:4px solid var(--accent);border-radius:6px;background:var(--card)}
+.notice{margin:0 0 14px;padding:9px 14px;border-left:4px solid #12a150;border-radius:6px;background:var(--card)}
 .error{border-color:#d92d20}
 .products{display:grid;grid-template-columns:repeat(auto-fit,minmax(110px,1fr));gap:10px;margin-bottom:14px}
 .products label{display:grid;justify-items:center;padding:12px;border:2px solid var(--line);border-radius:10px;background:var(--card);cursor:pointer}
@@ -37,7 +37,7 @@ header b{overflow:hidden;font-size:16px;text-overflow:ellipsis}header nav{gap:0}
 main{display:flex;flex:1;flex-direction:column;gap:6px;width:100%;padding:8px 12px}
 footer,.caption,.products small{display:none}
 .version,th{font-size:14px}h1,p{margin:0}
-.notice{margin:0;padding:4px 10px;background:color-mix(in srgb,var(--accent) 18%,var(--card));font-size:16px;font-weight:600}
+.notice{margin:0;padding:4px 10px;background:color-mix(in srgb,#12a150 18%,var(--card));font-size:16px;font-weight:600}
 .error{padding:10px;background:color-mix(in srgb,#d92d20 15%,var(--card))}
 .empty{margin:auto;font-size:20px;font-weight:600}
 form{display:grid;flex:1;grid-template:1fr 1fr/minmax(0,1fr);gap:6px;max-height:124px}
