@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 7
-minutes: 12
+minutes: 11
 picture: node-dies
 lab: {scenario: default}
 shows: [users, services]

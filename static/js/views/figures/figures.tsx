@@ -33,9 +33,11 @@ export class Figures {
   }
 
   draw(view: FigureView, rows: string[]): VNode {
+    // This figure includes the workers, which older lessons list as a row below it.
+    const hasWorkers = rows.some((row) => /control-plane[^|]* paths/.test(row));
     return (
       <div class="figures" key="figures">
-        {parse(rows).map((row) => (
+        {parse(rows).filter((row) => !(hasWorkers && row.every(([name]) => name === "workers"))).map((row) => (
           <div class="figure-row" key={row.map(([name]) => name).join(" ")}>
             {row.map(([name, ...words], i) => <div key={i} class={`figure figure-${name}`}>{this.#loaded.get(name)?.draw(view, ...words)}</div>)}
           </div>
