@@ -17,8 +17,8 @@ WIRED_PODS = """() => {
 WITHOUT_FIGURES = """{
   const parse = JSON.parse;
   const shows = ["users", "services", "members", "resources", "addresses"];
-  const plain = (step) => ({ ...step, figures: [], controls: [], shows, do: step.do && { ...step.do, control: "power worker-3" } });
-  JSON.parse = (text) => parse(text, (_, value) => value?.figures ? plain(value) : value);
+  const plain = (step) => ({ ...step, figures: [], shows, do: step.do && { ...step.do, control: "power worker-3" } });
+  JSON.parse = (text) => parse(text, (key, value) => key === "controls" && Array.isArray(value) ? [] : value?.figures ? plain(value) : value);
 }"""
 
 
