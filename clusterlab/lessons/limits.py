@@ -18,5 +18,8 @@ SAVED_FILE_BYTES_MAX = 20_000
 JOB_RETRY_S = 20
 """How long a challenge waits for a worker before it asks again."""
 
+JOB_LEASE_S = 60
+"""How long a worker has such a job to itself. After that, it's assumed to have died."""
+
 JOBS_PER_HOUR = 300
 """Tests, recordings and new variants of challenges, per learner and hour. Each takes about a second of CPU."""

@@ -86,6 +86,11 @@ def new_lab_lock(name: str) -> str:
     return f"{_OURS}newborn:{name}:bearing"
 
 
+def job_lease(job: str) -> str:
+    """Set while a worker does a job for a lesson."""
+    return f"{_OURS}job:{job}"
+
+
 def recording(name: str) -> str:
     """A cached recording of a headless run."""
     return f"{_OURS}recording:{name}"

@@ -70,3 +70,20 @@ def test_a_pod_that_crashes_without_a_kubelet_is_drawn_as_down(visit: Visit) -> 
     page.locator("[data-check=repairs]").get_by_role("button", name="Watch").click()
 
     expect(pay).to_have_attribute("data-phase", "bad")
+
+
+def test_reset_asks_first_and_restores_the_starter_file(visit: Visit) -> None:
+    visitor = visit()
+    page, editor = visitor.page, visitor.page.locator("#editor .cm-content")
+    page.goto(f"{visitor.site.url}/lesson/change-a-configmap")
+    page.get_by_role("button", name="Take the challenge").click()
+    page.get_by_role("tab", name="Editor").click()
+    expect(editor).to_contain_text("apiVersion")
+    editor.fill("# my mistake")
+
+    page.get_by_role("button", name="Reset", exact=True).click()
+    page.get_by_role("button", name="Really reset?").click()
+
+    expect(page.get_by_role("tab", name="Terminal")).to_have_attribute("aria-selected", "true")
+    page.get_by_role("tab", name="Editor").click()
+    expect(editor).to_contain_text("apiVersion")

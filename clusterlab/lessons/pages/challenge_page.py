@@ -54,7 +54,7 @@ def describe_challenge(run: Run, lesson: Lesson, language: str) -> dict[str, Any
         "passed": attempt.has_passed,
         "hints": text.hints.items[: attempt.hints],
         "hint_count": len(text.hints.items),
-        "saw_solution": attempt.saw_solution,
+        "outcome": attempt.outcome,
         "solution": solution if attempt.saw_solution or attempt.has_passed else None,
     }
 

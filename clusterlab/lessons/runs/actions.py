@@ -314,7 +314,8 @@ def _back(run: Run, lesson: Lesson, act: Action) -> None:
         run_labs.rewind(run, run_labs.solved_pin(step))
         progress.begin_phase(run, lesson, step, "after")
     else:
-        run_labs.rewind(run, step.id)
+        if step.challenge is None:
+            run_labs.rewind(run, step.id)
         progress.start_step(run, lesson, step)
 
 

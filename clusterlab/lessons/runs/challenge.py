@@ -1,5 +1,8 @@
 """A learner's attempt at a lesson's challenge, which is stored in `Run.challenge`."""
 
+from contextlib import suppress
+from operator import attrgetter
+
 import msgspec
 from django.dispatch import Signal
 
@@ -14,6 +17,7 @@ from clusterlab.lessons.runs import job_queue, run_labs
 from clusterlab.runtime.models import Pin
 
 TEST_PIN_PREFIX = "test/"
+VARIANTS_COMPARED = 8
 
 check_access = Signal()
 """Sent with the argument "run" when an action leaves a run in its challenge. A receiver may raise Refused."""
@@ -26,6 +30,8 @@ class Attempt(msgspec.Struct):
     hints: int = 0
     saw_solution: bool = False
     tests: int = 0
+    outcome: str = ""
+    """How the variant was passed (task_outcomes.py)."""
     grade: Grade | None = None
     """The result of the latest test."""
     tested: tuple[str, str] = ("", "")
@@ -60,11 +66,23 @@ def fill_variables(part: Part, run: Run, lesson: Lesson) -> Part:
         return part
 
 
-def request_new_variant(run: Run) -> None:
+def request_new_variant(run: Run, lesson: Lesson) -> None:
     """Start a new attempt. A worker opens its lab."""
-    run.challenge = {"seed": new_seed()}
+    run.challenge = {"seed": _pick_other_seed(run, lesson) if run.challenge else new_seed()}
     run.pins = {name: lab for name, lab in run.pins.items() if name != run.step}
     job_queue.request(run, job_queue.OPEN)
+
+
+def _pick_other_seed(run: Run, lesson: Lesson) -> int:
+    """Prefer a variant that has another solution than the last one, or at least other variables."""
+    seeds = [new_seed() for _ in range(VARIANTS_COMPARED)]
+    with suppress(InvalidContent):
+        last = get_task(run, lesson)
+        for part in (attrgetter("definition.solution"), attrgetter("variables")):
+            for seed in seeds:
+                if part(load_challenge(lesson, seed)) != part(last):
+                    return seed
+    return seeds[0]
 
 
 def request_test(run: Run) -> None:

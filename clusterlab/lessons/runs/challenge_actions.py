@@ -3,7 +3,7 @@
 from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.schema import Step
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import challenge, job_queue, progress, run_labs
+from clusterlab.lessons.runs import challenge, job_queue, progress, run_labs, task_outcomes
 from clusterlab.runtime.labs import recordings
 
 NAMES = ("test", "watch", "solution", "variant")
@@ -18,14 +18,16 @@ def apply_action(run: Run, lesson: Lesson, step: Step, name: str, n: int, check:
     elif job == job_queue.OPEN:
         return
     elif name == "variant" or step.id not in run.pins:
-        challenge.request_new_variant(run)
+        challenge.request_new_variant(run, lesson)
     elif name == "reset":
         run_labs.rewind(run, step.id)
-        progress.start_step(run, lesson, step)
+        challenge.update(run, grade=None)
+        progress.begin_phase(run, lesson, step, "challenge", pin=step.id)
     elif name == "hint":
         challenge.update(run, hints=max(attempt.hints, min(n, attempt.hints + 1)))
     elif name == "solution":
         challenge.update(run, saw_solution=True)
+        task_outcomes.record_reveal(run)
     elif name == "test" and job != job_queue.TEST:
         challenge.request_test(run)
     elif name == "watch" and job != job_queue.TEST and _needs_recording(run, attempt, check):
@@ -61,4 +63,6 @@ def jump_to_challenge(run: Run, lesson: Lesson) -> None:
         if edition.is_former:
             # The former edition's labs may not suit the current steps.
             run.is_former, run.pins, run.solved = False, {}, []
+        if challenge.get_attempt(run).has_passed:
+            run.pins.pop(step.id, None)
         progress.enter_step(run, lesson, step)

@@ -160,20 +160,18 @@ def prediction_ending(run: Run, step: Step) -> str:
 def enter_step(run: Run, lesson: Lesson, step: Step) -> None:
     """Put a run at the start of a step, in the lab that the step asks for."""
     run_labs.prepare_lab(run, lesson, step)
-    run.pins = {
-        name: lab for name, lab in run.pins.items() if not step.challenge or name != step.id
-    }
     start_step(run, lesson, step)
 
 
 def start_step(run: Run, lesson: Lesson, step: Step) -> None:
-    """Put a run at the start of a step, in the lab that it already has. A new challenge opens its own."""
-    if step.challenge and step.id not in run.pins:
+    """Put a run at the start of a step, in the lab that it already has.
+
+    A challenge has its own lab, which a learner who comes back finds as they left it.
+    """
+    if step.challenge and not run_labs.return_to_lab(run, step.id):
         run.step, run.phase, run.stop, run.read, run.waits = step.id, "challenge", "", [], False
-        challenge.request_new_variant(run)
+        challenge.request_new_variant(run, lesson)
         return
-    if step.challenge:
-        challenge.update(run, grade=None)
     begin_phase(run, lesson, step, first_phase(run, lesson, step), pin=step.id)
 
 

@@ -54,6 +54,14 @@ def rewind(run: Run, pin: str) -> None:
     switch_lab(run, forks.fork_lab(lab, pin))
 
 
+def return_to_lab(run: Run, pin: str) -> bool:
+    """Give a run the lab that holds a pin, as that lab is now. Return False if it's gone."""
+    link = Link.objects.filter(lab=run.pins.get(pin, ""), role=Link.OWNER).first()
+    if link is not None and link != run.link:
+        switch_lab(run, link)
+    return link is not None
+
+
 def undo(run: Run, pin: str) -> bool:
     """Give a run its lab without the last change since a pin. Return False if there was none."""
     is_here = run.link is not None and run.pins.get(pin) == run.link.lab_id
@@ -84,7 +92,7 @@ def has_changed_since(run: Run, pin: str) -> bool:
 
 def switch_lab(run: Run, link: Link) -> None:
     """Give a run a new lab. Keys move along, including any that a script created from an earlier lab's URL."""
-    OwnedLab.objects.create(person=run.person, link=link, lesson=run.lesson)
+    OwnedLab.objects.get_or_create(link=link, defaults={"person": run.person, "lesson": run.lesson})
     run.link = link
     api_keys.move_keys(Q(link__owned__person=run.person, link__owned__lesson=run.lesson), link)
     api_keys.follow_holder(run.person_id, link)

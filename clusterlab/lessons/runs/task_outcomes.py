@@ -13,6 +13,8 @@ SOLVED, SOLUTION, HELPED = "solved", "solution", "helped"
 UNAIDED = "unaided"
 CHALLENGE, UNAIDED_CHALLENGE = "/challenge", "/unaided"
 """The keys of `Run.task_outcomes` for a passed challenge, and for one that was passed without a hint."""
+REVEALED = "/revealed"
+"""The key for having opened the solution. Variants are alike, so no later pass is unaided."""
 
 check_for_help = Signal()
 """Sent with the arguments "run" and "step". A receiver returns True if an instructor solved the current task."""
@@ -23,11 +25,18 @@ def record(run: Run, step: Step, used_solution: bool) -> None:
     merge(run, {step.id: [_outcome(run, step, used_solution), clock.time()]})
 
 
-def record_challenge(run: Run, step: Step, used_solution: bool, used_hints: bool) -> None:
-    """Record that a challenge was just passed."""
+def record_challenge(run: Run, step: Step, used_solution: bool, used_hints: bool) -> str:
+    """Record that a challenge was just passed, and return how."""
     outcome = _outcome(run, step, used_solution)
-    keys = [CHALLENGE] if used_hints or outcome != SOLVED else [CHALLENGE, UNAIDED_CHALLENGE]
+    is_unaided = outcome == SOLVED and not used_hints and REVEALED not in run.task_outcomes
+    keys = [CHALLENGE, UNAIDED_CHALLENGE] if is_unaided else [CHALLENGE]
     merge(run, dict.fromkeys(keys, (outcome, clock.time())))
+    return UNAIDED if is_unaided else outcome
+
+
+def record_reveal(run: Run) -> None:
+    """Record that the learner has opened a challenge's solution."""
+    merge(run, {REVEALED: (SOLUTION, clock.time())})
 
 
 def challenge_result(run: Run) -> str:

@@ -26,6 +26,8 @@ from simulation.lab.lab import Lab as Universe
 from simulation.scenarios.runner import Snapshot
 
 Result = TypeVar("Result")
+NOT_CHANGES = ("cancel", "save-file")
+"""Undo looks past these. The editor has its own history, and saves its files again in the fork."""
 ONE_ACTION = SECOND
 """One click can send several commands, so commands this close together are undone together."""
 
@@ -49,10 +51,12 @@ def fork_without_last_change(lab: Lab, pin: str) -> Link | None:
     """
     kept = _find_pin(lab.id, pin)
     entries = list(lab.journal.filter(seq__gt=kept.seq).order_by("seq"))
+    while entries and entries[-1].command["do"] in NOT_CHANGES:
+        entries.pop()
     if not entries:
         return None
     undone = entries.pop()
-    while entries and (undone.at - entries[-1].at < ONE_ACTION or undone.command["do"] == "cancel"):
+    while entries and undone.at - entries[-1].at < ONE_ACTION:
         undone = entries.pop()
     with transaction.atomic():
         made = _branch(kept)

@@ -72,6 +72,7 @@ export class Player {
   isSkipArmed = false;
   /** Whether the lesson is running the step's command for the learner. */
   isGivingUp = false;
+  isResetArmed = false;
   #wrongAnswers = 0;
   #labId = "";
   #begun = "";
@@ -151,12 +152,13 @@ export class Player {
     if (action === "reset" || action === "back") this.resetStep = action === "reset" ? run.told.step : "";
     // Starting over or asking for the solution gives up the edits to the step's file.
     const givenUp = ["reset", "skip"].includes(action) || (action === "hint" && fields?.n === run.phase.hints?.length) ? dock.file : null;
+    const wasInChallenge = Boolean(run.told.challenge);
     const response = run.act(action, fields);
     this.redraw.now();
     const state = await response;
     if (action === "answer" && state?.wrong) this.#wrongAnswers += 1;
     if (state && givenUp) dock.files.discard(givenUp.name);
-    if (state?.lab && state.lab.ws !== this.lab.address) this.#connect();
+    if (state?.lab && state.lab.ws !== this.lab.address) this.#connect(action === "undo" || !(wasInChallenge || state.challenge));
     this.#continueIfReached();
     this.waitForJob();
     return state;
@@ -170,7 +172,7 @@ export class Player {
   async #poll(): Promise<void> {
     for (let delay = POLL_MS.first; this.run.told.job; delay = Math.min(delay * 1.2, POLL_MS.max)) {
       await new Promise((resolve) => setTimeout(resolve, delay));
-      await this.act("poll");
+      if (!await this.act("poll") && this.run.refused) return;
     }
   }
 
@@ -233,7 +235,7 @@ export class Player {
     // After going back, a question shows the learner's answer.
     this.chosen = told.wrong ? "" : told.answers[run.place]?.choice ?? "";
     this.failed = "";
-    this.savedUnchanged = this.ranOther = this.isSkipArmed = this.isGivingUp = false;
+    this.savedUnchanged = this.ranOther = this.isSkipArmed = this.isResetArmed = this.isGivingUp = false;
     this.hint = told.solved || told.stop ? 0 : hintsSeen(run);
     this.lab.store.selection = null;
     const replayed = told.wrong ? told.marks?.[run.phase.replay] : undefined;
@@ -243,7 +245,8 @@ export class Player {
     this.dock.follow();
   }
 
-  #connect(): void {
+  /** A challenge has its own files, so edits are only kept within the steps, or across an Undo. */
+  #connect(keepsEdits = true): void {
     const { told } = this.run;
     this.timeline?.save();
     this.lab?.leave();
@@ -255,7 +258,7 @@ export class Player {
       this.#continueIfReached();
     };
     this.lab = new Lab(told.lab.ws, { changed: this.changed, watched, moved: reload, gone: reload });
-    if (this.#labId && this.#labId !== told.lab.id) this.dock.moveEdits(this.#labId, told.lab.id);
+    if (this.#labId && this.#labId !== told.lab.id) this.dock.moveEdits(this.#labId, told.lab.id, keepsEdits);
     this.#labId = told.lab.id;
     this.timeline = new Timeline(told, this.lab.store);
   }

@@ -214,8 +214,11 @@ export class LessonTools extends Tools {
   }
 
   /** Bring the learner's edits to the lesson's next lab. Earlier steps expect a step's file as it was, so its edits wait until it opens. */
-  moveEdits(fromId: string, toId: string): void {
-    this.files.move(fromId, toId, (name, { isOutdated }) => (this.#isStepFile(name) ? "held" : isOutdated ? null : "unsaved"));
+  moveEdits(fromId: string, toId: string, keepsEdits: boolean): void {
+    this.files.move(fromId, toId, (name, { isOutdated }) => {
+      if (!keepsEdits) return null;
+      return this.#isStepFile(name) ? "held" : isOutdated ? null : "unsaved";
+    });
   }
 
   /** After a reload, print the output that the question is about again. */
@@ -256,7 +259,7 @@ export class LessonTools extends Tools {
   }
 
   #isStepFile(name: string): boolean {
-    return this.player.run.lesson.steps.some((step) => step.do?.control === `editor ${name}`);
+    return !this.player.challenge && this.player.run.lesson.steps.some((step) => step.do?.control === `editor ${name}`);
   }
 
   /** Notice when the learner submits the step's file without editing it. */

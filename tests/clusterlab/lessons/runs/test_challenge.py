@@ -62,14 +62,15 @@ def test_only_a_passed_challenge_leads_to_the_ending_and_the_optional_part(learn
 
 def test_a_pass_after_the_solution_only_counts_with_a_new_variant(learner):
     learner.act("solution")
+    revealed = learner.state["challenge"]["solution"]
     learner.act("reset")
     solve(learner)
     learner.act("next")
     assert learner.state["recap"]["challenge"] == "solution"
 
     learner.begin(challenge="1")
-    learner.act("hint", n=1)
     solve(learner)
+    assert learner.state["challenge"]["solution"] != revealed
     learner.act("next")
     assert learner.state["recap"]["challenge"] == "solved"
 
@@ -92,6 +93,31 @@ def test_a_failed_check_is_replayed_without_storing_a_lab(learner):
     key = keys.recording(challenge.recording_name(Run.objects.get(), "serving"))
     assert 0 < keys.connection().ttl(key) <= runtime_limits.RECORDING_KEPT_S
     assert Learner().client.get(url).status_code == 404
+
+
+def test_going_back_to_reread_a_step_keeps_the_work(learner):
+    lab = learner.state["lab"]
+
+    learner.act("back", step="weak-spot")
+    assert learner.state["lab"] != lab
+    learner.act("back", step="your-turn")
+
+    assert learner.state["lab"] == lab
+
+
+def test_two_workers_do_not_grade_the_same_test(learner, monkeypatch):
+    grade, leases = jobs.grade, []
+
+    def grade_while_queued_again(*arguments):
+        run = Run.objects.get()
+        leases.append(keys.connection().ttl(keys.job_lease(run.job["id"])))
+        jobs.work(run.pk, run.job["id"])
+        return grade(*arguments)
+
+    monkeypatch.setattr(jobs, "grade", grade_while_queued_again)
+    learner.act("test")
+
+    assert [0 < each <= limits.JOB_LEASE_S for each in leases] == [True]
 
 
 def test_jumping_to_the_challenge_and_giving_up_completes_nothing(learner):

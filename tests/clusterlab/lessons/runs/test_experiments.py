@@ -46,6 +46,7 @@ def power_off(learner: Learner, *nodes: str) -> None:
 
 def test_undo_takes_back_one_change_at_a_time(learner):
     power_off(learner, "worker-1", "worker-2")
+    learner.command("save-file", name="notes.txt", text="autosaved")
 
     for expected in (["worker-1"], [], []):
         learner.act("undo")

@@ -32,7 +32,7 @@ export interface Challenge {
   passed: boolean;
   hints: Text[];
   hint_count: number;
-  saw_solution: boolean;
+  outcome: string;
   solution: { text: Text[]; commands: string[] } | null;
 }
 
@@ -59,7 +59,7 @@ export function ChallengeText({ player }: { player: Player }): VNode {
       <CoachCard player={player} />
       {passed ? <div ref={reveal}>{verdictCard("correct", t("Challenge passed"), <p>{passNote(challenge)}</p>)}</div> : <Hints player={player} challenge={challenge} />}
       {solution && (
-        <details class={styles.solution} open={!passed} ref={passed ? undefined : reveal}>
+        <details class={styles.solution} open={!passed || ["solution", "helped"].includes(challenge.outcome)} ref={passed ? undefined : reveal}>
           <summary>{t("One solution")}</summary>
           {solution.text.map((each, i) => <p key={i}>{written(each)}</p>)}
           <pre tabIndex={0}>{solution.commands.filter((line) => !/^(wait|settle)\b/.test(line)).join("\n")}</pre>
@@ -70,9 +70,10 @@ export function ChallengeText({ player }: { player: Player }): VNode {
   );
 }
 
-function passNote({ saw_solution: sawSolution, hints }: Challenge): string {
-  if (sawSolution) return t("You used the solution. Pass a new variant to make it count.");
-  return hints.length ? t("Every check passed.") : t("Every check passed, and you didn’t need a hint.");
+function passNote({ outcome }: Challenge): string {
+  if (outcome === "solution") return t("You used the solution. Pass a new variant to make it count.");
+  if (outcome === "helped") return t("Your instructor helped. Pass a new variant to make it count.");
+  return outcome === "unaided" ? t("Every check passed, and you didn’t need a hint.") : t("Every check passed.");
 }
 
 function CheckRow({ player, check: { id, expected, passed, found }, isFirstFailure }: { player: Player; check: Check; isFirstFailure: boolean }): VNode {
@@ -118,9 +119,15 @@ export function ChallengeButtons({ player, challenge: { passed, is_open: isOpen 
     player.act("hint", { n: 1 });
   }
 
+  function reset(): void {
+    if (player.isResetArmed) player.act("reset");
+    Object.assign(player, { isSkipArmed: false, isResetArmed: true });
+    player.changed();
+  }
+
   function skip(): void {
     if (player.isSkipArmed) player.act("skip");
-    player.isSkipArmed = true;
+    Object.assign(player, { isSkipArmed: true, isResetArmed: false });
     player.changed();
   }
 
@@ -132,7 +139,7 @@ export function ChallengeButtons({ player, challenge: { passed, is_open: isOpen 
       <Button aria-expanded={player.hint > 0} disabled={!isOpen} onClick={toggleHints}>{t("Hint")}</Button>
       <Button disabled={!isOpen} onClick={() => player.act("undo")}>{t("Undo")}</Button>
       <span />
-      <Button look="plain" disabled={!isOpen} onClick={() => player.act("reset")}>{t("Reset")}</Button>
+      <Button look="plain" disabled={!isOpen} onClick={reset}>{player.isResetArmed ? t("Really reset?") : t("Reset")}</Button>
       <Button look="plain" onClick={skip}>{player.isSkipArmed ? t("Really skip?") : t("Skip")}</Button>
     </div>
   );
