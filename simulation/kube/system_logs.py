@@ -84,6 +84,10 @@ WRITE_LINES = {
     ),
 }
 """The component, source and text for a write, by the write's reason."""
+MULTI_ATTACH = (
+    '"Multi-Attach error: volume is already exclusively attached and can\'t be attached to another node" '
+    'attachedTo=["{node}"] claim="{claim}" pod="{pod}"'
+)
 WATCH_FAILED = "Failed to watch *v1.EndpointSlice: the connection to 10.96.0.1:443 was lost"
 
 
@@ -95,11 +99,15 @@ class LoggingCluster(NetworkCluster, Protocol):
 
 
 def on_story(cluster: LoggingCluster, reason: Reason) -> None:
-    """Log a change of leader, or a pod that the API server rejected."""
+    """Log a change of leader, a pod that the API server rejected, or a disk that can't attach."""
     params = reason.params
     if reason.key in LEASE_LINES:
         lines = [line.format_map(params) for line in LEASE_LINES[reason.key]]
         _log_static(cluster, str(params["office"]), str(params["node"]), lines)
+    elif reason.key == "disk-multi-attach":
+        _log_leader(
+            cluster, MANAGER, klog("I", "reconciler.go:385", MULTI_ATTACH.format_map(params))
+        )
     elif reason.key == "quota-refused":
         text = f'"Unhandled Error" err={json.dumps(params["text"])}'
         _log_leader(cluster, MANAGER, klog("E", "controller_utils.go:587", text))

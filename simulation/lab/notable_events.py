@@ -99,6 +99,8 @@ TOLD: dict[str, str] = {
     "disk-detached": INFO,
     "endpoints-listed": GOOD,
     "endpoints-lost": BAD,
+    "requests-lost-starting": BAD,
+    "requests-lost-stopping": BAD,
     "job-adopts": INFO,
     "job-creates": INFO,
     "job-deletes": INFO,

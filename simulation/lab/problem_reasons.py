@@ -14,6 +14,7 @@ SYMPTOMS: dict[str, str] = {
     "symptom-missing": "Does not exist",
     "symptom-missing-key": "Key not found",
     "symptom-no-endpoints": "No endpoints",
+    "symptom-no-grant": "No ReferenceGrant",
     "symptom-no-metrics": "No metrics",
     "symptom-no-name": "Name not found",
     "symptom-no-progress": "Not progressing",

@@ -15,7 +15,7 @@ from tools.catalogs import prevent_line_breaks
 from tools.words import load_korean_translations
 
 ORDINARY = {
-    "A", "All", "Every", "Evicting", "It", "Messages", "No", "Nothing", "Other", "Requests", "Someone",
+    "A", "About", "All", "Every", "Evicting", "It", "Messages", "No", "Nothing", "Other", "Requests", "Someone",
     "Split", "The", "There", "Traffic", "Usage",
 }  # fmt: skip
 

@@ -4,13 +4,16 @@ A hook's command runs in the container's shell. All its effects happen immediate
 delays the next step. A command that the lab can't follow is assumed to succeed.
 """
 
+from simulation.containers.behavior import is_executable_missing
 from simulation.kernel.records import Record
 from simulation.kernel.units import HOUR, SECOND, Duration
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.pod_state import ContainerRun, KubeletState, PodRun, spec_of
 from simulation.kube.kubelet.programs.exits import current_behavior
 from simulation.kube.kubelet.programs.script_hosts import ExecHost, execute
+from simulation.kube.rules.container_process import is_mounted
 from simulation.machines.machine import process_key
+from simulation.shell.coreutils.exec_context import resolve_path
 
 POST_START, PRE_STOP = "postStart", "preStop"
 HOOK_TIMEOUT: Duration = HOUR
@@ -46,14 +49,27 @@ def run_hook(
     words = (hook.get("exec") or {}).get("command")
     if not words:
         return HookResult()
+    host = ExecHost(cluster, kubelet, run, each, is_real)
+    if name == PRE_STOP and _lacks_program(host, str(words[0])):
+        return HookResult(has_failed=True)
     process = cluster.machines[kubelet.node].processes.get(process_key(run.uid, each.name))
     if name == POST_START and is_real and process is not None:
         # A real app starts up while the hook sleeps or waits for it.
         trial = execute(ExecHost(cluster, kubelet, run, each, is_real=False), words, timeout)
         waited = timeout if trial.exit_code is None else trial.took
         process.serves_from = max(cluster.now, process.serves_from - waited)
-    result = execute(ExecHost(cluster, kubelet, run, each, is_real), words, timeout)
+    result = execute(host, words, timeout)
     if result.exit_code is None:
         # Before the container starts, a hook that waits for its app can't end.
         return HookResult(0 if result.notes or name == POST_START else timeout)
     return HookResult(result.took, result.exit_code != 0)
+
+
+def _lacks_program(host: ExecHost, program: str) -> bool:
+    """Return whether a program is missing from the image, the volumes and the files written since."""
+    return (
+        is_executable_missing(host.profile, program)
+        and not is_mounted(host.container, host.profile, program)
+        and host.has_program(program) is False
+        and resolve_path(host.workdir, program) not in host.names()
+    )

@@ -107,6 +107,17 @@ class SharedProxyCache:
         self.fronts: dict[str, ServiceInfo] = {}
 
 
+class EndpointGap(Record):
+    """An outage that started when a stopping or starting pod refused requests."""
+
+    service: str
+    pod: str
+    reason: str
+    entry: int
+    """The ledger entry that names the pod."""
+    failed_before: int
+
+
 class TrafficState(State):
     """What a checkpoint keeps of the traffic."""
 
@@ -141,3 +152,4 @@ class TrafficState(State):
     """Set to grade work from before engine 10: apps serve until they exit, and refusals cost no try."""
     buckets: dict[str, Bucket] | msgspec.UnsetType = msgspec.UNSET
     """What clients have left of the limits of Ingresses, by Ingress and controller; nothing in most labs."""
+    gap: EndpointGap | msgspec.UnsetType = msgspec.UNSET

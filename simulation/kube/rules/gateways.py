@@ -125,6 +125,17 @@ def is_permitted(view: Reader, source: Unsimulated, kind: str, key: str) -> bool
     )
 
 
+def certificate_error(view: Reader, gateway: Unsimulated, listener: Json) -> tuple[str, str] | None:
+    """Return the ResolvedRefs reason and the Secret's key, if a listener can't get a certificate."""
+    for reference in get_maps(get_map(listener, "tls"), "certificateRefs"):
+        key = reference_key(gateway, reference)
+        if not is_permitted(view, gateway, "Secret", key):
+            return NOT_PERMITTED, key
+        if view.get("Secret", key) is None:
+            return "InvalidCertificateRef", key
+    return None
+
+
 def backend_error(view: Reader, route: Unsimulated, reference: Json) -> str:
     """Return why a backend reference is invalid, as a reason for the ResolvedRefs condition."""
     is_core = get_string(reference, "group", "core") == "core"

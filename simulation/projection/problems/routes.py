@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
-from simulation.kube.network.ingress.gateways import build_gateway_rules
+from simulation.kube.network.ingress.gateways import build_gateway_rules, list_places
 from simulation.kube.network.ingress.http_rules import WeightedBackend
 from simulation.kube.network.ingress.ingresses import (
     build_ingress_rules,
@@ -56,7 +56,7 @@ def check_routing(view: View) -> Routing:
                 if backend:
                     _follow(view, routing, (kind, key), rule.host + rule.path, backend)
     routing.problems.extend(_check_ingresses(view, {key_of(each) for each in served}))
-    routing.problems.extend(_check_gateways(view, {rule.ingress for rule in rules["HTTPRoute"]}))
+    routing.problems.extend(_check_gateways(view))
     return routing
 
 
@@ -71,9 +71,10 @@ def _check_ingresses(view: View, served: set[str]) -> Iterator[Problem]:
                 yield from _check_tls(view, ingress, secret, tls.hosts)
 
 
-def _check_gateways(view: View, attached: set[str]) -> Iterator[Problem]:
-    for key, route in view.items("HTTPRoute"):
-        reason = None if key in attached else _explain_parent(view, route)
+def _check_gateways(view: View) -> Iterator[Problem]:
+    for route in view.list("HTTPRoute"):
+        is_attached = isinstance(route, Unsimulated) and any(list_places(view, route))
+        reason = None if is_attached else _explain_parent(view, route)
         if reason is not None:
             yield _unserved(route, reason)
     for gateway in view.list("Gateway"):
@@ -93,7 +94,7 @@ def _follow_reference(
     key = backend.name.rpartition(":")[0]
     namespace, _, name = key.partition("/")
     reason = sentence("backend-grant", rule=rule, name=name, namespace=namespace)
-    id, shown = f"backend/{source[0]}/{source[1]}/{key}", symptom("not-served")
+    id, shown = f"backend/{source[0]}/{source[1]}/{key}", symptom("no-grant")
     routing.problems.append(Problem(id, "source", source, shown, reason, service=key, fix=source))
 
 

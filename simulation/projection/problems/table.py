@@ -31,7 +31,7 @@ from simulation.projection.problems.cluster import NodeHealth, find_addon_proble
 from simulation.projection.problems.connections import find_connection_problems
 from simulation.projection.problems.pod_index import PodIndex
 from simulation.projection.problems.pods import find_pod_problems
-from simulation.projection.problems.problem import BAD, Problem
+from simulation.projection.problems.problem import BAD, Problem, symptom
 from simulation.projection.problems.references import find_unused_claim_problems
 from simulation.projection.problems.routes import Routing, check_routing
 from simulation.projection.problems.scan import Scan
@@ -145,6 +145,9 @@ def _select(problems: Iterable[Problem]) -> list[Problem]:
 
 def _with_app(scan: Scan, problem: Problem) -> Problem:
     """Assign a problem that is in front of a Service to the workload behind it."""
+    if problem.symptom == symptom("no-grant"):
+        # The route never reaches that workload, which belongs to another namespace.
+        return problem
     service = scan.store.get(Service, problem.service) if not problem.app else None
     pods = scan.pods_behind(service) if service is not None else []
     return replace(problem, app=scan.app_of(pods[0])) if pods else problem

@@ -236,7 +236,7 @@ CASES = {
     ),
     "route grant": Case(
         [gateway(), route(namespace="billing"), 1], [route(), 1],
-        "source", "HTTPRoute default/new", "", "No address",
+        "source", "HTTPRoute default/new", "", "No ReferenceGrant",
         "`new.local/` routes to Service `cart` in another namespace. Create a ReferenceGrant in `billing` to allow that.",
         "billing/cart",
     ),

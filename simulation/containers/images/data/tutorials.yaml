@@ -1,6 +1,7 @@
 # Small servers that tutorials and exam exercises use.
 
 - name: hashicorp/http-echo
+  requests_per_core: 10000
   size: 5Mi
   base: scratch
   user: "65532"
@@ -15,6 +16,7 @@
 
 - name: traefik/whoami
   aliases: containous/whoami ghcr.io/traefik/whoami
+  requests_per_core: 10000
   size: 3Mi
   base: scratch
   entrypoint: [/whoami]
@@ -33,6 +35,7 @@
 
 - name: gcr.io/google-samples/hello-app
   aliases: us-docker.pkg.dev/google-samples/containers/gke/hello-app
+  requests_per_core: 10000
   tags: latest 1.0 2.0
   size: 11Mi
   startup_time: 200ms
@@ -73,6 +76,7 @@
 
 - name: registry.k8s.io/echoserver
   aliases: registry.k8s.io/e2e-test-images/echoserver gcr.io/kubernetes-e2e-test-images/echoserver
+  requests_per_core: 10000
   tags: latest
   versions: 1.0-10 2.0-5
   size: 17Mi
@@ -87,6 +91,7 @@
 
 - name: kicbase/echo-server
   aliases: jmalloc/echo-server
+  requests_per_core: 10000
   size: 40Mi
   ports: 8080
   port_env: PORT
@@ -201,6 +206,7 @@
     /: {title: Hello Kubernetes!, body: "<h2>${env.MESSAGE:-Hello world!}</h2>"}
 
 - name: nginxdemos/hello
+  requests_per_core: 10000
   size: 18Mi
   ports: 80
   color: "#00803b"
@@ -264,6 +270,7 @@
         <p>ClusterLab doesn't simulate logging in.</p>
 
 - name: sysnet4admin/echo-hname
+  requests_per_core: 10000
   size: 20Mi
   ports: 80
   pages:

@@ -2,6 +2,7 @@
 
 - name: nginx
   aliases: public.ecr.aws/nginx/nginx
+  requests_per_core: 10000
   tags: &nginx-tags latest stable mainline
   versions: &nginx-versions 1.7-31.0-15
   suffixes: &nginx-suffixes alpine alpine3.* jessie stretch buster bullseye bookworm trixie slim perl otel
@@ -169,6 +170,7 @@
       }
 
 - name: httpd
+  requests_per_core: 10000
   tags: latest
   versions: 2.2.0-34 2.4.0-66
   suffixes: alpine alpine3.* jessie stretch buster bullseye bookworm trixie

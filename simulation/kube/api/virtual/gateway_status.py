@@ -17,9 +17,9 @@ from simulation.kube.rules.gateways import (
     NOT_FOUND,
     NOT_PERMITTED,
     backend_error,
+    certificate_error,
     find_listeners,
     find_parent,
-    is_permitted,
     is_served,
     named_listeners,
     reference_key,
@@ -30,6 +30,7 @@ from simulation.kube.rules.unstructured import get_map, get_maps, get_string
 
 VERSION = "gateway.networking.k8s.io/v1"
 MESSAGES = {
+    "Invalid": "A certificate reference could not be resolved",
     "InvalidCertificateRef": "Secret {} does not exist",
     "NoMatchingListenerHostname": "No listener of Gateway {} matches the route's hostnames",
     "NoMatchingParent": "Gateway {} has no listener with this sectionName and port",
@@ -77,17 +78,22 @@ def list_gateways(cluster: CoreCluster) -> list[AnyObject]:
         if not is_served(known, each):
             found.append(each)
             continue
-        conditions = [_condition(cluster, each, sort) for sort in ("Accepted", "Programmed")]
+        declared = get_maps(get_map(each.rest, "spec"), "listeners")
+        errors = [certificate_error(cluster.store, each, listener) for listener in declared]
+        conditions = [
+            _condition(cluster, each, "Accepted"),
+            _condition(cluster, each, "Programmed", "Invalid" if errors and all(errors) else ""),
+        ]
         listeners = [
             {
                 "attachedRoutes": sum(
                     _attaches(cluster, route, each, listener) for route in routes
                 ),
-                "conditions": [*conditions, _certificates_resolved(cluster, each, listener)],
+                "conditions": _listener_conditions(cluster, each, listener),
                 "name": listener.get("name"),
                 "supportedKinds": [{"group": VERSION.partition("/")[0], "kind": "HTTPRoute"}],
             }
-            for listener in get_maps(get_map(each.rest, "spec"), "listeners")
+            for listener in declared
         ]
         address = {"type": "IPAddress", "value": LOAD_BALANCER_ADDRESS}
         status = {"addresses": [address], "conditions": conditions, "listeners": listeners}
@@ -105,14 +111,13 @@ def _attaches(
     )
 
 
-def _certificates_resolved(cluster: CoreCluster, gateway: Unsimulated, listener: Json) -> Json:
-    for reference in get_maps(get_map(listener, "tls"), "certificateRefs"):
-        key = reference_key(gateway, reference)
-        if not is_permitted(cluster.store, gateway, "Secret", key):
-            return _condition(cluster, gateway, "ResolvedRefs", NOT_PERMITTED, key)
-        if cluster.store.get("Secret", key) is None:
-            return _condition(cluster, gateway, "ResolvedRefs", "InvalidCertificateRef", key)
-    return _condition(cluster, gateway, "ResolvedRefs")
+def _listener_conditions(cluster: CoreCluster, gateway: Unsimulated, listener: Json) -> list[Json]:
+    error, key = certificate_error(cluster.store, gateway, listener) or ("", "")
+    return [
+        _condition(cluster, gateway, "Accepted"),
+        _condition(cluster, gateway, "Programmed", "Invalid" if error else ""),
+        _condition(cluster, gateway, "ResolvedRefs", error, key),
+    ]
 
 
 def list_http_routes(cluster: CoreCluster) -> list[AnyObject]:

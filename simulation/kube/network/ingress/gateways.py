@@ -27,6 +27,7 @@ from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.rules.gateways import (
     backend_error,
+    certificate_error,
     covers,
     find_listeners,
     find_parent,
@@ -48,13 +49,14 @@ class Place(Record):
     scheme: str
     gateway: str
     excluded_hosts: tuple[str, ...]
+    is_programmed: bool
 
 
 def build_gateway_rules(view: View) -> list[RouteRule]:
     """Return the locations of all accepted HTTPRoutes, in the order that breaks ties between them."""
     found: list[RouteRule] = []
     for route in sorted(_listed(view, "HTTPRoute"), key=_seniority):
-        places = dict.fromkeys(list_places(view, route))
+        places = dict.fromkeys(each for each in list_places(view, route) if each.is_programmed)
         for rule in get_maps(get_map(route.rest, "spec"), "rules"):
             references = get_maps(rule, "backendRefs")
             backends = tuple(_backend(view, route, rule, each) for each in references)
@@ -81,8 +83,9 @@ def list_places(view: View, route: Unsimulated) -> Iterator[Place]:
         for listener in find_listeners(view, gateway, route.metadata.namespace, reference):
             scheme = HTTPS if get_string(listener, "protocol") == "HTTPS" else HTTP
             excluded = _excluded_hosts(gateway, listener, PORTS[scheme])
+            is_programmed = certificate_error(view, gateway, listener) is None
             for host in shared_hosts(route, listener):
-                yield Place(host, scheme, key_of(gateway), excluded)
+                yield Place(host, scheme, key_of(gateway), excluded, is_programmed)
 
 
 def _excluded_hosts(gateway: Unsimulated, listener: Json, port: int) -> tuple[str, ...]:

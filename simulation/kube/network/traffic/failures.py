@@ -34,16 +34,22 @@ def overloaded_routes(routes: dict[str, Route]) -> list[str]:
 
 
 def record_failure_change(
-    cluster: NetworkCluster, before: list[str], after: list[str], crowded: Collection[str] = ()
+    cluster: NetworkCluster,
+    before: list[str],
+    after: list[str],
+    crowded: Collection[str] = (),
+    causes: tuple[int, ...] = (),
 ) -> None:
     """Record that user requests have started failing, or that all of them have recovered.
 
     crowded: the overloaded routes.
+    causes: the ledger entries that explain the change, if the caller knows them.
     """
     if bool(before) == bool(after):
         return
     key = "users-fail" if after else "users-recover"
-    cluster.story(key, "Users/all", _causes(cluster, crowded), services=", ".join(after or before))
+    causes = causes or _causes(cluster, crowded)
+    cluster.story(key, "Users/all", causes, services=", ".join(after or before))
 
 
 def _causes(cluster: NetworkCluster, crowded: Collection[str]) -> tuple[int, ...]:

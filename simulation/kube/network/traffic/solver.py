@@ -16,7 +16,7 @@ from simulation.kube.network.nginx.logs import log_missing_endpoints
 from simulation.kube.network.proxy_cache import get_ingress_tables, get_service_map
 from simulation.kube.network.routes import PODS, SolverInputs, balancer_address
 from simulation.kube.network.state import FrozenProxyCache
-from simulation.kube.network.traffic import callers, clients, failures, load_balancer
+from simulation.kube.network.traffic import callers, clients, endpoint_gaps, failures, load_balancer
 from simulation.kube.network.traffic.call_graph import CallGraph
 from simulation.kube.network.traffic.ingress_flow import IngressController, solve_ingress_flow
 from simulation.kube.network.traffic.service_flow import forwarding_nodes, solve_service_flow
@@ -100,9 +100,11 @@ def solve(cluster: NetworkCluster, event: Event) -> None:
     cluster.traffic.metered_until = -1
     _measure(cluster)
     crowded = failures.overloaded_routes(state.routes)
-    failures.record_failure_change(
-        cluster, before, failures.failing_services(state.routes), crowded
-    )
+    after = failures.failing_services(state.routes)
+    if not after:
+        endpoint_gaps.record_loss(cluster)
+    causes = endpoint_gaps.record_cause(cluster) if after and not before else ()
+    failures.record_failure_change(cluster, before, after, crowded, causes)
     cluster.traffic.solved = _solved(cluster, controllers)
     cluster.on_traffic_solved()
 

@@ -24,6 +24,9 @@ def test_a_terminating_pod_on_a_dead_node_keeps_the_disk(wiki):
     (pod,) = wiki.pods("ContainerCreating")
     assert "worker-3   true" in wiki.run("kubectl get volumeattachments")
     assert "Volume is already used by pod(s) wiki-" in wiki.run("kubectl get events")
+    log = wiki.run("kubectl logs -n kube-system -l component=kube-controller-manager")
+    (line,) = (each for each in log.splitlines() if "Multi-Attach error" in each)
+    assert 'attachedTo=["worker-3"]' in line and pod in line
     chain = wiki.why("Pod", pod)
     assert (chain[0], chain[-1]) == ("disk-multi-attach", "machine-off")
     assert "disk-on-lost-node" in str(wiki.table("problem"))

@@ -4,6 +4,7 @@ import msgspec
 import pytest
 
 from simulation.lab.lab import Lab
+from tests.simulation.kube.capacity import Cluster
 from tests.simulation.kube.network.test_ingress import CERTIFICATE, KEY
 from tests.simulation.kubectl.terminals import a_lab, typed
 
@@ -157,3 +158,27 @@ def test_what_was_stored_before_it_was_checked_leads_nowhere(lab: Lab) -> None:
 
     assert typed(lab, "kubectl get httproute --no-headers").stdout.count("old-") == 3
     assert typed(lab, "curl -s paths.test/other").stdout.startswith("web-")
+
+
+def test_a_listener_serves_nothing_until_its_secret_exists() -> None:
+    cluster = Cluster("default")
+    manifests = GATEWAY + a_route("shop", "https", "shop.local", TO_WEB)
+    cluster.run("kubectl delete ingress shop", "kubectl apply -f - <<END", manifests, "END")
+    path = '{.status.listeners[*].conditions[?(@.type=="Programmed")].status}'
+    status = f"kubectl get gateway web-gateway -o jsonpath='{path}'"
+    curl = "curl -sk -o /dev/null -w '%{http_code}' https://shop.local/"
+    assert cluster.run("wait 2s", status, curl).split() == ["True", "False", "True", "404"]
+    assert [each["object"]["kind"] for each in cluster.table("problem").values()] == ["Secret"]
+
+    files = {"crt": CERTIFICATE, "key": KEY}
+    typed(cluster.lab, "kubectl create secret tls shop --cert=crt --key=key", files)
+    assert cluster.run("wait 2s", status, curl).split() == ["True", "True", "True", "200"]
+
+
+def test_a_missing_grant_is_not_blamed_on_the_backend() -> None:
+    cluster = Cluster("default")
+    rules = "[{backendRefs: [{name: kube-dns, namespace: kube-system, port: 53}]}]"
+    manifests = GATEWAY + a_route("dns", "all", "dns.test", rules)
+    cluster.run("kubectl apply -f - <<END", manifests, "END", "wait 2s")
+    (row,) = (e for e in cluster.table("problem").values() if e["object"]["kind"] == "HTTPRoute")
+    assert (row["app"], row["symptom"]["key"]) == ("", "symptom-no-grant")

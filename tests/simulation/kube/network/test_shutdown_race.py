@@ -12,6 +12,7 @@ from simulation.lab.lab import Lab
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 NGINX = {"name": "app", "image": "nginx:1.27"}
+ECHO = {"name": "app", "image": "hashicorp/http-echo"}
 SLEEP = {"lifecycle": {"preStop": {"sleep": {"seconds": 1}}}}
 NO_RETRIES = "kubectl annotate ingress site nginx.ingress.kubernetes.io/proxy-next-upstream=off"
 CURL = "curl -s -o /dev/null -w '%{http_code} '"
@@ -115,6 +116,44 @@ def test_without_retries_one_stopping_pod_loses_requests() -> None:
     assert failures(lab) >= {"refused", "reset"}
 
 
+@pytest.mark.parametrize(
+    ("container", "port"), [(NGINX, 80), (NGINX | {"image": "httpd"}, 80), (ECHO, 5678)]
+)
+def test_plain_web_servers_handle_thousands_of_requests(container: Json, port: int) -> None:
+    lab = a_site(container, port)
+    lab.world.set_load("site.test/", 4000)
+    assert not failures(lab)
+
+
+@pytest.mark.parametrize(
+    "command", [["/bin/sh", "-c", "sleep 5"], ["sh", "-c", "sleep 5"], ["sleep", "5"]]
+)
+@pytest.mark.parametrize(("container", "port", "fails"), [(NGINX, 80, False), (ECHO, 5678, True)])
+def test_a_pre_stop_command_needs_its_program(
+    command: list[str], container: Json, port: int, fails: bool
+) -> None:
+    lab = a_site(container | {"lifecycle": {"preStop": {"exec": {"command": command}}}}, port)
+    scale(lab, 1)
+    assert bool(failures(lab)) == fails
+    assert ("FailedPreStopHook" in typed(lab, "kubectl get events").stdout) == fails
+
+
+@pytest.mark.parametrize(("replicas", "phase"), [(5, "stopping"), (7, "starting")])
+def test_the_story_names_the_pod_and_counts_the_failures(replicas: int, phase: str) -> None:
+    lab = a_site(NGINX | {"image": "shop.local/v2/booking"}, 8080)
+    typed(lab, NO_RETRIES)
+    lab.world.set_load("site.test/", 100)
+    before = set(lab.world.store.keys("Pod"))
+    scale(lab, replicas)
+    assert "refused" in failures(lab)
+    (pod,) = before ^ set(lab.world.store.keys("Pod"))
+    story = {each.reason.key: each for each in lab.world.ledger.entries.values()}
+    assert story["users-fail"].causes == (story[f"endpoint-{phase}"].id,)
+    failed = sum(lab.world.traffic.state.routes["site.test/"].failed.values()) / 1_000_000
+    expected = {"n": pytest.approx(failed, abs=1), "pod": pod, "service": "default/site"}
+    assert story[f"requests-lost-{phase}"].reason.params == expected
+
+
 def test_a_checkpoint_during_the_race_has_the_same_outcome() -> None:
     lab = a_site()
     scale(lab, 1)
@@ -132,3 +171,8 @@ def test_rates_agree_with_trying_the_endpoints_in_every_order(tries: int) -> Non
     rates = solve_flow(len(orders), [Target("", each) for each in states], RetryPolicy(tries=tries))
     assert (rates.ok, rates.slow) == (timeouts.count(0), timeouts.count(1) + timeouts.count(2))
     assert rates.total() == len(orders)
+
+
+def test_load_before_a_rollout_needs_its_own_line() -> None:
+    done = typed(a_lab(), "load 20/s http://shop.local/; k rollout restart deploy/web")
+    assert "load on its own line" in done.stderr
