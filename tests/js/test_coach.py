@@ -87,6 +87,7 @@ def coach(
         ("kubctl get pods", "Did you mean `kubectl`?"),
         ("ㅏㅕㅠㄷㅊ시", "keyboard"),
         ("get pods", "`kubectl get pods`"),
+        ("show pods", "`kubectl get pods`"),
         ("kubectl gte pods", "Did you mean `get`?"),
         ("kubectl rollout und deploy/pay", "Did you mean `undo`?"),
         ("kubectl get pdos", "Did you mean `pods`?"),
@@ -129,7 +130,10 @@ def test_a_wrong_command_is_explained(call: Call, lines: str, expected: str) -> 
     ("old", "new", "expected"),
     [
         ('"shop"', "app=shop", "Write only `shop`"),
-        ('app: "shop"', "app=shop", "key: value"),
+        ('app: "shop"', "app=shop", "Write `app: shop` on its own line, indented under `labels:`"),
+        ("{app: shop}", "app=shop", "`app: shop` on its own line, indented under `matchLabels:`"),
+        ("apiVersion: apps/v1\nkind: Deployment\n", "", "because `apiVersion` is missing"),
+        pytest.param(MANIFEST, "# kind: Service\n", "without the `#`", id="only-comments"),
         ('"shop"', "myshop", "selector wouldn’t find its own pods"),
         ('"shop"', "___", "still a gap"),
         ("  image:", "   image:", "Line 15 doesn’t line up"),
@@ -181,6 +185,15 @@ def test_a_docker_slip_is_explained(call: Call, lines: str, expected: str) -> No
 )
 def test_exploring_and_solving_get_no_comment(call: Call, lines: str) -> None:
     assert coach(call, new_lab(), lines) == ""
+
+
+def test_a_control_that_reaches_a_starting_api_server_is_explained(call: Call) -> None:
+    lab = new_lab()
+    type_line(lab, "reboot cp-1")
+    lab.advance(lab.now + SECOND)
+    attempt = type_line(lab, SCALE[1]) | {"isOffered": True}
+
+    assert "still starting" in call("advise", [attempt], {"mode": "task"}, {}, {})["symptom"]
 
 
 def test_a_pod_name_from_its_tile_is_completed(call: Call) -> None:

@@ -4,7 +4,7 @@ import { because, t } from "../../../words.js";
 import { type Result, parse } from "./command.ts";
 import { SETTLE_MS, isChange, isCleanup, noEffect, unfinished, wrongChange, wrongOutput } from "./detours.ts";
 import { DOCKER_ERRORS } from "./docker-errors.ts";
-import { KUBECTL_ERRORS, NOT_FOUND, UNKNOWN_FIELD, explainCommand } from "./kubectl-errors.ts";
+import { KUBECTL_ERRORS, NOT_FOUND, UNKNOWN_FIELD, apiServerDown, explainCommand } from "./kubectl-errors.ts";
 import { type Failure, lookAt } from "./rule.ts";
 import { type Attempt, type Feedback, type Row, type Situation, changesOf, lastPart, typedText, wordsOf } from "./situation.ts";
 import { TERMINAL_ERRORS } from "./terminal-errors.ts";
@@ -31,7 +31,7 @@ export function advise(attempts: Attempt[], situation: Situation, known: Record<
   const all = attempts.map((attempt) => ({ ...situation, ...parse(attempt.line), ...attempt }));
   const last = all.at(-1);
   if (!last) return undefined;
-  const immediate = last.isOffered ? undefined : explainError(last) ?? noEffect(last);
+  const immediate = apiServerDown(last) ?? (last.isOffered ? undefined : explainError(last) ?? noEffect(last));
   if (immediate) return immediate;
   if (situation.isLooking) return (isChange(last) ? wrongChange(last) : undefined) ?? wrongOutput(last, parse(situation.solutions[0]));
   // Feedback on a change stays while the learner investigates it.

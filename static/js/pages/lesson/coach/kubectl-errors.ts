@@ -64,6 +64,9 @@ function malformed({ stderr, file }: Failure): Feedback | undefined {
     return { symptom: t("kubectl couldn’t read the YAML because of its indentation or punctuation."), look, cause: mistake?.text };
   }
   const symptom = plainly(stderr.replace(/^Warning: .*\n/gm, ""));
+  const field = stderr.match(/unmarshal string into .*?(\w+) of type map/)?.[1];
+  const [, key, value] = (field && file?.text.match(new RegExp(`^ *${field}:\\s+["']?([\\w./-]+) *= *([\\w.-]+)`, "m"))) || [];
+  if (field && key) return { symptom: t("YAML uses a colon instead of `=`. Write `{key}: {value}` on its own line, indented under `{field}:`.", { key, value, field }) };
   if (symptom && file?.written.some((each) => /^\s*(\w+: )?[\w./-]+=\S+$/.test(each))) return { symptom, look, cause: tryThis("key: value") };
   return symptom ? { symptom, look } : undefined;
 }
@@ -71,6 +74,9 @@ function malformed({ stderr, file }: Failure): Feedback | undefined {
 export const KUBECTL_ERRORS: Rule[] = [
   [/error/, ({ verb, args }) => verb === "set image" && !args.some((each) => each.includes("=")) && ({
     symptom: t("`kubectl set image` needs the container’s name as well as the image."), cause: tryThis("kubectl set image deployment/NAME CONTAINER=IMAGE"),
+  })],
+  [/no objects passed to (?:apply|create|replace)/, () => ({
+    symptom: t("The file has nothing to apply. Lines that start with `#` are ignored, so write yours without the `#`."),
   })],
   [/doesn't have a resource type "(.*?)"/, wrongKind],
   [/no (?:matches for )?kind "(.*?)" (?:in|is registered for) version "(.*?)"/, wrongVersion],
@@ -114,9 +120,15 @@ export const KUBECTL_ERRORS: Rule[] = [
   [/unknown field "(.*?)\.?([^."]+)"/, ({ kind }, parent, field) => ({ symptom: t("`{field}` isn’t a field of `{parent}`. Check its spelling and indentation.", { field, parent: parent || kind }) })],
   [/(\S+): Unsupported value: "(.*?)": supported values: (.*)/, (_, field, value, values) => misspelled(invalid(value, field), value, wordsOf(values))],
   [/error|invalid/i, malformed],
-  [/(\S+)(?:: Required value| not set)/, (_, field) => ({ symptom: t("The object was rejected because `{field}` is missing.", { field }) })],
+  [/(\w\S*)(?:: Required value| not set)/, (_, field) => ({ symptom: t("The object was rejected because `{field}` is missing.", { field }) })],
   [/(\S+): (?:Invalid value|Not found): "?([^"\n]*?)"?(?:: ([^(\n]*)|$)/m, (_, field, value, why) => ({ symptom: invalid(value, field), cause: why && `\`${why.replaceAll("`", "").trim()}\`` })],
 ];
+
+/** Even the right command fails this way, so it's explained for a lesson's own controls too. */
+export function apiServerDown({ stderr, isLooking }: Failure): Feedback | undefined {
+  if (isLooking || !/connection to the server \S+:6443 was refused/.test(stderr)) return undefined;
+  return { symptom: t("kubectl couldn’t reach a running API server. If a control plane node is still starting, wait a few seconds and try again.") };
+}
 
 export function explainCommand(kind: string, path: string): string {
   return `kubectl explain ${`${kind.toLowerCase()}.${path}`.replace(/\[\d+\]|[^\w.]|\.$/g, "")}`;

@@ -16,6 +16,8 @@ function unknownProgram(failure: Failure, word: string): Feedback {
   const programs = wordsAfter("", failure);
   const program = ["kubectl", "docker"].find((each) => programs.includes(each) && wordsAfter(`${each} `, failure).includes(word));
   if (program) return { symptom: `${symptom} ${tryThis(`${program} ${failure.line}`)}` };
+  const kind = programs.includes("kubectl") && failure.line.match(/^(?:(?:show|list|display|view|check) .*?)?\b((?:pod|node|deployment|service)s?)\b/i)?.[1];
+  if (kind) return { symptom: `${symptom} ${tryThis(`kubectl get ${kind.toLowerCase()}`)}` };
   return misspelled(symptom, word, [...programs, ...OTHER_PROGRAMS, ...failure.solutions.map((line) => line.split(" ")[0])], lookAt("help"));
 }
 
