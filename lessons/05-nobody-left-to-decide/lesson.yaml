@@ -67,7 +67,7 @@ steps:
   - id: fuse
     retired_phases: [say]
     figures: [control-plane, workers small web pay]
-    recall: {first: true, right: b, about: who-decides-who-works/fourth/after}
+    recall: {first: true, right: b, about: who-decides-who-works/later/run}
     say: {light: [control-plane]}
 
   - id: wish

@@ -89,7 +89,7 @@ steps:
     start: first
     retired_phases: [say]
     figures: [control-plane]
-    recall: {first: true, right: b, about: nobody-left-to-decide/broken/after}
+    recall: {first: true, right: b, about: nobody-left-to-decide/dead-worker/run}
     say: {light: [cp-4]}
 
   - id: cable

@@ -58,7 +58,7 @@ steps:
     # Cue sheets power off the control plane in this picture.
     figures: [control-plane small, traffic plain, workers]
     say: {light: [worker-3]}
-    recall: {right: a, about: nobody-left-to-decide/off/predict}
+    recall: {right: a, about: nobody-left-to-decide/fuse/recall}
 
   - id: plug
     predict:
@@ -161,6 +161,9 @@ steps:
       goal: 'failed("pay") > 100 && failed("pay") <= 42 * 120 && answers("pay") && pods("pay").exists(p, !machine(p.node).on)'
       retry: 'failed("pay") > 42 * 120'
       near:
+        too-long: >-
+          failed("pay") > 42 * 120 && (!has(object("Deployment", "pay").spec.template.spec.tolerations)
+          || object("Deployment", "pay").spec.template.spec.tolerations[0].tolerationSeconds >= 120)
         too-slow: 'failed("pay") > 42 * 120'
         counting: 'pods("pay").exists(p, !machine(p.node).on)'
         missed: 'machines("worker").exists(m, !m.on && !m.booting)'
@@ -179,7 +182,8 @@ steps:
       also:
         - [power-off worker-3, *shorten]
       half:
-        too-slow: [power-off worker-3, wait 2m]
+        too-long: [power-off worker-3, wait 2m]
+        too-slow: [power-off worker-3, wait 2m, *shorten]
         counting: [power-off worker-3]
         missed: [power-off worker-2]
         restarting: [*shorten]

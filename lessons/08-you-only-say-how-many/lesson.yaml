@@ -84,7 +84,7 @@ steps:
   - id: monday
     retired_phases: [say]
     figures: [deployment cart customers]
-    recall: {first: true, right: b, about: a-node-dies/wait/see}
+    recall: {first: true, right: b, about: a-node-dies/ask/predict}
     say: {light: [deployment/cart]}
 
   - id: template
@@ -139,17 +139,27 @@ steps:
     do:
       control: terminal
       draft: kubectl set image deployment/web web=___
-      goal: 'deployment("web").image == "shop.local/v2/web:2.0"'
-      # A rollback would return to the mistyped image.
-      retry: &mistyped '!(deployment("web").image in ["shop.local/web:1.4", "shop.local/v2/web:2.0"])'
+      # Correcting a mistyped image isn't enough, because the rollback would return to it.
+      goal: >-
+        deployment("web").image == "shop.local/v2/web:2.0" && objects("ReplicaSet", "app=web").all(r,
+        r.spec.template.spec.containers[0].image in ["shop.local/web:1.4", "shop.local/v2/web:2.0"])
+      retry: &mistyped >-
+        !objects("ReplicaSet", "app=web").all(r,
+        r.spec.template.spec.containers[0].image in ["shop.local/web:1.4", "shop.local/v2/web:2.0"])
       near:
         other-image: *mistyped
-      values: {image: 'deployment("web").image'}
+      values:
+        image: >-
+          objects("ReplicaSet", "app=web").map(r, r.spec.template.spec.containers[0].image)
+          .filter(i, !(i in ["shop.local/web:1.4", "shop.local/v2/web:2.0"]))
       solution: [kubectl set image deployment/web web=shop.local/v2/web:2.0]
       also:
         - ["kubectl set image deploy web '*=shop.local/v2/web:2.0'"]
       half:
-        other-image: [kubectl set image deployment/web web=web:2.0]
+        other-image:
+          - kubectl set image deployment/web web=shop.local/web:2.0
+          - wait 2s
+          - kubectl set image deployment/web web=shop.local/v2/web:2.0
     run:
       for: 11m
       speed: 60

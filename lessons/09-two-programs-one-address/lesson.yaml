@@ -60,7 +60,7 @@ steps:
     start: first
     retired_phases: [say]
     figures: [pod raffle]
-    recall: {first: true, right: b, about: you-only-say-how-many/typo/predict}
+    recall: {first: true, right: b, about: you-only-say-how-many/crash/predict}
     say: {light: [container/page, container/tickets]}
 
   - id: inside

@@ -136,7 +136,11 @@ steps:
         - ["kubectl patch deployment pay -p '{\"spec\":{\"replicas\":2}}'"]
       half:
         many: [kubectl scale deployment pay --replicas=3]
-    run: {for: 10s, speed: 1}
+    run:
+      for: 10s
+      speed: 1
+      ways:
+        head-start: 'service("pay").endpoints > 1'
     see: {right: a}
     after: {}
 

@@ -61,7 +61,7 @@ steps:
   - id: evening
     start: first
     retired_phases: [say]
-    recall: {first: true, right: b, about: who-decides-who-works/order/predict}
+    recall: {first: true, right: b, about: who-decides-who-works/fit/do}
     say: {light: [service/web]}
 
   - id: wish

@@ -50,7 +50,7 @@ steps:
   - id: shop
     retired_phases: [say, after]
     figures: [browser http://shop.local/ compact, workers]
-    recall: {first: true, right: c, about: you-only-say-how-many/fewer/predict}
+    recall: {first: true, right: c, about: you-only-say-how-many/whack/do}
     say: {light: [browser]}
     do:
       terminal: kubectl get pods

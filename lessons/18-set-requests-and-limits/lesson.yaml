@@ -80,7 +80,7 @@ steps:
     retired_phases: [say]
     start: first
     figures: [usage memory cart]
-    recall: {first: true, right: c, about: who-decides-who-works/order/predict}
+    recall: {first: true, right: c, about: who-decides-who-works/fit/do}
     say: {light: [request]}
     do: {terminal: kubectl top pods -l app=cart}
     after: {}

@@ -65,7 +65,7 @@ steps:
 
   - id: own-role
     start: first
-    recall: {first: true, right: b, about: restrict-network-traffic/namespaces/say}
+    recall: {first: true, right: b, about: restrict-network-traffic/namespaces/do}
     do:
       control: editor role.yaml
       line: "verbs:"

@@ -58,7 +58,7 @@ steps:
     start: first
     figures: ["gateway shop.local/ web | browser http://shop.local/ plain"]
     controls: [release]
-    recall: {first: true, right: a, about: you-only-say-how-many/typo/after}
+    recall: {first: true, right: a, about: you-only-say-how-many/crash/predict}
     predict:
       right: c
       outcomes:

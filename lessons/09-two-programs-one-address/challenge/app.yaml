@@ -20,3 +20,9 @@ spec:
           volumeMounts:
             - name: files
               mountPath: /data
+        # Example. Write yours without the #.
+        # - name: logger
+        #   image: example/logger:2.0
+        #   volumeMounts:
+        #     - name: logs
+        #       mountPath: /var/log

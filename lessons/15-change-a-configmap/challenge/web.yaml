@@ -21,3 +21,11 @@ spec:
           env:
             - name: BANNER
               value: {text}
+          # Example. Write yours without the #.
+          # volumeMounts:
+          #   - name: colors
+          #     mountPath: /etc/theme
+      # volumes:
+      #   - name: colors
+      #     configMap:
+      #       name: theme

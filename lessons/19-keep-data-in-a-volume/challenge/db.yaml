@@ -21,3 +21,7 @@ spec:
       volumes:
         - name: data
           emptyDir: {}
+        # Example. Write yours without the #.
+        # - name: album
+        #   persistentVolumeClaim:
+        #     claimName: photos

@@ -17,3 +17,18 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /data}
       volumes: [{name: data, emptyDir: {}}]
+  # Example. Write yours without the #.
+  # volumeClaimTemplates:
+  #   - metadata: {name: logs}
+  #     spec:
+  #       accessModes: [ReadWriteOnce]
+  #       resources:
+  #         requests: {storage: 2Gi}
+# ---
+# apiVersion: v1
+# kind: Service
+# metadata: {name: brokers}
+# spec:
+#   clusterIP: None
+#   selector: {app: queue}
+#   ports: [{port: 5672}]
