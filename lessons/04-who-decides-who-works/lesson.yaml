@@ -84,7 +84,11 @@ steps:
         - [kubectl set resources deployment search --requests=cpu=1.8]
       half:
         other-size: [kubectl set resources deployment search --requests=cpu=3]
-    run: {for: 2m, speed: 30}
+    run:
+      for: 2m
+      speed: 30
+      values: {pod: 'pods("search")[0].name'}
+    after: {light: [pod/search]}
 
   - id: cluster
     figures: [control-plane small, workers web cart pay]
@@ -94,7 +98,8 @@ steps:
 
   - id: why
     figures: [capacity scheduler search]
-    do: {terminal: kubectl describe pod search | tail -n 3}
+    # describe only prints events for a full name.
+    do: {terminal: "kubectl describe pod {too-big.pod} | tail -n 3"}
     after: {light: [scheduler]}
 
   - id: fourth

@@ -91,7 +91,7 @@ def test_a_commands_gap_must_be_filled_and_takes_what_the_learner_types(visit: V
     player.page.keyboard.type("jun\n")
 
     player.visitor.wait_until(lambda: player.position != "bind/do", lambda: "stuck at bind/do")
-    expect(terminal.get_by_text("jun-read created").last).to_be_visible()
+    expect(terminal).to_contain_text("jun-read created")
 
 
 def test_the_editor_helps_with_a_manifest(visit: Visit) -> None:

@@ -34,3 +34,10 @@ test("one more, or one fewer, moves none of the others", () => {
   for (const [key, each] of Object.entries(without)) assert.deepEqual(each, before[key]);
   for (const [key, each] of Object.entries(before)) assert.deepEqual(more[key], each);
 });
+
+test("containers get separate places beside a virtual machine", () => {
+  const { vm, ...rest } = packed(BOX, MEMORY, [{ key: "vm", slot: 0, memory: MEMORY / 2, isVirtual: true }, ...copies(4, 256)]);
+  const containers = Object.values(rest);
+  assert.equal(new Set(containers.map(({ x, y }) => `${x} ${y}`)).size, 4);
+  assert.ok(containers.every(({ x }) => x >= vm.x + vm.w));
+});

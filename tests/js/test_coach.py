@@ -87,6 +87,7 @@ def coach(
         ("kubctl get pods", "Did you mean `kubectl`?"),
         ("ㅏㅕㅠㄷㅊ시", "keyboard"),
         ("get pods", "`kubectl get pods`"),
+        ("kubectl get pods —all-namespaces", "two hyphens"),
         ("show pods", "`kubectl get pods`"),
         ("kubectl gte pods", "Did you mean `get`?"),
         ("kubectl rollout und deploy/pay", "Did you mean `undo`?"),

@@ -14,6 +14,7 @@ from clusterlab import clock
 from clusterlab.celery import app
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
+from clusterlab.runtime import keys
 from clusterlab.runtime.labs import lookback
 
 log = logging.getLogger(__name__)
@@ -55,3 +56,13 @@ def queue_if_due(run: Run) -> None:
             log.warning("Could not queue a job for %s, will retry: %s", run.lesson, problem)
 
     transaction.on_commit(send)
+
+
+def take_lease(job_id: str) -> bool:
+    """Return whether a worker may do a job. A slow job is queued again, so another worker may have it."""
+    return bool(keys.connection().set(keys.job_lease(job_id), 1, nx=True, ex=limits.JOB_LEASE_S))
+
+
+def release_lease(job_id: str) -> None:
+    """Let another worker do a job, if it still needs doing."""
+    keys.connection().delete(keys.job_lease(job_id))

@@ -16,7 +16,6 @@ from clusterlab.content.lessons.registry import Lesson, all_lessons
 from clusterlab.content.lessons.schema import Step
 from clusterlab.content.tasks.fresh_lab import open_fresh_lab
 from clusterlab.content.tasks.grader import grade, record_check
-from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import (
     actions,
@@ -27,7 +26,6 @@ from clusterlab.lessons.runs import (
     run_labs,
     task_outcomes,
 )
-from clusterlab.runtime import keys
 from clusterlab.runtime.labs import forks, recordings
 from simulation.scenarios.runner import TooMuchWork
 
@@ -39,13 +37,11 @@ Apply = Callable[[Run], None]
 @shared_task(name=job_queue.TASK_NAME, ignore_result=True)
 def work(run_id: int, job_id: str) -> None:
     """Do a run's job. If the learner has moved on in the meantime, its result is dropped."""
-    # A slow job is queued again, but only one worker at a time should have it.
-    client, lease = keys.connection(), keys.job_lease(job_id)
-    if client.set(lease, 1, nx=True, ex=limits.JOB_LEASE_S):
+    if job_queue.take_lease(job_id):
         try:
             _work(run_id, job_id)
         finally:
-            client.delete(lease)
+            job_queue.release_lease(job_id)
 
 
 def _work(run_id: int, job_id: str) -> None:

@@ -43,6 +43,13 @@ export function counted(things) {
 
 /** Return a box for each thing, from the bottom up. Its area is its share of `all`, and it's as square as the rows allow. */
 export function packed(box, all, things, smallest = SMALLEST) {
+  const [machines, containers] = [things.filter((each) => each.isVirtual), things.filter((each) => !each.isVirtual)];
+  if (machines.length && containers.length) {
+    // The two kinds number their slots separately, and a container above a virtual machine would seem to run in it.
+    const taken = machines.reduce((sum, each) => sum + each.memory, 0);
+    const w = box.w * taken / all;
+    return { ...packed({ ...box, w }, taken, machines, smallest), ...packed({ ...box, x: box.x + w, w: box.w - w }, all - taken, containers, smallest) };
+  }
   const scale = (box.w * box.h) / all;
   const sizes = [...new Set(things.map((each) => each.memory))].sort((a, b) => b - a);
   const found = {};

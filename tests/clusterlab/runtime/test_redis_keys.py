@@ -11,6 +11,7 @@ from clusterlab.accounts import visitors
 from clusterlab.classroom.library import check_jobs
 from clusterlab.classroom.members import presence
 from clusterlab.labs import views
+from clusterlab.lessons.runs import job_queue
 from clusterlab.lti import limits as lti_limits
 from clusterlab.lti import tickets
 from clusterlab.practice import grading, timing
@@ -19,12 +20,13 @@ from clusterlab.runtime import keys, limits
 from clusterlab.runtime.failover import crashes, ownership, watchdog_process
 from clusterlab.runtime.host import persistence, recycler
 from clusterlab.runtime.host.loop import Host
-from clusterlab.runtime.labs import lifecycle, lookback
+from clusterlab.runtime.labs import lifecycle, lookback, recordings
 from clusterlab.runtime.messaging import mailbox, status_reports
 from clusterlab.runtime.messaging.mailbox import Message
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.site import site_lock
 from clusterlab.runtime.storage import lab_cache
+from simulation.scenarios.recording import Recording
 from tests.clusterlab.practice.candidate import Candidate
 from tests.clusterlab.running import ROOT
 
@@ -71,6 +73,9 @@ def a_short_life() -> None:
     Attempt.objects.update(limit_s=1)
     AttemptTask.objects.update(link=Lab.objects.get(id=lab).links.first())
     timing.publish_deadlines()
+    # A worker records a check of a challenge.
+    job_queue.take_lease("job")
+    recordings.save("check", Recording())
     # An LMS starts a launch.
     tickets.issue(tickets.STATE, {}, lti_limits.STATE_S)
 

@@ -56,7 +56,7 @@ export function ChallengeText({ player }: { player: Player }): VNode {
           {checks.map((check) => <CheckRow key={check.id} player={player} check={check} isFirstFailure={check === checks.find((each) => each.passed === false)} />)}
         </ol>
       )}
-      <CoachCard player={player} />
+      <CoachCard key={`coach ${tests}`} player={player} />
       {passed ? <div ref={reveal}>{verdictCard("correct", t("Challenge passed"), <p>{passNote(challenge)}</p>)}</div> : <Hints player={player} challenge={challenge} />}
       {solution && (
         <details class={styles.solution} open={!passed || ["solution", "helped"].includes(challenge.outcome)} ref={passed ? undefined : reveal}>
@@ -86,7 +86,7 @@ function CheckRow({ player, check: { id, expected, passed, found }, isFirstFailu
         {written(expected)}{" "}
         {passed === false && <button type="button" class={styles.watch} aria-pressed={isWatched} onClick={() => player.watching.toggle(id)}>{label}</button>}
       </span>
-      {passed === false && found && <p role={isFirstFailure ? "alert" : undefined}>{written(found)}</p>}
+      {passed === false && found && <p role={isFirstFailure ? "alert" : undefined}><b>{t("Last test:")}</b> {written(found)}</p>}
     </li>
   );
 }

@@ -51,6 +51,7 @@ function explainError(failure: Failure): Feedback | undefined {
   if (stderr && /^[^#\n]*___/m.test(file?.text ?? line)) return { symptom: t("There’s still a gap, `___`. Replace it with your own value.") };
   // A container's log may contain any error, and none of them is the learner's.
   if (!hasFailed && !/^(No resources|Warning: unknown field|error)/im.test(stderr)) return undefined;
+  if (/ [—–]\w/.test(line)) return { symptom: t("Your keyboard turned two hyphens into a dash. A flag starts with `--`.") };
   const rules = program === "docker" ? [...DOCKER_ERRORS, ...TERMINAL_ERRORS] : [...TERMINAL_ERRORS, ...KUBECTL_ERRORS];
   for (const [pattern, explain] of rules) {
     const found = stderr.match(pattern);

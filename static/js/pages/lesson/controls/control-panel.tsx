@@ -17,6 +17,9 @@ interface Props {
   label: string;
 }
 
+/** A wider slider wouldn't fit beside its label on a phone. */
+const STOPS_IN_A_ROW_MAX = 8;
+
 /** Pod tiles show only the last part of a generated name. */
 const shortName = (item: string) => item.replace(/-\w{8,10}-(\w{5})$/, "-…-$1");
 
@@ -125,7 +128,7 @@ function Slider({ controls, control, item, label }: Props): VNode {
     <span class={styles.slider} aria-busy={requested !== undefined}>
       {item && <span>{label}</span>}
       <input
-        type="range" max={options.length - 1} value={position} aria-label={label} aria-valuetext={text}
+        type="range" style={{ "--stops": Math.min(options.length, STOPS_IN_A_ROW_MAX) }} max={options.length - 1} value={position} aria-label={label} aria-valuetext={text}
         onInput={(event) => setDragged(options[event.currentTarget.valueAsNumber].value)} onChange={(event) => release(event.currentTarget.valueAsNumber)}
       />
       <b style={{ minWidth: `${widest + 1}ch` }}>{text}</b>
