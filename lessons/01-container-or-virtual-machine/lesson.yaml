@@ -37,6 +37,7 @@ steps:
       goal: 'container("server-a/chat").running && !container("server-a/blog").running'
       holds: 1s
       solution: [sh install-flask.sh 3]
+      half: {same-version: [sh install-flask.sh 2]}
       also:
         - [sh install-flask.sh 2, sh install-flask.sh 3]
     after: {}
