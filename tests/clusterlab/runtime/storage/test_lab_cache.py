@@ -57,8 +57,8 @@ def births(monkeypatch: pytest.MonkeyPatch) -> list[Genesis]:
     return born
 
 
-# The database in shop-v2 logs the date while that lab starts.
-UNDATED = [name for name in names() if name != "shop-v2"]
+# While these labs start, the database in shop-v2 logs the date, and the volume in zonal-disk records when its phase changed.
+UNDATED = [name for name in names() if name not in ("shop-v2", "zonal-disk")]
 
 
 @pytest.mark.parametrize(
