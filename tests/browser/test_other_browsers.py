@@ -46,7 +46,8 @@ def advance(driver: Driver, seconds: int) -> None:
 
 def kill_a_node(driver: Driver) -> None:
     driver.press("Lab", within="header nav")
-    driver.press("Power off worker-3")
+    # The home page has the same button, and may still be showing.
+    driver.press("Power off worker-3", within="#picture")
     driver.wait_for("button, [role=button]", "Power on worker-3")
     advance(driver, 70)
     driver.wait_for("[data-kind=Node]", "NotReady")
