@@ -156,7 +156,7 @@ class Sheet(msgspec.Struct):
         return structure.steps if has_optional else structure.main_steps
 
     def task_text(self, step_id: str) -> LocalizedText:
-        """Return what a step asks students to do. A challenge has variants, so its reminder stands in for them."""
+        """Return what a step asks students to do. A challenge has variants, so this is its reminder."""
         lesson = self.edition
         if lesson is None or (step := lesson.structure.step(step_id)) is None:
             return {}

@@ -17,7 +17,7 @@ from clusterlab.lessons.runs.task_outcomes import SOLVED
 
 
 class Standing(NamedTuple):
-    """Where a student stands in one lesson of an assignment."""
+    """A student's progress in one lesson of an assignment."""
 
     record: LessonRecord | None
     run: Run | None
