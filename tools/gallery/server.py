@@ -25,7 +25,6 @@ from clusterlab.content.lessons.loader import PROJECT, Lesson
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages.lesson_page import serialize_lesson, serialize_run
-from clusterlab.lessons.pages.stills import edition_with
 from tools.gallery.recorder import ensure_recording, load_recording
 from tools.vendor import ROOT, ensure_node
 
@@ -94,7 +93,7 @@ def _screens(request: HttpRequest, language: str, name: str) -> HttpResponse:
     # A review question shows another lesson's picture. Record it now, so that the screen doesn't time out.
     for step in lesson.structure.steps:
         if step.recall and (source := all_lessons().get(step.recall.about.partition("/")[0])):
-            ensure_recording(edition_with(source, step.recall.about.partition("/")[2]))
+            ensure_recording(source.edition_with(step.recall.about.partition("/")[2]))
     with override(language):
         screens = {
             position: {**frame, "run": _run_state(lesson, position, recording["values"], language)}
@@ -114,7 +113,7 @@ def _run_state(lesson: Lesson, position: str, values: Any, language: str) -> dic
 
 
 def _still(request: HttpRequest, name: str, position: str) -> HttpResponse:
-    return _json(load_recording(edition_with(_find_lesson(name), position))["frames"][position])
+    return _json(load_recording(_find_lesson(name).edition_with(position))["frames"][position])
 
 
 def _find_lesson(name: str) -> Lesson:

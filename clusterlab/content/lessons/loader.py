@@ -102,6 +102,10 @@ class Lesson(msgspec.Struct, eq=False):
         """Return every step/phase position, in order."""
         return [f"{step.id}/{phase}" for step in self.structure.steps for phase in step.phases()]
 
+    def edition_with(self, position: str) -> "Lesson":
+        """Return this lesson, or its former edition if this one lacks a step/phase position."""
+        return self if position in self.positions() else self.former or self
+
     def said(self, step: str, phase: str, part: str = "") -> dict[str, list[Text]]:
         """Return what is said in a phase, or in a part of it, in every language; nothing if that is silent."""
         found = {}

@@ -75,8 +75,7 @@ def _predictions(course: Course) -> Iterator[Tally]:
 
 def _prediction(name: str, step_id: str, choice: str) -> Mistake | None:
     lesson = all_lessons().get(name)
-    if lesson and f"{step_id}/predict" not in lesson.positions():
-        lesson = lesson.former
+    lesson = lesson and lesson.edition_with(f"{step_id}/predict")
     step = lesson.structure.step(step_id) if lesson else None
     if lesson is None or step is None or step.predict is None:
         return None

@@ -57,7 +57,6 @@ def serialize_lesson(lesson: Lesson, language: str) -> dict[str, Any]:
         "steps": [
             {
                 "id": step.id,
-                "optional": step.optional,
                 "shows": structure.shows if step.shows is None else step.shows,
                 "names": step.names,
                 **({"resets": step.phases()[0]} if step.start not in ("", NEW) else {}),
@@ -113,8 +112,10 @@ def _offer(lesson: Lesson) -> dict[str, str] | None:
 
 
 def _phase(lesson: Lesson, step: Step, phase: str, said: Section | None) -> Any:
-    if phase in ("debrief", "challenge"):
-        return step.debrief if phase == "debrief" else {}
+    if phase == "debrief":
+        return step.debrief
+    if phase == "challenge":
+        return {}
     said = said or Section(0)
     if phase == "do":
         return _do(lesson, step, said)

@@ -44,7 +44,7 @@ _lock = Lock()
 
 def describe_still(lesson: Lesson, position: str) -> dict[str, Any] | None:
     """Return where a page gets the still at a STEP/PHASE position, and how to draw it."""
-    lesson = edition_with(lesson, position)
+    lesson = lesson.edition_with(position)
     if position not in lesson.positions():
         return None
     structure, (id, phase) = lesson.structure, position.split("/")
@@ -66,7 +66,7 @@ def describe_still(lesson: Lesson, position: str) -> dict[str, Any] | None:
 def still(request: HttpRequest, name: str, step: str, phase: str) -> HttpResponse:
     """Return a still, or else the lesson's drawing. Status 202 means that the still may arrive later."""
     lesson = registry.all_lessons().get(name)
-    lesson = lesson and edition_with(lesson, f"{step}/{phase}")
+    lesson = lesson and lesson.edition_with(f"{step}/{phase}")
     if lesson is None or f"{step}/{phase}" not in lesson.positions():
         raise Http404
     folder = _root() / f"{lesson.name}{'_former' * lesson.is_former}.{_digest(lesson)}"
@@ -78,11 +78,6 @@ def still(request: HttpRequest, name: str, step: str, phase: str) -> HttpRespons
     drawing = home.lesson_card(lesson, None, settings.LANGUAGE_CODE)["drawing"]
     markup = render_to_string("still_drawing.html", {"drawing": drawing})
     return JsonResponse({"drawing": markup}, status=PENDING if is_pending else 200)
-
-
-def edition_with(lesson: Lesson, position: str) -> Lesson:
-    """A review question may show a picture that only a lesson's former edition has."""
-    return lesson if position in lesson.positions() else lesson.former or lesson
 
 
 def _root() -> Path:

@@ -38,8 +38,9 @@ def fork_lab(lab: Lab, pin: str) -> Link:
     Raise Refused if the pin doesn't exist. It may just not exist yet, because the lab's host saves it on its
     next turn.
     """
+    kept = _find_pin(lab.id, pin)
     with transaction.atomic():
-        owner = lifecycle.create_links(_branch(_find_pin(lab.id, pin)))
+        owner = lifecycle.create_links(_branch(kept))
     lifecycle.request_host(owner.lab)
     return owner
 
