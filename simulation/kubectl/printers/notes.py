@@ -31,7 +31,13 @@ def object_note(resource: Resource, obj: AnyObject, name: str = "") -> str:
     if isinstance(obj, ConfigMap) and key_of(obj) == CONFIG_KEY:
         parsed = parse_options(obj.data)
         if not isinstance(parsed, Options):
-            said = [message("note-autoscaler-option", **parsed.params)]
+            said = [
+                message(
+                    "note-autoscaler-option",
+                    option=parsed.params["option"],
+                    valid=parsed.params["valid"],
+                )
+            ]
     return "\n".join(said)
 
 
