@@ -75,7 +75,7 @@ def test_a_search_without_results_says_so_and_escapes_the_query(client):
 
 
 def test_help_opens_the_page_about_the_current_screen(client):
-    assert 'href="/manual/tasks.md"' in client.get("/tasks").text
+    assert 'href="/manual/course.md#hands-on-tasks"' in client.get("/tasks").text
 
 
 @pytest.mark.parametrize("name", ["../README.md", "%2e%2e/manage.py", "/etc/passwd", "images"])

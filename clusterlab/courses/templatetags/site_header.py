@@ -20,7 +20,7 @@ SECTIONS = {
 HELP_PAGES = {
     "/lesson/": "course.md",
     "/lab/": "lab.md",
-    "/tasks": "tasks.md",
+    "/tasks": "course.md#hands-on-tasks",
     "/teach/tasks": "tasks.md#write-a-task-in-the-browser",
     "/teach/courses": "teaching-a-course.md",
     "/lti/": "lti.md",
