@@ -200,6 +200,7 @@ def state(attempt_task: AttemptTask, language: str) -> dict[str, Any]:
         "left_s": seconds_left(attempt),
         "is_paused": timing.current_outage_s(attempt) > 0,
         "is_finished": attempt.finished_at is not None,
+        "is_closed_by_exam": attempt.mode == PRACTICE and not has_help,
         "results_url": results_url(attempt),
         "tasks": list(
             attempt.tasks.values(

@@ -1,4 +1,4 @@
-"""Middleware that refuses free play, challenges, chaos tests and kubeconfigs while a person is taking an exam."""
+"""Middleware that closes free play, other tasks, results, chaos tests and kubeconfigs during a person's exam."""
 
 from collections.abc import Callable
 
@@ -21,7 +21,8 @@ from simulation.kernel.reasons import Refused
 OPENS_LAB = ("landing", "latest-lab", "start-over", "what-if")
 """The names of the routes that open a free lab when they get a POST."""
 KUBECONFIG, LESSON_ACTION = "kubeconfig", "lesson-act"
-TRACE = "trace"
+TRACE, TASK = "trace", "attempt-task"
+CLOSED_PAGES = ("lab", "lesson-recording", "attempt-results", TASK)
 CHAOS_TEST = ("chaos-test", "chaos-recording")
 
 
@@ -41,7 +42,7 @@ class ExamGuard:
         if not _is_closed(request, route):
             return None
         exam = attempts.running_exam(visitors.get_person(request))
-        if exam is None:
+        if exam is None or (route == TASK and request.resolver_match.kwargs["id"] == exam.id):
             return None
         if route == LESSON_ACTION:
             return JsonResponse({"refused": {"key": "exam-running", "params": {}}}, status=409)
@@ -81,9 +82,7 @@ def _is_closed(request: HttpRequest, route: str) -> bool:
     if route in (*CHAOS_TEST, TRACE):
         return True
     if request.method != "POST":
-        return (
-            _is_in_challenge(request) if route == "lesson" else route in ("lab", "lesson-recording")
-        )
+        return _is_in_challenge(request) if route == "lesson" else route in CLOSED_PAGES
     if route == "lesson-start":
         return "challenge" in request.POST
     if route != LESSON_ACTION:

@@ -18,7 +18,7 @@ from clusterlab.content.tasks.registry import all_tasks, listed_tasks
 from clusterlab.content.tasks.schema import AUTHORED, TOPICS, Task
 from clusterlab.lessons import solutions
 from clusterlab.practice import attempts, coursework, limits, timing
-from clusterlab.practice.catalog_views import attempt_title, resume_exam_page
+from clusterlab.practice.catalog_views import attempt_title
 from clusterlab.practice.models import GRADED, NOT_GRADED, PRACTICE, AttemptTask, SavedWork
 from clusterlab.practice.scores import PASS_PERCENT, Score, never_started, total_score
 from simulation.scenarios.script import is_wait
@@ -29,8 +29,6 @@ from simulation.scenarios.script import is_wait
 def results(request: HttpRequest, attempt_id: str) -> HttpResponse:
     """Show the results. During grading, the page polls with ?seen=VERSION and gets 204 until that changes."""
     attempt = attempts.find_attempt(request, attempt_id)
-    if exam := attempts.running_exam(attempt.person):
-        return resume_exam_page(request, exam, HTTPStatus.CONFLICT)
     if not attempt.finished_at:
         return redirect("attempt", attempt.id)
     if request.GET.get("seen") == "-".join(attempt.tasks.values_list("status", flat=True)):

@@ -9,7 +9,6 @@ from django.views.decorators.http import require_safe
 from clusterlab.content.tasks.check_text import describe_required
 from clusterlab.content.tasks.survival import rules_of
 from clusterlab.practice import attempts, coursework
-from clusterlab.practice.catalog_views import resume_exam_page
 from clusterlab.practice.models import EXAM, PRACTICE
 
 
@@ -20,8 +19,6 @@ def show_task(request: HttpRequest, id: str, number: int) -> HttpResponse:
     attempt = attempts.find_attempt(request, id)
     if attempt.finished_at:
         return redirect("attempt-results", attempt.id)
-    if attempt.mode == PRACTICE and (exam := attempts.running_exam(attempt.person)):
-        return resume_exam_page(request, exam, 409)
     current = attempts.open_task(attempt, number)
     language = get_language()
     task = current.task

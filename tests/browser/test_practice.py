@@ -1,20 +1,42 @@
 """Browser test of practice mode."""
 
 import re
+from urllib.parse import urlsplit
 
 from playwright.sync_api import expect
 
 from tests.browser.visitor import Visit
 
 
-def test_a_learner_solves_a_task_with_a_hint_and_live_checks(visit: Visit) -> None:
-    visitor = visit(bypass_csp=True)
+def start_attempt(visitor, **form):
+    """Start an attempt without leaving the open page, and return its URL."""
     page, home = visitor.page, visitor.site.url
     page.request.get(home)
     token = next(each["value"] for each in page.context.cookies() if "csrf" in each["name"])
-    form = {"csrfmiddlewaretoken": token, "mode": "practice", "task": "fix-a-service"}
+    form["csrfmiddlewaretoken"] = token
     started = page.request.post(f"{home}/tasks/start", form=form, max_redirects=0)
-    page.goto(home + started.headers["location"])
+    return home + started.headers["location"]
+
+
+def test_an_exam_closes_a_task_that_is_open_in_another_tab(visit):
+    visitor = visit()
+    page = visitor.page
+    page.clock.install()
+    page.goto(start_attempt(visitor, mode="practice", task="fix-a-service"))
+    visitor.wait_for_prompt()
+
+    exam = urlsplit(start_attempt(visitor, mode="exam")).path.rpartition("/")[0]
+    page.clock.fast_forward(15_000)
+
+    expect(page.locator(f'main a[href="{exam}"]')).to_be_visible()
+    expect(page.get_by_role("region", name="Fix a Service")).to_have_count(0)
+    visitor.errors = [each for each in visitor.errors if "status of 409" not in each]
+
+
+def test_a_learner_solves_a_task_with_a_hint_and_live_checks(visit: Visit) -> None:
+    visitor = visit(bypass_csp=True)
+    page = visitor.page
+    page.goto(start_attempt(visitor, mode="practice", task="fix-a-service"))
     task = page.get_by_role("region", name="Fix a Service")
     namespace, _, url, app = task.locator(".task-text > p code").all_inner_texts()
     port = url.rpartition(":")[2]

@@ -46,6 +46,8 @@ export class Attempt {
   }
 
   receive(state) {
+    // The server's page explains why, and links to the exam.
+    if (state.is_closed_by_exam) location.reload();
     this.state = state;
     this.deadline = Date.now() + state.left_s * 1_000;
   }

@@ -119,6 +119,7 @@ def test_an_exam_closes_every_source_of_help(settings) -> None:
         learner.act("hint", 403)
         learner.act("check", 403)
         assert learner.state()["hints"] == learner.state()["checks"] == []
+        assert learner.state()["is_closed_by_exam"] == (learner is practice)
     for mode in ("practice", "drill"):
         assert exam.client.post("/tasks/start", {"mode": mode, "task": TASK}).status_code == 403
 
