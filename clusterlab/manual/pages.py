@@ -31,9 +31,15 @@ class Section:
 class Page:
     """A rendered page."""
 
+    name: str
     title: str
     html: str
     sections: list[Section]
+
+    @property
+    def language(self) -> str:
+        """The code of the language that the page is written in."""
+        return "ko" if self.name.endswith(".ko.md") else "en"
 
 
 @cache
@@ -76,7 +82,7 @@ def render_page(name: str) -> Page:
         elif token.children:
             token.children = list(_unlink_source_files(token.children, name))
     html = _markdown.renderer.render(tokens, _markdown.options, {})
-    return Page(sections[0].title, html, sections)
+    return Page(name, sections[0].title, html, sections)
 
 
 def _plain_text(token: Token) -> str:

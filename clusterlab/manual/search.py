@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from clusterlab.manual.pages import INDEX, Section, in_language, list_files, render_page
+from clusterlab.manual.pages import INDEX, Page, Section, in_language, list_files, render_page
 
 QUERY_LENGTH = 100
 RESULTS_SHOWN = 20
@@ -14,8 +14,7 @@ TITLE_WEIGHT = 3
 class Result:
     """A matching section, with the paragraph or table row that matches best."""
 
-    page: str
-    page_title: str
+    page: Page
     section: Section
     excerpt: str
     score: int
@@ -43,7 +42,5 @@ def search(query: str, language: str) -> list[Result]:
             if count_words(" ".join([section.title, *section.paragraphs])) == len(words):
                 excerpt = max(section.paragraphs, key=count_words, default="")
                 score = TITLE_WEIGHT * count_words(section.title) + count_words(excerpt)
-                results.append(
-                    Result(name, page.title, section, excerpt, score + count_words(page.title))
-                )
+                results.append(Result(page, section, excerpt, score + count_words(page.title)))
     return sorted(results, key=lambda each: -each.score)[:RESULTS_SHOWN]

@@ -19,13 +19,11 @@ def manual(request: HttpRequest, name: str = INDEX) -> HttpResponse:
         return HttpResponse(
             files[name].read_bytes(), "image/webp", headers={"Cache-Control": "max-age=3600"}
         )
-    if query := request.GET.get("q", "")[:QUERY_LENGTH].strip():
+    query = request.GET.get("q", "")[:QUERY_LENGTH].strip()
+    search_box = {"query": query, "query_length": QUERY_LENGTH}
+    if query:
         results = search(query, get_language())
-        return render(request, "manual_search.html", {"query": query, "results": results})
-    name = in_language(name, get_language())
-    context = {
-        "page": render_page(name),
-        "language": "ko" if name.endswith(".ko.md") else "en",
-        "is_index": in_language(name, "en") == INDEX,
-    }
-    return render(request, "manual.html", context)
+        return render(request, "manual_search.html", {**search_box, "results": results})
+    page = render_page(in_language(name, get_language()))
+    is_index = in_language(name, "en") == INDEX
+    return render(request, "manual.html", {**search_box, "page": page, "is_index": is_index})
