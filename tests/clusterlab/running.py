@@ -351,6 +351,8 @@ class Site:
             cwd=ROOT,
             env=environ,
             preexec_fn=die_with_parent,
+            # As in a separate terminal, so that its low-priority workers don't wait for other tests.
+            start_new_session=True,
             stdout=self.log.open("wb"),
             stderr=subprocess.STDOUT,
         )

@@ -36,6 +36,12 @@ def die_with_parent() -> None:
         ctypes.CDLL("libc.so.6", use_errno=True).prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
 
 
+def _set_up_child() -> None:
+    die_with_parent()
+    # With `stty tostop`, a terminal would otherwise suspend a child as soon as it logs something.
+    signal.signal(signal.SIGTTOU, signal.SIG_IGN)
+
+
 @dataclass
 class Child:
     """A process that should be running."""
@@ -95,8 +101,10 @@ class Supervisor:
             child.argv,
             cwd=self.folder,
             env=child.env,
-            start_new_session=True,
-            preexec_fn=die_with_parent,
+            # A separate group keeps Ctrl-C away. A separate session would too, but Linux's autogroup
+            # scheduling gives every session an equal share of the CPU, whatever its nice value.
+            process_group=0,
+            preexec_fn=_set_up_child,
             stdin=subprocess.DEVNULL,
         )
         if sys.platform != "linux" and self.janitor is not None and self.janitor.stdin is not None:
