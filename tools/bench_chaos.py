@@ -1,4 +1,4 @@
-"""Benchmarks for runs on copies of a lab: a trace, a chaos test, and a whole class's tests at once."""
+"""Benchmarks for runs on copies of a lab: a trace, a chaos test, and a whole class testing together."""
 
 import gzip
 import json

@@ -139,7 +139,7 @@ def words_script(request: HttpRequest, language: str) -> HttpResponse:
         raise Http404
     catalog = load_catalog(language)
     response = HttpResponse(catalog.script, content_type="text/javascript; charset=utf-8")
-    # A whole class asks at once, so don't leave it to the middleware to compress each copy.
+    # A whole class requests this together, and the middleware would compress every copy again.
     if "gzip" in request.headers.get("Accept-Encoding", ""):
         response.content, response["Content-Encoding"] = catalog.gzipped_script, "gzip"
     response["Vary"] = "Accept-Encoding"

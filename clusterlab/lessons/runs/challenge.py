@@ -25,7 +25,7 @@ check_access = Signal()
 
 
 class Attempt(msgspec.Struct):
-    """One variant of a challenge, and how far the learner has come with it."""
+    """One variant of a challenge, and the learner's progress in it."""
 
     seed: int = SAMPLE_SEED
     hints: int = 0
