@@ -10,20 +10,24 @@ from clusterlab.content.tasks.registry import is_listed
 from clusterlab.content.tasks.schema import BUNDLED, Task
 
 check_withheld = Signal()
-"""Sent with `person_id`, a `task` name, and the names of the `lessons` that use the task as their challenge.
+"""Sent with `person_id` and `tasks`, which maps task names to the lessons that use the task as their challenge.
 
-A receiver returns a sentence to withhold the solution.
+A receiver returns a reason for each task name. An empty reason allows the solution.
 """
 
 
 def why_withheld(person_id: int, task: Task, lesson: Lesson | None = None) -> str:
     """Return why a person can't see a solution now, or "" if they can. Pass `lesson` for a challenge."""
-    if _is_hidden_by_site(task):
-        return str(gettext("Solutions are turned off on this site."))
     name = _shared_task(lesson) if lesson else task.name
     lessons = [lesson.name] if lesson and not name else challenge_tasks().get(name, [])
-    replies = check_withheld.send(None, person_id=person_id, task=name, lessons=lessons)
-    return next((reply for _, reply in replies if reply), "")
+    return _site_reason(task) or _course_reasons(person_id, {name: lessons}).get(name, "")
+
+
+def why_each_withheld(person_id: int, tasks: list[Task]) -> list[str]:
+    """Return `why_withheld` for several tasks, reading the person's assignments only once."""
+    lessons = challenge_tasks()
+    reasons = _course_reasons(person_id, {task.name: lessons.get(task.name, []) for task in tasks})
+    return [_site_reason(task) or reasons.get(task.name, "") for task in tasks]
 
 
 def public_solutions(tasks: dict[str, Task]) -> set[str]:
@@ -32,7 +36,7 @@ def public_solutions(tasks: dict[str, Task]) -> set[str]:
     return {
         name
         for name, task in tasks.items()
-        if (is_listed(task) or name in in_lessons) and not _is_hidden_by_site(task)
+        if (is_listed(task) or name in in_lessons) and not _site_reason(task)
     }
 
 
@@ -50,5 +54,11 @@ def _shared_task(lesson: Lesson) -> str:
     return step.challenge.task if step and step.challenge else ""
 
 
-def _is_hidden_by_site(task: Task) -> bool:
-    return bool(settings.HIDE_SOLUTIONS and task.source == BUNDLED)
+def _site_reason(task: Task) -> str:
+    is_hidden = settings.HIDE_SOLUTIONS and task.source == BUNDLED
+    return str(gettext("Solutions are turned off on this site.")) if is_hidden else ""
+
+
+def _course_reasons(person_id: int, tasks: dict[str, list[str]]) -> dict[str, str]:
+    replies = check_withheld.send(None, person_id=person_id, tasks=tasks)
+    return {name: reason for _, reply in replies for name, reason in reply.items() if reason}

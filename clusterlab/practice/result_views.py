@@ -49,7 +49,7 @@ def results(request: HttpRequest, attempt_id: str) -> HttpResponse:
         for each in tasks
     ]
     if not (assigned and assigned.hides_results):
-        _offer_solutions(tasks, cards)
+        _offer_solutions(attempt.person_id, tasks, cards)
     missed = [each for each in cards if each["score"].points < each["score"].most]
     total = total_score(tasks)
     context = {
@@ -81,20 +81,23 @@ def results(request: HttpRequest, attempt_id: str) -> HttpResponse:
     return render(request, "practice/results.html", context)
 
 
-def _offer_solutions(tasks: list[AttemptTask], cards: list[dict[str, Any]]) -> None:
+def _offer_solutions(person_id: int, tasks: list[AttemptTask], cards: list[dict[str, Any]]) -> None:
     """Mark the cards whose solutions are withheld, and record that the learner has seen the others."""
-    for row, card in zip(tasks, cards, strict=True):
-        card["withheld"] = solutions.why_withheld(row.attempt.person_id, row.task)
-        if not card["withheld"]:
-            _record_view(row)
+    reasons = solutions.why_each_withheld(person_id, [row.task for row in tasks])
+    for card, reason in zip(cards, reasons, strict=True):
+        card["withheld"] = reason
+    _record_views([row for row, reason in zip(tasks, reasons, strict=True) if not reason])
 
 
-def _record_view(row: AttemptTask) -> None:
-    now, stored = clock.time(), AttemptTask.objects.filter(pk=row.pk)
-    if row.solution_seen_at is None:
-        stored.update(solution_seen_at=now)
-    elif now - max([row.solution_seen_at, *row.solution_rereads]) >= limits.REREAD_AFTER_S:
-        stored.update(solution_rereads=[*row.solution_rereads, now][-limits.REREADS_MAX :])
+def _record_views(rows: list[AttemptTask]) -> None:
+    now, unseen = clock.time(), []
+    for row in rows:
+        if row.solution_seen_at is None:
+            unseen.append(row.pk)
+        elif now - max([row.solution_seen_at, *row.solution_rereads]) >= limits.REREAD_AFTER_S:
+            rereads = [*row.solution_rereads, now][-limits.REREADS_MAX :]
+            AttemptTask.objects.filter(pk=row.pk).update(solution_rereads=rereads)
+    AttemptTask.objects.filter(pk__in=unseen).update(solution_seen_at=now)
 
 
 def task_card(entry: AttemptTask) -> dict[str, Any]:

@@ -29,9 +29,13 @@ from clusterlab.practice.models import ON_THE_CLOCK, Attempt
 
 
 @receiver(check_withheld)
-def explain(person_id: int, task: str, lessons: list[str], **_: object) -> str:
-    """Return why an assignment withholds a solution from a person, or ""."""
+def explain(person_id: int, tasks: dict[str, list[str]], **_: object) -> dict[str, str]:
+    """Return, for each task, why an assignment withholds its solution from a person, or ""."""
     assignments = _load_assignments(person_id)
+    return {task: _reason(assignments, person_id, task, lessons) for task, lessons in tasks.items()}
+
+
+def _reason(assignments: list[Assignment], person_id: int, task: str, lessons: list[str]) -> str:
     has_private = any(is_authored(name) for each in assignments for name in each.items)
     names = private_tasks.with_copies(task) if has_private else {task}
     for each in (each for each in assignments if each.is_own):

@@ -4,7 +4,9 @@ import shutil
 from datetime import timedelta
 
 import pytest
+from django.db import connection
 from django.forms import model_to_dict
+from django.test.utils import CaptureQueriesContext
 
 from clusterlab.content.lessons import registry
 from clusterlab.content.lessons.registry import all_lessons
@@ -131,6 +133,19 @@ def test_homework_withholds_its_solution_everywhere_until_the_students_due_date(
         clock.advance(2 * DAY_S)
 
     assert sees_solution(learner) and sees_solution(practice)
+
+
+def test_the_results_of_a_longer_exam_need_no_more_queries(settings):
+    def count_queries(tasks):
+        settings.EXAM_TASKS = tasks
+        exam = Candidate("exam")
+        exam.act("submit")
+        with CaptureQueriesContext(connection) as queries:
+            exam.client.get(f"{exam.url}/results")
+        assert exam.attempt.tasks.exclude(solution_seen_at=None).count() == tasks
+        return len(queries)
+
+    assert count_queries(8) == count_queries(1)
 
 
 def test_a_private_window_gets_no_solution_during_an_exam():
