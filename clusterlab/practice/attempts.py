@@ -66,10 +66,14 @@ def start_attempt(person: Person, mode: str, tasks: list[Task], limit_s: int = 0
     return attempt
 
 
+def own_attempt(person: Person | None, id: str) -> Attempt | None:
+    """Return a person's attempt as it's stored, without checking its deadline or its assignment."""
+    return person.attempts.filter(id=id).first() if person and ID_PATTERN.fullmatch(id) else None
+
+
 def find_attempt(request: HttpRequest, id: str) -> Attempt:
     """Return one of the visitor's attempts, or raise Http404. Finish it if its time has run out."""
-    person = visitors.get_person(request)
-    attempt = person.attempts.filter(id=id).first() if person and ID_PATTERN.fullmatch(id) else None
+    attempt = own_attempt(visitors.get_person(request), id)
     if attempt is None:
         raise Http404
     if (assigned := coursework.hooks.find(attempt)) and not assigned.may_open(request):

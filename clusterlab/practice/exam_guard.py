@@ -16,13 +16,14 @@ from clusterlab.lessons.runs import challenge
 from clusterlab.lessons.runs.actions import Action
 from clusterlab.practice import attempts
 from clusterlab.practice.catalog_views import resume_exam_page
+from clusterlab.practice.models import EXAM
 from simulation.kernel.reasons import Refused
 
 OPENS_LAB = ("landing", "latest-lab", "start-over", "what-if")
 """The names of the routes that open a free lab when they get a POST."""
 KUBECONFIG, LESSON_ACTION = "kubeconfig", "lesson-act"
-TRACE, TASK = "trace", "attempt-task"
-CLOSED_PAGES = ("lab", "lesson-recording", "attempt-results", TASK)
+TRACE, TASK, RESULTS = "trace", "attempt-task", "attempt-results"
+CLOSED_PAGES = ("lab", "lesson-recording")
 CHAOS_TEST = ("chaos-test", "chaos-recording")
 
 
@@ -42,7 +43,7 @@ class ExamGuard:
         if not _is_closed(request, route):
             return None
         exam = attempts.running_exam(visitors.get_person(request))
-        if exam is None or (route == TASK and request.resolver_match.kwargs["id"] == exam.id):
+        if exam is None:
             return None
         if route == LESSON_ACTION:
             return JsonResponse({"refused": {"key": "exam-running", "params": {}}}, status=409)
@@ -78,7 +79,18 @@ def _is_in_challenge(request: HttpRequest) -> bool:
     return person is not None and person.runs.filter(lesson=name, phase="challenge").exists()
 
 
+def _is_attempt_page_closed(request: HttpRequest, route: str) -> bool:
+    """Leave it to the view to refuse a stranger, to redirect, or to show the exam itself."""
+    person, params = visitors.get_person(request), request.resolver_match.kwargs
+    if route == RESULTS:
+        return attempts.own_attempt(person, params["attempt_id"]) is not None
+    attempt = attempts.own_attempt(person, params["id"])
+    return attempt is not None and attempt.mode != EXAM and not attempt.finished_at
+
+
 def _is_closed(request: HttpRequest, route: str) -> bool:
+    if route in (TASK, RESULTS):
+        return request.method != "POST" and _is_attempt_page_closed(request, route)
     if route in (*CHAOS_TEST, TRACE):
         return True
     if request.method != "POST":

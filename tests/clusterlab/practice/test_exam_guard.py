@@ -173,6 +173,19 @@ def test_free_labs_and_kubeconfigs_wait_until_the_exam_is_over() -> None:
     assert [client.post(url).status_code for url in (kubeconfig, *pages)] == [200, 302, 302]
 
 
+def test_an_exam_leaves_unknown_attempts_not_found_and_finished_tasks_redirecting():
+    finished, stranger = Candidate(), Candidate()
+    finished.act("submit")
+    client = finished.client
+    start_attempt(client)
+
+    for url in (stranger.url, "/tasks/attempts/unknown"):
+        assert [client.get(f"{url}/{page}").status_code for page in ("1", "results")] == [404, 404]
+    response = client.get(f"{finished.url}/1", follow=True)
+    assert response.redirect_chain == [(f"{finished.url}/results", 302)]
+    assert response.status_code == 409
+
+
 def test_a_lesson_offers_no_free_play_during_an_exam() -> None:
     learner = Learner()
     learner.begin()
