@@ -75,7 +75,7 @@ def start(argv: list[str], environ: dict[str, str]) -> subprocess.Popen[bytes]:
         cwd=ROOT,
         env={**os.environ, **environ},
         preexec_fn=die_with_parent,
-        start_new_session=True,
+        process_group=0,
         **QUIET,  # type: ignore[call-overload]
     )
 
