@@ -10,6 +10,10 @@ from channels.security.websocket import AllowedHostsOriginValidator
 
 from clusterlab.garbage import collect_less_often
 
+# Other programs import this module too, without serving anyone.
+_is_server = "daphne.cli" in sys.modules
+if _is_server:
+    collect_less_often()
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clusterlab.settings")
 django.setup(set_prefix=False)
 
@@ -58,8 +62,7 @@ site = ProtocolTypeRouter(
 )
 application = KubernetesApi(site)
 registry.preload()
-# Other programs import this module too, without serving anyone.
-if "daphne.cli" in sys.modules:
+if _is_server:
     collect_less_often()
     Pulse(announce_web_server).start()
     Pulse(beat_in_web_server).start()

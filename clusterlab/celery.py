@@ -6,7 +6,7 @@ from typing import Any
 
 from celery import Celery
 from celery.platforms import SecurityWarning
-from celery.signals import task_received, worker_ready
+from celery.signals import celeryd_init, task_received, worker_ready
 from celery.worker.state import reserved_requests
 
 from clusterlab.garbage import collect_less_often
@@ -44,6 +44,7 @@ app.autodiscover_tasks(
 
 FREE_THREAD_POLL_S = 0.02
 
+celeryd_init.connect(collect_less_often)
 worker_ready.connect(collect_less_often)
 
 

@@ -8,6 +8,7 @@ import types
 import typing
 from collections.abc import Collection, Iterable
 from contextlib import suppress
+from functools import cache
 from typing import Any, get_args, get_origin
 
 import msgspec
@@ -21,6 +22,11 @@ Path = tuple[str | int, ...]
 """Keys and places that lead to a part: ("steps", 1, "do", "goal")."""
 INVALID = object()
 """Sentinel for a value that couldn't be read. Its problem has already been recorded."""
+
+
+@cache
+def _fields_by_key(struct: type[msgspec.Struct]) -> dict[str, msgspec.structs.FieldInfo]:
+    return {field.encode_name: field for field in msgspec.structs.fields(struct)}
 
 
 def describe_yaml_error(problem: yaml.YAMLError) -> tuple[int, str]:
@@ -132,8 +138,7 @@ class YamlReader:
         pairs = self._pairs(node, path)
         if pairs is None:
             return INVALID
-        hints = typing.get_type_hints(wanted, include_extras=True)
-        fields = {field.encode_name: field for field in msgspec.structs.fields(wanted)}
+        fields = _fields_by_key(wanted)
         found = {}
         for name, value in pairs.items():
             if name not in fields:
@@ -142,7 +147,7 @@ class YamlReader:
                 )
                 continue
             field = fields[name]
-            found[field.name] = self._built(value, hints[field.name], (*path, name))
+            found[field.name] = self._built(value, field.type, (*path, name))
         for name, field in fields.items():
             if field.required and name not in pairs:
                 self._bad(f'The required key "{name}" is missing. Add it here.', path)

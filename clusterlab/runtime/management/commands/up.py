@@ -51,6 +51,8 @@ WORKER = [
 ]
 LOW_PRIORITY = ["nice", "-n", "10"]
 """Grading a class's exams must not slow down the labs that are running."""
+PREPARE = [*LOW_PRIORITY, sys.executable, "-m", "django", "prepare"]
+"""The command lowers its own priority too, but only after seconds of imports."""
 OPEN_FILES = 10_240 if sys.platform == "darwin" else 65_536
 """Each browser holds about eight connections, and a Mac's terminal allows only 256 open files by default.
 macOS rejects values above OPEN_MAX, which is 10,240."""
@@ -157,7 +159,7 @@ class Command(BaseCommand):
             time.sleep(WATCH_PERIOD_S)
             if not is_prepared and time.monotonic() - begun > PREPARED_AFTER_S:
                 is_prepared = True
-                supervisor.add("prepare", [sys.executable, "-m", "django", "prepare"], has_end=True)
+                supervisor.add("prepare", PREPARE, has_end=True)
             if time.monotonic() - said_at > limits.HOST_FORGOTTEN_S / 3:
                 said_at = time.monotonic()
                 site_lock.renew(site)
