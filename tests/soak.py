@@ -55,6 +55,8 @@ def play(house: House, labs: int, minutes: float) -> dict[str, list[float]]:
             id = f"{round}-{number}"
             last = answered(viewer, id, 100 + round % 50)
             said.add(id)
+        # A quiet lab reports its clock about once a second, so this wait isn't part of the timing.
+        for viewer in viewers:
             viewer.advances_within(PATIENCE_S)
         took[day.__name__].append(last - begun)
         print(f"{round:4}  {day.__name__:16} all answered after {last - begun:5.1f} s", flush=True)
@@ -82,7 +84,7 @@ def main() -> int:
             house.end()
     print(f"\n{flags.labs} labs, nothing lost; worst time until all had answered:")
     for name, figures in sorted(took.items()):
-        print(f"  {name:16} {max(figures):5.1f} s of {len(figures)}")
+        print(f"  {name:16} {max(figures):5.1f} s in {len(figures)} rounds")
     return 0
 
 
