@@ -75,3 +75,15 @@ def test_a_cluster_loses_a_node_and_then_grows(visit: Visit) -> None:
     learner.page.get_by_role("button", name="Power on worker-3").click()
     learner.advance(120)
     check_a_small_laptop_fits_a_new_node_and_many_more_pods(learner)
+
+
+def test_a_phone_shows_the_whole_warning_about_a_missing_ingress_controller(visit: Visit) -> None:
+    learner = visit("en", 1280, 630, panels="").open_lab()
+    learner.kubectl("scale deployment --all -n ingress-nginx --replicas=0")
+    learner.advance(60)
+
+    learner.page.set_viewport_size({"width": 390, "height": 664})
+
+    expect(learner.page.locator("[data-stacked] [data-term=failed]").first).to_be_visible()
+    warning = learner.page.locator("[data-stacked] [data-term=no-controller]")
+    assert warning.evaluate("(label) => label.scrollWidth - label.clientWidth") == 0
