@@ -2,6 +2,7 @@
 
 import { h } from "preact";
 import { between, clock as labClock, many, span, t } from "../words.js";
+import { healthOf, ratesOf } from "../state/demand.js";
 import { quorumOf } from "../state/quorum.js";
 import { explained } from "./terms.js";
 
@@ -82,12 +83,14 @@ export function ongoingClocks(store, now) {
 /** Return in one line what users paid. */
 function cost(store, now) {
   const { failed, slow } = suffering(store, now);
-  return paid(failed, slow);
+  return paid(store, failed, slow);
 }
 
-function paid(failed, slow) {
+function paid(store, failed, slow) {
   if (failed >= 1) return many("{n} request failed", "{n} requests failed", Math.round(failed));
-  return slow >= 1 ? many("{n} request was slow", "{n} requests were slow", Math.round(slow)) : t("no impact");
+  if (slow >= 1) return many("{n} request was slow", "{n} requests were slow", Math.round(slow));
+  // The totals only cover this fault, and requests can be failing for another reason.
+  return Object.values(ratesOf(store)).some((rates) => healthOf(rates).level === "bad") ? t("no added impact") : t("no impact");
 }
 
 /** Say of the machines that this card is not about which of them are not as they should be. */
@@ -168,7 +171,7 @@ function counting(fault, last, now) {
 function usersClock(store, fault, now) {
   const { failed, slow, failing, slowing } = suffering(store, now);
   // A lab that was paused during the fault has rates, but no totals yet.
-  const value = failing && failed < 1 ? t("requests are failing") : slowing && failed < 1 && slow < 1 ? t("requests are slow") : paid(failed, slow);
+  const value = failing && failed < 1 ? t("requests are failing") : slowing && failed < 1 && slow < 1 ? t("requests are slow") : paid(store, failed, slow);
   const details = [];
   if (failed >= 1 && slow >= 1) details.push(many("{n} more was slow.", "{n} more were slow.", Math.round(slow)));
   const bare = Object.entries(fault.users.bare);
