@@ -73,8 +73,8 @@ def apply_action(run: Run, lesson: Lesson, act: Action) -> None:
 
 def _apply_in_step(run: Run, lesson: Lesson, act: Action) -> None:
     step = lesson.structure.step(run.step)
-    if step is None or run.phase not in step.phases():
-        # The lesson was rewritten since.
+    if step is None or run.phase not in step.phases() or progress.is_at_empty_review(run, step):
+        # The lesson, or the one that the review asks about, was rewritten since.
         progress.resume_run(run, lesson)
     elif run.phase == "challenge" and act.do != "undo":
         challenge_actions.apply_action(run, lesson, step, act.do, act.n, act.check)

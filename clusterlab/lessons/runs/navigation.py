@@ -22,7 +22,8 @@ def serialize_navigation(run: Run, lesson: Lesson) -> dict[str, Any]:
     """Return where a learner can go from their position, and what the lesson is doing for them."""
     steps, here = lesson.structure.steps, lesson.structure.step(run.step)
     pins = run_labs.available_pins(run)
-    visited = [step for step in steps if step.id in pins and progress.may_enter(run, lesson, step)]
+    allowed = [step for step in steps if step.id in pins and progress.may_enter(run, lesson, step)]
+    visited = [step for step in allowed if not progress.is_empty(run, step)]
     place = steps.index(here) if here else len(steps)
     earlier = [step for step in visited if steps.index(step) < place]
     later = [step for step in visited if steps.index(step) > place]

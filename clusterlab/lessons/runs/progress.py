@@ -10,7 +10,7 @@ from clusterlab import clock
 from clusterlab.content.lessons import scenes
 from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import ASKED, END, GOAL, LATE, RETRY
-from clusterlab.content.lessons.schema import Step
+from clusterlab.content.lessons.schema import FIRST, Step
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import challenge, job_queue, missed_questions, run_labs, task_outcomes
 
@@ -51,6 +51,8 @@ def is_intact(run: Run, lesson: Lesson) -> bool:
     step = lesson.structure.step(run.step)
     if step is None or run.phase not in step.phases() or run.link is None:
         return False
+    if is_at_empty_review(run, step):
+        return False
     if run.job.get("kind") == job_queue.OPEN:
         return True
     return current_scene(run, lesson, step).watch is None or run_labs.has_current_watch(run)
@@ -60,11 +62,15 @@ def resume_run(run: Run, lesson: Lesson) -> None:
     """Resume a returning learner's run as close as possible to where they left it.
 
     If the lab was deleted or the step was removed from the lesson, the run restarts at the latest step that
-    sets up a lab. If the host never received the current scene, it's sent again.
+    sets up a lab. If the host never received the current scene, it's sent again. A review with
+    nothing to ask is skipped.
     """
     step = lesson.structure.step(run.step)
     if step is not None and run.phase in step.phases() and run.link is not None:
-        run_labs.send_scene(run, lesson, current_scene(run, lesson, step))
+        if is_at_empty_review(run, step):
+            advance(run, lesson, step)
+        else:
+            run_labs.send_scene(run, lesson, current_scene(run, lesson, step))
         return
     steps = lesson.structure.steps
     place = steps.index(step) if step else 0
@@ -89,7 +95,11 @@ def advance(run: Run, lesson: Lesson, step: Step, past: tuple[str, ...] = ()) ->
     ids = [each.id for each in lesson.structure.steps]
     rest = lesson.structure.steps[ids.index(step.id) + 1 :]
     if rest and rest[0].optional == step.optional:
-        enter_step(run, lesson, rest[0])
+        # An empty step's pin isn't saved yet, but the lab is still exactly there.
+        start = ids[0] if rest[0].start == FIRST else rest[0].start
+        if start != step.id or not is_empty(run, step):
+            run_labs.prepare_lab(run, lesson, rest[0])
+        start_step(run, lesson, rest[0])
         return
     if step.challenge:
         run_labs.send_scene(run, lesson, scenes.Scene())
@@ -103,10 +113,24 @@ def _discard_experiments(run: Run, step: Step) -> None:
         run_labs.rewind(run, run_labs.solved_pin(step))
 
 
+def _has_review(run: Run, step: Step) -> bool:
+    return bool(step.recall and (step.recall.right or missed_questions.get_question(run)))
+
+
+def is_at_empty_review(run: Run, step: Step) -> bool:
+    """Return whether a run is at a review that has nothing to ask this learner."""
+    return run.phase == "recall" and not _has_review(run, step)
+
+
+def is_empty(run: Run, step: Step) -> bool:
+    """Return whether a step is only a review, and has nothing to ask this learner."""
+    return step.phases() == ["recall"] and not _has_review(run, step)
+
+
 def _is_there(run: Run, lesson: Lesson, step: Step, phase: str) -> bool:
     """Tell whether a phase has anything for this learner."""
-    if phase == "recall" and step.recall is not None and not step.recall.right:
-        return missed_questions.get_question(run) is not None
+    if phase == "recall":
+        return _has_review(run, step)
     if phase == "see":
         # Where another way led here, what was to be seen did not happen.
         is_fixed = bool(step.see and step.see.right)
@@ -173,6 +197,8 @@ def start_step(run: Run, lesson: Lesson, step: Step) -> None:
         challenge.request_new_variant(run, lesson)
         return
     begin_phase(run, lesson, step, first_phase(run, lesson, step), pin=step.id)
+    if is_at_empty_review(run, step):
+        advance(run, lesson, step)
 
 
 def first_phase(run: Run, lesson: Lesson, step: Step) -> str:
