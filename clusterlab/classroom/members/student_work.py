@@ -19,7 +19,7 @@ from clusterlab.content.lessons.schema import Step
 from clusterlab.content.lessons.text_validation import HINT_COUNT
 from clusterlab.content.sheets.cues import Sheet
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import run_labs
+from clusterlab.lessons.runs import progress, run_labs
 from clusterlab.lessons.runs.task_outcomes import (
     CHALLENGE,
     HELPED,
@@ -183,7 +183,8 @@ def _lesson_work(run: Run, steps: list[Step], journals: Journals) -> Work:
         or len(run.pins) > 1
         or journals.count(set(run.pins.values()), LEARNER) > 0
     )
-    return Work(step_number(run, steps) if has_worked else 0, is_past_end(run, steps), tasks)
+    is_done = is_past_end(run, steps) or progress.is_looking_back(run, steps)
+    return Work(step_number(run, steps) if has_worked else 0, is_done, tasks)
 
 
 def _outcome(run: Run, step: Step, journals: Journals) -> str:

@@ -154,12 +154,11 @@ def lesson_card(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any
     if run is None:
         return found
     place = next((n for n, each in enumerate(structure.steps) if each.id == run.step), None)
-    if place is None or _is_extra(run, lesson):
+    if place is None:
         return found | {"state": DONE}
     left = ceil(structure.minutes * (count - place) / count)
     return found | {
-        "state": HERE,
-        "is_done": run.done_at is not None,
+        "state": DONE if run.done_at else HERE,
         "step": place + 1,
         "minutes_left": left,
         "sentence": to_plain_text(words.steps[run.step].text[0]),
@@ -167,9 +166,11 @@ def lesson_card(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any
 
 
 def _is_extra(run: Run, lesson: Lesson) -> bool:
-    """Return whether a learner has completed a lesson, and is only in its optional part or back for its challenge."""
-    step = progress.edition_of(run, lesson).structure.step(run.step)
-    return bool(run.done_at and step and (step.optional or step.challenge))
+    """Return whether a learner has completed a lesson, and is only looking back, in its optional part or at its challenge."""
+    structure = progress.edition_of(run, lesson).structure
+    step = structure.step(run.step)
+    is_beyond = bool(run.done_at and step and (step.optional or step.challenge))
+    return is_beyond or progress.is_looking_back(run, structure.main_steps)
 
 
 def _labs(person: Person) -> list[dict[str, Any]]:

@@ -38,6 +38,11 @@ def counted_steps(run: Run | None, lesson: Lesson) -> list[Step]:
     return lesson.structure.steps if step and step.optional else lesson.structure.main_steps
 
 
+def is_looking_back(run: Run, steps: list[Step]) -> bool:
+    """Return whether a learner has finished a lesson and these steps of it, and hasn't started over since."""
+    return run.done_at is not None and steps[-1].id in run.pins
+
+
 def start_run(run: Run, lesson: Lesson) -> None:
     """Put a run at the start of its lesson."""
     run.recall, run.left_open = missed_questions.choose_question(run, lesson), False
