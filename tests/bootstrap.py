@@ -33,6 +33,9 @@ os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clusterlab.settings")
 os.environ["REDIS_URL"] = f"unix://{FOLDER / 'valkey.sock'}"
 os.environ["CLUSTERLAB_EXAMPLES_URL"] = "off"
 _server = None
+# Without cached bytecode, every process that a test starts would compile the whole project again.
+os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
+sys.dont_write_bytecode = False
 
 
 def start_valkey() -> None:

@@ -13,6 +13,7 @@ from playwright.sync_api import Browser, expect, sync_playwright
 
 from clusterlab.runtime import keys
 from tests.browser.visitor import Visit, Visitor
+from tests.clusterlab.migrated_database import FILE_NAME, copy_migrated_database
 from tests.clusterlab.running import PATIENCE_S, TEST_SETTINGS, Site
 from tools.machine import find_chromium, headless_shell
 
@@ -36,7 +37,9 @@ def site_tmpdir() -> Iterator[Path]:
 def site(tmp_path_factory: pytest.TempPathFactory, site_tmpdir: Path) -> Iterator[Site]:
     """A running site, shared by all tests in this process."""
     environ = {"TMPDIR": str(site_tmpdir), "CLUSTERLAB_EXAM_TASKS": "2", **TEST_SETTINGS}
-    running = Site(tmp_path_factory.mktemp("site"), **environ)
+    state = tmp_path_factory.mktemp("site")
+    copy_migrated_database(state / FILE_NAME)
+    running = Site(state, **environ)
     yield running
     running.end()
 

@@ -6,6 +6,8 @@ from collections.abc import AsyncIterator, Iterator
 from pathlib import Path
 
 import pytest
+from django.contrib.contenttypes.management import create_contenttypes
+from django.db import connection
 from django.db.models.signals import post_migrate
 from django.utils import translation
 
@@ -15,10 +17,20 @@ from clusterlab.classroom.library import check_jobs
 from clusterlab.content.lessons import registry as lesson_registry
 from clusterlab.runtime import keys, limits
 from tests.clusterlab.fake_clock import FakeClock
+from tests.clusterlab.migrated_database import FILE_NAME, copy_migrated_database
 from tests.clusterlab.running import House, house_for_tests
 from tests.clusterlab.sockets import stop_other_tasks
 
 MINUTE_S = 60
+
+
+@pytest.fixture(scope="session")
+def django_db_keepdb() -> bool:
+    """Give pytest-django a database that is already migrated. On Postgres, it creates its own."""
+    if connection.vendor != "sqlite":
+        return False
+    copy_migrated_database(Path(connection.settings_dict["TEST"]["NAME"]))
+    return True
 
 
 @pytest.fixture(autouse=True)
@@ -45,10 +57,11 @@ def cheap_passwords(settings) -> None:
     settings.PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
 
 
-@pytest.fixture(autouse=True)
-def no_permissions(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Django would recreate its permission rows after each test, and ClusterLab doesn't use them."""
-    monkeypatch.setattr(post_migrate, "receivers", [])
+@pytest.fixture(scope="session", autouse=True)
+def no_permissions() -> None:
+    """Django would recreate its permission rows after each flush, and ClusterLab doesn't use them."""
+    post_migrate.disconnect(dispatch_uid="django.contrib.auth.management.create_permissions")
+    post_migrate.disconnect(create_contenttypes)
 
 
 @pytest.fixture(autouse=True)
@@ -95,8 +108,12 @@ def shared_house(tmp_path_factory: pytest.TempPathFactory) -> Iterator[House]:
     Its workers would take the labs of in-process tests, so such a file must not have any.
     """
     keys.connection().flushdb()
-    with house_for_tests(tmp_path_factory.mktemp("house")) as house:
-        house.migrate()
+    state = tmp_path_factory.mktemp("house")
+    with house_for_tests(state) as house:
+        if connection.vendor == "sqlite":
+            copy_migrated_database(state / FILE_NAME)
+        else:
+            house.migrate()
         house.start_web()
         yield house
 
