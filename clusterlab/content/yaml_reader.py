@@ -7,7 +7,6 @@ are taken literally: `off` is a name here, not a boolean.
 import types
 import typing
 from collections.abc import Collection, Iterable
-from contextlib import suppress
 from functools import cache
 from typing import Any, get_args, get_origin
 
@@ -15,6 +14,7 @@ import msgspec
 import yaml
 
 from clusterlab.content.problems import Problem, suggest_name
+from simulation.formats import scenario_yaml
 from simulation.scenarios.script import ScriptError, parse_duration, parse_script
 from simulation.shell.errors import CommandError
 
@@ -46,20 +46,6 @@ def find_line(lines: dict[Path, int], path: Path) -> int:
     while path and path not in lines:
         path = path[:-1]
     return lines.get(path, 1)
-
-
-def _compose(text: str) -> yaml.Node | None:
-    """Parse with libyaml, because every process reads all lessons when it starts.
-
-    Its composer would crash on deep nesting and its errors say less, so PyYAML still does those parts.
-    """
-    if yaml.__with_libyaml__:
-        with suppress(yaml.YAMLError, UnicodeError):
-            loader, parser = yaml.SafeLoader(""), yaml.CSafeLoader(text)
-            for name in ("check_event", "get_event", "peek_event"):
-                setattr(loader, name, getattr(parser, name))
-            return loader.get_single_node()
-    return yaml.SafeLoader(text).get_single_node()
 
 
 class YamlReader:
@@ -98,7 +84,7 @@ class YamlReader:
     def read(self, text: str, wanted: Any) -> Any:
         """Return a text as the type that is wanted, or INVALID."""
         try:
-            root = _compose(text)
+            root = scenario_yaml.compose(text)
         except yaml.YAMLError as problem:
             self.problems.append(Problem(self.file, *describe_yaml_error(problem)))
             return INVALID

@@ -7,6 +7,8 @@ from typing import Any
 
 import yaml
 
+from simulation.formats import scenario_yaml
+
 FOLDER = Path(__file__).parent
 DEFAULT = "default"
 LARGE = "large"
@@ -44,7 +46,7 @@ def free_lab_content(name: str) -> str:
 @lru_cache(maxsize=16)
 def with_control_plane(content: str, count: int) -> str:
     """Return a scenario with another number of control plane nodes, in its zones in turn."""
-    scenario = yaml.safe_load(content)
+    scenario = scenario_yaml.load(content)
     zones = sorted({each["zone"] for each in scenario["controlPlane"]})
     scenario["controlPlane"] = [{"zone": zones[number % len(zones)]} for number in range(count)]
     return str(yaml.safe_dump(scenario, sort_keys=False))
@@ -52,7 +54,7 @@ def with_control_plane(content: str, count: int) -> str:
 
 def with_workers(content: str, count: int) -> str:
     """Return a scenario with about so many workers, and pods, requests and quotas in proportion."""
-    scenario = yaml.safe_load(content)
+    scenario = scenario_yaml.load(content)
     before = sum(int(each.get("count", 1)) for each in scenario["workers"])
 
     def scaled(number: int) -> int:
@@ -62,7 +64,7 @@ def with_workers(content: str, count: int) -> str:
         each["count"] = scaled(int(each.get("count", 1)))
     for name in ("load", "quota"):
         scenario[name] = {key: scaled(number) for key, number in scenario.get(name, {}).items()}
-    manifests = list(yaml.safe_load_all(scenario["manifests"]))
+    manifests = scenario_yaml.load_all(scenario["manifests"])
     for each in manifests:
         if each["kind"] == "Deployment" and "namespace" not in each["metadata"]:
             each["spec"]["replicas"] = scaled(each["spec"].get("replicas", 1))
@@ -77,16 +79,16 @@ def with_overlay(content: str, more: str) -> str:
     An object with the same kind and name replaces the scenario's. With `empty: true`, the scenario's own apps
     and traffic are removed first.
     """
-    scenario, added = yaml.safe_load(content), yaml.safe_load(more)
+    scenario, added = scenario_yaml.load(content), scenario_yaml.load(more)
     if added.pop("empty", False):
-        base = filter(_is_infrastructure, yaml.safe_load_all(scenario["manifests"]))
+        base = filter(_is_infrastructure, scenario_yaml.load_all(scenario["manifests"]))
         scenario |= {"manifests": yaml.safe_dump_all(base, sort_keys=False), "load": {}}
         placement = scenario.get("placement", {})
         scenario["placement"] = {k: v for k, v in placement.items() if not k.startswith("default/")}
     for name, value in added.items():
         if name == "manifests":
-            new = {_identity(each) for each in yaml.safe_load_all(value)}
-            kept = [e for e in yaml.safe_load_all(scenario[name]) if _identity(e) not in new]
+            new = {_identity(each) for each in scenario_yaml.load_all(value)}
+            kept = [e for e in scenario_yaml.load_all(scenario[name]) if _identity(e) not in new]
             scenario[name] = f"{yaml.safe_dump_all(kept, sort_keys=False)}\n---\n{value}"
         elif name == "images" and isinstance(value, list):
             scenario[name] = [*scenario.get(name, ()), *value]

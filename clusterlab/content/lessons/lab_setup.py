@@ -8,6 +8,7 @@ from clusterlab.content.lessons.schema import LabSetup
 from clusterlab.content.problems import Problem
 from clusterlab.content.yaml_reader import YamlReader, describe_yaml_error
 from simulation.containers.images.validation import InvalidImage
+from simulation.formats import scenario_yaml
 from simulation.kernel.calendar import Calendar
 from simulation.kube.limits import WORKERS_MAX
 from simulation.lab.setup.initial_world import create_world
@@ -58,7 +59,7 @@ def _find_problems(files: dict[str, str], setup: LabSetup) -> Iterator[tuple[str
         return
     try:
         content = build_scenario(files, setup)
-        workers = yaml.safe_load(content).get("workers", [])
+        workers = scenario_yaml.load(content).get("workers", [])
         if sum(int(each.get("count", 1)) for each in workers) > WORKERS_MAX:
             yield own[-1], 1, f"Too many workers. Use at most {WORKERS_MAX}."
             return

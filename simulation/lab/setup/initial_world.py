@@ -7,12 +7,11 @@ The learner therefore starts with a cluster that came up by its own rules.
 from typing import Any
 
 import msgspec
-import yaml
 from msgspec.structs import replace
 
 from simulation.containers.images.index import ImageIndex, built_in_index
 from simulation.containers.images.validation import validate_entries
-from simulation.formats import quantities
+from simulation.formats import quantities, scenario_yaml
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.dice import Dice
 from simulation.kernel.reasons import Reason
@@ -54,7 +53,7 @@ IN_SCENARIO = Reason("lab-born")
 
 def create_world(seed: int, content: str, calendar: Calendar) -> TerminalWorld:
     """Return a new world as a scenario describes it, at instant START."""
-    scenario = yaml.safe_load(content)
+    scenario = scenario_yaml.load(content)
     dice = Dice(seed)
     settings = msgspec.convert(scenario.get("settings", {}), Settings)
     state = WorldState(now=START, settings=settings)
@@ -170,7 +169,7 @@ def _register(world: World, machine: Machine, pool: str) -> None:
 def _objects_of(world: World, text: str) -> list[AnyObject]:
     """Read the manifests of a scenario as the API server does."""
     found = []
-    manifests = list(filter(None, yaml.safe_load_all(text)))
+    manifests = list(filter(None, scenario_yaml.load_all(text)))
     if world.settings.load_balancers:
         manifests = list(with_standard_installation(manifests))
     for content in manifests:
