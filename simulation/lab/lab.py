@@ -171,10 +171,12 @@ class Lab:
         world = TerminalWorld(Dice(genesis.seed), calendar, state.world)
         return cls(genesis, world, state.sessions, state.refusals, state.actors)
 
-    def freeze(self) -> bytes:
+    def freeze(self, compress: bool = True) -> bytes:
         """Return a checkpoint: the given, from which all else is derived."""
         state = LabState(self.world.checkpoint(), self.sessions.state, self._refusals, self._actors)
-        return _packed(_ENCODER.encode(state))
+        content = _ENCODER.encode(state)
+        # Level 0 only adds the header that `thaw` recognizes.
+        return _packed(content) if compress else zlib.compress(content, 0)
 
     def update_engine(self) -> bool:
         """Switch to the current engine version, and note it if the lab ran on another. Return whether it did."""

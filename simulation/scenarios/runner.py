@@ -84,6 +84,11 @@ class Snapshot(NamedTuple):
         """Return a lab's current state."""
         return cls(lab.genesis, lab.freeze())
 
+    @classmethod
+    def temporary(cls, lab: Lab) -> "Snapshot":
+        """Return a state that won't be stored. It isn't compressed, which is most of the work in `of`."""
+        return cls(lab.genesis, lab.freeze(compress=False))
+
     def thaw(self, events_max: int | None = None, work_max: int | None = None) -> Lab:
         """Return a copy of the lab under the current rules. It raises TooMuchWork when it reaches a limit."""
         lab = (Lab if events_max is None else _MeteredLab).thaw(*self)
@@ -120,7 +125,7 @@ class Runner:
 
     def fork(self) -> "Runner":
         """Return a runner for an independent copy of the lab, with no limit on events."""
-        fork = Runner(Snapshot.of(self.lab).thaw(), self._find_files)
+        fork = Runner(Snapshot.temporary(self.lab).thaw(), self._find_files)
         fork.marks = dict(self.marks)
         return fork
 

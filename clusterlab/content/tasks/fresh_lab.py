@@ -17,4 +17,4 @@ def open_fresh_lab(task: Task) -> Lab:
     content = with_school_images(task.scenario, school_images())
     born_at = int(clock.time()) - lifecycle.AGE_AT_OPENING_S
     genesis = Genesis(lifecycle.DEFAULT_SEED, task.definition.lab.scenario, content, born_at)
-    return prepare_lab(task, Snapshot.of(new_lab(genesis).universe))
+    return prepare_lab(task, Snapshot.temporary(new_lab(genesis).universe))

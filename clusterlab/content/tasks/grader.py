@@ -61,7 +61,7 @@ def grade(
     if final.genesis.engine < SHUTDOWN_RACE_ENGINE:
         sandbox.lab.world.traffic.state.skips_shutdown_race = True
     sandbox.settle()
-    settled, checks = Snapshot.of(sandbox.lab), task.definition.checks
+    settled, checks = Snapshot.temporary(sandbox.lab), task.definition.checks
     diagnosis, results = Diagnosis(task, start, sandbox), {}
     survival = Survival(rules_of(task.definition), final)
     for name, check in checks.items():
@@ -92,7 +92,7 @@ def record_check(task: Task, name: str, final: Snapshot) -> Recording:
     """Run one check again, exactly as `grade` does, and return what happened in its lab."""
     check, learners = task.definition.checks[name], open_sandbox(final, task.files)
     learners.settle()
-    sandbox = _open_for_check(task, check, Snapshot.of(learners.lab))
+    sandbox = _open_for_check(task, check, Snapshot.temporary(learners.lab))
     recorder = sandbox.record(TOPICS)
     if _behaves(sandbox, check) and check.survives:
         survival = Survival(rules_of(task.definition), final)

@@ -124,14 +124,14 @@ def _check_best_costs(task: Task, solved: list[Grade]) -> Iterator[tuple[Place, 
 def open_task(task: Task) -> Snapshot:
     """Return the lab that a task opens with."""
     genesis = Genesis(DEFAULT_SEED, task.definition.lab.scenario, task.scenario, CREATED_AT)
-    return Snapshot.of(prepare_lab(task, first_snapshot(genesis)))
+    return Snapshot.temporary(prepare_lab(task, first_snapshot(genesis)))
 
 
 def try_commands(task: Task, start: Snapshot, lines: list[str]) -> tuple[Grade, list[str]]:
     """Run commands as a learner would. Return their grade, and the output of the commands that failed."""
     sandbox = open_sandbox(start, task.files)
     errors = [output[-500:] for code, output in sandbox.run(lines) if code]
-    return grade(task, start, Snapshot.of(sandbox.lab)), errors
+    return grade(task, start, Snapshot.temporary(sandbox.lab)), errors
 
 
 def _describe(problem: Exception) -> str:

@@ -4,7 +4,7 @@ Knows which flags each verb accepts, but not what they do. Error messages match 
 and pflag).
 """
 
-from functools import partial
+from functools import cache, partial
 
 from simulation.formats.durations import duration_error
 from simulation.kernel.records import Record
@@ -272,6 +272,7 @@ def _edits(one: str, other: str) -> int:
     return row[-1]
 
 
+@cache
 def _known(specification: str) -> dict[str, tuple[str, str]]:
     """Return flag or its short form to (long name, sort)."""
     found: dict[str, tuple[str, str]] = {}
