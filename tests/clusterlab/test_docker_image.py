@@ -7,12 +7,12 @@ import runpy
 import shutil
 import subprocess
 import sys
-from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Any
 
 import pytest
 from django.conf import settings
+from docker.utils.build import exclude_paths
 
 from clusterlab.runtime.host import tasks
 from clusterlab.runtime.labs import lookback
@@ -43,25 +43,16 @@ NO_SETTINGS = {"CLUSTERLAB_BEGUN", "CLUSTERLAB_STATIC", "CLUSTERLAB_TRY", "XDG_D
 """What one start tells its parts, and what a desktop tells all programs."""
 
 
-def ignored(path: str) -> bool:
-    """Tell whether Docker leaves a path out, for the kinds of patterns that the file has."""
+def test_nothing_of_a_developer_s_machine_comes_into_the_image(tmp_path: Path) -> None:
+    for path in (*PLANTED, *NEEDED):
+        (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / path).touch()
     lines = (ROOT / ".dockerignore").read_text().splitlines()
-    patterns = [line for line in lines if line and not line.startswith("#")]
-    parts = path.split("/")
-    above = ["/".join(parts[: count + 1]) for count in range(len(parts))]
-    for pattern in patterns:
-        anywhere = pattern.startswith("**/")
-        for each in above:
-            name = each.rpartition("/")[2] if anywhere else each
-            wanted = pattern.removeprefix("**/")
-            if name.count("/") == wanted.count("/") and fnmatchcase(name, wanted):
-                return True
-    return False
+    patterns = [line for line in lines if not line.startswith("#")]
 
+    context = exclude_paths(str(tmp_path), patterns)
 
-def test_nothing_of_a_developer_s_machine_comes_into_the_image() -> None:
-    assert [path for path in PLANTED if not ignored(path)] == []
-    assert [path for path in NEEDED if ignored(path)] == []
+    assert {path for path in context if (tmp_path / path).is_file()} == set(NEEDED)
     assert [path for path in NEEDED if not (ROOT / path).exists()] == []
 
 
