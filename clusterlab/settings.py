@@ -353,27 +353,13 @@ def _log_level() -> str:
     return given.upper()
 
 
-def omit_host_traceback(record: logging.LogRecord) -> bool:
-    """Log a request for an unknown hostname as one line without a traceback, because scanners send many of them."""
-    if record.name == "django.security.DisallowedHost":
-        record.exc_info = None
-    return True
-
-
+LOGGING_CONFIG = "clusterlab.logs.configure"
 LOGGING = {
     "version": 1,
     "disable_existing_loggers": False,
     "formatters": {
         "plain": {"format": "%(asctime)s %(levelname)s %(name)s %(message)s"},
     },
-    "filters": {
-        "told": {
-            "()": "django.utils.log.CallbackFilter",
-            "callback": "ext://clusterlab.settings.omit_host_traceback",
-        }
-    },
-    "handlers": {
-        "console": {"class": "logging.StreamHandler", "formatter": "plain", "filters": ["told"]}
-    },
+    "handlers": {"console": {"class": "logging.StreamHandler", "formatter": "plain"}},
     "root": {"handlers": ["console"], "level": _log_level()},
 }
