@@ -7,7 +7,8 @@ from django.contrib.auth.models import User
 from django.contrib.auth.tokens import default_token_generator
 from django.contrib.sessions.models import Session
 from django.db import transaction
-from django.dispatch import Signal
+from django.db.models.signals import post_save
+from django.dispatch import Signal, receiver
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.http import urlsafe_base64_encode
@@ -15,8 +16,8 @@ from django.utils.translation import gettext
 
 from clusterlab.accounts.models import ApiKey
 
-account_disabled = Signal()
-"""Sent with `user`, so that other apps can revoke the links that the account knew."""
+access_revoked = Signal()
+"""Sent with `user` and `is_disabled`, so that other apps can revoke the links that the account knew."""
 
 
 class AccountError(Exception):
@@ -39,8 +40,22 @@ def disable(user: User) -> None:
     for session in Session.objects.filter(expire_date__gt=timezone.now()):
         if session.get_decoded().get(SESSION_KEY) == str(user.pk):
             session.delete()
+    _revoke_access(user, is_disabled=True)
+
+
+@receiver(post_save, sender=User)
+def _user_saved(instance: User, created: bool, **_: object) -> None:
+    """Revoke access after any password change: a reset link, the account page or `manage.py changepassword`."""
+    # Django sets this from set_password() until the save, except when a sign-in only upgrades the hash.
+    if instance._password is not None and not created:
+        _revoke_access(instance, is_disabled=False)
+
+
+@transaction.atomic
+def _revoke_access(user: User, is_disabled: bool) -> None:
+    """Revoke the kubeconfigs and links that work without the account's session."""
     ApiKey.objects.filter(account=user).delete()
-    account_disabled.send(User, user=user)
+    access_revoked.send(User, user=user, is_disabled=is_disabled)
 
 
 def enable(user: User) -> None:

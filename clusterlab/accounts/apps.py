@@ -1,5 +1,7 @@
 """Django app configuration."""
 
+from importlib import import_module
+
 from django.apps import AppConfig
 from django.utils.module_loading import autodiscover_modules
 
@@ -12,5 +14,6 @@ class AccountsConfig(AppConfig):
     """Existing databases name this app's tables and migrations by this label."""
 
     def ready(self) -> None:
-        """Collect each app's relations to Person."""
+        """Collect each app's relations to Person, and connect the signal receivers."""
+        import_module("clusterlab.accounts.administration")
         autodiscover_modules("personal_data")

@@ -9,7 +9,7 @@ from django.db.models import Q
 from django.db.models.signals import post_delete, post_save, pre_save
 from django.dispatch import receiver
 
-from clusterlab.accounts.administration import account_disabled
+from clusterlab.accounts.administration import access_revoked
 from clusterlab.accounts.models import Person
 from clusterlab.accounts.revocation import revoke
 from clusterlab.classroom.members.revocation import end_visits, remove_members, replace_class_links
@@ -106,19 +106,21 @@ def _staff_changed(instance: Staff, **_: Any) -> None:
         _revoke_staff(instance.course_id, was_instructor=True)
 
 
-@receiver(account_disabled)
-def _account_disabled(user: User, **_: Any) -> None:
+@receiver(access_revoked)
+def _account_revoked(user: User, is_disabled: bool, **_: Any) -> None:
     for role in Staff.objects.filter(user=user):
-        _revoke_staff(role.course_id, role.is_instructor)
+        _revoke_staff(role.course_id, role.is_instructor, has_left=is_disabled)
+    revoke(Q(lab__in=user.tasks.values("link__lab")))
     own = Classroom.objects.filter(owner=user, meeting=None)
     replace_class_links(own.values_list("id", flat=True), was_instructor=True)
     end_visits(list(Member.objects.filter(room__in=own).values_list("person", flat=True)))
 
 
 @transaction.atomic
-def _revoke_staff(course_id: str, was_instructor: bool) -> None:
+def _revoke_staff(course_id: str, was_instructor: bool, has_left: bool = True) -> None:
     if was_instructor:
         Invitation.objects.filter(course=course_id).delete()
+    if was_instructor and has_left:
         # Replacing the sign-in links would lock students out, so the remaining instructors decide.
         Course.objects.filter(id=course_id, students__isnull=False).update(has_exposed_links=True)
     rooms = Classroom.objects.filter(meeting__course=course_id)

@@ -4,13 +4,18 @@ import io
 from urllib.parse import urlsplit
 
 import pytest
+from django.contrib.auth.hashers import make_password
 from django.contrib.auth.models import User
 from django.core.management import CommandError, call_command
 from django.test import Client
 
-from clusterlab.accounts import limits
+from clusterlab.accounts import api_keys, limits
 from clusterlab.accounts.administration import reset_path
-from tests.clusterlab.courses.school import new_course, staff_client
+from clusterlab.accounts.models import ApiKey, Person
+from clusterlab.classroom.models import Classroom
+from clusterlab.runtime.labs import lifecycle
+from clusterlab.runtime.models import Link
+from tests.clusterlab.courses.school import enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 OLD, NEW = "the old passphrase", "the new passphrase"
@@ -53,6 +58,40 @@ def test_changing_the_password_signs_the_other_browsers_out():
 
     assert "has been changed" in page.text
     assert works(sign_in(NEW)) and not works(elsewhere)
+
+
+@pytest.mark.parametrize("way", ["reset link", "account page", "changepassword"])
+def test_a_new_password_revokes_links_and_kubeconfigs(account, client, monkeypatch, way):
+    demo, task_lab, free_lab = (lifecycle.open_lab() for _ in range(3))
+    room = Classroom.objects.create(owner=account, link=demo)
+    account.tasks.create(link=task_lab)
+    api_keys.create_key(free_lab, Person.new()[0], False, account.pk)
+    course = new_course()
+    course.staff.create(user=account)
+    enroll(course)
+
+    if way == "reset link":
+        client.post(client.get(reset_path(account)).url, NEW_TWICE)
+    elif way == "account page":
+        sign_in().post("/teach/account", NEW_TWICE | {"old_password": OLD})
+    else:
+        monkeypatch.setattr("getpass.getpass", lambda prompt: NEW)
+        call_command("changepassword", "prof", stdout=io.StringIO())
+
+    assert not Link.objects.filter(pk__in=[demo.pk, task_lab.pk]).exists()
+    assert not ApiKey.objects.exists()
+    assert Classroom.objects.get().secret != room.secret
+    course.refresh_from_db()
+    assert not course.has_exposed_links
+
+
+def test_a_sign_in_that_upgrades_the_password_hash_revokes_nothing(account):
+    outdated = make_password(OLD, salt="short")
+    User.objects.update(password=outdated)
+    api_keys.create_key(lifecycle.open_lab(), Person.new()[0], False, account.pk)
+    assert works(sign_in())
+    assert User.objects.get().password != outdated
+    assert ApiKey.objects.exists()
 
 
 def test_guesses_at_the_old_password_are_limited(monkeypatch, clock):

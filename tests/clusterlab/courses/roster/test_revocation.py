@@ -7,6 +7,7 @@ import copy
 import pytest
 import yaml
 from asgiref.sync import sync_to_async
+from django.contrib.auth.models import User
 
 from clusterlab.accounts import administration
 from clusterlab.asgi import application
@@ -143,6 +144,14 @@ class School:
         self.link_lms().roster = [{"user_id": sub, "roles": [role]} for sub, role in roles.items()]
         jobs.work()
 
+    def reset_password(self):
+        user, browser = self.instructor.user, a_browser()
+        User.objects.filter(pk=user.pk).update(password="forgotten")
+        user.refresh_from_db()
+        form = browser.get(administration.reset_path(user)).url
+        passwords = dict.fromkeys(("new_password1", "new_password2"), "the new passphrase")
+        assert browser.post(form, passwords).status_code == 302
+
 
 OWN = {"own lab", "share link"}
 COURSEWORK = {"course", "sign-in link", "homework", "exam"}
@@ -156,6 +165,7 @@ LOSSES = {
     ),
     "instructor leaves": ("instructor", (), lambda s: s.post("staff/leave", "instructor")),
     "account disabled": ("instructor", (), lambda s: administration.disable(s.instructor.user)),
+    "password reset": ("instructor", (), School.reset_password),
     "account deleted": ("instructor", (), lambda s: s.instructor.user.delete()),
     "instructor dropped by the LMS": ("instructor", (), lambda s: s.sync(student="Learner")),
     "instructor demoted by the LMS": (
