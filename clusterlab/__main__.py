@@ -5,7 +5,7 @@ import sys
 
 from django.core.management import execute_from_command_line
 
-from simulation import __main__ as simulation
+from clusterlab.garbage import collect_less_often
 
 USAGE = """usage: clusterlab up                                    start the server and print its address
        clusterlab play SCRIPT [--story] [--seed N]      run a script without a browser
@@ -35,6 +35,8 @@ def main() -> int:
     """Run the subcommand and return its exit status."""
     verb = sys.argv[1] if len(sys.argv) > 1 else ""
     if verb in ("play", "chaos"):
+        from simulation import __main__ as simulation
+
         return simulation.main("clusterlab")
     if verb in ("-h", "--help", "help"):
         print(USAGE)
@@ -43,6 +45,7 @@ def main() -> int:
         print(USAGE, file=sys.stderr)
         return 2
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clusterlab.settings")
+    collect_less_often()
     execute_from_command_line([sys.argv[0], verb.replace("-", "_"), *sys.argv[2:]])
     return 0
 

@@ -132,7 +132,8 @@ or every visitor chooses an address."""
 CSRF_TRUSTED_ORIGINS = [o for o in os.environ.get("CSRF_TRUSTED_ORIGINS", "").split(",") if o]
 
 INSTALLED_APPS = [
-    "daphne",
+    # This app only provides `runserver`. Importing it creates an event loop, which forked processes can't share.
+    *(["daphne"] if "runserver" in sys.argv else []),
     "channels",
     "django.contrib.auth",
     "django.contrib.contenttypes",

@@ -10,6 +10,7 @@ import socket
 import sqlite3
 import subprocess
 import sys
+import tempfile
 import time
 import urllib.parse
 import urllib.request
@@ -22,17 +23,17 @@ from typing import Any
 
 from websockets.sync.client import ClientConnection, connect
 
-from clusterlab.runtime.site.supervisor import die_with_parent
+from clusterlab.runtime.site.forking import Process
 from clusterlab.runtime.site.web import daphne_argv
+from tests.clusterlab.fork_server import ROOT, Request, start_python
 
-ROOT = Path(__file__).resolve().parents[2]
 PATIENCE_S = 300.0
 """What has not come by then does not come, however busy the machine is. How soon it should come is measured
 by `make bench`, on a machine that does nothing else."""
 TEST_SETTINGS = {"DJANGO_SETTINGS_MODULE": "tests.clusterlab.settings"}
 """For the environment of a `House` or `Site` that has to work however busy the machine is."""
 NO_BACKGROUND_WORKERS = {"TEST_NO_BACKGROUND_WORKERS": "1"}
-"""With the test settings, for a site that never grades or replays. Each worker takes seconds to start."""
+"""With the test settings, for a site that never grades or replays."""
 QUIET = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
 
 
@@ -68,16 +69,22 @@ def is_ready(site: str) -> bool:
         return False
 
 
-def start(argv: list[str], environ: dict[str, str]) -> subprocess.Popen[bytes]:
+def start(argv: list[str], environ: dict[str, str]) -> Process:
     """Start a part that dies with the tests."""
-    return subprocess.Popen(
-        [sys.executable, *argv],
-        cwd=ROOT,
-        env={**os.environ, **environ},
-        preexec_fn=die_with_parent,
-        process_group=0,
-        **QUIET,  # type: ignore[call-overload]
-    )
+    return start_python(Request(argv, {**os.environ, **environ}))
+
+
+def run(argv: list[str], environ: dict[str, str]) -> tuple[int, str]:
+    """Run a Python program in exactly this environment, and return its exit code and output."""
+    with tempfile.NamedTemporaryFile("r") as log:
+        code = start_python(Request(argv, environ, log.name)).wait(PATIENCE_S)
+        return code, log.read()
+
+
+def manage(environ: dict[str, str], *command: str) -> None:
+    """Run a management command, and fail with its output if it fails."""
+    code, output = run(["manage.py", *command, "-v", "0"], {**os.environ, **environ})
+    assert code == 0, output
 
 
 class Visitor:
@@ -110,21 +117,19 @@ class House:
     def __init__(self, state: Path, redis_url: str) -> None:
         self.port = free_port()
         self.environ = {"CLUSTERLAB_STATE": str(state), "REDIS_URL": redis_url}
-        self.workers: list[subprocess.Popen[bytes]] = []
-        self.web: subprocess.Popen[bytes] | None = None
+        self.workers: list[Process] = []
+        self.web: Process | None = None
         self.viewers: list[Viewer] = []
         self.max_queue: int | None = 16
         """Unread messages per viewer. Benchmarks have hundreds of viewers that they never read."""
 
     def migrate(self) -> None:
         """Make the tables."""
-        argv = [sys.executable, "manage.py", "migrate", "--skip-checks", "-v", "0"]
-        subprocess.run(argv, cwd=ROOT, env={**os.environ, **self.environ}, check=True)
+        manage(self.environ, "migrate", "--skip-checks")
 
     def collect_files(self) -> None:
         """Compress the page's files, as a start does, and let the web server find them."""
-        argv = [sys.executable, "manage.py", "collectstatic", "--noinput", "-v", "0"]
-        subprocess.run(argv, cwd=ROOT, env={**os.environ, **self.environ}, check=True)
+        manage(self.environ, "collectstatic", "--noinput")
         assert self.web is not None
         self.web.kill()
         self.web.wait()
@@ -346,16 +351,10 @@ class Site:
         environ |= settings
         self.log = folder / "log"
         folder.mkdir(parents=True, exist_ok=True)
-        self.process = subprocess.Popen(
-            [sys.executable, "manage.py", *(command or ("up",))],
-            cwd=ROOT,
-            env=environ,
-            preexec_fn=die_with_parent,
-            # As in a separate terminal, so that its low-priority workers don't wait for other tests.
-            start_new_session=True,
-            stdout=self.log.open("wb"),
-            stderr=subprocess.STDOUT,
-        )
+        self.log.write_bytes(b"")
+        argv = ["manage.py", *(command or ("up",))]
+        # In a new session, as in a separate terminal, so that its low-priority workers don't wait for other tests.
+        self.process = start_python(Request(argv, environ, str(self.log), new_session=True))
         deadline = time.monotonic() + PATIENCE_S
         while "ClusterLab is running" not in self.log.read_text():
             assert self.process.poll() is None, self.log.read_text()
@@ -363,9 +362,9 @@ class Site:
             time.sleep(0.1)
 
     def pids(self, word: str) -> list[int]:
-        """Return the children whose command holds a word: daphne, host@, valkey."""
+        """Return the children whose name or command holds a word: daphne, host@, valkey."""
         told = subprocess.run(
-            ["ps", "-ww", "-o", "pid=,args=", "--ppid", str(self.process.pid)],
+            ["ps", "-ww", "-o", "pid=,comm=,args=", "--ppid", str(self.process.pid)],
             capture_output=True,
             text=True,
             check=True,
@@ -414,9 +413,7 @@ class Site:
         code = (
             f"from clusterlab.runtime.models import Lab; Lab.objects.filter(id={lab[1]!r}).delete()"
         )
-        environ = {**os.environ, "CLUSTERLAB_STATE": str(self.folder)}
-        argv = [sys.executable, "manage.py", "shell", "-v", "0", "-c", code]
-        subprocess.run(argv, cwd=ROOT, env=environ, check=True)
+        manage({"CLUSTERLAB_STATE": str(self.folder)}, "shell", "-c", code)
 
     def end(self) -> None:
         """End it as Ctrl-C does."""

@@ -5,23 +5,29 @@ They switch off the limits that measure how fast the machine is. Tests with a fa
 
 import gc
 import os
-import signal
-import sys
+from typing import Any
 
 from clusterlab.kubeapi import limits as api_limits
 from clusterlab.labs import limits as web_limits
 from clusterlab.runtime import limits
+from clusterlab.runtime.site.supervisor import Supervisor
 from clusterlab.settings import *  # noqa: F403
 
 HOUR_S = 3_600
 EXAMPLES_URL = ""
 
-if sys.argv[1:] == ["prepare"]:
-    # `manage.py up` builds the large clusters in the background, which takes ten seconds of CPU.
-    sys.exit()
-if os.environ.get("TEST_NO_BACKGROUND_WORKERS") and {"beat", "replay", "tasks"} & {*sys.argv}:
-    # The supervisor would restart a process that exits.
-    signal.pause()
+# `prepare` builds the large clusters in the background, which takes ten seconds of CPU.
+_skipped = {"prepare"}
+if os.environ.get("TEST_NO_BACKGROUND_WORKERS"):
+    _skipped |= {"beat", "replay", "tasks"}
+_add = Supervisor.add
+
+
+def _add_unless_skipped(self: Supervisor, name: str, *args: Any, **options: Any) -> Any:
+    return None if name in _skipped else _add(self, name, *args, **options)
+
+
+Supervisor.add = _add_unless_skipped
 
 # Imports create many objects and little garbage.
 gc.set_threshold(100_000)

@@ -15,7 +15,7 @@ import msgspec
 from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.proof import SEEDS, Playthrough, without_alternatives
 from clusterlab.content.lessons.schema import Step
-from clusterlab.runtime.site.supervisor import die_with_parent
+from clusterlab.runtime.site.forking import die_with_parent
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
 from simulation.projection.topics import TOPICS

@@ -4,9 +4,10 @@ However this process dies, the kernel kills its children, and a janitor process 
 systems where the kernel doesn't kill the children, the janitor does. A child that exits is restarted with
 exponential backoff. Ctrl-C only reaches this process, which stops the web server and the workers before the
 services that they depend on.
+
+Where it's safe, a child that runs a Python module is forked from this process, so it doesn't import the code again.
 """
 
-import ctypes
 import os
 import re
 import shutil
@@ -16,28 +17,30 @@ import sys
 import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 
-from clusterlab.runtime import limits
+from django.db import connections
 
-BACKOFF_FIRST_S = 0.5
+from clusterlab.runtime import limits
+from clusterlab.runtime.site import forking
+from clusterlab.runtime.site.forking import Process, die_with_parent
+
+BACKOFF_FIRST_S = 0.1
 STOP_GRACE_S = 9.0
 """How long children get to exit. It usually takes under a second, but a host may have to save its labs to a slow
 database.
 """
-PR_SET_PDEATHSIG = 1
 VALKEY_MIN = (6, 2)
 """The first version whose LPOP accepts a count."""
 
 
-def die_with_parent() -> None:
-    """Ask the kernel to kill this child when its parent dies; Linux only."""
-    if sys.platform == "linux":
-        ctypes.CDLL("libc.so.6", use_errno=True).prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
-
-
-def _set_up_child() -> None:
+def _set_up_child(niceness: int) -> None:
     die_with_parent()
+    # A separate group keeps Ctrl-C away. A separate session would too, but Linux's autogroup
+    # scheduling gives every session an equal share of the CPU, whatever its nice value.
+    os.setpgid(0, 0)
+    os.nice(niceness)
     # With `stty tostop`, a terminal would otherwise suspend a child as soon as it logs something.
     signal.signal(signal.SIGTTOU, signal.SIG_IGN)
 
@@ -48,8 +51,8 @@ class Child:
 
     name: str
     argv: list[str]
-    env: dict[str, str]
-    process: subprocess.Popen[bytes] | None = None
+    niceness: int = 0
+    process: Process | None = None
     backoff: float = BACKOFF_FIRST_S
     due: float = 0.0
     started: float = 0.0
@@ -86,30 +89,41 @@ class Supervisor:
         )
 
     def add(
-        self, name: str, argv: list[str], serves_others: bool = False, has_end: bool = False
+        self,
+        name: str,
+        argv: list[str],
+        serves_others: bool = False,
+        has_end: bool = False,
+        niceness: int = 0,
     ) -> Child:
         """Start a child, and keep it running unless it has an end."""
-        environ = dict(os.environ)
-        child = Child(name, argv, environ, serves_others=serves_others, has_end=has_end)
+        child = Child(name, argv, niceness, serves_others=serves_others, has_end=has_end)
         self.children.append(child)
         self._start(child)
         return child
 
     def _start(self, child: Child) -> None:
         child.started = time.monotonic()
-        child.process = subprocess.Popen(
-            child.argv,
-            cwd=self.folder,
-            env=child.env,
-            # A separate group keeps Ctrl-C away. A separate session would too, but Linux's autogroup
-            # scheduling gives every session an equal share of the CPU, whatever its nice value.
-            process_group=0,
-            preexec_fn=_set_up_child,
-            stdin=subprocess.DEVNULL,
-        )
+        if child.argv[:2] == [sys.executable, "-m"] and forking.can_fork():
+            # A shared connection would corrupt SQLite's locks and Postgres's protocol. The Redis client
+            # notices a fork by itself.
+            connections.close_all()
+            child.process = forking.fork(child.name, partial(self._run_forked, child))
+        else:
+            child.process = subprocess.Popen(
+                child.argv,
+                cwd=self.folder,
+                preexec_fn=partial(_set_up_child, child.niceness),
+                stdin=subprocess.DEVNULL,
+            )
         if sys.platform != "linux" and self.janitor is not None and self.janitor.stdin is not None:
             self.janitor.stdin.write(f"{child.process.pid}\n".encode())
             self.janitor.stdin.flush()
+
+    def _run_forked(self, child: Child) -> None:
+        _set_up_child(child.niceness)
+        os.chdir(self.folder)
+        forking.run_module(*child.argv[2:])
 
     def watch(self) -> None:
         """Start again what has ended; call it now and then."""
@@ -139,7 +153,7 @@ class Supervisor:
             self.janitor.wait()
 
 
-def _end(processes: list[subprocess.Popen[bytes]], grace_s: float) -> None:
+def _end(processes: list[Process], grace_s: float) -> None:
     """Ask processes to end, and kill those together that have not done so in time."""
     for process in processes:
         if process.poll() is None:

@@ -18,11 +18,12 @@ from django.conf import settings
 from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
 from django.db import OperationalError
+from django.utils.module_loading import import_string
 from redis.exceptions import RedisError
 
 from clusterlab import addresses
 from clusterlab.runtime import limits
-from clusterlab.runtime.site import site_lock, state_folder
+from clusterlab.runtime.site import forking, site_lock, state_folder
 from clusterlab.runtime.site.supervisor import (
     VALKEY_LOG,
     Supervisor,
@@ -31,13 +32,11 @@ from clusterlab.runtime.site.supervisor import (
     wait_for,
 )
 from clusterlab.runtime.site.web import daphne_argv, direct_url, public_url
+from clusterlab.settings import broker_url
 
 READY_S = 180.0
 """A busy old machine can take two minutes to start. A child process that exits is noticed immediately."""
-WATCH_PERIOD_S = 0.25
-PREPARED_AFTER_S = 3.0
-"""By then the second host is on its way. Who wants a large cluster first has a page to read before, and what is
-prepared at the lowest priority holds nobody up."""
+WATCH_PERIOD_S = 0.1
 CELERY = [sys.executable, "-m", "celery", "-q", "-A", "clusterlab"]
 WORKER = [
     *CELERY,
@@ -49,10 +48,9 @@ WORKER = [
     "-l",
     "WARNING",
 ]
-LOW_PRIORITY = ["nice", "-n", "10"]
+LOW_PRIORITY = 10
 """Grading a class's exams must not slow down the labs that are running."""
-PREPARE = [*LOW_PRIORITY, sys.executable, "-m", "django", "prepare"]
-"""The command lowers its own priority too, but only after seconds of imports."""
+PREPARE = [sys.executable, "-m", "django", "prepare", "--skip-checks"]
 OPEN_FILES = 10_240 if sys.platform == "darwin" else 65_536
 """Each browser holds about eight connections, and a Mac's terminal allows only 256 open files by default.
 macOS rejects values above OPEN_MAX, which is 10,240."""
@@ -103,15 +101,16 @@ class Command(BaseCommand):
         supervisor = Supervisor(settings.BASE_DIR)
         supervisor.sweep_at_the_end(folder)
         try:
-            site = self._start(supervisor, folder, host, port)
+            site = self._prepare(supervisor, folder)
+            for number in range(1, hosts + 1):
+                self._add_host(supervisor, number)
+            supervisor.add("daphne", daphne_argv(host, port))
             if not wait_for(lambda: _is_up(host, port), READY_S, supervisor.watch):
                 raise CommandError("The web server didn't start. See the messages above.")
             if not _a_lab_ticks(supervisor):
                 raise CommandError("The workers couldn't start a lab. See the messages above.")
             # Started last, because they would compete for the CPU with the parts that a lab needs.
             self._add_background_workers(supervisor, folder)
-            for number in range(2, hosts + 1):
-                self._add_host(supervisor, number)
             # From here on, a signal only sets a flag. A KeyboardInterrupt gets lost in a finalizer, and
             # inside Popen.poll it can leave a lock held, so that waiting for the child never ends.
             signals: list[int] = []
@@ -152,25 +151,20 @@ class Command(BaseCommand):
 
     def _watch(self, supervisor: Supervisor, site: str, signals: list[int]) -> None:
         """Keep the processes running and renew the site's lock on Redis, until a signal arrives."""
-        begun = said_at = time.monotonic()
-        is_prepared = False
+        said_at = time.monotonic()
         while not signals:
             supervisor.watch()
             time.sleep(WATCH_PERIOD_S)
-            if not is_prepared and time.monotonic() - begun > PREPARED_AFTER_S:
-                is_prepared = True
-                supervisor.add("prepare", PREPARE, has_end=True)
             if time.monotonic() - said_at > limits.HOST_FORGOTTEN_S / 3:
                 said_at = time.monotonic()
                 site_lock.renew(site)
 
-    def _start(self, supervisor: Supervisor, folder: Path, host: str, port: int) -> str:
-        """Start what the first lab needs, and return the name of this site."""
+    def _prepare(self, supervisor: Supervisor, folder: Path) -> str:
+        """Set up what the web server and the workers need, and return the name of this site."""
         url = os.environ.get("REDIS_URL", "")
         has_own_redis = not url
         if has_own_redis:
             url = self._start_valkey(supervisor, folder)
-        os.environ["REDIS_URL"] = url
         _use_redis(url)
         try:
             call_command("migrate", verbosity=0, interactive=False)
@@ -185,22 +179,22 @@ class Command(BaseCommand):
                 "Another ClusterLab site with a different database is using the Redis at REDIS_URL. "
                 f"To share it, give this site a prefix: REDIS_PREFIX=second {settings.START_COMMAND}"
             )
-        files = state_folder.collect_static_files(settings.STATE_DIR, has_own_redis)
-        os.environ["CLUSTERLAB_STATIC"] = str(files)
+        _use_static_files(state_folder.collect_static_files(settings.STATE_DIR, has_own_redis))
         # This process has already run Django's system checks, which import every view.
         os.environ["CELERY_SKIP_CHECKS"] = "1"
-        self._add_host(supervisor, 1)
-        supervisor.add("web", daphne_argv(host, port))
+        if forking.can_fork():
+            import_string("clusterlab.preload.preload")()
         return site
 
     def _add_background_workers(self, supervisor: Supervisor, folder: Path) -> None:
         # Separate queues, so that a long replay blocks neither a host nor the other tasks.
         for queue, threads in (("replay", "1"), ("tasks", "2")):
             argv = [*WORKER, "-c", threads, "-Q", queue, "-n", f"{queue}{_own_name()}@%h"]
-            supervisor.add(queue, [*LOW_PRIORITY, *argv] if queue == "tasks" else argv)
+            supervisor.add(queue, argv, niceness=LOW_PRIORITY if queue == "tasks" else 0)
         # Embedded in a worker, beat would be an unsupervised process.
         beat = [*CELERY, "beat", "-l", "WARNING", "--schedule", str(folder / "beat"), "--pidfile="]
-        supervisor.add("beat", [*LOW_PRIORITY, *beat])
+        supervisor.add("beat", beat, niceness=LOW_PRIORITY)
+        supervisor.add("prepare", PREPARE, has_end=True, niceness=LOW_PRIORITY)
 
     def _add_host(self, supervisor: Supervisor, number: int) -> None:
         name = f"{number}-{_own_name()}"
@@ -259,10 +253,7 @@ def _port() -> int:
 
 
 def _host_workers() -> int:
-    """Return the number of host workers. The default is two, so that one can take over immediately.
-
-    Restarting a dead host takes as long as starting Celery.
-    """
+    """Return the number of host workers. The default is two, so that one can take over immediately."""
     text = os.environ.get("HOST_WORKERS", "2")
     if not (text.isascii() and text.isdigit()) or not 0 < int(text) <= limits.HOSTS_MAX:
         raise CommandError(
@@ -317,8 +308,16 @@ def _is_up(host: str, port: int) -> bool:
 
 
 def _use_redis(url: str) -> None:
-    """Let this process, which was set up before the server's address was known, use it."""
-    settings.REDIS_URL = url
+    """Point this process and its children at a Redis. Forked children keep the settings, and others read them again."""
+    os.environ["REDIS_URL"] = settings.REDIS_URL = url
+    settings.CELERY_BROKER_URL = broker_url(url)
+    settings.CHANNEL_LAYERS["default"]["CONFIG"]["hosts"][0]["address"] = url
+
+
+def _use_static_files(folder: Path) -> None:
+    os.environ["CLUSTERLAB_STATIC"] = str(folder)
+    settings.STATIC_ROOT = folder
+    settings.SERVESTATIC_USE_FINDERS = settings.DEBUG
 
 
 def _a_lab_ticks(supervisor: Supervisor) -> bool:

@@ -29,6 +29,7 @@ from tests.clusterlab.running import (
     Visitor,
     free_port,
     is_ready,
+    run,
     wait_until,
 )
 
@@ -105,17 +106,11 @@ def wait_for_address(process: subprocess.Popen[str]) -> str:
 
 def refused(**environ: str) -> str:
     """Return why a start ends at once."""
-    told = subprocess.run(
-        [sys.executable, "manage.py", "up"],
-        cwd=ROOT,
-        env={**{k: v for k, v in os.environ.items() if k != "REDIS_URL"}, **environ},
-        capture_output=True,
-        text=True,
-        timeout=PATIENCE_S,
-    )
-    assert told.returncode == 1
-    assert "Traceback" not in told.stderr
-    return told.stderr
+    inherited = {k: v for k, v in os.environ.items() if k != "REDIS_URL"}
+    code, output = run(["manage.py", "up"], inherited | environ)
+    assert code == 1
+    assert "Traceback" not in output
+    return output
 
 
 def use_an_api_key(site: str) -> str:
