@@ -2,7 +2,7 @@
 
 from simulation.kernel.records import Record
 
-ENGINE = 10
+ENGINE = 11
 """Behaviour: raised, once a release, when the same journal would lead to another history."""
 
 STATE = 7
