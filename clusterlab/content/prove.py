@@ -14,7 +14,7 @@ from clusterlab.content import incidents
 from clusterlab.content.challenges.proof import prove_challenge, visit_challenge
 from clusterlab.content.control_proof import ControlCheck
 from clusterlab.content.files import INCIDENT_FILE, LESSON_FILE, TASK_FILE, find_folders
-from clusterlab.content.lessons import hands_on, lint, proof, registry, visibility
+from clusterlab.content.lessons import archive, hands_on, lint, proof, registry, visibility
 from clusterlab.content.lessons.loader import COURSE, Lesson
 from clusterlab.content.lessons.schema import Step
 from clusterlab.content.problems import InvalidContent, Problem
@@ -32,6 +32,12 @@ def prove(folder: Path, say: Say) -> list[Problem]:
     except InvalidContent as mistakes:
         say(f"\n{folder.name}")
         return mistakes.problems
+    if archive.parse_name(folder):
+        say(f"\n{folder.name}")
+        problems = _play_main_path(lesson)
+        if not problems:
+            say("  archived     its main path plays to the end")
+        return problems
     titles = " · ".join(lesson.words[language].title for language in lesson.languages)
     say(f"\n{lesson.number or folder.name} {titles}")
     problems = list(lint.lint_lesson(lesson))
@@ -63,7 +69,9 @@ def _play(lesson: Lesson, say: Say) -> list[Problem]:
             for step, told in played.told.items():
                 say(f"  {step:<12} " + ", ".join(told))
     visit_challenge(lesson, visit)
-    problems += controls.problems + _prove_former_edition(lesson)
+    problems += controls.problems
+    for each in _play_main_path(lesson.former) if lesson.former else ():
+        problems.append(Problem(each.file, each.line, f"In the former edition: {each.text}"))
     active, total = hands_on.count_screens(lesson)
     say(
         f"  hands on     the learner decides or writes on {active} of {total} screens ({active / max(total, 1):.0%})"
@@ -79,16 +87,13 @@ def _play(lesson: Lesson, say: Say) -> list[Problem]:
     return problems
 
 
-def _prove_former_edition(lesson: Lesson) -> list[Problem]:
-    """Check that someone who started the lesson before its rewrite can still finish it."""
-    if lesson.former is None or not proof.SEEDS:
+def _play_main_path(edition: Lesson) -> list[Problem]:
+    """Check that someone who started a lesson before its rewrite can still finish it."""
+    if not proof.SEEDS:
         return []
-    played = proof.Playthrough(proof.without_alternatives(lesson.former), proof.SEEDS[0])
+    played = proof.Playthrough(proof.without_alternatives(edition), proof.SEEDS[0])
     played.play()
-    return [
-        Problem(each.file, each.line, f"In the former edition: {each.text}")
-        for each in played.problems
-    ]
+    return played.problems + prove_challenge(edition, lambda line: None, variants=1)
 
 
 def prove_incident(folder: Path, say: Say, seeds: int = 100) -> list[Problem]:
@@ -120,7 +125,7 @@ def folders_of(path: Path) -> list[Path]:
     found = find_folders(path, INCIDENT_FILE)
     # The incidents' shared text makes their parent folder look like a lesson.
     lessons = find_folders(path, LESSON_FILE) if found else registry.find_lesson_folders(path)
-    found += [*lessons, *task_folders(path)]
+    found += [*lessons, *archive.folders(path), *task_folders(path)]
     if not found:
         raise InvalidContent(
             [Problem(str(path), 0, 'The folder is empty. Create a lesson with "lesson new".')]
@@ -135,7 +140,12 @@ def report(arguments: list[str], say: Say = print, seeds: int = 0) -> bool:
     except InvalidContent as mistakes:
         say(str(mistakes))
         return True
-    bundled = [*registry.course_folders(), *incidents.incident_folders(), *task_folders(TASKS_DIR)]
+    bundled = [
+        *registry.course_folders(),
+        *archive.folders(registry.COURSE_DIR),
+        *incidents.incident_folders(),
+        *task_folders(TASKS_DIR),
+    ]
     found: dict[Path, list[Problem]] = {}
     for folder in folders or bundled:
         if (folder / TASK_FILE).is_file():

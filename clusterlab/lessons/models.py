@@ -39,8 +39,8 @@ class Run(models.Model):
     """The steps whose task or wait the learner has completed. Going back doesn't change this."""
     task_outcomes = models.JSONField(default=dict, db_default={})
     """The best [outcome, Unix time] of each task whose goal was reached (task_outcomes.py). Starting over keeps it."""
-    is_former = models.BooleanField(default=False, db_default=True)
-    """The run follows its lesson's former edition, if there is one (content/lessons/editions.py)."""
+    edition = models.PositiveSmallIntegerField(default=1, db_default=1)
+    """The edition of its lesson that the run follows (content/lessons/archive.py)."""
     challenge = models.JSONField(default=dict, db_default={})
     """The attempt at the lesson's challenge (runs/challenge.py)."""
     job = models.JSONField(default=dict, db_default={})

@@ -19,7 +19,8 @@ A receiver returns a reason for each task name. An empty reason allows the solut
 def why_withheld(person_id: int, task: Task, lesson: Lesson | None = None) -> str:
     """Return why a person can't see a solution now, or "" if they can. Pass `lesson` for a challenge."""
     name = _shared_task(lesson) if lesson else task.name
-    lessons = [lesson.name] if lesson and not name else challenge_tasks().get(name, [])
+    # An archived edition may use a task that its lesson no longer does.
+    lessons = [*challenge_tasks().get(name, []), *([lesson.name] if lesson else [])]
     return _site_reason(task) or _course_reasons(person_id, {name: lessons}).get(name, "")
 
 

@@ -8,8 +8,6 @@ earned: [container]
 links:
   - docker/get-started/docker-concepts/the-basics/what-is-a-container
   - concepts/containers
-former: [conflict, boxed, together, two, sixth, full, kernel, risk, ends, told, smaller]
-
 controls:
   flask:
     kind: choice
@@ -43,7 +41,6 @@ steps:
     after: {}
 
   - id: boxed
-    retired_phases: [after]
     figures: [servers libraries]
     do:
       terminal: docker -c server-b run -d --name blog team.local/blog
@@ -55,7 +52,6 @@ steps:
       until: 'container("server-b/blog").running'
       limit: 30s
       speed: 1
-    after: {light: [server-b]}
 
   - id: beside
     figures: [servers libraries]
@@ -106,7 +102,6 @@ steps:
     after: {light: [vm-6]}
 
   - id: full
-    retired_phases: [see]
     controls: [container]
     predict:
       right: c
@@ -129,7 +124,6 @@ steps:
         - [docker -c server-b run -d shop.local/catalog, fill server-b shop.local/catalog]
       half:
         other-server: [power-off server-b]
-    see: {right: b}
     after: {light: [server-a]}
 
   - id: inside
@@ -141,9 +135,7 @@ steps:
     after: {light: [system]}
 
   - id: told
-    retired_phases: [debrief]
     figures: [servers kernel]
-    debrief: [conflict, together, sixth, full, ends]
     rule: {about: full/after}
 
   - id: your-turn
@@ -208,109 +200,3 @@ steps:
         copies: 'server("server-b").containers'
     after: {}
     simplified: {}
-
-  - id: conflict
-    retired: true
-    start: new
-    lab: {scenario: ./one-library.yaml}
-    figures: [servers libraries server-a]
-    say: {light: [pod/chat]}
-    predict:
-      right: b
-      outcomes:
-        a: 'container("server-a/blog").running && container("server-a/chat").running'
-        b: '!container("server-a/blog").running && container("server-a/chat").running'
-        c: 'container("server-a/blog").running && !container("server-a/chat").running'
-    run:
-      acts:
-        # One line, so that the restart waits for the upgrade.
-        - docker exec blog sh -c 'echo 3 > /libraries/Flask' && docker restart -t 0 blog chat
-      for: 2s
-      speed: 1
-    after: {light: [pod/blog]}
-
-  - id: together
-    retired: true
-    figures: [servers libraries]
-    predict:
-      right: a
-      outcomes:
-        a: 'container("server-b/blog").running && container("server-b/chat").running'
-        b: '!container("server-b/blog").running && container("server-b/chat").running'
-        c: '!container("server-b/chat").running'
-    do:
-      terminal: docker -c server-b run -d --name chat team.local/chat
-      slips:
-        typo: 'docker .*\brun\b(?!.*team\.local/chat\s*$)'
-      half:
-        typo: [docker -c server-b run -d --name chat team.local/caht]
-    run:
-      until: 'container("server-b/chat").running && container("server-b/chat").age >= 1'
-      limit: 30s
-      speed: 1
-    after: {light: [server-b]}
-
-  - id: two
-    retired: true
-    start: new
-    say: {}
-
-  - id: sixth
-    retired: true
-    predict:
-      right: c
-      outcomes:
-        a: 'seconds() < 10'
-        b: 'seconds() >= 10 && seconds() - seconds("quick") >= 10'
-        c: 'seconds() >= 10 && seconds() - seconds("quick") < 10'
-      beliefs: {a: [1], b: [1]}
-    run:
-      acts:
-        - add-vm server-a shop.local/catalog
-        - docker -c server-b run -d --name catalog-6 shop.local/catalog
-      until: 'server("server-a").serving_vms == 6'
-      limit: 1m
-      speed: 2
-      stops:
-        - id: quick
-          when: 'container("catalog-6").serves'
-          light: [pod/catalog-6, vm-6]
-      values: {took: 'seconds()'}
-    see: {right: b}
-    after: {light: [vm-6]}
-
-  - id: kernel
-    retired: true
-    start: new
-    lab: {scenario: ./two-systems.yaml}
-    figures: [servers kernel server-b]
-    say: {light: [system]}
-    do:
-      terminal: docker -c server-b run --rm alpine uname -r
-    run: {for: 3s, speed: 1}
-    see: {right: b}
-    after: {light: [system]}
-
-  - id: risk
-    retired: true
-    figures: [servers kernel]
-    say: {}
-    see: {right: b}
-    after: {}
-
-  - id: ends
-    retired: true
-    figures: [servers kernel server-b]
-    predict:
-      right: b
-      outcomes:
-        a: 'container("hello").running'
-        b: 'container("hello").status == "exited" && container("hello").restarts == 0'
-        c: 'container("hello").restarts > 0'
-      beliefs: {a: [3]}
-    do:
-      terminal: docker -c server-b run --name hello alpine echo Hello
-    run:
-      for: 10s
-      speed: 4
-    after: {light: [pod/hello]}

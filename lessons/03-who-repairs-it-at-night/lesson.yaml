@@ -7,8 +7,6 @@ figures: [servers users]
 links:
   - docker/engine/containers/start-containers-automatically
   - concepts/overview
-former: [evening, crash, night, help, morning, grown, script, weeks, kubernetes, told, room]
-
 controls:
   crash:
     kind: button
@@ -50,9 +48,7 @@ steps:
     after: {light: [server-b, server-c]}
 
   - id: evening
-    retired_phases: [say]
     recall: {first: true, right: c, about: build-once-run-anywhere/lose/do}
-    say: {light: [pod/web]}
 
   - id: help
     do:
@@ -155,9 +151,7 @@ steps:
     after: {light: [new-pods]}
 
   - id: told
-    retired_phases: [debrief]
     figures: [servers users web]
-    debrief: [crash, night, morning, weeks, kubernetes]
     rule: {about: kubernetes/after}
 
   - id: your-turn
@@ -227,60 +221,3 @@ steps:
       speed: 0.25
     after: {light: [server-a]}
     simplified: {}
-
-  - id: crash
-    retired: true
-    predict:
-      right: a
-      outcomes:
-        a: 'answers("shop.local/") && container("server-a/web").restarts > 0'
-        b: '!containers("").exists(c, c.running)'
-        c: 'containers("server-b").size() + containers("server-c").size() > 0'
-      beliefs: {b: [3]}
-    do:
-      control: kill-container web
-      goal: 'container("server-a/web").restarts > 0'
-      near:
-        by-hand: 'container("server-a/web").status == "exited"'
-      solution: [kill-container web]
-      also:
-        - [kill-container server-a/web]
-      half:
-        by-hand: [docker stop web]
-      # At full speed, the restart is too quick to see.
-      speed: 0.25
-    run:
-      for: 2s
-      speed: 0.5
-    after: {light: [pod/web]}
-
-  - id: night
-    retired: true
-    predict:
-      right: c
-      outcomes:
-        a: 'answers("shop.local/") && container("server-a/web").running'
-        b: 'answers("shop.local/") && !container("server-a/web").running'
-        c: '!answers("shop.local/")'
-      beliefs: {a: [7], b: [7]}
-    do:
-      control: power server-a
-      goal: '!machine("server-a").on'
-      near:
-        other: '!machine("server-b").on || !machine("server-c").on'
-      solution: [power-off server-a]
-      also:
-        - [shut-down server-a]
-      half:
-        other: [power-off server-b]
-    run:
-      for: 30m
-      speed: 100
-      stops:
-        - id: dark
-          when: 'failing("shop.local/") > 0'
-          holds: 10s
-          light: [users]
-      values: {lost: 'failed("shop.local/", "night")'}
-    see: {right: b}
-    after: {light: [server-b, server-c]}

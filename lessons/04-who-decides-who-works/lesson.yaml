@@ -9,8 +9,6 @@ links:
   - concepts/overview/components
   - concepts/architecture/nodes
   - concepts/scheduling-eviction/kube-scheduler
-former: [search, boxes, inside, workers, manager, cluster, requests, order, scheduler, fourth, later, told, owner, again, film]
-
 controls:
   request:
     kind: slider
@@ -59,10 +57,8 @@ steps:
     after: {}
 
   - id: search
-    retired_phases: [say]
     figures: [traffic plain]
     recall: {first: true}
-    say: {light: [service/search]}
 
   - id: too-big
     figures: [capacity search]
@@ -103,10 +99,8 @@ steps:
     after: {light: [scheduler]}
 
   - id: fourth
-    retired_phases: [say, after]
     controls: [add]
     figures: [capacity search worker-4]
-    say: {}
     predict:
       right: b
       decided: later
@@ -130,7 +124,6 @@ steps:
       limit: 5m
       speed: auto
       values: {took: 'seconds("fourth")'}
-    after: {light: [worker-4]}
 
   - id: later
     run: {for: 10m, speed: 60}
@@ -194,80 +187,3 @@ steps:
       asks: true
     after: {light: [queue]}
     simplified: {}
-
-  - id: boxes
-    retired: true
-    figures: [traffic plain, workers pods-only web cart pay search]
-    say: {light: [pod/web]}
-    see: {right: c}
-    after: {light: [service/search]}
-
-  - id: inside
-    retired: true
-    figures: [pod pay]
-    say: {light: [container/pay]}
-
-  - id: workers
-    retired: true
-    figures: [traffic plain, workers web cart pay]
-    say: {light: [worker-1, worker-2, worker-3]}
-
-  - id: manager
-    retired: true
-    figures: [control-plane small, workers web cart pay]
-    say: {light: [control-plane]}
-
-  - id: requests
-    retired: true
-    say: {}
-    see: {right: b}
-    after: {light: [worker-2]}
-
-  - id: order
-    retired: true
-    figures: [capacity search]
-    predict:
-      right: b
-      outcomes:
-        a: >-
-          pods("search").filter(p, p.running).size() == 1
-          && !pods("web").exists(p, p.age < seconds("order"))
-        b: '!pods("search").exists(p, p.running)'
-        c: 'pods("search").filter(p, p.running).size() > 1'
-        d: >-
-          pods("search").filter(p, p.running).size() == 1
-          && pods("web").exists(p, p.age < seconds("order"))
-      beliefs: {a: [12], c: [12], d: [13]}
-    do:
-      control: scale search
-      goal: 'deployment("search").replicas == 1'
-      near:
-        too-many: 'deployment("search").replicas > 1'
-      values: {wanted: 'deployment("search").replicas'}
-      solution: [kubectl scale deployment search --replicas=1]
-      also:
-        - ["kubectl patch deployment search -p '{\"spec\":{\"replicas\":1}}'"]
-      half:
-        too-many: [kubectl scale deployment search --replicas=3]
-    run: {for: 8s, speed: 1}
-    see:
-      outcomes:
-        a: 'pods("search").exists(p, p.node == "worker-2")'
-        b: 'pods("search").exists(p, p.node != "") && pods("search").size() > 1'
-        c: 'pods("search").exists(p, p.node == "")'
-    after: {light: [queue]}
-
-  - id: scheduler
-    retired: true
-    figures: [capacity scheduler search]
-    say: {light: [scheduler]}
-
-  - id: told
-    retired: true
-    debrief: [order, fourth]
-    rule: {about: scheduler/say}
-
-  - id: owner
-    retired: true
-    figures: [deployment web stored, workers small web search]
-    say: {light: [deployment/web]}

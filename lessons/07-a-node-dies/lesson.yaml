@@ -9,8 +9,6 @@ links:
   - concepts/architecture/nodes
   - concepts/scheduling-eviction/taint-and-toleration
   - concepts/workloads/pods/pod-lifecycle
-former: [friday, plug, ask, heartbeat, wait, told, again, other, reconnect, hundreds]
-
 controls:
   power:
     kind: power
@@ -54,10 +52,8 @@ steps:
 
   - id: friday
     start: first
-    retired_phases: [say]
     # Cue sheets power off the control plane in this picture.
     figures: [control-plane small, traffic plain, workers]
-    say: {light: [worker-3]}
     recall: {right: a, about: nobody-left-to-decide/fuse/recall}
 
   - id: plug
@@ -92,7 +88,6 @@ steps:
     run: {for: 10s, speed: 1}
 
   - id: ask
-    retired_phases: [see]
     figures: [workers small]
     predict:
       right: a
@@ -103,7 +98,6 @@ steps:
         d: 'pods("pay").size() == 0'
       beliefs: {b: [25], c: [26], d: [14]}
     do: {terminal: kubectl get pods, prints: '^(default +)?(pod/)?pay-.* Running|^Status: +Running'}
-    see: {right: a}
     after: {}
 
   - id: heartbeat
@@ -111,7 +105,6 @@ steps:
     say: {light: [heartbeats]}
 
   - id: wait
-    retired_phases: [see]
     figures: [heartbeats worker-3 pay, traffic plain small, workers small]
     predict:
       right: c
@@ -144,12 +137,9 @@ steps:
       values:
         took: 'seconds("plug")'
         lost: 'failed("pay", "plug")'
-    see: {right: d, replay: given-up}
 
   - id: told
-    retired_phases: [debrief]
     figures: [heartbeats worker-3 pay, workers small]
-    debrief: [plug, ask, wait]
     rule: {about: told/rule}
 
   - id: faster
@@ -198,41 +188,6 @@ steps:
       speed: 4
       hints_done:
         - 'pods("pay").exists(p, p.ready && p.node != pods("pay")[0].node)'
-
-  - id: again
-    retired: true
-    start: first
-    do:
-      control: any
-      # A new pod takes about 30 seconds to get ready and the goal must hold for 20 more, so speed up the wait.
-      speed: 4
-      goal: '!machine("worker-3").on && failed("pay") == 0'
-      holds: 20s
-      retry: 'failed("pay") > 0'
-      near:
-        too-early: >-
-          !machine("worker-3").on && !node("worker-3").cordoned
-          && deployment("pay").replicas > 1 && failed("pay") > 0
-        drained: 'node("worker-3").cordoned && failed("pay") > 0'
-        other-service: 'deployment("cart").replicas > 4 && deployment("pay").replicas == 1'
-        starting: 'machine("worker-3").on && deployment("pay").replicas > 1 && deployment("pay").ready < 2'
-        watched: '!machine("worker-3").on && failed("pay") == 0'
-      values:
-        lost: 'failed("pay")'
-        carts: 'deployment("cart").replicas'
-      solution:
-        - kubectl scale deployment pay --replicas=2
-        - wait 30s
-        - power-off worker-3
-      also:
-        - [kubectl cordon worker-3, kubectl rollout restart deployment pay, wait 2m, power-off worker-3]
-      half:
-        too-early: [kubectl scale deployment pay --replicas=2, wait 10s, power-off worker-3]
-        drained: [kubectl drain worker-3 --ignore-daemonsets --force, power-off worker-3]
-        other-service: [kubectl scale deployment cart --replicas=8, wait 30s, power-off worker-3]
-        starting: [kubectl scale deployment pay --replicas=2, wait 5s]
-        watched: [power-off worker-3]
-    after: {}
 
   - id: other
     optional: true

@@ -8,8 +8,6 @@ links:
   - concepts/workloads/controllers/deployment
   - concepts/architecture/controller
   - concepts/architecture/self-healing
-former: [monday, fewer, number, template, typo, told, status, describe, mend, release, logs, undo, night, morning, declare, elsewhere, record]
-
 controls:
   delete:
     kind: tap
@@ -82,15 +80,11 @@ steps:
     after: {light: [controller]}
 
   - id: monday
-    retired_phases: [say]
     figures: [deployment cart customers]
     recall: {first: true, right: b, about: a-node-dies/ask/predict}
-    say: {light: [deployment/cart]}
 
   - id: template
-    retired_phases: [say, see]
     figures: [deployment cart versions rollout customers]
-    say: {light: [template]}
     predict:
       right: d
       outcomes:
@@ -124,7 +118,6 @@ steps:
       limit: 5m
       speed: 2
       values: {served: 'answered("cart", "template")'}
-    see: {right: b}
     after: {light: [rollout]}
 
   - id: crash
@@ -176,7 +169,6 @@ steps:
     after: {}
 
   - id: undo
-    retired_phases: [after]
     figures: [deployment web replicasets]
     do:
       control: terminal
@@ -204,7 +196,6 @@ steps:
         && deployment("web").available == deployment("web").replicas
       limit: 5m
       speed: 1
-    after: {light: [template]}
 
   - id: write
     figures: [deployment catalog stored, workers small catalog]
@@ -300,7 +291,6 @@ steps:
 
   - id: record
     optional: true
-    # In the former edition, this undoes a power failure.
     start: night
     figures: [deployment cart stored loop, workers small cart]
     explanations: always
@@ -327,168 +317,3 @@ steps:
           light: [controller, deployment/cart]
     after: {light: [controller]}
     simplified: {}
-
-  - id: fewer
-    retired: true
-    figures: [deployment cart loop]
-    predict:
-      right: c
-      outcomes:
-        a: 'pods("cart").size() < 4'
-        b: 'pods("cart").size() == 4 && !pods("cart").exists(p, p.age < 60)'
-        c: 'pods("cart").size() == 4 && pods("cart").exists(p, p.age < 60)'
-      beliefs: {a: [33], b: [27, 41]}
-    do:
-      control: delete-pod cart
-      goal: >-
-        deployment("cart").replicas == 4
-        && pods("cart").exists(p, p.status == "Terminating" || p.age < 60)
-      near:
-        number: 'deployment("cart").replicas != 4'
-        other: 'pods("web").size() != 6 || pods("pay").exists(p, p.age < 60)'
-      solution: [kubectl delete pod -l app=cart --field-selector spec.nodeName=worker-1]
-      also:
-        - [kubectl delete pod -l app=cart]
-      half:
-        number: [kubectl scale deployment cart --replicas=3]
-        other: [kubectl delete pod -l app=pay]
-    run:
-      for: 15s
-      speed: 2
-      values:
-        where: 'pods("cart").filter(p, p.age < 60)[0].node'
-    see: {right: b}
-    after: {light: [controller]}
-
-  - id: typo
-    retired: true
-    figures: [deployment web replicasets customers]
-    say: {light: [replicasets]}
-    predict:
-      right: c
-      outcomes:
-        a: 'failing("web") > 0'
-        b: 'answers("web") && deployment("web").image.endsWith("1.4") && deployment("web").revision > 1'
-        c: 'answers("web") && !deployment("web").image.endsWith("1.4")'
-        d: 'answers("web") && deployment("web").revision == 1'
-      beliefs: {a: [35], b: [35, 9], d: [35]}
-    run:
-      acts: [kubectl set image deployment/web web=shop.lcoal/web:1.5]
-      for: 15m
-      speed: 60
-      values: {served: 'answered("web")'}
-    see: {right: c}
-    after: {}
-
-  - id: told
-    retired: true
-    figures: [deployment web replicasets customers]
-    debrief: [fewer, template, typo]
-    rule: {about: fewer/after}
-
-  - id: status
-    retired: true
-    figures: [deployment web replicasets]
-    say: {}
-    run:
-      for: 1s
-      speed: 4
-      values: {pod: '(pods("web").filter(p, !p.ready) + pods("web"))[0].name'}
-
-  - id: describe
-    retired: true
-    figures: [deployment web replicasets]
-    do:
-      terminal: kubectl describe pod {status.pod} | tail -n 3
-    see: {right: b}
-    after: {}
-
-  - id: mend
-    retired: true
-    figures: [deployment web replicasets]
-    do:
-      control: editor web.yaml
-      line: "image:"
-      # The expected fixes count immediately. Any other image counts once its pods are ready.
-      goal: >-
-        deployment("web").replicas == 6
-        && (deployment("web").image in ["shop.local/web:1.4", "shop.local/web:1.5"]
-        || pods("web").exists(p, p.ready && p.image == deployment("web").image))
-      near:
-        deleted: >-
-          deployment("web").image.startsWith("shop.lcoal/")
-          && pods("web").exists(p, !p.ready && p.age <= seconds())
-        scaled: 'deployment("web").replicas != 6'
-        no-such: >-
-          !deployment("web").image.startsWith("shop.lcoal/")
-          && pods("web").exists(p, p.image == deployment("web").image && p.status in ["ErrImagePull", "ImagePullBackOff"])
-      values:
-        wanted: 'deployment("web").replicas'
-        image: 'deployment("web").image'
-      solution: [kubectl set image deployment/web web=shop.local/web:1.5]
-      also:
-        - [kubectl rollout undo deployment/web]
-      half:
-        deleted: [kubectl delete pod -l app=web --field-selector status.phase=Pending, wait 5s]
-        scaled: [kubectl scale deployment web --replicas=8]
-        no-such: [kubectl set image deployment/web web=shop.local/web:1.7, wait 10s]
-    run:
-      until: 'pods("web").size() == 6 && pods("web").all(p, p.ready && p.image == deployment("web").image)'
-      limit: 5m
-      speed: 3
-    after: {}
-
-  - id: release
-    retired: true
-    figures: [deployment web replicasets customers]
-    say: {light: [template]}
-    run:
-      acts: [kubectl set image deployment/web web=shop.local/v2/web:2.0]
-      until: 'pods("web").filter(p, p.restarts > 1 && p.status == "CrashLoopBackOff").size() == 3'
-      limit: 5m
-      speed: 4
-      values: {pod: '(pods("web").filter(p, !p.ready) + pods("web"))[0].name'}
-    after: {}
-
-  - id: logs
-    retired: true
-    figures: [deployment web replicasets]
-    do:
-      terminal: kubectl logs {release.pod}
-    see: {right: c}
-    after: {}
-
-  - id: declare
-    retired: true
-    figures: [deployment catalog stored loop, workers catalog]
-    explanations: always
-    do:
-      control: editor catalog.yaml
-      line: ___
-      goal: 'deployment("catalog").replicas == 4 && deployment("catalog").image == "shop.local/catalog:1.0"'
-      near:
-        edited: >-
-          deployment("catalog").exists
-          && (deployment("catalog").replicas != 4 || deployment("catalog").image != "shop.local/catalog:1.0")
-      solution: [kubectl apply -f catalog-right.yaml]
-      also:
-        - [kubectl create deployment catalog --image=shop.local/catalog:1.0 --replicas=4]
-      half:
-        edited: [kubectl create deployment catalog --image=shop.local/catalog:1.0]
-    run:
-      until: 'pods("catalog").filter(p, p.ready).size() == 4'
-      limit: 3m
-      speed: 2
-    after: {light: [deployment/catalog, pod/catalog]}
-
-  - id: elsewhere
-    retired: true
-    figures: [deployment catalog stored loop, workers catalog]
-    explanations: always
-    say: {light: [worker-2]}
-    run:
-      acts: [power-off worker-2]
-      until: 'pods("catalog").filter(p, p.ready && p.node != "worker-2").size() == 4'
-      limit: 10m
-      speed: 30
-    after: {light: [controller]}

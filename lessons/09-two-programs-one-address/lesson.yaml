@@ -7,8 +7,6 @@ earned: [pod, worker, deployment]
 links:
   - concepts/workloads/pods
   - concepts/workloads/pods/pod-lifecycle
-former: [raffle, inside, neighbor, by-address, outside, volume, crash, settings, stale, three, winners, told, apart, photo]
-
 controls:
   home:
     kind: drag
@@ -58,23 +56,12 @@ steps:
 
   - id: raffle
     start: first
-    retired_phases: [say]
     figures: [pod raffle]
     recall: {first: true, right: b, about: you-only-say-how-many/crash/predict}
-    say: {light: [container/page, container/tickets]}
 
   - id: inside
-    retired_phases: [predict, see]
     figures: [pod raffle calls]
-    predict:
-      right: b
-      outcomes:
-        a: 'curl("raffle", "http://10.244.11.3:9000/")[0] != ""'
-        b: 'curl("raffle", "http://10.244.11.2:9000/")[0] != ""'
-        c: 'curl("raffle", "http://10.0.0.21:9000/")[0] != ""'
-      beliefs: {a: [39], c: [39]}
     do: {terminal: 'kubectl exec deploy/raffle -c page -- curl localhost:9000'}
-    see: {right: c}
     after: {light: [address]}
 
   - id: by-address
@@ -85,17 +72,14 @@ steps:
     after: {light: [address]}
 
   - id: volume
-    retired_phases: [say]
     start: new
     figures: [pod raffle volumes]
-    say: {light: [volumes]}
     do:
       terminal: 'kubectl exec deploy/raffle -c page -- cat /shared/prize.txt'
       prints: 'wins a bicycle'
     after: {light: [volumes]}
 
   - id: crash
-    retired_phases: [see]
     controls: [crash]
     figures: [pod raffle uptime]
     predict:
@@ -117,7 +101,6 @@ steps:
       half:
         deleted: [kubectl delete pod -l app=raffle]
     run: {for: 10s, speed: 2}
-    see: {right: a}
     after: {light: [address, container/tickets]}
 
   - id: copies
@@ -144,9 +127,7 @@ steps:
     after: {light: [container/tickets]}
 
   - id: told
-    retired_phases: [debrief]
     figures: [pod raffle small]
-    debrief: [inside, crash, three]
     rule: {about: crash/after}
 
   - id: your-turn
@@ -238,59 +219,3 @@ steps:
       speed: 1
     after: {light: [queue]}
     simplified: {}
-
-  - id: neighbor
-    retired: true
-    figures: [pod web raffle calls]
-    predict:
-      right: c
-      outcomes:
-        a: 'curl("web", "http://localhost:9000/")[0].startsWith("raffle-")'
-        b: 'curl("web", "http://localhost:9000/")[0].startsWith("web-")'
-        c: 'curl("web", "http://localhost:9000/")[0] == ""'
-      beliefs: {a: [39], b: [39]}
-    do: {terminal: 'kubectl exec deploy/web -- curl localhost:9000'}
-    after: {light: [pod/web]}
-
-  - id: outside
-    retired: true
-    figures: [pod raffle outside]
-    predict:
-      right: c
-      outcomes:
-        a: 'curl("", "http://10.244.11.2:8080/")[0].startsWith("raffle-")'
-        b: 'curl("", "http://10.244.11.2:8080/")[0].startsWith("web-")'
-        c: 'curl("", "http://10.244.11.2:8080/")[0] == ""'
-      beliefs: {a: [6, 44], b: [44]}
-    do: {terminal: 'curl http://10.244.11.2:8080/'}
-    see: {right: b}
-    after: {light: [pod/raffle]}
-
-  - id: three
-    retired: true
-    figures: [pod raffle small]
-    predict:
-      right: c
-      outcomes:
-        a: 'pods("raffle").filter(p, p.ready).size() == 1'
-        b: 'false'
-        c: 'pods("raffle").filter(p, p.ready).size() == 3'
-      beliefs: {a: [40], b: [40]}
-    run:
-      acts: [kubectl scale deployment raffle --replicas=3]
-      until: 'pods("raffle").filter(p, p.ready).size() == 3'
-      limit: 5m
-      speed: 4
-      values:
-        first: 'pods("raffle")[0].ip'
-        second: 'pods("raffle")[1].ip'
-        third: 'pods("raffle")[2].ip'
-    see: {right: c}
-    after: {light: [container/tickets]}
-
-  - id: winners
-    retired: true
-    figures: [pod raffle small]
-    do:
-      terminal: kubectl exec deploy/raffle -c page -- sh -c 'curl {three.first}:9000; curl {three.second}:9000; curl {three.third}:9000'
-    after: {light: [container/tickets]}

@@ -8,8 +8,6 @@ links:
   - concepts/services-networking/service
   - concepts/overview/working-with-objects/labels
   - concepts/configuration/liveness-readiness-startup-probes
-former: [lost, name, replaced, ready, joined, sick, eight, kept, told, mend, node-port, outage, balancer, external-ip, home]
-
 controls:
   relabel:
     kind: tap
@@ -66,9 +64,7 @@ steps:
     say: {light: [pod/tickets]}
 
   - id: name
-    retired_phases: [say]
     figures: ["service tickets labels ports addresses from=page"]
-    say: {light: [service/tickets]}
     do:
       control: editor tickets.yaml
       goal: 'curl("page", "http://tickets/") != [""]'
@@ -85,7 +81,6 @@ steps:
     after: {light: [service/tickets]}
 
   - id: replaced
-    retired_phases: [see]
     controls: [delete]
     figures: ["service tickets labels ports addresses from=page"]
     predict:
@@ -112,11 +107,9 @@ steps:
       limit: 3m
       speed: 2
       values: {ip: 'pods("tickets")[0].ip'}
-    see: {right: b}
     after: {light: [service/tickets]}
 
   - id: ready
-    retired_phases: [see]
     controls: [replicas]
     figures: ["service pay"]
     predict:
@@ -141,7 +134,6 @@ steps:
       speed: 1
       ways:
         head-start: 'service("pay").endpoints > 1'
-    see: {right: a}
     after: {}
 
   - id: write
@@ -168,10 +160,7 @@ steps:
     after: {light: [service/page]}
 
   - id: told
-    retired_phases: [say, debrief]
     figures: ["service cart labels"]
-    say: {light: [service/cart]}
-    debrief: [replaced, sick, eight, kept]
     rule: {about: ready/after}
 
   - id: your-turn
@@ -182,7 +171,6 @@ steps:
 
   - id: eight
     optional: true
-    retired_phases: [see]
     # The random choices depend on the lab's time. At its first second, they don't look like a rotation.
     start: first
     figures: ["service cart replies from=tickets"]
@@ -205,12 +193,10 @@ steps:
     do:
       terminal: 'kubectl exec deploy/tickets -- curl -s -H "Connection: close" "http://cart/[1-8]"'
       prints: '(cart-.*\n){7}cart-'
-    see: {right: b}
     after: {light: [service/cart]}
 
   - id: kept
     optional: true
-    retired_phases: [see]
     figures: ["service cart replies from=tickets"]
     predict:
       right: c
@@ -222,14 +208,11 @@ steps:
     do:
       terminal: 'kubectl exec deploy/tickets -- curl -s "http://cart/[1-8]"'
       prints: '(cart-.*\n){7}cart-'
-    see: {right: a}
     after: {}
 
   - id: mend
     optional: true
-    retired_phases: [say]
     figures: ["service page labels ports from=web"]
-    say: {light: [pod/page]}
     do:
       control: editor page.yaml
       line: "app:"
@@ -319,40 +302,3 @@ steps:
     do: {terminal: 'curl http://page/', prints: 'Could not resolve host: page\b'}
     after: {light: [browser]}
     simplified: {}
-
-  - id: joined
-    retired: true
-    figures: ["service pay"]
-    run:
-      until: 'service("pay").endpoints >= 2 && pods("pay").all(p, p.ready && p.age >= 30)'
-      limit: 2m
-      speed: 3
-    after: {light: [service/pay]}
-
-  - id: sick
-    retired: true
-    figures: ["service cart labels nodes"]
-    say: {light: [worker-1]}
-    predict:
-      right: b
-      outcomes:
-        a: 'service("cart").endpoints == 5'
-        b: 'pods("sick").exists(p, p.running) && service("cart").endpoints == 4'
-        c: '!pods("sick").exists(p, p.running)'
-      beliefs: {a: [46], c: [46]}
-    do:
-      control: terminal
-      draft: kubectl label pods -l app=cart --field-selector spec.nodeName=worker-1 app=sick --overwrite
-      goal: 'pods("sick").size() == 1'
-      holds: 1s
-      near:
-        many: 'pods("sick").size() > 1'
-      solution:
-        - kubectl label pods -l app=cart --field-selector spec.nodeName=worker-1 app=sick --overwrite
-      also:
-        - [kubectl label pods -l app=cart --field-selector spec.nodeName=worker-4 app=sick --overwrite]
-      half:
-        many: [kubectl label pods -l app=cart app=sick --overwrite]
-    run: {for: 15s, speed: 2}
-    see: {right: b}
-    after: {light: [service/cart]}

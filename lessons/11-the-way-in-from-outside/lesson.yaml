@@ -8,8 +8,6 @@ links:
   - concepts/services-networking/ingress
   - concepts/configuration/secret
   - concepts/services-networking/ingress-controllers
-former: [home, rule, ask, nginx, door, names, told, own, lock, warned, authority, secret, inside]
-
 controls:
   path:
     kind: text
@@ -52,22 +50,11 @@ steps:
 
   - id: home
     start: first
-    retired_phases: [say]
     figures: ["ingress http://shop.local/cart plain web cart pay page"]
     recall: {first: true, right: b, about: one-name-for-many/replaced/predict}
-    say: {light: [ingress]}
 
   - id: rule
-    retired_phases: [predict]
     figures: ["ingress http://shop.local/raffle plain web cart pay page"]
-    predict:
-      right: b
-      outcomes:
-        a: 'curl("", "-H Connection:close http://shop.local/raffle/[1-8]").all(n, n.startsWith("web-"))'
-        b: 'curl("", "-H Connection:close http://shop.local/raffle/[1-8]").all(n, n.startsWith("page-"))'
-        c: >-
-          curl("", "-H Connection:close http://shop.local/raffle/[1-8]").exists(n, n.startsWith("web-"))
-          && curl("", "-H Connection:close http://shop.local/raffle/[1-8]").exists(n, n.startsWith("page-"))
     do:
       control: editor raffle.yaml
       line: "path: "
@@ -167,9 +154,7 @@ steps:
 
   - id: lock
     optional: true
-    retired_phases: [say]
     figures: ["ingress https://raffle.local/ later page"]
-    say: {}
     predict:
       right: b
       outcomes:
@@ -197,12 +182,10 @@ steps:
 
   - id: warned
     optional: true
-    retired_phases: [see]
     figures: ["ingress https://raffle.local/ page"]
     do:
       terminal: 'curl https://raffle.local/'
       prints: 'self-signed certificate'
-    see: {right: a}
     after: {light: [browser]}
 
   - id: authority
@@ -239,72 +222,5 @@ steps:
 
   - id: nginx
     optional: true
-    retired_phases: [say]
     figures: ["ingress nginx"]
-    say: {light: [controller]}
     after: {light: [nginx]}
-
-  - id: ask
-    retired: true
-    figures: ["ingress http://shop.local/sale later plain web cart pay page"]
-    do: {terminal: 'curl http://shop.local/sale'}
-    see: {right: c}
-    after: {light: [service/web]}
-
-  - id: door
-    retired: true
-    figures: ["ingress http://shop.local/ web cart pay page"]
-    say: {light: [controller]}
-    predict:
-      right: c
-      outcomes:
-        a: 'answers("web") && answers("cart")'
-        b: 'answers("web") && curl("", "http://shop.local/raffle") == [""]'
-        c: '!answers("web") && !answers("cart") && ingress("shop").exists'
-      beliefs: {a: [51]}
-    run:
-      acts: [kubectl scale deployment ingress-nginx-controller -n ingress-nginx --replicas=0]
-      for: 20s
-      speed: 2
-    after: {}
-
-  - id: names
-    retired: true
-    start: door
-    figures: ["ingress http://shop.local/cart web cart pay page"]
-    predict:
-      right: b
-      outcomes:
-        a: 'curl("", "http://shop.local/cart")[0].startsWith("cart-")'
-        b: 'curl("", "http://shop.local/cart") == [""] && pods("cart").all(p, p.ready)'
-        c: 'curl("", "http://shop.local/cart")[0].startsWith("web-")'
-      beliefs: {a: [52]}
-    run:
-      acts: [kubectl delete service cart]
-      for: 10s
-      speed: 1
-    after: {light: [service/cart]}
-
-  - id: told
-    retired: true
-    start: door
-    figures: ["ingress http://shop.local/raffle web cart pay page"]
-    debrief: [rule, door, names]
-    rule: {about: told/rule}
-
-  - id: inside
-    retired: true
-    start: door
-    figures: ["ingress http://shop.local/cart cart from=web"]
-    predict:
-      right: a
-      outcomes:
-        a: 'curl("web", "http://cart/")[0].startsWith("cart-")'
-        b: 'curl("web", "http://cart/") == [""]'
-      beliefs: {b: [53]}
-    run:
-      acts: [kubectl scale deployment ingress-nginx-controller -n ingress-nginx --replicas=0]
-      for: 20s
-      speed: 2
-    after: {light: [pod/web]}
-    simplified: {}

@@ -9,8 +9,6 @@ links:
   - concepts/workloads/autoscaling/horizontal-pod-autoscale
   - tasks/run-application/horizontal-pod-autoscale-walkthrough
   - concepts/configuration/manage-resources-containers
-former: [evening, crowd, wish, rush, status, calm, told, bare, mend, memory, metrics, per-pod, count, room, chat, kept]
-
 controls:
   replicas:
     kind: slider
@@ -60,9 +58,7 @@ steps:
 
   - id: evening
     start: first
-    retired_phases: [say]
     recall: {first: true, right: b, about: who-decides-who-works/fit/do}
-    say: {light: [service/web]}
 
   - id: wish
     start: first
@@ -83,7 +79,6 @@ steps:
     after: {light: [formula]}
 
   - id: rush
-    retired_phases: [see]
     predict:
       right: b
       outcomes:
@@ -115,7 +110,6 @@ steps:
       speed: 4
       values:
         count: 'deployment("web").replicas'
-    see: {right: a}
     after: {}
 
   - id: status
@@ -171,8 +165,6 @@ steps:
     after: {}
 
   - id: told
-    retired_phases: [debrief]
-    debrief: [rush, calm]
     rule: {about: rush/after}
 
   - id: your-turn
@@ -337,51 +329,3 @@ steps:
       speed: 6
     after: {}
     simplified: {}
-
-  - id: crowd
-    retired: true
-    do:
-      control: load shop.local/
-      goal: 'pods("web").size() == 4 && pods("web").all(p, p.used > 90)'
-      holds: 1s
-      near:
-        few: 'asked("shop.local/") > 160 && asked("shop.local/") < 290'
-      solution: [load 300/s http://shop.local/]
-      also:
-        - [load 500/s http://shop.local/]
-      half:
-        few: [load 240/s http://shop.local/]
-    after: {}
-
-  - id: calm
-    retired: true
-    predict:
-      right: b
-      outcomes:
-        a: 'seconds() < 60'
-        b: 'seconds() >= 60 && deployment("web").replicas < 8'
-        c: 'deployment("web").replicas >= 8'
-      beliefs: {a: [56]}
-    run:
-      acts: [load 160/s http://shop.local/]
-      until: 'deployment("web").replicas <= 5 && pods("web").size() == deployment("web").replicas'
-      limit: 10m
-      speed: 12
-      stops:
-        - id: idle
-          when: 'autoscaler("web").held && autoscaler("web").needed <= 4'
-          holds: 45s
-      values: {took: 'seconds()'}
-    see: {right: b, replay: idle}
-    after: {}
-
-  - id: metrics
-    retired: true
-    start: first
-    say: {}
-    do:
-      terminal: >-
-        kubectl get --raw
-        /apis/custom.metrics.k8s.io/v1beta1/namespaces/default/services/web/http_requests_per_second
-        | jq '.items[] | {metricName, value}'
-    after: {}

@@ -8,8 +8,6 @@ earned: [manifest, drift, kustomize]
 links:
   - tasks/manage-kubernetes-objects/declarative-config
   - tasks/manage-kubernetes-objects/kustomization
-former: [shop, read, apply, again, edit, update, drift, reapply, keep, remove, overlay, staging]
-
 controls:
   file:
     kind: slider
@@ -48,18 +46,13 @@ steps:
     after: {light: [deployment/web]}
 
   - id: shop
-    retired_phases: [say, after]
     figures: [browser http://shop.local/ compact, workers]
     recall: {first: true, right: c, about: you-only-say-how-many/whack/do}
-    say: {light: [browser]}
     do:
       terminal: kubectl get pods
-    after: {light: [pod/cart, pod/pay, pod/db]}
 
   - id: drift
     controls: [cluster]
-    retired_phases: [say]
-    say: {light: [deployment/web]}
     predict:
       right: c
       outcomes:
@@ -83,8 +76,6 @@ steps:
     after: {light: [deployment/web]}
 
   - id: reapply
-    retired_phases: [say]
-    say: {light: [file]}
     predict:
       right: a
       outcomes:
@@ -104,7 +95,6 @@ steps:
 
   - id: keep
     controls: [apply]
-    retired_phases: [after]
     do:
       control: editor web.yaml
       line: "  replicas:"
@@ -124,12 +114,9 @@ steps:
         not-saved: [kubectl scale deployment web --replicas=4]
         not-applied: ["sed -i 's/replicas: .*/replicas: 4/' web.yaml"]
         other: ["sed -i 's/replicas: .*/replicas: 3/' web.yaml"]
-    after: {light: [file]}
 
   - id: remove
-    retired_phases: [say, debrief]
     figures: [manifest web.yaml, browser http://shop.local/ compact]
-    say: {light: [service/web]}
     predict:
       right: b
       outcomes:
@@ -144,7 +131,6 @@ steps:
       for: 1m
       speed: 12
     after: {light: [service/web]}
-    debrief: [again, drift, reapply, remove]
     rule: {about: drift/after}
 
   - id: your-turn
@@ -173,9 +159,7 @@ steps:
 
   - id: overlay
     optional: true
-    retired_phases: [say]
     figures: [manifest base production staging]
-    say: {light: [base]}
     do:
       control: editor staging/kustomization.yaml
       line: ___
@@ -211,79 +195,3 @@ steps:
         flag: [kubectl apply -f staging/kustomization.yaml]
     after: {light: [staging]}
     simplified: {}
-
-  - id: read
-    retired: true
-    figures: [manifest web.yaml]
-    say: {light: [file]}
-    do:
-      terminal: head -n 5 web.yaml
-    after: {light: [file]}
-
-  - id: apply
-    retired: true
-    figures: [manifest web.yaml, browser http://shop.local/ plain]
-    do:
-      control: terminal
-      draft: kubectl apply -f web.yaml
-      goal: 'deployment("web").exists && service("web").exists && has(object("Deployment", "web").metadata.annotations)'
-      solution: [kubectl apply -f web.yaml]
-      also:
-        - [cat web.yaml | kubectl apply -f -]
-      half:
-        dry-run: [kubectl apply -f web.yaml --dry-run=client]
-    run: {until: 'answers("shop.local/")', limit: 2m, speed: 4}
-    after: {light: [browser]}
-
-  - id: again
-    retired: true
-    figures: [manifest web.yaml, browser http://shop.local/ compact]
-    predict:
-      right: b
-      outcomes:
-        a: 'pods("web").size() > 1'
-        b: 'pods("web").size() == 1 && pods("web")[0].age > seconds("again")'
-        c: 'pods("web").size() == 1 && pods("web")[0].age <= seconds("again")'
-    do:
-      terminal: kubectl apply -f web.yaml
-    run: {for: 10s, speed: 4}
-    after: {light: [deployment/web]}
-
-  - id: edit
-    retired: true
-    say: {light: [file]}
-    do:
-      control: editor web.yaml
-      line: "# Add the number"
-      goal: 'file("web.yaml").matches("(?m)^  replicas: +2 *(#.*)?$")'
-      near:
-        indent: 'file("web.yaml").matches("(?m)^( ?|   +|.*#.*)replicas:")'
-        other: 'file("web.yaml").contains("replica")'
-      solution: ["sed -i 's/# Add the number.*/replicas: 2/' web.yaml"]
-      also:
-        - ["sed -i 's/# Add the number.*/replicas: 2 # for the weekend/' web.yaml"]
-      half:
-        indent: ["sed -i 's/  # Add the number.*/replicas: 2/' web.yaml"]
-        other: ["sed -i 's/# Add the number.*/replica: 2/' web.yaml"]
-    run:
-      acts: [load 40/s http://shop.local/]
-      for: 30s
-      speed: 8
-    after: {light: [deployment/web]}
-
-  - id: update
-    retired: true
-    do:
-      control: terminal
-      speed: 4
-      commands: [kubectl diff -f web.yaml, kubectl apply -f web.yaml]
-      goal: 'deployment("web").replicas == 2 && deployment("web").ready == 2 && answers("shop.local/")'
-      holds: 2s
-      near:
-        other: 'deployment("web").replicas > 2'
-      solution: [kubectl apply -f web.yaml]
-      also:
-        - [kubectl diff -f web.yaml, kubectl apply -f ./web.yaml]
-      half:
-        other: [kubectl scale deployment web --replicas=3]
-    after: {light: [deployment/web]}

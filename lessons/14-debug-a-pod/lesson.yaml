@@ -9,8 +9,6 @@ links:
   - tasks/debug/debug-application/debug-pods
   - concepts/workloads/pods/init-containers
   - concepts/workloads/pods/sidecar-containers
-former: [pending, events, cpu, tag, crash, summary, restarted, previous, init, repair, helper, sidecar]
-
 controls:
   cpu:
     kind: switch
@@ -50,7 +48,6 @@ steps:
     after: {light: [stages]}
 
   - id: pending
-    retired_phases: [after]
     start: first
     figures: [startup pay log, browser http://shop.local/ compact]
     recall: {first: true, right: c, about: two-programs-one-address/crash/predict}
@@ -62,15 +59,10 @@ steps:
         b: 'log("pay") == ""'
         c: 'log("pay").contains("FATAL")'
     do: {terminal: kubectl logs deploy/pay}
-    after: {light: [log]}
 
   - id: events
-    retired_phases: [say, see, after]
     figures: [startup pay events]
-    say: {light: [events]}
     do: {terminal: kubectl describe pod -l app=pay}
-    see: {right: b}
-    after: {light: [events]}
 
   - id: cpu
     figures: [startup pay events, browser http://shop.local/ compact]
@@ -93,10 +85,8 @@ steps:
     after: {light: [pod/pay]}
 
   - id: tag
-    retired_phases: [say]
     figures: [startup pay events, browser http://shop.local/ compact]
     explanations: always
-    say: {light: [events]}
     do:
       control: terminal
       draft: kubectl set image deploy/pay pay=shop.local/v2/pay:___
@@ -115,7 +105,6 @@ steps:
     after: {light: [pod/pay]}
 
   - id: crash
-    retired_phases: [after]
     do:
       control: terminal
       speed: 2
@@ -130,7 +119,6 @@ steps:
       half:
         same: [kubectl delete pod -l app=pay]
         rejected: [kubectl set env deploy/pay PORT]
-    after: {light: [browser]}
 
   - id: summary
     rule: {about: tag/do}

@@ -8,8 +8,6 @@ earned: [configmap, environment-variable, mount, subpath]
 links:
   - concepts/configuration/configmap
   - tutorials/configuration/updating-configuration-via-a-configmap
-former: [create, connect, change, one-pod, restart, mount, files, sub-path, summary, typo, recover]
-
 controls:
   banner:
     kind: choice
@@ -83,10 +81,8 @@ steps:
     after: {light: [pod/web]}
 
   - id: create
-    retired_phases: [say, after]
     start: first
     recall: {first: true, right: b, about: you-only-say-how-many/template/predict}
-    say: {light: [browser]}
     do:
       control: editor new-sale.yaml
       commands: [kubectl create configmap demo --from-literal=A=b --dry-run=client -o yaml]
@@ -101,13 +97,10 @@ steps:
         - ['kubectl create configmap sale --from-literal=BANNER="10% OFF"']
       half:
         edited: [kubectl create configmap sale --from-literal=BANNER=Hello]
-    after: {light: [configmap/sale]}
 
   - id: connect
-    retired_phases: [say, after]
     # The labels on the lines would give away the next prediction.
     explanations: never
-    say: {light: [pod/web]}
     do:
       control: editor web-env.yaml
       former_file: web.yaml
@@ -138,10 +131,8 @@ steps:
       until: 'pods("web").size() == 3 && pods("web").all(p, p.ready && env(p.name, "BANNER") != "")'
       limit: 3m
       speed: 4
-    after: {light: [browser]}
 
   - id: mount
-    retired_phases: [after]
     explanations: never
     say: {light: [pod/web]}
     do:
@@ -177,7 +168,6 @@ steps:
       until: 'pods("web").size() == 3 && pods("web").all(p, p.ready && file(p.name, "/etc/shop/BANNER") != "")'
       limit: 3m
       speed: 4
-    after: {light: [pod/web]}
 
   - id: inside
     explanations: never
@@ -185,8 +175,6 @@ steps:
 
   - id: files
     controls: [discount]
-    retired_phases: [say]
-    say: {light: [pod/web]}
     predict:
       right: d
       outcomes:
@@ -246,7 +234,6 @@ steps:
 
   - id: typo
     optional: true
-    retired_phases: [see]
     start: new
     lab: {scenario: shop-v2, adds: ./lab-typo.yaml, control_plane: 1}
     figures: [config shop PAY_URL web, browser http://shop.local/ compact]
@@ -268,7 +255,6 @@ steps:
           - >-
             kubectl patch configmap shop -p '{"data":{"PAY_URL":"pay"}}'
     run: {for: 2m, speed: 20}
-    see: {right: c}
 
   - id: recover
     optional: true
@@ -286,76 +272,3 @@ steps:
         payments: [kubectl rollout restart deployment pay]
     after: {light: [browser]}
     simplified: {}
-
-  - id: change
-    retired: true
-    say: {light: [configmap/sale]}
-    predict:
-      right: c
-      outcomes:
-        a: 'pods("web").all(p, env(p.name, "BANNER").contains("50") && p.age > seconds("change"))'
-        b: 'pods("web").all(p, env(p.name, "BANNER").contains("50") && p.age <= seconds("change"))'
-        c: 'pods("web").all(p, env(p.name, "BANNER") == "10% OFF")'
-    do:
-      control: editor sale.yaml
-      line: "BANNER:"
-      goal: 'object("ConfigMap", "sale").data.BANNER.contains("50")'
-      near:
-        other: '!object("ConfigMap", "sale").data.BANNER.matches("50|^10% OFF$")'
-      solution:
-        - >-
-          kubectl patch configmap sale -p '{"data":{"BANNER":"50% OFF"}}'
-      also:
-        - [kubectl delete configmap sale, 'kubectl create configmap sale --from-literal=BANNER="50% OFF"']
-      half:
-        other:
-          - >-
-            kubectl patch configmap sale -p '{"data":{"BANNER":"5% OFF"}}'
-    run: {for: 10m, speed: 100}
-    after: {light: [pod/web]}
-
-  - id: one-pod
-    retired: true
-    figures: [config sale BANNER web, browser http://shop.local/]
-    predict:
-      right: a
-      outcomes:
-        a: 'pods("web").filter(p, env(p.name, "BANNER").contains("50")).size() == 1'
-        b: 'pods("web").all(p, env(p.name, "BANNER") == "10% OFF")'
-        c: 'pods("web").all(p, env(p.name, "BANNER").contains("50"))'
-    do:
-      control: delete-pod web
-      goal: 'deployment("web").replicas == 3 && pods("web").filter(p, p.age <= seconds()).size() == 1'
-      holds: 1s
-      near:
-        many: 'pods("web").filter(p, p.age <= seconds()).size() > 1'
-      solution: ["kubectl delete $(kubectl get pods -l app=web -o name | head -n 1)"]
-      also:
-        - ["kubectl delete $(kubectl get pods -l app=web -o name | tail -n 1)"]
-      half:
-        many: [kubectl delete pods -l app=web]
-    run:
-      until: 'pods("web").size() == 3 && pods("web").all(p, p.ready && p.age >= 20)'
-      limit: 3m
-      speed: 2
-    after: {light: [browser]}
-
-  - id: restart
-    retired: true
-    do:
-      control: terminal
-      draft: kubectl rollout restart deployment web
-      speed: 4
-      goal: 'pods("web").size() == 3 && pods("web").all(p, p.ready && env(p.name, "BANNER").contains("50"))'
-      solution: [kubectl rollout restart deployment web]
-      also:
-        - [kubectl delete pods -l app=web]
-      half:
-        wait: [wait 2m]
-    after: {light: [pod/web]}
-
-  - id: summary
-    retired: true
-    figures: [config sale BANNER web-a web-b web-c]
-    debrief: [change, one-pod, files, sub-path]
-    rule: {about: summary/rule}

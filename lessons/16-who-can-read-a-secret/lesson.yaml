@@ -9,8 +9,6 @@ links:
   - concepts/configuration/secret
   - concepts/security/secrets-good-practices
   - tasks/administer-cluster/encrypt-data
-former: [look, decode, denied, write, peek, log, sandbox, create, check, rotate, recover]
-
 controls:
   read:
     kind: button
@@ -58,11 +56,9 @@ steps:
         forbidden: [kubectl get secret db --as mina]
 
   - id: log
-    retired_phases: [after]
     do:
       terminal: kubectl logs peek --as mina
       prints: '^blue-teapot-42'
-    after: {light: [pod/peek]}
 
   - id: lock
     explanations: never
@@ -82,21 +78,16 @@ steps:
     after: {light: [user]}
 
   - id: look
-    retired_phases: [say, after]
     start: first
     figures: [secret db web, browser http://shop.local/orders compact]
     recall: {first: true, right: a, about: change-a-configmap/connect/do}
-    say: {light: [secret/db]}
     do:
       terminal: kubectl get secret db -o yaml
       prints: 'Ymx1ZS10ZWFwb3QtNDI='
       values: {text: 'object("Secret", "db").data.password'}
-    after: {}
 
   - id: decode
-    retired_phases: [say]
     figures: [secret db as=anyone web]
-    say: {light: [secret/db]}
     predict:
       right: c
       # The text is the password in base64 exactly if the pods got that password from it.
@@ -162,106 +153,4 @@ steps:
       speed: 4
       hints_done:
         - 'env("web", "DB_PASSWORD") == "{password}"'
-    simplified: {}
-
-  - id: denied
-    retired: true
-    figures: [secret db as=mina later web]
-    say: {light: [user]}
-    do:
-      terminal: kubectl get secret db --as mina
-    after: {light: [user]}
-
-  - id: write
-    retired: true
-    do:
-      control: editor peek.yaml
-      line: ___
-      goal: 'file("peek.yaml").matches("(?m)^ {14}name: +[\"'']?db[\"'']? *$") && file("peek.yaml").matches("(?m)^ {14}key: password *$")'
-      near:
-        other: '!file("peek.yaml").contains("___")'
-      solution: [sed -i 's/___/db/' peek.yaml]
-      also:
-        - [sed -i 's/___/"db"/' peek.yaml]
-      half:
-        other: [sed -i 's/___/password/' peek.yaml]
-
-  - id: peek
-    retired: true
-    # The mark on the log would give away the answer, which the next step shows.
-    explanations: never
-    say: {light: [user]}
-    predict:
-      right: d
-      decided: log
-      outcomes:
-        a: '!pod("peek").exists'
-        b: 'pod("peek").exists && pod("peek").status != "Completed"'
-        c: 'pod("peek").status == "Completed" && !log("peek").contains(env("web", "DB_PASSWORD"))'
-        d: 'pod("peek").status == "Completed" && log("peek").contains(env("web", "DB_PASSWORD")) && can("mina", "get", "pods/log")'
-    do:
-      control: terminal
-      draft: kubectl apply -f peek.yaml --as mina
-      goal: 'pod("peek").exists'
-      solution: [kubectl apply -f peek.yaml --as mina]
-      also:
-        - [kubectl create -f peek.yaml --as mina]
-      half:
-        stranger: [kubectl apply -f peek.yaml --as jun]
-    run: {until: 'pod("peek").status == "Completed"', limit: 2m, speed: 2}
-
-  - id: check
-    retired: true
-    explanations: never
-    figures: [secret db as=mina web sandbox/peek]
-    do:
-      terminal: kubectl logs peek -n sandbox --as mina
-    after: {light: [pod/peek]}
-    debrief: [decode, peek, sandbox]
-    rule: {about: log/after}
-
-  - id: rotate
-    retired: true
-    figures: [secret db web, browser http://shop.local/orders compact]
-    say: {light: [secret/db]}
-    do:
-      control: editor db.yaml
-      line: ___
-      goal: 'object("Secret", "db").data.password == "Z3JlZW4ta2V0dGxl"'
-      near:
-        other: 'object("Secret", "db").data.password != "Ymx1ZS10ZWFwb3QtNDI="'
-      solution:
-        - >-
-          kubectl patch secret db -p '{"stringData":{"password":"green-kettle"}}'
-      also:
-        - [kubectl delete secret db, kubectl create secret generic db --from-literal=password=green-kettle]
-      half:
-        other:
-          - >-
-            kubectl patch secret db -p '{"stringData":{"password":"kettle"}}'
-    run:
-      acts:
-        - kubectl exec db-0 -- psql -U shop -c "ALTER USER shop PASSWORD 'green-kettle'"
-      for: 2m
-      speed: 20
-    after: {light: [browser]}
-
-  - id: recover
-    retired: true
-    figures: [secret db web, browser http://shop.local/orders compact]
-    do:
-      control: terminal
-      speed: 4
-      commands:
-        - kubectl logs deploy/web --tail=2
-        - kubectl rollout restart deploy/web
-      goal: 'answers("shop.local/orders") && pods("web").all(p, p.ready && env(p.name, "DB_PASSWORD") != "blue-teapot-42")'
-      near:
-        database: 'pods("db").exists(p, p.age <= seconds()) && pods("web").all(p, p.age > seconds())'
-      solution: [kubectl rollout restart deployment web]
-      also:
-        - [kubectl delete pods -l app=web]
-      half:
-        database: [kubectl delete pod db-0]
-    after: {light: [browser]}
     simplified: {}

@@ -8,8 +8,6 @@ earned: [pod, service, deployment, probe, crashloopbackoff]
 links:
   - concepts/configuration/liveness-readiness-startup-probes
   - tasks/configure-pod-container/configure-liveness-readiness-startup-probes
-former: [bug, freeze, readiness, unready, later, both, liveness, restart, slow, events, startup, told, database, fix]
-
 controls:
   freeze:
     kind: tap
@@ -57,14 +55,10 @@ steps:
     after: {light: [service/cart]}
 
   - id: bug
-    retired_phases: [say]
     recall: {first: true, right: b, about: one-name-for-many/ready/after}
-    say: {light: [pod/cart]}
 
   - id: readiness
-    retired_phases: [say]
     explanations: never
-    say: {}
     do:
       control: editor readiness.yaml
       line: periodSeconds
@@ -183,8 +177,6 @@ steps:
     after: {light: [liveness]}
 
   - id: startup
-    retired_phases: [say]
-    say: {}
     do:
       control: editor probes.yaml
       former_file: startup.yaml
@@ -216,8 +208,6 @@ steps:
     after: {light: [startup]}
 
   - id: told
-    retired_phases: [debrief]
-    debrief: [freeze, unready, slow]
     rule: {about: startup/after}
 
   - id: your-turn
@@ -236,9 +226,7 @@ steps:
 
   - id: database
     optional: true
-    retired_phases: [say]
     figures: [probes web db, browser http://shop.local/ compact]
-    say: {light: [liveness, pod/db]}
     predict:
       right: b
       outcomes:
@@ -288,88 +276,3 @@ steps:
       speed: 8
     after: {light: [browser]}
     simplified: {}
-
-  - id: unready
-    retired: true
-    predict:
-      right: a
-      decided: later
-      outcomes:
-        a: 'service("cart").endpoints == 1 && pods("cart").all(p, p.restarts == 0)'
-        b: 'pods("cart").exists(p, p.restarts > 0)'
-        c: 'pods("cart").exists(p, p.age <= seconds())'
-    run:
-      acts: [kubectl exec deploy/cart -- touch /tmp/freeze]
-      until: 'service("cart").endpoints == 1 && answers("cart")'
-      limit: 2m
-      speed: 3
-    after: {light: [readiness]}
-
-  - id: later
-    retired: true
-    run: {for: 5m, speed: 60}
-    after: {light: [pod/cart]}
-
-  - id: both
-    retired: true
-    run:
-      acts: [kubectl exec deploy/cart -- touch /tmp/freeze]
-      until: 'service("cart").endpoints == 0 && !answers("cart")'
-      limit: 2m
-      speed: 4
-    after: {light: [browser]}
-
-  - id: liveness
-    retired: true
-    do:
-      control: editor liveness.yaml
-      line: ___
-      goal: >-
-        object("Deployment", "cart").spec.template.spec.containers.exists(c,
-          has(c.livenessProbe) && has(c.readinessProbe)
-          && c.livenessProbe.httpGet.path in ["/healthz", "healthz", "/ready"] && c.livenessProbe.httpGet.port == 8080)
-      near:
-        path: >-
-          object("Deployment", "cart").spec.template.spec.containers.exists(c, has(c.livenessProbe))
-      solution: [kubectl apply -f liveness-right.yaml]
-      also:
-        - ["sed 's|___|healthz|' liveness.yaml | kubectl apply -f -"]
-      half:
-        path: ["sed 's|___|/health|' liveness.yaml | kubectl apply -f -"]
-    run:
-      until: 'deployment("cart").updated == 2 && pods("cart").size() == 2 && pods("cart").all(p, p.ready && p.age > 65)'
-      limit: 3m
-      speed: 15
-
-  - id: restart
-    retired: true
-    say: {light: [liveness]}
-    run:
-      acts: [kubectl exec deploy/cart -- touch /tmp/freeze]
-      until: 'pods("cart").exists(p, p.restarts > 0) && deployment("cart").ready == 2 && seconds() >= 35'
-      limit: 3m
-      speed: 3
-    see: {right: b}
-    after: {light: [liveness]}
-
-  - id: slow
-    retired: true
-    predict:
-      right: c
-      outcomes:
-        a: 'pods("cart").all(p, p.ready && p.restarts == 0)'
-        b: 'pods("cart").all(p, p.ready && p.restarts > 0)'
-        c: 'pods("cart").all(p, !p.ready && p.restarts > 1)'
-    run:
-      acts:
-        - kubectl patch configmap cart -p '{"data":{"STARTUP_DELAY":"30s"}}'
-        - kubectl delete pods -l app=cart --wait=false
-      until: 'pods("cart").all(p, p.status == "CrashLoopBackOff" && p.restarts >= 3)'
-      limit: 4m
-      speed: 5
-    after: {light: [liveness]}
-
-  - id: events
-    retired: true
-    do: {terminal: 'kubectl events | grep liveness | tail -1'}
-    after: {}

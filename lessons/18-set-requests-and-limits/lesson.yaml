@@ -9,8 +9,6 @@ links:
   - concepts/configuration/manage-resources-containers
   - concepts/workloads/pods/pod-qos
   - concepts/policy/resource-quotas
-former: [request, leak, limit, reason, sale, faster, told, idle, evict, classes, protect, quota, missing]
-
 controls:
   leak:
     kind: switch
@@ -77,11 +75,9 @@ steps:
     after: {}
 
   - id: request
-    retired_phases: [say]
     start: first
     figures: [usage memory cart]
     recall: {first: true, right: c, about: who-decides-who-works/fit/do}
-    say: {light: [request]}
     do: {terminal: kubectl top pods -l app=cart}
     after: {}
 
@@ -156,9 +152,7 @@ steps:
     after: {}
 
   - id: told
-    retired_phases: [debrief]
     figures: [usage cpu cart]
-    debrief: [limit, sale]
     rule: {about: reason/after}
 
   - id: your-turn
@@ -240,89 +234,9 @@ steps:
 
   - id: missing
     optional: true
-    retired_phases: [see]
     figures: [usage cpu quota cart]
     do:
       terminal: kubectl get pods -l app=cart
       prints: '^cart-\S+ +[01]/1 '
-    see: {right: b}
     after: {light: [quota]}
     simplified: {}
-
-  - id: leak
-    retired: true
-    say: {}
-    run:
-      acts: [kubectl set env deployment/cart LEAK_PER_SECOND=4Mi]
-      for: 70s
-      speed: 8
-    after: {light: [request]}
-
-  - id: limit
-    retired: true
-    say: {}
-    predict:
-      right: b
-      outcomes:
-        a: 'pods("cart").all(p, p.restarts == 0 && p.age > 90)'
-        b: 'pods("cart").exists(p, p.lastReason == "OOMKilled")'
-        c: 'pods("cart").exists(p, p.node == "worker-1" && p.lastReason == "")'
-    do:
-      control: terminal
-      draft: kubectl set resources deploy/cart --limits=memory=___
-      commands:
-        - kubectl set resources deploy/cart --limits=memory=256m
-        - kubectl set resources deploy/cart --limits=memory=256Mi
-      # The leak goes on while the learner reads.
-      speed: 0.25
-      goal: >-
-        object("Deployment", "cart").spec.template.spec.containers.exists(c,
-          has(c.resources.limits.memory) && c.resources.limits.memory in ["256Mi", "256M"])
-      near:
-        other: 'object("Deployment", "cart").spec.template.spec.containers.exists(c, has(c.resources.limits.memory))'
-      slips: {unit: '.*memory=[0-9]+ ?(m|mi|MB|mb|MiB)?$'}
-      solution: [kubectl set resources deploy/cart --limits=memory=256Mi]
-      also:
-        - [kubectl set resources deploy/cart --limits=memory=256M]
-      half:
-        other: [kubectl set resources deploy/cart --limits=memory=256Gi]
-        unit: [kubectl set resources deploy/cart --limits=memory=256m]
-    run:
-      until: 'pods("cart").exists(p, p.restarts > 0 && p.status == "OOMKilled")'
-      limit: 4m
-      speed: 8
-    after: {light: [limit]}
-
-  - id: sale
-    retired: true
-    start: first
-    figures: [usage cpu cart]
-    say: {light: [limit]}
-    predict:
-      right: c
-      outcomes:
-        a: 'answers("cart") && pods("cart").all(p, p.used > 110)'
-        b: 'pods("cart").exists(p, p.restarts > 0)'
-        c: 'failing("cart") > 0 && pods("cart").all(p, p.ready && p.restarts == 0)'
-    run:
-      acts: [load 100/s http://shop.local/cart --ramp=30s]
-      for: 60s
-      speed: 8
-    after: {light: [limit]}
-
-  - id: idle
-    retired: true
-    start: first
-    figures: [capacity cart, usage cpu]
-    say: {}
-    predict:
-      right: a
-      outcomes:
-        a: 'pods("cart").exists(p, p.node == "")'
-        b: 'deployment("cart").ready == 5 && pods("report").exists(p, p.running)'
-        c: '!pods("report").exists(p, p.running)'
-    run:
-      acts: [kubectl scale deployment cart --replicas=5]
-      for: 12s
-      speed: 3
-    after: {light: [queue]}

@@ -9,8 +9,6 @@ links:
   - concepts/storage/volumes
   - concepts/storage/persistent-volumes
   - concepts/storage/storage-classes
-former: [order, crash, replace, claim, mount, again, kept, outage, back, cleanup, network, third, moved]
-
 controls:
   kill:
     kind: button
@@ -27,11 +25,8 @@ controls:
 
 steps:
   - id: order
-    retired_phases: [recall, say, after]
     figures: ["volumes db worker-2 | browser http://shop.local/ plain"]
-    recall: {first: true, right: b, about: probe-a-container/revive/do}
-    say: {light: [volumes]}
-    do: &place-order
+    do:
       control: browser
       commands: [curl -d item=mug shop.local/orders]
       goal: 'request("http://shop.local/orders").body.contains("#")'
@@ -40,7 +35,6 @@ steps:
         - ["curl -d 'item=cap&name=Mina' http://shop.local/orders"]
       half:
         only-looks: [curl shop.local/orders]
-    after: {light: [volumes]}
 
   - id: lose
     figures: ["volumes db worker-2 | browser http://shop.local/orders plain"]
@@ -61,7 +55,6 @@ steps:
     recall: {right: b, about: probe-a-container/revive/do}
 
   - id: claim
-    retired_phases: [after]
     figures: [volumes db]
     say: {}
     do:
@@ -76,7 +69,6 @@ steps:
         - [kubectl create -f claim.yaml]
       half:
         changed: [kubectl apply -f claim-nfs.yaml]
-    after: {light: [claims]}
 
   - id: mount
     figures: [volumes db]
@@ -111,7 +103,7 @@ steps:
 
   - id: kept
     controls: [delete]
-    do: &delete-pod
+    do:
       goal: 'pods("db").exists(p, p.status == "Terminating" || p.age < seconds())'
       solution: [kubectl delete pod -l app=db]
       also:
@@ -129,7 +121,7 @@ steps:
         a: 'request("http://shop.local/orders").body.contains("#")'
         b: 'request("http://shop.local/orders").body.contains("No orders")'
         c: 'pods("db").exists(p, p.status == "Pending" && p.node == "")'
-    do: &power-off
+    do:
       goal: '!machine("worker-2").on && machine("worker-1").on'
       near:
         other: '!machine("worker-1").on'
@@ -145,7 +137,6 @@ steps:
     after: {light: [volumes]}
 
   - id: back
-    retired_phases: [debrief]
     controls: [power]
     do:
       goal: 'machine("worker-2").on || machine("worker-2").booting'
@@ -156,7 +147,6 @@ steps:
         another-pod: [kubectl delete pod -l app=db --wait=false]
     run: {until: *back, limit: 6m, speed: 8}
     after: {light: [browser]}
-    debrief: [crash, replace, outage]
     rule: {about: kept/after}
 
   - id: your-turn
@@ -209,95 +199,4 @@ steps:
 
   - id: limits
     optional: true
-    simplified: {}
-
-  - id: crash
-    retired: true
-    figures: &close-up ["volumes db worker-2 | browser http://shop.local/orders plain"]
-    predict:
-      right: a
-      outcomes:
-        a: 'request("http://shop.local/orders").body.contains("#")'
-        b: 'request("http://shop.local/orders").body.contains("No orders")'
-        c: 'request("http://shop.local/orders").code != 200'
-    do:
-      control: kill-container db postgres
-      # At normal speed, the container is back before the learner has seen it stop.
-      speed: 0.4
-      goal: 'pods("db").exists(p, p.restarts > 0)'
-      retry: 'pods("db").all(p, p.age <= seconds())'
-      near:
-        deleted: 'pods("db").all(p, p.age <= seconds())'
-      solution: [kill-container db]
-      also:
-        - [kill-container db postgres]
-      half:
-        deleted: [kubectl delete pod -l app=db]
-    run:
-      until: 'seconds() >= 4 && answers("shop.local/orders")'
-      limit: 2m
-      speed: 2
-    after: {light: [volumes]}
-
-  - id: replace
-    retired: true
-    controls: [delete]
-    figures: *close-up
-    predict:
-      right: c
-      outcomes:
-        a: 'pods("db")[0].node != "worker-2" && request("http://shop.local/orders").body.contains("#")'
-        b: 'pods("db")[0].node == "worker-2" && request("http://shop.local/orders").body.contains("#")'
-        c: 'request("http://shop.local/orders").body.contains("No orders")'
-    do: *delete-pod
-    run:
-      until: *back
-      limit: 2m
-      speed: 1.5
-    after: {light: [browser]}
-
-  - id: network
-    retired: true
-    figures: [volumes db classes]
-    say: {light: [volumes]}
-    do:
-      control: editor claim.yaml
-      line: storageClassName
-      goal: 'object("pvc", "orders").spec.storageClassName == "nfs-csi" && !("ReadWriteOncePod" in object("pvc", "orders").spec.accessModes)'
-      retry: >-
-        objects("pvc").exists(c, c.metadata.name != "orders" || c.spec.storageClassName != "nfs-csi"
-        || "ReadWriteOncePod" in c.spec.accessModes)
-      near:
-        local: 'objects("pvc").exists(c, c.spec.storageClassName == "standard")'
-        one-pod: 'objects("pvc").exists(c, "ReadWriteOncePod" in c.spec.accessModes)'
-        misspelled: 'objects("pvc").exists(c, c.metadata.name != "orders" || c.spec.storageClassName != "nfs-csi")'
-      solution: [kubectl apply -f claim-nfs.yaml]
-      also:
-        - [kubectl create -f claim-nfs.yaml]
-      half:
-        local: [kubectl apply -f claim.yaml]
-        one-pod: ["sed s/Once/OncePod/ claim-nfs.yaml | kubectl apply -f -"]
-        misspelled: ["sed s/standard/nfs/ claim.yaml | kubectl apply -f -"]
-    run:
-      acts: [kubectl apply -f db-right.yaml]
-      until: *back
-      limit: 2m
-      speed: 2
-    after: {light: [file-server]}
-
-  - id: third
-    retired: true
-    figures: *ordering
-    do: *place-order
-
-  - id: moved
-    retired: true
-    controls: [power]
-    do: *power-off
-    run:
-      until: 'pods("db").exists(p, p.node == "worker-1" && p.ready) && answers("shop.local/orders")'
-      limit: 10m
-      speed: 40
-      values: {took: 'seconds()'}
-    after: {light: [volumes]}
     simplified: {}

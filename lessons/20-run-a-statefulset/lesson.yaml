@@ -9,8 +9,6 @@ links:
   - concepts/workloads/controllers/statefulset
   - tasks/run-application/run-replicated-stateful-application
   - tasks/run-application/force-delete-stateful-set-pod
-former: [order, replace, grow, write, mixed, pin, shrink, regrow, update, cleanup]
-
 controls:
   replicas:
     kind: slider
@@ -41,10 +39,8 @@ steps:
 
   - id: order
     start: first
-    retired_phases: [say, after]
     figures: ["statefulset db | browser http://shop.local/ plain"]
     recall: {first: true, right: b, about: keep-data-in-a-volume/kept/do}
-    say: {light: [statefulset/db]}
     do:
       control: browser
       goal: 'request("http://shop.local/orders").body.contains("#")'
@@ -53,7 +49,6 @@ steps:
         - ["curl -d 'item=shirt&name=Mina' http://shop.local/orders"]
       half:
         only-looks: [curl shop.local/orders]
-    after: {light: [volumes]}
 
   - id: replace
     controls: [delete]
@@ -123,7 +118,6 @@ steps:
 
   - id: cleanup
     controls: [replicas, delete]
-    retired_phases: [simplified]
     figures: ["statefulset db | browser http://shop.local/orders compact"]
     do:
       control: terminal
@@ -149,7 +143,6 @@ steps:
         replaced: [kubectl delete pod db-1 db-2, wait 10s]
         claims-left: [kubectl scale statefulset db --replicas=1, wait 10s]
     after: {light: [volumes]}
-    simplified: {}
 
   - id: told
     rule: {about: grow/after}
@@ -208,62 +201,3 @@ steps:
   - id: differences
     optional: true
     simplified: {}
-
-  - id: write
-    retired: true
-    do:
-      control: terminal
-      draft: &insert kubectl exec db-2 -- psql -U shop -c "INSERT INTO orders (item, customer) VALUES ('Cap', 'test')"
-      goal: 'file("db-2", "/var/lib/postgresql/18/docker/base/data.json").contains("\"test\"")'
-      solution: [*insert]
-      also:
-        - ["kubectl exec db-2 -- psql -U shop -c \"INSERT INTO orders (item, customer) VALUES ('Mug', 'test')\""]
-      half:
-        other-pod: ["kubectl exec db-1 -- psql -U shop -c \"INSERT INTO orders (item, customer) VALUES ('Cap', 'test')\""]
-    after: {light: [volumes]}
-
-  - id: mixed
-    retired: true
-    figures: ["statefulset db from=web | browser http://shop.local/orders plain"]
-    say: {light: [deployment/web]}
-    run: {for: 12s, speed: 1}
-    see: {right: c}
-    after: {light: [browser]}
-
-  - id: shrink
-    retired: true
-    predict:
-      right: a
-      decided: regrow
-      outcomes:
-        a: 'file("db-2", "/var/lib/postgresql/18/docker/base/data.json").contains("\"test\"")'
-        b: 'file("db-2", "/var/lib/postgresql/18/docker/base/data.json").contains("\"last_id\":0")'
-        c: 'false'
-    do:
-      control: terminal
-      draft: kubectl scale statefulset db --replicas=___
-      commands: [kubectl scale statefulset db --replicas=1]
-      goal: 'object("statefulset", "db").spec.replicas == 1'
-      near:
-        count: '!(object("statefulset", "db").spec.replicas in [1, 3])'
-      solution: [kubectl scale statefulset db --replicas=1]
-      also:
-        - [kubectl scale statefulset db --replicas=0, wait 20s, kubectl scale statefulset db --replicas=1]
-      half:
-        count: [kubectl scale statefulset db --replicas=2]
-    run:
-      until: 'pods("db").size() == 1 && pod("db-0").ready'
-      limit: 2m
-      speed: 0.7
-    after: {light: [claims]}
-
-  - id: regrow
-    retired: true
-    run:
-      acts: [kubectl scale statefulset db --replicas=3]
-      until: *three
-      limit: 4m
-      speed: 4
-    after: {light: [pod/db-2]}
-    debrief: [replace, grow, shrink]
-    rule: {about: shrink/after}

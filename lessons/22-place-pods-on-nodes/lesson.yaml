@@ -9,8 +9,6 @@ links:
   - concepts/scheduling-eviction/taint-and-toleration
   - concepts/scheduling-eviction/assign-pod-node
   - concepts/workloads/controllers/daemonset
-former: [reserve, taint, evict, tolerate, select, label, told, outage, prefer, back, daemon, everywhere]
-
 controls:
   taint:
     kind: switch
@@ -55,10 +53,8 @@ steps:
     after: {light: [taint]}
 
   - id: reserve
-    retired_phases: [say]
     figures: [placement]
     recall: {first: true, right: c, about: who-decides-who-works/cluster/say}
-    say: {light: [worker-3, pod/pay]}
 
   - id: admit
     say: {light: [taint]}
@@ -144,8 +140,6 @@ steps:
     after: {light: [label, taint]}
 
   - id: told
-    retired_phases: [debrief]
-    debrief: [taint, tolerate, select]
     rule: {about: told/rule}
 
   - id: your-turn
@@ -278,127 +272,3 @@ steps:
       speed: 8
     after: {light: [worker-4]}
     simplified: {}
-
-  - id: taint
-    retired: true
-    figures: [placement, traffic small web cart]
-    say: {light: [worker-3]}
-    predict:
-      right: c
-      outcomes:
-        a: 'node("worker-3").pods == 0 && pods("cart").all(p, p.age > 500)'
-        b: 'node("worker-3").pods == 0 && pods("cart").all(p, p.age <= 500)'
-        c: 'node("worker-3").pods == 3 && answers("cart")'
-        d: 'node("worker-3").pods == 3 && !answers("cart")'
-    do:
-      control: terminal
-      draft: kubectl taint node worker-3 dedicated=pay:NoSchedule
-      goal: 'object("Node", "worker-3").spec.taints.map(t, t.effect) == ["NoSchedule"]'
-      retry: &evicting 'object("Node", "worker-3").spec.taints.exists(t, t.effect != "NoSchedule")'
-      near:
-        effect: *evicting
-      solution: ["kubectl taint node worker-3 dedicated=pay:NoSchedule"]
-      also:
-        - ["kubectl taint nodes -l kubernetes.io/hostname=worker-3 dedicated=pay:NoSchedule"]
-      half:
-        effect: ["kubectl taint node worker-3 dedicated=pay:NoExecute"]
-    run:
-      acts: [kubectl scale deployment web --replicas=5]
-      for: 10m
-      speed: 100
-    after: {light: [taint]}
-
-  - id: evict
-    retired: true
-    start: first
-    figures: [placement, browser http://shop.local/ compact]
-    do:
-      control: terminal
-      commands:
-        - kubectl taint node worker-3 dedicated=pay:PreferNoSchedule
-        - kubectl taint node worker-3 dedicated=pay:NoExecute
-      goal: >-
-        object("Node", "worker-3").spec.taints.exists(t, t.effect == "NoExecute")
-        && object("Node", "worker-3").spec.taints.all(t, t.key == "dedicated" && t.value == "pay")
-      retry: &other-taint >-
-        objects("Node", "!node-role.kubernetes.io/control-plane").exists(n, has(n.spec.taints) && n.spec.taints.exists(t,
-        n.metadata.name != "worker-3" || t.key != "dedicated" || !has(t.value) || t.value != "pay"))
-      near:
-        other: *other-taint
-        weak: 'object("Node", "worker-3").spec.taints.all(t, t.effect != "NoExecute")'
-      solution: ["kubectl taint node worker-3 dedicated=pay:NoExecute"]
-      also:
-        - ["kubectl taint node worker-3 dedicated=pay:NoSchedule", "kubectl taint node worker-3 dedicated=pay:NoExecute"]
-      half:
-        other: ["kubectl taint node worker-2 dedicated=pay:NoExecute"]
-        weak: ["kubectl taint node worker-3 dedicated=pay:PreferNoSchedule"]
-    run:
-      # Removes any weaker taint that the learner tried first.
-      acts:
-        - >-
-          kubectl patch node worker-3 -p '{"spec":{"taints":[{"key":"dedicated","value":"pay","effect":"NoExecute"}]}}'
-      until: 'seconds() > 3 && pods("cart").all(p, p.ready) && pods("web").all(p, p.ready) && answers("shop.local/")'
-      limit: 2m
-      speed: 1
-      stops:
-        - id: cleared
-          when: 'node("worker-3").pods == 0 && failing("shop.local/") > 0'
-          holds: 1s
-          light: [pod/cart, browser]
-    after: {light: [worker-3]}
-
-  - id: tolerate
-    retired: true
-    say: {light: [taint]}
-    predict:
-      right: c
-      outcomes:
-        a: 'pods("pay").all(p, p.node == "worker-3")'
-        b: 'pods("pay").all(p, p.node != "worker-3")'
-        c: 'pods("pay").exists(p, p.node == "worker-3") && pods("pay").exists(p, p.node != "worker-3")'
-    do:
-      control: editor toleration.yaml
-      line: ___
-      goal: >-
-        object("Deployment", "pay").spec.template.spec.tolerations.exists(t,
-        (!has(t.key) || t.key == "dedicated") && (has(t.value) ? t.value == "pay" : t.operator == "Exists")
-        && (!has(t.effect) || t.effect == "NoExecute"))
-      near:
-        mismatch: 'object("Deployment", "pay").spec.template.spec.tolerations.size() > 0'
-      solution: [kubectl apply -f toleration-right.yaml]
-      also:
-        - ["kubectl patch deployment pay -p '{\"spec\":{\"replicas\":3,\"template\":{\"spec\":{\"tolerations\":[{\"operator\":\"Exists\"}]}}}}'"]
-      half:
-        mismatch: ["kubectl patch deployment pay -p '{\"spec\":{\"template\":{\"spec\":{\"tolerations\":[{\"key\":\"dedicated\",\"value\":\"web\"}]}}}}'"]
-    run:
-      until: >-
-        seconds() > 3 && deployment("pay").updated == pods("pay").size() && pods("pay").all(p, p.ready) && answers("shop.local/")
-      limit: 2m
-      speed: 4
-    after: {light: [rules, taint]}
-
-  - id: daemon
-    retired: true
-    start: told
-    figures: [placement logs]
-    say: {light: [rules]}
-    predict:
-      right: b
-      outcomes:
-        a: 'pods("logs").size() == 1'
-        b: 'pods("logs").size() == 2'
-        c: 'pods("logs").size() == 3'
-    do:
-      control: editor logs.yaml
-      line: kind
-      goal: 'object("DaemonSet", "logs").exists'
-      solution: [kubectl apply -f logs.yaml]
-      also:
-        - [kubectl create -f logs.yaml]
-      half:
-        dry-run: [kubectl apply -f logs.yaml --dry-run=server]
-    run:
-      until: 'pods("logs").size() > 0 && pods("logs").all(p, p.ready)'
-      limit: 2m
-      speed: 3
-    after: {light: [taint]}

@@ -9,8 +9,6 @@ links:
   - tasks/administer-cluster/safely-drain-node
   - concepts/workloads/pods/disruptions
   - tasks/run-application/configure-pdb
-former: [update, cordon, drain, uncordon, budget, blocked, spare, told, delete, pair, last]
-
 controls:
   cordon:
     kind: switch
@@ -58,7 +56,6 @@ steps:
 
   - id: uncordon
     figures: [drain, browser http://shop.local/ compact]
-    retired_phases: [after]
     controls: [cordon]
     predict:
       right: c
@@ -74,7 +71,6 @@ steps:
       half:
         other: [kubectl uncordon worker-2]
     run: {for: 5m, speed: 60}
-    after: {light: [worker-3]}
 
   - id: protect
     start: first
@@ -151,9 +147,7 @@ steps:
     after: {light: [budget]}
 
   - id: told
-    retired_phases: [debrief]
     figures: [drain pay]
-    debrief: [drain, uncordon, blocked]
     rule: {about: told/rule}
 
   - id: delete
@@ -195,7 +189,7 @@ steps:
         objects("pdb").size() == 1 && objects("pdb")[0].spec.selector.matchLabels == {"app": "cart"}
         && objects("pdb")[0].status.disruptionsAllowed == 1
       near:
-        twice: &twice 'objects("pdb").size() > 1'
+        twice: 'objects("pdb").size() > 1'
         other: 'objects("pdb").exists(b, !has(b.spec.selector.matchLabels) || b.spec.selector.matchLabels != {"app": "cart"})'
         none: 'objects("pdb").exists(b, b.status.desiredHealthy > 1)'
         both: 'objects("pdb").exists(b, b.status.disruptionsAllowed > 1)'
@@ -203,14 +197,13 @@ steps:
       also:
         - [kubectl create pdb cart-pdb --selector=app=cart --min-available=50%]
       half:
-        twice: &two-budgets [kubectl create pdb a --selector=app=db --min-available=1, kubectl create pdb b --selector=app=db --min-available=1]
+        twice: [kubectl create pdb a --selector=app=db --min-available=1, kubectl create pdb b --selector=app=db --min-available=1]
         other: [kubectl create pdb cart --selector=app=web --max-unavailable=1]
         none: [kubectl create pdb cart --selector=app=cart --max-unavailable=0]
         both: [kubectl create pdb cart --selector=app=cart --max-unavailable=2]
 
   - id: last
     optional: true
-    retired_phases: [see]
     figures: [drain cart, browser http://shop.local/ compact]
     explanations: always
     do:
@@ -233,89 +226,5 @@ steps:
       until: 'deployment("cart").ready == deployment("cart").replicas && seconds() > 2'
       limit: 2m
       speed: 2
-    see: {right: c}
     after: {light: [budget, pod/cart]}
     simplified: {}
-
-  - id: update
-    retired: true
-    figures: [workers]
-    recall: {first: true, right: a, about: place-pods-on-nodes/daemon/after}
-    say: {light: [worker-3]}
-
-  - id: cordon
-    retired: true
-    figures: [workers]
-    do:
-      control: terminal
-      draft: kubectl cordon worker-3
-      goal: 'node("worker-3").cordoned'
-      solution: [kubectl cordon worker-3]
-      also:
-        - ["kubectl patch node worker-3 -p '{\"spec\":{\"unschedulable\":true}}'"]
-      half:
-        other: [kubectl cordon worker-2]
-    run:
-      acts: [kubectl scale deployment web --replicas=4]
-      for: 1m
-      speed: 15
-    see: {right: b}
-    after: {light: [worker-3]}
-
-  - id: drain
-    retired: true
-    figures: [drain, browser http://shop.local/ compact]
-    say: {light: [worker-3]}
-    predict:
-      right: c
-      stop: down
-      outcomes:
-        a: 'failed("shop.local/", "drain") == 0 && pods("pay").all(p, p.age > seconds("drain"))'
-        b: 'failed("shop.local/", "drain") == 0 && pods("pay").exists(p, p.age <= seconds("drain"))'
-        c: 'failed("shop.local/", "drain") > 0'
-    do:
-      control: terminal
-      draft: kubectl drain worker-3 --ignore-daemonsets
-      goal: '(pods("pay") + pods("web")).all(p, p.node != "worker-3" || p.status == "Terminating")'
-      solution: [kubectl drain worker-3 --ignore-daemonsets]
-      also:
-        - [kubectl drain --ignore-daemonsets=true --delete-emptydir-data worker-3]
-      half:
-        refused: [kubectl drain worker-3]
-    run:
-      until: 'node("worker-3").pods == 1 && answers("shop.local/") && deployment("web").ready == deployment("web").replicas'
-      limit: 2m
-      speed: 2
-      stops:
-        - id: down
-          when: 'node("worker-3").pods == 1'
-          holds: 1s
-          light: [pod/pay, browser]
-      values: {lost: 'failed("shop.local/", "drain")'}
-    after: {light: [worker-3]}
-
-  - id: budget
-    retired: true
-    start: first
-    figures: [drain pay]
-    explanations: never
-    say: {light: [budget, pod/pay]}
-    do:
-      control: editor pay-budget.yaml
-      line: ___
-      goal: >-
-        objects("pdb").size() == 1 && objects("pdb")[0].spec.selector.matchLabels == {"app": "pay"}
-        && objects("pdb")[0].status.desiredHealthy == 1
-      near:
-        twice: *twice
-        other: 'objects("pdb").exists(b, !has(b.spec.selector.matchLabels) || b.spec.selector.matchLabels != {"app": "pay"})'
-        none: 'objects("pdb").exists(b, b.status.disruptionsAllowed > 0)'
-        many: 'objects("pdb").exists(b, b.status.desiredHealthy > 1)'
-      solution: [kubectl apply -f pay-budget-right.yaml]
-      also:
-        - [kubectl create pdb pay-pdb --selector=app=pay --min-available=1]
-      half:
-        twice: *two-budgets
-        other: [kubectl create pdb pay --selector=app=pya --min-available=1]
-        none: [kubectl create pdb pay --selector=app=pay --min-available=0]
-        many: [kubectl create pdb pay --selector=app=pay --min-available=2]

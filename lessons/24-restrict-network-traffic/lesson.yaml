@@ -7,8 +7,6 @@ earned: [pod, service, deployment, ingress, namespace, dns, networkpolicy, ingre
 links:
   - concepts/overview/working-with-objects/namespaces
   - concepts/services-networking/network-policies
-former: [namespaces, short-name, full-name, close, allow, impostor, egress, by-address, dns, told, storefront]
-
 controls:
   allow:
     kind: switch
@@ -40,18 +38,13 @@ steps:
     after: {light: [policies]}
 
   - id: namespaces
-    retired_phases: [say, after]
     start: first
     figures: [policies web from=test/tester]
     recall: {first: true, right: b, about: one-name-for-many/replaced/predict}
-    say: {light: [namespace/default, namespace/test]}
     do: {terminal: kubectl get pods -n test, prints: '^(test +)?tester +1/1|^pod/tester$'}
-    after: {light: [pod/tester]}
 
   - id: close
-    retired_phases: [say, after]
     figures: ["policies web from=test/tester to=pay | browser http://shop.local/ plain"]
-    say: {light: [pod/pay]}
     predict:
       right: b
       outcomes:
@@ -70,7 +63,6 @@ steps:
         - [kubectl create -f close-pay.yaml]
       half:
         changed: ["sed 's/app: pay/app: payments/' close-pay.yaml | kubectl apply -f -"]
-    after: {light: [pod/pay]}
 
   - id: let-in
     figures: ["policies web from=test/tester to=pay | browser http://shop.local/ plain"]
@@ -173,9 +165,7 @@ steps:
     after: {light: [dns]}
 
   - id: told
-    retired_phases: [debrief]
     figures: [policies web dns from=test/tester to=pay]
-    debrief: [full-name, close, allow, egress]
     rule: {about: told/rule}
 
   - id: your-turn
@@ -193,123 +183,4 @@ steps:
       terminal: kubectl exec -n test tester -- curl -sS http://pay.default
       prints: '^pay 2\.0'
     after: {}
-    simplified: {}
-
-  - id: short-name
-    retired: true
-    figures: [policies web from=test/tester]
-    do: {terminal: 'kubectl exec -n test tester -- curl -sS http://pay'}
-    see: {right: a}
-    after: {light: [namespace/test]}
-
-  - id: full-name
-    retired: true
-    figures: [policies web from=test/tester to=pay later]
-    predict:
-      right: c
-      outcomes:
-        a: 'request("http://pay.default", "test/tester").code == 0'
-        b: 'request("http://pay.default", "test/tester").code == 403'
-        c: 'request("http://pay.default", "test/tester").code == 200'
-    do: {terminal: 'kubectl exec -n test tester -- curl -sS http://pay.default'}
-    after: {light: [pod/pay]}
-
-  - id: allow
-    retired: true
-    figures: ["policies web from=test/tester to=pay | browser http://shop.local/ plain"]
-    predict:
-      right: a
-      outcomes:
-        a: 'answers("web")'
-        b: '!answers("web") && object("NetworkPolicy", "web-to-pay").exists'
-        c: '!answers("web") && !object("NetworkPolicy", "web-to-pay").exists'
-    do:
-      control: editor web-to-pay.yaml
-      line: ___
-      goal: 'answers("web") && request("http://pay.default", "test/tester").code == 0'
-      holds: 2s
-      near:
-        label: 'object("NetworkPolicy", "web-to-pay").exists && failing("web") > 0'
-        open: 'answers("web") && request("http://pay.default", "test/tester").code == 200'
-      solution: [kubectl apply -f web-to-pay-right.yaml]
-      also:
-        - ["kubectl patch networkpolicy close-pay --type=merge -p '{\"spec\":{\"ingress\":[{\"from\":[{\"podSelector\":{\"matchLabels\":{\"app\":\"web\"}}}]}]}}'"]
-      half:
-        label: ["sed s/___/pay/ web-to-pay.yaml | kubectl apply -f -"]
-        open: [kubectl delete networkpolicy close-pay]
-    after: {light: [policies]}
-
-  - id: impostor
-    retired: true
-    figures: [policies web from=test/tester to=pay]
-    do:
-      control: terminal
-      draft: kubectl label pod tester app=web --overwrite -n ___
-      commands:
-        - kubectl label pod tester app=web --overwrite -n default
-        - kubectl label pod tester app=web --overwrite -n test
-      goal: 'object("Pod", "test/tester").metadata.labels.app == "web"'
-      holds: 2s
-      slips:
-        missing: 'kubectl label .*'
-      solution: [kubectl label pod tester app=web --overwrite -n test]
-      also:
-        - ["kubectl patch pod tester -n test -p '{\"metadata\":{\"labels\":{\"app\":\"web\"}}}'"]
-      half:
-        missing: [kubectl label pod tester app=web --overwrite -n default]
-    after: {light: [pod/tester]}
-
-  - id: egress
-    retired: true
-    figures: ["policies web dns later | browser http://shop.local/ plain"]
-    say: {light: [pod/web]}
-    predict:
-      right: c
-      outcomes:
-        a: 'answers("web")'
-        b: '!answers("web") && request("http://" + object("Service", "pay").spec.clusterIP, "web").code == 0'
-        c: '!answers("web") && request("http://" + object("Service", "pay").spec.clusterIP, "web").code == 200'
-    do:
-      control: editor web-out.yaml
-      line: "egress:"
-      goal: >-
-        object("NetworkPolicy", "web-out").exists && failing("web") > 0
-        && request("http://" + object("Service", "pay").spec.clusterIP, "web").code == 200
-      holds: 2s
-      near:
-        changed: >-
-          object("NetworkPolicy", "web-out").exists
-          && (answers("web") || request("http://" + object("Service", "pay").spec.clusterIP, "web").code == 0)
-      values: {ip: 'object("Service", "pay").spec.clusterIP'}
-      solution: [kubectl apply -f web-out.yaml]
-      also:
-        - [kubectl create -f web-out.yaml]
-      half:
-        changed: ["sed 's/app: pay/app: payments/' web-out.yaml | kubectl apply -f -"]
-    after: {light: [dns]}
-
-  - id: by-address
-    retired: true
-    figures: [policies web dns]
-    do: {terminal: 'kubectl exec deploy/web -- curl -sS http://{egress.ip}'}
-    after: {light: [pod/pay]}
-
-  - id: storefront
-    retired: true
-    figures: ["policies web from=test/tester to=web | browser http://shop.local/ plain"]
-    do:
-      control: editor web-in.yaml
-      line: "kubernetes.io/metadata.name"
-      goal: 'answers("web") && request("http://web.default", "test/tester").code == 0'
-      holds: 3s
-      near:
-        customers: 'object("NetworkPolicy", "web-in").exists && failing("web") > 0'
-        open: 'object("NetworkPolicy", "web-in").exists && answers("web") && request("http://web.default", "test/tester").code == 200'
-      solution: [kubectl apply -f web-in-right.yaml]
-      also:
-        - ["sed 's/name: default/name: edge/; s/kubernetes.io.metadata.name/role/' web-in.yaml | kubectl apply -f -", kubectl label namespace ingress-nginx role=edge]
-      half:
-        customers: [kubectl apply -f web-in.yaml]
-        open: ["sed 's/kubernetes.io.metadata.name: default/{}/' web-in.yaml | kubectl apply -f -"]
-    after: {light: [ingress]}
     simplified: {}

@@ -9,8 +9,6 @@ links:
   - reference/access-authn-authz/rbac
   - concepts/security/rbac-good-practices
   - concepts/security/service-accounts
-former: [new-user, role, bind, cluster-role, everywhere, protect, summary, revoke, check, account, release]
-
 controls:
   verbs:
     kind: choice
@@ -84,7 +82,6 @@ steps:
         incomplete: [kubectl apply -f role.yaml]
 
   - id: bind
-    retired_phases: [after]
     do:
       control: terminal
       holds: 1s
@@ -99,10 +96,8 @@ steps:
       half:
         mistyped: [kubectl create rolebinding jun-read --role=pod-reader --user=Jun]
         too-much: [kubectl create clusterrolebinding jun-read --clusterrole=view --user=jun]
-    after: {light: [bindings]}
 
   - id: cluster-role
-    retired_phases: [after]
     say: {light: [namespace/test]}
     predict:
       right: b
@@ -121,7 +116,6 @@ steps:
         - [kubectl -n test create rolebinding editors --user jun --clusterrole edit]
       half:
         live-shop: [kubectl create rolebinding jun-edit --clusterrole=edit --user=jun]
-    after: {light: [namespace/test]}
 
   - id: accident
     start: first
@@ -175,7 +169,6 @@ steps:
 
   - id: account
     figures: ["permissions default:deployer default test later"]
-    retired_phases: [after]
     say: {light: [subject]}
     predict:
       right: b
@@ -186,7 +179,6 @@ steps:
           can("system:serviceaccount:default:deployer", "patch", "deployments")
           && !can("system:serviceaccount:default:deployer", "patch", "deployments", "test")
     do: {terminal: "kubectl auth can-i patch deployments --as system:serviceaccount:default:deployer"}
-    after: {light: [bindings]}
 
   - id: in-short
     rule: {about: accident/after}
@@ -205,119 +197,4 @@ steps:
       terminal: kubectl auth can-i --list --as jun
       prints: '^secrets .*\[.*get'
     after: {}
-    simplified: {}
-
-  - id: new-user
-    retired: true
-    figures: [permissions jun default test later]
-    recall: {first: true, right: b, about: restrict-network-traffic/namespaces/say}
-    say: {light: [subject]}
-    predict:
-      right: c
-      outcomes:
-        a: 'can("jun", "delete", "pods")'
-        b: 'can("jun", "list", "pods") && !can("jun", "delete", "pods")'
-        c: '!can("jun", "list", "pods")'
-    do: {terminal: kubectl get pods --as jun}
-    after: {light: [namespace/default]}
-
-  - id: role
-    retired: true
-    say: {light: [namespace/default]}
-    do:
-      control: editor role.yaml
-      line: "verbs:"
-      goal: >-
-        object("Role", "pod-reader").rules.exists(r, "pods" in r.resources && "list" in r.verbs && "" in r.apiGroups)
-      near:
-        edited: >-
-          objects("Role").size() > 0 && !objects("Role").exists(o, o.metadata.name == "pod-reader" && has(o.rules)
-          && o.rules.exists(r, "pods" in r.resources && "list" in r.verbs && "" in r.apiGroups))
-      solution: [kubectl apply -f role.yaml]
-      also:
-        - ["kubectl create role pod-reader --verb=get,list --resource=pods"]
-      half:
-        edited: [kubectl create role pod-reader --verb=get --resource=pods]
-    after: {light: [roles]}
-
-  - id: everywhere
-    retired: true
-    say: {}
-    run:
-      acts:
-        - kubectl delete rolebindings --all
-        - kubectl delete rolebindings --all -n test
-        - kubectl create clusterrolebinding jun-all --clusterrole=edit --user=jun
-      for: 2s
-    after: {light: [namespace/default]}
-
-  - id: protect
-    retired: true
-    figures: [permissions jun default test, browser http://shop.local/ compact]
-    say: {light: [namespace/default]}
-    predict:
-      right: a
-      outcomes:
-        a: '!deployment("pay").exists'
-        b: 'deployment("pay").exists && can("jun", "list", "pods")'
-        c: 'deployment("pay").exists && !can("jun", "list", "pods")'
-    do:
-      control: terminal
-      draft: kubectl create rolebinding jun-view --clusterrole=view --user=jun
-      goal: >-
-        objects("RoleBinding").exists(b, b.roleRef.name == "view" && has(b.subjects) && b.subjects.exists(s, s.name == "jun"))
-        && can("jun", "delete", "deployments")
-      retry: '!can("jun", "delete", "deployments")'
-      near:
-        removed: '!can("jun", "delete", "deployments")'
-      solution: [kubectl create rolebinding jun-view --clusterrole=view --user=jun]
-      also:
-        - [kubectl -n default create rolebinding viewers --user jun --clusterrole view]
-      half:
-        removed: [kubectl delete clusterrolebinding jun-all]
-    run:
-      acts: [kubectl delete deployment pay --as jun]
-      for: 10s
-      speed: 2
-    after: {light: [namespace/default]}
-
-  - id: summary
-    retired: true
-    debrief: [new-user, cluster-role, protect]
-    rule: {about: summary/rule}
-
-  - id: check
-    retired: true
-    do: {terminal: kubectl auth can-i delete deployments --as jun}
-    after: {light: [namespace/default]}
-
-  - id: release
-    retired: true
-    figures: ["permissions default:deployer default test", browser http://shop.local/ compact]
-    do:
-      control: editor deployer.yaml
-      line: ___
-      goal: >-
-        can("system:serviceaccount:default:deployer", "patch", "deployments")
-        && can("system:serviceaccount:default:deployer", "get", "deployments")
-        && !can("system:serviceaccount:default:deployer", "delete", "deployments")
-      near:
-        too-much: 'can("system:serviceaccount:default:deployer", "delete", "deployments")'
-        too-little: >-
-          object("Role", "release").exists && !can("system:serviceaccount:default:deployer", "delete", "deployments")
-          && !(can("system:serviceaccount:default:deployer", "patch", "deployments")
-          && can("system:serviceaccount:default:deployer", "get", "deployments"))
-      solution: [kubectl apply -f deployer-right.yaml]
-      also:
-        - - kubectl create role release --verb=get,list,patch --resource=deployments
-          - kubectl create rolebinding deployer --role=release --serviceaccount=default:deployer
-      half:
-        too-much: ["kubectl create rolebinding deployer --clusterrole=edit --serviceaccount=default:deployer"]
-        too-little: [kubectl apply -f deployer.yaml]
-    run:
-      acts: ["kubectl set image deploy/web web=shop.local/v2/web:2.1 --as system:serviceaccount:default:deployer"]
-      until: 'pods("web").size() > 0 && pods("web").all(p, p.ready && p.image.endsWith(":2.1"))'
-      limit: 3m
-      speed: 8
-    after: {light: [browser]}
     simplified: {}

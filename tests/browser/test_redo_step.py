@@ -36,7 +36,7 @@ def test_a_student_redoes_a_graded_step_on_a_phone(visit: Visit) -> None:
     update_latest(student.site, "courses_assignment", "challenges = '[]'")
     update_latest(student.site, "courses_lessonrecord", "is_finished = 1")
     update_latest(
-        student.site, "lessons_run", "is_former = 1, step = '', phase = '', done_at = changed_at"
+        student.site, "lessons_run", "edition = 0, step = '', phase = '', done_at = changed_at"
     )
     page.reload()
 

@@ -14,7 +14,6 @@ from django.utils import translation
 import clusterlab.clock
 from clusterlab.classroom import limits as class_limits
 from clusterlab.classroom.library import check_jobs
-from clusterlab.content.lessons import registry as lesson_registry
 from clusterlab.runtime import keys, limits
 from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.migrated_database import FILE_NAME, copy_migrated_database
@@ -80,18 +79,6 @@ async def background_tasks() -> AsyncIterator[None]:
 def clean_up_async_tests(request: pytest.FixtureRequest) -> None:
     if inspect.iscoroutinefunction(request.function):
         request.getfixturevalue("background_tasks")
-
-
-@pytest.fixture
-def former_lessons(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Serve the lessons' former editions. Their steps never change, which suits tests of the machinery around them."""
-    load = lesson_registry._load
-    monkeypatch.setattr(
-        lesson_registry,
-        "_load",
-        lambda folder: getattr(load(folder), "former", None) or load(folder),
-    )
-    monkeypatch.setattr(lesson_registry, "_known", lesson_registry.ScanResult())
 
 
 @pytest.fixture

@@ -3,11 +3,14 @@
 import json
 import re
 from typing import Any
+from unittest import mock
 
 from django.test import Client
 
 from clusterlab import clock
+from clusterlab.content.lessons.registry import all_lessons, find_edition
 from clusterlab.lessons.models import Run
+from clusterlab.lessons.pages import home
 from clusterlab.lessons.runs import jobs
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.messaging.mailbox import Message, post
@@ -31,6 +34,25 @@ class Learner:
         """Press the button of the lesson's cover."""
         self.client.post(f"{self.lesson}/start", fields)
         self.look()
+
+    def begin_edition(self, number: int) -> None:
+        """Start the lesson as someone did while an earlier edition was the current one."""
+        edition = find_edition(all_lessons()[self.lesson.removeprefix("/lesson/")], number)
+        with mock.patch.object(home, "find_lesson", return_value=edition):
+            self.client.post(f"{self.lesson}/start")
+        self.look()
+
+    def skip_to(self, position: str) -> None:
+        """Hurry to a step/phase position, without waiting for tasks to take effect."""
+        while self.state["at"] != position:
+            assert not self.state["done"], f"{position} never came"
+            phase, is_answered = self.state["phase"], self.state["at"] in self.state["answers"]
+            if phase in ("do", "run", "challenge"):
+                self.act("skip")
+            elif phase in ("recall", "predict") and not is_answered:
+                self.answer("?")
+            else:
+                self.act("next")
 
     def look(self) -> None:
         """Open the lesson's page."""

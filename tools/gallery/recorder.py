@@ -46,7 +46,7 @@ def load_recording(lesson: Lesson) -> Recording:
 
 def ensure_recording(lesson: Lesson) -> Path:
     """Record a lesson unless it's cached, and return the file."""
-    name = f"{lesson.name}{'_former' * lesson.is_former}"
+    name = f"{lesson.name}_{lesson.edition}"
     path = CACHE / f"{name}.{_digest(lesson)}.json.gz"
     CACHE.mkdir(parents=True, exist_ok=True)
     # Another page or test process may be recording the same lesson.

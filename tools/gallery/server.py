@@ -22,9 +22,10 @@ from django.views.static import serve
 from clusterlab import urls
 from clusterlab.accounts.models import Person
 from clusterlab.content.lessons.loader import PROJECT, Lesson
-from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.content.lessons.registry import all_lessons, edition_with
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages.lesson_page import serialize_lesson, serialize_run
+from clusterlab.lessons.pages.stills import find_source
 from tools.gallery.recorder import ensure_recording, load_recording
 from tools.vendor import ROOT, ensure_node
 
@@ -93,7 +94,7 @@ def _screens(request: HttpRequest, language: str, name: str) -> HttpResponse:
     # A review question shows another lesson's picture. Record it now, so that the screen doesn't time out.
     for step in lesson.structure.steps:
         if step.recall and (source := all_lessons().get(step.recall.about.partition("/")[0])):
-            ensure_recording(source.edition_with(step.recall.about.partition("/")[2]))
+            ensure_recording(edition_with(source, step.recall.about.partition("/")[2]) or source)
     with override(language):
         screens = {
             position: {**frame, "run": _run_state(lesson, position, recording["values"], language)}
@@ -113,7 +114,7 @@ def _run_state(lesson: Lesson, position: str, values: Any, language: str) -> dic
 
 
 def _still(request: HttpRequest, name: str, position: str) -> HttpResponse:
-    return _json(load_recording(_find_lesson(name).edition_with(position))["frames"][position])
+    return _json(load_recording(find_source(request, name, position))["frames"][position])
 
 
 def _find_lesson(name: str) -> Lesson:

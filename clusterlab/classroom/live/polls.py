@@ -116,9 +116,7 @@ def answer_lesson(lesson: str, key: str, votes: list[Vote]) -> dict[int, Refused
     Return the refusals by member. A vote that the lesson refuses doesn't count in class either.
     """
     found, (step, _, phase) = all_lessons().get(lesson), key.partition("/")
-    if found is None or not any(
-        each and each.structure.step(step) for each in (found, found.former)
-    ):
+    if found is None:
         return {}
     place = f"{step}/{phase or 'predict'}"
     by_person = {each.member.person_id: each for each in votes}

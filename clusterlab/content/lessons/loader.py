@@ -15,9 +15,10 @@ from clusterlab.content import limits
 from clusterlab.content.files import LESSON_FILE, read_files, read_manifests
 from clusterlab.content.languages import LANGUAGES, TEXT_FILES, languages_in, read_texts
 from clusterlab.content.lessons import (
+    archive,
     controls,
-    editions,
     lab_setup,
+    retired_steps,
     speaker_notes,
     text_validation,
     validation,
@@ -73,9 +74,9 @@ class Lesson(msgspec.Struct, eq=False):
     """Those that it is written in."""
     notes: dict[str, speaker_notes.CueNotes] = {}
     """How to teach it as a class, by STEP/PHASE."""
+    edition: int = archive.FIRST_EDITION
     former: "Lesson | None" = None
-    """The lesson as it was before a rewrite, for the runs and cue sheets from that time."""
-    is_former: bool = False
+    """The other edition in a file with retired steps. Use the registry to find a lesson's editions."""
 
     @property
     def number(self) -> int:
@@ -101,10 +102,6 @@ class Lesson(msgspec.Struct, eq=False):
     def positions(self) -> list[str]:
         """Return every step/phase position, in order."""
         return [f"{step.id}/{phase}" for step in self.structure.steps for phase in step.phases()]
-
-    def edition_with(self, position: str) -> "Lesson":
-        """Return this lesson, or its former edition if this one lacks a step/phase position."""
-        return self if position in self.positions() else self.former or self
 
     def said(self, step: str, phase: str, part: str = "") -> dict[str, list[Text]]:
         """Return what is said in a phase, or in a part of it, in every language; nothing if that is silent."""
@@ -166,10 +163,10 @@ def load_lesson(folder: Path, source: str, try_labs: bool = True) -> Lesson:
         languages=tuple(words),
         notes=notes,
     )
-    current = _edition(lesson, editions.current(structure))
+    current = _edition(lesson, retired_steps.current(structure))
     if structure.former:
-        current.former = _edition(lesson, editions.former(structure))
-        current.former.is_former = True
+        current.former = _edition(lesson, retired_steps.former(structure))
+        current.former.edition = archive.FORMER_EDITION
     return current
 
 
@@ -177,11 +174,11 @@ def _validate_editions(
     written: YamlReader, structure: Structure, files: dict[str, str], try_labs: bool
 ) -> None:
     controls.validate_controls(written, structure)
-    editions.validate_editions(written, structure)
-    former = [editions.former(structure)] if structure.former else []
-    for place, edition in enumerate([editions.current(structure), *former]):
+    retired_steps.validate_editions(written, structure)
+    former = [retired_steps.former(structure)] if structure.former else []
+    for place, edition in enumerate([retired_steps.current(structure), *former]):
         reader = YamlReader(written.file)
-        reader.lines = editions.renumber(written.lines, structure, edition)
+        reader.lines = retired_steps.renumber(written.lines, structure, edition)
         validation.validate_structure(reader, edition, files, try_labs and not place)
         written.problems += [each for each in reader.problems if each not in written.problems]
 
@@ -193,19 +190,21 @@ def _edition(whole: Lesson, structure: Structure) -> Lesson:
         whole,
         structure=structure,
         words={
-            language: replace(text, steps=editions.select_text(text.steps, structure))
+            language: replace(text, steps=retired_steps.select_text(text.steps, structure))
             for language, text in whole.words.items()
         },
-        lines=editions.renumber(whole.lines, whole.structure, structure),
-        conditions=editions.renumber(whole.conditions, whole.structure, structure),
+        lines=retired_steps.renumber(whole.lines, whole.structure, structure),
+        conditions=retired_steps.renumber(whole.conditions, whole.structure, structure),
     )
 
 
 def parse_folder_name(folder: Path, source: str) -> tuple[int, str]:
     """Return the lesson number and name in a folder's name, or raise InvalidContent."""
-    if source == COURSE and folder.name == PROJECT:
+    archived = archive.parse_name(folder)
+    name = archived["lesson"] if archived else folder.name
+    if source == COURSE and name == PROJECT:
         return 0, PROJECT
-    found = (COURSE_FOLDER_NAME if source == COURSE else SCHOOL_FOLDER_NAME).fullmatch(folder.name)
+    found = (COURSE_FOLDER_NAME if source == COURSE else SCHOOL_FOLDER_NAME).fullmatch(name)
     text = ""
     if found is None and source == COURSE:
         text = "Invalid folder name. Use a two-digit number and a name, such as 07-a-node-dies."

@@ -2,6 +2,8 @@
 
 A setting names the folder with the school's lessons. Authors may edit it while learners use the site, so its
 problems are collected for the instructor's page, and the other lessons keep working.
+
+This is also where a lesson's name and edition are resolved. Archived editions load when they're first needed.
 """
 
 import re
@@ -23,7 +25,7 @@ from clusterlab.content.files import (
     find_folders,
 )
 from clusterlab.content.languages import TEXT_FILES
-from clusterlab.content.lessons import loader
+from clusterlab.content.lessons import archive, loader
 from clusterlab.content.lessons.loader import (
     BASICS_LENGTH,
     COURSE,
@@ -41,7 +43,11 @@ LOOK_PERIOD_S = 1.0
 
 def load_folder(folder: Path, try_labs: bool = True) -> Lesson:
     """Load the lesson in a folder, or raise InvalidContent."""
-    return loader.load_lesson(folder, COURSE if folder.parent == COURSE_DIR else SCHOOL, try_labs)
+    return loader.load_lesson(folder, COURSE if _is_built_in(folder) else SCHOOL, try_labs)
+
+
+def _is_built_in(folder: Path) -> bool:
+    return folder.parent in (COURSE_DIR, COURSE_DIR / archive.FOLDER)
 
 
 class ScanResult(msgspec.Struct):
@@ -51,6 +57,8 @@ class ScanResult(msgspec.Struct):
     lessons: dict[str, Lesson] = {}
     problems: list[Problem] = []
     """What is wrong with lessons of the school."""
+    archives: dict[str, archive.Archive] = {}
+    """The archives of the built-in lessons and of the school's, by source."""
 
 
 _known = ScanResult()
@@ -81,6 +89,52 @@ def school_problems() -> list[Problem]:
     return _look().problems
 
 
+def edition_numbers(lesson: Lesson) -> list[int]:
+    """Return the numbers of all of a lesson's editions, oldest first."""
+    current = _current_edition(lesson)
+    former = [archive.FORMER_EDITION] if current.former else []
+    return sorted({*former, *_archived_folders(lesson), current.edition})
+
+
+def find_edition(lesson: Lesson, number: int, step: str = "") -> Lesson:
+    """Return one of a lesson's editions. If it's missing or doesn't load, the next one takes its place.
+
+    `step` is where a learner is. If a school has retired that step since, the learner gets the former edition.
+    """
+    current = _current_edition(lesson)
+    if former := current.former:
+        is_retired = former.structure.step(step) and not current.structure.step(step)
+        if is_retired or number == archive.FORMER_EDITION:
+            return former
+    for edition, folder in sorted(_archived_folders(lesson).items()):
+        if edition >= number and isinstance(found := _load(folder, edition), Lesson):
+            return found
+    return current
+
+
+def editions(lesson: Lesson) -> Iterator[Lesson]:
+    """Yield all of a lesson's editions, newest first."""
+    return (find_edition(lesson, number) for number in reversed(edition_numbers(lesson)))
+
+
+def edition_with(lesson: Lesson, position: str) -> Lesson | None:
+    """Return the newest edition of a lesson that has a step/phase position."""
+    return next((each for each in editions(lesson) if position in each.positions()), None)
+
+
+def _current_edition(lesson: Lesson) -> Lesson:
+    return _scanned().lessons.get(lesson.name, lesson)
+
+
+def _archived_folders(lesson: Lesson) -> dict[int, Path]:
+    return _scanned().archives.get(lesson.source, {}).get(lesson.name, {})
+
+
+def _scanned() -> ScanResult:
+    """Return the latest scan. Scanning again could mix two versions of a lesson that is being edited."""
+    return _known if _known.lessons else _look()
+
+
 def preload() -> None:
     """Start loading the lessons in the background, so that the first visitor doesn't wait for them."""
     Thread(target=_look, name="preload-lessons", daemon=True).start()
@@ -91,14 +145,20 @@ def _look() -> ScanResult:
     # The first scan takes a few seconds, so one thread scans while the others wait for its result.
     with _lock:
         if clock.monotonic() - _known.looked_at > LOOK_PERIOD_S:
-            read = [_load(folder) for folder in course_folders()]
+            roots = {COURSE: COURSE_DIR, SCHOOL: settings.LESSONS_DIR}
+            archives = {
+                source: archive.scan(root) if root else {} for source, root in roots.items()
+            }
+            read = [_load_current(folder, archives[COURSE]) for folder in course_folders()]
             found = {each.name: each for each in read if isinstance(each, Lesson)}
-            wrong = _add_school(found, _known.lessons)
-            _known = ScanResult(clock.monotonic(), found, wrong)
+            wrong = _add_school(found, _known.lessons, archives[SCHOOL])
+            _known = ScanResult(clock.monotonic(), found, wrong, archives)
         return _known
 
 
-def _add_school(found: dict[str, Lesson], before: dict[str, Lesson]) -> list[Problem]:
+def _add_school(
+    found: dict[str, Lesson], before: dict[str, Lesson], archived: archive.Archive
+) -> list[Problem]:
     """Add the lessons of the school to those of the course; return what is wrong with them.
 
     One that was in order at the last look stays as it was then: somebody may be in the middle of it.
@@ -112,7 +172,7 @@ def _add_school(found: dict[str, Lesson], before: dict[str, Lesson]) -> list[Pro
     wrong: list[Problem] = []
     for folder in there:
         wrong += _make_room(found, folder)
-        read = _load(folder)
+        read = _load_current(folder, archived)
         lesson = read if isinstance(read, Lesson) else None
         if isinstance(read, list):
             wrong += read
@@ -126,6 +186,10 @@ def _add_school(found: dict[str, Lesson], before: dict[str, Lesson]) -> list[Pro
             wrong.append(Problem(folder.name, 0, text))
         else:
             found[lesson.name] = lesson
+    for folders in archived.values():
+        for edition, folder in folders.items():
+            if isinstance(read := _load(folder, edition), list):
+                wrong += read
     return wrong
 
 
@@ -150,7 +214,7 @@ def _make_room(found: dict[str, Lesson], folder: Path) -> list[Problem]:
 def course_folders() -> Iterator[Path]:
     """Yield the built-in lesson folders in order. The final project comes between the two courses."""
     yield from sorted(
-        (path for path in COURSE_DIR.glob("*") if path.is_dir()),
+        (path for path in COURSE_DIR.glob("*") if path.is_dir() and path.name != archive.FOLDER),
         key=lambda path: (BASICS_LENGTH + 0.5, "") if path.name == PROJECT else _place(path),
     )
 
@@ -184,7 +248,15 @@ def _place(folder: Path) -> tuple[float, str]:
     return (int(digits[0]) if digits else inf, folder.name)
 
 
+def _load_current(folder: Path, archived: archive.Archive) -> Lesson | list[Problem]:
+    parts = loader.SCHOOL_FOLDER_NAME.fullmatch(folder.name)
+    earlier = archived.get(parts[2], {}) if parts else {}
+    return _load(folder, max(earlier, default=archive.FORMER_EDITION) + 1)
+
+
 @cached_loader
-def _load(folder: Path) -> Lesson:
+def _load(folder: Path, edition: int) -> Lesson:
     # The tests start the course's labs. Doing it here would delay the first page by seconds.
-    return load_folder(folder, try_labs=folder.parent != COURSE_DIR)
+    lesson = load_folder(folder, try_labs=not _is_built_in(folder))
+    lesson.edition = edition
+    return lesson

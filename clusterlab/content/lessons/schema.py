@@ -252,7 +252,7 @@ class Step(Record):
     optional: bool = False
     """The step belongs to the part that the lesson's ending offers."""
     retired: bool = False
-    """The step is only played in the lesson's former edition (editions.py)."""
+    """The step is only played in the lesson's former edition (retired_steps.py)."""
     retired_phases: list[str] = []
     controls: list[str] = []
     """The lesson's controls that work during this step's task, explanation or challenge."""

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from clusterlab.content.figures.catalog import mistyped_options, shown_by, topics_of
 from clusterlab.content.figures.figure import app_names, machine_names, service_names
 from clusterlab.content.lessons.loader import Lesson
-from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.content.lessons.registry import all_lessons, editions
 from clusterlab.content.lessons.schema import APPS, Step, Structure, View
 from clusterlab.content.problems import Problem, suggest_name
 from clusterlab.content.texts import Section
@@ -66,12 +66,14 @@ class PictureCheck:
     def _check_reference(self, step: Step, phase: str, about: str) -> None:
         """Check that a rule or a review question refers to a picture that exists."""
         lesson = self.lesson
+        # A file with retired steps may take its picture from them.
         known = [*lesson.positions(), *(lesson.former or lesson).positions()]
         if phase == "recall":
             known = [
                 f"{name}/{at}"
                 for name, each in all_lessons().items()
-                for at in (*each.positions(), *(each.former or each).positions())
+                for edition in (editions(each) if name == about.partition("/")[0] else [each])
+                for at in edition.positions()
             ]
         if about not in known:
             text = f'There is no picture at "{about}". {suggest_name(about, known)}'

@@ -15,9 +15,9 @@ from django.utils.translation import gettext, gettext_noop, override
 from clusterlab.content import limits
 from clusterlab.content.languages import LANGUAGES
 from clusterlab.content.lessons.loader import Lesson, lesson_scenario
+from clusterlab.content.lessons.registry import edition_numbers
 from clusterlab.content.lessons.schema import FIRST, NEW, Step, editor_file
 from clusterlab.content.lessons.speaker_notes import END, CueNotes, class_phases
-from clusterlab.content.sheets.language.lines import CURRENT_EDITION
 from clusterlab.content.sheets.writer import quote_name, write_file
 from clusterlab.content.texts import Text, to_plain_text
 from simulation.kernel.units import SECOND
@@ -57,8 +57,8 @@ class DraftCue(msgspec.Struct):
 def generate_for_lesson(lesson: Lesson) -> str:
     """Generate a cue sheet that leads a class through a lesson."""
     lines = [f"# lesson: {lesson.name}", f"# minutes: {class_minutes(lesson)}"]
-    if lesson.former:
-        lines.append(f"# edition: {CURRENT_EDITION}")
+    if len(edition_numbers(lesson)) > 1:
+        lines.append(f"# edition: v{lesson.edition}")
     minute = 0.0
     for cue in _plan(lesson):
         lines += ["", f"cue {min(int(minute), 999)}", *cue.before, *cue.actions, *cue.after]

@@ -14,7 +14,7 @@ from django.dispatch import receiver
 from django.forms import model_to_dict
 
 from clusterlab.classroom.members import student_work
-from clusterlab.content.lessons.registry import Lesson, all_lessons
+from clusterlab.content.lessons.registry import Lesson, all_lessons, editions
 from clusterlab.courses.grades import lesson_rules
 from clusterlab.courses.models import LessonRecord, Student
 from clusterlab.courses.roster.sign_in import signed_in
@@ -64,7 +64,7 @@ def record_shortened_lessons(
 def _update_record(student_id: int, run: Run, lesson: Lesson) -> None:
     record, _ = LessonRecord.objects.get_or_create(student_id=student_id, lesson=lesson.name)
     before = model_to_dict(record)
-    steps = [*lesson.structure.steps, *(lesson.former.structure.steps if lesson.former else ())]
+    steps = [step for edition in editions(lesson) for step in edition.structure.steps]
     unsolved = [step for step in steps if record.tasks.get(step.id) != SOLVED]
     record.tasks = record.tasks | student_work.best_outcomes(run, unsolved)
     record.is_finished = record.is_finished or run.done_at is not None

@@ -8,7 +8,8 @@ from collections.abc import Iterable
 from datetime import datetime
 from typing import NamedTuple
 
-from clusterlab.content.lessons.registry import Lesson, all_lessons
+from clusterlab.content.lessons.archive import FIRST_EDITION, FORMER_EDITION
+from clusterlab.content.lessons.registry import Lesson, all_lessons, find_edition
 from clusterlab.content.lessons.schema import Step
 from clusterlab.courses.models import Assignment, LessonRecord, Student
 from clusterlab.lessons.models import Run
@@ -51,13 +52,14 @@ def graded_steps(lesson: Lesson, edition: Lesson) -> dict[int, Step] | None:
     goals = _goals(edition)
     if lesson.structure.challenge_step is None:
         return goals
-    old, new = (
-        {step.id for step in _goals(each).values()} for each in (lesson.former or lesson, lesson)
-    )
-    if old and not old & new:
-        # The rewrite cut every goal, and skipping to the end mustn't earn credit.
-        return goals if edition.is_former else None
-    return {number: step for number, step in goals.items() if step.id in old & new}
+    # Only the goals count that the lesson had both before and after it got its challenge.
+    compared = (find_edition(lesson, each) for each in (FORMER_EDITION, FIRST_EDITION))
+    old, new = ({step.id for step in _goals(each).values()} for each in compared)
+    kept = {number: step for number, step in goals.items() if step.id in old & new}
+    if old and not kept:
+        # A rewrite cut every goal, and skipping to the end mustn't earn credit.
+        return goals if edition.edition == FORMER_EDITION else None
+    return kept
 
 
 def _goals(edition: Lesson) -> dict[int, Step]:

@@ -11,7 +11,7 @@ from django.utils.translation import get_language
 from clusterlab.authoring.registry import general_text
 from clusterlab.classroom.models import Question, Vote
 from clusterlab.classroom.sheet_loader import load_sheet
-from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.content.lessons.registry import all_lessons, edition_with
 from clusterlab.content.sheets.cues import localize
 from clusterlab.content.texts import Text, to_plain_text
 from clusterlab.courses.models import Course, LessonRecord, Submission
@@ -75,7 +75,7 @@ def _predictions(course: Course) -> Iterator[Tally]:
 
 def _prediction(name: str, step_id: str, choice: str) -> Mistake | None:
     lesson = all_lessons().get(name)
-    lesson = lesson and lesson.edition_with(f"{step_id}/predict")
+    lesson = lesson and edition_with(lesson, f"{step_id}/predict")
     step = lesson.structure.step(step_id) if lesson else None
     if lesson is None or step is None or step.predict is None:
         return None

@@ -44,9 +44,10 @@ _lock = Lock()
 
 def describe_still(lesson: Lesson, position: str) -> dict[str, Any] | None:
     """Return where a page gets the still at a STEP/PHASE position, and how to draw it."""
-    lesson = lesson.edition_with(position)
     if position not in lesson.positions():
-        return None
+        if (other := registry.edition_with(lesson, position)) is None:
+            return None
+        lesson = other
     structure, (id, phase) = lesson.structure, position.split("/")
     step = structure.step(id)
     assert step is not None
@@ -54,7 +55,7 @@ def describe_still(lesson: Lesson, position: str) -> dict[str, Any] | None:
     is_settled = view.explanations == AUTO and step.is_settled(phase)
     return {
         **msgspec.structs.asdict(view),
-        "url": f"/lesson/{lesson.name}/still/{position}",
+        "url": f"/lesson/{lesson.name}/still/{position}?edition={lesson.edition}",
         "shows": structure.shows if step.shows is None else step.shows,
         "names": step.names,
         "light": getattr(getattr(step, phase), "light", []),
@@ -65,11 +66,8 @@ def describe_still(lesson: Lesson, position: str) -> dict[str, Any] | None:
 @require_safe
 def still(request: HttpRequest, name: str, step: str, phase: str) -> HttpResponse:
     """Return a still, or else the lesson's drawing. Status 202 means that the still may arrive later."""
-    lesson = registry.all_lessons().get(name)
-    lesson = lesson and lesson.edition_with(f"{step}/{phase}")
-    if lesson is None or f"{step}/{phase}" not in lesson.positions():
-        raise Http404
-    folder = _root() / f"{lesson.name}{'_former' * lesson.is_former}.{_digest(lesson)}"
+    lesson = find_source(request, name, f"{step}/{phase}")
+    folder = _root() / f"{lesson.name}_{lesson.edition}.{_digest(lesson)}"
     is_finished = (folder / FINISHED).exists()
     with contextlib.suppress(OSError):
         content = gzip.decompress(still_renderer.still_path(folder, step, phase).read_bytes())
@@ -78,6 +76,15 @@ def still(request: HttpRequest, name: str, step: str, phase: str) -> HttpRespons
     drawing = home.lesson_card(lesson, None, settings.LANGUAGE_CODE)["drawing"]
     markup = render_to_string("still_drawing.html", {"drawing": drawing})
     return JsonResponse({"drawing": markup}, status=PENDING if is_pending else 200)
+
+
+def find_source(request: HttpRequest, name: str, position: str) -> Lesson:
+    """Return the edition that a request for a still names, or else the newest one with that position."""
+    lesson, number = registry.all_lessons().get(name), request.GET.get("edition", "")
+    for each in registry.editions(lesson) if lesson else ():
+        if number in ("", str(each.edition)) and position in each.positions():
+            return each
+    raise Http404
 
 
 def _root() -> Path:

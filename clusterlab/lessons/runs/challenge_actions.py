@@ -56,14 +56,19 @@ def _leave(run: Run, lesson: Lesson, step: Step, has_passed: bool) -> None:
 
 
 def jump_to_challenge(run: Run, lesson: Lesson) -> None:
-    """Take a run straight to its lesson's challenge, unless it's there or its class hasn't come that far."""
-    step, edition = lesson.structure.challenge_step, progress.edition_of(run, lesson)
-    if step is None or run.phase == "challenge" or (run.until and edition.is_former):
+    """Take a run straight to its challenge, unless it's there or its class hasn't come that far.
+
+    If the run's edition has no challenge, the run moves to the current one.
+    """
+    edition = progress.edition_of(run, lesson)
+    if edition.structure.challenge_step or run.until:
+        lesson = edition
+    step = lesson.structure.challenge_step
+    if step is None or run.phase == "challenge":
         return
     if progress.may_enter(run, lesson, step):
-        if edition.is_former:
-            # The former edition's labs may not suit the current steps.
-            run.is_former, run.pins, run.solved = False, {}, []
+        if lesson is not edition:
+            progress.change_edition(run, lesson)
         if challenge.get_attempt(run).has_passed:
             run.pins.pop(step.id, None)
         progress.enter_step(run, lesson, step)

@@ -28,7 +28,7 @@ MERGED_FIELDS = (
     "files",
     "marks",
 )
-"""The dictionaries in which a run records progress that holds in both editions of a lesson."""
+"""The dictionaries in which a run records progress that holds in every edition of a lesson."""
 THROUGH_ENDING = "/ending"
 """A limit that stops nobody. It tells the challenge that a class has covered the steps before it."""
 
@@ -155,10 +155,10 @@ def join_lesson(person: Person, lesson: Lesson, moment: ClassPosition, until: st
     Refused if that pin hasn't been saved yet.
     """
     run = Run.objects.select_for_update().filter(person=person, lesson=lesson.name).first()
-    run = run or Run(person=person, lesson=lesson.name)
-    is_same_edition = (_edition(run) or lesson).is_former == lesson.is_former
+    run = run or Run(person=person, lesson=lesson.name, edition=lesson.edition)
+    is_same_edition = progress.edition_of(run, lesson).edition == lesson.edition
     if not is_same_edition:
-        run.is_former, run.step, run.pins, run.solved = lesson.is_former, "", {}, []
+        progress.change_edition(run, lesson)
     step = lesson.structure.step(moment.step) or lesson.structure.steps[0]
     run.until = until or (THROUGH_ENDING if step.challenge else "")
     has_passed = (

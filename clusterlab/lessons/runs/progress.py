@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from clusterlab import clock
-from clusterlab.content.lessons import scenes
+from clusterlab.content.lessons import registry, scenes
 from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import ASKED, END, GOAL, LATE, RETRY
 from clusterlab.content.lessons.schema import FIRST, Step
@@ -27,9 +27,12 @@ def current_position(run: Run) -> str:
 
 def edition_of(run: Run, lesson: Lesson) -> Lesson:
     """Return the edition of a lesson that a run follows."""
-    former = lesson.former
-    is_retired = former and former.structure.step(run.step) and not lesson.structure.step(run.step)
-    return former if former and (run.is_former or is_retired) else lesson
+    return registry.find_edition(lesson, run.edition, run.step)
+
+
+def change_edition(run: Run, lesson: Lesson) -> None:
+    """Move a run to another edition. It keeps its credit, but its labs and its challenge only suit the old one."""
+    run.edition, run.step, run.pins, run.solved, run.challenge = lesson.edition, "", {}, [], {}
 
 
 def counted_steps(run: Run | None, lesson: Lesson) -> list[Step]:
@@ -45,6 +48,7 @@ def is_looking_back(run: Run, steps: list[Step]) -> bool:
 
 def start_run(run: Run, lesson: Lesson) -> None:
     """Put a run at the start of its lesson."""
+    run.edition = lesson.edition
     run.recall, run.left_open = missed_questions.choose_question(run, lesson), False
     enter_step(run, lesson, lesson.structure.steps[0])
 

@@ -218,10 +218,9 @@ def start(request: HttpRequest, name: str) -> HttpResponse:
         if old is not None:
             run.missed, run.done_at, run.until = old.missed, old.done_at, old.until
             run.task_outcomes = old.task_outcomes
-            # A class's limit is a position in the class's edition.
-            run.is_former = old.is_former and bool(old.until)
             old.delete()
-        progress.start_run(run, progress.edition_of(run, found))
+        # A class's limit is a position in the class's edition.
+        progress.start_run(run, progress.edition_of(old, found) if old and old.until else found)
         if "challenge" in request.POST:
             challenge_actions.jump_to_challenge(run, found)
         run.save()

@@ -15,11 +15,7 @@ from clusterlab.runtime.models import Lab, Link
 from tests.clusterlab.classroom.school import a_browser
 from tests.clusterlab.learner import Learner
 
-pytestmark = [
-    pytest.mark.usefixtures("former_lessons"),
-    pytest.mark.slow,
-    pytest.mark.django_db(transaction=True),
-]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def test_looking_leaves_no_trace_and_opening_a_lab_does() -> None:
@@ -39,15 +35,13 @@ def test_looking_leaves_no_trace_and_opening_a_lab_does() -> None:
 def test_home_shows_where_one_was_in_a_sentence_about_the_present_state() -> None:
     learner = Learner(language="ko")
     learner.begin()
-    learner.act("next")
-    learner.answer("a")
-    learner.act("next")
+    learner.skip_to("plug/predict")
 
     home = learner.client.get("/").context
 
     assert home["here"]["name"] == "a-node-dies"
-    assert (home["here"]["step"], home["here"]["steps"]) == (2, 10)
-    assert home["here"]["minutes_left"] == 10
+    assert (home["here"]["step"], home["here"]["steps"]) == (3, 9)
+    assert home["here"]["minutes_left"] == 9
     words = all_lessons()["a-node-dies"].words["ko"].steps[Run.objects.get().step]
     assert home["here"]["sentence"] == to_plain_text(words.text[0])
 
@@ -121,34 +115,31 @@ def test_starting_over_keeps_that_it_was_done_and_what_was_missed() -> None:
     learner.begin()
 
     run = Run.objects.get()
-    assert (run.step, run.missed, run.done_at is not None) == ("friday", {"plug": True}, True)
+    assert (run.step, run.missed, run.done_at is not None) == ("weak-spot", {"plug": True}, True)
 
 
 def test_a_lesson_begins_with_what_was_missed_earlier_the_surest_error_first() -> None:
     learner = Learner("nobody-left-to-decide")
     learner.begin()
-    Run.objects.update(missed={"wish": False, "off": True})
+    Run.objects.update(missed={"wish": False, "spare": True})
 
     later = Learner()
     later.client = learner.client
     later.begin()
-    later.act("next")
+    later.skip_to("friday/recall")
 
     asked = later.state["recall"]
-    assert (asked["from"]["number"], asked["step"], asked["after"]) == (5, "off", None)
-    later.answer("a")
+    assert (asked["from"]["number"], asked["step"], asked["after"]) == (5, "spare", None)
+    later.answer("b")
     assert later.state["recall"]["after"]
     assert Run.objects.get(lesson="nobody-left-to-decide").missed == {"wish": False}
 
 
-@pytest.mark.parametrize("name", ["incident-5-1", "who-decides-who-works"])
-def test_what_has_no_question_of_its_own_begins_with_what_was_missed_or_without_one(
-    name: str,
-) -> None:
+def test_an_incident_begins_with_what_was_missed_or_without_a_question() -> None:
     learner = Learner("build-once-run-anywhere")
     learner.begin()
-    step = "build"
-    later = Learner(name)
+    step = "serve"
+    later = Learner("incident-5-1")
     later.client = learner.client
     later.begin()
     while later.state["phase"] == "say":

@@ -1,4 +1,4 @@
-"""Classes and cue sheets from before a lesson's rewrite keep its former edition."""
+"""Classes and cue sheets from before a lesson's rewrite keep their edition."""
 
 from pathlib import Path
 
@@ -19,22 +19,30 @@ FORMER, CURRENT = f"# lesson: {LESSON}\n", f"# lesson: {LESSON}\n# edition: curr
 
 
 @pytest.mark.parametrize(
-    ("text", "is_former"),
+    ("text", "edition"),
     [
-        ("cue\nask plug", True),
-        ("# edition: spring term\ncue\nask plug", True),
-        ("# Edition: Current\ncue\nask plug", False),
-        ("cue\nown your-turn", False),
+        ("cue\nask plug", 0),
+        ("# edition: spring term\ncue\nask plug", 0),
+        ("# Edition: Current\ncue\nask plug", 1),
+        ("# Edition: V1\ncue\nask plug", 1),
+        ("# edition: v0\ncue\nask plug", 0),
+        ("cue\nown your-turn", 1),
     ],
 )
-def test_a_sheet_gets_the_edition_that_it_was_written_for(text, is_former):
-    assert loader.parse_sheet(headers.normalize(FORMER + text)).edition.is_former == is_former
+def test_a_sheet_gets_the_edition_that_it_was_written_for(text, edition):
+    assert loader.parse_sheet(headers.normalize(FORMER + text)).edition.edition == edition
 
 
 def test_a_typo_is_the_only_error_in_a_sheet_for_either_edition():
     for step in ("again", "faster"):
         (problem,) = checker.quick_check(f"{FORMER}cue\ndo {step}\ndo plgu", {})
         assert "plgu" in problem.text
+
+
+def test_an_unknown_edition_is_reported_with_the_known_ones():
+    (problem,) = checker.quick_check(f"{FORMER}# edition: v9\ncue\nask plug", {})
+
+    assert (problem.line, problem.text) == (2, 'Unknown edition "v9". Use one of these: v0, v1.')
 
 
 def test_a_released_sheet_plays_to_its_end():
@@ -48,7 +56,7 @@ def test_a_student_from_the_other_edition_follows_the_class(head, place):
     hall, learner = Hall(f"{head}cue\nown plug until plug/do"), Learner()
     learner.client, learner.host = hall.join("Ada"), hall.host
     learner.begin()
-    Run.objects.update(is_former=head == CURRENT, step="told", phase="rule")
+    Run.objects.update(edition=int(head == FORMER), step="told", phase="rule")
 
     learner.client.post(f"/class/{hall.id}/own")
     learner.look()
@@ -88,7 +96,7 @@ def test_merged_runs_share_their_credit_but_not_the_other_editions_labs(until, s
     passed = {"/challenge": ["solved", 1]}
 
     run = merge(
-        {"is_former": True, "step": "again", "phase": "do", "pins": {"again": "a"}},
+        {"edition": 0, "step": "again", "phase": "do", "pins": {"again": "a"}},
         {
             "step": "plug",
             "phase": "do",
@@ -98,7 +106,7 @@ def test_merged_runs_share_their_credit_but_not_the_other_editions_labs(until, s
         },
     )
 
-    assert (run.step, list(run.pins), run.is_former) == (step, [step], step == "again")
+    assert (run.step, list(run.pins), run.edition) == (step, [step], int(step == "plug"))
     assert run.task_outcomes == passed
 
 

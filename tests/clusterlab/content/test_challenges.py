@@ -68,9 +68,7 @@ def folder(tmp_path):
         ("lesson.yaml", "kind: slider", "kind: slidder", 'Did you mean "slider"'),
         ("lesson.yaml", '    value: deployment("pay").replicas\n', "", 'needs "value"'),
         ("lesson.yaml", "controls: [power]", "controls: [plug]", "not a valid value for controls"),
-        ("lesson.yaml", "told, again,", "told,", 'Nothing would play what "again" retires'),
         ("lesson.yaml", "    optional: true\n", "", "Only optional steps can follow"),
-        ("lesson.yaml", "retired_phases: [say]", "retired_phases: [do]", "retired_phases"),
         ("ko.md", "- 10초\n", "", "has 6 options"),
     ],
 )

@@ -11,7 +11,6 @@ from simulation.shell.limits import LINE_CHARACTERS_MAX
 from simulation.shell.parser import find_incomplete
 
 HEADERS = ("title", "lesson", "edition", "scenario", "survival-challenge", "minutes")
-CURRENT_EDITION = "current"
 KEYWORDS = (
     *("cue", "note", "show", "quote", "ask", "answer", "when", "right", "recall", "do", "mark"),
     *("run", "wait", "until", "own", "together", "start-over", "view", "rows", "columns"),

@@ -7,17 +7,13 @@ from contextlib import contextmanager
 from django.utils.translation import gettext
 
 from clusterlab.content.languages import LANGUAGES
-from clusterlab.content.lessons.registry import Lesson, all_lessons
+from clusterlab.content.lessons.archive import FIRST_EDITION
+from clusterlab.content.lessons.registry import Lesson, all_lessons, edition_numbers, find_edition
 from clusterlab.content.sheets import limits
 from clusterlab.content.sheets.cues import Cue, Sheet
 from clusterlab.content.sheets.language import commands, files, flow, questions, screens
 from clusterlab.content.sheets.language.draft import CueSource, Draft, UnknownLesson
-from clusterlab.content.sheets.language.lines import (
-    CURRENT_EDITION,
-    Line,
-    exact_headers,
-    read_lines,
-)
+from clusterlab.content.sheets.language.lines import Line, exact_headers, read_lines
 from clusterlab.content.sheets.language.mistakes import mistake, suggest
 from clusterlab.content.tasks.registry import survival_tasks
 from simulation.scenarios import catalogue
@@ -61,17 +57,29 @@ NEEDS_ARGUMENT = {*HANDLERS, "$"} - {"own", "together", "start-over", "reveal", 
 def read_draft(text: str, manifests: Mapping[str, str] = {}) -> Draft:
     """Parse a cue sheet. Manifests count as files unless the sheet or its lesson has one of the same name.
 
-    A sheet that doesn't ask for the current edition may predate its lesson's rewrite. It gets the former
-    edition, unless its cues fit the current one better.
+    A sheet that doesn't name an edition of its lesson gets the oldest one that its cues fit. A rewrite of the
+    lesson therefore never changes what a stored sheet means.
     """
-    headers = {name: value for name, (_, value) in exact_headers(text).items()}
-    lesson = all_lessons().get(headers.get("lesson", ""))
-    if not (lesson and lesson.former) or headers.get("edition", "").lower() == CURRENT_EDITION:
-        return _read_for(lesson, text, manifests)
-    former = _read_for(lesson.former, text, manifests)
-    if not former.errors:
-        return former
-    return min(former, _read_for(lesson, text, manifests), key=lambda draft: len(draft.errors))
+    headers = exact_headers(text)
+    lesson = all_lessons().get(headers.get("lesson", (0, ""))[1])
+    if lesson is None:
+        return _read_for(None, text, manifests)
+    line, wanted = headers.get("edition", (0, ""))
+    wanted, known = wanted.lower(), {f"v{number}": number for number in edition_numbers(lesson)}
+    numbers = [known[wanted]] if wanted in known else list(known.values())
+    if wanted == "current":
+        # Stored sheets use this word for the edition that was current before editions had numbers.
+        numbers = [number for number in numbers if number >= FIRST_EDITION]
+    drafts = []
+    for number in numbers:
+        drafts.append(_read_for(find_edition(lesson, number), text, manifests))
+        if not drafts[-1].errors:
+            break
+    best = min(drafts, key=lambda draft: len(draft.errors))
+    if re.fullmatch("v[0-9]+", wanted) and wanted not in known:
+        message = gettext('Unknown edition "{name}". Use one of these: {known}.')
+        best.errors.insert(0, mistake(line, message.format(name=wanted, known=", ".join(known))))
+    return best
 
 
 def _read_for(lesson: Lesson | None, text: str, manifests: Mapping[str, str]) -> Draft:

@@ -31,22 +31,17 @@ def send(person: Learner | Hall, method: str, url: str, body: Any = None) -> Non
     person.serve()
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_a_request_from_outside_reaches_a_lessons_goal() -> None:
     learner = Learner("you-only-say-how-many")
     learner.begin()
-    learner.answer("b")
-    learner.act("next")
-    learner.act("next")
-    learner.answer("c")
-    learner.act("next")
-    assert learner.state["at"] == "fewer/do"
-    pod = next(key for key in learner.hosted.universe.world.store.keys("Pod") if "/cart-" in key)
+    pods = [key for key in learner.hosted.universe.world.store.keys("Pod") if "/cart-" in key]
 
-    send(learner, "DELETE", f"{CORE}/pods/{pod.removeprefix('default/')}")
+    for pod in pods:
+        send(learner, "DELETE", f"{CORE}/pods/{pod.removeprefix('default/')}")
+    learner.wait()
     learner.act("next")
 
-    assert learner.state["at"] == "fewer/run"
+    assert learner.state["at"] == "whack/after"
     past = lookback.frame_at(learner.hosted.id, learner.hosted.universe.now)
     assert "client-deleted" in {row["reason"]["key"] for row in past["state"]["story"].values()}
 

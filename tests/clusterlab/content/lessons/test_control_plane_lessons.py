@@ -10,7 +10,7 @@ pytestmark = pytest.mark.slow
 
 
 def test_the_recovery_ends_although_a_control_plane_node_stays_off() -> None:
-    lesson = registry.all_lessons()["nobody-left-to-decide"].former
+    lesson = registry.find_edition(registry.all_lessons()["nobody-left-to-decide"], 0)
     step = lesson.structure.step("back")
     solution = [
         *(f"power-off {node}" for node in ("cp-3", "worker-2")),

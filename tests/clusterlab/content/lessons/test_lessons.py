@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from clusterlab.content.lessons import proof, registry
+from clusterlab.content.lessons import archive, proof, registry
 from clusterlab.content.prove import prove
 from tests.clusterlab.lesson_copies import copied, edit
 
@@ -23,6 +23,11 @@ SEEDS = [
 def test_every_lesson_is_proved(folder: Path, seed: int, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(proof, "SEEDS", (seed,))
 
+    assert prove(folder, lambda line: None) == []
+
+
+@pytest.mark.parametrize("folder", archive.folders(registry.COURSE_DIR), ids=lambda each: each.name)
+def test_every_archived_edition_plays_to_its_end(folder: Path) -> None:
     assert prove(folder, lambda line: None) == []
 
 

@@ -3,6 +3,7 @@
 import re
 import shutil
 from itertools import pairwise
+from math import inf
 from pathlib import Path
 from typing import Any
 
@@ -36,13 +37,13 @@ NOTES = {
 
 @pytest.fixture
 def sample_notes(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Serve three lessons with these notes, in their former editions, whose steps never change."""
+    """Serve three lessons with these notes, in their archived editions, whose steps never change."""
     lessons = {}
     for name, text in NOTES.items():
-        lesson = all_lessons()[name].former or all_lessons()[name]
+        lesson = registry.find_edition(all_lessons()[name], 0)
         notes = speaker_notes.NotesParser("", lesson.structure, lesson.files).read(text, False)
         lessons[name] = msgspec.structs.replace(lesson, notes=notes)
-    monkeypatch.setattr(registry, "_look", lambda: registry.ScanResult(lessons=lessons))
+    monkeypatch.setattr(registry, "_known", registry.ScanResult(looked_at=inf, lessons=lessons))
 
 
 def class_of(name: str) -> Sheet:

@@ -178,7 +178,6 @@ def test_the_number_of_queries_does_not_grow(course):
     assert counts[0] == counts[1]
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_misconceptions_come_from_predictions_and_checks(course):
     lesson, tasks = all_lessons()[LESSON], assign(course)
     step = next(each for each in lesson.structure.steps if each.predict)

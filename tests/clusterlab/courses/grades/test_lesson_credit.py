@@ -1,4 +1,4 @@
-"""A lesson without a challenge counts when the student has reached its end and solved every task themselves."""
+"""Without its challenge, a lesson counts when the student has reached its end and solved its graded steps."""
 
 from datetime import timedelta
 
@@ -17,12 +17,8 @@ from clusterlab.runtime.messaging.mailbox import Message, post
 from tests.clusterlab.courses.school import assign, enroll, new_course
 from tests.clusterlab.random_walk import RandomWalk
 
-pytestmark = [
-    pytest.mark.slow,
-    pytest.mark.django_db(transaction=True),
-    pytest.mark.usefixtures("former_lessons"),
-]
-LESSON, TASK, TASK_NUMBER = "container-or-virtual-machine", "full", 6
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+LESSON, TASK, TASK_NUMBER = "container-or-virtual-machine", "full", 5
 BUILT_IN = [folder.name.split("-", 1)[-1] for folder in registry.course_folders()]
 
 
@@ -139,7 +135,7 @@ def test_tasks_that_a_class_jumped_over_earn_nothing(clock):
     walker = Walker(course=course)
     walker.begin()
     run = Run.objects.get()
-    last = class_control.ClassPosition(walker.structure.steps[-1].id, run.link.lab, run.step)
+    last = class_control.ClassPosition("told", run.link.lab, run.step)
     with transaction.atomic():
         class_control.join_lesson(run.person, walker.found, last, "")
     walker.look()

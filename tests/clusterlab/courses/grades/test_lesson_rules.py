@@ -6,7 +6,7 @@ from django.contrib.auth.models import User
 from django.db.migrations import Migration
 from msgspec.structs import replace
 
-from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.content.lessons.registry import all_lessons, find_edition
 from clusterlab.courses import dates
 from clusterlab.courses.assignments.forms import AssignmentForm
 from clusterlab.courses.grades import lesson_credit, lesson_rules, scoring
@@ -93,10 +93,10 @@ def test_a_completed_lesson_keeps_its_time_when_the_challenge_is_passed_later(cl
     assert (record.passed_at - completed_at).seconds == 3600
 
 
-@pytest.mark.parametrize(("is_former", "number"), [(True, 2), (False, 3)])
-def test_notices_say_what_is_left_in_the_students_edition(is_former, number):
+@pytest.mark.parametrize(("edition", "number"), [(0, 2), (1, 3)])
+def test_notices_say_what_is_left_in_the_students_edition(edition, number):
     term = Term()
-    term.work({}, is_former=is_former)
+    term.work({}, edition=edition)
 
     old, new = term.notices()
 
@@ -113,18 +113,20 @@ def test_editing_keeps_an_assignments_rule_and_copying_renews_it():
     assert [each.challenges for each in copy.assignments.all()] == [[LESSON]] * 2
 
 
-def test_reaching_the_end_is_not_enough_when_every_old_goal_was_cut():
+def test_reaching_the_end_is_not_enough_when_every_old_goal_was_cut(monkeypatch):
     lesson = all_lessons()[LESSON]
+    former = find_edition(lesson, 0)
     steps = [step for step in lesson.structure.steps if step.id != "plug"]
     lesson = replace(lesson, structure=replace(lesson.structure, steps=steps))
+    monkeypatch.setitem(all_lessons(), LESSON, lesson)
 
     assert lesson_rules.graded_steps(lesson, lesson) is None
-    assert list(lesson_rules.graded_steps(lesson, lesson.former)) == [2, 7, 10]
+    assert list(lesson_rules.graded_steps(lesson, former)) == [2, 7, 10]
 
 
 def test_the_upgrade_credits_a_student_who_only_lacked_a_retired_goal():
     term = Term()
-    term.work({"plug": "solved", "again": "solution"}, is_former=True)
+    term.work({"plug": "solved", "again": "solution"}, edition=0)
     LessonRecord.objects.update(completed_at=None)
     plan = [(Migration("0003_challenges", "courses"), False)]
 

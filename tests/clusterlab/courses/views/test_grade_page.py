@@ -7,7 +7,7 @@ import pytest
 
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.tasks.check_text import describe_checks
-from clusterlab.courses.grades import scoring
+from clusterlab.courses.grades import lesson_rules, scoring
 from clusterlab.courses.models import (
     ASSISTANT,
     EXAM,
@@ -183,15 +183,14 @@ def test_a_task_shows_its_variant_and_opens_copies_of_its_cluster():
     assert Cell().post("cluster", item=row.pk)["Location"].startswith("/teach/courses/")
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_a_lesson_shows_who_solved_each_goal_and_opens_a_copy():
     cell = Cell(LESSONS, [LESSON, "removed-lesson"])
     cell.post("cluster", item=LESSON)
     assert "There’s no saved cluster to open." in read(cell.client, cell.url)
-    steps = all_lessons()[LESSON].structure.steps
-    goals = [each.id for each in steps if each.do and each.do.goal]
+    lesson = all_lessons()[LESSON]
+    goals = [each.id for each in lesson_rules.graded_steps(lesson, lesson).values()]
     link = lifecycle.open_lab()
-    Run.objects.create(person=cell.student.person, lesson=LESSON, link=link, step=steps[0].id)
+    Run.objects.create(person=cell.student.person, lesson=LESSON, link=link, step=goals[0])
     outcomes = {goals[0]: "solved", goals[1]: "solution"}
     work = {"tasks": outcomes, "commands": ["kubectl get svc"]}
     LessonRecord.objects.update_or_create(student=cell.student, lesson=LESSON, defaults=work)

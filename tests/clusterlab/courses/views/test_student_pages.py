@@ -84,7 +84,6 @@ def test_an_exam_hides_its_tasks(clock) -> None:
     assert content.catalog(EXAM)["fix-a-service"].title not in page
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_a_lesson_finished_with_help_names_the_steps_to_solve(clock) -> None:
     course, name = new_course(), next(iter(content.catalog(LESSONS)))
     student, client = enroll(course)

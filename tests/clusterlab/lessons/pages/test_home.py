@@ -19,11 +19,7 @@ from simulation.scenarios import catalogue
 from tests.clusterlab.classroom.school import Hall, a_browser
 from tests.clusterlab.learner import Learner
 
-pytestmark = [
-    pytest.mark.usefixtures("former_lessons"),
-    pytest.mark.slow,
-    pytest.mark.django_db(transaction=True),
-]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 DRAWINGS = Path(settings.BASE_DIR) / "templates" / "drawings"
 NOW = datetime(2026, 3, 1, tzinfo=UTC)
 
@@ -86,7 +82,7 @@ def test_incidents_are_offered_to_who_has_met_pods() -> None:
 
 
 def test_after_a_class_the_course_goes_on_behind_its_lesson_and_the_task_can_be_finished() -> None:
-    hall = Hall("# lesson: a-node-dies\ncue\nown friday\n")
+    hall = Hall("# lesson: a-node-dies\n# edition: v1\ncue\nown friday\n")
     tern = hall.join("gold tern")
     tern.post(f"/class/{hall.id}/own")
     hall.do("end")
@@ -99,7 +95,7 @@ def test_after_a_class_the_course_goes_on_behind_its_lesson_and_the_task_can_be_
     assert '<a href="/lesson/a-node-dies">Finish “A node dies” from your class' in page
 
     # Who goes on in it has it back in the first place.
-    told = {"do": "next", "at": "friday/say"}
+    told = {"do": "answer", "at": "friday/recall", "choice": "a"}
     tern.post("/lesson/a-node-dies/act", told, content_type="application/json")
     page = tern.get("/").content.decode()
     assert 'class="primary" href="/lesson/a-node-dies">Continue' in page

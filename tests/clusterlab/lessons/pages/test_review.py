@@ -10,7 +10,7 @@ from django.test import Client
 from clusterlab.lessons.models import Run
 from tests.clusterlab.learner import Learner
 
-pytestmark = [pytest.mark.usefixtures("former_lessons"), pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 DONE = {"step": "", "phase": "", "done_at": datetime(2026, 3, 1, tzinfo=UTC)}
 
 
@@ -38,7 +38,7 @@ def test_the_rule_of_a_lesson_stands_there_once_it_was_read() -> None:
     Run.objects.update(step="told", phase="rule")
     assert rule not in page_of(learner)
 
-    Run.objects.update(step="again", phase="do")
+    Run.objects.update(step="faster", phase="do")
     page = page_of(learner)
     assert rule in page
     assert "removing pods from a node" in page, "the names to look up"
@@ -105,11 +105,12 @@ def test_a_missed_prediction_is_reviewed_with_its_own_picture() -> None:
     learner = Learner("you-only-say-how-many")
     learner.client = earlier.client
     learner.begin()
+    learner.skip_to("monday/recall")
 
     asked = learner.state["recall"]
     assert asked["from"] == {"number": 7, "title": "A node dies"}
     assert (asked["picture"]["url"], asked["verdict"]) == (
-        "/lesson/a-node-dies/still/ask/predict",
+        "/lesson/a-node-dies/still/ask/predict?edition=1",
         None,
     )
 
@@ -117,4 +118,4 @@ def test_a_missed_prediction_is_reviewed_with_its_own_picture() -> None:
 
     answered = learner.state["recall"]
     assert answered["verdict"]["result"] == "wrong"
-    assert answered["picture"]["url"] == "/lesson/a-node-dies/still/ask/after"
+    assert answered["picture"]["url"] == "/lesson/a-node-dies/still/ask/after?edition=1"

@@ -21,7 +21,7 @@ from clusterlab.lessons.pages import home
 from clusterlab.lessons.pages.lesson_page import serialize_lesson, serialize_run
 from tests.clusterlab.learner import Learner
 
-pytestmark = [pytest.mark.usefixtures("former_lessons"), pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 FIRST, SECOND = (
     [each.name for each in courses.lessons_of(course)] for course in (BASICS, REAL_APPS)

@@ -161,10 +161,8 @@ def test_tests_are_limited_in_size_and_number(learner, monkeypatch):
 
 def test_a_run_from_before_the_rewrite_keeps_its_steps_and_can_take_the_challenge():
     learner = Learner()
-    learner.begin()
-    Run.objects.update(is_former=True, step="friday", phase="say")
+    learner.begin_edition(0)
 
-    learner.look()
     assert (learner.state["at"], learner.state["number"], learner.state["of"]) == (
         "friday/say",
         1,

@@ -33,14 +33,11 @@ def at_the_plug() -> Learner:
     """Return a learner whose task is to power off worker-3."""
     learner = Learner()
     learner.begin()
-    while learner.state["at"] != "plug/do":
-        learner.act("answer", choice="a", sure=True)
-        if learner.state["phase"] != "predict":
-            learner.act("next")
+    learner.skip_to("plug/predict")
+    learner.answer("a", sure=True)
     return learner
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_earlier_steps_count_as_progress_without_their_saved_labs() -> None:
     learner = at_the_plug()
     Run.objects.update(pins={})
@@ -65,7 +62,6 @@ def powered_off(learner: Learner) -> list[str]:
 
 
 @pytest.mark.parametrize("way", [{"do": "hint", "n": 3}, {"do": "skip"}], ids=["hint", "skip"])
-@pytest.mark.usefixtures("former_lessons")
 def test_solving_a_task_for_the_learner_undoes_their_mistakes(way: dict) -> None:
     learner = at_the_plug()
     learner.command("power-off", node="worker-2")
@@ -76,7 +72,6 @@ def test_solving_a_task_for_the_learner_undoes_their_mistakes(way: dict) -> None
     assert powered_off(learner) == ["worker-3"]
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_reset_restores_the_lab_and_keeps_the_prediction() -> None:
     learner = at_the_plug()
     learner.command("power-off", node="worker-2")
@@ -87,7 +82,6 @@ def test_reset_restores_the_lab_and_keeps_the_prediction() -> None:
     assert learner.state["answers"]["plug/predict"]["choice"] == "a"
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_going_back_keeps_the_answer_the_solved_task_and_the_way_forward() -> None:
     learner = at_the_plug()
     learner.command("power-off", node="worker-3")
@@ -112,7 +106,6 @@ def test_going_back_keeps_the_answer_the_solved_task_and_the_way_forward() -> No
     assert (learner.state["step"], learner.state["forward"]["step"]) == ("friday", "plug")
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_an_unsolved_task_cannot_be_passed() -> None:
     learner = at_the_plug()
 
@@ -121,7 +114,6 @@ def test_an_unsolved_task_cannot_be_passed() -> None:
     assert learner.state["at"] == "plug/do"
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_commands_and_files_are_kept_within_limits(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(limits, "COMMANDS_MAX", 2)
     learner = Learner("one-name-for-many")
@@ -148,24 +140,23 @@ def test_work_saved_under_a_steps_former_file_name_opens_until_there_is_newer_wo
         assert learner.state["files"]["schedule.yaml"] == text
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_the_next_lesson_button_keeps_progress_in_that_lesson() -> None:
     learner = Learner()
     learner.begin()
-    learner.act("next")
+    learner.skip_to("friday/recall")
 
     learner.client.post(f"{learner.lesson}/start", {"resume": "1"})
 
     learner.look()
-    assert learner.state["at"] != "friday/say"
+    assert learner.state["at"] == "friday/recall"
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_a_run_finishes_its_own_commands_however_late_the_page_reports_the_goal() -> None:
+    """No current step has both a goal and a run with commands."""
     learner = Learner("release-a-canary")
-    learner.begin()
+    learner.begin_edition(0)
     Run.objects.update(step="gateway", phase="do")
-    lesson = registry.all_lessons()["release-a-canary"]
+    lesson = registry.find_edition(registry.all_lessons()["release-a-canary"], 0)
     step = lesson.structure.step("gateway")
     run = Run.objects.get()
     progress.begin_phase(run, lesson, step, "do", pin=step.id)

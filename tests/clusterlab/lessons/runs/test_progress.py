@@ -6,26 +6,19 @@ import pytest
 
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.labs import limits
-from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages import lesson_page as page
 from clusterlab.runtime import keys
 from clusterlab.runtime.models import JournalEntry, Lab
 from tests.clusterlab.learner import Learner
 
-pytestmark = [
-    pytest.mark.usefixtures("former_lessons"),
-    pytest.mark.slow,
-    pytest.mark.django_db(transaction=True),
-]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def at_the_plug() -> Learner:
     """A learner who is about to pull the plug, and was sure of a wrong answer."""
     learner = Learner()
     learner.begin()
-    learner.act("next")
-    learner.answer("b")
-    learner.act("next")
+    learner.skip_to("plug/predict")
     learner.answer("a", sure=True)
     assert learner.state["at"] == "plug/do"
     return learner
@@ -39,14 +32,13 @@ def at_the_wait() -> Learner:
     learner.act("next")
     learner.answer("a", sure=False)
     learner.act("looked")
-    learner.answer("a")
     learner.act("next")
     learner.act("next")
     assert learner.state["at"] == "wait/predict"
     return learner
 
 
-def test_a_lesson_is_learned_from_its_first_word_to_its_last() -> None:
+def test_a_wait_pauses_at_its_stops_and_decides_the_predictions() -> None:
     learner = at_the_wait()
     learner.answer("c", sure=True)
 
@@ -60,71 +52,27 @@ def test_a_lesson_is_learned_from_its_first_word_to_its_last() -> None:
     learner.act("next")
     learner.wait()
     learner.act("next")
-    assert learner.state["at"] == "wait/see"
-    learner.answer("d")
-
-    told = learner.state["debrief"]
-    assert [(each["step"], each["result"]) for each in told] == [
-        ("plug", "wrong"),
-        ("ask", "correct"),
-        ("wait", "correct"),
-    ]
+    assert learner.state["at"] == "told/rule"
+    assert learner.state["outcomes"] == {"plug": "b", "ask": "a", "wait": "c"}
     assert learner.state["values"]["wait"]["took"] == {"seconds": 380}
     assert learner.state["missed"] == ["plug"]
 
-    learner.act("next")
-    learner.act("next")
-    assert learner.state["at"] == "again/do"
-    assert learner.hosted.universe.world.machines["worker-3"].is_on
-    learner.act("hint", n=3)
-    learner.wait()
-    learner.act("next")
-    assert learner.state["at"] == "again/after"
-
-    learner.act("next")
-    learner.answer("?")
-    assert learner.state["at"] == "other/run"
-    assert learner.hosted.pace.paused, "it is offered, not forced"
-    learner.act("next")
-    learner.wait()
-    learner.act("next")
-    learner.act("next")
-    learner.answer("b")
-    learner.wait()
-    for _ in range(3):
-        learner.act("next")
-    assert learner.state["at"] == "hundreds/predict"
-    assert len(learner.hosted.universe.world.workers()) == 300
-    learner.answer("b")
-    learner.command("power-off", node="worker-57")
-    learner.act("next")
-    learner.wait()
-    learner.act("next")
-    assert learner.state["at"] == "hundreds/run/noticed"
-    learner.act("next")
-    learner.wait()
-    learner.act("next")
-    assert learner.state["at"] == "hundreds/after"
-    learner.act("next")
-    learner.act("next")
-    assert learner.state["done"]
-    assert learner.state["missed"] == ["other", "plug"]
-    assert Run.objects.get().done_at is not None
-
 
 def test_a_second_tap_does_no_harm() -> None:
-    learner = Learner()
-    learner.begin()
+    learner = at_the_plug()
+    learner.skip_to("ask/after")
 
-    learner.act("next", at="friday/say")
-    learner.act("next", at="friday/say")
+    learner.act("next", at="ask/after")
+    learner.act("next", at="ask/after")
 
-    assert learner.state["at"] == "friday/recall"
+    assert learner.state["at"] == "heartbeat/say"
 
 
 def test_a_review_question_can_come_before_the_story() -> None:
     learner = Learner("one-name-for-many")
     learner.begin()
+    learner.skip_to("steer/after")
+    learner.act("next")
     assert learner.state["at"] == "lost/recall"
 
     learner.answer("c")
@@ -132,7 +80,7 @@ def test_a_review_question_can_come_before_the_story() -> None:
     assert learner.state["at"] == "lost/say"
 
     learner.act("next")
-    assert learner.state["at"] == "name/say"
+    assert learner.state["at"] == "name/do"
 
 
 def test_nothing_goes_on_before_it_came_true() -> None:
@@ -145,12 +93,11 @@ def test_nothing_goes_on_before_it_came_true() -> None:
     assert learner.state["at"] == "plug/do"
 
 
-def test_a_wrong_look_is_asked_again_and_gives_the_answer_away_to_nobody() -> None:
-    learner = at_the_plug()
-    learner.command("power-off", node="worker-3")
-    learner.act("next")
-    learner.wait()
-    learner.act("next")
+def test_an_observation_is_asked_until_it_is_right_and_a_debrief_lists_the_predictions() -> None:
+    """Only archived editions and schools' lessons have these phases."""
+    learner = Learner()
+    learner.begin_edition(0)
+    learner.skip_to("ask/predict")
     learner.answer("b")
     learner.act("looked")
 
@@ -158,6 +105,16 @@ def test_a_wrong_look_is_asked_again_and_gives_the_answer_away_to_nobody() -> No
     assert (learner.state["at"], learner.state["wrong"]) == ("ask/see", True)
     learner.answer("a")
     assert learner.state["at"] == "ask/after"
+
+    learner.skip_to("wait/predict")
+    learner.answer("c")
+    learner.command("power-on", node="worker-3")
+    learner.wait()
+    learner.act("next")
+    learner.act("next")
+    assert learner.state["at"] == "told/debrief", "what was to be seen did not happen"
+    results = {each["step"]: each["result"] for each in learner.state["debrief"]}
+    assert (results["ask"], results["wait"]) == ("wrong", "untested")
 
 
 def test_who_comes_back_is_where_they_were() -> None:
@@ -195,26 +152,21 @@ def test_who_does_it_another_way_is_told_what_came_of_that() -> None:
     assert learner.state["at"] == "wait/run/returned"
     learner.act("next")
 
-    assert learner.state["at"] == "told/debrief", "what was to be seen did not happen"
-    results = {each["step"]: each["result"] for each in learner.state["debrief"]}
-    assert results["wait"] == "untested"
+    assert learner.state["at"] == "told/rule"
+    assert (learner.state["ways"], learner.state["missed"]) == ({"wait": "returned"}, [])
 
 
 def test_a_goal_that_is_out_of_reach_says_so() -> None:
     learner = at_the_plug()
-    for step in ("ask", "wait", "told", "again"):
-        while learner.state["step"] != step:
-            do = {"predict": "answer", "see": "answer", "do": "skip", "run": "skip"}
-            right = {"ask/see": "a", "wait/see": "d"}.get(learner.state["at"], "a")
-            learner.act(do.get(learner.state["phase"], "next"), choice=right)
+    learner.skip_to("faster/do")
     learner.command("power-off", node="worker-3")
 
     learner.wait()
     learner.act("next")
 
-    assert (learner.state["at"], learner.state["retry"]) == ("again/do", True)
-    learner.act("back", step="again")
-    assert (learner.state["at"], learner.state["retry"]) == ("again/do", False)
+    assert (learner.state["at"], learner.state["retry"]) == ("faster/do", True)
+    learner.act("back", step="faster")
+    assert (learner.state["at"], learner.state["retry"]) == ("faster/do", False)
 
 
 def test_free_play_goes_off_from_here_and_shows_the_way_back() -> None:
@@ -230,7 +182,7 @@ def test_free_play_goes_off_from_here_and_shows_the_way_back() -> None:
 
     page = learner.client.get(address)
     assert page.status_code == 200
-    assert page.context["lesson"] == {"href": "/lesson/a-node-dies", "number": 2, "of": 10}
+    assert page.context["lesson"] == {"href": "/lesson/a-node-dies", "number": 3, "of": 9}
     learner.look()
     assert learner.state["at"] == "plug/do"
 
@@ -242,7 +194,7 @@ def test_a_lab_that_was_cleared_away_begins_again_where_it_can() -> None:
 
     learner.look()
 
-    assert learner.state["at"] == "friday/say"
+    assert learner.state["at"] == "friday/recall"
 
 
 def test_a_class_behind_one_router_goes_back_as_often_as_it_likes_and_a_flood_does_not(
@@ -258,7 +210,7 @@ def test_a_class_behind_one_router_goes_back_as_often_as_it_likes_and_a_flood_do
     assert learner.state["at"] == "plug/do", "nothing changed"
 
 
-@pytest.mark.parametrize("body", ["", "[]", '{"do": 5}', '{"do": "fly", "at": "friday/say"}'])
+@pytest.mark.parametrize("body", ["", "[]", '{"do": 5}', '{"do": "fly", "at": "weak-spot/do"}'])
 def test_what_is_no_act_is_refused(body: str) -> None:
     learner = Learner()
     learner.begin()
@@ -270,9 +222,10 @@ def test_what_is_no_act_is_refused(body: str) -> None:
 
 def test_a_scene_that_got_lost_is_posted_again_and_happens_once() -> None:
     learner = at_the_wait()
-    while learner.state["at"] != "other/run":
-        do = {"predict": "answer", "see": "answer", "do": "skip", "run": "skip"}
-        learner.act(do.get(learner.state["phase"], "next"), choice="d")
+    learner.skip_to("your-turn/challenge")
+    learner.act("skip")
+    learner.act("optional")
+    learner.skip_to("other/run")
     lost = keys.connection()
     learner.act("next", serve=False)
     lost.delete(keys.inbox(learner.state["lab"]["id"]))

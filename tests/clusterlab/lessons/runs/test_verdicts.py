@@ -4,12 +4,14 @@ from typing import Any
 
 import pytest
 
-from clusterlab.content.lessons.registry import Lesson, all_lessons, course_lessons
+from clusterlab.content.lessons.registry import Lesson, all_lessons, course_lessons, find_edition
 from clusterlab.content.texts import to_plain_text
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import verdicts
 
 LESSON = "a-node-dies"
+WITH_OBSERVATIONS = 0
+"""Only this archived edition of the lesson has `see` and `debrief` phases."""
 
 
 def run_with(choices: dict[str, str], lesson: str = LESSON, **fields: Any) -> Run:
@@ -19,12 +21,13 @@ def run_with(choices: dict[str, str], lesson: str = LESSON, **fields: Any) -> Ru
         step.id: step.predict.right for step in steps if step.predict and step.id in choices
     }
     answers = {f"{step}/predict": {"choice": choice} for step, choice in choices.items()}
-    return Run(**{"lesson": lesson, "answers": answers, "outcomes": outcomes, **fields})
+    defaults = {"edition": all_lessons()[lesson].edition, "answers": answers, "outcomes": outcomes}
+    return Run(lesson=lesson, **defaults | fields)
 
 
 def shown(run: Run) -> list[tuple[str, dict[str, Any]]]:
     """Return each verdict with its position. The ending's position is "/"."""
-    lesson, found = all_lessons()[run.lesson], []
+    lesson, found = find_edition(all_lessons()[run.lesson], run.edition), []
     for position in [*lesson.positions(), "/"]:
         run.step, run.phase = position.split("/")
         stops = lesson.structure.step(run.step).run.stops if run.phase == "run" else []
@@ -45,49 +48,44 @@ def test_every_prediction_of_the_course_is_judged_exactly_once(lesson: Lesson) -
 
 
 @pytest.mark.parametrize(("choice", "result"), [("a", "correct"), ("b", "wrong"), ("?", "unsure")])
-@pytest.mark.usefixtures("former_lessons")
 def test_a_verdict_follows_the_observation_that_it_would_give_away(
     choice: str, result: str
 ) -> None:
-    ((position, verdict),) = shown(run_with({"ask": choice}))
+    ((position, verdict),) = shown(run_with({"ask": choice}, edition=WITH_OBSERVATIONS))
 
     assert (position, verdict["result"]) == ("ask/after", result)
     assert to_plain_text(verdict["right"]).startswith("Running")
     assert (verdict["mine"] is None) == (choice == "?")
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_a_verdict_waits_for_the_stop_that_shows_the_outcome() -> None:
     ((position, _),) = shown(run_with({"plug": "a"}))
 
     assert position == "wait/run/given-up"
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_a_correct_observation_gets_a_verdict() -> None:
-    run = Run(lesson=LESSON, answers={"ask/see": {"choice": "a", "wrong": False}})
+    answers = {"ask/see": {"choice": "a", "wrong": False}}
+    run = Run(lesson=LESSON, edition=WITH_OBSERVATIONS, answers=answers)
 
     assert [(at, each["phase"], each["result"]) for at, each in shown(run)] == [
         ("ask/after", "see", "correct")
     ]
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_a_correct_observation_is_confirmed_before_the_earlier_prediction() -> None:
-    run = run_with({"ask": "b"})
+    run = run_with({"ask": "b"}, edition=WITH_OBSERVATIONS)
     run.answers["ask/see"] = {"choice": "a", "wrong": False}
 
     assert [each["result"] for _, each in shown(run)] == ["correct", "wrong"]
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_a_prediction_is_not_marked_wrong_if_the_run_went_differently() -> None:
     ((_, verdict),) = shown(run_with({"wait": "c"}, outcomes={"wait": "a"}))
 
     assert (verdict["result"], verdict["said"]) == ("untested", None)
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_feedback_is_left_out_until_its_values_are_known() -> None:
     values = {"wait": {"took": {"seconds": 380}, "lost": 9}}
 
@@ -98,18 +96,16 @@ def test_feedback_is_left_out_until_its_values_are_known() -> None:
     assert ["value", "took"] in complete["said"]
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_a_class_that_stops_before_the_explanation_leaves_the_answer_to_its_instructor() -> None:
-    assert shown(run_with({"ask": "b"}, until="ask/see")) == []
+    assert shown(run_with({"ask": "b"}, until="ask/do")) == []
     assert len(shown(run_with({"ask": "b"}, until="ask/after"))) == 1
 
 
-@pytest.mark.usefixtures("former_lessons")
 def test_the_scorecard_includes_a_prediction_that_was_never_tested() -> None:
     choices = {"plug": "a", "ask": "a", "wait": "?", "other": "a"}
     run = run_with(choices, outcomes={"plug": "b", "ask": "a"}, step="told", phase="debrief")
 
-    card = verdicts.scorecard(run, all_lessons()[LESSON], "en")
+    card = verdicts.scorecard(run, find_edition(all_lessons()[LESSON], WITH_OBSERVATIONS), "en")
 
     assert [(each["step"], each["result"]) for each in card] == [
         ("plug", "wrong"),

@@ -1,7 +1,7 @@
-"""Editions of a rewritten lesson.
+"""Conversion of a school's lesson that holds two editions in one file.
 
-Saved progress, cue sheets and class results refer to steps that a rewrite has cut or moved. So the file keeps
-those steps, marked as retired, and lists the old order under `former`. It then loads as two complete lessons.
+Such a file marks the steps and phases that a rewrite has cut as retired, and lists the old order under `former`.
+It loads as two complete lessons, as if the former one were in the archive (archive.py).
 """
 
 from typing import TypeVar

@@ -1,0 +1,266 @@
+# An archived edition, for the runs and cue sheets that started with it. Don't change its steps.
+number: 12
+minutes: 15
+picture: scales-itself
+lab: {scenario: default, adds: ./sale.yaml}
+figures: [scaling web]
+earned: [pod, service, worker, deployment, autoscaler]
+links:
+  - concepts/workloads/autoscaling/horizontal-pod-autoscale
+  - tasks/run-application/horizontal-pod-autoscale-walkthrough
+  - concepts/configuration/manage-resources-containers
+
+steps:
+  - id: evening
+    recall: {first: true, right: b, about: who-decides-who-works/fit/do}
+    say: {light: [service/web]}
+
+  - id: crowd
+    do:
+      control: load shop.local/
+      goal: 'pods("web").size() == 4 && pods("web").all(p, p.used > 90)'
+      holds: 1s
+      near:
+        few: 'asked("shop.local/") > 160 && asked("shop.local/") < 290'
+      solution: [load 300/s http://shop.local/]
+      also:
+        - [load 500/s http://shop.local/]
+      half:
+        few: [load 240/s http://shop.local/]
+    after: {}
+
+  - id: wish
+    start: first
+    do:
+      control: editor autoscaler.yaml
+      line: averageUtilization
+      goal: 'autoscaler("web").exists && autoscaler("web").max >= 8'
+      near:
+        other: 'autoscaler("cart").exists || autoscaler("pay").exists'
+        low: 'autoscaler("web").exists && autoscaler("web").max < 8'
+      values: {max: 'autoscaler("web").max'}
+      solution: [kubectl apply -f autoscaler.yaml]
+      also:
+        - [kubectl autoscale deployment web --cpu=50% --min=4 --max=10]
+      half:
+        other: [kubectl autoscale deployment cart --cpu=50% --min=4 --max=10]
+        low: [kubectl autoscale deployment web --cpu=50% --min=4 --max=5]
+    after: {light: [formula]}
+
+  - id: rush
+    predict:
+      right: b
+      outcomes:
+        a: 'deployment("web").replicas < 7'
+        b: 'deployment("web").replicas >= 7 && deployment("web").replicas < 10'
+        c: 'deployment("web").replicas >= 10'
+    do:
+      control: load shop.local/
+      goal: 'asked("shop.local/") >= 290 && asked("shop.local/") <= 340'
+      # At normal speed, the autoscaler would react while the learner is still raising the traffic.
+      speed: 0.2
+      holds: 200ms
+      near:
+        few: 'asked("shop.local/") > 160 && asked("shop.local/") < 290'
+        many: 'asked("shop.local/") > 340'
+      values: {needed: 'autoscaler("web").needed'}
+      solution: [load 300/s http://shop.local/]
+      also:
+        - [load 310/s http://shop.local/ --ramp=5s]
+      half:
+        few: [load 240/s http://shop.local/]
+        many: [load 380/s http://shop.local/]
+    run:
+      # The next step reads the autoscaler's status, which lags behind the pods.
+      until: >-
+        deployment("web").replicas > 4
+        && pods("web").all(p, p.ready && p.age > 45 && p.used > 35 && p.used < 56)
+      limit: 4m
+      speed: 4
+      values:
+        count: 'deployment("web").replicas'
+    see: {right: a}
+    after: {}
+
+  - id: status
+    do:
+      terminal: kubectl get hpa
+      prints: 'Deployment/web'
+    after: {}
+
+  - id: calm
+    predict:
+      right: b
+      outcomes:
+        a: 'seconds() < 60'
+        b: 'seconds() >= 60 && deployment("web").replicas < 8'
+        c: 'deployment("web").replicas >= 8'
+      beliefs: {a: [56]}
+    run:
+      acts: [load 160/s http://shop.local/]
+      until: 'deployment("web").replicas <= 5 && pods("web").size() == deployment("web").replicas'
+      limit: 10m
+      speed: 12
+      stops:
+        - id: idle
+          when: 'autoscaler("web").held && autoscaler("web").needed <= 4'
+          holds: 45s
+      values: {took: 'seconds()'}
+    see: {right: b, replay: idle}
+    after: {}
+
+  - id: told
+    debrief: [rush, calm]
+    rule: {about: rush/after}
+
+  - id: bare
+    figures: [scaling gift]
+    say: {}
+    predict:
+      right: b
+      outcomes:
+        a: 'deployment("gift").replicas > 2 && deployment("gift").replicas < 6'
+        b: 'deployment("gift").replicas == 2 && deployment("gift").ready == 2'
+        c: 'deployment("gift").replicas == 6'
+      beliefs: {a: [55]}
+    run:
+      acts:
+        - kubectl autoscale deployment gift --cpu=50% --min=2 --max=6
+        - load 45/s http://shop.local/gift
+      for: 70s
+      speed: 8
+    after: {}
+
+  - id: mend
+    figures: [scaling gift]
+    do:
+      control: editor gift.yaml
+      line: requests
+      # If the request is more than twice a pod's usage, the autoscaler never adds a third pod.
+      goal: 'pods("gift").exists(p, p.reserved > 0 && p.reserved <= 150)'
+      near:
+        cores: 'pods("gift").exists(p, p.reserved >= 2000)'
+        much: 'pods("gift").exists(p, p.reserved > 150 && p.reserved < 2000)'
+        by-hand: 'deployment("gift").replicas != 2 && !pods("gift").exists(p, p.reserved > 0)'
+        nothing: >-
+          deployment("gift").replicas == 2
+          && pods("gift").exists(p, p.reserved == 0 && p.age <= seconds())
+      solution: [kubectl apply -f gift-right.yaml]
+      also:
+        - [kubectl set resources deployment gift --requests=cpu=100m]
+        - [kubectl set resources deployment gift --requests=cpu=150m]
+        - ["kubectl patch deployment gift -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"gift\",\"resources\":{\"requests\":{\"cpu\":\"100m\"}}}]}}}}'"]
+      half:
+        by-hand: [kubectl scale deployment gift --replicas=4]
+        nothing: [kubectl apply -f gift.yaml, wait 5s]
+        cores: [kubectl set resources deployment gift --requests=cpu=100]
+        much: [kubectl set resources deployment gift --requests=cpu=500m]
+    run:
+      until: >-
+        deployment("gift").replicas > 2 && pods("gift").size() == deployment("gift").replicas
+        && pods("gift").all(p, p.ready && p.used > 25)
+        && (autoscaler("gift").needed <= pods("gift").size()
+            || pods("gift").size() == autoscaler("gift").max)
+      limit: 5m
+      speed: 4
+      values: {count: 'deployment("gift").replicas'}
+    after: {}
+
+  - id: memory
+    start: new
+    lab: {scenario: default, adds: ./cart-memory.yaml}
+    figures: [scaling cart]
+    say: {light: [formula]}
+    predict:
+      right: b
+      outcomes:
+        a: 'deployment("cart").replicas == 2'
+        b: 'deployment("cart").replicas > 2 && autoscaler("cart").used > 50'
+        c: 'deployment("cart").replicas > 2 && autoscaler("cart").used <= 50'
+    run:
+      acts: [leak cart 192Mi]
+      for: 80s
+      speed: 8
+    after: {}
+
+  - id: metrics
+    start: first
+    say: {}
+    do:
+      terminal: >-
+        kubectl get --raw
+        /apis/custom.metrics.k8s.io/v1beta1/namespaces/default/services/web/http_requests_per_second
+        | jq '.items[] | {metricName, value}'
+    after: {}
+
+  - id: per-pod
+    do:
+      control: editor requests.yaml
+      line: averageValue
+      goal: 'autoscaler("web").goal == 40000'
+      near:
+        changed: 'autoscaler("web").exists && autoscaler("web").goal != 40000'
+      solution: [kubectl apply -f requests.yaml]
+      also:
+        - [kubectl apply -f autoscaler.yaml, kubectl apply -f requests.yaml]
+      half:
+        changed: [kubectl apply -f autoscaler.yaml]
+
+  - id: count
+    predict:
+      right: b
+      outcomes:
+        a: 'deployment("web").replicas < 7'
+        b: 'deployment("web").replicas == 7'
+        c: 'deployment("web").replicas > 7'
+    run:
+      acts: [load 280/s http://shop.local/]
+      for: 50s
+      speed: 6
+    after: {light: [formula]}
+
+  - id: room
+    start: first
+    figures: [capacity web]
+    predict:
+      right: b
+      outcomes:
+        a: 'machines("worker").size() > 4'
+        b: 'machines("worker").size() == 4 && pods("web").exists(p, p.status == "Pending")'
+        c: 'machines("worker").size() == 4 && !pods("web").exists(p, p.status == "Pending")'
+      beliefs: {a: [54], c: [12]}
+    run:
+      acts:
+        - kubectl autoscale deployment web --cpu=50% --min=4 --max=20
+        - load 600/s http://shop.local/
+      for: 3m
+      speed: 15
+      values:
+        wanted: 'deployment("web").replicas'
+        placed: 'pods("web").filter(p, p.ready).size()'
+    after: {light: [queue]}
+
+  - id: chat
+    start: first
+    say: {}
+    run:
+      acts: [load 300/s http://shop.local/ --keep]
+      for: 2s
+      speed: 1
+
+  - id: kept
+    predict:
+      right: c
+      outcomes:
+        a: 'pods("web").all(p, p.used > 35 && p.used < 65)'
+        b: 'pods("web").all(p, p.used < 35)'
+        c: 'pods("web").filter(p, p.used > 80).size() == 4'
+      beliefs: {a: [57]}
+    run:
+      acts:
+        - load 300/s http://shop.local/ --keep
+        - kubectl scale deployment web --replicas=8
+      for: 60s
+      speed: 6
+    after: {}
+    simplified: {}
