@@ -3,7 +3,7 @@
 PYTHON ?= python3
 VENV := .venv
 BIN := $(VENV)/bin
-PYTEST := $(BIN)/python -m pytest --dist=loadfile --no-loadscope-reorder
+PYTEST := $(BIN)/python -m pytest --dist=loadgroup --no-loadscope-reorder
 ARGS ?=
 LOCK := --quiet --universal --python-version 3.11 --no-annotate --no-emit-index-url --no-emit-find-links
 PLATFORMS := x86_64-manylinux_2_28 aarch64-manylinux_2_28 aarch64-apple-darwin
@@ -11,7 +11,8 @@ PLATFORMS := x86_64-manylinux_2_28 aarch64-manylinux_2_28 aarch64-apple-darwin
 # ClusterLab runs as several processes. Without cached bytecode, each one would compile every module again.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: run run-python run-browser run-bytecode dev quick test test-setup check fix fuzz bench golden gallery lessons lock soak
+.PHONY: run run-python run-browser run-bytecode dev quick test test-programs test-bytecode durations
+.PHONY: check check-python check-browser fix fuzz bench golden gallery lessons lock soak
 
 run: export CLUSTERLAB_BEGUN := $(shell date +%s)
 run:
@@ -39,25 +40,35 @@ quick: check
 	$(BIN)/python -m tools.vendor
 	$(PYTEST) -n 2 -m "not slow and not soak" --ignore=tests/browser $(ARGS)
 
-# The browser tests run separately, because Django refuses database calls in a process that has started Playwright.
 # There are more workers than cores because the tests that start servers spend much of their time waiting.
 test: dev
-	@$(MAKE) --no-print-directory -j2 check test-setup
+	@$(MAKE) --no-print-directory -j4 check-python check-browser test-programs test-bytecode
 	$(BIN)/python -m tools.words
 	$(BIN)/python -m tools.vendor
-	$(if $(ARGS),$(PYTEST) $(ARGS),$(PYTEST) -n 3 --durations=12 --ignore=tests/browser)
-	$(if $(ARGS),,$(PYTEST) -n 2 --durations=12 tests/browser)
+	$(PYTEST) $(or $(ARGS),-n 3 --durations=12)
 
-test-setup: run-bytecode
+test-programs:
 	@$(BIN)/python -m tools.machine
 
+# Otherwise each worker would compile the same modules at the same time. The real run reports any errors.
+test-bytecode: run-bytecode
+	@$(if $(ARGS),true,$(PYTEST) --collect-only >/dev/null 2>&1 || true)
+
+durations:
+	$(BIN)/python -m tests.scheduler
+
 check: dev
+	@$(MAKE) --no-print-directory -j2 check-python check-browser
+
+check-python:
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
-	$(BIN)/python -m tools.lint_js
 	$(BIN)/lint-imports
 	$(BIN)/mypy
 	$(BIN)/python -m tools.words --check
+
+check-browser:
+	$(BIN)/python -m tools.lint_js
 
 golden: dev
 	$(BIN)/python -m pytest tests/scenarios --golden $(ARGS)
@@ -76,8 +87,7 @@ fuzz: dev
 soak: dev
 	$(BIN)/python -m tools.words
 	$(BIN)/python -m tools.vendor
-	$(if $(ARGS),,$(PYTEST) -n 2 -m soak --ignore=tests/browser)
-	$(if $(ARGS),,$(PYTEST) -n 2 -m soak tests/browser)
+	$(if $(ARGS),,$(PYTEST) -n 2 -m soak)
 	@$(BIN)/python -m tests.soak $(ARGS)
 
 bench: dev

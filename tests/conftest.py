@@ -1,34 +1,12 @@
-"""Settings for all tests: the garbage collector, the order of files, and the one Hypothesis profile.
+"""Settings for all tests: the garbage collector and the one Hypothesis profile.
 
 Every run tries the same examples, and no result depends on speed.
 """
 
 import gc
-from collections import Counter
 
-import pytest
 from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
-
-LONG_FILES = (
-    "tests/clusterlab/content/lessons/test_lessons.py",
-    "tests/clusterlab/test_postgres.py",
-    "tests/clusterlab/content/tasks/test_tasks.py",
-    "tests/clusterlab/test_wheel.py",
-    "tests/clusterlab/test_backup_and_update.py",
-    "tests/clusterlab/runtime/failover/test_host_processes.py",
-    "tests/clusterlab/runtime/failover/test_outages.py",
-    "tests/clusterlab/classroom/test_failover.py",
-    "tests/clients/",
-    "tests/browser/test_classroom.py",
-    "tests/browser/test_term.py",
-    "tests/browser/test_ingress_lesson.py",
-    "tests/browser/test_lti.py",
-    "tests/browser/test_exam.py",
-    "tests/browser/test_gallery.py",
-    "tests/browser/test_redo_step.py",
-)
-"""Files that take much longer than their number of tests suggests."""
 
 settings.register_profile(
     "seeded",
@@ -46,14 +24,6 @@ providers._get_local_constants = providers.Constants
 
 # Labs allocate a lot and leave no reference cycles, so frequent collections only cost time.
 gc.set_threshold(100_000)
-
-
-@pytest.hookimpl(trylast=True)
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """In a parallel run, start the longest files first, so that the workers finish together."""
-    if hasattr(config, "workerinput"):
-        sizes = Counter(item.path for item in items)
-        items.sort(key=lambda item: (not item.nodeid.startswith(LONG_FILES), -sizes[item.path]))
 
 
 def pytest_collection_finish() -> None:

@@ -1,0 +1,112 @@
+"""Pytest plugin that balances a parallel run, using the durations of an earlier one.
+
+The longest files start first, so the workers finish together. The durations only affect the order: a file
+that isn't listed, or whose time has changed, still runs.
+
+Every parallel run saves its durations in `LAST_RUN`, and `make durations` updates `RECORDED` from them.
+"""
+
+import json
+from collections import Counter, defaultdict
+from pathlib import Path
+
+import pytest
+from xdist.remote import Producer
+from xdist.scheduler import LoadGroupScheduling
+from xdist.workermanage import WorkerController
+
+RECORDED = Path("tests/durations.json")
+"""Seconds for each file that takes at least `RECORDED_MIN_S`."""
+LAST_RUN = Path("tests/durations.last.json")
+"""Seconds for each case, including its setup and teardown."""
+RECORDED_MIN_S = 5
+SPLIT_MIN_S = 60
+"""A shorter file stays on one worker, where its cases share whatever they cache."""
+BROWSER_TESTS = "tests/browser/"
+BROWSER_WORKERS_MAX = 2
+"""Each one runs its own site and browser."""
+
+_durations_s: defaultdict[str, float] = defaultdict(float)
+
+
+class Scheduler(LoadGroupScheduling):
+    """Runs the browser tests alongside the others.
+
+    One worker starts with the browser tests, and the rest start with everything else. A worker only switches when
+    its own kind runs out, because every return to the browser tests would start another site.
+    """
+
+    def __init__(self, config: pytest.Config, log: Producer) -> None:
+        super().__init__(config, log)
+        self.browser_workers: set[WorkerController] = set()
+
+    def _assign_work_unit(self, node: WorkerController) -> None:
+        wants_browser = node in self.browser_workers or not self.browser_workers
+        preferred = (
+            each for each in self.workqueue if each.startswith(BROWSER_TESTS) == wants_browser
+        )
+        scope = next(preferred, next(iter(self.workqueue)))
+        if scope.startswith(BROWSER_TESTS):
+            others = self.browser_workers.intersection(self.nodes) - {node}
+            if len(others) >= BROWSER_WORKERS_MAX:
+                node.shutdown()
+                return
+            self.browser_workers.add(node)
+        self.workqueue.move_to_end(scope, last=False)
+        super()._assign_work_unit(node)
+
+
+def file_of(nodeid: str) -> str:
+    return nodeid.partition("::")[0]
+
+
+def has_module_fixture(item: pytest.Item) -> bool:
+    fixtures = item._fixtureinfo.name2fixturedefs.values()  # type: ignore[attr-defined]
+    return any(definitions[-1].scope == "module" for definitions in fixtures)
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> Scheduler | None:
+    return Scheduler(config, log) if config.getvalue("dist") == "loadgroup" else None
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """In a worker, sort the files by duration, and group the cases that should stay together."""
+    if not hasattr(config, "workerinput"):
+        return
+    recorded_s = Counter(json.loads((config.rootpath / RECORDED).read_text("utf-8")))
+    items.sort(key=lambda item: -recorded_s[file_of(item.nodeid)])
+    unsplittable = {file_of(item.nodeid) for item in items if has_module_fixture(item)}
+    for item in items:
+        file = file_of(item.nodeid)
+        if recorded_s[file] < SPLIT_MIN_S or file in unsplittable:
+            item.add_marker(pytest.mark.xdist_group(file))
+
+
+def pytest_runtest_logreport(report: pytest.TestReport) -> None:
+    _durations_s[report.nodeid] += report.duration
+
+
+def pytest_sessionfinish(session: pytest.Session) -> None:
+    if session.config.pluginmanager.has_plugin("dsession"):
+        longest_first = sorted(_durations_s.items(), key=lambda pair: -pair[1])
+        rounded = {case: round(seconds, 3) for case, seconds in longest_first}
+        write_json(session.config.rootpath / LAST_RUN, rounded)
+
+
+def write_json(path: Path, durations_s: dict[str, float]) -> None:
+    path.write_text(json.dumps(durations_s, indent=2) + "\n", "utf-8")
+
+
+def record_last_run() -> None:
+    """Replace the recorded durations with those of the last run, which should be a full one."""
+    files_s: defaultdict[str, float] = defaultdict(float)
+    for case, seconds in json.loads(LAST_RUN.read_text("utf-8")).items():
+        files_s[file_of(case)] += seconds
+    long_files = sorted(file for file, seconds in files_s.items() if seconds >= RECORDED_MIN_S)
+    write_json(RECORDED, {file: round(files_s[file]) for file in long_files})
+
+
+if __name__ == "__main__":
+    record_last_run()

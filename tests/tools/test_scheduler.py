@@ -1,0 +1,63 @@
+"""The plugin that balances a parallel run, on a small suite of its own."""
+
+import json
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests import scheduler
+
+ROOT = Path(__file__).resolve().parents[2]
+CASES = """
+import pytest
+
+@pytest.mark.parametrize("number", range(8))
+def test_case(number, request, worker_id):
+    with open("log", "a") as log:
+        log.write(f"{worker_id} {request.node.nodeid}\\n")
+    assert request.node.nodeid != "tests/browser/test_pages.py::test_case[7]"
+"""
+MODULE_FIXTURE = """
+@pytest.fixture(scope="module", autouse=True)
+def server(): ...
+"""
+
+
+@pytest.mark.slow
+def test_every_case_runs_once_and_long_files_start_first(tmp_path):
+    (tmp_path / "tests" / "browser").mkdir(parents=True)
+    recorded = {"browser/test_pages": 90, "test_long": 100, "test_server": 200, "test_gone": 70}
+    files = {"browser/test_pages": "", "test_a": "", "test_long": "", "test_server": MODULE_FIXTURE}
+    for name, more in files.items():
+        (tmp_path / f"tests/{name}.py").write_text(CASES + more)
+    durations = {f"tests/{name}.py": seconds for name, seconds in recorded.items()}
+    (tmp_path / scheduler.RECORDED).write_text(json.dumps(durations))
+
+    result = subprocess.run(
+        [sys.executable, "-m", "pytest", "-p", "xdist.plugin", "-p", "tests.scheduler",
+         "-n", "3", "--dist=loadgroup", "--no-loadscope-reorder", "--rootdir", "."],
+        cwd=tmp_path, env={"PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"},
+        capture_output=True, text=True,
+    )  # fmt: skip
+
+    assert result.returncode == 1
+    assert "1 failed, 31 passed" in result.stdout.splitlines()[-1], result.stdout
+    log = [line.split() for line in (tmp_path / "log").read_text().splitlines()]
+    timed = json.loads((tmp_path / scheduler.LAST_RUN).read_text())
+    assert sorted(case for _, case in log) == sorted(timed)
+    first_files = {worker: Path(scheduler.file_of(case)).stem for worker, case in reversed(log)}
+    assert sorted(first_files.values()) == ["test_long", "test_pages", "test_server"]
+    for name, most in (("test_a", 1), ("test_server", 1), ("test_pages", 2)):
+        assert len({worker for worker, case in log if name in case}) <= most
+
+
+def test_recording_adds_up_each_file_and_leaves_out_the_short_ones(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "tests").mkdir()
+    scheduler.write_json(scheduler.LAST_RUN, {"a.py::x": 4.2, "a.py::y[::]": 3, "b.py::x": 1})
+
+    scheduler.record_last_run()
+
+    assert json.loads(scheduler.RECORDED.read_text()) == {"a.py": 7}
