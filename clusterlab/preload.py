@@ -10,6 +10,7 @@ from django.conf import settings
 
 from clusterlab.celery import app
 from clusterlab.content.lessons import registry
+from clusterlab.labs.first_frame import load_frame
 
 MODULES = (
     "celery.apps.beat",
@@ -37,5 +38,6 @@ def preload() -> None:
     for name in MODULES:
         import_module(name)
     app.loader.import_default_modules()
+    load_frame()
     if settings.LESSONS_DIR is None:
         registry.all_lessons()

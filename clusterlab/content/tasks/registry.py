@@ -20,6 +20,7 @@ from clusterlab.content.tasks.incident import incident_names, load_incident
 from clusterlab.content.tasks.loader import load_general_text, load_task
 from clusterlab.content.tasks.schema import BUNDLED, SCHOOL, Task, TaskText
 from clusterlab.content.tasks.survival import rules_of
+from clusterlab.runtime.storage import build_cache
 
 log = logging.getLogger(__name__)
 
@@ -112,4 +113,6 @@ def _load(folder: Path, seed: int, variables: dict[str, str] | None = None) -> T
 
 @cached_loader
 def _sample(folder: Path) -> Task:
-    return _load(folder, 1)
+    if source_of(folder) == SCHOOL:
+        return _load(folder, 1)
+    return build_cache.load_or_build(f"task-{folder.name}", lambda: _load(folder, 1), folder)
