@@ -51,6 +51,22 @@ Row = dict[str, Any]
 Measure = Callable[[], Iterable[Row]]
 BENCHES: dict[str, Measure] = {}
 PAGE = Path(__file__).resolve().parents[1] / "docs" / "figures.md"
+CEILINGS = {
+    "60 people open the home page and a lab right after startup": 18,
+    "Postgres, 200 students: 30 click together, p95": 450,
+    "SQLite, 200 students: 30 click together, p95": 600,
+    "The same, with all 200 in the costliest lesson": 0.3,
+    "One frame with the problems list, 4 workers": 3,
+    "500 viewers of one lab at 10 Hz: latency, p99": 400,
+    "Worker killed: all 250 labs resume": 12,
+    "A neighbor's click beside runaway clients, p99": 800,
+    "40 chaos tests together: all finished": 230,
+    "Frame time during a node failure, CPU slowed 4×, p95": 175,
+    "3,000 pods on 100 nodes: cost per pod": 6,
+    "10,000 pods on 1,000 nodes: cost per pod": 4.5,
+}
+"""The known misses, and the worst result that each may have, in its row's unit. A ceiling is at least one and a
+half times the usual result, because a machine's speed varies. docs/figures.md explains each miss."""
 
 
 def bench(function: Measure) -> Measure:
@@ -94,12 +110,6 @@ def _busy_hour(lab: Lab) -> None:
     for number in range(12):
         lab.submit(commands.parse(acts[number % len(acts)]), str(number), "bench")
         lab.advance(lab.now + 5 * MINUTE)
-
-
-@bench
-def birth() -> list[Row]:
-    """Measure how long a new lab takes to be created and to settle."""
-    return [make_row("Create the default lab", _cpu(_lab), "s of CPU", None)]
 
 
 @bench
@@ -265,7 +275,7 @@ def come_together() -> list[Row]:
 
 @bench
 def cold_start() -> list[Row]:
-    """Measure the same right after the server has printed its address."""
+    """Measure sixty visits right after the server has printed its address, and again once it's warm."""
     return bench_visits.measure_cold_opens(make_row)
 
 
@@ -289,8 +299,14 @@ def lessons() -> list[Row]:
 
 @bench
 def classroom() -> Iterable[Row]:
-    """Measure a class of two hundred with a lab each, and one of thirty whose servers are killed."""
+    """Measure a class of two hundred with a lab each."""
     return bench_class.measure_classroom(make_row)
+
+
+@bench
+def class_back() -> Iterable[Row]:
+    """Measure how long a class of thirty waits when the web server or a host is killed."""
+    return bench_class.measure_recovery(make_row)
 
 
 @bench
@@ -383,15 +399,16 @@ def update_page(rows: list[Row], page: str, ran: Iterable[str] = ()) -> str:
     return re.sub(r"a \d+-core .* with Python [\d.]+", machine(), page, count=1)
 
 
-def find_problems(rows: list[Row], page: str) -> list[str]:
-    """Describe the failures, and the rows over budget that the page's "Known misses" don't name in bold."""
-    section = page.partition("## Known misses\n")[2].partition("\n## ")[0]
-    known = re.findall(r"\*\*(.+?)\*\*", " ".join(section.split()))
-    return [f"Failed: {each['name']}" for each in rows if each["verdict"] == "failed"] + [
-        f"Over budget, and not a known miss in docs/{PAGE.name}: {each['name']}"
-        for each in rows
-        if each["verdict"] == "over" and each["name"] not in known
-    ]
+def find_problems(rows: list[Row]) -> Iterator[str]:
+    """Describe the failures, and the rows that are over budget. A known miss only counts above its ceiling."""
+    for each in rows:
+        name, ceiling = each["name"], CEILINGS.get(each["name"])
+        if each["verdict"] == "failed":
+            yield f"Failed: {name}"
+        elif each["verdict"] == "over" and ceiling is None:
+            yield f"Over budget: {name}"
+        elif ceiling is not None and each["figure"] > ceiling:
+            yield f"Over its ceiling of {ceiling:g} {each['unit']}: {name}"
 
 
 def main() -> int:
@@ -413,10 +430,10 @@ def main() -> int:
     print(f"peak memory {peak:.0f} MiB")
     if wanted.json:
         Path(wanted.json).write_text(json.dumps(rows, indent=1), encoding="utf-8")
-    page = PAGE.read_text("utf-8") if PAGE.exists() else ""
     if wanted.page:
+        page = PAGE.read_text("utf-8") if PAGE.exists() else ""
         PAGE.write_text(update_page(rows, page, ran), encoding="utf-8")
-    problems = find_problems(rows, page)
+    problems = list(find_problems(rows))
     for problem in problems:
         print(problem, file=sys.stderr)
     return int(bool(problems))

@@ -39,11 +39,10 @@ MakeRow = Callable[..., Row]
 
 
 def measure_classroom(row: MakeRow) -> Iterator[Row]:
-    """Measure a class on Postgres and on SQLite, and how quickly it recovers when a process is killed."""
+    """Measure a class on Postgres and on SQLite."""
     with a_database(is_lasting=True) as url:
         yield from _class(row, "Postgres", PEOPLE, url)
     yield from _class(row, "SQLite", PEOPLE)
-    yield from _killed(row)
 
 
 def _class(row: MakeRow, base: str, people: int, url: str = "") -> Iterator[Row]:
@@ -181,7 +180,7 @@ async def _wall(
 # --- kill -9 in the middle of a class
 
 
-def _killed(row: MakeRow) -> Iterator[Row]:
+def measure_recovery(row: MakeRow) -> Iterator[Row]:
     """Kill the web server and then a host, and measure how long it takes until everyone can continue."""
     with tempfile.TemporaryDirectory(prefix="clusterlab-bench-") as folder:
         site = Site(Path(folder) / "site")

@@ -18,11 +18,14 @@ from typing import Any
 from websockets.asyncio.client import connect
 from websockets.exceptions import ConnectionClosed
 
+from clusterlab.runtime import limits
 from tools.bench_server import download, run_server
 
 Row = dict[str, Any]
 PEOPLE = 60
 SOCKETS = 200
+UNLOADED_S = limits.IDLE_S + 15
+"""By then the hosts have unloaded the labs that a crowd left, which would slow down the next crowd."""
 PATIENCE_S = 120
 """How long a visitor waits: a slow machine shall finish, and show how slow it is."""
 LABS = 200
@@ -102,14 +105,26 @@ def measure_cold_opens(row: Callable[..., Row]) -> list[Row]:
 
     with tempfile.TemporaryDirectory(prefix="clusterlab-bench-") as folder:
         site = Site(Path(folder))
-        house = SimpleNamespace(port=site.port, viewers=[], max_queue=None)
         try:
-            took = _time_together([lambda: Visitor(house).open_lab()] * PEOPLE)
+            cold = _time_visits(site.port)
+            time.sleep(UNLOADED_S)
+            warm = _time_visits(site.port)
         finally:
             site.end()
+    name = f"{PEOPLE} people open the home page and a lab right after startup"
     return [
-        row(f"{PEOPLE} people open the home page and a lab right after startup", took, "s", 10.0)
+        row(name, cold, "s", 10.0),
+        row("That wait divided by the wait on a warm site", cold / warm, "×", 1.33),
     ]
+
+
+def _time_visits(port: int) -> float:
+    """Let a crowd open the home page and a lab each and then leave. Return the longest wait."""
+    house = SimpleNamespace(port=port, viewers=[], max_queue=None)
+    took = _time_together([lambda: Visitor(house).open_lab()] * PEOPLE)
+    for viewer in house.viewers:
+        viewer.connection.close()
+    return took
 
 
 def _time_together(visits: list[Callable[[], None]]) -> float:

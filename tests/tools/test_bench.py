@@ -1,5 +1,6 @@
 """The report of the measurements: what fails is said in its place, and the others are kept."""
 
+import re
 from collections.abc import Iterator
 from datetime import date
 from pathlib import Path
@@ -50,23 +51,26 @@ def test_a_measurement_that_fails_takes_no_other_row_along(
 
 
 @pytest.mark.parametrize(
-    ("page", "status"),
-    [
-        ("| slow row | 3 s **over budget** | 2 |\n", 1),
-        ("## Known misses\n\n- **slow\n  row** waits for the disk.\n", 0),
-        ("## Known misses\n\n- **another slow row**\n\n## Next\n\n**slow row**\n", 1),
-    ],
+    ("ceilings", "status"),
+    [({}, 1), ({"slow row": 3.0}, 0), ({"slow row": 2.9}, 1), ({"fast row": 3.0}, 1)],
 )
-def test_a_row_over_budget_is_an_error_unless_it_is_a_known_miss(
-    monkeypatch, tmp_path, page, status
-):
+def test_a_row_over_budget_is_an_error_unless_it_is_a_known_miss_within_its_ceiling(
+    monkeypatch: pytest.MonkeyPatch, ceilings: dict[str, float], status: int
+) -> None:
     rows = [bench.make_row("slow row", 3.0, "s", 2.0), bench.make_row("fast row", 1.0, "s", 2.0)]
     monkeypatch.setattr(bench, "BENCHES", {"both": lambda: rows})
-    monkeypatch.setattr(bench, "PAGE", tmp_path / "figures.md")
+    monkeypatch.setattr(bench, "CEILINGS", ceilings)
     monkeypatch.setattr("sys.argv", ["bench"])
-    bench.PAGE.write_text(page)
 
     assert bench.main() == status
+
+
+def test_the_page_explains_exactly_the_rows_that_have_a_ceiling() -> None:
+    page = bench.PAGE.read_text("utf-8")
+    section = page.partition("## Known misses\n")[2].partition("\n## ")[0]
+
+    assert set(re.findall(r"\*\*(.+?)\*\*", " ".join(section.split()))) == set(bench.CEILINGS)
+    assert [name for name in bench.CEILINGS if f"\n| {name} | " not in page] == []
 
 
 def test_figures_can_be_written_down_and_renewed_one_by_one(
