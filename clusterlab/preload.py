@@ -6,8 +6,6 @@ That rules out `clusterlab.asgi` and `daphne.server`.
 
 from importlib import import_module
 
-from django.conf import settings
-
 from clusterlab.celery import app
 from clusterlab.content.lessons import registry
 from clusterlab.labs.first_frame import load_frame
@@ -34,10 +32,9 @@ MODULES = (
 
 
 def preload() -> None:
-    """Import the web server's and the workers' code, and load the lessons."""
+    """Import the web server's and the workers' code, and load what the first visitors need."""
     for name in MODULES:
         import_module(name)
     app.loader.import_default_modules()
     load_frame()
-    if settings.LESSONS_DIR is None:
-        registry.all_lessons()
+    registry.all_lessons()

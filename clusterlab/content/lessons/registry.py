@@ -8,6 +8,7 @@ This is also where a lesson's name and edition are resolved. Archived editions l
 
 import re
 from collections.abc import Iterator
+from functools import partial
 from math import inf
 from pathlib import Path
 from threading import Lock, Thread
@@ -35,6 +36,7 @@ from clusterlab.content.lessons.loader import (
     Lesson,
 )
 from clusterlab.content.problems import InvalidContent, Problem
+from clusterlab.runtime.storage import build_cache
 
 COURSE_DIR = Path(settings.BASE_DIR) / "lessons"
 LOOK_PERIOD_S = 1.0
@@ -142,7 +144,7 @@ def preload() -> None:
 
 def _look() -> ScanResult:
     global _known
-    # The first scan takes a few seconds, so one thread scans while the others wait for its result.
+    # The first scan can take a few seconds, so one thread scans while the others wait for its result.
     with _lock:
         if clock.monotonic() - _known.looked_at > LOOK_PERIOD_S:
             roots = {COURSE: COURSE_DIR, SCHOOL: settings.LESSONS_DIR}
@@ -256,7 +258,11 @@ def _load_current(folder: Path, archived: archive.Archive) -> Lesson | list[Prob
 
 @cached_loader
 def _load(folder: Path, edition: int) -> Lesson:
-    # The tests start the course's labs. Doing it here would delay the first page by seconds.
-    lesson = load_folder(folder, try_labs=not _is_built_in(folder))
+    if _is_built_in(folder):
+        # The tests start the course's labs. Doing it here would delay the first page by seconds.
+        parse = partial(load_folder, folder, try_labs=False)
+        lesson = build_cache.load_or_build(f"lesson-{folder.name}", parse, folder)
+    else:
+        lesson = load_folder(folder)
     lesson.edition = edition
     return lesson

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from clusterlab.content.lessons import loader, registry
 from clusterlab.runtime.storage import build_cache
 
 
@@ -76,3 +77,16 @@ def test_loading_works_where_nothing_can_be_cached(source: Source) -> None:
     build_cache.FOLDER.write_text("not a folder")
 
     assert (source.load(), source.load(), source.runs) == ("one", "one", 2)
+
+
+def test_a_new_process_gets_the_same_lesson_without_parsing_it(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    folder = next(registry.course_folders())
+    # An edition number that this process hasn't loaded gets past the cache in memory.
+    parsed = registry._load(folder, 1_001)
+    monkeypatch.delattr(loader, "load_lesson")
+
+    cached = registry._load(folder, 1_002)
+
+    assert (cached.structure, cached.words) == (parsed.structure, parsed.words)
