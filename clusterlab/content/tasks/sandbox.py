@@ -1,6 +1,7 @@
 """Sandboxes: private copies of a lab, in which a task's setup and checks run."""
 
 from clusterlab.content import limits
+from clusterlab.content.tasks.concealment import conceal_setup
 from clusterlab.content.tasks.schema import Task
 from simulation.kernel.units import MINUTE, Duration
 from simulation.lab.lab import Lab
@@ -23,6 +24,8 @@ def prepare_lab(task: Task, base: Snapshot) -> Lab:
     """Return the lab that the learner gets. `base` is a new lab from the task's scenario."""
     definition = task.definition
     sandbox = open_sandbox(base, task.files)
+    world = sandbox.lab.world
+    world.records_commands = False
     for code, output in sandbox.run(definition.setup):
         if code:
             raise SetupFailed(f"This setup command failed:\n{output}")
@@ -31,7 +34,8 @@ def prepare_lab(task: Task, base: Snapshot) -> Lab:
     elif not sandbox.wait_for(definition.shows, SHOWS_WITHIN):
         raise SetupFailed("The condition in shows never became true.")
     sandbox.reset_terminal()
-    world = sandbox.lab.world
+    world.records_commands = True
+    conceal_setup(sandbox.lab)
     # The task's other files would give away the cause or the solution.
     kept = {name: text for name, text in world.outside.files.items() if name not in task.files}
     world.outside.files = kept | {name: task.files[name] for name in definition.files}

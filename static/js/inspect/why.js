@@ -63,7 +63,7 @@ function summary({ chain, creation, created, is_cut: isCut }, opened) {
     return [...nearest, goesBack, goesBack ? t("The request came from outside the lab") : t("The request came from outside the lab at {time}", { time }), whoDidIt(root)];
   }
   if (isCut) return [...nearest, t("Earlier causes are no longer in the lab’s history")];
-  if (root.at < opened) return [...nearest, t("Its earlier causes go back to the lab’s starting setup")];
+  if (root.at < opened || root.reason.key === "lab-born") return [...nearest, t("Its earlier causes go back to the lab’s starting setup")];
   if (root === first) return [...nearest, t("That was at {time}", { time: clock(root.at) }), whoDidIt(root)];
   return [...nearest, ...rootCause(root)];
 }

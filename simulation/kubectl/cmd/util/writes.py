@@ -98,7 +98,7 @@ def plan_write(
     patch: Patch | None = None,
 ) -> None:
     """Plan to create, replace or apply a whole object. In a dry run, only print the result."""
-    if call.on("record"):
+    if call.on("record") and world.records_commands:
         meta = obj.metadata
         annotations = {**meta.annotations, CHANGE_CAUSE: change_cause(session)}
         obj = replace(obj, metadata=replace(meta, annotations=annotations))
@@ -146,7 +146,7 @@ def plan_patch(
             ),
         )
         return
-    if call.on("record"):
+    if call.on("record") and world.records_commands:
         patch = _recorded(session, patch)
     outcome = dry_run_patch(world, live, patch, context, document)
     if not outcome.is_change and unchanged is not None:

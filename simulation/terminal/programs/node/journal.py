@@ -72,16 +72,25 @@ def _of_systemd(world: World, machine: Machine, unit: str) -> Iterator[JournalEn
     process, title = (KUBELET if unit == "kubelet" else RUNTIME), TITLES[unit]
     started = f"Started {unit}.service - {title}."
     yield JournalEntry(max(0, machine.since), SYSTEMD, started)
+    # The ledger may no longer have the latest stop.
+    stops = {machine.stopped[process]} if process in machine.stopped else set()
     for entry in world.ledger.entries.values():
         params = entry.reason.params
         if params.get("node") != machine.name or params.get("process") != process:
             continue
         if entry.reason.key == "process-killed":
-            yield JournalEntry(entry.at, SYSTEMD, f"Stopping {unit}.service - {title}...")
-            yield JournalEntry(entry.at, SYSTEMD, f"{unit}.service: Deactivated successfully.")
-            yield JournalEntry(entry.at, SYSTEMD, f"Stopped {unit}.service - {title}.")
+            stops.discard(entry.at)
+            yield from _stop_lines(entry.at, unit)
         elif entry.reason.key == "process-started":
             yield JournalEntry(entry.at, SYSTEMD, started)
+    for at in stops:
+        yield from _stop_lines(at, unit)
+
+
+def _stop_lines(at: int, unit: str) -> Iterator[JournalEntry]:
+    yield JournalEntry(at, SYSTEMD, f"Stopping {unit}.service - {TITLES[unit]}...")
+    yield JournalEntry(at, SYSTEMD, f"{unit}.service: Deactivated successfully.")
+    yield JournalEntry(at, SYSTEMD, f"Stopped {unit}.service - {TITLES[unit]}.")
 
 
 def _of_kubelet(world: World, machine: Machine) -> Iterator[JournalEntry]:
