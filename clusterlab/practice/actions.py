@@ -114,6 +114,9 @@ def _act_on_lab(request: HttpRequest, row: AttemptTask, action: Action) -> None:
     elif action.do == "reset":
         require_room(request)
         task_labs.start_lab(row)
+        if row.grade_at is not None:
+            # The reset canceled a grade that the course was waiting for.
+            coursework.attempt_changed.send(AttemptTask, attempt=row.attempt)
     else:
         _fast_forward(row.link.lab_id, row.link.actor)
 

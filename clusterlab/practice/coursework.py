@@ -11,7 +11,7 @@ from django.http import HttpRequest
 from clusterlab.practice.models import Attempt, AttemptTask
 
 attempt_changed = Signal()
-"""Sent with `attempt` when it has finished or one of its tasks has a new grade, inside the same transaction.
+"""Sent with `attempt` when it has finished, or a task's grade has arrived or was canceled, in the same transaction.
 
 After a regrade that lowered a score, `lowered` is that task.
 """

@@ -50,7 +50,7 @@ def item_points(
     def points(scores: Sequence[Sequence[float]]) -> float:
         work = scoring.Work({name: scores}, is_finished=False)
         extension = Adjustment(due_at=adjustment.due_at) if adjustment else None
-        return scoring.compute_grade(assignment, work, extension, dates.now()).points
+        return scoring.compute_grade(assignment, work, extension, dates.now()).points or 0
 
     return points(scores), points([(1, 0)])
 

@@ -5,7 +5,7 @@ from typing import NamedTuple
 from django.utils.translation import gettext
 
 from clusterlab.courses.grades import scoring
-from clusterlab.courses.models import Adjustment, Assignment, Student
+from clusterlab.courses.models import EXAM, Adjustment, Assignment, Student
 
 
 class Row(NamedTuple):
@@ -44,7 +44,7 @@ class Row(NamedTuple):
     def has_points(self) -> bool:
         """Whether there is a score to show."""
         return self.grade.is_counted or (
-            self.grade.state == scoring.STARTED and self.grade.points > 0
+            self.grade.state == scoring.STARTED and bool(self.grade.points)
         )
 
     @property
@@ -52,10 +52,12 @@ class Row(NamedTuple):
         """The name of its state."""
         if self.is_overdue:
             return str(gettext("Overdue") if self.accepts_work else gettext("Past due, closed"))
+        # An exam may still be running.
+        is_exam = self.assignment.kind == EXAM
         labels = {
             scoring.NOT_STARTED: gettext("Not started"),
             scoring.STARTED: gettext("In progress"),
-            scoring.GRADING: gettext("Not graded yet"),
+            scoring.GRADING: gettext("Not graded yet") if is_exam else gettext("Being graded"),
             scoring.DONE: gettext("Finished"),
             scoring.EXCUSED: gettext("Excused"),
         }

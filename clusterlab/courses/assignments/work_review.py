@@ -13,7 +13,7 @@ from clusterlab.content.lessons.schema import Step
 from clusterlab.courses.assignments import content
 from clusterlab.courses.grades import flags, lesson_rules
 from clusterlab.courses.grades.misconceptions import without_values
-from clusterlab.courses.grades.submissions import best_share
+from clusterlab.courses.grades.submissions import best_share, waiting_tasks
 from clusterlab.courses.models import LESSONS, AssignedAttempt, Assignment, LessonRecord, Student
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs.task_outcomes import HELPED, SOLUTION, SOLVED
@@ -97,16 +97,18 @@ def task_cards(student: Student, assignment: Assignment) -> list[dict[str, Any]]
     ]
 
 
-def best_scores(student: Student, assignment: Assignment) -> list[tuple[str, float, float]]:
+def best_scores(student: Student, assignment: Assignment) -> list[tuple[str, float | None, float]]:
     """Return each task's title, the student's best points, and the points possible. These outlast attempts."""
     submission = student.submissions.filter(assignment=assignment).first()
     if submission is None or submission.is_grading:
         return []
     catalog, scores = content.catalog(assignment.kind, assigned=assignment.items), []
+    waiting = waiting_tasks(submission)
     for name in assignment.items:
         most = assignment.weights.get(name, 1)
         title = catalog[name].title if name in catalog else name
-        scores.append((title, best_share(submission, name) * most, most))
+        earned = None if name in waiting else best_share(submission, name) * most
+        scores.append((title, earned, most))
     return scores
 
 

@@ -36,8 +36,11 @@ class CellWriter:
         self.states = {
             grades.NOT_STARTED: _symbol("–", gettext("Not started"), "is-quiet"),
             grades.MISSING: f'<span class="is-bad">{pgettext("a grade", "missing")}</span>',
-            grades.GRADING: f'<span class="is-quiet">{gettext("not graded yet")}</span>',
+            grades.GRADING: f'<span class="is-quiet">{gettext("Being graded")}</span>',
             grades.EXCUSED: f'<span class="is-quiet">{gettext("excused")}</span>',
+        }
+        self.exam_states = self.states | {
+            grades.GRADING: f'<span class="is-quiet">{gettext("not graded yet")}</span>'
         }
         self.overdue = f'<span class="is-bad">{gettext("{score}, overdue")}</span>'
         self.late = f'<span class="is-late">{gettext("{score} late")}</span>'
@@ -55,7 +58,8 @@ class CellWriter:
 
     def grade(self, student: Student, assignment: Assignment, grade: Grade) -> str:
         """Return a grade with any exceptions that apply to it."""
-        text = self.states.get(grade.state) or self._score(assignment, grade)
+        states = self.exam_states if assignment.kind == EXAM else self.states
+        text = states.get(grade.state) or self._score(assignment, grade)
         if assignment.kind == EXAM and student.extra_time_percent:
             extra_time = self.extra_time.format(percent=f"{student.extra_time_percent}%")
             text += f" <small>· {extra_time}</small>"

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
-from django.db.models import Count
+from django.db.models import Count, OuterRef, Subquery
 
 from clusterlab.courses import dates
 from clusterlab.courses.grades import categories, lesson_rules
@@ -20,6 +20,7 @@ from clusterlab.courses.models import (
     Student,
     Submission,
 )
+from clusterlab.practice.models import AttemptTask
 
 NOT_STARTED, STARTED, GRADING, DONE = "not-started", "started", "grading", "done"
 OVERDUE, MISSING, EXCUSED = "overdue", "missing", "excused"
@@ -27,20 +28,22 @@ OVERDUE, MISSING, EXCUSED = "overdue", "missing", "excused"
 
 
 class Work(NamedTuple):
-    """What a student has done in an assignment. The fields are those of a Submission."""
+    """What a student has done in an assignment. The first three fields are those of a Submission."""
 
     scores: dict[str, Sequence[Sequence[float]]]
     is_finished: bool
     is_grading: bool = False
+    waiting_since: float | None = None
+    """The Unix time of the oldest request for a grade that hasn't been answered."""
 
 
 class Grade(NamedTuple):
     """One cell of the gradebook."""
 
     state: str
-    points: float
-    """After any late penalty or override."""
-    computed_points: float
+    points: float | None
+    """After any late penalty or override. Work that is still to be graded has none."""
+    computed_points: float | None
     """What it would be without an override."""
     completed: int
     """How many lessons or tasks earned full credit."""
@@ -95,7 +98,11 @@ def compute_grade(
         late += (best - by_deadline) * weight
         completed += best >= 1
     earned = on_time + late * (1 - assignment.late_penalty_percent / 100)
-    computed = round(assignment.points * earned / total, 2) if total else 0.0
+    is_complete = completed == len(assignment.items)
+    is_grading = work and (
+        work.is_grading or (not is_complete and _may_improve(assignment, work, deadline))
+    )
+    computed = None if is_grading else round(assignment.points * earned / (total or 1), 2)
     is_past_due = now.timestamp() > deadline
     override = adjustment.points if adjustment else None
     if adjustment and adjustment.is_excused:
@@ -104,14 +111,20 @@ def compute_grade(
         state = DONE
     elif work is None:
         state = MISSING if is_past_due else NOT_STARTED
-    elif work.is_grading:
-        state, computed = GRADING, 0.0
-    elif work.is_finished or completed == len(assignment.items) or _awaits_retake(assignment, work):
+    elif is_grading:
+        state = GRADING
+    elif work.is_finished or is_complete or _awaits_retake(assignment, work):
         state = DONE
     else:
         state = OVERDUE if is_past_due else STARTED
     points = computed if override is None else override
     return Grade(state, points, computed, completed, late > 0, override is not None, due_at)
+
+
+def _may_improve(assignment: Assignment, work: Work, deadline: float) -> bool:
+    """Return whether work that can earn points is waiting for a grade."""
+    since = work.waiting_since
+    return since is not None and (assignment.accepts_late or since <= deadline)
 
 
 def _awaits_retake(assignment: Assignment, work: Work) -> bool:
@@ -126,7 +139,14 @@ def load_grades(
     scope = {"student": students[0]} if len(students) == 1 else {"student__course": course}
     lessons = _load_completions(**scope)
     challenges = {each.pk: lesson_rules.with_challenges(each.challenges) for each in assignments}
-    rows = Submission.objects.filter(**scope).values_list("student", "assignment", *Work._fields)
+    waiting = AttemptTask.objects.filter(
+        attempt__assigned__submission=OuterRef("pk"), grade_at__isnull=False
+    )
+    # This has to be one query, or a grade that arrives between two of them would be in neither.
+    submissions = Submission.objects.filter(**scope).annotate(
+        waiting_since=Subquery(waiting.order_by("requested_at").values("requested_at")[:1])
+    )
+    rows = submissions.values_list("student", "assignment", *Work._fields)
     submitted = {(student, assignment): Work(*work) for student, assignment, *work in rows}
     adjustments = {
         (each.student_id, each.assignment_id): each for each in Adjustment.objects.filter(**scope)
@@ -250,7 +270,7 @@ def total_percent(
 def _percent(grades: Iterable[tuple[Assignment, Grade]]) -> float | None:
     counted = [pair for pair in grades if pair[1].is_counted]
     possible = sum(assignment.points for assignment, _ in counted)
-    return 100 * sum(grade.points for _, grade in counted) / possible if possible else None
+    return 100 * sum(grade.points or 0 for _, grade in counted) / possible if possible else None
 
 
 def format_percent(percent: float | None) -> str:
@@ -258,6 +278,6 @@ def format_percent(percent: float | None) -> str:
     return "–" if percent is None else f"{format_points(round(percent, 1))}%"
 
 
-def format_points(points: float) -> str:
-    """Return points without trailing zeros, such as "18" or "7.5"."""
-    return f"{points:.2f}".rstrip("0").rstrip(".")
+def format_points(points: float | None) -> str:
+    """Return points without trailing zeros, such as "18" or "7.5", or a dash if there are none."""
+    return "–" if points is None else f"{points:.2f}".rstrip("0").rstrip(".")

@@ -25,6 +25,13 @@ def tasks_of(submission: Submission) -> list[AttemptTask]:
     return list(light.order_by("attempt__assigned__id", "number"))
 
 
+def waiting_tasks(submission: Submission) -> set[str]:
+    """Return the names of the tasks whose best score may rise, because they're waiting for a grade."""
+    rows = AttemptTask.objects.filter(attempt__assigned__submission=submission.pk)
+    names = rows.exclude(grade_at=None).values_list("name", flat=True)
+    return {name for name in names if best_share(submission, name) < 1}
+
+
 @receiver(attempt_changed)
 def record_attempt(attempt: Attempt, lowered: AttemptTask | None = None, **signal: Any) -> None:
     """Bring the attempt's submission up to date, if it has one. This runs in the sender's transaction."""

@@ -81,7 +81,7 @@ def _find_ungraded(
         for row in rows
         for assignment, grade in zip(assignments, row.grades, strict=True)
         if (row.student.id, assignment.id) in cells
-        and grade.computed_points < assignment.points
+        and (grade.computed_points or 0) < assignment.points
         and not (grade.is_overridden or grade.state == scoring.EXCUSED)
     ]
 

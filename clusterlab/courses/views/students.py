@@ -155,6 +155,7 @@ def _tasks(
     assignment: Assignment, adjustment: Adjustment | None, submission: Submission
 ) -> list[dict[str, Any]]:
     latest = {row.name: row for row in submissions.tasks_of(submission)} if submission.pk else {}
+    waiting = submissions.waiting_tasks(submission) if submission.pk else set()
     items, titles = [], _titles(assignment)
     for name in assignment.items:
         scores = submission.scores.get(name, ())
@@ -165,6 +166,7 @@ def _tasks(
                 "title": titles[name],
                 "latest": latest.get(name),
                 "is_solved": submissions.best_share(submission, name) >= 1,
+                "is_waiting": name in waiting,
                 "points": points,
                 "worth": worth,
                 "left": assigned_work.attempts_left(assignment, submission, name),

@@ -9,6 +9,7 @@ import pytest
 from django.apps import apps
 from django.test import Client
 
+from clusterlab.accounts.models import Person
 from clusterlab.courses import dates
 from clusterlab.courses.models import (
     ASSISTANT,
@@ -22,6 +23,7 @@ from clusterlab.courses.models import (
 from clusterlab.lti import jobs, limits, score_sender
 from clusterlab.lti.claims import TEST_USER
 from clusterlab.lti.models import Score
+from clusterlab.practice.models import PRACTICE, Attempt
 from clusterlab.runtime import keys
 from tests.clusterlab.courses.school import assign, staff_client
 from tests.clusterlab.lti.lms import LEARNER, hidden
@@ -61,6 +63,19 @@ def test_only_the_latest_score_is_sent_and_only_once(lms, submission):
         "FullyGraded",
     )
     assert partial["timestamp"][:19] < full["timestamp"][:19]
+
+
+def test_the_lms_has_no_zero_while_homework_is_being_graded(lms, submission):
+    attempt = Attempt.objects.create(person=Person.new()[0], mode=PRACTICE)
+    attempt.tasks.create(number=1, name="fix-a-service", variant={}, max_points=4)
+    submission.attempts.create(attempt=attempt)
+    submission.is_finished = True
+    for grade_at in (1, None, 2):
+        attempt.tasks.update(grade_at=grade_at, requested_at=grade_at)
+        submission.save()
+        jobs.work()
+
+    assert [each["gradingProgress"] for each in lms.scores] == ["FullyGraded", "NotReady"]
 
 
 def test_penalties_extensions_overrides_and_excuses_are_sent(lms, submission):
