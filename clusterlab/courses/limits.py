@@ -32,6 +32,8 @@ ATTEMPTS_MAX = 100
 """The highest limit on attempts that homework can have."""
 ADDED_MINUTES_MAX = 60
 """The time that an instructor can add to a running exam at once."""
+REOPENED_MINUTES_MIN = 5
+"""The least time that a reopened exam has left, so that it doesn't end before its student is back."""
 WRONG_ROOM_CODES_PER_HOUR = 20
 """Wrong guesses by one student at an exam's room code. Changing the code resets the count."""
 EXAM_MOVES_MAX = 100

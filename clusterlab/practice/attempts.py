@@ -117,7 +117,8 @@ def enforce_deadline(attempt: Attempt) -> None:
     # An instructor can change the time limit during an exam.
     assigned = None if attempt.finished_at else coursework.hooks.find(attempt)
     if assigned and assigned.limit_s not in (0, attempt.limit_s):
-        attempt.limit_s = assigned.limit_s
+        # Time that has been used stays used, in case the exam is reopened.
+        attempt.limit_s = max(assigned.limit_s, timing.seconds_used(attempt))
         attempt.save(update_fields=("limit_s",))
         timing.publish_deadlines()
     if seconds_left(attempt) == 0:
@@ -172,6 +173,17 @@ def finish(attempt: Attempt) -> None:
     if attempt.mode == EXAM:
         Link.objects.filter(attempt_tasks__attempt=attempt).delete()
     coursework.attempt_changed.send(Attempt, attempt=attempt)
+
+
+def resume_exam(attempt: Attempt, limit_s: int) -> None:
+    """Undo `finish`: restart an exam's clock where it stopped, and open its labs again. The attempt must be locked."""
+    attempt.finished_at, attempt.limit_s = None, limit_s
+    attempt.clock_start = clock.time() - attempt.used_s
+    attempt.save(update_fields=("finished_at", "limit_s", "clock_start"))
+    attempt.tasks.filter(graded_seq=None).update(status=UNOPENED, points=None)
+    for pk, lab in attempt.tasks.exclude(lab=None).values_list("pk", "lab"):
+        attempt.tasks.filter(pk=pk).update(link=Link.objects.create(lab_id=lab, role=Link.EXAMINEE))
+    transaction.on_commit(timing.publish_deadlines)
 
 
 def state(attempt_task: AttemptTask, language: str) -> dict[str, Any]:

@@ -1,4 +1,4 @@
-"""Each student's progress in an exam, and the time that an instructor adds to it."""
+"""Each student's progress in an exam, and how an instructor extends or reopens it."""
 
 from datetime import UTC, datetime
 from math import ceil
@@ -6,12 +6,17 @@ from typing import NamedTuple
 
 from django.db import transaction
 from django.db.models import F
+from django.utils.translation import gettext
 
+from clusterlab.accounts.models import Person
+from clusterlab.courses import limits
 from clusterlab.courses.assignments.assigned_work import exam_seconds
 from clusterlab.courses.assignments.exam_entry import needs_admission
 from clusterlab.courses.grades import change_log
-from clusterlab.courses.models import AssignedAttempt, Assignment, Staff, Student
+from clusterlab.courses.models import AssignedAttempt, Assignment, Staff, Student, Submission
 from clusterlab.practice import attempts, timing
+from clusterlab.practice.actions import Refusal
+from clusterlab.practice.models import ON_THE_CLOCK
 
 STATES = WAITING, RUNNING, NOT_STARTED, SUBMITTED = "waiting", "running", "not_started", "submitted"
 
@@ -66,3 +71,42 @@ def add_time(staff: Staff, exam: Assignment, seat: Seat, minutes: int) -> bool:
         )
     attempts.enforce_deadline(attempt)
     return True
+
+
+def is_submitted(student: Student, exam: Assignment) -> bool:
+    """Return whether a student has submitted an exam, and hasn't been allowed a retake."""
+    return _load_seat(student, exam).state == SUBMITTED
+
+
+def _load_seat(student: Student, exam: Assignment) -> Seat:
+    rows = AssignedAttempt.objects.filter(submission__student=student, submission__assignment=exam)
+    return _seat(exam, student, rows.order_by("id").last())
+
+
+def reopen(staff: Staff, exam: Assignment, student: Student) -> None:
+    """Let a student continue a submitted exam with its clusters and its remaining time. Raise Refusal if they can't."""
+    timing.record_heartbeat()
+    attempts.running_attempt(student.person)
+    with transaction.atomic():
+        # Starting an exam or a drill takes this lock too.
+        Person.objects.select_for_update().filter(pk=student.person_id).first()
+        _, state, work, _ = _load_seat(student, exam)
+        if work is None or state != SUBMITTED:
+            raise Refusal(gettext("%(name)s has no submitted exam to reopen.") % {"name": student})
+        attempt = work.attempt
+        attempts.lock(attempt)
+        if attempt.person.attempts.filter(ON_THE_CLOCK).exists():
+            message = gettext("%(name)s has to submit another drill or exam first.")
+            raise Refusal(message % {"name": student})
+        if attempt.tasks.filter(lab=None, graded_seq__isnull=False).exists():
+            message = gettext("%(name)s’s clusters have expired. Allow a retake instead.")
+            raise Refusal(message % {"name": student})
+        limit_s = exam_seconds(student, exam)
+        needed = ceil((attempt.used_s - limit_s) / 60) + limits.REOPENED_MINUTES_MIN
+        work.added_minutes = max(work.added_minutes, needed)
+        work.save(update_fields=["added_minutes"])
+        attempts.resume_exam(attempt, limit_s + 60 * work.added_minutes)
+        submission = Submission.objects.select_for_update().get(pk=work.submission_id)
+        submission.is_grading, submission.is_finished = True, False
+        submission.save()
+        change_log.record(staff, change_log.REOPENED, student=student, assignment=exam)

@@ -5,7 +5,7 @@ from datetime import datetime
 from clusterlab.courses.models import Assignment, Change, Staff, Student
 
 OVERRIDE, EXCUSE, EXTENSION, RETAKE = "override", "excuse", "extension", "retake"
-DROPPED, MERGED = "dropped", "merged"
+DROPPED, MERGED, REOPENED = "dropped", "merged", "reopened"
 EXTRA_TIME, ATTENDANCE, SIGN_IN_LINK = "extra-time", "attendance", "sign-in-link"
 ADDED_TIME, EXTRA_ATTEMPT, ADMITTED = "added-time", "extra-attempt", "admitted"
 """Actions that concern one student."""

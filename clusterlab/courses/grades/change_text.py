@@ -22,6 +22,7 @@ SENTENCES = {
     log.RETAKE: gettext_noop(
         "{author} allowed {student} to retake “{subject}”. The previous grade was {before}."
     ),
+    log.REOPENED: gettext_noop("{author} reopened “{subject}” for {student}."),
     log.ADDED_TIME: gettext_noop("{author} gave {student} {after} more min in “{subject}”."),
     log.EXTRA_ATTEMPT: gettext_noop(
         "{author} allowed {student} another attempt at each task in “{subject}”."

@@ -14,11 +14,12 @@ from django.views.decorators.http import require_POST, require_safe
 
 from clusterlab.classroom.views import flash
 from clusterlab.courses.access import View, for_instructors, for_staff
-from clusterlab.courses.assignments import assigned_work, work_review
+from clusterlab.courses.assignments import assigned_work, exam_progress, work_review
 from clusterlab.courses.grades import change_log, scoring
 from clusterlab.courses.grades.adjustments import ExtensionForm, OverrideForm, adjust
 from clusterlab.courses.grades.change_text import describe_changes
 from clusterlab.courses.models import EXAM, LESSONS, Assignment, Staff, Student, Submission
+from clusterlab.courses.views.exam_confirmation import protects_running_exams
 from clusterlab.courses.views.pages import render_staff_page
 from clusterlab.labs import views as labs
 from clusterlab.practice.actions import Refusal, require_room
@@ -26,7 +27,7 @@ from clusterlab.practice.actions import Refusal, require_room
 STATES = {
     scoring.NOT_STARTED: gettext_noop("Not started"),
     scoring.STARTED: gettext_noop("Started, but not included in the total yet"),
-    scoring.GRADING: gettext_noop("The exam is in progress or being graded"),
+    scoring.GRADING: gettext_noop("Being graded"),
     scoring.DONE: gettext_noop("Done"),
     scoring.OVERDUE: gettext_noop("Overdue: started, but not finished"),
     scoring.MISSING: gettext_noop("Missing: past due and never started"),
@@ -94,10 +95,13 @@ def _render(request: HttpRequest, cell: Cell, **invalid_forms: Any) -> HttpRespo
         "student": student,
         "assignment": assignment,
         "grade": found,
-        "state": gettext(STATES[found.state]),
+        "state": gettext("The exam is in progress or being graded")
+        if assignment.kind == EXAM and found.state == scoring.GRADING
+        else gettext(STATES[found.state]),
         "penalty": f"{assignment.late_penalty_percent}%",
         "extra_time": f"{student.extra_time_percent}%",
         "adjustment": adjustment,
+        "can_reopen": assignment.kind == EXAM and exam_progress.is_submitted(student, assignment),
         "can_retake": cell.graded_exam() is not None,
         "previous": roster[index - 1] if index else None,
         "next": roster[index + 1] if index + 1 < len(roster) else None,
@@ -146,6 +150,7 @@ def excuse(request: HttpRequest, cell: Cell) -> HttpResponse:
 
 @require_POST
 @for_instructors
+@protects_running_exams
 @_with_cell
 def extend(request: HttpRequest, cell: Cell) -> HttpResponse:
     """Give a student a later due date, or remove it."""

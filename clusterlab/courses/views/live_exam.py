@@ -1,4 +1,4 @@
-"""The page on which staff follow an exam, add time and admit students."""
+"""The page on which staff follow an exam, add time, reopen it and admit students."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -15,6 +15,7 @@ from clusterlab.courses.form_fields import number_field
 from clusterlab.courses.grades import change_log, scoring
 from clusterlab.courses.models import EXAM, Assignment, Staff
 from clusterlab.courses.views.pages import render_staff_page
+from clusterlab.practice.actions import Refusal
 
 
 @for_staff
@@ -60,7 +61,7 @@ def add_time(request: HttpRequest, staff: Staff, exam_id: int) -> HttpResponse:
     ]
     if not names:
         message = gettext(
-            "No time was added, because only a running exam can get more. If a student’s exam has ended, you can allow a retake on their grade page."
+            "No time was added, because only a running exam can get more. If a student’s exam has ended, reopen it first."
         )
         return _back(request, exam, message, is_error=True)
     if len(names) == 1:
@@ -68,6 +69,30 @@ def add_time(request: HttpRequest, staff: Staff, exam_id: int) -> HttpResponse:
     else:
         message = gettext("Added %(minutes)s min for %(n)s students.")
     return _back(request, exam, message % {"minutes": minutes, "name": names[0], "n": len(names)})
+
+
+@for_instructors
+@require_POST
+def reopen(request: HttpRequest, staff: Staff, exam_id: int) -> HttpResponse:
+    """Reopen the submitted exams of the students that the form names."""
+    exam, chosen = _find_exam(staff, exam_id), set(request.POST.get("students", "").split())
+    if exam.is_released:
+        message = gettext(
+            "Students can see this exam’s solutions. To reopen it anyway, choose “Hide results” on the Assignments tab first."
+        )
+        return _back(request, exam, message, is_error=True)
+    count = 0
+    for student in staff.course.students.all():
+        if str(student.pk) in chosen:
+            try:
+                exam_progress.reopen(staff, exam, student)
+                count += 1
+            except Refusal as refusal:
+                flash.add(request, str(refusal), is_error=True)
+    message = gettext(
+        "Exams reopened: %(n)s. The clock is running, so tell the students to reload the page."
+    )
+    return _back(request, exam, message % {"n": count} if count else "")
 
 
 @for_instructors
@@ -92,5 +117,6 @@ def _find_exam(staff: Staff, exam_id: int) -> Assignment:
 def _back(
     request: HttpRequest, exam: Assignment, text: str, is_error: bool = False
 ) -> HttpResponse:
-    flash.add(request, text, is_error)
+    if text:
+        flash.add(request, text, is_error)
     return redirect(f"{exam.course.url}/assignments/{exam.pk}/live")

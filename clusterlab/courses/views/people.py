@@ -18,6 +18,7 @@ from clusterlab.courses.models import Course, Staff, Student
 from clusterlab.courses.roster import names, revocation
 from clusterlab.courses.roster.forms import StudentForm, labels
 from clusterlab.courses.roster.importer import course_is_full, lock_roster
+from clusterlab.courses.views.exam_confirmation import protects_running_exams
 from clusterlab.courses.views.exports import csv_download
 from clusterlab.courses.views.pages import absolute_url, render_staff_page
 from clusterlab.courses.views.trash import warn_of_new_exams
@@ -82,6 +83,7 @@ def student_page(request: HttpRequest, staff: Staff, student_id: int) -> HttpRes
 
 @require_POST
 @for_instructors
+@protects_running_exams
 def edit_student(request: HttpRequest, staff: Staff, student_id: int) -> HttpResponse:
     """Change a student's details or extra time."""
     student = get_object_or_404(staff.course.all_students, pk=student_id)
@@ -150,6 +152,8 @@ def reinstate_student(request: HttpRequest, staff: Staff, student_id: int) -> Ht
 def remove_student(request: HttpRequest, staff: Staff, student_id: int) -> HttpResponse:
     """Remove a student and their work. A second click finds nobody, and changes nothing."""
     if student := staff.course.all_students.filter(pk=student_id).first():
+        if warn_of_new_exams(request, student):
+            return redirect(_url(student))
         removal.remove_student(student)
         change_log.record(staff, change_log.REMOVED)
         flash.add(request, gettext("The student and their work were removed."))

@@ -18,11 +18,13 @@ from clusterlab.courses.models import EXAM, Assignment, Course, Staff
 from clusterlab.courses.plan import sample
 from clusterlab.courses.plan.forms import StartForm
 from clusterlab.courses.plan.grid import Grid
+from clusterlab.courses.views.exam_confirmation import protects_running_exams
 from clusterlab.courses.views.pages import render_staff_page
 
 
 @for_instructors
 @require_http_methods(["GET", "HEAD", "POST"])
+@protects_running_exams
 def edit_plan(request: HttpRequest, staff: Staff) -> HttpResponse:
     """Show or save the grid."""
     grid = Grid(staff.course, request.POST if request.method == "POST" else None)

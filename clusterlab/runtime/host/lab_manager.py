@@ -272,7 +272,10 @@ class LabManager:
             restored = archive.restore(
                 row, 0, self.storage.do(partial(archive.load_restore_source, row))
             )
-            is_exam = self.storage.do(row.links.filter(role=Link.EXAMINEE).exists)
+            # A submitted exam has no link until it's reopened, and only its link marks an older exam's lab.
+            is_exam = restored.universe.sessions.state.is_exam is True or self.storage.do(
+                row.links.filter(role=Link.EXAMINEE).exists
+            )
             hosted = HostedLab(row, restored, pacer.load_pace(row.pace), is_exam)
             sealed = publisher.encode_message(lab, hosted.snapshot())
         except OUTAGE_ERRORS:

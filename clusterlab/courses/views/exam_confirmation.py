@@ -1,0 +1,65 @@
+"""Asks before an edit ends, shortens or devalues a running exam.
+
+The edit is tried in a transaction and judged by its outcome, so no form has to know which of its fields matter.
+"""
+
+from collections import Counter
+from functools import wraps
+
+from django.db import transaction
+from django.http import HttpRequest, HttpResponse
+from django.utils.translation import gettext, gettext_noop
+
+from clusterlab.classroom.views import flash
+from clusterlab.courses.access import View
+from clusterlab.courses.assignments import exam_terms
+from clusterlab.courses.models import Staff
+from clusterlab.courses.views.pages import render_staff_page
+
+CONFIRMED = "confirmed_exams"
+"""Lists what the instructor agreed to, so that they're asked again if more exams are affected by then."""
+WARNINGS = {
+    exam_terms.ENDED: gettext_noop(
+        "Exams that will be submitted immediately, because their time will be up: %(n)s."
+    ),
+    exam_terms.SHORTENED: gettext_noop("Exams that will have less time left: %(n)s."),
+    exam_terms.CLOSED: gettext_noop(
+        "Students who won’t be able to return to the exam’s page until it opens again: %(n)s."
+    ),
+    exam_terms.LATE: gettext_noop(
+        "Exams that will count as late, and lose some or all of their points: %(n)s."
+    ),
+}
+
+
+def protects_running_exams(view: View) -> View:
+    """Undo a staff view's POST and ask first if it harms a running exam. The view may only change the database."""
+
+    @wraps(view)
+    def guarded(request: HttpRequest, staff: Staff, **ids: int) -> HttpResponse:
+        before = exam_terms.load_terms(staff.course) if request.method == "POST" else {}
+        if not before:
+            return view(request, staff, **ids)
+        with transaction.atomic():
+            response = view(request, staff, **ids)
+            harms = exam_terms.find_harms(before, exam_terms.load_terms(staff.course))
+            names = {f"{harm}:{pk}" for harm, pk in harms}
+            if names.issubset(request.POST.get(CONFIRMED, "").split()):
+                return response
+            transaction.set_rollback(True)
+        # The view's messages say that the edit was saved.
+        flash.take(request)
+        counts = Counter(harm for harm, _ in harms)
+        fields = dict(request.POST.lists()) | {CONFIRMED: [" ".join(sorted(names))]}
+        context = {
+            "tab": "assignments",
+            "fields": fields.items(),
+            "warnings": [
+                gettext(text) % {"n": counts[harm]}
+                for harm, text in WARNINGS.items()
+                if counts[harm]
+            ],
+        }
+        return render_staff_page(request, staff, "exam_confirmation.html", context)
+
+    return guarded
