@@ -22,4 +22,8 @@ JOB_LEASE_S = 60
 """How long a worker has such a job to itself. After that, it's assumed to have died."""
 
 JOBS_PER_HOUR = 300
-"""Tests, recordings and new variants of challenges, per learner and hour. Each takes about a second of CPU."""
+"""Forecasts, and tests, recordings and new variants of challenges, per learner and hour. Each takes about a second of CPU."""
+
+FORECAST_LIMITS = 2
+"""How far a wait is played ahead, as a multiple of its time limit. The margin keeps a slow outcome from being
+called impossible."""

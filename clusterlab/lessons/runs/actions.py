@@ -11,13 +11,15 @@ import msgspec
 from django.dispatch import Signal
 
 from clusterlab.content.lessons import scenes
+from clusterlab.content.lessons.loader import INCIDENT
 from clusterlab.content.lessons.registry import Lesson
-from clusterlab.content.lessons.scenes import ASKED, GOAL, LATE, RETRY
-from clusterlab.content.lessons.schema import FIRST, NEW, Step
+from clusterlab.content.lessons.scenes import ASKED, GOAL, RETRY
+from clusterlab.content.lessons.schema import FIRST, NEW, PHASES, Step
 from clusterlab.content.lessons.text_validation import HINT_COUNT
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import (
     challenge_actions,
+    forecast,
     job_queue,
     learner_work,
     missed_questions,
@@ -61,6 +63,7 @@ def apply_action(run: Run, lesson: Lesson, act: Action) -> None:
     # These three apply at any position. A command may complete its task before the page reports it.
     if act.do == "ran":
         learner_work.record_command(run, act.text)
+        forecast.refresh(run)
     elif act.do == "saved":
         learner_work.record_file(run, lesson, act.file, act.text)
     elif act.do == "back":
@@ -225,7 +228,7 @@ def _skip(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
     """
     if run.phase not in ACTIVE_PHASES:
         return
-    is_stuck = SKIPPING in run.read or run.stop == LATE
+    is_stuck = SKIPPING in run.read or progress.is_at_dead_end(run)
     if run.phase == "do" and (is_stuck or step.do is None or not step.do.goal):
         progress.advance(run, lesson, step)
     elif is_stuck:
@@ -247,9 +250,14 @@ def _skip(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
 def _reset(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
     if run.phase == "do":
         learner_work.forget_file(run, step)
-    if run.phase in ACTIVE_PHASES and _may_have_started_broken(lesson, step):
+    if run.phase in ACTIVE_PHASES:
+        _restart_in_working_lab(run, lesson, step)
+
+
+def _restart_in_working_lab(run: Run, lesson: Lesson, step: Step) -> None:
+    if _may_have_started_broken(lesson, step):
         job_queue.request(run, job_queue.REBUILD)
-    elif run.phase in ACTIVE_PHASES:
+    else:
         restart_step(run, lesson, step)
 
 
@@ -266,11 +274,35 @@ def _may_have_started_broken(lesson: Lesson, step: Step) -> bool:
 
 def _undo(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
     pin = run_labs.solved_pin(step) if run.phase == "after" else step.id
-    if run.phase in ("do", "after", "challenge") and run_labs.undo(run, pin):
+    if progress.is_at_dead_end(run):
+        # The last change is often the right one, with the mistake somewhere before it.
+        _restart_in_working_lab(run, lesson, step)
+    elif run.phase in ("do", "after", "challenge") and run_labs.undo(run, pin):
         # Undoing the last command of the lesson's solution doesn't make it the learner's own.
         was_solving = SOLVING in run.read
         progress.begin_phase(run, lesson, step, run.phase)
         run.read = [SOLVING] if was_solving else []
+
+
+def _escape(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
+    """Leave a step that the page can't show. If the next step needs its task solved, a worker sets up that lab.
+
+    Asking a second time doesn't wait for the worker.
+    """
+    steps, phases = lesson.structure.steps, step.phases()
+    following = next(iter(steps[steps.index(step) + 1 :]), None)
+    if following and not progress.may_enter(run, lesson, following):
+        progress.advance(run, lesson, step)
+    elif (
+        following
+        and set(phases[phases.index(run.phase) :]) & set(ACTIVE_PHASES)
+        and not (following.start or following.challenge or following.optional != step.optional)
+        and lesson.source != INCIDENT
+        and run.job.get("subject") != following.id
+    ):
+        job_queue.request(run, job_queue.REBUILD, following.id)
+    else:
+        progress.advance(run, lesson, step, past=PHASES)
 
 
 def restart_step(run: Run, lesson: Lesson, step: Step) -> None:
@@ -326,6 +358,7 @@ _ACTS: dict[str, Callable[[Run, Lesson, Step, Action], None]] = {
     "skip": _skip,
     "reset": _reset,
     "undo": _undo,
+    "escape": _escape,
     "pass": _pass,
     "looked": _looked,
 }

@@ -13,7 +13,7 @@ NAMES = ("test", "watch", "solution", "variant")
 def apply_action(run: Run, lesson: Lesson, step: Step, name: str, n: int, check: str) -> None:
     """Apply an action. `n` is the number of a hint, and `check` names the check to watch."""
     attempt, job = challenge.get_attempt(run), job_queue.pending(run)
-    if name == "skip" or (name == "next" and (attempt.has_passed or run.waits)):
+    if name in ("skip", "escape") or (name == "next" and (attempt.has_passed or run.waits)):
         _leave(run, lesson, step, attempt.has_passed)
     elif job == job_queue.OPEN:
         return

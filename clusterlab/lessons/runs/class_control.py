@@ -10,7 +10,7 @@ from django.db.models import Q, QuerySet
 from clusterlab.accounts.models import Person
 from clusterlab.content.lessons.loader import INCIDENT_PREFIX
 from clusterlab.content.lessons.registry import Lesson, all_lessons
-from clusterlab.content.lessons.scenes import LATE, RETRY
+from clusterlab.content.lessons.scenes import RETRY
 from clusterlab.content.lessons.schema import FIRST, NEW
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import learner_work, progress, run_labs, task_outcomes
@@ -91,7 +91,7 @@ def end_takeover(persons: Iterable[int]) -> None:
 
 def has_failed(run: Run) -> bool:
     """Return whether a learner has to try their step again, because its goal is out of reach."""
-    return (run.phase == "do" and RETRY in run.read) or run.stop == LATE
+    return (run.phase == "do" and RETRY in run.read) or progress.is_at_dead_end(run)
 
 
 def disrupted_runs(runs: Iterable[Run]) -> set[int]:

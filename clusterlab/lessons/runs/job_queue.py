@@ -20,6 +20,7 @@ from clusterlab.runtime.labs import lookback
 log = logging.getLogger(__name__)
 
 OPEN, TEST, RECORD, REBUILD = "open", "test", "record", "rebuild"
+FORECAST = "forecast"
 TASK_NAME = "lessons.work"
 
 
@@ -32,6 +33,11 @@ def request(run: Run, kind: str, subject: str = "") -> None:
 def pending(run: Run) -> str:
     """Return the kind of job that a run is waiting for, or ""."""
     return "" if "error" in run.job else str(run.job.get("kind", ""))
+
+
+def blocking(run: Run) -> str:
+    """Return the kind of job that the learner has to wait for, or "". A forecast runs in the background."""
+    return "" if pending(run) == FORECAST else pending(run)
 
 
 def is_held(run: Run) -> bool:

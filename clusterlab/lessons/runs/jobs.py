@@ -1,4 +1,4 @@
-"""What a worker does for a run: open a challenge's lab, test it, record a check, or rebuild a step's lab.
+"""What a worker does for a run: open a challenge's lab, test it, record a check, rebuild a lab or forecast a wait.
 
 Each job simulates without holding a lock, and returns a function that applies its result to the locked run.
 """
@@ -20,6 +20,7 @@ from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import (
     actions,
     challenge,
+    forecast,
     job_queue,
     progress,
     project,
@@ -123,12 +124,24 @@ def _record(run: Run, lesson: Lesson, step: Step) -> Apply:
     return lambda run: None
 
 
-def _rebuild(run: Run, lesson: Lesson, step: Step) -> Apply:
+def _forecast(run: Run, lesson: Lesson, step: Step) -> Apply:
+    verdict = [forecast.IMPOSSIBLE] if forecast.is_impossible(run, lesson, step) else []
+
+    def apply(run: Run) -> None:
+        run.read = [*(each for each in run.read if each != forecast.IMPOSSIBLE), *verdict]
+
+    return apply
+
+
+def _rebuild(run: Run, lesson: Lesson, here: Step) -> Apply:
+    """Set up the lab for the learner's step, or for the next step if the job names it."""
+    step = lesson.structure.step(run.job["subject"]) or here
     played = proof.Playthrough(proof.without_alternatives(lesson), proof.SEEDS[0])
     played.play(until=step.id)
     if played.problems:
         # A school's lesson isn't always proved, so the learner's own lab is the better guess.
-        return lambda run: actions.restart_step(run, lesson, step)
+        restart = actions.restart_step if step is here else progress.enter_step
+        return lambda run: restart(run, lesson, step)
     runner = played.kept[step.id]
     # Names and addresses that the text quotes have to be those of the new lab.
     values = {
@@ -140,7 +153,10 @@ def _rebuild(run: Run, lesson: Lesson, step: Step) -> Apply:
     def apply(run: Run) -> None:
         run_labs.switch_lab(run, forks.adopt_lab(runner.lab, msgspec.to_builtins(runner.marks)))
         run.values, run.marks = run.values | values, run.marks | run_labs.lab_marks(run)
-        progress.begin_phase(run, lesson, step, progress.active_phases(step)[0], pin=step.id)
+        if step is here:
+            progress.begin_phase(run, lesson, step, progress.active_phases(step)[0], pin=step.id)
+        else:
+            progress.start_step(run, lesson, step)
 
     return apply
 
@@ -150,4 +166,5 @@ _JOBS = {
     job_queue.TEST: _test,
     job_queue.RECORD: _record,
     job_queue.REBUILD: _rebuild,
+    job_queue.FORECAST: _forecast,
 }

@@ -12,7 +12,14 @@ from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import ASKED, END, GOAL, LATE, RETRY
 from clusterlab.content.lessons.schema import FIRST, Step
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import challenge, job_queue, missed_questions, run_labs, task_outcomes
+from clusterlab.lessons.runs import (
+    challenge,
+    forecast,
+    job_queue,
+    missed_questions,
+    run_labs,
+    task_outcomes,
+)
 
 SOLVING, SKIPPING = "/solving", "/skipping"
 """Entries of `Run.read` that aren't stops: the lesson is solving a task for the learner, or skipping a phase."""
@@ -157,6 +164,11 @@ def went_differently(run: Run, lesson: Lesson, step: Step) -> bool:
     )
 
 
+def is_at_dead_end(run: Run) -> bool:
+    """Return whether a run's wait has timed out, or is going to."""
+    return run.stop == LATE or (run.phase == "run" and forecast.IMPOSSIBLE in run.read)
+
+
 def has_to_wait(run: Run, lesson: Lesson) -> bool:
     """Return whether a run has reached the limit that its class set."""
     known, here = lesson.positions(), f"{run.step}/{run.phase}"
@@ -222,7 +234,11 @@ def begin_phase(run: Run, lesson: Lesson, step: Step, phase: str, pin: str = "")
     if phase == "after" and step.controls:
         # Undo and Continue return to this pin, so it has to be in the current lab.
         pin = run_labs.solved_pin(step)
+    # A forecast wouldn't see the lines of a solution that the host has yet to type.
+    is_typing = SOLVING in run.read and step.do and len(scenes.solution_lines(step.do)) > 1
     run.step, run.phase, run.stop, run.read = step.id, phase, "", []
+    if phase == "run" and not is_typing:
+        forecast.request(run, lesson, step)
     run_labs.send_scene(run, lesson, current_scene(run, lesson, step), pin)
 
 

@@ -149,14 +149,19 @@ def pin_lab(run: Run, name: str) -> None:
     """Pin the lab's current state, so that the run can return to it."""
     assert run.link is not None
     run.pins = {**run.pins, name: run.link.lab_id}
-    _send(run, {"pin": name})
+    save_moment(run, name)
 
 
 def pin_now(run: Run, prefix: str = "free-") -> str:
     """Pin the lab's current state under a new name, and return the name."""
     name = f"{prefix}{secrets.token_hex(4)}"
-    _send(run, {"pin": name})
+    save_moment(run, name)
     return name
+
+
+def save_moment(run: Run, name: str) -> None:
+    """Have the host pin the lab's current state, unless it has a pin with this name."""
+    _send(run, {"pin": name})
 
 
 def _send(run: Run, body: dict[str, Any], name: str = "") -> None:

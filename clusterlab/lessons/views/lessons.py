@@ -288,7 +288,9 @@ def _apply(request: HttpRequest, run: Run, lesson: Lesson, asked: actions.Action
         challenge.check_access.send(Run, run=run)
     new_job = job_queue.pending(run) if run.job.get("id") != job else ""
     if new_job and not _admit_job(run.person_id):
-        raise Refused("too-frequent")
+        if job_queue.blocking(run):
+            raise Refused("too-frequent")
+        run.job = {}
     is_new = run.link_id != before or new_job in (job_queue.OPEN, job_queue.REBUILD)
     if is_new:
         actions.check_not_taken_over(run)

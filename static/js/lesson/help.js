@@ -86,7 +86,7 @@ export function hintCard(page) {
 
 function generalHint({ run, isDoing }) {
   if (isDoing) return t("The command is already typed for you. Press Run, and then read its output.");
-  if (run.told.stop === "late") return t("The lab didn’t get to where this step expects it. Reset the step to try again.");
+  if (run.told.dead_end) return t("The lab didn’t get to where this step expects it. Reset the step to try again.");
   if (run.told.stop) return t("The lab is paused so that you can look at the diagram. Continue when you’re ready.");
   if (run.phase.asks && !run.told.asked) return t("Press the button above to start, and then watch the diagram.");
   return t("There’s nothing to do here but watch. To get to the result faster, press Skip.");

@@ -2,8 +2,9 @@
 
 import { h } from "preact";
 import { between, lasting, span, stopwatch, t } from "../words.js";
+import { DeadEnd } from "../pages/lesson/dead-end.tsx";
 import { hintCard, solvedCard } from "./help.js";
-import { goOn, mainButton, paragraphs, sentence } from "./parts.js";
+import { goOn, paragraphs, sentence } from "./parts.js";
 import { splitAt } from "./sentences.js";
 import { pressed, written } from "./texts.js";
 
@@ -21,7 +22,8 @@ export function waiting(page) {
 
 function progress(page) {
   const { run } = page;
-  if (run.told.stop === "late") return late(page);
+  if (run.told.stop === "late") return [h(DeadEnd, { player: page, reason: paragraphs(page, run.phase.late) })];
+  if (run.told.dead_end) return [h(DeadEnd, { player: page })];
   if (run.told.stop) return [yourWords(page), stopped(page), run.told.stop in run.phase.ways && tryAgain(page), goOn(page)];
   if (run.phase.asks && !run.told.asked && !run.asking) {
     return [yourWords(page), goOn(page, run.phase.button ? h("span", null, pressed(run.phase.button)) : t("Run it"))];
@@ -116,9 +118,4 @@ function past(page) {
   const seen = Object.entries(stops).filter(([id]) => from && since(id) !== null);
   return seen.length > 0 && h("ol", { class: "seen" }, seen.map(([id, { text }]) =>
     h("li", { key: id }, h("time", { class: "num" }, stopwatch(since(id))), h("span", null, written(splitAt(text[0], "first")[0])))));
-}
-
-/** It took longer than the lesson thought: no learner has to wait for ever. */
-function late(page) {
-  return [paragraphs(page, page.run.phase.late), page.run.told.fault && h("p", { class: "more" }, page.run.told.fault), mainButton(t("Try again"), () => page.act("reset"))];
 }

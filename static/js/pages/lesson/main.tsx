@@ -11,6 +11,7 @@ import { Banner } from "../../workspace/banner.tsx";
 import { startPage } from "../../workspace/page.tsx";
 import { LessonWorkspace } from "./lesson-workspace.tsx";
 import { type LessonRun, Player } from "./player.ts";
+import { startRecovery } from "./recovery.tsx";
 
 function jobError(error: string): string {
   return error === "too-busy" ? t("Your lab is too busy to test. Use fewer pods, and try again.") : error && t("The server couldn’t finish that. Try again.");
@@ -28,6 +29,7 @@ const redraw = startPage(() => player.lab, () => {
   );
 });
 const run = new Run(pageData("lesson"), pageData("run"), { changed: redraw.soon, token: csrfToken() }) as LessonRun;
+startRecovery(run);
 const player: Player = new Player(run, redraw);
 
 // A student who was waiting for the class continues with it (classroom/strip.js).

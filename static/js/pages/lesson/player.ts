@@ -164,13 +164,17 @@ export class Player {
     return state;
   }
 
+  get #hasJob(): boolean {
+    return Boolean(this.run.told.job || this.run.told.forecasting);
+  }
+
   /** Poll until the server has finished what a worker is doing for this run. */
   async waitForJob(): Promise<void> {
-    if (this.run.told.job) await (this.#polling ??= this.#poll().finally(() => (this.#polling = null)));
+    if (this.#hasJob) await (this.#polling ??= this.#poll().finally(() => (this.#polling = null)));
   }
 
   async #poll(): Promise<void> {
-    for (let delay = POLL_MS.first; this.run.told.job; delay = Math.min(delay * 1.2, POLL_MS.max)) {
+    for (let delay = POLL_MS.first; this.#hasJob; delay = Math.min(delay * 1.2, POLL_MS.max)) {
       await new Promise((resolve) => setTimeout(resolve, delay));
       if (!await this.act("poll") && this.run.refused) return;
     }
@@ -225,7 +229,7 @@ export class Player {
     if (this.watching.replay) this.stage?.drawReplay(this.watching.replay.store);
     else this.stage?.draw(store);
     this.dock.files.followLab();
-    if (this.isPhone && this.stage?.isCramped && !store.selection) this.dock.makeRoom();
+    if (this.isPhone && this.stage?.isCramped && !store.selection && !document.body.dataset.typing) this.dock.makeRoom();
   }
 
   /** Reset the page's own state at a new position in the lesson. */

@@ -1,0 +1,127 @@
+"""A wait notices when its outcome can't happen, and a learner can leave a step that the page can't show."""
+
+import pytest
+
+from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.lessons import limits
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import job_queue
+from tests.clusterlab.learner import Learner
+
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+
+SERVICES = "one-name-for-many"
+DELETE_POD = "kubectl delete pod -l app=tickets --wait=false"
+SWAP_CONFIG_MAP = "sed 's/{name: shop}/{name: sale}/' web-env.yaml | kubectl apply -f -"
+
+
+def at_task(lesson: str, step: str) -> Learner:
+    """Return a learner at a step's task, in a lab where the earlier steps were solved."""
+    learner = Learner(lesson)
+    learner.begin()
+    run = Run.objects.get()
+    run.step, run.phase = step, "do"
+    job_queue.request(run, job_queue.REBUILD)
+    run.save()
+    learner.work()
+    return learner
+
+
+def start_wait(learner: Learner, *lines: str) -> None:
+    for line in lines:
+        learner.type(line)
+        learner.serve(seconds=1)
+    for _ in range(30):
+        learner.act("next")
+        if learner.state["phase"] == "run":
+            break
+        learner.serve(seconds=1)
+    if learner.state["forecasting"]:
+        learner.work()
+    assert learner.state["phase"] == "run"
+
+
+@pytest.mark.parametrize(
+    ("lesson", "step", "mistake", "solution"),
+    [
+        (SERVICES, "replaced", ["kubectl delete deployment tickets"], DELETE_POD),
+        (
+            "change-a-configmap",
+            "connect",
+            [SWAP_CONFIG_MAP],
+            "kubectl set env deployment/web --from=configmap/sale",
+        ),
+        (
+            "keep-data-in-a-volume",
+            "back",
+            ["kubectl delete pvc orders --wait=false", "power-on worker-2"],
+            "power-on worker-2",
+        ),
+    ],
+)
+def test_an_impossible_wait_says_so_and_undo_leads_to_its_end(
+    lesson: str, step: str, mistake: list[str], solution: str
+) -> None:
+    learner = at_task(lesson, step)
+    for name in {"web-env.yaml"} & all_lessons()[lesson].files.keys():
+        learner.command("save-file", name=name, text=all_lessons()[lesson].files[name])
+        learner.act("saved", file=name, text="mine")
+    files = learner.state["files"]
+
+    start_wait(learner, *mistake)
+    assert learner.state["dead_end"]
+
+    learner.act("undo")
+    assert (learner.state["at"], learner.state["files"]) == (f"{step}/do", files)
+
+    start_wait(learner, solution)
+    assert not learner.state["dead_end"]
+    learner.wait()
+    learner.act("next")
+    assert learner.state["phase"] != "run"
+
+
+def test_a_command_during_a_wait_can_make_it_impossible() -> None:
+    learner = at_task(SERVICES, "replaced")
+    start_wait(learner, DELETE_POD)
+
+    learner.type("kubectl delete service tickets")
+    learner.act("ran", text="kubectl delete service tickets")
+    learner.work()
+
+    assert learner.state["dead_end"]
+
+
+def test_a_wait_without_a_forecast_still_offers_undo_at_its_limit(monkeypatch) -> None:
+    learner = at_task(SERVICES, "replaced")
+    monkeypatch.setattr(limits, "JOBS_PER_HOUR", 0)
+    start_wait(learner, "kubectl delete deployment tickets")
+    assert not learner.state["dead_end"]
+
+    learner.wait()
+    learner.act("next")
+
+    assert (learner.state["stop"], learner.state["dead_end"]) == ("late", True)
+
+
+def test_escaping_a_task_leads_to_the_lab_that_the_next_step_expects() -> None:
+    learner = at_task("keep-data-in-a-volume", "outage")
+
+    learner.act("escape")
+
+    assert learner.state["at"] == "back/do"
+    assert not learner.hosted.universe.world.machines["worker-2"].is_on
+
+
+def test_escaping_works_without_a_worker_but_not_past_a_class() -> None:
+    learner = at_task(SERVICES, "replaced")
+    learner.has_worker = False
+    Run.objects.update(until="replaced/do")
+    learner.act("escape")
+    assert (learner.state["at"], learner.state["waits"]) == ("replaced/do", True)
+
+    Run.objects.update(until="")
+    learner.act("escape")
+    learner.act("escape")
+
+    assert learner.state["step"] == "ready"
