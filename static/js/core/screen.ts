@@ -5,21 +5,26 @@ import { useLayoutEffect, useState } from "preact/hooks";
 /** A phone that shows less than this while a field has the focus has its keyboard open. */
 const ABOVE_KEYBOARD_PX = 540;
 
+const TEXT_FIELDS = "input:not([type=radio], [type=checkbox], [type=range]), textarea, iframe, #terminal, #editor";
+
 export const phone = matchMedia("(max-width: 700px)");
 
 /** Whether a field can take the focus without opening a keyboard over the picture. */
 export const hasKeyboard = (): boolean => matchMedia("(hover: hover)").matches;
 
-/** Return whether a phone's keyboard is open, and fit the page into the space above it. */
+/** Return whether a phone's keyboard is open, and fit the page into the space above it. The body's `data-typing` says where the field is. */
 export function useIsTyping(): boolean {
   const [isTyping, setIsTyping] = useState(false);
   useLayoutEffect(() => {
     const viewport = visualViewport!;
-    const update = () => {
+    const update = (event: Event) => {
       const height = viewport.height * viewport.scale;
-      const isOpen = phone.matches && height < ABOVE_KEYBOARD_PX && Boolean(document.activeElement?.closest("input:not([type=radio]), textarea, #terminal, #editor"));
-      document.body.toggleAttribute("data-typing", isOpen);
+      const field = document.activeElement?.closest(TEXT_FIELDS);
+      const isOpen = phone.matches && height < ABOVE_KEYBOARD_PX && Boolean(field);
+      if (isOpen) document.body.dataset.typing = field!.closest("#picture") ? "picture" : "sheet";
+      else delete document.body.dataset.typing;
       document.body.style.height = isOpen ? `${height}px` : "";
+      if (isOpen && event.type === "resize") field!.scrollIntoView({ block: "nearest" });
       // iOS keeps the page's size and scrolls it instead.
       if (isOpen && viewport.scale === 1) scrollTo(0, 0);
       setIsTyping(isOpen);

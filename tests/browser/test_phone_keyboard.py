@@ -1,0 +1,25 @@
+"""A phone's keyboard takes half of the screen, and the field that opened it has to stay in view."""
+
+from playwright.sync_api import Locator, expect
+
+from tests.browser.learner import Learner
+from tests.browser.visitor import PHONE, Visit, Visitor
+
+
+def check_field_survives_the_keyboard(visitor: Visitor, field: Locator) -> None:
+    field.tap()
+    visitor.resize(390, 360)
+    expect(visitor.page.locator("body[data-typing]")).to_be_attached()
+    visitor.page.keyboard.type("x")
+    visitor.wait_for_redraw()
+
+    expect(field).to_be_focused()
+    expect(field).to_be_in_viewport(ratio=0.9)
+    visitor.resize(390, 664)
+
+
+def test_fields_in_the_picture_stay_visible_and_focused(visit: Visit) -> None:
+    learner = Learner(visit(**PHONE | {"height": 664}), "the-way-in-from-outside")
+
+    for name in ("#step-controls input", "#place .window-bar input"):
+        check_field_survives_the_keyboard(learner.visitor, learner.page.locator(name))
