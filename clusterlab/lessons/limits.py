@@ -15,6 +15,10 @@ COMMAND_LETTERS_MAX = 300
 SAVED_FILE_BYTES_MAX = 20_000
 """Size of a file that a learner keeps from a lesson's editor. Most are about 1 KB."""
 
+FILE_COPIES_MAX = 100
+FILE_COPIES_LETTERS_MAX = 600_000
+"""Copies of discarded files for each learner and lesson, with room for all of a lab's files. The oldest are dropped."""
+
 JOB_RETRY_S = 20
 """How long a challenge waits for a worker before it asks again."""
 

@@ -51,6 +51,8 @@ class Run(models.Model):
     """The commands that the learner ran in the terminal."""
     files = models.JSONField(default=dict, db_default={})
     """The files that the learner saved in the editor, by name."""
+    file_copies = models.JSONField(default=list, db_default=[])
+    """The learner's files that a reset or a solution discarded (runs/file_copies.py)."""
     marks = models.JSONField(default=dict)
     """Instants of the lab by name."""
     pins = models.JSONField(default=dict)

@@ -19,6 +19,7 @@ from clusterlab.content.lessons.text_validation import HINT_COUNT
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import (
     challenge_actions,
+    file_copies,
     forecast,
     job_queue,
     learner_work,
@@ -34,6 +35,7 @@ action_applied = Signal()
 UNSURE = "?"
 """The answer "I don't know". It counts like any other."""
 ANSWER_CHOICES = (*"abcd", UNSURE)
+_ACTS_AT_ANY_POSITION = ("back", "ran", "saved", "keep", "drop-copy", "poll", "optional")
 
 
 class Action(msgspec.Struct):
@@ -49,24 +51,31 @@ class Action(msgspec.Struct):
     file: str = ""
     text: str = ""
     check: str = ""
+    files: dict[str, str] = {}
 
 
 def apply_action(run: Run, lesson: Lesson, act: Action) -> None:
     """Apply an action to a run. Raise Refused if the action is unknown."""
-    if act.do not in (*_ACTS, *challenge_actions.NAMES, "back", "ran", "saved", "poll", "optional"):
+    if act.do not in (*_ACTS, *challenge_actions.NAMES, *_ACTS_AT_ANY_POSITION):
         raise Refused("command-malformed", detail=act.do[:40])
     if act.do == "poll":
         job_queue.queue_if_due(run)
         return
     check_not_frozen(run)
     run.left_open = False
-    # These three apply at any position. A command may complete its task before the page reports it.
+    # A command may complete its task before the page reports it.
     if act.do == "ran":
         learner_work.record_command(run, act.text)
         forecast.refresh(run)
     elif act.do == "saved":
         learner_work.record_file(run, lesson, act.file, act.text)
+    elif act.do == "keep":
+        file_copies.keep(run, lesson, act.step, act.files)
+    elif act.do == "drop-copy":
+        file_copies.remove(run, lesson, act.file)
     elif act.do == "back":
+        if run.phase == "do":
+            file_copies.keep_step_changes(run, lesson, run.step)
         _back(run, lesson, act)
     elif act.do == "optional":
         _start_optional_part(run, lesson)
@@ -216,7 +225,7 @@ def _hint(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
 
 def _solve(run: Run, lesson: Lesson, step: Step, pace: dict[str, Any]) -> None:
     assert step.do is not None
-    learner_work.forget_file(run, step)
+    learner_work.forget_file(run, lesson, step)
     run.read = [*run.read, SOLVING]
     run.hints = {**run.hints, current_position(run): HINT_COUNT}
     run_labs.run_lines(run, lesson, scenes.solution_lines(step.do), pace)
@@ -249,7 +258,7 @@ def _skip(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
 
 def _reset(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
     if run.phase == "do":
-        learner_work.forget_file(run, step)
+        learner_work.forget_file(run, lesson, step)
     if run.phase in ACTIVE_PHASES:
         _restart_in_working_lab(run, lesson, step)
 
@@ -307,6 +316,8 @@ def _escape(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
 
 def restart_step(run: Run, lesson: Lesson, step: Step) -> None:
     """Start a step's task or wait again, in the lab that the step started with."""
+    if SOLVING not in run.read:
+        file_copies.keep_step_changes(run, lesson, step.id)
     run_labs.rewind(run, step.id)
     progress.begin_phase(run, lesson, step, progress.active_phases(step)[0], pin=step.id)
 
@@ -319,6 +330,8 @@ def is_solved(run: Run, step: Step, pins: Collection[str]) -> bool:
 def _pass(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
     """Move past a task or a wait that the learner has already completed."""
     if run.phase in ACTIVE_PHASES and is_solved(run, step, run_labs.available_pins(run)):
+        if run.pins[run_labs.solved_pin(step)] != run.pins.get(step.id):
+            file_copies.keep_step_changes(run, lesson, step.id)
         run_labs.rewind(run, run_labs.solved_pin(step))
         run.phase, run.stop, run.read = progress.active_phases(step)[-1], "", []
         progress.advance(run, lesson, step)
@@ -331,7 +344,7 @@ def redo_task(run: Run, lesson: Lesson, step_id: str) -> bool:
         return False
     if progress.may_enter(run, lesson, step, "do"):
         run.left_open = False
-        learner_work.forget_file(run, step)
+        learner_work.forget_file(run, lesson, step)
         restart_step(run, lesson, step)
     return True
 

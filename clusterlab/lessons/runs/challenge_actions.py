@@ -3,7 +3,14 @@
 from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.schema import Step
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import challenge, job_queue, progress, run_labs, task_outcomes
+from clusterlab.lessons.runs import (
+    challenge,
+    file_copies,
+    job_queue,
+    progress,
+    run_labs,
+    task_outcomes,
+)
 from clusterlab.runtime.labs import recordings
 
 NAMES = ("test", "watch", "solution", "variant")
@@ -20,6 +27,7 @@ def apply_action(run: Run, lesson: Lesson, step: Step, name: str, n: int, check:
     elif name == "variant" or step.id not in run.pins:
         challenge.request_new_variant(run, lesson)
     elif name == "reset":
+        file_copies.keep_step_changes(run, lesson, step.id)
         run_labs.rewind(run, step.id)
         challenge.update(run, grade=None)
         progress.begin_phase(run, lesson, step, "challenge", pin=step.id)
@@ -70,5 +78,6 @@ def jump_to_challenge(run: Run, lesson: Lesson) -> None:
         if lesson is not edition:
             progress.change_edition(run, lesson)
         if challenge.get_attempt(run).has_passed:
+            file_copies.keep_step_changes(run, lesson, step.id)
             run.pins.pop(step.id, None)
         progress.enter_step(run, lesson, step)

@@ -20,6 +20,7 @@ from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import (
     actions,
     challenge,
+    file_copies,
     forecast,
     job_queue,
     progress,
@@ -150,7 +151,15 @@ def _rebuild(run: Run, lesson: Lesson, here: Step) -> Apply:
         if each.id in played.read
     }
 
+    files = runner.lab.world.outside.files
+    lost = file_copies.lost_files(run, run.link.lab, files) if run.link else {}
+
     def apply(run: Run) -> None:
+        # Keeping a copy again would put it ahead of a newer draft that the page has sent.
+        known = [(each["name"], each["text"]) for each in run.file_copies]
+        file_copies.keep(
+            run, lesson, here.id, dict(each for each in lost.items() if each not in known)
+        )
         run_labs.switch_lab(run, forks.adopt_lab(runner.lab, msgspec.to_builtins(runner.marks)))
         run.values, run.marks = run.values | values, run.marks | run_labs.lab_marks(run)
         if step is here:

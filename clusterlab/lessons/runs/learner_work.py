@@ -4,10 +4,9 @@ from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.schema import Step, editor_file
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import file_copies
+from clusterlab.lessons.runs.file_copies import NUL
 from simulation.kernel.reasons import Refused
-
-NUL = "\0"
-"""PostgreSQL rejects JSON that contains this character."""
 
 
 def record_command(run: Run, line: str) -> None:
@@ -26,8 +25,10 @@ def record_file(run: Run, lesson: Lesson, name: str, text: str) -> None:
     run.files = {**run.files, name: text}
 
 
-def forget_file(run: Run, step: Step) -> None:
-    """Discard the learner's version of a step's file."""
+def forget_file(run: Run, lesson: Lesson, step: Step) -> None:
+    """Discard the learner's version of a step's file, and keep a copy."""
+    name = editor_file(step)
+    file_copies.keep(run, lesson, step.id, {name: saved_files(run, lesson).get(name, "")})
     run.files = {name: text for name, text in run.files.items() if name not in _file_names(step)}
 
 

@@ -38,6 +38,7 @@ from clusterlab.lessons.runs import (
     actions,
     challenge,
     challenge_actions,
+    file_copies,
     job_queue,
     navigation,
     progress,
@@ -115,9 +116,8 @@ def _run_of(request: HttpRequest, lesson: Lesson) -> Run | None:
 
 def _run_state(run: Run, lesson: Lesson) -> dict[str, Any]:
     state = lesson_page.serialize_run(run, lesson, get_language())
-    return (
-        state | navigation.serialize_navigation(run, lesson) | {"files": saved_files(run, lesson)}
-    )
+    files = {"files": saved_files(run, lesson), "file_copies": file_copies.offered(run, lesson)}
+    return state | navigation.serialize_navigation(run, lesson) | files
 
 
 @require_safe
@@ -217,7 +217,8 @@ def start(request: HttpRequest, name: str) -> HttpResponse:
         run = Run(person=person, lesson=name)
         if old is not None:
             run.missed, run.done_at, run.until = old.missed, old.done_at, old.until
-            run.task_outcomes = old.task_outcomes
+            file_copies.keep_everything(old, progress.edition_of(old, found))
+            run.task_outcomes, run.file_copies = old.task_outcomes, old.file_copies
             old.delete()
         # A class's limit is a position in the class's edition.
         progress.start_run(run, progress.edition_of(old, found) if old and old.until else found)

@@ -1,7 +1,7 @@
 // A learner's run through a lesson, as the server tells it: the page asks to go on, and never goes ahead.
 
 /** Actions that only record the learner's work, so they still apply after the lesson has moved on. */
-const RECORDS = ["ran", "saved"];
+const RECORDS = ["ran", "saved", "keep"];
 /** Browsers reject keepalive requests of more than 64 KiB. */
 const KEEPALIVE_MAX = 16_000;
 const TRIES_MS = [400, 1_000, 2_000, 4_000];

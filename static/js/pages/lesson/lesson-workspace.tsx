@@ -17,6 +17,7 @@ import { Clients, TimeBar } from "../../workspace/time/time-bar.tsx";
 import { type ToolArea, Workspace } from "../../workspace/workspace.tsx";
 import { ChallengeButtons } from "./challenge/challenge.tsx";
 import { ControlPanel } from "./controls/control-panel.tsx";
+import { FileCopies } from "./file-copies.tsx";
 import { LessonBar } from "./lesson-bar.tsx";
 import styles from "./lesson.module.css";
 import type { Player } from "./player.ts";
@@ -80,6 +81,7 @@ function Instructions({ player }: { player: Player }): VNode {
         aria-label={t("Instructions")} aria-busy={Boolean(run.asking || run.told.job)} data-at={run.told.at} data-scrolls
         data-types={(player.isDoing && !player.dock.offered) || undefined}
       >
+        <FileCopies player={player} />
         {column(player)}
       </section>
       <div id="help" class="help" role="group" aria-label={t("Help")}>{player.challenge ? <ChallengeButtons player={player} challenge={player.challenge} /> : helpBar(player)}</div>

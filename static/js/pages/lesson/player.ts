@@ -152,13 +152,17 @@ export class Player {
     if (action === "reset" || action === "back") this.resetStep = action === "reset" ? run.told.step : "";
     // Starting over or asking for the solution gives up the edits to the step's file.
     const givenUp = ["reset", "skip"].includes(action) || (action === "hint" && fields?.n === run.phase.hints?.length) ? dock.file : null;
-    const wasInChallenge = Boolean(run.told.challenge);
+    const { step, challenge: wasInChallenge } = run.told;
     const response = run.act(action, fields);
     this.redraw.now();
     const state = await response;
     if (action === "answer" && state?.wrong) this.#wrongAnswers += 1;
+    const { drafts } = dock.files;
     if (state && givenUp) dock.files.discard(givenUp.name);
     if (state?.lab && state.lab.ws !== this.lab.address) this.#connect(action === "undo" || !(wasInChallenge || state.challenge));
+    // The server keeps a copy of what was saved, but only this page has the drafts.
+    const lost = Object.entries(drafts).filter(([name]) => dock.files.edited(name) === undefined);
+    if (lost.length) this.act("keep", { step, files: Object.fromEntries(lost) });
     this.#continueIfReached();
     this.waitForJob();
     return state;

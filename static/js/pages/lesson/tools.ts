@@ -227,6 +227,17 @@ export class LessonTools extends Tools {
     });
   }
 
+  /** Put an earlier version of a file into the editor. Return the learner's edits that it replaces, or "". */
+  async restoreFile(name: string, text: string): Promise<string> {
+    const { files } = this;
+    if (files.target.name !== name) await files.open({ name });
+    const replaced = files.edited(name) ?? "";
+    files.edit(text);
+    this.editor.draw("opened");
+    this.show("editor");
+    return replaced === text ? "" : replaced;
+  }
+
   /** After a reload, print the output that the question is about again. */
   async #restoreOutput(): Promise<void> {
     const [saved, key] = [storage.getItem(OUTPUT_KEY), this.#outputKey];

@@ -88,6 +88,16 @@ export class LabFiles {
     return [...this.#drafts.all].filter(([, draft]) => draft.state === "unsaved").map(([name]) => name);
   }
 
+  /** The edits that the lab doesn't have, by file name. */
+  get drafts(): Record<string, string> {
+    return Object.fromEntries([...this.#drafts.all].filter(([name]) => this.#pending(name)).map(([name, { text }]) => [name, text]));
+  }
+
+  /** Return the text that the learner last typed into a file in this lab, if any. */
+  edited(name: string): string | undefined {
+    return this.#drafts.all.get(name)?.text;
+  }
+
   /** Open the file that was open before the page loaded. If it's gone, open `fallback`. */
   restore(fallback: Target): Promise<void> {
     return this.#enqueue(async () => {

@@ -1,0 +1,66 @@
+"""The ways out when a lesson goes wrong: a page that throws, a wait that can't end, and a reset that loses edits."""
+
+from playwright.sync_api import Route, expect
+
+from clusterlab.content.lessons.registry import all_lessons
+from tests.browser.learner import Learner
+from tests.browser.test_redo_step import update_latest
+from tests.browser.visitor import Visit, replace_text
+
+THROWS = (
+    "setTimeout(() => { throw new Error('handler'); })",
+    "void Promise.reject(new Error('promise'))",
+)
+
+
+def test_a_page_that_throws_offers_a_way_past_the_step(visit: Visit) -> None:
+    learner = Learner(visit(), "who-decides-who-works")
+    page, message = learner.page, learner.page.locator("#recovery")
+    for script in THROWS:
+        page.evaluate(script)
+        message.get_by_role("button", name="Close").click()
+        expect(message).to_have_count(0)
+
+    def break_first_task(route: Route) -> None:
+        response = route.fetch()
+        body = response.text().replace('"do": {"text":', '"do": {"lost":', 1)
+        route.fulfill(response=response, body=body)
+
+    page.route("**/lesson/who-decides-who-works", break_first_task)
+    page.reload()
+    expect(message).to_contain_text("Something went wrong")
+    message.get_by_role("button", name="Skip this step").click()
+
+    expect(learner.column).to_have_attribute("data-at", "too-big/predict")
+    expect(message).to_have_count(0)
+    learner.visitor.errors.clear()
+
+
+def check_reset_keeps_an_unsaved_edit(learner: Learner, text: str) -> None:
+    page, editor = learner.page, learner.page.locator("#editor .cm-content")
+    replace_text(editor, text)
+    page.get_by_role("button", name="Reset step").click()
+    expect(editor).to_contain_text("{name: shop}")
+    learner.wait_for_server()
+    page.reload()
+
+    page.get_by_role("button", name="Restore").click()
+
+    expect(editor).to_contain_text("{name: sale}")
+    expect(page.get_by_role("button", name="Restore")).to_have_count(0)
+
+
+def test_reset_and_undo_keep_the_learners_file(visit: Visit) -> None:
+    learner = Learner(visit(), "change-a-configmap")
+    page, editor = learner.page, learner.page.locator("#editor .cm-content")
+    update_latest(learner.visitor.site, "lessons_run", "step = 'connect', phase = 'do'")
+    page.reload()
+    expect(editor).to_contain_text("{name: shop}")
+    original = all_lessons()[learner.lesson].files["web-env.yaml"]
+    check_reset_keeps_an_unsaved_edit(learner, original.replace("{name: shop}", "{name: sale}"))
+
+    page.locator("#editor .apply").click()
+    learner.column.get_by_role("button", name="Undo", exact=True).click()
+
+    expect(learner.column).to_have_attribute("data-at", "connect/do")
+    expect(editor).to_contain_text("{name: sale}")
