@@ -14,7 +14,6 @@ import subprocess
 import sys
 import threading
 import time
-import traceback
 from collections.abc import Callable
 from pathlib import Path
 
@@ -97,8 +96,9 @@ def fork(name: str, main: Callable[[], object]) -> ForkedProcess:
             _detach(name, parent)
             signal.pthread_sigmask(signal.SIG_SETMASK, mask)
             code = _run(main)
-        except BaseException:
-            traceback.print_exc()
+        except BaseException as error:
+            # The hook keeps secrets out of the traceback.
+            sys.excepthook(type(error), error, error.__traceback__)
         finally:
             # Returning or raising would run the parent's cleanup code in the child.
             os._exit(code)

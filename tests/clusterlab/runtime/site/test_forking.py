@@ -86,6 +86,13 @@ def test_a_child_that_crashes_does_not_run_the_parents_cleanup(tmp_path: Path) -
     assert (output[-2:], output.count("cleanup")) == (["1", "cleanup"], 1)
 
 
+def test_a_child_that_crashes_does_not_print_secrets(tmp_path: Path) -> None:
+    parent = "import django; django.setup(); start().wait()"
+    child = "from django.conf import settings; raise ValueError(settings.SECRET_KEY)"
+
+    assert supervise(tmp_path, parent, child)[-2:] == ["ValueError:", "[redacted]"]
+
+
 def test_a_child_holds_neither_the_parents_lock_nor_its_database_connection(tmp_path: Path) -> None:
     parent = """
         from django.db import connection
