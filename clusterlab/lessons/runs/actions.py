@@ -60,13 +60,13 @@ def apply_action(run: Run, lesson: Lesson, act: Action) -> None:
         raise Refused("command-malformed", detail=act.do[:40])
     if act.do == "poll":
         job_queue.queue_if_due(run)
+        forecast.refresh(run)
         return
     check_not_frozen(run)
     run.left_open = False
     # A command may complete its task before the page reports it.
     if act.do == "ran":
         learner_work.record_command(run, act.text)
-        forecast.refresh(run)
     elif act.do == "saved":
         learner_work.record_file(run, lesson, act.file, act.text)
     elif act.do == "keep":

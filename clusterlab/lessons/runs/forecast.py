@@ -38,10 +38,11 @@ def request(run: Run, lesson: Lesson, step: Step) -> None:
 
 
 def refresh(run: Run) -> None:
-    """Ask for a wait's forecast again, because the learner ran a command during it."""
-    start = Pin.objects.filter(lab=run.link.lab_id if run.link else "", name=_start_pin(run))
-    if run.phase == "run" and not job_queue.blocking(run) and start.exists():
-        job_queue.request(run, job_queue.FORECAST)
+    """Ask for a new forecast if the lab has changed since the last one, as it can through a real kubectl or a fault."""
+    if run.link is not None and "seen" in run.job:
+        entries = run.link.lab.journal.filter(seq__gt=run.job["seen"])
+        if entries.exclude(command__do__in=("visit", *forks.NOT_CHANGES)).exists():
+            job_queue.request(run, job_queue.FORECAST)
 
 
 def _start_pin(run: Run) -> str:

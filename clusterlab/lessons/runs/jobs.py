@@ -126,10 +126,13 @@ def _record(run: Run, lesson: Lesson, step: Step) -> Apply:
 
 
 def _forecast(run: Run, lesson: Lesson, step: Step) -> Apply:
+    assert run.link is not None and step.run is not None
+    seen = {} if step.run.acts else {"seen": run.link.lab.head}
     verdict = [forecast.IMPOSSIBLE] if forecast.is_impossible(run, lesson, step) else []
 
     def apply(run: Run) -> None:
         run.read = [*(each for each in run.read if each != forecast.IMPOSSIBLE), *verdict]
+        run.job = seen
 
     return apply
 

@@ -25,7 +25,7 @@ import { LessonTools } from "./tools.ts";
 
 /** A replay starts a little after its event, because the event's effects take a moment to be written. */
 const REPLAY_DELAY_MS = 1_000;
-const POLL_MS = { first: 200, max: 2_000 };
+const POLL_MS = { first: 200, max: 2_000, wait: 4_000 };
 
 export interface Lesson {
   title: string;
@@ -82,6 +82,8 @@ export class Player {
     this.#connect();
     this.dock = new LessonTools(this, redraw);
     this.waitForJob();
+    // A change to the lab during a wait may rule out its outcome, which the server checks when it's polled.
+    setInterval(() => run.phase.limit && !run.asking && this.lab.store.pace?.paused === false && this.act("poll"), POLL_MS.wait);
   }
 
   changed = (): void => this.redraw.soon();

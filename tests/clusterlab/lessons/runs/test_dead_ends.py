@@ -86,7 +86,7 @@ def test_a_command_during_a_wait_can_make_it_impossible() -> None:
     start_wait(learner, DELETE_POD)
 
     learner.type("kubectl delete service tickets")
-    learner.act("ran", text="kubectl delete service tickets")
+    learner.act("poll")
     learner.work()
 
     assert learner.state["dead_end"]
