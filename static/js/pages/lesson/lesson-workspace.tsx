@@ -81,7 +81,7 @@ function Instructions({ player }: { player: Player }): VNode {
         aria-label={t("Instructions")} aria-busy={Boolean(run.asking || run.told.job)} data-at={run.told.at} data-scrolls
         data-types={(player.isDoing && !player.dock.offered) || undefined}
       >
-        <FileCopies player={player} />
+        <FileCopies key={run.told.lab?.id} player={player} />
         {column(player)}
       </section>
       <div id="help" class="help" role="group" aria-label={t("Help")}>{player.challenge ? <ChallengeButtons player={player} challenge={player.challenge} /> : helpBar(player)}</div>
