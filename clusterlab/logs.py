@@ -87,7 +87,7 @@ def configure(config: dict[str, Any]) -> None:
     logging.setLogRecordFactory(RedactedRecord)
     if sys.excepthook is sys.__excepthook__:
         sys.excepthook = _print_uncaught
-    if threading.excepthook is threading.__excepthook__:
+    if threading.excepthook is threading.__excepthook__:  # type: ignore[attr-defined]
         threading.excepthook = _print_uncaught_in_thread
     if access := sys.modules.get("daphne.access"):
         _redact_access_log(access.AccessLogGenerator)
