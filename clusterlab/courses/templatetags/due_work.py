@@ -10,7 +10,7 @@ from clusterlab.accounts.sign_in import has_mail
 from clusterlab.courses import access, limits
 from clusterlab.courses.assignments import student_summary
 from clusterlab.courses.grades import scoring
-from clusterlab.courses.models import Student
+from clusterlab.courses.models import EXAM, Student
 from clusterlab.courses.views.pages import absolute_url
 
 register = template.Library()
@@ -50,7 +50,9 @@ def _section(student: Student) -> dict[str, Any]:
         row
         for row in student_summary.opened_rows(student)
         if row.accepts_work
-        and row.grade.state not in (scoring.DONE, scoring.EXCUSED, scoring.GRADING)
+        and row.grade.state not in (scoring.DONE, scoring.EXCUSED)
+        # Homework that is being graded can still have tasks left to do.
+        and (row.grade.state, row.assignment.kind) != (scoring.GRADING, EXAM)
     ]
     # A backlog of overdue work must not hide what is due next.
     overdue = sum(row.is_overdue for row in due)

@@ -46,6 +46,7 @@ def test_only_a_check_that_can_earn_points_holds_back_an_overdue_grade(clock: Fa
     learner = Learner(items=[TASK, OTHER], accepts_late=False).start()
     learner.solve()
     learner.act("check")
+    assert learner.page in learner.read("/")
     clock.advance(2 * DAY_S)
     assert (learner.grade.state, learner.grade.is_counted) == (scoring.GRADING, False)
     run_jobs("tasks")
