@@ -140,6 +140,7 @@ def test_it_prints_the_address_when_a_lab_ticks_and_ends_on_ctrl_c(
     key = use_an_api_key(f"http://127.0.0.1:{port}")
     other = refused(PORT=str(free_port()), CLUSTERLAB_STATE=str(tmp_path / "state"))
     children = children_of(process.pid)
+    names = subprocess.check_output(["ps", "-o", "comm=", "--ppid", str(process.pid)], text=True)
     process.send_signal(signal.SIGINT)
     process.wait(timeout=PATIENCE_S)
 
@@ -147,6 +148,7 @@ def test_it_prints_the_address_when_a_lab_ticks_and_ends_on_ctrl_c(
     assert 'name="password2"' in setup_page
     assert f"already using this state folder: http://127.0.0.1:{port}/" in other
     assert len(children) >= 4
+    assert {"daphne", "replay", "tasks", "beat"} <= {*names.split()}, "all were forked"
     assert process.returncode == 0
     wait_until(lambda: not any(map(is_alive, children)))
     assert key not in process.stdout.read() + (tmp_path / "log").read_text()
