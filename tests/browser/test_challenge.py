@@ -2,7 +2,7 @@
 
 import re
 
-from playwright.sync_api import expect
+from playwright.sync_api import Route, expect
 
 from tests.browser.visitor import Visit, replace_text
 
@@ -51,10 +51,24 @@ def test_a_node_is_dragged_to_another_building_in_the_picture(visit: Visit) -> N
     visitor = visit()
     page = visitor.page
     page.goto(visitor.site.url)
+    held: list[Route] = []
+    page.route("**/control-plane-*.js", lambda route: held.append(route), times=1)
     page.locator(".path li", has_text="Why three, not four").get_by_role("button").click()
-    first, second = (page.locator(f"#diagram [data-place={name}]") for name in "ab")
+    second, third = (page.locator(f"#diagram [data-place={name}]") for name in "bc")
+    chip = page.locator("#step-controls [data-chip=cp-1]")
+    chip.wait_for()
+    visitor.wait_until(lambda: held, lambda: "the page never asked for the figure")
+    page.evaluate("document.fonts.ready.then(() => {})")
 
-    first.get_by_role("button", name="cp-1").drag_to(second)
+    # The drag starts in the control panel. The figure takes over the nodes when its code arrives.
+    chip.hover()
+    page.mouse.down()
+    held[0].continue_()
+    third.hover()
+    page.mouse.up()
+    expect(third).to_contain_text("cp-1")
+    expect(page.locator("#terminal")).to_contain_text("node/cp-1 labeled")
+    third.get_by_role("button", name="cp-1").drag_to(second)
 
     expect(second).to_contain_text("cp-1")
     expect(page.locator("#step-controls [data-place]")).to_have_count(0)

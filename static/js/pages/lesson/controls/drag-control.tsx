@@ -9,9 +9,46 @@ import type { Control, Controls } from "./controls.ts";
 /** A press that moves less than this is a tap. */
 const DRAG_MIN_PX = 6;
 
+/**
+ * Keep an item's chip under the pointer until it's released, and then report the place there.
+ * A redraw can move or replace the chip in the meantime, so the listeners are on the window.
+ */
+function followPointer(item: string, down: PointerEvent, onDrop: (place?: string) => void): void {
+  const listening = new AbortController();
+  const listen = (type: `pointer${"down" | "move" | "up" | "cancel"}`, handle: (event: PointerEvent) => void) =>
+    addEventListener(type, (event) => event.pointerId === down.pointerId && handle(event), { capture: true, signal: listening.signal });
+  let isDrag = false;
+
+  function resetChip(): HTMLElement | null {
+    const chip = document.querySelector<HTMLElement>(`[data-chip="${CSS.escape(item)}"]`);
+    chip?.style.removeProperty("translate");
+    return chip;
+  }
+
+  function stop(): void {
+    listening.abort();
+    resetChip();
+  }
+
+  listen("pointermove", ({ x, y }) => {
+    isDrag ||= Math.hypot(x - down.x, y - down.y) > DRAG_MIN_PX;
+    const chip = isDrag && resetChip();
+    if (!chip) return;
+    const { left, top, width, height } = chip.getBoundingClientRect();
+    chip.style.translate = `${x - left - width / 2}px ${y - top - height / 2}px`;
+  });
+  listen("pointercancel", stop);
+  // A second press means that the page missed the release.
+  listen("pointerdown", stop);
+  listen("pointerup", ({ x, y }) => {
+    stop();
+    if (isDrag) onDrop(document.elementsFromPoint(x, y).find((each) => each.matches("[data-place]"))?.getAttribute("data-place") ?? undefined);
+  });
+}
+
 export function DragControl({ controls, control }: { controls: Controls; control: Control }): VNode {
   const [held, setHeld] = useState("");
-  const press = useRef({ x: 0, y: 0, isDrag: false });
+  const wasDropped = useRef(false);
   const items = controls.items(control);
 
   function moveTo(item: string, place?: string): void {
@@ -21,19 +58,17 @@ export function DragControl({ controls, control }: { controls: Controls; control
 
   const chip = (item: string) => (
     <button
-      key={item} type="button" class={styles.chip} aria-pressed={item === held} aria-busy={controls.requested(control, item) !== undefined}
-      onPointerDown={({ currentTarget, pointerId, x, y }) => {
-        press.current = { x, y, isDrag: false };
-        currentTarget.setPointerCapture(pointerId);
+      key={item} type="button" class={styles.chip} data-chip={item} aria-pressed={item === held} aria-busy={controls.requested(control, item) !== undefined}
+      onPointerDown={(event) => {
+        if (event.button) return;
+        wasDropped.current = false;
+        event.currentTarget.setPointerCapture(event.pointerId);
+        followPointer(item, event, (place) => {
+          wasDropped.current = true;
+          moveTo(item, place);
+        });
       }}
-      onPointerMove={({ currentTarget, pointerId, x, y }) => {
-        if (!currentTarget.hasPointerCapture(pointerId)) return;
-        press.current.isDrag ||= Math.hypot(x - press.current.x, y - press.current.y) > DRAG_MIN_PX;
-        currentTarget.style.translate = `${x - press.current.x}px ${y - press.current.y}px`;
-      }}
-      onPointerUp={({ x, y }) => press.current.isDrag && moveTo(item, document.elementsFromPoint(x, y).find((each) => each.matches("[data-place]"))?.getAttribute("data-place") ?? undefined)}
-      onLostPointerCapture={({ currentTarget }) => (currentTarget.style.translate = "")}
-      onClick={({ detail }) => (!detail || !press.current.isDrag) && setHeld(item === held ? "" : item)}
+      onClick={({ detail }) => (!detail || !wasDropped.current) && setHeld(item === held ? "" : item)}
     >
       {item}
     </button>
