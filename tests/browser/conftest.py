@@ -12,9 +12,10 @@ import redis
 from playwright.sync_api import Browser, expect, sync_playwright
 
 from clusterlab.runtime import keys
+from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import Visit, Visitor
 from tests.clusterlab.migrated_database import FILE_NAME, copy_migrated_database
-from tests.clusterlab.running import PATIENCE_S, TEST_SETTINGS, Site
+from tests.clusterlab.running import TEST_SETTINGS, Site
 from tools.machine import find_chromium, headless_shell
 
 CHROMIUM_FLAGS = [
@@ -23,7 +24,7 @@ CHROMIUM_FLAGS = [
     # Otherwise the headless shell rounds each character's width, and text is wider than in Chromium.
     "--font-render-hinting=none",
 ]  # fmt: skip
-expect.set_options(timeout=PATIENCE_S * 1000)
+expect.set_options(timeout=WAIT_MAX_S * 1000)
 
 
 @pytest.fixture(scope="package")

@@ -7,8 +7,8 @@ import pytest
 import yaml
 from playwright.sync_api import expect
 
+from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import Visit
-from tests.clusterlab.running import PATIENCE_S
 
 
 def test_a_learner_downloads_a_kubeconfig_connects_and_revokes_it(visit: Visit) -> None:
@@ -39,7 +39,7 @@ def test_a_learner_downloads_a_kubeconfig_connects_and_revokes_it(visit: Visit) 
     assert copied == f'$env:KUBECONFIG = "$HOME\\Downloads\\{file}"'
 
     request = urllib.request.Request(f"{server}/api/v1/nodes", headers={"User-Agent": "k9s/0.50"})
-    urllib.request.urlopen(request, timeout=PATIENCE_S).close()
+    urllib.request.urlopen(request, timeout=WAIT_MAX_S).close()
     expect(dialog).to_contain_text("k9s connected.")
 
     dialog.get_by_text("Manage kubeconfigs (1)").click()
@@ -48,7 +48,7 @@ def test_a_learner_downloads_a_kubeconfig_connects_and_revokes_it(visit: Visit) 
     expect(dialog.get_by_text("Manage kubeconfigs (0)")).to_be_focused()
     expect(dialog).to_contain_text("Get a kubeconfig to connect your terminal.")
     with pytest.raises(urllib.error.HTTPError, match="401"):
-        urllib.request.urlopen(request, timeout=PATIENCE_S)
+        urllib.request.urlopen(request, timeout=WAIT_MAX_S)
 
     page.keyboard.press("Escape")
     expect(button).to_be_focused()

@@ -11,8 +11,8 @@ from playwright.sync_api import Response, Route, expect
 
 from clusterlab.content.tasks.registry import find_task
 from clusterlab.content.tasks.schema import Task
+from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import Visit, Visitor
-from tests.clusterlab.running import PATIENCE_S
 
 GRADING_WORKER = "-Q tasks"
 
@@ -30,7 +30,7 @@ class Exam:
         visitor.page.on("websocket", lambda socket: socket.on("framereceived", self._on_frame))
 
     def _on_request(self, route: Route) -> None:
-        response = route.fetch(max_redirects=0, timeout=PATIENCE_S * 1000)
+        response = route.fetch(max_redirects=0, timeout=WAIT_MAX_S * 1000)
         if route.request.url.endswith("/start"):
             # The server picks tasks at random, so replace them before the first one is opened.
             self.id = response.headers["location"].split("/")[3]
@@ -53,7 +53,7 @@ class Exam:
     def sql(self, statement: str, *values: object) -> list[Any]:
         """Run a statement in the site's database. Its last parameter is the attempt's ID."""
         path = self.visitor.site.folder / "clusterlab.sqlite3"
-        with contextlib.closing(sqlite3.connect(path, timeout=PATIENCE_S)) as database, database:
+        with contextlib.closing(sqlite3.connect(path, timeout=WAIT_MAX_S)) as database, database:
             return database.execute(statement, (*values, self.id)).fetchall()
 
     def first_status(self) -> str:

@@ -6,7 +6,8 @@ from pathlib import Path
 from playwright.sync_api import Browser, expect
 
 from clusterlab.lessons.management.commands.lesson import STARTER
-from tests.clusterlab.running import NO_BACKGROUND_WORKERS, PATIENCE_S, TEST_SETTINGS, Site
+from tests.browser.limits import WAIT_MAX_S
+from tests.clusterlab.running import NO_BACKGROUND_WORKERS, TEST_SETTINGS, Site
 
 PRODUCTION_SETTINGS = {
     "ALLOWED_HOSTS": "lab.school.example",
@@ -22,7 +23,7 @@ def test_saving_a_file_reloads_the_page_at_the_same_step(browser: Browser, tmp_p
     environ = PRODUCTION_SETTINGS | TEST_SETTINGS | NO_BACKGROUND_WORKERS
     site = Site(tmp_path / "state", "lesson", "try", str(folder), **environ)
     page = browser.new_page(locale="en-US")
-    page.set_default_timeout(PATIENCE_S * 1000)
+    page.set_default_timeout(WAIT_MAX_S * 1000)
     try:
         page.goto(f"{site.url}/lesson/our-shop")
         page.get_by_role("button", name="Get started").click()

@@ -9,8 +9,9 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.browser.conftest import CHROMIUM_FLAGS
+from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import Visitor
-from tests.clusterlab.running import PATIENCE_S, TEST_SETTINGS, Site, wait_until
+from tests.clusterlab.running import TEST_SETTINGS, Site, wait_until
 from tests.lms.process import BROWSER_FLAGS, Lms, lms_and_site, setup_path
 from tests.lms.tls import OTHER_HOST
 from tools.machine import find_chromium, find_lms_python
@@ -43,7 +44,7 @@ def chromium(browser: Browser) -> Iterator[Browser]:
 
 def new_page(chromium: Browser) -> Page:
     context = chromium.new_context(reduced_motion="reduce", viewport={"width": 1440, "height": 900})
-    context.set_default_timeout(PATIENCE_S * 1000)
+    context.set_default_timeout(WAIT_MAX_S * 1000)
     return context.new_page()
 
 
@@ -129,16 +130,16 @@ def test_a_task_goes_from_the_lms_to_a_student_and_its_score_comes_back(
     namespace, _, _, app = task.locator(".task-text > p code").all_inner_texts()
 
     window.enter_command(f"kubectl -n {namespace} set selector service {app} app={app}")
-    wait_until(lambda: lms.grades() == {"student-01": ["50%"]})
+    wait_until(lambda: lms.grades() == {"student-01": ["50%"]}, WAIT_MAX_S)
     patch = '[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 80}]'
     window.enter_command(f"kubectl -n {namespace} patch service {app} --type=json -p '{patch}'")
-    wait_until(lambda: lms.grades() == {"student-01": ["100%"]})
+    wait_until(lambda: lms.grades() == {"student-01": ["100%"]}, WAIT_MAX_S)
     page.goto(f"{course}/gradebook")
     expect(page.get_by_role("row", name="student-01")).to_contain_text("100%")
     assert window.errors == []
 
     # Only the roster sync can have added a student who never launched.
-    wait_until(lambda: "Student 05" in gradebook.reload().text())  # type: ignore[union-attr]
+    wait_until(lambda: "Student 05" in gradebook.reload().text(), WAIT_MAX_S)  # type: ignore[union-attr]
 
     # Not even the LMS may frame a lab, and only the LMS may frame a launch.
     lab = window.page.evaluate(CREATE_LAB)

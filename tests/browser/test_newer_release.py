@@ -7,8 +7,9 @@ import pytest
 from playwright.sync_api import expect
 
 from simulation.lab.genesis import ENGINE
+from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import Visit
-from tests.clusterlab.running import PATIENCE_S, Site
+from tests.clusterlab.running import Site
 
 
 def stored_by_a_later_release(site: Site, address: str) -> str:
@@ -16,7 +17,7 @@ def stored_by_a_later_release(site: Site, address: str) -> str:
     lab = address.rpartition("/")[2].partition("?")[0]
     copy = f"later-{lab}"
     path = site.folder / "clusterlab.sqlite3"
-    with contextlib.closing(sqlite3.connect(path, timeout=PATIENCE_S)) as base, base:
+    with contextlib.closing(sqlite3.connect(path, timeout=WAIT_MAX_S)) as base, base:
         rows = base.execute("SELECT * FROM runtime_lab WHERE id = ?", (lab,))
         names = [each[0] for each in rows.description]
         row = dict(zip(names, rows.fetchone(), strict=True))

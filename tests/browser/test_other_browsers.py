@@ -6,8 +6,9 @@ from pathlib import Path
 import pytest
 
 from tests.browser.conftest import stop_background_work
+from tests.browser.limits import WAIT_MAX_S
 from tests.browser.webdriver import ENTER, Driver, launch
-from tests.clusterlab.running import PATIENCE_S, Site
+from tests.clusterlab.running import Site
 from tools.machine import find_firefox, find_webkit
 
 FINDERS = {"firefox": find_firefox, "webkit": find_webkit}
@@ -41,7 +42,7 @@ def advance(driver: Driver, seconds: int) -> None:
     script = """const socket = new WebSocket(`ws://${location.host}${document.body.dataset.ws}`);
     return new Promise((resolve) => socket.addEventListener("message", resolve))
       .then(() => globalThis.labControl.run("advance", [arguments[0]], arguments[1]));"""
-    driver.run(LAB_CONTROL + script, seconds * 1000, PATIENCE_S * 1000)
+    driver.run(LAB_CONTROL + script, seconds * 1000, WAIT_MAX_S * 1000)
 
 
 def kill_a_node(driver: Driver) -> None:

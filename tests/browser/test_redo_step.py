@@ -6,14 +6,15 @@ from contextlib import closing
 from playwright.sync_api import expect
 
 from tests.browser.course_player import CoursePlayer
+from tests.browser.limits import WAIT_MAX_S
 from tests.browser.test_term import LESSON, assign, follow, import_roster, press, sign_in
 from tests.browser.visitor import PHONE, Visit
-from tests.clusterlab.running import PATIENCE_S, Site
+from tests.clusterlab.running import Site
 
 
 def update_latest(site: Site, table: str, changes: str) -> None:
     """Change a table's newest row, to set up what an earlier release would have stored."""
-    with closing(sqlite3.connect(site.folder / "clusterlab.sqlite3", timeout=PATIENCE_S)) as db, db:
+    with closing(sqlite3.connect(site.folder / "clusterlab.sqlite3", timeout=WAIT_MAX_S)) as db, db:
         db.execute(f"UPDATE {table} SET {changes} WHERE id = (SELECT MAX(id) FROM {table})")
 
 

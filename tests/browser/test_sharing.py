@@ -9,8 +9,9 @@ from playwright.sync_api import expect
 from websockets.sync.client import connect
 
 from clusterlab.labs import limits
+from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import ALL_PANELS, Visit, Visitor
-from tests.clusterlab.running import PATIENCE_S, Site
+from tests.clusterlab.running import Site
 
 
 def check_a_view_only_link_follows_the_lab_and_cannot_change_it(
@@ -24,12 +25,12 @@ def check_a_view_only_link_follows_the_lab_and_cannot_change_it(
     expect(viewer.page.locator("#scene [data-power]")).to_have_count(0)
     address = viewer.page.locator("body").get_attribute("data-ws")
     url, origin = f"ws://127.0.0.1:{viewer.site.port}{address}", viewer.site.url
-    with connect(url, origin=origin, open_timeout=PATIENCE_S) as socket:  # type: ignore[arg-type]
+    with connect(url, origin=origin, open_timeout=WAIT_MAX_S) as socket:  # type: ignore[arg-type]
         socket.send(json.dumps({"do": "power-off", "node": "worker-1", "id": "forged"}))
-        deadline = time.monotonic() + PATIENCE_S
+        deadline = time.monotonic() + WAIT_MAX_S
         told: dict = {}
         while told.get("id") != "forged" and time.monotonic() < deadline:
-            raw = socket.recv(timeout=PATIENCE_S)
+            raw = socket.recv(timeout=WAIT_MAX_S)
             told = json.loads(raw) if isinstance(raw, str) else {}
     assert (told["t"], told["reason"]["key"]) == ("refused", "only-looking")
 

@@ -14,7 +14,8 @@ from pathlib import Path
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import ConsoleMessage, Locator, Page, expect
 
-from tests.clusterlab.running import PATIENCE_S, Site
+from tests.browser.limits import WAIT_MAX_S
+from tests.clusterlab.running import Site
 
 POLL_MS = 50
 ALL_PANELS = "charts machines terminal"
@@ -57,7 +58,7 @@ class Visitor:
     def __init__(self, site: Site, page: Page) -> None:
         self.site, self.page = site, page
         self.errors: list[str] = []
-        page.context.set_default_timeout(PATIENCE_S * 1000)
+        page.context.set_default_timeout(WAIT_MAX_S * 1000)
         page.add_init_script(path=Path(__file__).with_name("lab_control.js"))
         page.on("pageerror", lambda error: self.errors.append(f"page: {error}"))
         page.on("console", self._on_console)
@@ -113,7 +114,7 @@ class Visitor:
 
     def control(self, command: str, *args: object) -> int:
         """Run a command of lab_control.js, wait for the page to draw the result, and return the lab time in ms."""
-        call = [command, args, PATIENCE_S * 1000]
+        call = [command, args, WAIT_MAX_S * 1000]
         return int(self.page.evaluate("call => labControl.run(...call)", call))
 
     def pause(self) -> None:
@@ -140,7 +141,7 @@ class Visitor:
         The page may lag behind by some steps, so the goal has to stay true once it's reached.
         """
         is_reached = goal.count if isinstance(goal, Locator) else goal
-        deadline = time.monotonic() + PATIENCE_S
+        deadline = time.monotonic() + WAIT_MAX_S
         while not is_reached():
             assert time.monotonic() < deadline, f"not reached at {self.lab_seconds()} s: {goal}"
             self.advance(step_s)
@@ -153,7 +154,7 @@ class Visitor:
 
     def wait_until(self, condition: Callable[[], object], describe: Callable[[], object]) -> None:
         """Poll until a condition holds. On timeout, fail with what `describe` returns."""
-        deadline = time.monotonic() + PATIENCE_S
+        deadline = time.monotonic() + WAIT_MAX_S
         while not condition():
             assert time.monotonic() < deadline, describe()
             self.page.wait_for_timeout(POLL_MS)

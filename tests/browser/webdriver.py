@@ -11,7 +11,8 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
-from tests.clusterlab.running import PATIENCE_S, free_port
+from tests.browser.limits import WAIT_MAX_S
+from tests.clusterlab.running import free_port
 
 ENTER = "\ue007"
 FIREFOX_PREFERENCES = {
@@ -45,7 +46,7 @@ class DriverError(Exception):
 
 def retry(attempt: Callable[[], Any], describe: Callable[[], object]) -> Any:
     """Return an attempt's first truthy result."""
-    deadline, problem = time.monotonic() + PATIENCE_S, None
+    deadline, problem = time.monotonic() + WAIT_MAX_S, None
     while time.monotonic() < deadline:
         try:
             if result := attempt():
@@ -64,11 +65,11 @@ class Driver:
         retry(lambda: self.send("/status", "GET"), lambda: "The driver didn't start")
         created = self.send("/session", capabilities={"alwaysMatch": capabilities})
         self.session = f"/session/{created['sessionId']}"
-        self.send("/timeouts", script=int(PATIENCE_S * 1000))
+        self.send("/timeouts", script=int(WAIT_MAX_S * 1000))
 
     def send(self, path: str, method: str = "POST", **body: object) -> Any:
         """Send a command, and return its value."""
-        connection = http.client.HTTPConnection("127.0.0.1", self.port, PATIENCE_S)
+        connection = http.client.HTTPConnection("127.0.0.1", self.port, WAIT_MAX_S)
         with contextlib.closing(connection):
             content = json.dumps(body) if method == "POST" else None
             connection.request(method, self.session + path, content)

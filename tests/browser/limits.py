@@ -1,0 +1,4 @@
+"""Limits of the browser tests."""
+
+WAIT_MAX_S = 120
+"""For any one thing. That's enough on a busy machine, and a failure still doesn't hold up the run for long."""
