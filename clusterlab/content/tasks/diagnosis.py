@@ -4,7 +4,7 @@ A diagnosis only explains a failure. It never changes the points.
 """
 
 import re
-from functools import cached_property
+from functools import cached_property, lru_cache
 
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.tasks.schema import FOUND, MISPLACED, MISSING, STUCK_ROLLOUT, Check, Task
@@ -91,16 +91,13 @@ class Diagnosis:
     @cached_property
     def _misplaced(self) -> dict[Ref, dict[str, str]]:
         """The objects that the learner created in the wrong namespace, by where they belong."""
-        sandbox = open_sandbox(self._start, self._task.files)
-        before = _list_objects(sandbox)
+        before = _list_objects(open_sandbox(self._start, {}))
         created = [ref for ref in self._objects if ref not in before]
         if not created:
             return {}
-        try:
-            sandbox.run(self._task.definition.solution)
-        except (ScriptError, TooMuchWork):
-            return {}
-        wanted, done = _changed(before, _list_objects(sandbox)), _changed(before, self._objects)
+        files, solution = tuple(self._task.files.items()), tuple(self._task.definition.solution)
+        wanted = _changed_by_solution(self._start, files, solution)
+        done = _changed(before, self._objects)
         return {
             target: _describe(stray) | {"wanted": target[1]}
             for target in wanted
@@ -130,6 +127,20 @@ class Diagnosis:
         # The list has the oldest pods first, and a ready pod is empty.
         is_stuck = updated and all(pods[-updated:]) and not all(pods)
         return str(pods[-1]) if is_stuck else ""
+
+
+# A proof grades the same variant about ten times in a row.
+@lru_cache(maxsize=2)
+def _changed_by_solution(
+    start: Snapshot, files: tuple[tuple[str, str], ...], solution: tuple[str, ...]
+) -> tuple[Ref, ...]:
+    sandbox = open_sandbox(start, dict(files))
+    before = _list_objects(sandbox)
+    try:
+        sandbox.run(list(solution))
+    except (ScriptError, TooMuchWork):
+        return ()
+    return tuple(_changed(before, _list_objects(sandbox)))
 
 
 def _list_objects(sandbox: Runner) -> dict[Ref, AnyObject]:
