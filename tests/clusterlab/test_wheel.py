@@ -24,6 +24,18 @@ OURS = ("REDIS_URL", "CLUSTERLAB_STATE", "DJANGO_SETTINGS_MODULE", "PYTHONPATH")
 NOT_SOURCES = shutil.ignore_patterns(
     ".git", ".venv", ".run", ".*_cache", "__pycache__", "node_modules", "tests"
 )
+PRINT_USAGES = """
+import runpy, sys
+program, *lines = sys.argv[1:]
+for line in lines:
+    print(end="\\0")
+    sys.argv = [program, *line.split(), "--help"]
+    try:
+        runpy.run_path(program, run_name="__main__")
+    except SystemExit as exited:
+        assert not exited.code, line
+"""
+"""Runs many commands in one process, because each start takes seconds."""
 
 
 def run(*argv: object, **options: object) -> str:
@@ -126,9 +138,11 @@ def test_every_command_in_the_docs_is_installed(installed: tuple[Path, dict[str,
     documented = {each for page in PAGES for each in command.findall(page.read_text("utf-8"))}
 
     assert documented >= {"up", "regrade", "lesson prove", "setup_link"}
-    for words in map(str.split, sorted(documented)):
-        usage = run(folder / "venv/bin/clusterlab", *words, "--help", cwd=folder, env=environ)
-        assert words[-1].replace("-", "_") in usage
+    program, lines = folder / "venv/bin/clusterlab", sorted(documented)
+    python = program.with_name("python")
+    usages = run(python, "-c", PRINT_USAGES, program, *lines, cwd=folder, env=environ)
+    for line, usage in zip(lines, usages.split("\0")[1:], strict=True):
+        assert line.split()[-1].replace("-", "_") in usage
 
 
 def test_what_was_installed_makes_a_lesson_and_proves_it(

@@ -41,7 +41,7 @@ def zipped(files):
 
 def test_a_copy_exports_as_a_private_task_folder_and_imports_again(tmp_path):
     author, colleague = Author(), Author()
-    author.client.post("/teach/tasks/copy", {"task": "run-a-batch-job"})
+    author.client.post("/teach/tasks/copy", {"task": "move-settings-to-a-configmap"})
     assert author.client.get(f"{author.task.url}/result").status_code == 202
     assert author.result()["problems"] == []
     archive = author.client.get(f"{author.task.url}/export").content
@@ -188,7 +188,7 @@ def test_attempts_can_be_regraded_with_corrected_checks():
 
 
 def test_a_copy_counts_as_public_until_its_solution_changes():
-    author, original = Author(), "run-a-batch-job"
+    author, original = Author(), "move-settings-to-a-configmap"
     author.client.post("/teach/tasks/copy", {"task": original})
     author.result()
     learner = Learner(items=[author.task.name], hides_solutions=True)
