@@ -29,22 +29,30 @@ class Classroom:
         sheet: str = "",
         start: str = "",
     ) -> None:
-        """`start` selects the button on /teach that opens the class, if it isn't Teach."""
+        """`start` selects the button on /teach that opens the class. Without it, the console is the first page."""
         self.visit, self.site = visit, site
         self.instructor = visit(lang, scheme=scheme, bypass_csp=True)
         self.page = self.instructor.page
-        self.instructor.sign_in_to_teach()
+        self.instructor.submit_sign_in()
+        if start:
+            self._open_from_teach_page(sheet, start)
+        else:
+            what = "file" if sheet else "sheet:a-node-dies"
+            self.page.goto(self.instructor.submit("/teach", what=what, text=sheet))
+        self.page.wait_for_url("**/console")
+        self.code = json.loads(self.page.locator("#class").text_content() or "")["state"]["code"]
+
+    def _open_from_teach_page(self, sheet: str, start: str) -> None:
+        self.page.goto(f"{self.site.url}/teach")
         if sheet:
             # Tests share the account, so its library also has their sheets.
             file_name = f"sheet-{uuid.uuid4().hex}"
             file = {"name": f"{file_name}.txt", "mimeType": "text/plain", "buffer": sheet.encode()}
             self.page.locator("#upload").set_input_files(file)  # type: ignore[arg-type]
             row = self.page.locator("#library .rows > li").filter(has_text=file_name)
-            row.locator(start or "[data-teach]").click()
+            row.locator(start).click()
         else:
-            self.page.locator(start or '[data-teach][value="sheet:a-node-dies"]').first.click()
-        self.page.wait_for_url("**/console")
-        self.code = json.loads(self.page.locator("#class").text_content() or "")["state"]["code"]
+            self.page.locator(start).first.click()
 
     def press(self, name: str) -> None:
         """Click a button in the console."""
@@ -62,14 +70,20 @@ class Classroom:
         projector.goto(f"{self.site.url}{address}")
         return projector
 
-    def join(self, name: str, lang: str, typed: str = "", **more: object) -> "Visitor":
+    def join(self, name: str, lang: str, **more: object) -> "Visitor":
         """Join a class that hasn't started, and wait for its welcome."""
-        learner = self.enter(name, lang, typed, **more)
+        learner = self.enter(name, lang, **more)
         expect(learner.page.locator("#column .sentence")).to_contain_text(name)
         return learner
 
-    def enter(self, name: str, lang: str, typed: str = "", **more: object) -> "Visitor":
-        """Join as a new learner by typing the class code."""
+    def enter(self, name: str, lang: str, **more: object) -> "Visitor":
+        """Join as a new learner, and go straight to the class's page."""
+        learner = self.visit(lang, **more)
+        learner.page.goto(learner.submit(f"/join/{self.code}", name=name))
+        return learner
+
+    def type_code(self, name: str, lang: str, typed: str = "", **more: object) -> "Visitor":
+        """Join a class that hasn't started by typing its code and a name."""
         learner = self.visit(lang, **more)
         learner.page.goto(f"{self.site.url}/join")
         field = learner.page.locator("#class-code")
@@ -79,6 +93,7 @@ class Classroom:
         learner.page.locator("#name").fill(name)
         learner.page.locator("form .primary").click()
         learner.page.wait_for_url("**/class/*")
+        expect(learner.page.locator("#column .sentence")).to_contain_text(name)
         return learner
 
     def tile(self, name: str) -> object:
@@ -95,13 +110,14 @@ def room(visit: Visit, site: Site) -> Classroom:
     return Classroom(visit, site)
 
 
-def test_a_class_from_its_code_to_its_results(room: Classroom) -> None:
+def test_a_class_from_its_code_to_its_results(visit: Visit, site: Site) -> None:
+    room = Classroom(visit, site, start='[data-teach][value="sheet:a-node-dies"]')
     projector = room.project("ko")
     expect(projector.locator(".poster .code")).to_contain_text(room.code[:3])
     hangul = "".join(HANGUL.get(each, each) for each in room.code)
     phone = {"width": 390, "height": 844}
-    tern = room.join("gold tern", "en", **phone)
-    hare = room.join("회색 토끼", "ko", typed=hangul, bypass_csp=True, **phone)
+    tern = room.type_code("gold tern", "en", **phone)
+    hare = room.type_code("회색 토끼", "ko", typed=hangul, bypass_csp=True, **phone)
     newt = room.join("white newt", "en")
     expect(room.page.locator("#now .chips")).to_contain_text("회색 토끼")
 
@@ -213,7 +229,8 @@ def pass_challenge(page: Page) -> None:
 
 
 def test_the_dashboard_follows_a_student_through_the_challenge(visit: Visit, site: Site) -> None:
-    room = Classroom(visit, site, sheet="# lesson: a-node-dies\ncue\nown your-turn\n")
+    sheet = "# lesson: a-node-dies\ncue\nown your-turn\n"
+    room = Classroom(visit, site, sheet=sheet, start="[data-teach]")
     projector, tern = room.project("en"), room.join("gold tern", "en")
     room.next("Start class")
     expect(projector.locator("body")).to_contain_text("prepare payments")

@@ -18,6 +18,7 @@ from tests.browser.limits import WAIT_MAX_S
 from tests.clusterlab.running import Site
 
 POLL_MS = 50
+PASSWORD = "a long enough one"
 ALL_PANELS = "charts machines terminal"
 PHONE = {"width": 390, "height": 844, "has_touch": True, "is_mobile": True}
 WATCH_FOR_TEXT = """([selector, text]) => {
@@ -68,13 +69,33 @@ class Visitor:
         if message.type == "error" and "WebSocket" not in text and "net::ERR" not in text:
             self.errors.append(f"console: {text} ({message.location['url']})")
 
+    def submit(self, path: str, **fields: str) -> str:
+        """Submit a form without rendering any page, and return the URL that it redirects to."""
+        request, home = self.page.request, self.site.url
+        # Any page with a form has the token, and this one is the cheapest.
+        page = request.get(f"{home}/join").text()
+        token = re.search(r'csrfmiddlewaretoken" value="([^"]+)', page)
+        assert token is not None
+        form = {"csrfmiddlewaretoken": token[1], **fields}
+        headers = {"Accept-Language": self.page.evaluate("navigator.language")}
+        response = request.post(home + path, form=form, headers=headers, max_redirects=0)
+        assert response.status == 302, response.text()
+        return home + response.headers["location"]
+
+    def submit_sign_in(self) -> None:
+        """Sign in like `sign_in_to_teach`, but without rendering any page."""
+        if "/teach/first" in self.page.request.get(f"{self.site.url}/teach").url:
+            self.submit("/teach/first", username="kim", password1=PASSWORD, password2=PASSWORD)
+        else:
+            self.submit("/teach/enter", username="kim", password=PASSWORD)
+
     def sign_in_to_teach(self) -> None:
         """Sign in to the instructor account that all tests share, and create it if it's the first time."""
         self.page.goto(f"{self.site.url}/teach")
         is_first = "/teach/first" in self.page.url
         self.page.locator("[name=username]").fill("kim")
         for name in ("password1", "password2") if is_first else ("password",):
-            self.page.locator(f"[name={name}]").fill("a long enough one")
+            self.page.locator(f"[name={name}]").fill(PASSWORD)
         self.page.locator("main .primary").click()
         # Choosing a file only uploads it once the page's script has loaded.
         self.page.wait_for_url(f"{self.site.url}/teach")
@@ -83,13 +104,7 @@ class Visitor:
 
     def create_lab(self, **fields: str) -> str:
         """Submit the home page's form for a paused lab without rendering the page, and return the lab's URL."""
-        request, home = self.page.request, self.site.url
-        token = re.search(r'csrfmiddlewaretoken" value="([^"]+)', request.get(home).text())
-        assert token is not None
-        form = {"csrfmiddlewaretoken": token[1], "paused": "1", **fields}
-        response = request.post(home, form=form, max_redirects=0)
-        assert response.status == 302
-        return home + response.headers["location"]
+        return self.submit("/", **{"paused": "1", **fields})
 
     def open_lab(self, url: str = "") -> "Visitor":
         """Open the lab at a URL, or a new paused lab."""
