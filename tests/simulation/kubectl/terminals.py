@@ -1,7 +1,5 @@
 """Types lines into a lab's terminal for tests."""
 
-import lzma
-import zlib
 from functools import cache
 
 from simulation.kernel.units import MINUTE
@@ -21,8 +19,7 @@ PATIENCE = 10 * MINUTE
 
 @cache
 def _first_checkpoint(genesis: Genesis) -> bytes:
-    # Lab.thaw also reads zlib. Level 0 saves decompressing in each of thousands of tests.
-    return zlib.compress(lzma.decompress(Lab.create(genesis).freeze()), 0)
+    return Lab.create(genesis).freeze(compress=False)
 
 
 def open_lab(genesis: Genesis) -> Lab:
