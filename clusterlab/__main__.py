@@ -13,6 +13,7 @@ USAGE = """usage: clusterlab up                                    start the ser
        clusterlab createsuperuser                       create an instructor account
        clusterlab setup-link                            print the link that creates the first account
        clusterlab account ACTION USERNAME               disable or enable an account, or print its reset-link
+       clusterlab changepassword USERNAME               set an account's password
        clusterlab migrate                               update the database's tables
        clusterlab regrade TASK                          grade a task's attempts again
        clusterlab lesson new FOLDER                     create a lesson from a template
@@ -24,6 +25,7 @@ DJANGO_COMMANDS = (
     "createsuperuser",
     "setup-link",
     "account",
+    "changepassword",
     "migrate",
     "regrade",
     "lesson",
