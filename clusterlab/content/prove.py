@@ -11,7 +11,7 @@ from pathlib import Path
 import msgspec
 
 from clusterlab.content import incidents
-from clusterlab.content.challenges.proof import prove_challenge, visit_challenge
+from clusterlab.content.challenges.proof import prove_challenge, solve_challenge, visit_challenge
 from clusterlab.content.control_proof import ControlCheck
 from clusterlab.content.files import INCIDENT_FILE, LESSON_FILE, TASK_FILE, find_folders
 from clusterlab.content.lessons import archive, hands_on, lint, proof, registry, visibility
@@ -45,7 +45,7 @@ def prove(folder: Path, say: Say) -> list[Problem]:
         alike = "" if lesson.only_in else "both languages match, "
         say(f"  text         {alike}within the length limits")
     try:
-        problems += prove_challenge(lesson, say, variants=len(proof.SEEDS)) + _play(lesson, say)
+        problems += prove_challenge(lesson, say) + _play(lesson, say)
     except InvalidContent as mistakes:
         problems += mistakes.problems
     if not problems:
@@ -93,7 +93,7 @@ def _play_main_path(edition: Lesson) -> list[Problem]:
         return []
     played = proof.Playthrough(proof.without_alternatives(edition), proof.SEEDS[0])
     played.play()
-    return played.problems + prove_challenge(edition, lambda line: None, variants=1)
+    return played.problems + solve_challenge(edition)
 
 
 def prove_incident(folder: Path, say: Say, seeds: int = 100) -> list[Problem]:

@@ -6,7 +6,6 @@ Recordings are cached in .run/gallery under a hash of their inputs. A lesson's t
 import fcntl
 import gzip
 import hashlib
-from functools import lru_cache
 from pathlib import Path
 from typing import Any, TypedDict
 
@@ -74,41 +73,52 @@ def _digest(lesson: Lesson) -> str:
     return hashlib.sha256(msgspec.json.encode(inputs)).hexdigest()[:16]
 
 
-def _record(lesson: Lesson) -> dict[str, Any]:
-    frames = {}
-    receivers: list[str] = []
+class FrameRecorder:
+    """Collects the frames of one playthrough, by position."""
 
-    @lru_cache(maxsize=1)
-    def folder_of(lab: Lab) -> FrameFolder:
-        folder = FrameFolder(lab)
-        folder.subscribe(TOPICS)
-        return folder
+    def __init__(self, lesson: Lesson) -> None:
+        self.lesson = lesson
+        self.frames: dict[str, dict[str, msgspec.Raw]] = {}
+        self.request: dict[str, Any] = {}
+        """The latest HTTP request that a command sent."""
+        self._receivers: list[str] = []
+        self._folder: FrameFolder | None = None
 
-    def visit(lab: Lab, step: Step, phase: str, stop: str) -> None:
+    def visit(self, lab: Lab, step: Step, phase: str, stop: str) -> dict[str, msgspec.Raw]:
+        """Record and return the frame at a position."""
+        lesson = self.lesson
+        if self._folder is None or self._folder.lab is not lab:
+            self._folder = FrameFolder(lab)
+            self._folder.subscribe(TOPICS)
         words = " ".join(lesson.structure.view_of(step).figures).split()
-        tables = msgspec.to_builtins(folder_of(lab).snapshot())
-        frame = {
+        tables = msgspec.to_builtins(self._folder.snapshot())
+        fields = {
             "at": lab.now,
             "tables": tables,
             "readings": _read_controls(lab, lesson, step, phase),
             "calls": _call_services(lab, tables, words),
-            "request": {**request, "receivers": receivers} if request else None,
+            "request": {**self.request, "receivers": self._receivers} if self.request else None,
             "pages": {
                 language: {url: _load_page(lab, url, language) for url in words if "://" in url}
                 for language in lesson.languages
             },
         }
-        frames[f"{step.id}/{phase}/{stop}".rstrip("/")] = msgspec.Raw(msgspec.json.encode(frame))
+        frame = {name: msgspec.Raw(msgspec.json.encode(value)) for name, value in fields.items()}
+        self.frames[f"{step.id}/{phase}/{stop}".rstrip("/")] = frame
         if phase == "do" and step.do and step.do.terminal and "replies" in words:
             # The playthrough adds up all requests, but the figure numbers those of one command.
             reply = answer(lab, {"ask": "line", "line": step.do.terminal})
-            receivers[:] = reply.get("request", {}).get("receivers", [])
+            self._receivers = reply.get("request", {}).get("receivers", [])
+        return frame
 
-    played = Playthrough(without_alternatives(lesson), SEEDS[0], visit)
-    with collect_latest_request() as request:
+
+def _record(lesson: Lesson) -> Recording:
+    recorder = FrameRecorder(lesson)
+    played = Playthrough(without_alternatives(lesson), SEEDS[0], recorder.visit)
+    with collect_latest_request() as recorder.request:
         played.play()
-        visit_challenge(lesson, visit)
-    return {"frames": frames, "values": played.read}
+        visit_challenge(lesson, recorder.visit)
+    return {"frames": recorder.frames, "values": played.read}
 
 
 def _read_controls(lab: Lab, lesson: Lesson, step: Step, phase: str) -> dict[str, Any]:

@@ -2,7 +2,7 @@
 
 import subprocess
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -14,7 +14,7 @@ import msgspec
 from django.http import Http404, HttpRequest, HttpResponse
 from django.template import engines
 from django.test import RequestFactory
-from django.urls import URLResolver, path, re_path
+from django.urls import URLPattern, URLResolver, path, re_path
 from django.urls.resolvers import RegexPattern
 from django.utils.translation import override
 from django.views.static import serve
@@ -37,13 +37,17 @@ BUNDLE_SCRIPT = """require("esbuild").buildSync({
 
 
 @contextmanager
-def serve_gallery(port: int = 0) -> Iterator[str]:
-    """Bundle the gallery, serve it on this computer only, and yield its URL."""
+def serve_gallery(port: int = 0, first_routes: Sequence[URLPattern] = ()) -> Iterator[str]:
+    """Bundle the gallery, serve it on this computer only, and yield its URL.
+
+    `first_routes` can serve other screens than the recorded ones.
+    """
     # Loading the lessons takes seconds, which the first request shouldn't wait for.
     all_lessons()
     with tempfile.TemporaryDirectory() as bundle:
         subprocess.run([ensure_node() / "node", "-e", BUNDLE_SCRIPT, bundle], cwd=ROOT, check=True)
         routes = [
+            *first_routes,
             re_path(r"^(en|ko)/$", _page),
             re_path(r"^(en|ko)/([\w-]+)\.json$", _screens),
             path("lesson/<str:name>/still/<path:position>", _still),

@@ -1,6 +1,6 @@
 """Challenge tester: doing nothing fails, two solutions pass, and two wrong ones get different feedback."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 from clusterlab.content.challenges import loader
 from clusterlab.content.lessons.loader import Lesson
@@ -8,22 +8,24 @@ from clusterlab.content.lessons.proof import Visit
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.tasks.loader import read_definition
-from clusterlab.content.tasks.proof import Place, find_mistakes, open_task, seeds_for_cases
+from clusterlab.content.tasks.proof import Place, find_mistakes, open_task, seeds_for_cases, try_commands
 
 
-def prove_challenge(lesson: Lesson, say: Callable[[str], None], variants: int) -> list[Problem]:
-    """Test one variant of a lesson's challenge, or every case if `variants` is more than 1.
+def prove_challenge(
+    lesson: Lesson, say: Callable[[str], None], seeds: Sequence[int] = ()
+) -> list[Problem]:
+    """Test some variants of a lesson's challenge. By default, test one for each of its cases.
 
     Raise InvalidContent if the challenge can't be opened.
     """
-    if lesson.structure.challenge_step is None or not variants:
+    if lesson.structure.challenge_step is None:
         return []
     definition = loader.load_challenge(lesson, loader.SAMPLE_SEED, is_trusted=False).definition
     folder = loader.challenge_folder(lesson)
     reader, _ = read_definition(folder)
     if all(lines == definition.solution for lines in definition.also):
         reader.wrong("A challenge needs a second solution. Add one under also.", "also")
-    for seed in seeds_for_cases(folder) if variants > 1 else [loader.SAMPLE_SEED]:
+    for seed in seeds or seeds_for_cases(folder):
         task, grades = loader.load_challenge(lesson, seed), dict[Place, Grade]()
         for place, text in find_mistakes(task, grades):
             reader.wrong(f"{text} (seed {seed})", *place)
@@ -40,6 +42,17 @@ def prove_challenge(lesson: Lesson, say: Callable[[str], None], variants: int) -
         f"{len(feedback - {()})} wrong ones get different feedback"
     )
     return []
+
+
+def solve_challenge(lesson: Lesson) -> list[Problem]:
+    """Test only the main solution of a sample variant, which is enough for an archived edition."""
+    if lesson.structure.challenge_step is None:
+        return []
+    task = loader.load_challenge(lesson, loader.SAMPLE_SEED)
+    grade, _ = try_commands(task, open_task(task), task.definition.solution)
+    if all(check.passed for check in grade.checks.values()):
+        return []
+    return [lesson.problem("The challenge's solution no longer passes every check.", "steps")]
 
 
 def visit_challenge(lesson: Lesson, visit: Visit) -> None:
