@@ -1,21 +1,14 @@
-"""The layout and content of every lesson's screens, drawn in the gallery from recorded frames."""
+"""What some lessons' screens show in the gallery. clusterlab/lessons/test_course.py checks every screen's layout."""
 
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
-from itertools import product
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import Browser, Page, ViewportSize, expect
+from playwright.sync_api import Browser, Page, expect
 
-from clusterlab.content.lessons.registry import all_lessons
-from tests.clusterlab.running import PATIENCE_S
+from tests.browser.screen_checker import open_gallery_page
 from tools.gallery.server import serve_gallery
 
-SCREENS: dict[str, ViewportSize] = {
-    "phone": {"width": 390, "height": 664},
-    "laptop": {"width": 1366, "height": 650},
-}
 SERVICES = {
     "lost/say": (".caller", "Name not found"),
     "ready/after": (".destination:not(:has([data-wire]))", "Not ready"),
@@ -43,22 +36,15 @@ def gallery_url() -> Iterator[str]:
         yield url
 
 
-@contextmanager
-def gallery_pages(browser: Browser, gallery_url: str) -> Iterator[OpenGallery]:
-    """Yield a function that opens the gallery on a screen and in a language. Any page error fails the test."""
+@pytest.fixture
+def open_gallery(browser: Browser, gallery_url: str) -> Iterator[OpenGallery]:
+    """Return a function that opens the gallery on a screen and in a language. Any page error fails the test."""
     pages: list[Page] = []
     errors: set[str] = set()
 
     def open_page(screen: str, language: str) -> Page:
-        page = browser.new_page(
-            viewport=SCREENS[screen], has_touch=screen == "phone", reduced_motion="reduce"
-        )
-        pages.append(page)
-        page.set_default_timeout(PATIENCE_S * 1000)
-        page.on("pageerror", lambda error: errors.add(error.stack or error.message))
-        page.goto(f"{gallery_url}/{language}/")
-        expect(page.get_by_role("heading", name="NodeCard")).to_be_visible()
-        return page
+        pages.append(open_gallery_page(browser, f"{gallery_url}/{language}/", screen, errors))
+        return pages[-1]
 
     yield open_page
     for page in pages:
@@ -66,42 +52,8 @@ def gallery_pages(browser: Browser, gallery_url: str) -> Iterator[OpenGallery]:
     assert not errors
 
 
-@pytest.fixture
-def open_gallery(browser: Browser, gallery_url: str) -> Iterator[OpenGallery]:
-    with gallery_pages(browser, gallery_url) as open_page:
-        yield open_page
-
-
 def show(page: Page, lesson: str, position: str) -> None:
     page.evaluate("place => gallery.showScreen(...place)", [lesson, position])
-
-
-@pytest.fixture(scope="module")
-def layout_pages(browser: Browser, gallery_url: str) -> Iterator[dict[str, Page]]:
-    """One page for each screen and language, which all lessons share."""
-    with gallery_pages(browser, gallery_url) as open_page:
-        pages = {" ".join(each): open_page(*each) for each in product(SCREENS, ("en", "ko"))}
-        for page in pages.values():
-            # The checks need the layout, but not the pixels.
-            page.add_style_tag(content="body { opacity: 0 }")
-        yield pages
-
-
-@pytest.mark.parametrize("name", all_lessons())
-def test_nothing_is_cut_off_overlapping_or_out_of_view(
-    layout_pages: dict[str, Page], name: str
-) -> None:
-    # A page mostly waits for animation frames, so they all run at once.
-    for page in layout_pages.values():
-        page.evaluate("name => { window.checking = gallery.checkLesson(name) }", name)
-    problems = []
-
-    for screen, page in layout_pages.items():
-        found = page.evaluate("checking")
-        assert found.keys() >= set(all_lessons()[name].positions())
-        problems += [f"{screen} ?{name}#{at}: {each}" for at in found for each in found[at]]
-
-    assert not problems, "\n".join(problems)
 
 
 def test_the_check_notices_each_kind_of_problem(open_gallery: OpenGallery) -> None:

@@ -8,7 +8,13 @@ from clusterlab.content.lessons.proof import Visit
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.tasks.loader import read_definition
-from clusterlab.content.tasks.proof import Place, find_mistakes, open_task, seeds_for_cases, try_commands
+from clusterlab.content.tasks.proof import (
+    Place,
+    find_mistakes,
+    open_task,
+    seeds_for_cases,
+    try_commands,
+)
 
 
 def prove_challenge(

@@ -174,7 +174,9 @@ class LessonChecks:
                 self._wrong(text, *self._path(step, "run", "stops", place))
             else:
                 self._decide(step, came[stop.id].read, stop.id)
-                self._tell(step, f"{stop.id} after {format_duration(came[stop.id].at - watch.begun)}")
+                self._tell(
+                    step, f"{stop.id} after {format_duration(came[stop.id].at - watch.begun)}"
+                )
         if LATE in came or END not in came:
             text = "This condition is still false at the time limit. Fix it, or raise the limit."
             self._wrong(text, *self._path(step, "run", "until"))

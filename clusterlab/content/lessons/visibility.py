@@ -66,8 +66,9 @@ class PictureCheck:
     def _check_reference(self, step: Step, phase: str, about: str) -> None:
         """Check that a rule or a review question refers to a picture that exists."""
         lesson = self.lesson
-        # A file with retired steps may take its picture from them.
-        known = [*lesson.positions(), *(lesson.former or lesson).positions()]
+        # The picture may come from an earlier edition.
+        earlier = editions(lesson) if lesson.course else [lesson.former or lesson]
+        known = list(dict.fromkeys(at for each in (lesson, *earlier) for at in each.positions()))
         if phase == "recall":
             known = [
                 f"{name}/{at}"

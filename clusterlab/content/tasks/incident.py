@@ -3,8 +3,8 @@
 from pathlib import Path
 
 from clusterlab.content import incidents
+from clusterlab.content.lessons.checks import PATIENCE
 from clusterlab.content.lessons.loader import INCIDENT_PREFIX, LessonText, lesson_scenario
-from clusterlab.content.lessons.proof import PATIENCE
 from clusterlab.content.tasks.schema import INCIDENT, Check, Definition, Task, TaskText
 from clusterlab.content.texts import Section, to_plain_text
 

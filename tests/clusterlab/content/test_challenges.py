@@ -1,18 +1,19 @@
-"""Challenges can't be passed by pressing buttons, and authors hear about their mistakes."""
+"""Challenges can be solved, can't be passed by pressing buttons, and authors hear about their mistakes."""
 
 import shutil
 from contextlib import suppress
 
 import pytest
 
-from clusterlab.content.challenges.loader import SAMPLE_SEED, fill, load_challenge
-from clusterlab.content.challenges.proof import visit_challenge
+from clusterlab.content.challenges.loader import SAMPLE_SEED, challenge_folder, fill, load_challenge
+from clusterlab.content.challenges.proof import prove_challenge, visit_challenge
 from clusterlab.content.control_proof import ControlCheck
 from clusterlab.content.lessons import controls, hands_on, registry
 from clusterlab.content.problems import InvalidContent
 from clusterlab.content.prove import folders_of, prove
 from clusterlab.content.tasks.grader import grade
-from clusterlab.content.tasks.proof import open_task
+from clusterlab.content.tasks.loader import read_definition
+from clusterlab.content.tasks.proof import open_task, seeds_for_cases
 from clusterlab.content.tasks.sandbox import open_sandbox
 from simulation.scenarios.runner import Snapshot
 from simulation.scenarios.script import ScriptError
@@ -21,9 +22,29 @@ from tests.clusterlab.lesson_copies import change, copied
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("folder", list(registry.course_folders()), ids=lambda folder: folder.name)
-def test_pressing_every_offered_button_passes_no_challenge(folder):
-    lesson = registry.load_folder(folder, try_labs=False)
+LESSONS = registry.course_lessons()
+WITH_CONTROLS = [name for name, each in LESSONS.items() if each.structure.challenge_step.controls]
+
+
+def challenge_cases():
+    """Yield a variant for each case of each challenge. More seeds of a challenge without cases are for the soak."""
+    for name, lesson in LESSONS.items():
+        folder = challenge_folder(lesson)
+        has_cases = len(read_definition(folder)[1].cases) > 1
+        for number, seed in enumerate(seeds_for_cases(folder)):
+            yield pytest.param(
+                name, seed, marks=() if has_cases or not number else pytest.mark.soak
+            )
+
+
+@pytest.mark.parametrize(("name", "seed"), list(challenge_cases()))
+def test_every_case_of_every_challenge_is_proved(name, seed):
+    assert prove_challenge(LESSONS[name], lambda line: None, [seed]) == []
+
+
+@pytest.mark.parametrize("name", WITH_CONTROLS)
+def test_pressing_every_offered_button_passes_no_challenge(name):
+    lesson = LESSONS[name]
     task = load_challenge(lesson, SAMPLE_SEED)
     start = open_task(task)
     runner = open_sandbox(start, {})
@@ -41,20 +62,6 @@ def test_pressing_every_offered_button_passes_no_challenge(folder):
                 )
 
     assert grade(task, start, Snapshot.of(runner.lab)).points < task.points
-
-
-@pytest.mark.parametrize("folder", list(registry.course_folders()), ids=lambda folder: folder.name)
-def test_hints_are_needed_at_first_and_done_after_the_solution(folder):
-    lesson = registry.load_folder(folder, try_labs=False)
-    task = load_challenge(lesson, SAMPLE_SEED)
-    conditions = fill(lesson.structure.challenge_step, task).challenge.hints_done
-    runner = open_sandbox(open_task(task), task.files)
-    assert len(conditions) == len(task.texts["en"].hints.items) - 1
-    assert [each for each in conditions if runner.value(each)] == []
-
-    runner.run([*task.definition.solution, "wait 40s"])
-
-    assert [each for each in conditions if runner.value(each) is not True] == []
 
 
 @pytest.fixture

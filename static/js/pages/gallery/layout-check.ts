@@ -18,7 +18,7 @@ export function findLayoutProblems(): string[] {
   return [...new Set([
     ...picture.textContent ? [] : ["empty picture"],
     ...[picture, column].flatMap(textProblems),
-    ...review ? [] : hiddenHighlights(picture),
+    ...review || column.querySelector(".ending") ? [] : hiddenHighlights(picture),
     ...[...column.querySelectorAll(".answer")].filter((answer) => !isUncovered(answer, 0.85)).map((answer) => `answer out of view: ${answer.textContent}`),
   ])];
 }
@@ -38,8 +38,8 @@ function linesIn(root: HTMLElement): Line[] {
   const lines: Line[] = [];
   for (let node = walker.nextNode(); node; node = walker.nextNode()) {
     const [text, element] = [node.textContent!.trim(), node.parentElement!];
-    // The main button floats above text that scrolls.
-    if (!text || element.closest(".unseen, #column .main") || !element.checkVisibility({ visibilityProperty: true })) continue;
+    // The main button and the footer of an ending float above text that scrolls.
+    if (!text || element.closest(".unseen, #column .main, .ending > footer") || !element.checkVisibility({ visibilityProperty: true })) continue;
     range.selectNodeContents(node);
     for (const { left, right, top, bottom, width, height } of range.getClientRects()) {
       if (width) lines.push({ text, element, left, right, top: top + height * LEADING, bottom: bottom - height * LEADING });

@@ -1,4 +1,4 @@
-"""Every lesson is proved, as `make lessons` does it; and the proof finds what it is there for."""
+"""`make lessons` proves lessons and archived editions, and finds the mistakes in them."""
 
 from pathlib import Path
 
@@ -10,19 +10,16 @@ from tests.clusterlab.lesson_copies import copied, edit
 
 pytestmark = pytest.mark.slow
 
-LESSONS = list(registry.course_folders())
-SEEDS = [
-    proof.SEEDS[0],
-    *(pytest.param(seed, marks=pytest.mark.soak) for seed in proof.SEEDS[1:]),
+SHORTEST = "01-container-or-virtual-machine"
+LESSONS = [
+    pytest.param(folder, id=folder.name, marks=() if folder.name == SHORTEST else pytest.mark.soak)
+    for folder in registry.course_folders()
 ]
-"""Learners' labs all have the first seed."""
+"""lessons/test_course.py runs the same checks on every lesson, with the seed that learners' labs have."""
 
 
-@pytest.mark.parametrize("seed", SEEDS)
-@pytest.mark.parametrize("folder", LESSONS, ids=lambda folder: folder.name)
-def test_every_lesson_is_proved(folder: Path, seed: int, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(proof, "SEEDS", (seed,))
-
+@pytest.mark.parametrize("folder", LESSONS)
+def test_a_lesson_is_proved_with_both_seeds(folder: Path) -> None:
     assert prove(folder, lambda line: None) == []
 
 

@@ -19,7 +19,6 @@ from tests.clusterlab.random_walk import RandomWalk
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 LESSON, TASK, TASK_NUMBER = "container-or-virtual-machine", "full", 5
-BUILT_IN = [folder.name.split("-", 1)[-1] for folder in registry.course_folders()]
 
 
 class Walker(RandomWalk):
@@ -80,16 +79,6 @@ def remaining():
     return list(
         lesson_rules.load_standing(student, student.course.assignments.get(), LESSON).remaining
     )
-
-
-@pytest.mark.parametrize("lesson", BUILT_IN)
-def test_every_lesson_can_be_completed(lesson, clock):
-    walker = Walker(lesson, new_course())
-    walker.begin()
-
-    walker.finish()
-
-    assert LessonRecord.objects.get().completed_at is not None
 
 
 @pytest.mark.parametrize("way", ["hint", "skip", "instructor"])

@@ -1,0 +1,102 @@
+"""Draws recorded screens of a lesson with the real player, on a phone and a laptop and in each language.
+
+Playwright runs in its own thread, because Django refuses database calls in a thread that has started it.
+"""
+
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, contextmanager
+from itertools import product
+from typing import Any
+
+import msgspec
+from django.http import HttpRequest, HttpResponse
+from django.urls import path, re_path
+from playwright.sync_api import Browser, Page, ViewportSize, sync_playwright
+
+from clusterlab.content.languages import LANGUAGES
+from tests.browser.conftest import CHROMIUM_FLAGS
+from tests.browser.limits import WAIT_MAX_S
+from tools.gallery.server import serve_gallery
+
+SCREENS: dict[str, ViewportSize] = {
+    "phone": {"width": 390, "height": 664},
+    "laptop": {"width": 1366, "height": 650},
+}
+OTHER_PICTURE = {"drawing": "<p>Another lesson's picture, which that lesson's test draws.</p>"}
+
+
+def open_gallery_page(browser: Browser, url: str, screen: str, errors: set[str]) -> Page:
+    page = browser.new_page(
+        viewport=SCREENS[screen], has_touch=screen == "phone", reduced_motion="reduce"
+    )
+    page.set_default_timeout(WAIT_MAX_S * 1000)
+    page.on("pageerror", lambda error: errors.add(error.stack or error.message))
+    page.goto(url)
+    page.get_by_role("heading", name="NodeCard").wait_for()
+    return page
+
+
+class ScreenChecker:
+    def __init__(self, thread: ThreadPoolExecutor) -> None:
+        self.thread = thread
+        self.pages: dict[str, Page] = {}
+        self.errors: set[str] = set()
+        self.recordings: dict[tuple[str, str], Any] = {}
+        self.stills: dict[tuple[str, str], Any] = {}
+        self.routes = [
+            re_path(r"^(en|ko)/([\w-]+)\.json$", self._serve_recording),
+            path("lesson/<str:name>/still/<path:position>", self._serve_still),
+        ]
+
+    def check(self, lesson: str, frames: dict[str, Any], learners: list[Any]) -> list[str]:
+        """Draw the screens that some learners have recorded. Return the errors and the layout problems."""
+        self.stills = {(lesson, position): frame for position, frame in frames.items()}
+        names = {f"{lesson}-in-{each.content.name}": each for each in learners}
+        self.recordings = {
+            (language, name): learner.recording(language)
+            for (name, learner), language in product(names.items(), LANGUAGES)
+        }
+        self.errors.clear()
+        found = [each for name in names for each in self.thread.submit(self._draw, name).result()]
+        return [*self.errors, *found]
+
+    def open_pages(self, stack: ExitStack, binary: str, url: str) -> None:
+        playwright = stack.enter_context(sync_playwright())
+        browser = playwright.chromium.launch(executable_path=binary, args=CHROMIUM_FLAGS)
+        stack.callback(browser.close)
+        for screen, language in product(SCREENS, LANGUAGES):
+            page = open_gallery_page(browser, f"{url}/{language}/", screen, self.errors)
+            # The checks need the layout, but not the pixels.
+            page.add_style_tag(content="body { opacity: 0 }")
+            self.pages[f"{screen} {language}"] = page
+        assert not self.errors
+
+    def _draw(self, name: str) -> list[str]:
+        # A page mostly waits for animation frames, so they all run at once.
+        for page in self.pages.values():
+            page.evaluate("name => { window.checking = gallery.checkLesson(name) }", name)
+        problems = []
+        for screen, page in self.pages.items():
+            found = page.evaluate("checking")
+            assert found.keys() == self.recordings["en", name]["screens"].keys()
+            problems += [f"{screen}, {at}: {each}" for at in found for each in found[at]]
+        return problems
+
+    def _serve_recording(self, request: HttpRequest, language: str, name: str) -> HttpResponse:
+        return HttpResponse(msgspec.json.encode(self.recordings[language, name]))
+
+    def _serve_still(self, request: HttpRequest, name: str, position: str) -> HttpResponse:
+        return HttpResponse(msgspec.json.encode(self.stills.get((name, position), OTHER_PICTURE)))
+
+
+@contextmanager
+def open_screen_checker(binary: str) -> Iterator[ScreenChecker]:
+    with ThreadPoolExecutor(1) as thread:
+        checker, stack = ScreenChecker(thread), ExitStack()
+        with serve_gallery(first_routes=checker.routes) as url:
+            try:
+                thread.submit(checker.open_pages, stack, binary, url).result()
+                yield checker
+            finally:
+                thread.submit(stack.close).result()
