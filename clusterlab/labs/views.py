@@ -4,6 +4,7 @@ import secrets
 
 from django.conf import settings
 from django.db import transaction
+from django.dispatch import Signal
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
 from django.utils.http import url_has_allowed_host_and_scheme
@@ -25,6 +26,9 @@ from simulation.scenarios import catalogue
 
 NEW_S = 15
 """A lab that was created so recently is being started, not woken."""
+
+check_graded = Signal()
+"""Sent with `link`. A receiver returns True if the lab is graded, so a copy without the task's setup can't replace it."""
 
 
 @require_safe
@@ -104,7 +108,9 @@ def start_over(request: HttpRequest, lab_id: str) -> HttpResponse:
     link = Link.find(lab_id, request.GET.get("k", ""))
     if link is None or link.role != Link.OWNER:
         return disable_caching(render(request, "gone.html", {"is_lab": True}, status=404))
-    if link.lab_id == lab_id and pacer.may_act(pacer.load_pace(link.lab.pace), link.actor):
+    is_graded = any(reply for _, reply in check_graded.send(Link, link=link))
+    may_act = pacer.may_act(pacer.load_pace(link.lab.pace), link.actor)
+    if link.lab_id == lab_id and may_act and not is_graded:
         if status := admit_lab(request, "lab", settings.LABS_PER_HOUR):
             return HttpResponse(status=status)
         lifecycle.start_over(lab_id)

@@ -7,10 +7,12 @@ import redis
 from celery import shared_task
 from django.db import DatabaseError, transaction
 from django.db.models import F
+from django.dispatch import receiver
 from kombu.exceptions import OperationalError
 
 from clusterlab import clock
 from clusterlab.content.tasks.fresh_lab import open_fresh_lab
+from clusterlab.labs.views import check_graded
 from clusterlab.practice import coursework, limits, snapshots
 from clusterlab.practice.models import EXAM, FAILED, UNOPENED, Attempt, AttemptTask, SavedWork
 from clusterlab.runtime.labs import forks, lifecycle, lookback
@@ -82,6 +84,12 @@ def start_lab(row: AttemptTask) -> None:
     # Lock the old lab, so that its host can't add a row to it while it's being deleted.
     for each in Lab.objects.select_for_update().filter(id__in=old):
         each.delete()
+
+
+@receiver(check_graded)
+def is_homework(link: Link, **_: object) -> bool:
+    """Return whether a link opens the lab of an assigned task."""
+    return any(coursework.hooks.find(row.attempt) for row in link.attempt_tasks.all())
 
 
 def create_lab(snapshot: Snapshot, at: int) -> Lab:

@@ -7,6 +7,7 @@ from typing import Any
 import msgspec
 from django.db import transaction
 from django.db.models import Q
+from django.dispatch import receiver
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
 from django.utils.html import json_script
@@ -48,6 +49,7 @@ from clusterlab.lessons.runs.learner_work import saved_files
 from clusterlab.lessons.views import preview
 from clusterlab.runtime.labs import recordings
 from clusterlab.runtime.labs.forks import retry_until_pinned
+from clusterlab.runtime.models import Link
 from simulation.kernel.reasons import Reason, Refused
 
 SIGN_IN_PATH = re.compile(r"/signin/[\w-]{1,64}", re.ASCII)
@@ -76,6 +78,12 @@ def latest_lab(request: HttpRequest) -> HttpResponse:
 def start_over(request: HttpRequest, lab_id: str) -> HttpResponse:
     """Replace a lab with a fresh one for everyone who has a link to it."""
     return _or_home(request, labs.start_over(request, lab_id))
+
+
+@receiver(labs.check_graded)
+def is_challenge(link: Link, **_: object) -> bool:
+    """Return whether a link opens the lab of a challenge."""
+    return Run.objects.filter(link=link, phase="challenge").exists()
 
 
 def _or_home(request: HttpRequest, response: HttpResponse) -> HttpResponse:

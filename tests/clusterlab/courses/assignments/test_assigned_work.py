@@ -15,7 +15,7 @@ from clusterlab.courses.assignments.unchecked_work import grade_unchecked_work
 from clusterlab.courses.grades import scoring
 from clusterlab.courses.models import EXAM, Adjustment, SignIn, Submission
 from clusterlab.practice import grading, upkeep
-from clusterlab.practice.models import FAILED, PENDING, Attempt
+from clusterlab.practice.models import FAILED, PENDING, Attempt, AttemptTask
 from clusterlab.runtime.models import Link
 from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
 from tests.clusterlab.practice.candidate import TASK, Candidate, run_jobs, stay_up
@@ -240,3 +240,12 @@ def test_a_task_whose_lab_failed_is_left_out_of_an_exam(clock) -> None:
     learner.act("submit")
     run_jobs("tasks")
     assert (learner.grade.state, learner.grade.points) == (scoring.DONE, 10)
+
+
+def test_starting_the_lab_over_does_not_remove_the_homeworks_fault() -> None:
+    Learner().start().open()
+    link = AttemptTask.objects.get().link
+
+    Client().post(f"/lab/{link.lab_id}/start-over?k={link.secret}", headers={"host": "localhost"})
+
+    assert AttemptTask.objects.get().link.lab_id == link.lab_id

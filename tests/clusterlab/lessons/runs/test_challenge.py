@@ -159,6 +159,14 @@ def test_tests_are_limited_in_size_and_number(learner, monkeypatch):
     assert learner.act("test").status_code == 429
 
 
+def test_starting_the_lab_over_does_not_undo_the_challenges_setup(learner):
+    link = Run.objects.get().link
+
+    learner.client.post(f"/lab/{link.lab_id}/start-over?k={link.secret}")
+
+    assert Run.objects.get().link.lab_id == link.lab_id
+
+
 def test_a_run_from_before_the_rewrite_keeps_its_steps_and_can_take_the_challenge():
     learner = Learner()
     learner.begin_edition(0)
