@@ -168,7 +168,7 @@ steps:
       half:
         evict: [kubectl drain worker-3 --ignore-daemonsets --timeout=10s]
     run: {for: 5s, speed: 2}
-    after: {light: [budget, browser]}
+    after: {light: [budget]}
 
   - id: your-turn
     figures: ["drain {app}"]
