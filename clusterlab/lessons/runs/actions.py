@@ -54,13 +54,20 @@ class Action(msgspec.Struct):
     files: dict[str, str] = {}
 
 
+def is_idle_poll(run: Run, act: Action) -> bool:
+    """Return whether an action only asks for the run's state, as a page does throughout every wait."""
+    is_waiting = act.do == "poll" and run.phase != "challenge"
+    return is_waiting and not job_queue.is_due(run) and not forecast.is_outdated(run)
+
+
 def apply_action(run: Run, lesson: Lesson, act: Action) -> None:
     """Apply an action to a run. Raise Refused if the action is unknown."""
     if act.do not in (*_ACTS, *challenge_actions.NAMES, *_ACTS_AT_ANY_POSITION):
         raise Refused("command-malformed", detail=act.do[:40])
     if act.do == "poll":
         job_queue.queue_if_due(run)
-        forecast.refresh(run)
+        if forecast.is_outdated(run):
+            job_queue.request(run, job_queue.FORECAST)
         return
     check_not_frozen(run)
     run.left_open = False

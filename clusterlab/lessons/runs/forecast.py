@@ -37,12 +37,12 @@ def request(run: Run, lesson: Lesson, step: Step) -> None:
         job_queue.request(run, job_queue.FORECAST)
 
 
-def refresh(run: Run) -> None:
-    """Ask for a new forecast if the lab has changed since the last one, as it can through a real kubectl or a fault."""
-    if run.link is not None and "seen" in run.job:
-        entries = run.link.lab.journal.filter(seq__gt=run.job["seen"])
-        if entries.exclude(command__do__in=("visit", *forks.NOT_CHANGES)).exists():
-            job_queue.request(run, job_queue.FORECAST)
+def is_outdated(run: Run) -> bool:
+    """Return whether the lab has changed since its forecast, as it can through a real kubectl or a fault."""
+    if run.link is None or "seen" not in run.job:
+        return False
+    entries = run.link.lab.journal.filter(seq__gt=run.job["seen"])
+    return bool(entries.exclude(command__do__in=("visit", *forks.NOT_CHANGES)).exists())
 
 
 def _start_pin(run: Run) -> str:
@@ -53,9 +53,11 @@ def is_impossible(run: Run, lesson: Lesson, step: Step) -> bool:
     """Return whether a run's wait would still be going on long after its limit. If in doubt, return False."""
     assert run.link is not None and step.run is not None
     lab, name = run.link.lab_id, _start_pin(run)
-    sandbox = open_sandbox(
-        forks.retry_until_pinned(lambda: forks.load_pin(lab, name)), lesson.files
-    )
+    try:
+        start = forks.retry_until_pinned(lambda: forks.load_pin(lab, name))
+    except forks.PinMissing:
+        return False
+    sandbox = open_sandbox(start, lesson.files)
     pin = Pin.objects.defer("content").get(lab=lab, name=name)
     scene = scenes.build_scene(lesson.structure, step, "run")
     watch = msgspec.convert({**(scene.watch or {}), "marks": pin.marks}, Watch)

@@ -45,9 +45,14 @@ def is_held(run: Run) -> bool:
     return (run.frozen or run.taken) and pending(run) in (OPEN, REBUILD)
 
 
+def is_due(run: Run) -> bool:
+    """Return whether a run has a job that wasn't queued recently."""
+    return bool(pending(run)) and not is_held(run) and run.job["due"] <= clock.time()
+
+
 def queue_if_due(run: Run) -> None:
     """Queue a run's job, unless that was done recently."""
-    if not pending(run) or is_held(run) or run.job["due"] > clock.time():
+    if not is_due(run):
         return
     job = run.job = run.job | {"due": clock.time() + limits.JOB_RETRY_S}
 

@@ -280,8 +280,9 @@ def act(request: HttpRequest, name: str) -> HttpResponse:
     try:
         if asked.do == "free":
             return JsonResponse({"to": _free(request, run)})
-        run = retry_until_pinned(partial(_apply, request, run, found, asked))
-        actions.action_applied.send(Run, run=run, act=asked)
+        if not actions.is_idle_poll(run, asked):
+            run = retry_until_pinned(partial(_apply, request, run, found, asked))
+            actions.action_applied.send(Run, run=run, act=asked)
     except Refused as refused:
         return _refused(refused.reason, TOO_MANY if refused.reason.key == "too-frequent" else 409)
     return JsonResponse(_run_state(run, found), encoder=UnicodeJSONEncoder)

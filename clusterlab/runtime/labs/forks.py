@@ -32,6 +32,14 @@ ONE_ACTION = SECOND
 """One click can send several commands, so commands this close together are undone together."""
 
 
+class PinMissing(Refused):
+    """A lab doesn't have a pin. Its host may be about to save it."""
+
+    def __init__(self, lab: str, name: str) -> None:
+        super().__init__("moment-unknown")
+        self.pins = Pin.objects.filter(lab=lab, name=name)
+
+
 def fork_lab(lab: Lab, pin: str) -> Link:
     """Create a paused fork of a lab at a pin, and return the owner's link.
 
@@ -92,7 +100,7 @@ def load_pin(lab: str, pin: str) -> Snapshot:
 def _find_pin(lab: str, name: str) -> Pin:
     pin: Pin | None = Pin.objects.select_related("lab").filter(lab=lab, name=name).first()
     if pin is None:
-        raise Refused("moment-unknown")
+        raise PinMissing(lab, name)
     return pin
 
 
@@ -124,10 +132,12 @@ def retry_until_pinned(action: Callable[[], Result]) -> Result:
     while True:
         try:
             return action()
-        except Refused as refused:
-            if refused.reason.key != "moment-unknown" or clock.monotonic() > deadline:
-                raise
-        clock.sleep(limits.PIN_LOOK_S)
+        except PinMissing as missing:
+            # Only read while waiting. The action takes SQLite's write lock, which the host needs to save the pin.
+            while not missing.pins.exists():
+                if clock.monotonic() > deadline:
+                    raise
+                clock.sleep(limits.PIN_LOOK_S)
 
 
 def create_from_checkpoint(genesis: Genesis, content: bytes, at: int, **fields: object) -> Lab:

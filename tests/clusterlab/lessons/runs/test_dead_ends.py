@@ -1,6 +1,8 @@
 """A wait notices when its outcome can't happen, and a learner can leave a step that the page can't show."""
 
 import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.lessons import limits
@@ -125,3 +127,13 @@ def test_escaping_works_without_a_worker_but_not_past_a_class() -> None:
     learner.act("escape")
 
     assert learner.state["step"] == "ready"
+
+
+def test_polling_during_a_wait_does_not_write_to_the_database() -> None:
+    learner = at_task(SERVICES, "replaced")
+    start_wait(learner, DELETE_POD)
+
+    with CaptureQueriesContext(connection) as queries:
+        learner.act("poll", serve=False)
+
+    assert {each["sql"].split()[0] for each in queries} == {"SELECT"}

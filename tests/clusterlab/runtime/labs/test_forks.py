@@ -137,12 +137,13 @@ def test_a_lab_can_be_opened_with_a_text_of_its_own() -> None:
 
 
 def test_a_fork_waits_a_limited_time_for_its_pin(monkeypatch: pytest.MonkeyPatch) -> None:
-    lab, waits = open_lab().lab, []
+    lab, waits, tries = open_lab().lab, [], []
     monkeypatch.setattr(clock, "sleep", waits.append)
     monkeypatch.setattr(clock, "monotonic", lambda: sum(waits))
 
     with pytest.raises(Refused) as refused:
-        retry_until_pinned(lambda: fork_lab(lab, "never-saved"))
+        retry_until_pinned(lambda: tries.append(1) or fork_lab(lab, "never-saved"))
 
     assert refused.value.reason.key == "moment-unknown"
     assert sum(waits) == pytest.approx(limits.PIN_WAIT_S, abs=2 * limits.PIN_LOOK_S)
+    assert len(tries) == 1, "each try may take the write lock that the host is waiting for"
