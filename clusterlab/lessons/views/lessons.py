@@ -194,7 +194,7 @@ def lab(request: HttpRequest, lab_id: str) -> HttpResponse:
     return labs.lab(request, lab_id, lesson=way_back)
 
 
-@require_POST
+@require_http_methods(["GET", "HEAD", "POST"])
 def start(request: HttpRequest, name: str) -> HttpResponse:
     """Start or restart a lesson.
 
@@ -202,7 +202,8 @@ def start(request: HttpRequest, name: str) -> HttpResponse:
     whose task they go back to instead, if it can be reached. With `challenge`, they go straight to the challenge.
     """
     found = _lesson(name)
-    if "resume" in request.POST and _run_of(request, found):
+    # A refused start leaves the browser at this address, so it may be opened again.
+    if request.method != "POST" or ("resume" in request.POST and _run_of(request, found)):
         return redirect("lesson", name)
     if status := admit_lab(request, "lesson", limits.LESSON_LABS_PER_HOUR):
         return _refuse_start(request, found, status)

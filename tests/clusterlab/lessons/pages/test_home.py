@@ -155,6 +155,7 @@ def test_who_began_too_many_lessons_reads_so_beside_the_button(
 
     assert 'action="/lesson/a-node-dies/start"' in page
     assert 'role="alert">최근 한 시간 동안' in page
+    assert a_browser().get("/lesson/a-node-dies/start").url == "/lesson/a-node-dies"
 
 
 def test_the_language_is_changed_on_a_page_that_can_be_asked_for_again() -> None:
