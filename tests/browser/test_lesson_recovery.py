@@ -64,3 +64,17 @@ def test_reset_and_undo_keep_the_learners_file(visit: Visit) -> None:
 
     expect(learner.column).to_have_attribute("data-at", "connect/do")
     expect(editor).to_contain_text("{name: sale}")
+
+
+def test_the_terminal_works_although_its_first_request_is_never_answered(visit: Visit) -> None:
+    """That happens when Skip or Reset step replaces the lab while the terminal is loading."""
+    visitor = visit()
+    visitor.page.add_init_script("""{
+      const { send } = WebSocket.prototype;
+      WebSocket.prototype.send = function (text) { if (!text.includes('"line":""')) send.call(this, text); };
+    }""")
+    page = Learner(visitor).page
+
+    page.get_by_role("button", name="Power off worker-3").click()
+
+    expect(page.locator("#terminal")).to_contain_text("power-off worker-3")

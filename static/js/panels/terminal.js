@@ -51,12 +51,12 @@ export class Terminal {
     this.screen = new Screen(place, this);
   }
 
-  async load() {
+  load() {
     for (const ask of ["faults", "kinds"]) this.lab.ask({ ask }).then((answer) => { this[ask] = answer; }, () => {});
     this.lab.loaded?.(this.screen);
-    // Who comes back may have left the terminal in another folder.
-    const body = await this.lab.ask({ ask: "line", line: "" }).catch(() => ({}));
-    this.stand(body.folder);
+    // A returning user may have left the terminal in another folder. Don't wait for the answer, because it never
+    // comes if a lesson moves to another lab first.
+    this.lab.ask({ ask: "line", line: "" }).then(({ folder }) => this.stand(folder), () => {});
   }
 
   play() {

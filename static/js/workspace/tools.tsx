@@ -118,9 +118,9 @@ export class Tools {
 
   loadTerminal(): Promise<Terminal | null> {
     // The terminal measures its element, so it waits for a draw that is under way.
-    this.#loading ??= Promise.resolve().then(async () => {
+    this.#loading ??= Promise.resolve().then(() => {
       const terminal = new Terminal(this.terminalElement, this.host);
-      await terminal.load();
+      terminal.load();
       return (this.terminal = terminal);
     }).catch(() => {
       this.terminalElement.textContent = t("The terminal didn’t load. Reload the page.");
