@@ -86,7 +86,7 @@ def _deliver(score: Score) -> None:
 def _message(score: Score, grade: scoring.Grade) -> dict[str, Any] | None:
     """Return what the LMS should have, or None to leave it as it is."""
     if grade.state == scoring.GRADING:
-        # An earlier zero would stand in for the work that is being graded.
+        # The LMS would keep showing an earlier zero while the work is being graded.
         return NO_SCORE if score.sent.get("scoreGiven") == 0 else None
     is_done = grade.state == scoring.DONE
     if grade.state == scoring.EXCUSED or not (is_done or grade.points):

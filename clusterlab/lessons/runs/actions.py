@@ -65,9 +65,7 @@ def apply_action(run: Run, lesson: Lesson, act: Action) -> None:
     if act.do not in (*_ACTS, *challenge_actions.NAMES, *_ACTS_AT_ANY_POSITION):
         raise Refused("command-malformed", detail=act.do[:40])
     if act.do == "poll":
-        job_queue.queue_if_due(run)
-        if forecast.is_outdated(run):
-            job_queue.request(run, job_queue.FORECAST)
+        _poll(run)
         return
     check_not_frozen(run)
     run.left_open = False
@@ -88,6 +86,12 @@ def apply_action(run: Run, lesson: Lesson, act: Action) -> None:
         _start_optional_part(run, lesson)
     elif run.step and act.at == current_position(run):
         _apply_in_step(run, lesson, act)
+
+
+def _poll(run: Run) -> None:
+    job_queue.queue_if_due(run)
+    if forecast.is_outdated(run):
+        job_queue.request(run, job_queue.FORECAST)
 
 
 def _apply_in_step(run: Run, lesson: Lesson, act: Action) -> None:

@@ -1,7 +1,7 @@
 """Forecast of a wait: whether its outcome can still happen.
 
-The simulation is deterministic, so a worker plays the wait ahead on a copy of the learner's lab. No lesson needs a
-condition of its own, and a wait that is going to end in time is never reported. A forecast is only advice: the real
+The simulation is deterministic, so a worker plays the wait ahead on a copy of the learner's lab. No lesson needs its
+own condition, and a wait that is going to end in time is never reported. A forecast is only advice: the real
 lab keeps running, and the lesson still continues if the outcome arrives.
 """
 
