@@ -60,6 +60,12 @@ def is_idle_poll(run: Run, act: Action) -> bool:
     return is_waiting and not job_queue.is_due(run) and not forecast.is_outdated(run)
 
 
+def may_discard_files(act: Action) -> bool:
+    """Return whether an action usually leaves the lab that holds a step's files."""
+    is_solution = act.do == "hint" and act.n == HINT_COUNT
+    return is_solution or act.do in ("reset", "skip", "back", "pass", "variant")
+
+
 def apply_action(run: Run, lesson: Lesson, act: Action) -> None:
     """Apply an action to a run. Raise Refused if the action is unknown."""
     if act.do not in (*_ACTS, *challenge_actions.NAMES, *_ACTS_AT_ANY_POSITION):

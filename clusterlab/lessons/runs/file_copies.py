@@ -5,6 +5,7 @@
 
 from collections.abc import Mapping
 from contextlib import suppress
+from functools import lru_cache
 
 from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.schema import editor_file
@@ -35,10 +36,29 @@ def keep(run: Run, lesson: Lesson, step: str, files: Mapping[str, str]) -> None:
 
 def keep_step_changes(run: Run, lesson: Lesson, step: str) -> None:
     """Keep the files that have changed in a step's lab since the step started, in the editor or the terminal."""
+    keep(run, lesson, step, step_changes(run, step))
+
+
+def step_changes(run: Run, step: str) -> dict[str, str]:
+    """Return the files that have changed in a step's lab since the step started.
+
+    This loads the lab twice, and the results are cached. Call it before a transaction that will need them, because
+    on SQLite every other lab waits for that transaction.
+    """
     pin = Pin.objects.filter(lab=run.pins.get(step, ""), name=step).defer("content").first()
-    if pin is not None and JournalEntry.objects.filter(lab=pin.lab_id, seq__gt=pin.seq).exists():
-        start = forks.load_pin(pin.lab_id, step).thaw().world.outside.files
-        keep(run, lesson, step, lost_files(run, pin.lab, start))
+    if pin is None or not JournalEntry.objects.filter(lab=pin.lab_id, seq__gt=pin.seq).exists():
+        return {}
+    return lost_files(run, pin.lab, _files_at_pin(pin.lab_id, step))
+
+
+@lru_cache(maxsize=limits.CACHED_LABS_MAX)
+def _files_at_pin(lab_id: str, pin: str) -> dict[str, str]:
+    return forks.load_pin(lab_id, pin).thaw().world.outside.files
+
+
+@lru_cache(maxsize=limits.CACHED_LABS_MAX)
+def _latest_files(lab: Lab, head: int) -> dict[str, str]:
+    return archive.restore(lab).universe.world.outside.files
 
 
 def keep_everything(run: Run, lesson: Lesson) -> None:
@@ -54,7 +74,7 @@ def lost_files(run: Run, lab: Lab, remaining: Mapping[str, str]) -> dict[str, st
     # The editor opens the saved version of a file that the lab doesn't have.
     available = {**({} if run.phase == "challenge" else run.files), **remaining}
     with suppress(Refused):
-        files = archive.restore(lab).universe.world.outside.files
+        files = _latest_files(lab, lab.head)
         return {name: text for name, text in files.items() if text != available.get(name)}
     return {}
 

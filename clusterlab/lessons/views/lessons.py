@@ -281,6 +281,9 @@ def act(request: HttpRequest, name: str) -> HttpResponse:
     try:
         if asked.do == "free":
             return JsonResponse({"to": _free(request, run)})
+        if actions.may_discard_files(asked):
+            # Load the lab now, and not while the transaction holds the write lock.
+            file_copies.step_changes(run, run.step)
         if not actions.is_idle_poll(run, asked):
             run = retry_until_pinned(partial(_apply, request, run, found, asked))
             actions.action_applied.send(Run, run=run, act=asked)

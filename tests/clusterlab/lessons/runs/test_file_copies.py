@@ -1,9 +1,11 @@
 """Whatever discards a learner's files keeps a copy of them."""
 
 import pytest
+from django.db import connection
 
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
+from clusterlab.runtime.storage import archive
 from tests.clusterlab.learner import Learner
 from tests.clusterlab.lessons.runs.test_dead_ends import at_task
 
@@ -27,6 +29,21 @@ def test_files_from_the_editor_and_the_terminal_are_kept(way: dict) -> None:
 
     assert learner.state["files"] == {}
     assert learner.state["file_copies"] == {FILE: "mine", "notes.txt": "notes\n"}
+
+
+def test_the_lab_is_loaded_before_the_database_is_locked(monkeypatch) -> None:
+    learner = at_task(LESSON, STEP)
+    save(learner, "mine")
+    restore, was_locked = archive.restore, []
+    monkeypatch.setattr(
+        archive,
+        "restore",
+        lambda lab: was_locked.append(connection.in_atomic_block) or restore(lab),
+    )
+
+    learner.act("skip", serve=False)
+
+    assert (was_locked, learner.state["file_copies"]) == ([False], {FILE: "mine"})
 
 
 def test_a_newer_copy_hides_an_older_one_without_replacing_it() -> None:
