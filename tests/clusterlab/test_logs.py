@@ -38,7 +38,9 @@ def test_a_secret_is_recognized_by_its_place(text: str) -> None:
     assert "short1" not in redact(text.format("short1"))
 
 
-@pytest.mark.parametrize("secret", [SECRET, "0f" * 16, "x7" * 16, settings.SECRET_KEY])
+@pytest.mark.parametrize(
+    "secret", [SECRET, "0f" * 16, "x7" * 16, pytest.param(settings.SECRET_KEY, id="SECRET_KEY")]
+)
 def test_a_secret_is_recognized_anywhere(secret: str) -> None:
     assert redact(f"Key (secret)=({secret}) exists") == "Key (secret)=([redacted]) exists"
 
