@@ -114,7 +114,8 @@ def _run_state(lesson: Lesson, position: str, values: Any, language: str) -> dic
     )
     # Outside the courses, a review question doesn't ask the database which lessons were skipped.
     state = serialize_run(run, msgspec.structs.replace(lesson, source=PROJECT), language)
-    return state | {"lab": {"id": lesson.name, "ws": "/recorded"}, "visited": [], "files": {}}
+    work = {"visited": [], "files": {}, "file_copies": {}}
+    return state | work | {"lab": {"id": lesson.name, "ws": "/recorded"}}
 
 
 def _still(request: HttpRequest, name: str, position: str) -> HttpResponse:
