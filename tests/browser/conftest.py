@@ -65,7 +65,7 @@ def stop_background_work(site: Site, tmpdir: Path) -> None:
         # A host drops a lab as soon as someone else holds its lease.
         for lease in valkey.keys(keys.lease("*")):
             valkey.set(lease, "finished-test")
-    for pid in site.pids("django prepare"):
+    for pid in site.pids("prepare"):
         with contextlib.suppress(ProcessLookupError):
             os.kill(pid, signal.SIGTERM)
 

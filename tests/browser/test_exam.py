@@ -14,7 +14,7 @@ from clusterlab.content.tasks.schema import Task
 from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import Visit, Visitor
 
-GRADING_WORKER = "-Q tasks"
+GRADING_WORKER = "tasks"
 
 
 class Exam:
