@@ -18,7 +18,8 @@ export function ink(token, opacity = 1) {
   return known[token] + Math.round(opacity * 255).toString(16).padStart(2, "0");
 }
 
-/** Call a function when the theme has changed. */
+/** Call a function when the theme has changed. Return a function that stops that. */
 export function onInk(listener) {
   listeners.add(listener);
+  return () => listeners.delete(listener);
 }

@@ -26,13 +26,14 @@ from clusterlab.content.lessons.registry import all_lessons, edition_with
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages.lesson_page import serialize_lesson, serialize_run
 from clusterlab.lessons.pages.stills import find_source
+from tools.gallery.hard_cases import CASES, record_case
 from tools.gallery.recorder import ensure_recording, load_recording
 from tools.vendor import ROOT, ensure_node
 
 SITE_ROUTES = ("glossary", "words-script", "terminal", "schema")
 """The site's routes that only serve translations and schemas."""
 BUNDLE_SCRIPT = """require("esbuild").buildSync({
-  entryPoints: ["static/js/pages/gallery/main.tsx"], outdir: process.argv[1], bundle: true, format: "esm", target: "es2022",
+  entryPoints: ["static/js/pages/gallery/main.tsx"], outdir: process.argv[1], bundle: true, format: "esm", target: "es2022", splitting: true,
 })"""
 
 
@@ -51,6 +52,7 @@ def serve_gallery(port: int = 0, first_routes: Sequence[URLPattern] = ()) -> Ite
             re_path(r"^(en|ko)/$", _page),
             re_path(r"^(en|ko)/([\w-]+)\.json$", _screens),
             path("lesson/<str:name>/still/<path:position>", _still),
+            path("stage/<str:name>.json", _hard_case),
             path("bundle/<path:path>", serve, {"document_root": bundle}),
             path("static/<path:path>", serve, {"document_root": ROOT / "static"}),
             *(each for each in urls.urlpatterns if getattr(each, "name", "") in SITE_ROUTES),
@@ -89,7 +91,14 @@ def _page(request: HttpRequest, language: str) -> HttpResponse:
     template = engines["django"].from_string(Path(__file__).with_name("page.html").read_text())
     lessons = {name: list(lesson.positions()) for name, lesson in all_lessons().items()}
     with override(language):
-        return HttpResponse(template.render({"lessons": lessons, "LANGUAGE_CODE": language}))
+        context = {"lessons": lessons, "cases": list(CASES), "LANGUAGE_CODE": language}
+        return HttpResponse(template.render(context))
+
+
+def _hard_case(request: HttpRequest, name: str) -> HttpResponse:
+    if name not in CASES:
+        raise Http404
+    return _json(record_case(name))
 
 
 def _screens(request: HttpRequest, language: str, name: str) -> HttpResponse:

@@ -114,7 +114,7 @@ const LISTED = ["Container", "DaemonSet", "Deployment", "Ingress", "Machine", "N
  */
 export function essentials(store, target, explains) {
   const { kind, key } = target;
-  const read = Object.hasOwn(READERS, kind) ? READERS[kind] : isApiObject(kind) && kind !== "Cluster" && used;
+  const read = Object.hasOwn(READERS, kind) ? READERS[kind] : isApiObject(kind) && used;
   if (!read) return null;
   const [ns, name] = splitKey(key);
   const found = read(store, target, store.now());

@@ -5,8 +5,8 @@ import { onInk } from "../ink.js";
 import { ViewPicker } from "../lesson/picture.js";
 import { Lab } from "../net/lab.js";
 import { isMany } from "../tiles/size.js";
+import { WHOLE_LAB } from "../views/stage/view.ts";
 import { t } from "../words.js";
-import { hasWaitingPods, labParts } from "./lab-parts.js";
 import { OverlayLayer } from "./overlay.tsx";
 import { Pointer, standIns } from "./pointer.js";
 import "../../css/class-panels.css";
@@ -24,7 +24,7 @@ export class Picture {
    * @param {boolean} [isProjected] whether it has to be large enough for the back row
    */
   constructor(place, changed, isProjected = false) {
-    Object.assign(this, { place, changed, isProjected, lab: null, hasQueue: false });
+    Object.assign(this, { place, changed, isProjected, lab: null });
     this.views = new ViewPicker(place, changed, isProjected ? PROJECTED_FONT_PX : undefined);
     this.views.viewport.element.id = "diagram";
     this.pointer = new Pointer(place, isProjected);
@@ -44,7 +44,6 @@ export class Picture {
     this.lab?.leave();
     const { changed } = this;
     this.lab = lab && new Lab(lab.ws, { role: "viewer", changed, moved: changed, gone: changed });
-    this.hasQueue = false;
   }
 
   /**
@@ -67,13 +66,11 @@ export class Picture {
       store.selection = selection;
       store.opened.follow();
     }
-    // Once the queue is there it stays, so that the workers don't jump up and down.
-    this.hasQueue ||= hasWaitingPods(store, store.now());
     const target = highlight ?? selection;
     const node = (target && standIns(store, target).flat().find(({ kind }) => kind === "Node")?.key) ?? "";
     const isSlim = this.isProjected && picture.isWholeLab && size.width < ALL_COLUMNS_WIDTH_MIN && !IN_OUTER_COLUMNS.includes(target?.kind);
     views.draw(this.lab, isSlim ? { ...picture, columns: picture.columns.filter((each) => each === "services") } : picture, {
-      id: "scene", isProjected: this.isProjected, pointedAt: node, ...(picture.isWholeLab && { shows: labParts(store, this.hasQueue), names: ["all"] }),
+      id: "scene", isProjected: this.isProjected, pointedAt: node, ...(picture.isWholeLab && { setup: WHOLE_LAB }),
     });
     store.arrivals.length = 0;
     place.classList.toggle("is-loading", picture.figures?.length > 0 && place.ariaBusy === "true");

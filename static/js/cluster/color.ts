@@ -1,10 +1,17 @@
-// Each app has the color of its Service. The lab assigns the colors, so they're the same in every view and browser.
+// Each app has its own color. An app shares it with its Service, whose color the lab assigns, so it's the same in every view and browser.
 
-import type { ServiceRow, Tables } from "./rows.ts";
+import type { PodRow, ServiceRow, Tables } from "../core/rows.ts";
 
-const COLORS = 6;
+const COLORS = 10;
+const SYSTEM_COLOR = "var(--app-system)";
 
-export const serviceColor = ({ lane }: { lane: number }): string => `var(--l-${lane % COLORS})`;
+export const serviceColor = ({ lane }: { lane: number }): string => `var(--app-${lane % COLORS})`;
+
+/** Return the color of something that only has a name, such as a container on a plain server. */
+export const nameColor = (name: string): string => serviceColor({ lane: { web: 0, cart: 1, pay: 2 }[name] ?? laneOfName(name) });
+
+/** The first three lanes usually belong to the shop. */
+const laneOfName = (name: string): number => 3 + [...name].reduce((sum, character) => (sum * 31 + character.charCodeAt(0)) % 9973, 0) % (COLORS - 3);
 
 interface App {
   ns: string;
@@ -20,8 +27,36 @@ export function serviceOf(store: Tables, { ns, app, labels = {} }: App): Service
   return services.find((service) => (service.selector.app ?? service.name) === app) ?? services.find(selects);
 }
 
-/** Return the CSS color of a pod's app, or undefined if the app has no Service. */
-export function appColor(store: Tables, app: App): string | undefined {
-  const service = serviceOf(store, app);
-  return service && serviceColor(service);
+const cache = new WeakMap<object, { services: object; lanes: Map<string, number> }>();
+
+/** A Service gives its lane to one app. Each other app takes a free lane, starting from one that its name picks, so it rarely changes. */
+function lanesOf(store: Tables): Map<string, number> {
+  const [pods, services] = [store.table("pod"), store.table("service")];
+  const cached = cache.get(pods);
+  if (cached?.services === services) return cached.lanes;
+  const apps = new Map<string, PodRow>();
+  for (const pod of Object.values(pods).sort((a, b) => a.created - b.created)) {
+    if (!pod.system && !apps.has(`${pod.ns}/${pod.app}`)) apps.set(`${pod.ns}/${pod.app}`, pod);
+  }
+  const taken = new Set(Object.values(services).filter((service) => !service.system).map(({ lane }) => lane % COLORS));
+  const lanes = new Map<string, number>();
+  const owners = new Set([...apps].filter(([key]) => services[key]).map(([key]) => services[key]));
+  for (const [key, pod] of apps) {
+    const service = serviceOf(store, pod);
+    let lane = services[key]?.lane ?? (service && !owners.has(service) ? service.lane : undefined);
+    if (lane === undefined) {
+      lane = laneOfName(pod.app);
+      for (let tries = 0; tries < COLORS && taken.has(lane); tries++) lane = (lane + 1) % COLORS;
+      taken.add(lane);
+    } else if (service) owners.add(service);
+    lanes.set(key, lane);
+  }
+  cache.set(pods, { services, lanes });
+  return lanes;
+}
+
+/** Return the CSS color of an app, or of one of its pods. */
+export function appColor(store: Tables, app: App & { system?: boolean }): string {
+  if (app.system) return SYSTEM_COLOR;
+  return serviceColor({ lane: lanesOf(store).get(`${app.ns}/${app.app}`) ?? serviceOf(store, app)?.lane ?? laneOfName(app.app) });
 }

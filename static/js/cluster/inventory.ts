@@ -1,7 +1,7 @@
 // Lists what a cluster has, in the order that pictures show it.
 
 import { serviceOf } from "./color.ts";
-import type { PodRow, ServiceRow, Tables, WorkloadRow } from "./rows.ts";
+import type { PodRow, ServiceRow, Tables, WorkloadRow } from "../core/rows.ts";
 
 /** The name of the place that's kept free for a machine that's about to be added. */
 export const SPARE = "+";

@@ -4,7 +4,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { t } from "../words.js";
 import { Box, type BoxProps, classes } from "./box.tsx";
 import styles from "./node-card.module.css";
-import type { MachineRow } from "./rows.ts";
+import type { MachineRow } from "../core/rows.ts";
 import type { Badge, NodeStatus } from "./status.ts";
 
 interface Props extends BoxProps, Partial<NodeStatus> {

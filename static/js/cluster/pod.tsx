@@ -4,7 +4,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { Box, type BoxProps, classes } from "./box.tsx";
 import { appColor } from "./color.ts";
 import styles from "./pod.module.css";
-import type { PodRow, Tables } from "./rows.ts";
+import type { PodRow, Tables } from "../core/rows.ts";
 import { describePod, nameSuffix, podStatus, type PodStatus } from "./status.ts";
 
 const CIRCLE = "M0-4.8a4.8 4.8 0 1 0 0 9.6a4.8 4.8 0 1 0 0-9.6";
@@ -18,7 +18,7 @@ const ICONS: Record<PodStatus, [string, string]> = {
   pend: [CIRCLE, "M0-2.2v2.4l1.7 1"],
   bad: ["M0-5.2l5.2 5.2-5.2 5.2-5.2-5.2z", "M0-2.4v2.4M0 2.4v.1"],
   gone: [CIRCLE, "M-2 0h4"],
-  ghost: [CIRCLE, "M-1.5-1.2a1.5 1.4 0 1 1 1.5 1.4M0 2.4v.1"],
+  ghost: ["M-3.4-3.4l6.8 6.8", "M-3.4 3.4l6.8-6.8"],
   orphan: [CIRCLE, "M-2.4-2.4l4.8 4.8"],
   done: [CIRCLE, CHECK],
 };
@@ -39,19 +39,19 @@ export interface PodProps extends BoxProps {
   /** The line below the name. */
   detail?: ComponentChildren;
   color?: string;
-  /** A tile is square, compact is one line, a dot is only the icon, and a card grows to fit its children. */
-  size?: "tile" | "compact" | "dot" | "card";
+  /** A tile is square, compact is one line, a dot is only the icon, a card grows to fit its children, and a block has the size that it's given. */
+  size?: "tile" | "compact" | "dot" | "card" | "block";
+  /** Its version, beside the name. */
+  badge?: string;
   /** CPU used, as a fraction of CPU requested. */
   load?: number;
   "data-key"?: string;
 }
 
-const OVERLOADED = 1.25;
-
-export function Pod({ status, name, detail, color, size = "tile", load = 0, children, ...rest }: PodProps): VNode {
+export function Pod({ status, name, badge, detail, color, size = "tile", load = 0, children, ...rest }: PodProps): VNode {
   // "web" above "x7k2p" would suggest that the pod's name is web-x7k2p.
   const key = rest["data-key"] ?? "";
-  const isShortened = typeof detail === "string" && key.endsWith(`-${detail}`) && !key.endsWith(`/${name}-${detail}`);
+  const isShortened = size !== "block" && typeof detail === "string" && key.endsWith(`-${detail}`) && !key.endsWith(`/${name}-${detail}`);
   return (
     <Box
       aria-label={size === "dot" || !rest.onSelect ? rest.label : undefined}
@@ -61,9 +61,10 @@ export function Pod({ status, name, detail, color, size = "tile", load = 0, chil
       data-phase={status}
     >
       <StatusIcon status={status} />
-      {size !== "dot" && <b class={styles.name}>{name}</b>}
+      {size !== "dot" && name && <b class={styles.name}>{name}</b>}
+      {badge && <small class={styles.badge}>{badge}</small>}
       {size !== "dot" && size !== "compact" && detail && <small class={classes(styles.detail, isShortened && styles.shortened)}>{detail}</small>}
-      {size === "tile" && load > 0 && <i class={classes(styles.load, load > OVERLOADED && styles.overloaded)} style={{ "--load": Math.min(1, load).toFixed(2) }} />}
+      {load > 0 && <i class={styles.load} style={{ "--load": Math.min(1, load).toFixed(2) }} />}
       {children && <div class={styles.content}>{children}</div>}
     </Box>
   );

@@ -2,7 +2,7 @@
 
 import { quorumOf } from "../state/quorum.js";
 import { t } from "../words.js";
-import type { PodRow, Tables } from "./rows.ts";
+import type { PodRow, Tables } from "../core/rows.ts";
 
 export type PodStatus = "ok" | "start" | "unready" | "pend" | "bad" | "gone" | "ghost" | "orphan" | "done";
 

@@ -3,7 +3,7 @@
 import { EVERYTHING } from "../state/links.js";
 import { quorumOf } from "../state/quorum.js";
 import { between, span, t } from "../words.js";
-import type { LinkRow, MachineRow, NodeRow, Tables } from "./rows.ts";
+import type { LinkRow, MachineRow, NodeRow, Tables } from "../core/rows.ts";
 
 export function roleWord(role: string): string {
   return {

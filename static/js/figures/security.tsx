@@ -1,7 +1,7 @@
 // The `security` figure: the ways out of a container, and the admission check that its pod had to pass.
 
 import type { VNode } from "preact";
-import type { SecurityRow } from "../cluster/rows.ts";
+import type { SecurityRow } from "../core/rows.ts";
 import { Wire } from "../cluster/wire.tsx";
 import { podTile } from "../views/figures/objects.tsx";
 import { type FigureView, icon, named, podsOf, state, thing, wire } from "../views/figures/parts.tsx";

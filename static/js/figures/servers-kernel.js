@@ -1,6 +1,7 @@
 // A server whose containers share its kernel, and whose virtual machines each have their own.
 
 import { h } from "preact";
+import { nameColor } from "../cluster/color.ts";
 import { Pod } from "../cluster/pod.tsx";
 import { tenantsOf } from "../state/servers.js";
 import { named, objectProps } from "../views/figures/parts.tsx";
@@ -10,7 +11,7 @@ import { containerBox, containerState, containersOn, serverCard } from "./server
 export function kernelCard(view, server) {
   const machines = tenantsOf(view.store, server).things.filter((each) => each.isVirtual).map(({ key, app, serves }) =>
     h("div", { key, class: "isolated" }, h("small", null, t("VM")),
-      h(Pod, { size: "card", name: app, status: serves ? "ok" : "start", ...objectProps(view, "Machine", key) }, h("small", null, serves ? t("running") : t("starting"))),
+      h(Pod, { size: "card", name: app, color: nameColor(app), status: serves ? "ok" : "start", ...objectProps(view, "Machine", key) }, h("small", null, serves ? t("running") : t("starting"))),
       h("div", { class: "tag neutral base own-kernel" }, t("its own kernel"))));
   const containers = containersOn(view.store, server).map((row) =>
     h("div", { key: row.key, class: "isolated arriving" }, h("small", null, t("container")),

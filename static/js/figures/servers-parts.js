@@ -1,6 +1,7 @@
 // Servers and containers, as both the `servers` and the `layers` figure draw them.
 
 import { h } from "preact";
+import { nameColor } from "../cluster/color.ts";
 import { Pod } from "../cluster/pod.tsx";
 import { nodeStatus } from "../cluster/status.ts";
 import { lookOfContainer, stateWord } from "../state/servers.js";
@@ -17,14 +18,13 @@ export function containersOn(store, server) {
 /** Draw a server's card. `note` follows its name, unless there's a problem to report. */
 export function serverCard(view, name, note, ...content) {
   const { real } = nodeStatus(view.store, name);
-  const kind = view.store.table("server")[name] ? "Machine" : "Node";
-  return nodeCard(view, name, { kind, class: "server", recorded: null, aside: !real && note && h("small", null, note) }, content);
+  return nodeCard(view, name, { kind: "Machine", class: "server", recorded: null, aside: !real && note && h("small", null, note) }, content);
 }
 
 /** Draw a container. It looks like a pod, which later takes its place. */
 export function containerBox(view, row, { names, ...props }, ...content) {
   const title = [row.name, row.image, stateWord(row)].join(", ");
-  return h(Pod, { key: row.key, size: "card", name: row.name, status: lookOfContainer(row), title, ...objectProps(view, "Container", row.key, names), ...props }, ...content);
+  return h(Pod, { key: row.key, size: "card", name: row.name, status: lookOfContainer(row), color: nameColor(row.app), title, ...objectProps(view, "Container", row.key, names), ...props }, ...content);
 }
 
 /** Draw a container's state in Docker's words. */

@@ -1,7 +1,7 @@
 // The `shutdown` figure: the race between stopping a pod and removing its endpoint.
 
 import type { ComponentChildren, VNode } from "preact";
-import type { Rows } from "../cluster/rows.ts";
+import type { Rows } from "../core/rows.ts";
 import { nameSuffix } from "../cluster/status.ts";
 import { podBlock } from "../views/figures/objects.tsx";
 import { type FigureView, link, named, podsOf, state } from "../views/figures/parts.tsx";

@@ -1,7 +1,7 @@
 // The node autoscaler in the inspector: its switch, and its decision about a node.
 
 import type { VNode } from "preact";
-import type { Tables } from "../cluster/rows.ts";
+import type { Tables } from "../core/rows.ts";
 import { act, outcome } from "../panels/act.js";
 import { because, t } from "../words.js";
 

@@ -52,26 +52,25 @@ export class Stage {
     const hasMany = isMany(store);
     if (hasMany) store.opened.follow();
     const light = store.isPast && !run.told.wrong ? [] : run.light;
-    // Figures and the Apps view highlight exactly what a control acts on.
     const controlled = store.isPast ? null : controlledThing(page);
     const lit = controlled ? [controlled] : light;
     const actions = page.free || page.mayInspect || page.controls.all.length ? this.actions : null;
     this.place.dataset.light = lit.join(" ");
     const chosen = this.chosenView === OVERVIEW ? null : this.chosenView;
     views.draw(page.lab, { ...run.step, ...(chosen && { view: chosen, figures: [] }), explains: run.explains, light: lit, actions },
-      { id: "scene", light, spare: spareOf(run), ...(hasMany && { select: this.actions.select }) });
+      { id: "scene", spare: spareOf(run), isQuestionOpen: isQuestionOpen(run), ...(hasMany && { select: this.actions.select }) });
     // The next step's picture should appear together with its text.
     views.figures.load(run.lesson.steps[run.lesson.steps.indexOf(run.step) + 1]?.figures ?? []);
     store.arrivals.length = 0;
     page.apps = viewport.element;
     if (page.hasSwitch) this.drawTabs(chosen);
-    this.scrolling.follow(viewport, this.subjects(store.selection, viewport.shown === "nodes" ? light : lit), page.moment);
+    this.scrolling.follow(viewport, this.subjects(store.selection, lit), page.moment);
     render(control(page), this.control);
   }
 
   /** Draw a recorded run in place of the lab. The test has failed, so the picture may say why. */
   drawReplay(store) {
-    this.views.draw({ store }, { ...this.page.run.step, explains: true, light: [] });
+    this.views.draw({ store }, { ...this.page.run.step, explains: true, light: [] }, { isRunning: this.page.watching.replay.isPlaying });
   }
 
   drawTabs(chosen) {
@@ -105,6 +104,9 @@ export class Stage {
     this.page.lab.store.select(null);
   }
 }
+
+/** A prediction stays open until the step has settled, even where a hint or the author shows the explanations. */
+const isQuestionOpen = ({ told, step, isQuestion }) => isQuestion || (Boolean(step.predict || step.see) && !step.settled.includes(told.phase));
 
 /** Return the kind of machine that the step is about to add, for which the picture keeps a place free. */
 function spareOf({ told, step }) {

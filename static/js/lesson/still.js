@@ -8,7 +8,7 @@ import "../../css/still.css";
 
 const PENDING = 202;
 const RETRY_MS = 2_000;
-/** The Nodes view's height, relative to its width. */
+/** The stage's height, relative to its width. */
 const NODES_RATIO = 0.6;
 
 /** Draws a picture that `describe_still` describes. It's as tall as its content, unless it `fills` its parent. */
@@ -51,9 +51,7 @@ export class Still extends Component {
   draw() {
     const { store, views, props: { picture } } = this;
     if (!store || !this.element?.clientWidth) return;
-    const isBare = store.settings.kind === "servers" && !picture.figures.length;
-    const figures = isBare ? ["servers"] : picture.figures;
-    views.draw({ store }, { ...picture, figures }, { size: this.nodesSize() });
+    views.draw({ store }, picture, { size: this.nodesSize() });
   }
 
   nodesSize() {

@@ -28,6 +28,8 @@ import { entry } from "./entry.js";
 /** Each panel returns a list that starts with its header, or null if the object no longer exists. */
 const PANELS = {
   Cable: cable,
+  // The stage opens the control plane in place.
+  Cluster: () => null,
   CronJob: workload,
   DaemonSet: workload,
   Deployment: workload,

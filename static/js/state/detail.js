@@ -3,7 +3,7 @@
 /** So often at most. */
 export const DETAIL_MS = 2_500;
 /** What is asked about things that are no objects of the API. */
-const WITHOUT_DETAIL = ["Cable", "Container", "Group", "Machine", "Queue", "Users"];
+const WITHOUT_DETAIL = ["Cable", "Cluster", "Container", "Group", "Machine", "Queue", "Users"];
 const QUESTIONS = {
   Entry: (key) => ({ ask: "entry", index: Number(key) }),
   NewApp: () => ({ ask: "new-app" }),

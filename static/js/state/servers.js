@@ -3,8 +3,6 @@
 import { many, t } from "../words.js";
 
 const GIB = 2 ** 30;
-/** The least width of a box, so that even a tiny container is visible. */
-const SMALLEST = 11;
 
 /** Return a container's status, in the same terms as a pod's. */
 export function lookOfContainer({ state, alive, serves, exit_code: code }) {
@@ -39,41 +37,4 @@ export function counted(things) {
     machines && many("{n} virtual machine", "{n} virtual machines", machines),
     containers && many("{n} container", "{n} containers", containers),
   ].filter(Boolean).join(", ");
-}
-
-/** Return a box for each thing, from the bottom up. Its area is its share of `all`, and it's as square as the rows allow. */
-export function packed(box, all, things, smallest = SMALLEST) {
-  const [machines, containers] = [things.filter((each) => each.isVirtual), things.filter((each) => !each.isVirtual)];
-  if (machines.length && containers.length) {
-    // The two kinds number their slots separately, and a container above a virtual machine would seem to run in it.
-    const taken = machines.reduce((sum, each) => sum + each.memory, 0);
-    const w = box.w * taken / all;
-    return { ...packed({ ...box, w }, taken, machines, smallest), ...packed({ ...box, x: box.x + w, w: box.w - w }, all - taken, containers, smallest) };
-  }
-  const scale = (box.w * box.h) / all;
-  const sizes = [...new Set(things.map((each) => each.memory))].sort((a, b) => b - a);
-  const found = {};
-  let filled = 0;
-  for (const size of sizes) {
-    const same = things.filter((each) => each.memory === size);
-    const area = Math.max(smallest * smallest, size * scale);
-    const columns = Math.max(1, Math.round(box.w / Math.sqrt(area)));
-    const [w, h] = [box.w / columns, area / (box.w / columns)];
-    let rows = 0;
-    for (const { key, slot } of same) {
-      // A place that somebody left stays free for the next one.
-      const place = slot - things.filter((each) => each.memory !== size && each.slot < slot).length;
-      const [column, row] = [place % columns, Math.floor(place / columns)];
-      found[key] = { x: box.x + column * w, y: filled + (row + 1) * h, w, h };
-      rows = Math.max(rows, row + 1);
-    }
-    filled += rows * h;
-  }
-  // Half-filled rows of several sizes may need a little more than there is.
-  const squeeze = Math.min(1, box.h / filled);
-  for (const each of Object.values(found)) {
-    each.y = box.y + box.h - each.y * squeeze;
-    each.h *= squeeze;
-  }
-  return found;
 }

@@ -1,7 +1,7 @@
 // Whether a lab has too many workers to draw one by one. Every page needs this, but few need the rest of the tiles.
 
-/** The diagram has room for eight workers whose pods can still be told apart. */
-const DRAWN_WORKERS_MAX = 8;
+/** The lab sends a row for every pod up to this many workers. */
+const DRAWN_WORKERS_MAX = 12;
 
 const byNumber = new Intl.Collator("en", { numeric: true }).compare;
 

@@ -1,13 +1,13 @@
-// The picture of a live lab. It fills its parent, and shows the Nodes view or the Apps view.
+// The picture of a live lab. It fills its parent, and shows the stage or the Apps view.
 
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { appsView } from "../apps/view.js";
-import type { Lab } from "../core/lab.ts";
+import { isRunning, type Lab } from "../core/lab.ts";
 import { chooseView } from "./choose-view.ts";
 import styles from "./cluster-picture.module.css";
-import { MachinesView } from "./nodes/machines-view.tsx";
-import { LAB_PARTS, type PictureActions, type Target } from "./nodes/scene.ts";
+import { MachinesView } from "./machines-view.tsx";
+import { type PictureActions, type Target, WHOLE_LAB } from "./stage/view.ts";
 import { Viewport } from "./viewport.ts";
 
 /** A projector's larger text needs this much room. In a smaller window, it would push the workers out of sight. */
@@ -60,7 +60,7 @@ export function ClusterPicture(props: Props): VNode {
 
 function draw(viewport: Viewport, { lab, now, actions, view, explains = true }: Props, select: PictureActions["select"]): void {
   const { store } = lab;
-  const chosen = chooseView(lab, view, Boolean(actions));
+  const chosen = chooseView(lab, view, Boolean(actions) || explains);
   store.opened.follow();
   if (chosen === "apps") {
     viewport.show("apps", appsView(store, now, { actions, search: store.search, explains } as Parameters<typeof appsView>[2]));
@@ -68,7 +68,7 @@ function draw(viewport: Viewport, { lab, now, actions, view, explains = true }: 
     const { size } = viewport;
     viewport.show("nodes", (
       <MachinesView
-        id="scene" store={store} now={now} size={size} shows={explains ? [...LAB_PARTS, "problems"] : LAB_PARTS} names={["all"]}
+        id="scene" store={store} size={size} setup={WHOLE_LAB} explains={explains} isRunning={isRunning(store)}
         select={select} controls={actions} isProjected={!actions && size.width >= PROJECTOR_MIN_PX}
       />
     ));

@@ -1,4 +1,4 @@
-// Finds layout problems on a lesson's screen: text that's cut off or overlaps, and subjects that are out of view.
+// Finds layout problems on a lesson's screen or the stage: text that's cut off or overlaps, and subjects that are out of view.
 
 const TOLERANCE_PX = 2;
 /** A line's box is taller than its letters, by about this share at each end. */
@@ -23,12 +23,22 @@ export function findLayoutProblems(): string[] {
   ])];
 }
 
+export function findStageProblems(picture: HTMLElement): string[] {
+  const boxes = [...picture.querySelectorAll("[data-card], [data-node]:not([data-card])")];
+  const pods = [...picture.querySelectorAll("[data-phase]")];
+  const collisions = [boxes, pods].flatMap((elements) => {
+    const edges = elements.map((each) => each.getBoundingClientRect());
+    return edges.flatMap((a, i) => edges.flatMap((b, j) => (j > i && overlaps(a, b) ? [`overlap: ${elements[i].textContent} / ${elements[j].textContent}`] : [])));
+  });
+  return [...new Set([...textProblems(picture), ...collisions])];
+}
+
 function textProblems(root: HTMLElement): string[] {
   const lines = linesIn(root);
   const whole = lines.filter((line) => !isCutOff(line, root));
   return [
     ...lines.filter((line) => !whole.includes(line)).map(({ text }) => `cut off: ${text}`),
-    ...whole.flatMap((a, i) => whole.slice(i + 1).filter((b) => overlaps(a, b)).map((b) => `overlap: ${a.text} / ${b.text}`)),
+    ...whole.flatMap((a, i) => whole.slice(i + 1).filter((b) => isCaption(a) === isCaption(b) && overlaps(a, b)).map((b) => `overlap: ${a.text} / ${b.text}`)),
   ];
 }
 
@@ -48,6 +58,9 @@ function linesIn(root: HTMLElement): Line[] {
   return lines;
 }
 
+/** The caption stays at the bottom, above a stage that scrolls. */
+const isCaption = ({ element }: Line): boolean => Boolean(element.closest("[data-caption]"));
+
 const overlaps = (a: Edges, b: Edges) =>
   Math.min(a.right, b.right) - Math.max(a.left, b.left) > TOLERANCE_PX && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > TOLERANCE_PX;
 
@@ -55,12 +68,13 @@ const overlaps = (a: Edges, b: Edges) =>
 function isCutOff(line: Line, root: HTMLElement): boolean {
   for (let element = line.element; root.contains(element); element = element.parentElement!) {
     const { overflowX, overflowY, textOverflow } = getComputedStyle(element);
-    if (overflowX === "visible" && !element.matches(".card, [data-phase]")) continue;
+    const isFixed = element.matches("[data-card], [data-caption], [data-tally], [data-stage] :is([data-phase], [data-node], [data-tag])");
+    if (overflowX === "visible" && !isFixed && !element.matches(".card, [data-phase]")) continue;
     const box = element.getBoundingClientRect();
     // The smallest excess is enough for an ellipsis.
     if (Math.max(box.left - line.left, line.right - box.right) > (textOverflow === "ellipsis" ? 0.1 : TOLERANCE_PX)) return true;
     if (overflowY === "auto") return false;
-    if (overflowY !== "visible" && Math.max(box.top - line.top, line.bottom - box.bottom) > TOLERANCE_PX) return true;
+    if ((overflowY !== "visible" || isFixed) && Math.max(box.top - line.top, line.bottom - box.bottom) > TOLERANCE_PX) return true;
   }
   return false;
 }

@@ -1,10 +1,12 @@
-// The development gallery, which `python -m tools.gallery` serves. `?LESSON#STEP/PHASE` shows a screen of a lesson.
+// The development gallery, which `python -m tools.gallery` serves. `?LESSON#STEP/PHASE` shows a screen of a lesson, and
+// `?stage#CASE` or `?projector#CASE` a lab that's hard to draw.
 
 import "../lesson/styles.ts";
 import { render } from "preact";
 import { pageData } from "../../core/lab.ts";
 import { freeze, loadLesson, showScreen } from "./screens.tsx";
-import { findLayoutProblems } from "./layout-check.ts";
+import { type Screen, showCase } from "./hard-cases.tsx";
+import { findLayoutProblems, findStageProblems } from "./layout-check.ts";
 import { Overview } from "./overview.tsx";
 
 /** Show each screen of a lesson, and return the layout problems by position. */
@@ -18,6 +20,8 @@ async function checkLesson(name: string): Promise<Record<string, string[]>> {
   return problems;
 }
 
+const checkCase = async (name: string, screen: Screen): Promise<string[]> => findStageProblems(await showCase(name, screen));
+
 const lessons = pageData<Record<string, string[]>>("lessons");
 const chosen = location.search.slice(1);
 
@@ -29,9 +33,13 @@ if (chosen in lessons) {
     if (direction) location.hash = lessons[chosen][lessons[chosen].indexOf(currentPosition()) + direction] ?? currentPosition();
   });
   showScreen(chosen, currentPosition());
+} else if (chosen === "stage" || chosen === "projector") {
+  const show = () => showCase(location.hash.slice(1), { width: innerWidth, height: innerHeight - document.getElementById("main")!.offsetTop, isProjected: chosen === "projector", isRunning: true });
+  for (const type of ["hashchange", "resize"]) addEventListener(type, show);
+  show();
 } else {
-  render(<Overview lessons={lessons} />, document.getElementById("main")!);
+  render(<Overview lessons={lessons} cases={pageData<string[]>("cases")} />, document.getElementById("main")!);
 }
 
 // For tests and the browser's console.
-Object.assign(globalThis, { gallery: { showScreen, findLayoutProblems, checkLesson } });
+Object.assign(globalThis, { gallery: { showScreen, findLayoutProblems, checkLesson, showCase, checkCase } });

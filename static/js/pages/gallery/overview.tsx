@@ -25,7 +25,7 @@ const WEB = { name: "web", color: serviceColor({ lane: 0 }) };
 
 const Section = ({ title, children }: { title: string; children: ComponentChildren }) => <section><h2>{title}</h2>{children}</section>;
 
-export function Overview({ lessons }: { lessons: Record<string, string[]> }): VNode {
+export function Overview({ lessons, cases }: { lessons: Record<string, string[]>; cases: string[] }): VNode {
   const [tab, setTab] = useState("Nodes");
   const [split, setSplit] = useState<number | null>(null);
   return (
@@ -50,6 +50,9 @@ export function Overview({ lessons }: { lessons: Record<string, string[]> }): VN
       <Section title="Divider">
         <div class={styles.panes}><div style={{ width: `${split ?? 50}%` }} /><Divider label="Resize" orientation="vertical" onMove={setSplit} /></div>
       </Section>
+      {["stage", "projector"].map((screen) => (
+        <Section key={screen} title={`Hard cases: ${screen}`}>{cases.map((name) => <a key={name} href={`?${screen}#${name}`}>{name}</a>)}</Section>
+      ))}
       <p>In a lesson, Page Up and Page Down move between screens.</p>
       {Object.entries(lessons).map(([name, positions]) => (
         <Section key={name} title={name}>{positions.map((position) => <a key={position} href={`?${name}#${position}`}>{position}</a>)}</Section>

@@ -6,10 +6,14 @@ import { csrfToken } from "../../core/lab.ts";
 import { createRedraw } from "../../core/redraw.ts";
 import { Lab } from "../../net/lab.js";
 import { Store } from "../../state/store.js";
-import { NodesView } from "../../views/nodes/nodes-view.tsx";
+import { Stage } from "../../views/stage/stage.tsx";
+import type { Setup } from "../../views/stage/view.ts";
 import { Viewport } from "../../views/viewport.ts";
 import { clock, t } from "../../words.js";
 import { stageOf } from "./outage.ts";
+
+/** A visitor knows no Kubernetes terms yet, and the page has a caption of its own. */
+const SETUP: Setup = { layers: ["workers", "customers", "services", "plain", "control-plane", "deployments", "heartbeats", "recovery"] };
 
 const place = document.getElementById("home-cluster")!;
 const caption = document.getElementById("home-caption")!;
@@ -67,7 +71,7 @@ function draw(): void {
   if (!preview.loaded) return;
   const store = lab?.store.loaded ? lab.store : preview;
   const stage = currentStage();
-  viewport.show("nodes", <NodesView store={store} now={store.now()} size={viewport.size} shows={["services"]} powerButton={powerButton} />);
+  viewport.show("nodes", <Stage store={store} size={viewport.size} setup={SETUP} explains isRunning powerButton={powerButton} />);
   store.arrivals.length = 0;
   render((
     <>

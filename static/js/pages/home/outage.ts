@@ -1,8 +1,7 @@
 // Follows a node failure through a lab's tables, for the home page's picture.
 
-import type { PodRow, Tables } from "../../cluster/rows.ts";
-import { demandOf } from "../../state/demand.js";
-import type { Rates } from "../../views/nodes/scene.ts";
+import type { PodRow, Tables } from "../../core/rows.ts";
+import { ratesByService } from "../../views/stage/model/traffic.ts";
 import { t } from "../../words.js";
 
 export interface Stage {
@@ -19,7 +18,7 @@ export function stageOf(node: string, before: Tables, now: Tables): Stage {
   const elsewhere = appPods(now).filter((pod) => pod.workload && pod.node !== node);
   if (now.table("node")[node].ready === "True") return { speed: 12, sentence: t("{node} is off, but the cluster doesn’t know yet. It’s waiting for a heartbeat.", { node }) };
   if (elsewhere.length < wanted) return { speed: 60, sentence: t("The cluster has noticed. It waits five minutes, in case the machine is only rebooting.") };
-  const isFailing = Object.values(demandOf(now) as Record<string, Rates>).some(({ errors }) => errors > 0);
+  const isFailing = Object.values(ratesByService(now)).some(({ errors }) => errors > 0);
   if (isFailing || !elsewhere.every((pod) => pod.ready)) return { speed: 8, sentence: t("The wait is over. New pods are starting on the other machines.") };
   const lost = appPods(before).find((pod) => pod.node === node && !pod.workload);
   const why = t("The pods are back, because each app says how many it needs, and Kubernetes replaces any that are missing.");

@@ -1,4 +1,4 @@
-// Every figure, by the name that lessons use. clusterlab/content/figures/ declares their arguments.
+// Every figure that isn't part of the stage, by the name that lessons use. clusterlab/content/figures/ declares their arguments.
 
 import type { ComponentChildren } from "preact";
 import "../../../css/figures/base.css";
@@ -12,21 +12,14 @@ export interface Figure {
 
 export const CATALOG: Record<string, () => Promise<Figure>> = {
   browser: () => import("../../figures/browser.js"),
-  capacity: () => import("../../figures/capacity.js"),
   config: () => import("../../figures/config.js"),
   "control-loop": () => import("../../figures/control-loop.tsx"),
-  "control-plane": () => import("../../figures/control-plane.js"),
-  deployment: () => import("../../figures/deployment.js"),
-  drain: () => import("../../figures/drain.js"),
   gateway: () => import("../../figures/gateway.js"),
-  heartbeats: () => import("../../figures/heartbeats.js"),
   ingress: () => import("../../figures/ingress.js"),
   job: () => import("../../figures/job.js"),
   layers: () => import("../../figures/layers.js"),
   manifest: () => import("../../figures/manifest.js"),
-  "node-pool": () => import("../../figures/node-pool.tsx"),
   permissions: () => import("../../figures/permissions.js"),
-  placement: () => import("../../figures/placement.js"),
   pod: () => import("../../figures/pod.js"),
   policies: () => import("../../figures/policies.js"),
   probes: () => import("../../figures/probes.js"),
@@ -39,9 +32,6 @@ export const CATALOG: Record<string, () => Promise<Figure>> = {
   shutdown: () => import("../../figures/shutdown.tsx"),
   startup: () => import("../../figures/startup.js"),
   statefulset: () => import("../../figures/statefulset.js"),
-  traffic: () => import("../../figures/traffic.js"),
   usage: () => import("../../figures/usage.js"),
   volumes: () => import("../../figures/volumes.js"),
-  workers: () => import("../../figures/workers.js"),
-  zones: () => import("../../figures/zones.tsx"),
 };

@@ -2,12 +2,22 @@
 
 import type { VNode } from "preact";
 import { loadChunk } from "../../core/chunks.ts";
+import { isOnStage } from "../stage/presets.ts";
 import { CATALOG, type Figure } from "./catalog.ts";
 import type { FigureView } from "./parts.tsx";
 
 const RETRY_MS = 2_000;
 
 const parse = (rows: string[]) => rows.map((row) => row.split("|").map((figure) => figure.trim().split(/\s+/)));
+
+/** Separate the figures that make up the stage from the rows that go above and below it. */
+export function splitFigures(rows: string[]): { above: string[]; stage: string[][]; below: string[] } {
+  const parsed = parse(rows);
+  const first = parsed.findIndex((row) => row.some(isOnStage));
+  const others = parsed.map((row) => row.filter((figure) => !isOnStage(figure)).map((figure) => figure.join(" ")).join(" | "));
+  const end = first < 0 ? rows.length : first + Number(!isOnStage(parsed[first][0]));
+  return { above: others.slice(0, end).filter(Boolean), stage: parsed.flat().filter(isOnStage), below: others.slice(end).filter(Boolean) };
+}
 
 export class Figures {
   readonly #loaded = new Map<string, Figure>();
@@ -17,7 +27,7 @@ export class Figures {
 
   /** Start loading some rows of figures, and return whether they have arrived. */
   load(rows: string[]): boolean {
-    const names = parse(rows).flat().map(([name]) => name);
+    const names = parse(rows).flat().filter((figure) => !isOnStage(figure)).map(([name]) => name);
     for (const name of names) {
       if (this.#requested.has(name)) continue;
       this.#requested.add(name);
@@ -33,11 +43,9 @@ export class Figures {
   }
 
   draw(view: FigureView, rows: string[]): VNode {
-    // This figure includes the workers, which older lessons list as a row below it.
-    const hasWorkers = rows.some((row) => /control-plane[^|]* paths/.test(row));
     return (
       <div class="figures" key="figures">
-        {parse(rows).filter((row) => !(hasWorkers && row.every(([name]) => name === "workers"))).map((row) => (
+        {parse(rows).map((row) => (
           <div class="figure-row" key={row.map(([name]) => name).join(" ")}>
             {row.map(([name, ...words], i) => <div key={i} class={`figure figure-${name}`}>{this.#loaded.get(name)?.draw(view, ...words)}</div>)}
           </div>

@@ -2,12 +2,10 @@
 
 import type { ComponentChildren, ComponentProps, VNode } from "preact";
 import { serviceColor } from "../../cluster/color.ts";
-import { SPARE } from "../../cluster/inventory.ts";
 import { NodeCard } from "../../cluster/node-card.tsx";
 import { Pod, type PodProps, podProps } from "../../cluster/pod.tsx";
 import { ServiceCard } from "../../cluster/service-card.tsx";
 import { nodeStatus } from "../../cluster/status.ts";
-import { t } from "../../words.js";
 import { type FigureView, type Named, highlightProps, objectProps } from "./parts.tsx";
 
 export function podBlock(view: FigureView, key: string, { names, ...props }: Named<PodProps> = {}): VNode {
@@ -34,14 +32,6 @@ export function nodeCard(view: FigureView, name: string, { kind = "Node", ...pro
     </NodeCard>
   );
 }
-
-/** Draw the place of a node that is about to be added. The button that adds it appears at the title. */
-export const sparePlace = (view: FigureView, name: string): VNode => (
-  <NodeCard
-    key={name} name={name} class="spare" look="spare" real={{ level: "", text: t("not added yet") }}
-    titleProps={{ "data-key": SPARE }} {...highlightProps(view, [name, SPARE])}
-  />
-);
 
 export function serviceCard(view: FigureView, key: string, { names, ...props }: Named<ComponentProps<typeof ServiceCard>>, ...content: ComponentChildren[]): VNode {
   const service = view.store.table("service")[key];

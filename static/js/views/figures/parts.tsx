@@ -3,7 +3,7 @@
 import { type ComponentChildren, type VNode, h } from "preact";
 import { Box, type BoxProps, classes } from "../../cluster/box.tsx";
 import { serviceColor } from "../../cluster/color.ts";
-import type { ServiceRow, Tables } from "../../cluster/rows.ts";
+import type { ServiceRow, Tables } from "../../core/rows.ts";
 import { Wire } from "../../cluster/wire.tsx";
 import type { Lab, Selection } from "../../core/lab.ts";
 import { namesOf } from "../../state/names.js";

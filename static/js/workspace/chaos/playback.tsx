@@ -5,8 +5,8 @@ import { useEffect, useLayoutEffect, useReducer, useRef, useState } from "preact
 import type { Store } from "../../core/lab.ts";
 import { phone } from "../../core/screen.ts";
 import { Button } from "../../ui/button.tsx";
-import { MachinesView } from "../../views/nodes/machines-view.tsx";
-import { LAB_PARTS } from "../../views/nodes/scene.ts";
+import { MachinesView } from "../../views/machines-view.tsx";
+import { type Setup, WHOLE_LAB } from "../../views/stage/view.ts";
 import { Viewport } from "../../views/viewport.ts";
 import { span, t } from "../../words.js";
 import { ReplayBar } from "../replay/replay-bar.tsx";
@@ -16,7 +16,7 @@ import styles from "./playback.module.css";
 import { type Audience, type Cell, type Place, type Report, type Watched, byline, cellAt, compare, wasPlayed } from "./report.ts";
 import { Cause, Outcome } from "./results-table.tsx";
 
-const PARTS = LAB_PARTS.filter((part) => part !== "legend");
+const SETUP: Setup = { layers: WHOLE_LAB.layers.filter((layer) => layer !== "usage") };
 
 interface Props {
   url: string;
@@ -98,7 +98,7 @@ function Run({ label, cell, replay, store, isProjected }: { label: string; cell:
     viewport.current = new Viewport(place.current!, () => store.changed());
     return () => viewport.current!.close();
   }, []);
-  useLayoutEffect(() => viewport.current!.show("nodes", <MachinesView store={store} now={store.now()} size={viewport.current!.size} shows={PARTS} isProjected={isProjected} />));
+  useLayoutEffect(() => viewport.current!.show("nodes", <MachinesView store={store} size={viewport.current!.size} setup={SETUP} explains isRunning={replay.isPlaying} isProjected={isProjected} />));
   const percent = (frames: number) => `${(100 * frames) / replay.lastIndex}%`;
   return (
     <figure class={styles.run} data-status={cell.status}>

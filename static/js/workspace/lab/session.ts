@@ -144,7 +144,8 @@ export class LabSession {
     const { store } = this.lab;
     // In a large cluster, closing a pod leads back to its worker.
     if (!kind && store.selection?.kind === "Pod" && isMany(store) && this.view === "nodes" && store.opened.name) [kind, key] = ["Node", store.opened.name];
-    this.isInspecting = Boolean(kind);
+    // The control plane opens in place, so the picture keeps its room.
+    this.isInspecting = Boolean(kind) && kind !== "Cluster";
     this.#focus.around(this.isInspecting, byKey, () => {
       store.select(kind, key);
       if (kind) this.tools.isExpanded = false;

@@ -1,0 +1,254 @@
+// The rows of a lab's tables that pictures read. simulation/projection/rows.py builds them.
+
+export interface PodRow {
+  name: string;
+  ns: string;
+  app: string;
+  /** "namespace/Kind/name", or empty for a bare pod. */
+  workload: string;
+  /** "Kind/name" of its controller. */
+  owner: string;
+  node: string;
+  slot: number;
+  services: string[];
+  phase: string;
+  /** The STATUS column of `kubectl get pods`. */
+  status: string;
+  ready: boolean;
+  created: number;
+  deleting: number | null;
+  unfit: boolean;
+  scheduler?: string;
+  system: boolean;
+  cpu: number;
+  memory: number;
+  used_cpu: number;
+  ip: string;
+  image: string;
+  labels: Record<string, string>;
+  containers: { name: string; ready: boolean }[];
+  /** What the containers are really doing, whatever the API reports. */
+  reality: string;
+  /** Listed as running, on a machine that's off. */
+  ghost: boolean;
+  /** Running, on a machine that can't reach the control plane. */
+  orphan: boolean;
+}
+
+export interface MachineRow {
+  role: string;
+  zone: string;
+  address: string;
+  power: "on" | "off" | "booting";
+  since: number;
+  /** When it will have booted, or null if it isn't booting. */
+  ready_at?: number | null;
+  cut: boolean;
+  stopped: string[];
+  cpu: number;
+  memory: number;
+  used_cpu?: number;
+  used_memory?: number;
+}
+
+export interface NodeRow {
+  ready: "True" | "False" | "Unknown";
+  /** When the last heartbeat arrived, or null while they keep arriving. */
+  heartbeat: number | null;
+  beats_from: number | null;
+  noticed: number | null;
+  /** When it will be marked NotReady, or null if no controller is counting. */
+  judged_at: number | null;
+  evicts_at: number | null;
+  pool?: string;
+  unschedulable: boolean;
+  taints: string[];
+  requested_cpu: number;
+  requested_memory: number;
+  allocatable_cpu: number;
+  allocatable_memory: number;
+}
+
+export interface ServiceRow {
+  name: string;
+  ns: string;
+  type: string;
+  cluster_ip: string;
+  selector: Record<string, string>;
+  endpoints?: string[];
+  lane: number;
+  system: boolean;
+}
+
+export interface WorkloadRow {
+  kind: string;
+  ns: string;
+  name: string;
+  wanted: number;
+  replicas: number;
+  updated: number;
+  ready: number;
+  stuck?: boolean;
+  images: string[];
+  system: boolean;
+}
+
+export interface LinkRow {
+  cut: boolean;
+  one_way: string;
+  delay_ms: number;
+  loss: number;
+  held: boolean;
+}
+
+/** A Deployment's row has the first two fields, and a pod's row has the others. */
+export interface SecurityRow {
+  level?: string;
+  violations?: string[];
+  user?: number;
+  privileged?: boolean;
+  host_path?: boolean;
+  escalates?: boolean;
+  net_raw?: boolean;
+  read_only?: boolean;
+  writable?: string[];
+}
+
+export interface MemberRow {
+  role: string;
+  term: number;
+  votes: boolean;
+  /** Whom it voted for in this term. */
+  vote: string;
+  leader: string;
+  timer: { from: number; timeout: number } | null;
+  log: [index: number, term: number, isCommitted: boolean][];
+}
+
+export interface Reason {
+  key: string;
+  params: Record<string, string>;
+}
+
+export interface StoryRow {
+  at: number;
+  subject: string;
+  reason: Reason;
+}
+
+/** The latest fault that silenced a node. */
+export interface FaultRow {
+  machine: string;
+  fault_at: number;
+  not_ready_at: number | null;
+  evicted_at: number | null;
+  over_at: number | null;
+  users: { failed: number };
+}
+
+export interface SettingsRow {
+  opened: number;
+  heartbeat_s: number;
+  toleration_s: number;
+  kind?: "servers";
+}
+
+export interface AutoscalerRow {
+  name: string;
+  ns: string;
+  workload: string;
+  min: number;
+  max: number;
+  sums: { metric: string; percent: boolean; used: number; target: number; trouble: string }[];
+}
+
+/** A workload in the Apps view. Its groups are its ReplicaSets, newest first. */
+export interface AppRow {
+  ns: string;
+  name: string;
+  wanted: number;
+  status: string;
+  groups: { name: string; image: string; wanted: number; revision: number }[];
+}
+
+/** A node's row has the first two fields, and a workload's row has the others. */
+export interface PlacementRow {
+  taints: string[];
+  labels: string[];
+  tolerations: string[];
+  selector: string[];
+  required: string[];
+  preferred: string[];
+  verdicts: Record<string, "allowed" | "preferred" | "taint" | "label" | "unavailable">;
+  tolerated: Record<string, boolean[]>;
+}
+
+/** The row `command` has the first four fields, and a budget's row has the others. */
+export interface DrainRow {
+  nodes: string[];
+  state: "running" | "drained" | "interrupted" | "failed";
+  pods_left: number;
+  refusals: number;
+  name: string;
+  limit: string;
+  healthy: number;
+  required: number;
+  allowed: number;
+  pods: string[];
+}
+
+export interface ContainerRow {
+  server: string;
+  name: string;
+  app: string;
+  image: string;
+  state: string;
+  alive: boolean;
+  serves: boolean;
+  exit_code: number;
+  oom: boolean;
+  restarts: number;
+  created: number;
+  ports: number[][];
+  /** The memory that it uses, or used before its server lost power. */
+  takes: number;
+}
+
+export interface Rows {
+  pod: PodRow;
+  machine: MachineRow;
+  node: NodeRow;
+  service: ServiceRow;
+  workload: WorkloadRow;
+  desired: { kind: string; name: string; wanted: number | null; labels: string[] };
+  security: SecurityRow;
+  link: LinkRow;
+  member: MemberRow;
+  disk: { node: string; claim: string; attached: boolean; detaches_at: number | null };
+  scaling: { stage: "on" | "kept" | "upcoming" | "unneeded" | "draining"; reason: { key: string; params: object } | null; removes_at?: number | null };
+  shutdown: { pod: string; app: string; exit_code: number } & Record<`${"began" | "term" | "closes" | "exits" | "kill" | "removed"}_at`, number>;
+  office: { holder: string; lost: boolean; change?: { voters: string[]; committed: boolean } | null };
+  ingress: { rules: { host: string }[] };
+  route: { host: string; service: string };
+  problem: { level: string; app: string; service: string; symptom: Reason; reason: Reason; object: { kind: string; key: string } };
+  server: { memory: number; system: number; free: number; disk: number };
+  image: { server: string };
+  container: ContainerRow;
+  vm: { host: string; app: string; memory: number; program: number; slot: number; state: string; serves: boolean };
+  story: StoryRow;
+  clocks: FaultRow;
+  settings: SettingsRow;
+  autoscaler: AutoscalerRow;
+  app: AppRow;
+  placement: PlacementRow;
+  drain: DrainRow;
+  heartbeats: { toleration_s: number; evicts_at: number | null };
+  volumes: { claims?: string[]; volume?: string; zone?: string; is_database?: boolean; order_count?: number };
+  /** A large lab has one letter for each of a worker's pods. */
+  tile: { pods: string };
+}
+
+/** A live store or a recorded frame. */
+export interface Tables {
+  table<Name extends keyof Rows>(name: Name): Record<string, Rows[Name]>;
+}

@@ -1,0 +1,46 @@
+// Chooses how to draw a lab's machines: on the stage, or as a large cluster's tiles.
+
+import type { VNode } from "preact";
+import { useLayoutEffect, useMemo } from "preact/hooks";
+import { isMany } from "../tiles/size.js";
+import { Tiles } from "../tiles/tiles.js";
+import { Stage, type StageProps } from "./stage/stage.tsx";
+import { has } from "./stage/view.ts";
+
+/** The room for the button that leads from an opened worker back to the tiles. */
+const BACK_ROW_PX = 72;
+
+export interface MachinesProps extends StageProps {
+  /** The worker that an instructor is pointing at. */
+  pointedAt?: string;
+}
+
+export function MachinesView(view: MachinesProps): VNode {
+  const hasTiles = isMany(view.store) && has(view, "workers") && !view.setup.cards;
+  return hasTiles ? <LargeCluster {...view} /> : <Stage {...view} />;
+}
+
+function LargeCluster(view: MachinesProps): VNode {
+  const { store, size, select, controls, pointedAt } = view;
+  const tiles = useMemo(() => new Tiles(store, Boolean(controls)), [store]);
+  tiles.actions = { select };
+  if (pointedAt !== undefined) tiles.pointAt(pointedAt);
+  const opened = tiles.openedWorker();
+  useLayoutEffect(() => {
+    if (!opened) tiles.paint();
+  });
+  if (opened) {
+    return (
+      <>
+        {tiles.back(opened)}
+        <Stage {...view} setup={{ layers: ["workers", "only", "suffixes", "usage", "recovery"], machines: [opened] }} size={{ ...size, height: size.height - BACK_ROW_PX }} />
+      </>
+    );
+  }
+  return (
+    <div class="tiles-picture" inert={!select} onClick={(event) => event.stopPropagation()}>
+      {controls && <Stage {...view} id={undefined} setup={{ layers: ["deployments"] }} size={{ ...size, height: 0 }} isRunning={false} />}
+      {tiles.field()}
+    </div>
+  );
+}

@@ -1,0 +1,54 @@
+// What the controllers did to a Deployment's pods, read from the lab's recorded events.
+
+import type { AppRow, StoryRow, Tables } from "../../../core/rows.ts";
+
+/** The pods of one decision are created or deleted within this time. */
+const DECISION_MS = 1_000;
+/** After this long, the controller goes back to showing that there's nothing to do. */
+const RECENT_MS = 300_000;
+const VERBS: Record<string, Action["verb"] | undefined> = { "replicaset-creates": "created", "replicaset-deletes": "deleted" };
+
+interface Action {
+  at: number;
+  verb: "created" | "deleted";
+  pod: string;
+  replicaset: string;
+  wanted: string;
+  counted: string;
+}
+
+export type Decision = Action & { pods: string[] };
+
+const eventsOf = (store: Tables): StoryRow[] => Object.values(store.table("story"));
+
+/** Return each pod that a Deployment's ReplicaSets created or deleted, oldest first. */
+function actionsOf(store: Tables, name: string): Action[] {
+  return eventsOf(store)
+    .filter(({ reason, subject }) => VERBS[reason.key] && subject.startsWith("Pod/default/") && reason.params.replicaset.replace(/-[^-]*$/, "") === name)
+    .map(({ at, subject, reason: { key, params: { replicaset, wanted, have } } }) =>
+      ({ at, verb: VERBS[key]!, pod: subject.split("/").at(-1)!, replicaset, wanted, counted: have }));
+}
+
+/** Return the controller's latest decision about one of a row's ReplicaSets, or null if it has been idle. */
+export function latestDecision(store: Tables, row: AppRow, now: number): Decision | null {
+  const actions = actionsOf(store, row.name);
+  const last = actions.at(-1);
+  if (!last || last.at < store.table("settings").lab.opened || now - last.at > RECENT_MS) return null;
+  if (!row.groups.some((group) => group.name === last.replicaset)) return null;
+  const isSame = (action: Action) => last.at - action.at < DECISION_MS && (["replicaset", "wanted", "counted"] as const).every((field) => action[field] === last[field]);
+  return { ...last, pods: actions.filter(isSame).map((action) => action.pod) };
+}
+
+/** Return the actions of the latest rollout, or none if the Deployment was never updated. Clearing away an abandoned rollout doesn't count. */
+export function rolloutActions(store: Tables, row: AppRow): (Action & { isNew: boolean })[] {
+  const all = (...keys: string[]) => eventsOf(store).filter(({ reason }) => keys.includes(reason.key) && reason.params.deployment === row.name).map(({ at }) => at);
+  const [starts, ends] = [all("rollout-begins", "rollout-returns"), all("rollout-finished")];
+  const [start, previous] = starts.toReversed();
+  if (start === undefined || row.groups[0]?.revision === 1) return [];
+  const actions = actionsOf(store, row.name);
+  const isAbandoned = previous > store.table("settings").lab.opened && !ends.some((at) => at > previous && at <= start);
+  const leftovers = actions.filter(({ verb, at }) => isAbandoned && verb === "created" && at >= previous && at < start).map(({ pod }) => pod);
+  const until = ends.find((at) => at > start) ?? Infinity;
+  return actions.filter(({ at, pod }) => at >= start && at <= until && !leftovers.includes(pod))
+    .map((action) => ({ ...action, isNew: action.replicaset === row.groups[0]?.name }));
+}

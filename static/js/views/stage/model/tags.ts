@@ -1,0 +1,172 @@
+// The labels on a worker's row: what Kubernetes believes about it, its heartbeats, and what decides which pods it gets.
+
+import { nodeStatus } from "../../../cluster/status.ts";
+import { linkWords } from "../../../cluster/wording.ts";
+import type { PodRow, Tables } from "../../../core/rows.ts";
+import { shortTaint, wordsFor } from "../../../panels/verdicts.js";
+import { between, many, span, stopwatch, t } from "../../../words.js";
+import { has, type View } from "../view.ts";
+import { podKey } from "./pods.ts";
+import { present, type Stop, type Tag } from "./scene.ts";
+import { beatsOf, progress, type Timer, timersOf, wereReplaced } from "./timers.ts";
+
+/** How much of the past a heartbeat line shows. */
+const PULSE_MS = 70_000;
+/** The row already shows these taints as a cordon, NotReady or the autoscaler's note. */
+const OBVIOUS_TAINT = /^(\w+ClusterAutoscaler|node\.kubernetes\.io\/(unschedulable|unreachable|not-ready)):/;
+const REASONS_MAX = 2;
+const CRASHES = ["container-killed", "container-crashes"];
+
+export const countdown = (due: number, now: number): string => stopwatch(between(now, due));
+
+export function tagsOf(view: View, name: string, pods: PodRow[]): Tag[] {
+  return present<Tag>(
+    ...beliefTags(view, name, pods),
+    has(view, "timers") && pulseTag(view, name),
+    has(view, "kubelets") && view.explains && kubeletTag(view.store, name, pods),
+    ...cableTags(view, (ends) => ends.find((end) => view.store.table("machine")[end]?.role === "worker") === name, name),
+    ...has(view, "placement") ? placementTags(view, name) : has(view, "taints") ? taintTags(view.store, name) : [],
+    ...rejectionTags(view, name),
+    ...has(view, "zones") ? diskTags(view, name, pods) : [],
+    scalingTag(view, name),
+  );
+}
+
+function beliefTags(view: View, name: string, pods: PodRow[]): Tag[] {
+  const { store } = view;
+  const { recorded, real } = nodeStatus(store, name);
+  const node = store.table("node")[name];
+  const isSilent = node && (node.heartbeat !== null || node.ready === "Unknown");
+  if (isSilent && real && view.explains && !view.isQuestionOpen && has(view, "recovery") && recorded) {
+    const lost = pods.filter((pod) => !pod.owner && !pod.system && pod.deleting !== null);
+    return present<Tag>(
+      { key: "track", text: "", track: recoveryTrack(store, name, pods) },
+      lost.length > 0 && { key: "lost", look: "plain", term: "bare-pod", text: lost.length > 1 ? t("{n} pods have no owner, and won’t return", { n: lost.length }) : t("{name} has no owner, and won’t return", { name: lost[0].name }) },
+    );
+  }
+  const isHidden = has(view, "symptoms") && store.table("machine")[name].power === "on" && recorded?.level !== "bad";
+  if (!recorded || isHidden || (recorded.level === "ok" && !has(view, "plain"))) return [];
+  return [{ key: "recorded", ...recorded, look: recorded.level === "ok" ? "plain" : undefined }];
+}
+
+function recoveryTrack(store: Tables, name: string, pods: PodRow[]): Stop[] {
+  const [detection, eviction] = timersOf(store, name);
+  const stop = (timer: Timer, term: string, word: string, soon: (left: string) => string): Stop => ({
+    term,
+    state: timer.stage === "done" ? "done" : timer.stage === "idle" ? "later" : "next",
+    text: timer.stage === "running" ? (now) => soon(countdown(timer.due, now)) : word,
+    share: (now) => progress(timer, now),
+  });
+  const isReplaced = eviction.stage === "done" && wereReplaced(store, name);
+  const stops: Stop[] = [
+    { text: detection.stage === "done" ? t("Silent") : t("Still listed as Ready"), state: "done", term: "silent" },
+    stop(detection, "notready", "NotReady", (left) => t("NotReady in {left}", { left })),
+    stop(eviction, "evicted", t("Evicted"), (left) => t("Pods evicted in {left}", { left })),
+    { text: isReplaced ? `✓ ${t("Replaced")}` : t("Replaced"), state: isReplaced ? "done" : eviction.stage === "done" ? "next" : "later", share: () => Number(isReplaced) },
+  ];
+  return pods.some((pod) => !pod.system) || store.table("tile")[name] ? stops : stops.slice(0, 2);
+}
+
+function pulseTag({ store }: View, name: string): Tag | undefined {
+  const node = store.table("node")[name];
+  if (!node) return undefined;
+  const everyMs = store.table("settings").lab.heartbeat_s * 1000;
+  const share = (at: number, now: number) => Math.max(0, 1 - (now - at) / PULSE_MS);
+  const { heartbeat: last } = node;
+  return {
+    key: "pulse", look: "plain", names: ["heartbeats"], term: last === null ? "heartbeat" : "silent", level: last === null ? "ok" : "bad",
+    text: last === null ? t("heartbeat") : t("no heartbeat"),
+    pulse: (now) => ({ beats: beatsOf(node, everyMs, now, PULSE_MS).map((at) => share(at, now)), end: last === null ? 1 : share(last, now) }),
+  };
+}
+
+/** Restart counts are only reported through the control plane, so this goes by the lab's events. */
+function kubeletTag(store: Tables, name: string, pods: PodRow[]): Tag {
+  const { power, stopped } = store.table("machine")[name];
+  const crashed = Object.values(store.table("story")).filter(({ reason }) => CRASHES.includes(reason.key)).map(({ subject }) => subject);
+  const restarted = pods.find((pod) => pod.reality === "running" && crashed.includes(`Pod/${podKey(pod)}`));
+  if (power !== "on" || stopped.includes("kubelet")) return { key: "kubelet", term: "kubelet", level: "bad", text: t("{process} stopped", { process: "kubelet" }) };
+  if (restarted) return { key: "kubelet", term: "kubelet", level: "ok", names: ["kubelet"], text: t("kubelet restarted {name}", { name: restarted.app }) };
+  return { key: "kubelet", term: "kubelet", text: "kubelet" };
+}
+
+/** Describe the faulty cables whose two ends pass a test. `own` is the machine that they're drawn on. */
+export function cableTags({ store }: View, test: (ends: string[]) => boolean, own = ""): Tag[] {
+  return Object.entries(store.table("link")).filter(([key]) => test(key.split("|"))).map(([key, link]) => {
+    const others = key.split("|").filter((end) => end !== own && end !== "*");
+    const ends = own && others.length ? `↔ ${others[0]}` : others.join(" ↔ ") || t("Network");
+    return { key: `cable ${key}`, target: { kind: "Cable", key }, term: "cable", level: link.cut ? "bad" : "warn", text: `${ends}: ${linkWords(link)}` };
+  });
+}
+
+function taintTags(store: Tables, name: string): Tag[] {
+  return (store.table("node")[name]?.taints ?? []).filter((taint) => !OBVIOUS_TAINT.test(taint))
+    .map((taint) => ({ key: taint, level: "warn", term: "taint", names: ["taint"], text: t("Taint: {key}", { key: shortTaint(taint) }) }));
+}
+
+function placementTags({ store, setup, explains }: View, name: string): Tag[] {
+  const table = store.table("placement");
+  const workload = Object.entries(table).find(([key]) => key.startsWith("default/") && key.endsWith(`/${setup.subject}`))?.[1];
+  const { taints = [], labels = [] } = table[name] ?? {};
+  const verdicts = {
+    allowed: ["ok", `✓ ${t("allowed")}`], preferred: ["ok", `★ ${t("preferred")}`],
+    taint: ["bad", `✕ ${t("tainted")}`], label: ["bad", `✕ ${t("no label")}`], unavailable: ["bad", `✕ ${t("unavailable")}`],
+  } as const;
+  const verdict = explains && workload && verdicts[workload.verdicts[name]];
+  return present<Tag>(
+    verdict && { key: "verdict", look: "plain", level: verdict[0], text: `${setup.subject} ${verdict[1]}` },
+    ...taints.map((key, i): Tag => ({ key, level: "warn", term: "taint", names: ["taint"], look: workload?.tolerated[name]?.[i] ? "open" : undefined, text: t("Taint: {key}", { key }) })),
+    ...labels.map((key): Tag => ({ key, term: "label", names: ["label"], text: t("Label: {key}", { key }) })),
+  );
+}
+
+/** Say why a node rejects the selected Pending pod. */
+function rejectionTags({ store: { isPast, selection, verdicts } }: View, name: string): Tag[] {
+  const verdict = !isPast && selection?.kind === "Pod" && verdicts?.key === selection.key ? verdicts.told : undefined;
+  const rejection = verdict?.state === "pending" ? verdict.rejections.find(({ nodes }) => nodes.includes(name)) : undefined;
+  return (rejection?.reasons ?? []).map((reason): string => wordsFor(reason)[1]).filter(Boolean).slice(0, REASONS_MAX)
+    .map((text) => ({ key: `rejects ${text}`, level: "bad", term: "scheduler", text: `✕ ${text}` }));
+}
+
+/** Describe a claim's disk, with its orders where a lesson is about them. */
+export function diskTag(store: Tables, claim: string, note: (now: number) => string): Tag {
+  const name = claim.split("/")[1];
+  const volumes = store.table("volumes");
+  const contents = volumes[`PersistentVolume/${volumes[`PersistentVolumeClaim/${claim}`]?.volume}`];
+  const orders = contents?.is_database && many("{n} order", "{n} orders", contents.order_count ?? 0);
+  return {
+    key: `disk ${claim}`, look: "disk", term: "zonal-disk", target: { kind: "PersistentVolumeClaim", key: claim }, names: ["volumes", `disk/${name}`],
+    text: (now) => present(t("Disk for {name}", { name }), orders, note(now)).join(" · "),
+  };
+}
+
+/** A disk stays on a dead node until it's detached. */
+function diskTags(view: View, name: string, pods: PodRow[]): Tag[] {
+  const { store } = view;
+  const disks = Object.values(store.table("disk"));
+  const isStuck = store.table("node")[name]?.ready !== "True";
+  const attached = disks.filter((disk) => disk.node === name).map(({ claim, attached, detaches_at: due }): Tag => {
+    const isTimed = due && (view.explains || has(view, "disks"));
+    const note = (now: number) => (!attached ? t("attaching") : !isStuck ? "" : isTimed && due > now ? t("detaches in {span}", { span: countdown(due, now) }) : t("still attached"));
+    return { ...diskTag(store, claim, note), level: isStuck || !attached ? "warn" : "" };
+  });
+  const claims = pods.flatMap((pod) => store.table("volumes")[`Pod/${podKey(pod)}`]?.claims ?? []);
+  const holder = disks.find((disk) => disk.node !== name && claims.includes(disk.claim))?.node;
+  return present<Tag>(...attached, holder && { key: "awaits", look: "dashed", level: "warn", text: t("waiting for the disk on {node}", { node: holder }) });
+}
+
+/** Say what the node autoscaler is doing with a worker: booting it, waiting to remove it, or draining it. */
+function scalingTag(view: View, name: string): Tag | undefined {
+  const row = view.store.table("scaling")[name];
+  const { since, ready_at: readyAt } = view.store.table("machine")[name];
+  const isTimed = view.explains || has(view, "cost");
+  const left = (due: number, now: number) => ({ span: span(between(now, due)) });
+  if (readyAt && isTimed && has(view, "recovery", "cost")) {
+    const text = (now: number) => present(row?.stage === "upcoming" && t("Added by the autoscaler"), t("Boots in {span}", left(readyAt, now))).join(" · ");
+    return { key: "boot", look: "plain", text, gauge: (now) => (now - since) / (readyAt - since) };
+  }
+  if (row?.stage === "draining") return { key: "scaling", level: "warn", text: t("The autoscaler is draining this node") };
+  if (row?.stage !== "unneeded") return undefined;
+  const { removes_at: due } = row;
+  return { key: "scaling", level: "warn", text: (now) => (due && due > now && isTimed ? t("Unneeded, removal in {span}", left(due, now)) : t("Unneeded")) };
+}

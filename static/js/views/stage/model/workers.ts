@@ -1,0 +1,115 @@
+// A cluster's workers as rows, grouped by zone where zones matter.
+
+import { namesOf, SPARE } from "../../../cluster/inventory.ts";
+import { nodeStatus, STATUS_OF_LETTER, statusWord } from "../../../cluster/status.ts";
+import type { PodRow, Tables } from "../../../core/rows.ts";
+import { quorumOf } from "../../../state/quorum.js";
+import { isMany } from "../../../tiles/size.js";
+import { many, number, t } from "../../../words.js";
+import { has, type View } from "../view.ts";
+import { freeOf, units } from "./amounts.ts";
+import { byAge, findShortage } from "./pods.ts";
+import { type Block, present, type Resource, type Row, type Scene } from "./scene.ts";
+import { diskTag, tagsOf } from "./tags.ts";
+import { followedPod } from "./timers.ts";
+
+/** A cluster needs three zones to survive the loss of any one. With fewer, they would only be clutter, unless a disk is tied to one. */
+const ZONES_MIN = 3;
+
+export const isMemberName = (name: string): boolean => name.startsWith("cp-");
+
+/** Return the node whose timers a lesson follows, and the pod whose toleration counts. */
+export function followedNode(view: View): { name?: string; pod?: ReturnType<typeof followedPod> } {
+  const { store, setup: { subject, machines = [] } } = view;
+  const pod = has(view, "follow") ? followedPod(store, Object.values(store.table("pod")).filter(({ app }) => app === subject).sort(byAge)) : undefined;
+  return { name: pod?.node ?? machines.find((name) => store.table("node")[name] && !isMemberName(name)), pod };
+}
+
+export function buildWorkers(view: View, resource: Resource, toBlock: (pod: PodRow) => Block): Pick<Scene, "rows" | "zones" | "crowd"> {
+  const { store, setup: { machines = [] } } = view;
+  const { workers, members } = namesOf(store);
+  const pods = Object.values(store.table("pod")).sort(byAge);
+  const isLarge = isMany(store);
+  const hosts = members.filter((name) => has(view, "hosts") || pods.some((pod) => pod.node === name && !pod.system));
+  const names = isLarge || has(view, "only") ? workers.filter((name) => machines.includes(name)) : [...hosts, ...workers];
+  const shortage = view.explains ? findShortage(store) : undefined;
+  const wanted = shortage?.resource === resource ? shortage.pod[resource] : 0;
+  const rows = names.map((name) => workerRow(view, name, pods.filter((pod) => pod.node === name), resource, toBlock, wanted));
+  const zones = isLarge ? [] : zonesOf(view, rows);
+  if (zones.length) rows.sort((a, b) => Number(b.isMember) - Number(a.isMember) || a.zone.localeCompare(b.zone));
+  const spares = machines.filter((name) => !isMemberName(name) && !store.table("machine")[name]);
+  const capacity = Math.max(1, rows.at(-1)?.capacity ?? 0);
+  return { rows: [...rows, ...spares.map((name) => spareRow(name, capacity))], zones, crowd: isLarge && !has(view, "only") ? crowdOf(view, workers) : undefined };
+}
+
+function workerRow(view: View, name: string, pods: PodRow[], resource: Resource, toBlock: (pod: PodRow) => Block, wanted: number): Row {
+  const { store } = view;
+  const [machine, node] = [store.table("machine")[name], store.table("node")[name]];
+  const { look, real, recorded } = nodeStatus(store, name);
+  // Some lessons ask the learner to find a stopped process.
+  const isHidden = machine.power === "on" && (has(view, "symptoms") || (has(view, "kubelets") && machine.stopped.length > 0));
+  const isUnnoticed = isHidden && has(view, "symptoms") && recorded?.level !== "bad";
+  const shown = pods.filter((pod) => !pod.system || store.showSystem).map(toBlock);
+  const blocks = store.table("tile")[name] && !has(view, "only") ? lettersAsBlocks(store, name) : shown;
+  const capacity = machine[resource];
+  const free = node ? node[`allocatable_${resource}`] - node[`requested_${resource}`] : capacity;
+  const isUsable = node?.ready === "True" && look === "ok";
+  const room = freeOf(resource, free, capacity);
+  const used = has(view, "usage") && machine[`used_${resource}`] !== undefined && t("{n} in use", { n: units(resource, machine[`used_${resource}`]!, Math.round) });
+  const isSilent = !node || node.heartbeat !== null || machine.power !== "on";
+  const tags = tagsOf(view, name, pods);
+  return {
+    key: name, names: [name], target: { kind: "Node", key: name }, capacity, blocks,
+    label: present(name, recorded?.text, !isHidden && real?.text, many("{n} pod", "{n} pods", blocks.length), isUsable && room.text).join(", "),
+    look: machine.power === "booting" ? "booting" : isUnnoticed ? "ok" : look,
+    zone: machine.role === "worker" ? machine.zone : "",
+    isMember: machine.role !== "worker",
+    system: { size: blocks.reduce((rest, block) => rest - block.size, capacity - free), text: blocks === shown ? t("system") : t("requested") },
+    fault: real && !isHidden ? real : undefined,
+    free: isUsable || isUnnoticed ? { text: present(room.text, used).join(" · "), brief: room.brief, term: "requested", level: wanted > free ? "warn" : "" } : undefined,
+    tags: tags.filter(({ pulse }) => !pulse || [undefined, name].includes(followedNode(view).name)),
+    wanted: isUsable && machine.role === "worker" && wanted > free ? wanted : undefined,
+    heartbeat: !has(view, "heartbeats") || machine.role !== "worker" ? undefined : !quorumOf(store).has && machine.power === "on" ? "unheard" : isSilent && !isUnnoticed ? "silent" : "alive",
+  };
+}
+
+/** A large lab only reports one letter for each pod, so its pods have neither names nor sizes. */
+function lettersAsBlocks(store: Tables, name: string): Block[] {
+  return [...store.table("tile")[name].pods].filter((letter) => letter !== ".").map((letter, i) => {
+    const status = STATUS_OF_LETTER[letter];
+    return { key: `${name} ${i}`, name: t("pod"), label: statusWord(status), status, size: 0, details: [], marks: [], color: "var(--app-system)" };
+  });
+}
+
+const spareRow = (name: string, capacity: number): Row => ({
+  key: name, names: [name, SPARE], target: { kind: "Node", key: SPARE }, look: "spare", zone: "", capacity,
+  system: { size: 0, text: "" }, blocks: [], tags: [], fault: { text: t("not added yet") },
+});
+
+function zonesOf(view: View, rows: Row[]): Scene["zones"] {
+  const { store } = view;
+  const names = [...new Set(rows.map(({ zone }) => zone).filter(Boolean))].sort();
+  const disks = Object.values(store.table("disk"));
+  if (!has(view, "zones") || (names.length < ZONES_MIN && !disks.length && !has(view, "disks"))) return [];
+  const volumes = store.table("volumes");
+  const loose = Object.entries(volumes).filter(([key]) => key.startsWith("PersistentVolumeClaim/"))
+    .map(([key, { volume }]) => ({ claim: key.replace(/^\w+\//, ""), zone: volumes[`PersistentVolume/${volume}`]?.zone }))
+    .filter(({ claim }) => !disks.some((disk) => disk.claim === claim));
+  return names.map((name) => ({
+    name,
+    isDown: rows.every((row) => row.zone !== name || row.look === "off"),
+    tags: loose.filter(({ zone }) => zone === name).map(({ claim }) => diskTag(store, claim, () => t("not attached"))),
+  }));
+}
+
+function crowdOf({ store, setup: { machines = [] } }: View, workers: string[]): Scene["crowd"] {
+  const hosts = Object.values(store.table("story"))
+    .filter(({ reason, at }) => reason.key === "pod-scheduled" && at > store.table("settings").lab.opened).map(({ reason }) => reason.params.node);
+  const squares = workers.map((name) => {
+    const { real, recorded } = nodeStatus(store, name);
+    return { name, level: (real ?? recorded)?.level ?? "", isNamed: machines.includes(name), hasGained: hosts.includes(name) };
+  });
+  const healthy = t("{n} of {all} healthy", { n: number(squares.filter(({ level }) => level === "ok").length), all: number(workers.length) });
+  const gained = hosts.length > 0 && { text: `+ ${many("{n} replacement pod", "{n} replacement pods", hosts.length)}`, level: "ok" as const };
+  return { squares, card: { key: "crowd", look: "bare", width: 20, lines: [present({ text: t("Workers"), look: "title" as const }, { text: healthy }, gained)] } };
+}

@@ -1,0 +1,66 @@
+// The control plane's cards for Deployments and other workloads, and for the autoscalers that scale them.
+
+import { appColor } from "../../../cluster/color.ts";
+import { scalableWorkloads } from "../../../cluster/inventory.ts";
+import type { AutoscalerRow, WorkloadRow } from "../../../core/rows.ts";
+import { quorumOf } from "../../../state/quorum.js";
+import { number, t } from "../../../words.js";
+import { has, type View } from "../view.ts";
+import { type Card, type Level, present, type Span } from "./scene.ts";
+
+export function buildWorkloads(view: View): Card[] {
+  const { store, setup: { apps = [], subject } } = view;
+  const names = subject && has(view, "template") ? [subject] : apps;
+  const rows = scalableWorkloads(store).filter(([, row]) => !names.length || names.includes(row.name));
+  if (!rows.length && subject) {
+    return [{ key: subject, names: [`deployment/${subject}`], look: "vacant", width: 20, lines: [[{ text: t("The {name} Deployment doesn’t exist yet", { name: subject }) }], [{ text: "\u00a0" }]] }];
+  }
+  const autoscalers = has(view, "autoscalers") ? Object.values(store.table("autoscaler")) : [];
+  return rows.flatMap(([key, row]) => [workloadCard(view, key, row), ...autoscalers.filter(({ workload }) => workload === key).map(autoscalerCard)]);
+}
+
+function workloadCard(view: View, key: string, row: WorkloadRow): Card {
+  const { store } = view;
+  const { kind, ns, name } = row;
+  const hasProblem = view.explains && Object.values(store.table("problem")).some(({ app, level }) => level === "bad" && app === key);
+  const count = countOf(view, key, row);
+  const isPlain = has(view, "plain") && !has(view, "members", "template");
+  const template: Span[] = [{ text: t("Pod template"), term: "pod-template", names: ["template"] }, ...row.images.map((text): Span => ({ text, look: "code", names: ["template"] }))];
+  return {
+    key,
+    names: [`${kind.toLowerCase()}/${name}`],
+    target: { kind, key: `${ns}/${name}` },
+    label: `${kind} ${ns}/${name}`,
+    color: appColor(store, { ns, app: name }),
+    level: hasProblem ? "bad" : "",
+    workload: view.controls ? row : undefined,
+    width: has(view, "template") ? 21 : view.controls ? 14.6 : 10.6,
+    lines: has(view, "template")
+      ? [[{ text: kind, term: "deployment" }, { text: name, look: "title" }, count], template]
+      : [present<Span>(!isPlain && { text: kind, isOptional: true, term: kind.toLowerCase() }, { text: ns === "default" ? name : `${ns}/${name}`, look: "title" }), [count]],
+  };
+}
+
+/** The API's count can be wrong: it includes pods on a dead node, and it's frozen without a quorum. */
+function countOf(view: View, key: string, { ready, wanted }: WorkloadRow): Span {
+  const { store } = view;
+  const params = { ready: number(ready), wanted: number(wanted) };
+  const brief = `${params.ready}/${params.wanted}`;
+  const down = Object.values(store.table("pod")).filter((pod) => pod.workload === key && pod.ready && pod.ghost).length;
+  if (view.explains && !quorumOf(store).has) return { text: t("last known: {count}", { count: brief }), brief: `${brief}?`, term: "quorum" };
+  if (view.explains && down) return { text: t("{count}, but {n} down", { count: brief, n: down }), brief: `${brief}?`, level: down === ready ? "bad" : "warn", term: "phase-ghost" };
+  const level: Level = ready >= wanted ? "" : ready ? "warn" : "bad";
+  const text = has(view, "template", "plain") ? t("wants {wanted}, has {count} ready", { ...params, count: params.ready }) : t("{ready} of {wanted} ready", params);
+  return { text, brief, level, term: "replicas" };
+}
+
+function autoscalerCard({ ns, name, min, max, sums: [sum] }: AutoscalerRow): Card {
+  const reading = sum?.percent && !sum.trouble && t("{metric} {used}%, target {target}%", { ...sum, metric: sum.metric === "cpu" ? "CPU" : t("memory") });
+  return {
+    key: `autoscaler ${ns}/${name}`, target: { kind: "HorizontalPodAutoscaler", key: `${ns}/${name}` }, term: "autoscaler", width: 11,
+    lines: [
+      [{ text: t("Autoscaler"), look: "title" }, { text: `${name} ${min}–${max}`, isOptional: true }],
+      [reading ? { text: reading, brief: `${sum.used}% / ${sum.target}%` } : sum?.trouble ? { text: t("no metrics"), level: "warn" } : { text: `${min}–${max}` }],
+    ],
+  };
+}

@@ -1,0 +1,158 @@
+// Draws the dots that travel over the stage: requests, heartbeats and votes.
+//
+// This module is also a worker's script, so it imports nothing and never touches the page. It draws no frames while nothing moves.
+
+type Point = [number, number];
+
+/** A stretch that a dot travels in one color. It jumps from the end of one leg to the start of the next. */
+export interface Leg {
+  points: Point[];
+  color: string;
+}
+
+export interface Stream {
+  key: string;
+  perSecond: number;
+  legs: Leg[];
+  /** What shows where the dot stops. */
+  end?: "ripple" | "cross";
+  size?: number;
+}
+
+export interface Picture {
+  /** In em. */
+  width: number;
+  height: number;
+  /** Device pixels for each em. */
+  scale: number;
+  streams: Stream[];
+  isRunning: boolean;
+  colors: { bad: string; halo: string };
+}
+
+export type Message = { canvas: OffscreenCanvas } | { picture: Picture } | { messages: (Omit<Stream, "perSecond"> & { delay: number })[] };
+
+interface Dot extends Omit<Stream, "perSecond"> {
+  traveled: number;
+  /** A message is delivered even while the lab is paused. */
+  isMessage?: boolean;
+}
+
+const SPEED = 19;
+const RADIUS = 0.21;
+const MARK_SECONDS = { ripple: 0.45, cross: 1.1 };
+const STEP_SECONDS_MAX = 0.1;
+const WARM_UP_SECONDS = 3;
+
+function locate({ legs, traveled }: Dot): { at: Point; color: string } | undefined {
+  let left = traveled;
+  for (const { points, color } of legs) {
+    for (let i = 1; i < points.length; i++) {
+      const [[x0, y0], [x1, y1]] = [points[i - 1], points[i]];
+      const length = Math.hypot(x1 - x0, y1 - y0);
+      if (left < length) return { at: [x0 + ((x1 - x0) * left) / length, y0 + ((y1 - y0) * left) / length], color };
+      left -= length;
+    }
+  }
+  return undefined;
+}
+
+export class Painter {
+  #context: OffscreenCanvasRenderingContext2D | CanvasRenderingContext2D;
+  #picture?: Picture;
+  /** By stream, the share of its interval until the next dot. */
+  #due = new Map<string, number>();
+  #dots: Dot[] = [];
+  #marks: { kind: "ripple" | "cross"; at: Point; age: number; drift: number }[] = [];
+  #frame = 0;
+  #paintedAt = 0;
+
+  constructor(canvas: OffscreenCanvas | HTMLCanvasElement) {
+    this.#context = canvas.getContext("2d") as CanvasRenderingContext2D;
+  }
+
+  receive(message: Message): void {
+    if ("picture" in message) this.#show(message.picture);
+    if ("messages" in message) this.#dots.push(...message.messages.map(({ delay, ...dot }) => ({ ...dot, traveled: -delay * SPEED, isMessage: true })));
+    if (!this.#frame) this.#tick((this.#paintedAt = performance.now()));
+  }
+
+  #show(picture: Picture): void {
+    const { canvas } = this.#context;
+    const [width, height] = [picture.width, picture.height].map((length) => Math.round(length * picture.scale));
+    const isResized = canvas.width !== width || canvas.height !== height;
+    if (isResized) Object.assign(canvas, { width, height });
+    // Frozen dots would be left on ways that no longer exist.
+    const startsOver = isResized || (!picture.isRunning && !this.#picture?.isRunning);
+    this.#picture = picture;
+    this.#due = new Map(picture.streams.map(({ key }) => [key, this.#due.get(key) ?? Math.random()]));
+    if (!startsOver) return;
+    const messages = this.#dots.filter(({ isMessage }) => isMessage);
+    [this.#dots, this.#marks] = [[], []];
+    for (let seconds = 0; seconds < WARM_UP_SECONDS; seconds += STEP_SECONDS_MAX) this.#step(STEP_SECONDS_MAX, true);
+    this.#dots.push(...messages);
+  }
+
+  #tick(time: number): void {
+    const picture = this.#picture;
+    if (!picture) return;
+    this.#step(Math.max(0, Math.min(STEP_SECONDS_MAX, (time - this.#paintedAt) / 1000)), picture.isRunning);
+    this.#paintedAt = time;
+    this.#paint(picture);
+    const isMoving = (picture.isRunning && picture.streams.length + this.#dots.length + this.#marks.length > 0) || this.#dots.some(({ isMessage }) => isMessage);
+    this.#frame = isMoving ? requestAnimationFrame((next) => this.#tick(next)) : 0;
+  }
+
+  #step(seconds: number, isRunning: boolean): void {
+    for (const stream of isRunning ? this.#picture!.streams : []) {
+      let due = this.#due.get(stream.key)! - seconds * stream.perSecond;
+      for (; due < 0; due += 0.7 + 0.6 * Math.random()) this.#dots.push({ ...stream, traveled: 0 });
+      this.#due.set(stream.key, due);
+    }
+    this.#dots = this.#dots.filter((dot) => {
+      if (isRunning || dot.isMessage) dot.traveled += seconds * SPEED;
+      if (dot.traveled < 0 || locate(dot)) return true;
+      if (dot.end) this.#marks.push({ kind: dot.end, at: dot.legs.at(-1)!.points.at(-1)!, age: 0, drift: Math.random() * 2 - 1.5 });
+      return false;
+    });
+    if (isRunning) this.#marks = this.#marks.filter((mark) => (mark.age += seconds) < MARK_SECONDS[mark.kind]);
+  }
+
+  #paint({ width, height, scale, colors }: Picture): void {
+    const context = this.#context;
+    context.setTransform(scale, 0, 0, scale, 0, 0);
+    context.clearRect(0, 0, width + 1, height + 1);
+    Object.assign(context, { globalAlpha: 1, strokeStyle: colors.halo, lineWidth: 0.12, lineCap: "round" });
+    for (const dot of this.#dots) {
+      const place = dot.traveled >= 0 && locate(dot);
+      if (!place) continue;
+      context.fillStyle = place.color;
+      context.beginPath();
+      context.arc(...place.at, RADIUS * (dot.size ?? 1), 0, 2 * Math.PI);
+      context.stroke();
+      context.fill();
+    }
+    for (const { kind, at: [x, y], age, drift } of this.#marks) {
+      const share = age / MARK_SECONDS[kind];
+      context.beginPath();
+      if (kind === "ripple") context.arc(x, y, RADIUS + 0.45 * share, 0, 2 * Math.PI);
+      else cross(context, x + drift * age * 1.4 - 0.3, y + age * age * 3 - age * 1.7);
+      Object.assign(context, { globalAlpha: Math.min(1, (kind === "cross" ? 2.2 : 1) * (1 - share)), strokeStyle: kind === "cross" ? colors.bad : colors.halo, lineWidth: kind === "cross" ? 0.18 : 0.12 });
+      context.stroke();
+    }
+  }
+}
+
+function cross(context: CanvasPath, x: number, y: number): void {
+  for (const side of [0.3, -0.3]) {
+    context.moveTo(x - 0.3, y - side);
+    context.lineTo(x + 0.3, y + side);
+  }
+}
+
+export const scriptUrl = import.meta.url;
+
+if ("DedicatedWorkerGlobalScope" in globalThis) {
+  let painter: Painter;
+  addEventListener("message", ({ data }: MessageEvent<Message>) => ("canvas" in data ? (painter = new Painter(data.canvas)) : painter.receive(data)));
+}

@@ -1,0 +1,90 @@
+// What the stage is given: a lab, the layers to draw, and what the viewer may do.
+
+import type { ComponentChildren } from "preact";
+import type { Tables } from "../../core/rows.ts";
+import type { Card } from "./model/scene.ts";
+
+export interface Target {
+  kind: string;
+  key: string;
+}
+
+export interface PictureActions {
+  select(kind: string | null, key?: string, byKey?: boolean): void;
+  command(body: object, place: string, label: string): unknown;
+  view?(name: "nodes" | "apps"): void;
+}
+
+export interface PictureStore extends Tables {
+  selection: Target | null;
+  showSystem: boolean;
+  /** The Service whose traffic stands out. */
+  follow: string;
+  isPast: boolean;
+  mayEver: boolean;
+  mayCommand: boolean;
+  pace: { paused: boolean; running_at?: number } | null;
+  /** The lab time of the tables. */
+  readAt: number;
+  /** The lab time on screen. Only clocks read it, so that nothing else redraws when it ticks. */
+  now(): number;
+  /** The deltas that the picture hasn't animated yet. */
+  arrivals: { frame: { messages?: [at: number, from: string, to: string, kind: string][] } }[];
+  /** Why each node rejects the selected Pending pod. */
+  verdicts?: { key: string; told?: { state: string; rejections: { nodes: string[]; reasons: { key: string; params: object }[] }[] } } | null;
+}
+
+/** clusterlab/content/figures/stage.py explains each one to lesson authors. */
+export const LAYERS = [
+  "workers", "customers", "ingress", "services", "plain", "caption",
+  "control-plane", "members", "leaders", "api", "count", "votes", "election", "etcd", "buildings", "sites", "sizes", "hosts",
+  "deployments", "template", "controller", "replicasets", "rollout", "autoscalers", "scheduler", "queue",
+  "memory", "requests", "usage", "suffixes", "versions", "addresses", "labels", "containers",
+  "heartbeats", "timers", "known", "follow", "recovery", "kubelets", "symptoms",
+  "taints", "placement", "drain", "zones", "disks", "cost", "only",
+] as const;
+
+export type Layer = (typeof LAYERS)[number];
+
+export interface Setup {
+  layers: Layer[];
+  /** The apps to focus on. Other pods are muted, and other Deployments are left out. */
+  apps?: string[];
+  /** The Services to show, if not those that customers reach. */
+  services?: string[];
+  /** The machines to focus on. One that doesn't exist yet gets an empty place. */
+  machines?: string[];
+  /** The workload whose template, controller, rules or budget the control plane shows. */
+  subject?: string;
+  /** More cards for the control plane. Only lessons load their code. */
+  cards?(view: View): Card[];
+}
+
+export const WHOLE_LAB: Setup = {
+  layers: [
+    "workers", "customers", "ingress", "services", "caption", "control-plane", "members", "leaders", "api", "deployments", "autoscalers",
+    "scheduler", "usage", "suffixes", "heartbeats", "recovery", "taints", "zones",
+  ],
+};
+
+export interface View {
+  store: PictureStore;
+  setup: Setup;
+  /** False hides whatever would give an answer away: the caption, countdowns and problem marks. */
+  explains: boolean;
+  /** Hides the caption and the way to recovery, even while the view `explains`. */
+  isQuestionOpen?: boolean;
+  /** The names to highlight. */
+  light?: string[];
+  /** Left out where nothing can be selected. */
+  select?: PictureActions["select"];
+  /** Adds the buttons that change the cluster, and cable dragging. */
+  controls?: PictureActions | null;
+  /** Instead of `controls`, a lesson can give some nodes a power button. */
+  powerButton?(node: string): ComponentChildren;
+  /** A lesson's control for moving nodes between buildings. */
+  dragControl?(): ComponentChildren;
+  isProjected?: boolean;
+}
+
+export const has = ({ setup }: Pick<View, "setup">, ...layers: Layer[]): boolean => layers.some((layer) => setup.layers.includes(layer));

@@ -1,0 +1,183 @@
+"""Labs that are hard to draw. The gallery shows one frame of each on the stage."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import cache
+from typing import Any
+
+import msgspec
+
+from simulation.lab.genesis import Genesis
+from simulation.projection.frame import FrameFolder
+from simulation.scenarios.catalogue import free_lab_content, with_overlay
+from simulation.scenarios.player import CREATED_AT
+from simulation.scenarios.runner import Runner, first_snapshot
+
+
+@dataclass(frozen=True)
+class Case:
+    """A starting point, and the commands that lead to the frame."""
+
+    commands: Sequence[str] = ()
+    scenario: str = "default"
+    overlay: str = ""
+    selection: tuple[str, str] | None = None
+
+
+def _deploy(name: str, replicas: int, requests: str = "", namespace: str = "default") -> list[str]:
+    kubectl = f"kubectl -n {namespace}"
+    return [
+        f"{kubectl} create deployment {name} --image=nginx --replicas=0",
+        *([f"{kubectl} set resources deployment/{name} --requests={requests}"] if requests else []),
+        f"{kubectl} scale deployment/{name} --replicas={replicas}",
+    ]
+
+
+def _boutique() -> list[str]:
+    ports = {
+        "frontend": 8080,
+        "adservice": 9555,
+        "cartservice": 7070,
+        "checkoutservice": 5050,
+        "currencyservice": 7000,
+        "emailservice": 8080,
+        "paymentservice": 50051,
+        "productcatalogservice": 3550,
+        "recommendationservice": 8080,
+        "shippingservice": 50051,
+    }
+    addresses = " ".join(
+        f"{name.removesuffix('service').replace('product', 'product_').upper()}_SERVICE_ADDR={name}:{port}"
+        for name, port in ports.items()
+        if name != "frontend"
+    )
+    images = {
+        name: (f"gcr.io/google-samples/microservices-demo/{name}:v0.10.1", port)
+        for name, port in ports.items()
+    }
+    images["redis-cart"] = ("redis:alpine", 6379)
+    return [
+        *(
+            f"kubectl create deployment {name} --image={image} --replicas=0"
+            for name, (image, _) in images.items()
+        ),
+        *(f"kubectl expose deployment {name} --port={port}" for name, (_, port) in images.items()),
+        "kubectl expose deployment frontend --name=frontend-external --port=80 --target-port=8080",
+        f"kubectl set env deployment --all {addresses} REDIS_ADDR=redis-cart:6379",
+        "kubectl set resources deployment --all --requests=cpu=100m,memory=64Mi",
+        "kubectl scale deployment --all --replicas=1",
+        "kubectl scale deployment currencyservice --replicas=0",
+        "kubectl create ingress boutique --rule=shop.local/*=frontend-external:80",
+        "wait 2m",
+        "load 80/s http://shop.local/",
+        "wait 10s",
+    ]
+
+
+LONG_NAME = "customer-notification-preferences-reconciler"
+
+CASES = {
+    "healthy": Case(),
+    "dead-node": Case(["power-off worker-3", "wait 25s"]),
+    "not-ready": Case(["power-off worker-3", "wait 3m"]),
+    "recovered": Case(["power-off worker-3", "wait 8m"]),
+    "pods-dont-fit": Case(["kubectl scale deployment web --replicas=13", "wait 1m"]),
+    "no-memory": Case([*_deploy("film", 1, "cpu=100m,memory=6Gi"), "wait 10s"]),
+    "rollout": Case(["kubectl set image deployment/web web=shop.local/web:1.5", "wait 22s"]),
+    "broken-rollout": Case(["kubectl set image deployment/web web=shop.local/web:9.9", "wait 1m"]),
+    "no-quorum": Case(
+        [
+            "power-off cp-1",
+            "power-off cp-3",
+            "wait 10s",
+            "kubectl scale deployment web --replicas=7",
+        ]
+    ),
+    "open-control-plane": Case(
+        ["power-off cp-2", "cut cp-1 worker-2", "wait 30s"], selection=("Cluster", "")
+    ),
+    "selected-service": Case(selection=("Service", "default/cart")),
+    "one-worker": Case(
+        [*_deploy("web", 2, "cpu=400m"), "wait 1m"],
+        "empty",
+        "{controlPlane: [{zone: a}], workers: [{zone: a}], placement: {}}",
+    ),
+    "twelve-workers": Case(
+        ["kubectl scale deployment web --replicas=24", "wait 1m", "power-off worker-7", "wait 20s"],
+        overlay="{controlPlane: [{zone: a, count: 7}], workers: [{zone: a, count: 12}]}",
+    ),
+    "different-sizes": Case(
+        [
+            "kubectl cordon worker-2",
+            "kubectl taint node worker-4 gpu=true:NoSchedule",
+            "kubectl autoscale deployment web --min=6 --max=12 --cpu=60%",
+            "wait 2m",
+        ],
+        overlay='{workers: [{zone: a, cpu: "4"}, {zone: b}, {zone: a}, {zone: b, cpu: "8", memory: 32Gi}]}',
+    ),
+    "online-boutique": Case(_boutique(), "empty"),
+    "no-requests": Case([*_deploy("few", 3), *_deploy("tiny", 8, "cpu=10m"), "wait 1m"]),
+    "sixty-pods": Case(
+        ["kubectl cordon worker-1 worker-3 worker-4", *_deploy("many", 58), "wait 2m"]
+    ),
+    "forty-pending": Case(["kubectl scale deployment web --replicas=51", "wait 1m"]),
+    "no-apps": Case(scenario="empty"),
+    "no-ingress": Case(
+        [*_deploy("web", 3, "cpu=250m"), "kubectl expose deployment web --port=80", "wait 1m"],
+        "empty",
+    ),
+    "no-ingress-controller": Case(
+        ["kubectl scale deployment --all -n ingress-nginx --replicas=0", "wait 1m"]
+    ),
+    "long-names": Case(
+        [
+            "kubectl create namespace staging",
+            *_deploy("web", 2, "cpu=300m", "staging"),
+            *_deploy(LONG_NAME, 2, "cpu=200m"),
+            f"kubectl expose deployment {LONG_NAME} --port=80",
+            "wait 1m",
+        ]
+    ),
+    "cut-off": Case(["cut worker-3", "wait 7m"]),
+    "evicted-on-same-row": Case(
+        [
+            "kubectl cordon worker-1 worker-2 worker-4",
+            'kubectl patch deployment pay -p \'{"spec":{"template":{"spec":{"containers":[{"name":"pay","lifecycle":{"preStop":{"sleep":{"seconds":25}}}}]}}}}\'',
+            "wait 2m",
+            "kubectl delete pod -l app=pay --wait=false",
+            "wait 3s",
+        ]
+    ),
+    "zone-down": Case(["power-off zone/c", "wait 2m"], "three-zones"),
+    "stuck-disk": Case(["power-off worker-3", "wait 8m"], "zonal-disk"),
+    "servers": Case(
+        [
+            "docker -c server-b pull shop.local/catalog",
+            "add-vm server-b shop.local/catalog",
+            "fill server-b shop.local/catalog",
+            "wait 2m",
+            "power-off server-a",
+            "wait 5s",
+        ],
+        "servers",
+    ),
+}
+
+
+@cache
+def record_case(name: str) -> dict[str, Any]:
+    """Play a case, and return its last frame."""
+    case = CASES[name]
+    content = free_lab_content(case.scenario)
+    content = with_overlay(content, case.overlay) if case.overlay else content
+    runner = Runner(first_snapshot(Genesis(1, case.scenario, content, CREATED_AT)).thaw())
+    for command, (code, output) in zip(case.commands, runner.run(list(case.commands)), strict=True):
+        # Without a quorum, a command is meant to fail.
+        assert not code or not runner.lab.world.has_quorum(), f"{command}: {output}"
+    frames = FrameFolder(runner.lab)
+    frames.subscribe(["problems"])
+    return {
+        "at": runner.lab.now,
+        "tables": msgspec.to_builtins(frames.snapshot()),
+        "selection": case.selection,
+    }
