@@ -100,7 +100,7 @@ CASES = {
     "one-worker": Case(
         [*_deploy("web", 2, "cpu=400m"), "wait 1m"],
         "empty",
-        "{controlPlane: [{zone: a}], workers: [{zone: a}], placement: {}}",
+        "{controlPlane: [{zone: a}], workers: [{zone: a}]}",
     ),
     "twelve-workers": Case(
         ["kubectl scale deployment web --replicas=24", "wait 1m", "power-off worker-7", "wait 20s"],

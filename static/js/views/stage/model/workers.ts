@@ -9,7 +9,7 @@ import { many, number, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { freeOf, units } from "./amounts.ts";
 import { byAge, findShortage } from "./pods.ts";
-import { type Block, present, type Resource, type Row, type Scene } from "./scene.ts";
+import { type Block, present, type Resource, type Row, type Scene, type Span } from "./scene.ts";
 import { diskTag, tagsOf } from "./tags.ts";
 import { followedPod } from "./timers.ts";
 
@@ -111,5 +111,5 @@ function crowdOf({ store, setup: { machines = [] } }: View, workers: string[]): 
   });
   const healthy = t("{n} of {all} healthy", { n: number(squares.filter(({ level }) => level === "ok").length), all: number(workers.length) });
   const gained = hosts.length > 0 && { text: `+ ${many("{n} replacement pod", "{n} replacement pods", hosts.length)}`, level: "ok" as const };
-  return { squares, card: { key: "crowd", look: "bare", width: 20, lines: [present({ text: t("Workers"), look: "title" as const }, { text: healthy }, gained)] } };
+  return { squares, card: { key: "crowd", look: "bare", width: 20, lines: [present<Span>({ text: t("Workers"), look: "title" }, { text: healthy }, gained)] } };
 }

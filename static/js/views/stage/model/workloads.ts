@@ -55,7 +55,7 @@ function countOf(view: View, key: string, { ready, wanted }: WorkloadRow): Span 
 }
 
 function autoscalerCard({ ns, name, min, max, sums: [sum] }: AutoscalerRow): Card {
-  const reading = sum?.percent && !sum.trouble && t("{metric} {used}%, target {target}%", { ...sum, metric: sum.metric === "cpu" ? "CPU" : t("memory") });
+  const reading = sum?.percent && !sum.trouble && t("{metric} {used}%, target {target}%", { used: sum.used, target: sum.target, metric: sum.metric === "cpu" ? "CPU" : t("memory") });
   return {
     key: `autoscaler ${ns}/${name}`, target: { kind: "HorizontalPodAutoscaler", key: `${ns}/${name}` }, term: "autoscaler", width: 11,
     lines: [
