@@ -87,20 +87,20 @@ steps:
     after: {light: [pod/search]}
 
   - id: cluster
-    figures: [control-plane small, workers web cart pay]
+    figures: [capacity search, control-plane small]
     say: {light: [control-plane, worker-1, worker-2, worker-3]}
     do: {terminal: kubectl get nodes}
     after: {}
 
   - id: why
-    figures: [capacity scheduler search]
+    figures: [capacity scheduler search, control-plane small]
     # describe only prints events for a full name.
     do: {terminal: "kubectl describe pod {too-big.pod} | tail -n 3"}
     after: {light: [scheduler]}
 
   - id: fourth
     controls: [add]
-    figures: [capacity search worker-4]
+    figures: [capacity scheduler search worker-4, control-plane small]
     predict:
       right: b
       decided: later
@@ -130,7 +130,7 @@ steps:
 
   - id: again
     controls: [delete, web]
-    figures: [deployment web stored, workers small web search]
+    figures: [stage workers requests caption control-plane members deployments scheduler web search]
     do:
       speed: 2
       goal: 'pods("web").exists(p, p.node == "worker-4" && p.ready)'

@@ -53,7 +53,7 @@ steps:
   - id: friday
     start: first
     # Cue sheets power off the control plane in this picture.
-    figures: [control-plane small, traffic plain, workers]
+    figures: [workers, traffic plain]
     recall: {right: a, about: nobody-left-to-decide/fuse/recall}
 
   - id: plug
@@ -88,7 +88,7 @@ steps:
     run: {for: 10s, speed: 1}
 
   - id: ask
-    figures: [workers small]
+    figures: [workers, traffic plain]
     predict:
       right: a
       outcomes:
@@ -101,11 +101,11 @@ steps:
     after: {}
 
   - id: heartbeat
-    figures: [heartbeats, workers small]
+    figures: [workers, traffic plain, heartbeats]
     say: {light: [heartbeats]}
 
   - id: wait
-    figures: [heartbeats worker-3 pay, traffic plain small, workers small]
+    figures: [workers, traffic plain, heartbeats worker-3]
     predict:
       right: c
       outcomes:
@@ -139,12 +139,12 @@ steps:
         lost: 'failed("pay", "plug")'
 
   - id: told
-    figures: [heartbeats worker-3 pay, workers small]
+    figures: [workers, traffic plain, heartbeats worker-3]
     rule: {about: told/rule}
 
   - id: faster
     start: first
-    figures: [heartbeats pay follow, workers small pay]
+    figures: [workers pay, traffic plain, heartbeats pay follow]
     controls: [toleration, power]
     do:
       speed: 8
@@ -182,7 +182,7 @@ steps:
     after: {}
 
   - id: your-turn
-    figures: [traffic plain small pay, workers small pay, heartbeats pay follow]
+    figures: [workers pay, traffic plain, heartbeats pay follow]
     controls: [replicas, toleration, power]
     challenge:
       speed: 4
@@ -192,7 +192,7 @@ steps:
   - id: other
     optional: true
     start: first
-    figures: [heartbeats worker-3 pay known, workers small pay]
+    figures: [workers pay, traffic plain, heartbeats worker-3 known]
     predict:
       right: c
       outcomes:
@@ -212,7 +212,7 @@ steps:
 
   - id: reconnect
     optional: true
-    figures: [heartbeats worker-3 pay known, workers small pay]
+    figures: [workers pay, traffic plain, heartbeats worker-3 known]
     predict:
       right: b
       outcomes:

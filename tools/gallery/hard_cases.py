@@ -83,7 +83,7 @@ CASES = {
     "recovered": Case(["power-off worker-3", "wait 8m"]),
     "pods-dont-fit": Case(["kubectl scale deployment web --replicas=13", "wait 1m"]),
     "no-memory": Case([*_deploy("film", 1, "cpu=100m,memory=6Gi"), "wait 10s"]),
-    "rollout": Case(["kubectl set image deployment/web web=shop.local/web:1.5", "wait 22s"]),
+    "rollout": Case(["kubectl set image deployment/web web=shop.local/web:1.5", "wait 6s"]),
     "broken-rollout": Case(["kubectl set image deployment/web web=shop.local/web:9.9", "wait 1m"]),
     "no-quorum": Case(
         [
@@ -104,7 +104,7 @@ CASES = {
     ),
     "twelve-workers": Case(
         ["kubectl scale deployment web --replicas=24", "wait 1m", "power-off worker-7", "wait 20s"],
-        overlay="{controlPlane: [{zone: a, count: 7}], workers: [{zone: a, count: 12}]}",
+        overlay="{controlPlane: [" + "{zone: a}, " * 7 + "], workers: [{zone: a, count: 12}]}",
     ),
     "different-sizes": Case(
         [

@@ -36,6 +36,7 @@ NAMES = (
     "servers",
     "service",
     "shutdown",
+    "stage",
     "startup",
     "statefulset",
     "traffic",

@@ -13,7 +13,7 @@ import { clock, t } from "../../words.js";
 import { stageOf } from "./outage.ts";
 
 /** A visitor knows no Kubernetes terms yet, and the page has a caption of its own. */
-const SETUP: Setup = { layers: ["workers", "customers", "services", "plain", "control-plane", "deployments", "heartbeats", "recovery"] };
+const SETUP: Setup = { layers: ["workers", "customers", "services", "plain", "basics", "control-plane", "deployments", "heartbeats", "recovery"] };
 
 const place = document.getElementById("home-cluster")!;
 const caption = document.getElementById("home-caption")!;

@@ -4,7 +4,6 @@ import type { VNode } from "preact";
 import { Box } from "../../cluster/box.tsx";
 import type { PlacedRow } from "./layout/rows.ts";
 import { shorten, textWidth } from "./layout/text.ts";
-import { type Span, textAt } from "./model/scene.ts";
 import { at, BlockView, highlightProps, isSelected, PowerLight, powerButton, selectProps, TagView, Words } from "./parts.tsx";
 import styles from "./row.module.css";
 import type { View } from "./view.ts";
@@ -12,18 +11,10 @@ import type { View } from "./view.ts";
 /** The power button and the gaps around the name. */
 const POWER_WIDTH = 2.2;
 
-/** Return the longest form of a text that fits. */
-function fitted(span: Span, width: number): Span {
-  const text = textAt(span.text, 0);
-  return { ...span, text: textWidth(text) <= width ? text : shorten(textAt(span.brief ?? text, 0), width) };
-}
-
 export function RowView({ view, placed, isSlim }: { view: View; placed: PlacedRow; isSlim: boolean }): VNode {
-  const { row, label, free, bar, system, wanted } = placed;
+  const { row, label, note, free, bar, system, wanted } = placed;
   const title = selectProps(view, row);
   const onSelect = row.look === "spare" ? undefined : title.onSelect;
-  const note = row.fault ?? (isSlim ? row.free : undefined);
-  const room = label.w - POWER_WIDTH;
   // Buttons can't be nested, so the name is the button and the rest of the row only takes clicks.
   const onClick = (event: MouseEvent) => {
     event.stopPropagation();
@@ -37,11 +28,11 @@ export function RowView({ view, placed, isSlim }: { view: View; placed: PlacedRo
       <div class={styles.label} style={at(label, placed)}>
         {(!row.isMember && powerButton(view, row.key)) || <PowerLight />}
         <Box {...title} onSelect={onSelect} label={onSelect && title.label} class={styles.title}>
-          <b>{shorten(row.key, room, 1)}</b> {note && <Words view={view} span={fitted(note, room)} />}
+          <b>{shorten(row.key, label.w - POWER_WIDTH, 1)}</b> {note && <Words view={view} span={note} />}
         </Box>
       </div>
-      {free && <div class={styles.free} style={at(free, placed)}><Words view={view} span={fitted(row.free!, free.w)} /></div>}
       <div class={styles.bar} style={at(bar, placed)} data-bar />
+      {free.map((each) => <div key={each.y === bar.y} class={styles.free} style={at(each, placed)}><Words view={view} span={each.span} /></div>)}
       {system.w > 0.1 && (
         <Box {...highlightProps(view, ["system"])} class={styles.system} style={at(system, placed)} title={row.system.text}>
           {textWidth(row.system.text) <= system.w - 0.2 && <small>{row.system.text}</small>}

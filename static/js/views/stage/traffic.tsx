@@ -22,8 +22,8 @@ export function TrafficView({ view, traffic: { customers, services, followed }, 
         return (
           <CardView key={key} view={view} placed={each}>
             {key === customers?.key && <People {...customers} isMeter={!isColumn} />}
-            {isColumn && endpoints >= 0 && <small class={styles.port} data-term="endpoint" aria-hidden="true">{endpoints}</small>}
-            {layout.isNarrow && layout.rows.length > 0 && key === followed && <i class={styles.followed} />}
+            {isColumn && endpoints >= 0 && each.card.lines.length < 3 && <small class={styles.port} data-term="endpoint" aria-hidden="true">{endpoints}</small>}
+            {(layout.isNarrow || layout.columns > 1) && layout.rows.length > 0 && key === followed && <i class={styles.followed} />}
           </CardView>
         );
       })}

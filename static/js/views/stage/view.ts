@@ -36,7 +36,7 @@ export interface PictureStore extends Tables {
 
 /** clusterlab/content/figures/stage.py explains each one to lesson authors. */
 export const LAYERS = [
-  "workers", "customers", "ingress", "services", "plain", "caption",
+  "workers", "customers", "ingress", "services", "plain", "basics", "caption",
   "control-plane", "members", "leaders", "api", "count", "votes", "election", "etcd", "buildings", "sites", "sizes", "hosts",
   "deployments", "template", "controller", "replicasets", "rollout", "autoscalers", "scheduler", "queue",
   "memory", "requests", "usage", "suffixes", "versions", "addresses", "labels", "containers",

@@ -61,7 +61,7 @@ export function placeBand(scene: Scene, area: Omit<Rect, "h">, style: BandStyle)
   const idleQueue = queue?.keeps === "roomy" && !hasQueueLine && !style.isNarrow ? [{ ...queue.card, width: 8 }] : [];
   const workloads = [...chooseWorkloads(scene.workloads, w - sum(idleQueue.map((card) => card.width + GAP)), style), ...idleQueue];
   if (scene.cards.length && fitsOnOneLine([...workloads, ...scene.cards], w)) addCards([...workloads, ...scene.cards]);
-  else for (const cards of [workloads, scene.cards]) addCards(cards, cards === workloads && !style.isNarrow && cards.length > 1 ? STRETCH_MAX : undefined);
+  else for (const cards of [workloads, scene.cards]) addCards(cards, cards === workloads && !style.isNarrow && cards.length < 3 && cards[0]?.width < 20 ? STRETCH_MAX : undefined);
   if (hasQueueLine) addLine((band.queue = placeQueue(queue, { x, y, w, h: QUEUE_HEIGHT }, style)).h);
   return y > area.y + padding ? { ...band, h: y - GAP + padding - area.y } : undefined;
 }

@@ -19,7 +19,7 @@ const SPAN_GAP = 0.4;
 const PADDING = { x: 0.55, y: 0.14 };
 const PILL = { padding: 0.7, line: 1.4 };
 const POWER_WIDTH = 2.1;
-const STEPPER_WIDTH = { wide: 5.6, narrow: 4.9 };
+const STEPPER_WIDTH = { wide: 4.5, narrow: 4.9 };
 const EXTRA_HEIGHT = { gauge: 0.65, log: 1 };
 /** A finger needs 44px. */
 const TOUCH_HEIGHT = 3.52;

@@ -24,6 +24,7 @@ export interface Layout {
   fits: boolean;
   isNarrow: boolean;
   isSlim: boolean;
+  columns: number;
   band?: Band;
   traffic: PlacedCard[];
   /** Where requests enter the rows. */
@@ -56,11 +57,11 @@ const FONT_PX = { desk: { min: 13, max: 22 }, projector: { min: 20.5, max: 36 },
 const COMFORTABLE = { map: { width: 57, height: 34 }, plane: { width: 46, height: 22 } };
 const NARROW_WIDTH = 38;
 const COLUMN_WIDTH_MIN = 19;
-const BAR_HEIGHT = { tall: { min: 2.3, max: 5.4 }, slim: { min: 1.85, max: 3.4 } };
+const BAR_HEIGHT = { tall: { min: 2.3, max: 5.4 }, slim: { min: 1.85, max: 4 } };
 const ROW_GAP = 0.35;
 const ZONE = { label: 1.4, padding: 0.25 };
 export const FOOTER_HEIGHT = 2.1;
-export const captionHeight = (lines: number): number => (lines ? 1.2 * lines + 0.7 : 0);
+export const captionHeight = (lines: number): number => [0, 1.9, 3.1, 3.6][lines];
 
 export function fontSize({ width, height }: Size, { rows, isProjected }: Pick<Scene, "rows" | "isProjected">): number {
   const { min, max } = isProjected ? FONT_PX.projector : FONT_PX.desk;
@@ -116,12 +117,12 @@ function arrange(scene: Scene, width: number, height: number, { isSlim, isTight,
   const room = height - captionHeight(captionLines) - (hasFooter && !isNarrow ? FOOTER_HEIGHT : 0);
   const end = room - (hasFooter && !isNarrow ? 0.1 : pad);
   const stack = (barHeight: number) => stackRows(scene, { x: rowsX, y: top, w: width - pad - rowsX - gutter }, columns, rowWidth + gutter + 0.4,
-    { now, isSlim, labelWidth, scale, barHeight, widthMin: Math.min(rowWidth, 17) });
+    { now, isSlim, labelWidth, scale, barHeight, widthMin: Math.min(rowWidth, 17), skipsLoneKey: isTight && scene.hasLegend });
   const stacked = tallestThatFits(stack, BAR_HEIGHT[isSlim ? "slim" : "tall"], end, Math.ceil(rows.length / columns));
   const needed = Math.max(stacked.end, hasColumn ? top + columnHeight(traffic!, column, style) : 0);
   const fits = needed <= end + 0.01;
   return {
-    width, fits, isNarrow, isSlim, band, crowd, rowsX, captionLines, hasFooter, rows: stacked.rows, zones: stacked.zones,
+    width, fits, isNarrow, isSlim, columns, band, crowd, rowsX, captionLines, hasFooter, rows: stacked.rows, zones: stacked.zones,
     height: !rows.length ? top : fits ? room : needed + pad,
     traffic: hasColumn ? placeColumn(traffic!, { x: pad, y: top, w: column, h: Math.max(needed, Math.min(end, top + 22)) - top }, style) : line?.cards ?? [],
   };

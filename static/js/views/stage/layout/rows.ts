@@ -4,9 +4,9 @@
 // on shelves above the bar, and so do pods that reserve nothing.
 
 import { t } from "../../../words.js";
-import { type Block, type Row, type Stop, type Tag, textAt } from "../model/scene.ts";
+import { type Block, present, type Row, type Span, type Stop, type Tag, textAt } from "../model/scene.ts";
 import { chipWidth, labelBlock, type PlacedBlock } from "./blocks.ts";
-import { type Rect, sum } from "./geometry.ts";
+import { type Rect, right, sum } from "./geometry.ts";
 import { shorten, textWidth } from "./text.ts";
 
 export interface PlacedTag extends Rect {
@@ -17,8 +17,10 @@ export interface PlacedRow extends Rect {
   row: Row;
   /** The power button, the name and the fault. */
   label: Rect;
-  /** Where the free room is written. A slim row has it in its label. */
-  free?: Rect;
+  /** The fault, or a slim row's free room, for the label. */
+  note?: Span;
+  /** What's written at the end of the header, and in the gap. */
+  free: (Rect & { span: Span })[];
   bar: Rect;
   system: Rect;
   /** The outline of a waiting pod, and how much of it doesn't fit. */
@@ -37,6 +39,8 @@ export interface RowStyle {
   /** Em for each unit of the resource. */
   scale: number;
   barHeight: number;
+  /** A row does without a key if it would need a shelf for just one. */
+  skipsLoneKey: boolean;
   /** The least width of a row. */
   widthMin: number;
 }
@@ -50,7 +54,7 @@ const TAG_GAP = 0.35;
 const BLOCK_GAP = 0.14;
 const POWER_WIDTH = 2.2;
 const DOT = { size: 1.15, gap: 0.12 };
-const WIDGET_WIDTH = { pulse: 7.4, gauge: 4.4, swatch: 1, disk: 1.2, connector: 1.9 };
+const WIDGET_WIDTH = { pulse: 7.4, gauge: 4.4, swatch: 1, disk: 1.2, connector: 1.55 };
 
 type Item = { w: number; gap?: number } & ({ tag: Tag } | { block: Block });
 
@@ -97,7 +101,7 @@ function shelved(blocks: Block[], room: number, now: number): Item[] {
   ])];
 }
 
-export function placeRow(row: Row, x: number, y: number, { now, isSlim, labelWidth, scale, barHeight, widthMin }: RowStyle): PlacedRow {
+export function placeRow(row: Row, x: number, y: number, { now, isSlim, labelWidth, scale, barHeight, widthMin, skipsLoneKey }: RowStyle): PlacedRow {
   const barX = x + (isSlim ? labelWidth : ROW_PADDING);
   const w = Math.max(widthMin, barX - x + row.capacity * scale + ROW_PADDING);
   const end = x + w - ROW_PADDING;
@@ -106,11 +110,19 @@ export function placeRow(row: Row, x: number, y: number, { now, isSlim, labelWid
   const squeezed = scale * Math.min(1, row.capacity / (row.system.size + sum(sized.map(({ size }) => size)) || 1));
   const sizes = sized.map((block) => ({ w: Math.max(BLOCK_GAP, block.size * squeezed - BLOCK_GAP), h: barHeight }));
   const captions = sized.map((block, i) => labelBlock(block, sizes[i], now));
-  const keys = byName(sized.filter((_, i) => !captions[i].name)).map((group) => keyTag(group, now));
+  const unnamed = byName(sized.filter((block, i) => !captions[i].name && !row.tags.some((tag) => tag.replacesKey === block.name)));
+  const keys = skipsLoneKey && unnamed.length === 1 ? [] : unnamed.map((group) => keyTag(group, now));
   const items = [...[...row.tags, ...keys].map((tag) => fitTag(tag, end - barX, now)), ...shelved(row.blocks.filter(({ size }) => size === 0), end - barX, now)];
 
   const nameWidth = Math.min(end - barX, POWER_WIDTH + textWidth(row.key, 1) + (row.fault ? textWidth(textAt(row.fault.text, now)) + 0.6 : 0) + 0.7);
-  const freeWidth = isSlim || !row.free ? 0 : Math.min(end - barX - nameWidth, textWidth(textAt(row.free.text, now)) + 0.6);
+  const sayFree = (room: number, texts = row.free?.texts ?? []): Span | undefined => {
+    const text = texts.find((each) => textWidth(each) <= room);
+    return text ? { ...row.free, text } : undefined;
+  };
+  // Labels come first, as long as the shortest text fits beside them.
+  const headerRoom = end - barX - nameWidth - 0.6;
+  const free = isSlim ? undefined : sayFree(headerRoom - sum(items.map((item) => item.w + TAG_GAP))) ?? sayFree(headerRoom, row.free?.texts.slice(-3));
+  const freeWidth = free ? textWidth(textAt(free.text, now)) + 0.6 : 0;
   const header = { from: barX + nameWidth, to: end - freeWidth };
   const { placed, shelves } = flow(items, isSlim ? { from: end, to: end } : header, { from: barX, to: end });
   const firstShelf = y + (isSlim ? 0.2 : HEADER);
@@ -131,11 +143,13 @@ export function placeRow(row: Row, x: number, y: number, { now, isSlim, labelWid
     else blocks.push({ block: item.block, ...rect, ...item.gap ? { name: "", form: "blank", hasIcon: true } : labelBlock(item.block, rect, now) });
   }
   const wantedWidth = Math.min(bar.w, (row.wanted ?? 0) * scale);
+  const inGap = !isSlim && !wantedWidth && row.free?.inGap && sayFree(right(bar) - next - 0.6, [row.free.inGap]);
   return {
     row, x, y, w, h, bar, system, tags, blocks,
     railY: y + h - RAIL / 2,
     label: isSlim ? { x: x + 0.25, y, w: labelWidth - 0.3, h } : { x: barX, y, w: nameWidth, h: HEADER },
-    free: freeWidth ? { x: header.to, y, w: freeWidth, h: HEADER } : undefined,
+    note: row.fault ? { ...row.fault, text: shorten(textAt(row.fault.text, now), (isSlim ? labelWidth : end - barX) - POWER_WIDTH - 0.3) } : isSlim ? sayFree(labelWidth - POWER_WIDTH - 0.3, row.free?.texts.slice(-2)) : undefined,
+    free: present(free && { x: header.to, y, w: freeWidth, h: HEADER, span: free }, inGap && { ...bar, x: next, w: right(bar) - next - 0.3, span: inGap }),
     wanted: wantedWidth ? { ...bar, x: bar.x + bar.w - wantedWidth, w: wantedWidth, excess: next - (bar.x + bar.w - wantedWidth) } : undefined,
   };
 }

@@ -52,8 +52,9 @@ function curve([x0, y0]: Point, [x1, y1]: Point): Point[] {
 export function routeWires(scene: Scene, layout: Layout): Wires {
   const cards = new Map(layout.traffic.map((each) => [each.card.key, each]));
   const rows = new Map(layout.rows.map((each) => [each.row.key, each]));
-  // A phone has room for the wires of one Service.
-  const flows = (scene.traffic?.flows ?? []).filter(({ source }) => layout.rows.length && cards.has(source) && (!layout.isNarrow || source === scene.traffic!.followed));
+  // A phone has room for the wires of one Service, and so do two columns.
+  const isThin = layout.isNarrow || layout.columns > 1;
+  const flows = (scene.traffic?.flows ?? []).filter(({ source }) => layout.rows.length && cards.has(source) && (!isThin || source === scene.traffic!.followed));
   const sources = [...new Set(flows.map(({ source }) => source))].sort((a, b) => cards.get(a)!.y - cards.get(b)!.y);
   const routes = flows.flatMap((flow): Route[] => {
     const [source, row] = [cards.get(flow.source)!, rows.get(flow.row ?? "")];
@@ -64,11 +65,11 @@ export function routeWires(scene: Scene, layout: Layout): Wires {
     const block = row.blocks.find((each) => each.block.key === flow.block);
     const isReached = block && flow.outcome !== "retried" && row.row.look !== "off" && block.block.status !== "orphan";
     const inside = Math.max(row.x, ribbon.at(-1)![0]) + 0.2;
-    const rail: Point[] = isReached || (block && flow.outcome === "served") ? [[inside, ribbon.at(-1)![1]], [inside, row.railY], [midX(block), row.railY], [midX(block), bottom(block) - 0.3]] : [];
+    const rail: Point[] = isReached || (block && flow.outcome === "served") ? [[inside, ribbon.at(-1)![1]], [inside, row.railY], [midX(block), row.railY], [midX(block), bottom(block)]] : [];
     return [{ flow, entry, ribbon, rail }];
   });
   const trunks = layout.traffic.flatMap((each) => entryTo(layout, cards, each));
-  return { trunks, routes, ribbons: ribbonsOf(routes, layout), heartbeats: heartbeatsOf(layout) };
+  return { trunks, routes, ribbons: ribbonsOf(routes, isThin), heartbeats: heartbeatsOf(layout) };
 }
 
 function entryTo({ isNarrow, rows }: Layout, cards: Map<string, PlacedCard>, service: PlacedCard): Point[][] {
@@ -87,19 +88,18 @@ function ribbonTo({ isNarrow, rowsX, rows, traffic }: Layout, source: PlacedCard
   const y = midY(row.bar) + clamp(lane * 0.75, -row.bar.h / 2, row.bar.h / 2);
   if (isNarrow) {
     const [x, turn] = [rowsX - 0.6, Math.max(...traffic.map(bottom)) + 0.42];
-    return [[midX(source), bottom(source)], [midX(source), turn], [x, turn], [x, y], [row.x, y]];
+    return [[midX(source), bottom(source)], [midX(source), turn], [x, turn], [x, y], [rowsX, y]];
   }
   const start: Point = [right(source), midY(source)];
   const neighbor = rows.find((each) => each.y === row.y && each.x < row.x);
-  if (!neighbor) return [...curve(start, [rowsX, y]), [row.x, y]];
+  if (!neighbor) return curve(start, [rowsX, y]);
   // The second column is reached through the gap below the first.
   const gap = Math.max(bottom(neighbor), bottom(row)) + 0.17;
   return [...curve(start, [rowsX, gap]), [row.x - 0.25, gap], [row.x - 0.25, y], [row.x, y]];
 }
 
-function ribbonsOf(routes: Route[], { isNarrow, rows }: Layout): Ribbon[] {
+function ribbonsOf(routes: Route[], isThin: boolean): Ribbon[] {
   const total = sum(routes.map(({ flow }) => flow.rate));
-  const isThin = isNarrow || new Set(rows.map(({ x }) => x)).size > 1;
   const ribbons = new Map<string, Ribbon>();
   for (const { flow: { source, row = "", outcome, color, rate }, ribbon: points, rail } of routes.filter(({ ribbon }) => ribbon.length)) {
     const key = `${source} ${row} ${outcome}`;

@@ -14,7 +14,8 @@ export function amount(resource: Resource, value: number, round = Math.ceil): st
   return n < 1 && value > 0 ? t("{n} MiB", { n: round(value / 2 ** 20) }) : t("{n} GiB", { n });
 }
 
-export function freeOf(resource: Resource, free: number, capacity: number): { text: string; brief: string } {
+/** Return ways to say how much is free, longest first. */
+export function freeOf(resource: Resource, free: number, capacity: number): string[] {
   const params = { free: units(resource, Math.max(0, free)), all: amount(resource, capacity, Math.round) };
-  return { text: t("{free} of {all} free", params), brief: t("{amount} free", { amount: amount(resource, Math.max(0, free), Math.floor) }) };
+  return [t("{free} of {all} free", params), t("{amount} free", { amount: amount(resource, Math.max(0, free), Math.floor) }), t("{amount} free", { amount: params.free })];
 }

@@ -118,7 +118,7 @@ function failingPods(store: Tables): Finding | undefined {
 }
 
 function problem(store: Tables): Finding | undefined {
-  const found = Object.values(store.table("problem")).find(({ level }) => level === "bad");
+  const found = Object.values(store.table("problem")).find(({ level, object }) => level === "bad" && object.kind !== "Node");
   return found && { level: "bad", happened: because(found.reason).replaceAll("`", "") };
 }
 

@@ -28,7 +28,7 @@ export function buildPlane(given: View): { plane: Plane; cards: Card[] } {
   const isBlocked = !quorumOf(store).has;
   const isOpen = has(view, "count", "votes", "election", "etcd", "buildings", "sites");
   const change = changeOf(store);
-  const showsChange = has(view, "votes", "etcd") || (isBlocked && has(view, "api") && change?.status !== "accepted" && Boolean(change));
+  const showsChange = has(view, "votes") || (change && (has(view, "etcd") || (isBlocked && has(view, "api") && change.status !== "accepted")));
   const plane: Plane = {
     isBlocked, isOpen,
     title: titleCard(view),
@@ -58,8 +58,7 @@ function titleCard(view: View): Card {
   const { store } = view;
   const { up, all, quorum, has: hasQuorum } = quorumOf(store);
   const card = { key: "plane", names: ["control-plane"], target: { kind: "Cluster", key: "" }, look: "bare" as const, width: 9.6 };
-  const isPlain = has(view, "plain") && !has(view, "members");
-  const title: Span = { text: isPlain ? t("Kubernetes") : t("Control plane"), look: "title", term: "control-plane" };
+  const title: Span = { text: has(view, "basics") ? t("Kubernetes") : t("Control plane"), look: "title", term: "control-plane" };
   if (!has(view, "members")) return { ...card, lines: [[title], [!hasQuorum ? verdictOf(view, namesOf(store).members) : { text: t("watches every worker") }]] };
   if (has(view, "buildings")) return { ...card, lines: [[title]] };
   const count = view.explains ? t("{up} of {all} up, needs {quorum}", { up, all, quorum }) : t("{up} of {all} up", { up, all });

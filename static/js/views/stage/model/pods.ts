@@ -122,7 +122,7 @@ export function buildQueue(view: View, toBlock: (pod: PodRow) => Block): Queue {
     keeps: has(view, "queue") ? "always" : isScheduler ? "roomy" : "never",
     card: {
       key: "queue", names: ["queue", "scheduler", ...standsIn], target: { kind: "Queue", key: "pods" }, width: 7, level: isBusy ? "warn" : "",
-      lines: [present(title, reason && { ...reason, isOptional: true }), [isBusy ? count : idleText(view)]],
+      lines: [present<Span>(title, reason ? { ...reason, isOptional: true } : isScheduler && { text: t("picks a worker for each new pod"), isOptional: true }), [isBusy ? count : idleText(view)]],
     },
   };
 }

@@ -68,6 +68,8 @@ export interface Stop {
 export interface Tag extends Thing {
   text: Text;
   look?: "plain" | "code" | "disk" | "dashed" | "open";
+  /** The name of narrow pods that it already serves as a key for. */
+  replacesKey?: string;
   track?: Stop[];
   /** Draws recent heartbeats. Each is a share of the line's length, and `end` is where it goes flat. */
   pulse?(now: number): { beats: number[]; end: number };
@@ -103,8 +105,8 @@ export interface Row extends Thing {
   blocks: Block[];
   /** What's really wrong with the machine. */
   fault?: Span;
-  /** How much room is left. */
-  free?: Span;
+  /** How much room is left: texts for the header, longest first, and for the gap itself. */
+  free?: Omit<Span, "text"> & { texts: string[]; inGap?: string };
   tags: Tag[];
   /** The size of a waiting pod that doesn't fit here. */
   wanted?: number;

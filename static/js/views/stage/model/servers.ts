@@ -32,11 +32,11 @@ function serverRow(view: View, name: string): Row {
   const room = freeOf("memory", free, memory);
   return {
     key: name, names: [name], target: { kind: "Machine", key: name }, zone: "", capacity: memory, blocks,
-    label: present(name, real?.text ?? room.text, count).join(", "),
+    label: present(name, real?.text ?? room[0], count).join(", "),
     look: store.table("machine")[name].power === "booting" ? "booting" : look,
     system: { size: system, text: t("OS") },
     fault: real ?? undefined,
-    free: real ? undefined : room,
+    free: real ? undefined : { texts: room },
     tags: present<Tag>(
       { key: "count", look: "plain", text: count || t("no containers") },
       ...containers.filter(([, row]) => row.restarts > 0).map(([key, row]): Tag => ({ key, text: `${row.name}: ${many("{n} restart", "{n} restarts", row.restarts)}` })),

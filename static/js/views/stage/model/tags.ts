@@ -1,5 +1,6 @@
 // The labels on a worker's row: what Kubernetes believes about it, its heartbeats, and what decides which pods it gets.
 
+import { appColor } from "../../../cluster/color.ts";
 import { nodeStatus } from "../../../cluster/status.ts";
 import { linkWords } from "../../../cluster/wording.ts";
 import type { PodRow, Tables } from "../../../core/rows.ts";
@@ -41,11 +42,11 @@ function beliefTags(view: View, name: string, pods: PodRow[]): Tag[] {
     const lost = pods.filter((pod) => !pod.owner && !pod.system && pod.deleting !== null);
     return present<Tag>(
       { key: "track", text: "", track: recoveryTrack(store, name, pods) },
-      lost.length > 0 && { key: "lost", look: "plain", term: "bare-pod", text: lost.length > 1 ? t("{n} pods have no owner, and won’t return", { n: lost.length }) : t("{name} has no owner, and won’t return", { name: lost[0].name }) },
+      lost.length > 0 && { key: "lost", look: "plain", color: lost.length > 1 ? undefined : appColor(store, lost[0]), replacesKey: lost[0].name, term: "bare-pod", text: lost.length > 1 ? t("{n} pods have no owner, and won’t return", { n: lost.length }) : t("{name} has no owner, and won’t return", { name: lost[0].name }) },
     );
   }
   const isHidden = has(view, "symptoms") && store.table("machine")[name].power === "on" && recorded?.level !== "bad";
-  if (!recorded || isHidden || (recorded.level === "ok" && !has(view, "plain"))) return [];
+  if (!recorded || isHidden || (recorded.level === "ok" && !has(view, "basics"))) return [];
   return [{ key: "recorded", ...recorded, look: recorded.level === "ok" ? "plain" : undefined }];
 }
 

@@ -114,7 +114,7 @@ function serviceCard(view: View, key: string, rates?: Rates): Traffic["services"
   const listed = !row ? t("doesn’t exist") : endpoints.length ? many("{n} endpoint", "{n} endpoints", endpoints.length) : t("no ready pods");
   const detail = (has(view, "labels") && Object.entries(row?.selector ?? {})[0]?.join("=")) || (has(view, "addresses") && row?.cluster_ip);
   const isPlain = has(view, "plain");
-  const count: Span = { text: dead && view.explains ? t("{dead} of {all} are dead", { dead, all: endpoints.length }) : listed, term: "endpoint" };
+  const count: Span = { text: dead && view.explains ? `${listed}, ${t("{n} dead", { n: dead })}` : listed, brief: dead && view.explains ? t("{n} dead", { n: dead }) : listed, term: "endpoint" };
   return {
     key, level, width: 7, endpoints: isPlain ? -1 : endpoints.length,
     target: { kind: "Service", key },

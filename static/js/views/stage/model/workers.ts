@@ -7,7 +7,7 @@ import { quorumOf } from "../../../state/quorum.js";
 import { isMany } from "../../../tiles/size.js";
 import { many, number, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
-import { freeOf, units } from "./amounts.ts";
+import { amount, freeOf, units } from "./amounts.ts";
 import { byAge, findShortage } from "./pods.ts";
 import { type Block, present, type Resource, type Row, type Scene, type Span } from "./scene.ts";
 import { diskTag, tagsOf } from "./tags.ts";
@@ -55,18 +55,21 @@ function workerRow(view: View, name: string, pods: PodRow[], resource: Resource,
   const free = node ? node[`allocatable_${resource}`] - node[`requested_${resource}`] : capacity;
   const isUsable = node?.ready === "True" && look === "ok";
   const room = freeOf(resource, free, capacity);
-  const used = has(view, "usage") && machine[`used_${resource}`] !== undefined && t("{n} in use", { n: units(resource, machine[`used_${resource}`]!, Math.round) });
+  const used = machine[`used_${resource}`];
+  const usage = has(view, "usage") && used !== undefined && wanted <= free && t("{requested} of {all} requested, {used} in use", {
+    requested: units(resource, capacity - free, Math.ceil), all: amount(resource, capacity, Math.round), used: units(resource, used, Math.round),
+  });
   const isSilent = !node || node.heartbeat !== null || machine.power !== "on";
   const tags = tagsOf(view, name, pods);
   return {
     key: name, names: [name], target: { kind: "Node", key: name }, capacity, blocks,
-    label: present(name, recorded?.text, !isHidden && real?.text, many("{n} pod", "{n} pods", blocks.length), isUsable && room.text).join(", "),
+    label: present(name, recorded?.text, !isHidden && real?.text, many("{n} pod", "{n} pods", blocks.length), isUsable && room[0]).join(", "),
     look: machine.power === "booting" ? "booting" : isUnnoticed ? "ok" : look,
     zone: machine.role === "worker" ? machine.zone : "",
     isMember: machine.role !== "worker",
     system: { size: blocks.reduce((rest, block) => rest - block.size, capacity - free), text: blocks === shown ? t("system") : t("requested") },
-    fault: real && !isHidden ? real : undefined,
-    free: isUsable || isUnnoticed ? { text: present(room.text, used).join(" · "), brief: room.brief, term: "requested", level: wanted > free ? "warn" : "" } : undefined,
+    fault: machine.power === "off" ? { text: t("Off"), level: "bad" } : real && !isHidden ? real : undefined,
+    free: isUsable || isUnnoticed ? { texts: present(usage, ...room), inGap: room[2], term: "requested", level: wanted > free ? "warn" : "" } : undefined,
     tags: tags.filter(({ pulse }) => !pulse || [undefined, name].includes(followedNode(view).name)),
     wanted: isUsable && machine.role === "worker" && wanted > free ? wanted : undefined,
     heartbeat: !has(view, "heartbeats") || machine.role !== "worker" ? undefined : !quorumOf(store).has && machine.power === "on" ? "unheard" : isSilent && !isUnnoticed ? "silent" : "alive",

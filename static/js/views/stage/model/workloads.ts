@@ -24,7 +24,6 @@ function workloadCard(view: View, key: string, row: WorkloadRow): Card {
   const { kind, ns, name } = row;
   const hasProblem = view.explains && Object.values(store.table("problem")).some(({ app, level }) => level === "bad" && app === key);
   const count = countOf(view, key, row);
-  const isPlain = has(view, "plain") && !has(view, "members", "template");
   const template: Span[] = [{ text: t("Pod template"), term: "pod-template", names: ["template"] }, ...row.images.map((text): Span => ({ text, look: "code", names: ["template"] }))];
   return {
     key,
@@ -32,12 +31,12 @@ function workloadCard(view: View, key: string, row: WorkloadRow): Card {
     target: { kind, key: `${ns}/${name}` },
     label: `${kind} ${ns}/${name}`,
     color: appColor(store, { ns, app: name }),
-    level: hasProblem ? "bad" : "",
+    level: hasProblem ? (row.ready ? "warn" : "bad") : "",
     workload: view.controls ? row : undefined,
-    width: has(view, "template") ? 21 : view.controls ? 14.6 : 10.6,
+    width: has(view, "template") ? 21 : view.controls ? 13 : 10.6,
     lines: has(view, "template")
       ? [[{ text: kind, term: "deployment" }, { text: name, look: "title" }, count], template]
-      : [present<Span>(!isPlain && { text: kind, isOptional: true, term: kind.toLowerCase() }, { text: ns === "default" ? name : `${ns}/${name}`, look: "title" }), [count]],
+      : [present<Span>(!has(view, "basics") && { text: kind, isOptional: true, term: kind.toLowerCase() }, { text: ns === "default" ? name : `${ns}/${name}`, look: "title" }), [count]],
   };
 }
 
@@ -48,9 +47,9 @@ function countOf(view: View, key: string, { ready, wanted }: WorkloadRow): Span 
   const brief = `${params.ready}/${params.wanted}`;
   const down = Object.values(store.table("pod")).filter((pod) => pod.workload === key && pod.ready && pod.ghost).length;
   if (view.explains && !quorumOf(store).has) return { text: t("last known: {count}", { count: brief }), brief: `${brief}?`, term: "quorum" };
-  if (view.explains && down) return { text: t("{count}, but {n} down", { count: brief, n: down }), brief: `${brief}?`, level: down === ready ? "bad" : "warn", term: "phase-ghost" };
+  if (view.explains && down) return { text: t("{count}, but {n} down", { count: brief, n: down }), brief: `${number(ready - down)}/${params.wanted}`, level: down === ready ? "bad" : "warn", term: "phase-ghost" };
   const level: Level = ready >= wanted ? "" : ready ? "warn" : "bad";
-  const text = has(view, "template", "plain") ? t("wants {wanted}, has {count} ready", { ...params, count: params.ready }) : t("{ready} of {wanted} ready", params);
+  const text = has(view, "template", "basics") ? t("wants {wanted}, has {count} ready", { ...params, count: params.ready }) : t("{ready} of {wanted} ready", params);
   return { text, brief, level, term: "replicas" };
 }
 

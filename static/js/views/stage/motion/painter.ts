@@ -40,7 +40,7 @@ interface Dot extends Omit<Stream, "perSecond"> {
 
 const SPEED = 19;
 const RADIUS = 0.21;
-const MARK_SECONDS = { ripple: 0.45, cross: 1.1 };
+const MARK_SECONDS = { ripple: 0.35, cross: 1.1 };
 const STEP_SECONDS_MAX = 0.1;
 const WARM_UP_SECONDS = 3;
 
@@ -135,7 +135,7 @@ export class Painter {
     for (const { kind, at: [x, y], age, drift } of this.#marks) {
       const share = age / MARK_SECONDS[kind];
       context.beginPath();
-      if (kind === "ripple") context.arc(x, y, RADIUS + 0.45 * share, 0, 2 * Math.PI);
+      if (kind === "ripple") context.arc(x, y, RADIUS + 0.25 * share, 0, 2 * Math.PI);
       else cross(context, x + drift * age * 1.4 - 0.3, y + age * age * 3 - age * 1.7);
       Object.assign(context, { globalAlpha: Math.min(1, (kind === "cross" ? 2.2 : 1) * (1 - share)), strokeStyle: kind === "cross" ? colors.bad : colors.halo, lineWidth: kind === "cross" ? 0.18 : 0.12 });
       context.stroke();
