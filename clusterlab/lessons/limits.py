@@ -19,9 +19,6 @@ FILE_COPIES_MAX = 100
 FILE_COPIES_LETTERS_MAX = 600_000
 """Copies of discarded files for each learner and lesson, with room for all of a lab's files. The oldest are dropped."""
 
-CACHED_LABS_MAX = 32
-"""Labs whose files a process remembers. Each is only needed for the length of one request."""
-
 JOB_RETRY_S = 20
 """How long a challenge waits for a worker before it asks again."""
 

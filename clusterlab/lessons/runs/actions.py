@@ -60,10 +60,11 @@ def is_idle_poll(run: Run, act: Action) -> bool:
     return is_waiting and not job_queue.is_due(run) and not forecast.is_outdated(run)
 
 
-def may_discard_files(act: Action) -> bool:
+def may_discard_files(run: Run, act: Action) -> bool:
     """Return whether an action usually leaves the lab that holds a step's files."""
     is_solution = act.do == "hint" and act.n == HINT_COUNT
-    return is_solution or act.do in ("reset", "skip", "back", "pass", "variant")
+    is_restart = act.do == "undo" and progress.is_at_dead_end(run)
+    return is_solution or is_restart or act.do in ("reset", "skip", "back", "pass", "variant")
 
 
 def apply_action(run: Run, lesson: Lesson, act: Action) -> None:

@@ -5,7 +5,6 @@
 
 from collections.abc import Mapping
 from contextlib import suppress
-from functools import lru_cache
 
 from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.schema import editor_file
@@ -42,23 +41,28 @@ def keep_step_changes(run: Run, lesson: Lesson, step: str) -> None:
 def step_changes(run: Run, step: str) -> dict[str, str]:
     """Return the files that have changed in a step's lab since the step started.
 
-    This loads the lab twice, and the results are cached. Call it before a transaction that will need them, because
-    on SQLite every other lab waits for that transaction.
+    This loads the lab twice, and leaves the files in `run.lab_files`. Call it before a transaction that will need
+    them, because on SQLite every other lab waits for that transaction.
     """
     pin = Pin.objects.filter(lab=run.pins.get(step, ""), name=step).defer("content").first()
     if pin is None or not JournalEntry.objects.filter(lab=pin.lab_id, seq__gt=pin.seq).exists():
         return {}
-    return lost_files(run, pin.lab, _files_at_pin(pin.lab_id, step))
+    return lost_files(run, pin.lab, _load_files(run, pin.lab, step))
 
 
-@lru_cache(maxsize=limits.CACHED_LABS_MAX)
-def _files_at_pin(lab_id: str, pin: str) -> dict[str, str]:
-    return forks.load_pin(lab_id, pin).thaw().world.outside.files
+def _load_files(run: Run, lab: Lab, pin: str = "") -> dict[str, str]:
+    key = lab.id, pin or lab.head
+    if key not in run.lab_files:
+        universe = forks.load_pin(lab.id, pin).thaw() if pin else archive.restore(lab).universe
+        run.lab_files[key] = universe.world.outside.files
+    return run.lab_files[key]
 
 
-@lru_cache(maxsize=limits.CACHED_LABS_MAX)
-def _latest_files(lab: Lab, head: int) -> dict[str, str]:
-    return archive.restore(lab).universe.world.outside.files
+def preload(run: Run, lesson: Lesson, redo: str) -> None:
+    """Load the labs whose files are kept if a run starts over, jumps to its challenge or redoes a step."""
+    for step in lesson.structure.steps:
+        if step.id in (run.step, redo) or step.challenge:
+            step_changes(run, step.id)
 
 
 def keep_everything(run: Run, lesson: Lesson) -> None:
@@ -74,7 +78,7 @@ def lost_files(run: Run, lab: Lab, remaining: Mapping[str, str]) -> dict[str, st
     # The editor opens the saved version of a file that the lab doesn't have.
     available = {**({} if run.phase == "challenge" else run.files), **remaining}
     with suppress(Refused):
-        files = _latest_files(lab, lab.head)
+        files = _load_files(run, lab)
         return {name: text for name, text in files.items() if text != available.get(name)}
     return {}
 

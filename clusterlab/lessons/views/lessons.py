@@ -210,10 +210,16 @@ def start(request: HttpRequest, name: str) -> HttpResponse:
     person, token = visitors.get_or_create_person(request)
     if "challenge" in request.POST and not _admit_job(person.pk):
         return _refuse_start(request, found, TOO_MANY)
+    if unlocked := _run_of(request, found):
+        # Load the labs now, and not while the transaction holds the write lock.
+        redo = request.POST.get("redo", "")
+        file_copies.preload(unlocked, progress.edition_of(unlocked, found), redo)
     with transaction.atomic():
         # Lock the person, so that the two requests of a double click run one after the other.
         Person.objects.select_for_update().get(pk=person.pk)
         old = Run.objects.select_for_update().filter(person=person, lesson=name).first()
+        if old and unlocked:
+            old.lab_files.update(unlocked.lab_files)
         if Run.objects.filter(Q(frozen=True) | Q(taken=True), person=person).exists():
             return redirect("lesson", name)
         try:
@@ -281,7 +287,7 @@ def act(request: HttpRequest, name: str) -> HttpResponse:
     try:
         if asked.do == "free":
             return JsonResponse({"to": _free(request, run)})
-        if actions.may_discard_files(asked):
+        if actions.may_discard_files(run, asked):
             # Load the lab now, and not while the transaction holds the write lock.
             file_copies.step_changes(run, run.step)
         if not actions.is_idle_poll(run, asked):
@@ -295,7 +301,9 @@ def act(request: HttpRequest, name: str) -> HttpResponse:
 @transaction.atomic
 def _apply(request: HttpRequest, run: Run, lesson: Lesson, asked: actions.Action) -> Run:
     # One after another: two tabs, or two taps.
+    lab_files = run.lab_files
     run = Run.objects.select_for_update(of=("self",)).get(pk=run.pk)
+    run.lab_files.update(lab_files)
     before, job = run.link_id, run.job.get("id")
     actions.apply_action(run, lesson, asked)
     if run.phase == "challenge":

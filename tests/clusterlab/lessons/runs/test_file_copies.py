@@ -3,8 +3,10 @@
 import pytest
 from django.db import connection
 
+from clusterlab.content.lessons.scenes import LATE
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import actions
 from clusterlab.runtime.storage import archive
 from tests.clusterlab.learner import Learner
 from tests.clusterlab.lessons.runs.test_dead_ends import at_task
@@ -31,7 +33,8 @@ def test_files_from_the_editor_and_the_terminal_are_kept(way: dict) -> None:
     assert learner.state["file_copies"] == {FILE: "mine", "notes.txt": "notes\n"}
 
 
-def test_the_lab_is_loaded_before_the_database_is_locked(monkeypatch) -> None:
+@pytest.mark.parametrize("way", ["skip", "undo", "start over", "redo"])
+def test_the_lab_is_loaded_before_the_database_is_locked(monkeypatch, way: str) -> None:
     learner = at_task(LESSON, STEP)
     save(learner, "mine")
     restore, was_locked = archive.restore, []
@@ -40,10 +43,18 @@ def test_the_lab_is_loaded_before_the_database_is_locked(monkeypatch) -> None:
         "restore",
         lambda lab: was_locked.append(connection.in_atomic_block) or restore(lab),
     )
+    if way == "undo":
+        Run.objects.update(stop=LATE)
+        monkeypatch.setattr(actions, "_may_have_started_broken", lambda *_: False)
 
-    learner.act("skip", serve=False)
+    if way in ("skip", "undo"):
+        learner.act(way, serve=False)
+    else:
+        learner.client.post(f"{learner.lesson}/start", {"redo": STEP} if way == "redo" else {})
 
-    assert (was_locked, learner.state["file_copies"]) == ([False], {FILE: "mine"})
+    assert was_locked == [False]
+    run = Run.objects.get()
+    assert "mine" in [*run.files.values(), *(each["text"] for each in run.file_copies)]
 
 
 def test_a_newer_copy_hides_an_older_one_without_replacing_it() -> None:
