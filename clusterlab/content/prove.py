@@ -70,8 +70,11 @@ def _play(lesson: Lesson, say: Say) -> list[Problem]:
                 say(f"  {step:<12} " + ", ".join(told))
     visit_challenge(lesson, visit)
     problems += controls.problems
-    for each in _play_main_path(lesson.former) if lesson.former else ():
-        problems.append(Problem(each.file, each.line, f"In the former edition: {each.text}"))
+    former = registry.find_edition(lesson, archive.FORMER_EDITION)
+    # An archived edition is proved as a folder of its own.
+    if former.edition == archive.FORMER_EDITION and not archive.parse_name(former.folder):
+        for each in _play_main_path(former):
+            problems.append(Problem(each.file, each.line, f"In the former edition: {each.text}"))
     active, total = hands_on.count_screens(lesson)
     say(
         f"  hands on     the learner decides or writes on {active} of {total} screens ({active / max(total, 1):.0%})"

@@ -87,8 +87,14 @@ def school_lessons() -> dict[str, Lesson]:
 
 
 def school_problems() -> list[Problem]:
-    """Return the problems in the school's lessons."""
-    return _look().problems
+    """Return the problems in the school's lessons. This loads their archived editions."""
+    scan = _look()
+    problems = list(scan.problems)
+    for folders in scan.archives[SCHOOL].values():
+        for edition, folder in folders.items():
+            if isinstance(read := _load(folder, edition), list):
+                problems += read
+    return problems
 
 
 def edition_numbers(lesson: Lesson) -> list[int]:
@@ -120,12 +126,17 @@ def editions(lesson: Lesson) -> Iterator[Lesson]:
 
 
 def edition_with(lesson: Lesson, position: str) -> Lesson | None:
-    """Return the newest edition of a lesson that has a step/phase position."""
+    """Return this edition if it has a step/phase position, or else the newest one that does."""
+    if position in lesson.positions():
+        return lesson
     return next((each for each in editions(lesson) if position in each.positions()), None)
 
 
 def _current_edition(lesson: Lesson) -> Lesson:
-    return _scanned().lessons.get(lesson.name, lesson)
+    served = _scanned().lessons.get(lesson.name, lesson)
+    # The lesson tester loads drafts from any folder, and a draft may have the name of a lesson on the site.
+    is_draft = lesson.source == SCHOOL and served.folder.parent not in lesson.folder.parents
+    return lesson if is_draft else served
 
 
 def _archived_folders(lesson: Lesson) -> dict[int, Path]:
@@ -188,10 +199,6 @@ def _add_school(
             wrong.append(Problem(folder.name, 0, text))
         else:
             found[lesson.name] = lesson
-    for folders in archived.values():
-        for edition, folder in folders.items():
-            if isinstance(read := _load(folder, edition), list):
-                wrong += read
     return wrong
 
 

@@ -67,7 +67,7 @@ class PictureCheck:
         """Check that a rule or a review question refers to a picture that exists."""
         lesson = self.lesson
         # The picture may come from an earlier edition.
-        earlier = editions(lesson) if lesson.course else [lesson.former or lesson]
+        earlier = editions(lesson)
         known = list(dict.fromkeys(at for each in (lesson, *earlier) for at in each.positions()))
         if phase == "recall":
             known = [

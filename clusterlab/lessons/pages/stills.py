@@ -10,6 +10,7 @@ import gzip
 import hashlib
 import logging
 import pickle
+import re
 import shutil
 import subprocess
 import sys
@@ -44,18 +45,16 @@ _lock = Lock()
 
 def describe_still(lesson: Lesson, position: str) -> dict[str, Any] | None:
     """Return where a page gets the still at a STEP/PHASE position, and how to draw it."""
-    if position not in lesson.positions():
-        if (other := registry.edition_with(lesson, position)) is None:
-            return None
-        lesson = other
-    structure, (id, phase) = lesson.structure, position.split("/")
+    if (source := registry.edition_with(lesson, position)) is None:
+        return None
+    structure, (id, phase) = source.structure, position.split("/")
     step = structure.step(id)
     assert step is not None
     view = structure.view_of(step)
     is_settled = view.explanations == AUTO and step.is_settled(phase)
     return {
         **msgspec.structs.asdict(view),
-        "url": f"/lesson/{lesson.name}/still/{position}?edition={lesson.edition}",
+        "url": f"/lesson/{lesson.name}/still/{position}?edition={source.edition}",
         "shows": structure.shows if step.shows is None else step.shows,
         "names": step.names,
         "light": getattr(getattr(step, phase), "light", []),
@@ -81,9 +80,10 @@ def still(request: HttpRequest, name: str, step: str, phase: str) -> HttpRespons
 def find_source(request: HttpRequest, name: str, position: str) -> Lesson:
     """Return the edition that a request for a still names, or else the newest one with that position."""
     lesson, number = registry.all_lessons().get(name), request.GET.get("edition", "")
-    for each in registry.editions(lesson) if lesson else ():
-        if number in ("", str(each.edition)) and position in each.positions():
-            return each
+    if lesson and re.fullmatch("[0-9]{1,3}", number):
+        lesson = registry.find_edition(lesson, int(number))
+    if lesson and (source := registry.edition_with(lesson, position)):
+        return source
     raise Http404
 
 

@@ -112,6 +112,15 @@ def test_a_broken_archive_is_reported_and_its_learners_get_the_next_edition(scho
     assert [each.file for each in registry.school_problems()] == [f"{NAME}-v1/lesson.yaml"]
 
 
+def test_a_scan_does_not_load_archived_editions(school, caplog):
+    school.copy(MODEL)
+    (school.root / "archive" / f"{NAME}-v1").mkdir(parents=True)
+
+    assert school.lesson.edition == 2
+    assert "Skipping" not in caplog.text
+    assert registry.school_problems() and f"Skipping {NAME}-v1" in caplog.text
+
+
 def retire(folder: Path, former: str = "friday, plug, ask, heartbeat, wait, told") -> None:
     """Cut a step and a phase from the sample lesson, in the format that holds both editions in one file."""
     file = folder / "lesson.yaml"
@@ -135,6 +144,16 @@ def test_a_file_with_retired_steps_loads_as_two_editions(school):
     }
     earlier.look()
     assert (earlier.state["at"], earlier.state["of"]) == ("friday/say", 6)
+
+
+def test_a_draft_with_the_name_of_a_served_lesson_has_its_own_former_edition(tmp_path):
+    folder = shutil.copytree(MODEL, tmp_path / "a-node-dies")
+    (folder / "speaker-notes.txt").unlink(missing_ok=True)
+    retire(folder)
+
+    draft = registry.load_folder(folder, try_labs=False)
+
+    assert registry.find_edition(draft, archive.FORMER_EDITION).folder == folder
 
 
 @pytest.mark.parametrize(
