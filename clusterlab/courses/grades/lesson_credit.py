@@ -14,7 +14,7 @@ from django.dispatch import receiver
 from django.forms import model_to_dict
 
 from clusterlab.classroom.members import student_work
-from clusterlab.content.lessons.registry import Lesson, all_lessons, editions
+from clusterlab.content.lessons.registry import Lesson, all_lessons
 from clusterlab.courses.grades import lesson_rules
 from clusterlab.courses.models import LessonRecord, Student
 from clusterlab.courses.roster.sign_in import signed_in
@@ -64,13 +64,15 @@ def record_shortened_lessons(
 def _update_record(student_id: int, run: Run, lesson: Lesson) -> None:
     record, _ = LessonRecord.objects.get_or_create(student_id=student_id, lesson=lesson.name)
     before = model_to_dict(record)
-    steps = [step for edition in editions(lesson) for step in edition.structure.steps]
-    unsolved = [step for step in steps if record.tasks.get(step.id) != SOLVED]
-    record.tasks = record.tasks | student_work.best_outcomes(run, unsolved)
+    edition = progress.edition_of(run, lesson)
+    solved = {id: outcome for id, outcome in record.tasks.items() if outcome == SOLVED}
+    steps = [*lesson.structure.steps, *edition.structure.steps]
+    unsolved = [step for step in steps if step.id not in solved]
+    # A run keeps its outcomes when it changes editions, so they may name steps that neither edition has.
+    recorded = {id: each[0] for id, each in run.task_outcomes.items() if not id.startswith("/")}
+    record.tasks = record.tasks | recorded | student_work.best_outcomes(run, unsolved) | solved
     record.is_finished = record.is_finished or run.done_at is not None
-    record.wrong_answers = (
-        _wrong_answers(run, progress.edition_of(run, lesson)) | record.wrong_answers
-    )
+    record.wrong_answers = _wrong_answers(run, edition) | record.wrong_answers
     record.commands = list(dict.fromkeys([*record.commands, *run.commands]))[-limits.COMMANDS_MAX :]
     if record.passed_at is None:
         record.hints = max(record.hints, run.challenge.get("hints", 0))
@@ -98,8 +100,10 @@ def _wrong_answers(run: Run, lesson: Lesson) -> dict[str, str]:
 
 def _completion_time(record: LessonRecord, run: Run, lesson: Lesson) -> datetime | None:
     """Return when the learner had both reached the end and solved their last graded step, if they have."""
+    if not record.is_finished:
+        return None
     steps = lesson_rules.graded_steps(lesson, progress.edition_of(run, lesson))
-    if steps is None or not record.is_finished:
+    if steps is None:
         return None
     ids = {step.id for step in steps.values()}
     if any(record.tasks.get(id) != SOLVED for id in ids):

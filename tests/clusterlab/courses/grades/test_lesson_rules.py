@@ -6,6 +6,7 @@ from django.contrib.auth.models import User
 from django.db.migrations import Migration
 from msgspec.structs import replace
 
+from clusterlab.content.lessons import registry
 from clusterlab.content.lessons.registry import all_lessons, find_edition
 from clusterlab.courses import dates
 from clusterlab.courses.assignments.forms import AssignmentForm
@@ -133,3 +134,14 @@ def test_the_upgrade_credits_a_student_who_only_lacked_a_retired_goal():
     lesson_credit.record_shortened_lessons(apps.get_app_config("courses"), plan)
 
     assert term.counts() == [True, False]
+
+
+def test_a_save_credits_the_steps_of_other_editions_without_loading_them(monkeypatch):
+    term, lesson = Term(), all_lessons()[LESSON]
+    load, folders = registry._load, []
+    monkeypatch.setattr(registry, "_load", lambda *args: folders.append(args[0]) or load(*args))
+
+    term.work({"cut": "solved"}, is_finished=False, edition=lesson.edition)
+
+    assert LessonRecord.objects.get().tasks == {"cut": "solved"}
+    assert [each for each in folders if each.parent.name == "archive"] == []
