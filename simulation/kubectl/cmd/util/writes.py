@@ -147,7 +147,7 @@ def plan_patch(
         )
         return
     if call.on("record") and world.records_commands:
-        patch = _recorded(session, patch)
+        patch = _recorded(session, live, patch)
     outcome = dry_run_patch(world, live, patch, context, document)
     if not outcome.is_change and unchanged is not None:
         _warn(world, session, outcome)
@@ -234,12 +234,15 @@ def make_merge_patch(live: AnyObject, body: dict[str, Any], is_strict: bool = Fa
     return Patch("merge" if KINDS[kind_of(live)].custom else "strategic", body, is_strict)
 
 
-def _recorded(session: Session, patch: Patch) -> Patch:
+def _recorded(session: Session, live: AnyObject, patch: Patch) -> Patch:
     """Return a patch that also notes the line that was typed."""
     if not isinstance(patch.body, dict):
         path = f"/metadata/annotations/{CHANGE_CAUSE.replace('/', '~1')}"
         noted = {"op": "add", "path": path, "value": change_cause(session)}
-        return replace(patch, body=[*patch.body, noted])
+        # A JSON patch can't add a key to a map that doesn't exist.
+        parent = {"op": "add", "path": "/metadata/annotations", "value": {}}
+        first = [] if live.metadata.annotations else [parent]
+        return replace(patch, body=[*first, *patch.body, noted])
     meta = patch.body.get("metadata") or {}
     annotations = {**(meta.get("annotations") or {}), CHANGE_CAUSE: change_cause(session)}
     return replace(patch, body={**patch.body, "metadata": {**meta, "annotations": annotations}})

@@ -223,6 +223,15 @@ def test_a_flag_that_kubectl_will_lose_is_told_of():
     assert dry.stdout == "namespace/shop created (dry run)\n"
 
 
+def test_record_works_on_an_object_without_annotations():
+    lab = a_lab()
+    typed(lab, "kubectl create service clusterip bare --tcp=80")
+
+    typed(lab, "kubectl set selector svc bare app=web --record")
+
+    assert "change-cause: kubectl set selector" in typed(lab, "kubectl get svc bare -o yaml").stdout
+
+
 def test_record_notes_the_line_as_the_cause_of_the_revision():
     lab = a_lab()
 
