@@ -131,7 +131,7 @@ class World(Cluster):
         self.virtual_histories: dict[str, VirtualHistory] = {}
         """For real clients' watches of virtual kinds. It isn't part of the state."""
         self.records_commands = True
-        """Whether `kubectl --record` has an effect. It's off during a task's setup, and isn't part of the state."""
+        """Whether kubectl leaves a change cause and a field manager. It's off during a task's setup, and isn't saved."""
         self.manager = ControllerManager(controllers.RECONCILERS, state.manager)
         self.scheduler = Scheduler(state.scheduler)
         restore_kubelet_state(state.kubelets, self.store)

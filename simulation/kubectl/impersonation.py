@@ -2,6 +2,7 @@
 
 import msgspec
 
+from simulation.kube.api.patches.managed_fields import managers_of
 from simulation.kube.api.rbac.authorizer import check_access, request_attributes
 from simulation.kube.api.rbac.users import user_named
 from simulation.kube.store.writes import Requester, Write
@@ -55,10 +56,16 @@ MANAGERS = {"apply": "kubectl-client-side-apply", "scale": "kubectl"}
 """As whom kubectl manages the fields that it sets, if not by the name of its verb."""
 
 
-def with_field_manager(call: ParsedCommand, write: Write) -> Write:
-    """Return the write with its field manager set."""
+def with_field_manager(call: ParsedCommand, write: Write, is_recorded: bool) -> Write:
+    """Return the write with its field manager set.
+
+    A task's setup isn't recorded, because the entry would point at the fault. Setups that name a manager or use
+    server-side apply are about field ownership, so an object that has managers keeps track of them.
+    """
     verb = call.verb.partition(" ")[0]
-    name = call.flag("field-manager") or MANAGERS.get(verb, f"kubectl-{verb}")
+    is_tracked = is_recorded or managers_of(write.object)
+    default = MANAGERS.get(verb, f"kubectl-{verb}") if is_tracked else ""
+    name = call.flag("field-manager") or default
     part = "scale" if verb == "scale" else write.part
     return msgspec.structs.replace(write, manager=name, part=part)
 

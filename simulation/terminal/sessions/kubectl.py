@@ -162,7 +162,9 @@ def _next(world: TerminalWorld, session: Session, call: ParsedCommand) -> None:
         reply = Reply("kubectl/answered", session.id, ("act", session.acted))
         causes = (session.asks(world),)
         session.without_quorum = not can_read(world, session.server)
-        write = with_impersonation(call, with_field_manager(call, act.write))
+        write = with_impersonation(
+            call, with_field_manager(call, act.write, world.records_commands)
+        )
         world.api.send(world, "kubectl", "internet", (write,), reply, causes, session.server)
         return
     if session.goal:

@@ -23,6 +23,8 @@ SETUP = [
     "kubectl create configmap notes --from-literal=a=b && echo the-cause",
     "kubectl delete svc the-cause || true",
     "ssh worker-2 sudo systemctl stop kubelet",
+    "kubectl create configmap owned --from-literal=a=b --field-manager=team",
+    "kubectl label configmap owned c=d",
     "power-off worker-3",
     "load 77/s http://shop.local/",
     "wait 60s",
@@ -77,6 +79,14 @@ def test_the_effects_of_the_setup_can_still_be_found(runner: Runner) -> None:
     (_, service), (_, journal) = runner.run(commands)
     assert "app=basket" in service
     assert "Stopped kubelet.service" in journal
+
+
+def test_managed_fields_name_the_setup_only_if_it_chose_a_manager(runner: Runner) -> None:
+    query = "-o jsonpath={..managedFields[*].manager} --show-managed-fields"
+    names = ("svc cart", "configmap notes", "configmap owned")
+    found = runner.run([f"kubectl get {name} {query}" for name in names])
+    managers = [sorted(text.partition("\n")[2].split()) for _, text in found]
+    assert managers == [[], [], ["kubectl-label", "team"]]
 
 
 def test_the_learners_own_commands_are_shown(runner: Runner) -> None:
