@@ -15,7 +15,7 @@ from clusterlab.accounts.models import Person
 from clusterlab.classroom.models import Classroom, new_id
 from clusterlab.courses import dates, limits
 from clusterlab.practice.models import Attempt
-from clusterlab.runtime.models import new_secret
+from clusterlab.runtime.models import Link, new_secret
 
 INSTRUCTOR, ASSISTANT = "instructor", "assistant"
 LESSONS, TASKS, EXAM = "lessons", "tasks", "exam"
@@ -400,3 +400,10 @@ class Change(models.Model):
         """The latest comes first."""
 
         ordering = ("-id",)
+
+
+class LabCopy(models.Model):
+    """A copy of a student's lab that a staff member opened. It's recorded so that its links can be revoked."""
+
+    course = models.ForeignKey(Course, on_delete=models.CASCADE, related_name="lab_copies")
+    link = models.ForeignKey(Link, on_delete=models.CASCADE, related_name="+")

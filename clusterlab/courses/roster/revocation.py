@@ -20,6 +20,7 @@ from clusterlab.courses.models import (
     Course,
     EndedSignIn,
     Invitation,
+    LabCopy,
     SignIn,
     Staff,
     Student,
@@ -128,3 +129,4 @@ def _revoke_staff(course_id: str, was_instructor: bool, has_left: bool = True) -
     members = Member.objects.filter(room__in=rooms).values_list("person", flat=True)
     students = Person.objects.filter(enrollments__course=course_id).values_list("pk", flat=True)
     end_visits(list({*members, *students}))
+    revoke(Q(lab__in=LabCopy.objects.filter(course=course_id).values("link__lab")))

@@ -226,6 +226,7 @@ def open_cluster(request: HttpRequest, cell: Cell) -> HttpResponse:
     link = copy(cell.student, cell.assignment, request.POST.get("item", ""))
     if link is None:
         return cell.redirect(request, gettext("There’s no saved cluster to open."), True)
+    cell.staff.course.lab_copies.create(link=link)
     return redirect(f"{cell.url}/cluster/{link.lab_id}?k={link.secret}&picture=apps")
 
 

@@ -205,3 +205,17 @@ def test_a_lesson_shows_who_solved_each_goal_and_opens_a_copy():
     assert copy != link.lab
     assert output(copy, "kubectl get pods -A") == output(link.lab, "kubectl get pods -A")
     assert Link.objects.filter(lab=link.lab).count() == 3
+
+
+def test_a_new_password_revokes_every_link_to_a_copy():
+    cell = Cell(LESSONS, [LESSON])
+    cell.student.person.runs.create(lesson=LESSON, link=lifecycle.open_lab())
+    lab = cell.open_copy(LESSON)
+    urls = [f"/lab/{lab.id}?k={link.secret}" for link in lab.links.all()]
+    assert {cell.browser.get(url).status_code for url in urls} == {200}
+
+    user = cell.course.staff.get(role=ASSISTANT).user
+    user.set_password("the new passphrase")
+    user.save()
+
+    assert {cell.browser.get(url).status_code for url in urls} == {404}
