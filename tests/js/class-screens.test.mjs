@@ -4,7 +4,6 @@ import { test } from "node:test";
 import { CODE_SIZES, boardLayout, boardSize, fitCode } from "../../static/js/classroom/board-layout.js";
 import { fileRows, terminalRows, yamlTokens } from "../../static/js/classroom/code-rows.js";
 import { follow } from "../../static/js/classroom/following.js";
-import { hasWaitingPods, labParts } from "../../static/js/classroom/lab-parts.js";
 import { Typed } from "../../static/js/classroom/typed.js";
 
 const { poster } = await import("../../static/js/classroom/board.js");
@@ -198,15 +197,6 @@ test("short output is large, long output stops shrinking at the minimum, and typ
 
   assert.deepEqual([sizeOf("ok", ""), sizeOf(numbered(300), "")], [CODE_SIZES[1], 24]);
   assert.equal(sizeOf(numbered(17), "x".repeat(200)), sizeOf(numbered(17), ""));
-});
-
-test("the Nodes view has only the parts that the lab has", () => {
-  const machine = { a: { role: "worker", zone: "a" }, b: { role: "worker", zone: "b" } };
-  const waiting = (created) => storeOf({ pod: { p: { node: "", deleting: null, phase: "Pending", created } } });
-
-  assert.deepEqual(labParts(storeOf({ machine }), false), ["members", "zones"]);
-  assert.deepEqual(labParts(storeOf({ service: { web: {} } }), true), ["members", "zones", "queue", "services"]);
-  assert.deepEqual([hasWaitingPods(waiting(9_900), 10_000), hasWaitingPods(waiting(0), 10_000)], [false, true]);
 });
 
 const POD = {

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { latestDecision, removedPods, rolloutActions } from "../../static/js/figures/deployment-history.js";
+import { latestDecision, rolloutActions } from "../../static/js/views/stage/model/deployment-history.ts";
 
 const OPENED = 120_000;
 const event = (at, key, pod, params) => ({ at, subject: `Pod/default/${pod}`, reason: { key, params } });
 const act = (verb) => (at, pod, wanted, have) => event(at, `replicaset-${verb}`, pod, { replicaset: pod.replace(/-\w+$/, ""), wanted, have });
 const [created, deleted] = [act("creates"), act("deletes")];
-const storeWith = (...events) => ({ settings: { opened: OPENED }, table: () => ({ ...events }) });
+const storeWith = (...events) => ({ table: (name) => ({ settings: { lab: { opened: OPENED } }, story: { ...events } })[name] });
 const cart = { name: "cart", groups: [{ name: "cart-new", revision: 2 }] };
 
 test("the latest decision has all of its pods, and none from earlier decisions or other Deployments", () => {
@@ -23,13 +23,6 @@ test("the lab's setup, an old decision and a finished rollout leave the controll
   assert.equal(latestDecision(storeWith(created(70, "cart-new-a", 1, 0)), cart, OPENED), null);
   assert.equal(latestDecision(storeWith(created(130_000, "cart-new-a", 1, 0)), cart, 900_000), null);
   assert.equal(latestDecision(storeWith(deleted(130_000, "cart-old-a", 0, 1)), cart, 131_000), null);
-});
-
-test("only pods that disappeared with the latest decision keep their places", () => {
-  const store = storeWith(created(70, "cart-new-a", 2, 0), created(80, "cart-new-b", 2, 0),
-    event(125_000, "kubelet-removes", "cart-new-a"), event(142_000, "kubelet-removes", "cart-new-b"));
-
-  assert.deepEqual(removedPods(store, "cart", { at: 140_000 }), [{ name: "cart-new-b", created: 80 }]);
 });
 
 test("a rollout lists its steps in order, without the scaling before or after it", () => {

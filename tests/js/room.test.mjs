@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { roomOf } from "../../static/js/state/room.js";
 import { whatIsFull } from "../../static/js/state/scheduling.js";
 
 const GIB = 2 ** 30;
@@ -20,12 +19,6 @@ function a_state(pod, ...nodes) {
   };
   return { table: (name) => tables[name] ?? {} };
 }
-
-test("what nodes have left can be added up", () => {
-  const left = [1_800, 1_500, 1_750].map((cpu) => roomOf(a_node({ cpu }))[0].left);
-
-  assert.deepEqual(left, ["1.2 CPU free", "1.5 CPU free", "1.25 CPU free"]);
-});
 
 test("a pod that waits says what it needs, and what the node with most room has left", () => {
   const state = a_state({ cpu: 1_800 }, a_node({ cpu: 1_800 }), a_node({ cpu: 1_500 }));

@@ -53,8 +53,8 @@ function lab(count, told = {}) {
   return { table: (name) => tables[name] ?? {} };
 }
 
-test("eight workers are drawn, and more of them are tiles", () => {
-  assert.deepEqual([isMany(lab(8)), isMany(lab(9))], [false, true]);
+test("twelve workers are drawn, and more of them are tiles", () => {
+  assert.deepEqual([isMany(lab(12)), isMany(lab(13))], [false, true]);
 });
 
 test("the one broken worker among a thousand stands first", () => {

@@ -1,47 +1,44 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { nodeStatus, podStatus } from "../../static/js/cluster/status.ts";
+import { demandOf, healthOf } from "../../static/js/state/demand.js";
+import { imageTag } from "../../static/js/views/stage/model/pods.ts";
+import { beatsOf, followedPod, progress, timersOf } from "../../static/js/views/stage/model/timers.ts";
 
-const { beatsOf, followedPod, timersOf } = await import("../../static/js/figures/heartbeats-clocks.js");
-const { nodeStatus, podStatus } = await import("../../static/js/cluster/status.ts");
-const { slotsOn } = await import("../../static/js/figures/workers.js");
-const { demandOf, healthOf } = await import("../../static/js/state/demand.js");
-
-const settings = { heartbeat_s: 10, toleration_s: 300 };
-const storeOf = (tables) => ({ settings, clocks: tables.clocks, table: (name) => tables[name] ?? {} });
+const storeOf = (tables) => ({ table: (name) => ({ settings: { lab: { toleration_s: 300 } }, ...tables })[name] ?? {} });
 const NODE = { ready: "True", heartbeat: null, beats_from: 3_000, judged_at: null, evicts_at: null };
 const MACHINE = { power: "on", cut: false, stopped: [] };
 
 test("heartbeats arrive on the node's own schedule, and end with the last one", () => {
-  assert.deepEqual(beatsOf(NODE, settings, 35_000, 25_000), [13_000, 23_000, 33_000]);
-  assert.deepEqual(beatsOf(NODE, settings, 15_000, 70_000), [3_000, 13_000]);
-  assert.deepEqual(beatsOf({ heartbeat: 23_000, beats_from: null }, settings, 35_000, 25_000), [13_000, 23_000]);
+  assert.deepEqual(beatsOf(NODE, 10_000, 35_000, 25_000), [13_000, 23_000, 33_000]);
+  assert.deepEqual(beatsOf(NODE, 10_000, 15_000, 70_000), [3_000, 13_000]);
+  assert.deepEqual(beatsOf({ heartbeat: 23_000, beats_from: null }, 10_000, 35_000, 25_000), [13_000, 23_000]);
 });
 
 test("the two timers run one after the other", () => {
-  const at = (node, now, clocks) => timersOf(storeOf({ node: { w: { ...NODE, ...node } }, clocks }), "w", now).map(({ stage, share }) => [stage, share]);
-  assert.deepEqual(at({}, 0), [["idle", 1], ["idle", 1]]);
-  assert.deepEqual(at({ heartbeat: 0, judged_at: 60_000 }, 45_000), [["running", 0.25], ["idle", 1]]);
-  assert.deepEqual(at({ ready: "Unknown", evicts_at: 360_000 }, 210_000), [["done", 0], ["running", 0.5]]);
-  assert.deepEqual(at({ ready: "Unknown" }, 400_000, { machine: "w", evicted_at: 360_000 }), [["done", 0], ["done", 0]]);
+  const at = (node, now, fault) => timersOf(storeOf({ node: { w: { ...NODE, ...node } }, clocks: { fault } }), "w").map((timer) => [timer.stage, progress(timer, now)]);
+  assert.deepEqual(at({}, 0), [["idle", 0], ["idle", 0]]);
+  assert.deepEqual(at({ heartbeat: 0, judged_at: 60_000 }, 45_000), [["running", 0.75], ["idle", 0]]);
+  assert.deepEqual(at({ ready: "Unknown", evicts_at: 360_000 }, 210_000), [["done", 1], ["running", 0.5]]);
+  assert.deepEqual(at({ ready: "Unknown" }, 400_000, { machine: "w", evicted_at: 360_000 }), [["done", 1], ["done", 1]]);
 });
 
 test("the second timer also ends when only the cables to the control plane are cut", () => {
   const store = storeOf({ node: { w: { ...NODE, ready: "Unknown", heartbeat: 0 } }, pod: { pay: { node: "w", deleting: 360_000 } } });
-  assert.equal(timersOf(store, "w", 600_000)[1].stage, "done");
+  assert.equal(timersOf(store, "w")[1].stage, "done");
 });
 
 test("a followed pod keeps its own timer, although its neighbors wait longer", () => {
   const timer = (deleting) => {
     const store = storeOf({
       node: { dead: { ...NODE, ready: "Unknown", heartbeat: 0, evicts_at: 360_000 }, well: NODE },
-      pod: { old: { node: "dead", deleting }, fresh: { node: "well", deleting: null } },
-      heartbeats: { old: { toleration_s: 30, evicts_at: 90_000 } },
+      heartbeats: { "default/old": { toleration_s: 30, evicts_at: 90_000 } },
     });
-    const pod = followedPod(store, ["old", "fresh"]);
-    return timersOf(store, pod.node, 75_000, pod)[1];
+    const pod = followedPod(store, [{ ns: "default", name: "old", node: "dead", deleting }, { ns: "default", name: "fresh", node: "well", deleting: null }]);
+    return timersOf(store, pod.node, pod)[1];
   };
-  assert.deepEqual(timer(null), { stage: "running", share: 0.5, leftMs: 15_000 });
+  assert.deepEqual(timer(null), { stage: "running", due: 90_000, totalMs: 30_000 });
   assert.equal(timer(70_000).stage, "done");
 });
 
@@ -59,9 +56,8 @@ test("an evicted pod on an unreachable node doesn't look stopped", () => {
   assert.equal(podStatus({ orphan: true, deleting: 1, ready: false }, storeOf({})), "orphan");
 });
 
-test("a pod keeps its place when another goes, and hidden pods leave no gap", () => {
-  const pod = { b: { node: "w", slot: 1 }, hidden: { node: "w", slot: 2 }, d: { node: "w", slot: 3 } };
-  assert.deepEqual(slotsOn(storeOf({ pod }), "w", ["b", "d"]), [null, "b", "d"]);
+test("a registry's port isn't an image's tag", () => {
+  assert.deepEqual(["registry:5000/web:2.0", "registry:5000/web"].map(imageTag), ["2.0", "latest"]);
 });
 
 test("without an ingress controller, requests fail at the Service that their rule names", () => {

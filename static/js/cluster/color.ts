@@ -20,7 +20,7 @@ interface App {
 }
 
 /** Return an app's Service: the one that's named for it, or else one that selects its labels. */
-export function serviceOf(store: Tables, { ns, app, labels = {} }: App): ServiceRow | undefined {
+function serviceOf(store: Tables, { ns, app, labels = {} }: App): ServiceRow | undefined {
   const services = Object.values(store.table("service")).filter((service) => !service.system && service.ns === ns);
   const selects = ({ selector }: ServiceRow) =>
     Object.keys(selector).length > 0 && Object.entries(selector).every(([key, value]) => labels[key] === value);

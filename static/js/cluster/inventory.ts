@@ -1,6 +1,5 @@
 // Lists what a cluster has, in the order that pictures show it.
 
-import { serviceOf } from "./color.ts";
 import type { PodRow, ServiceRow, Tables, WorkloadRow } from "../core/rows.ts";
 
 /** The name of the place that's kept free for a machine that's about to be added. */
@@ -29,26 +28,6 @@ export function scalableWorkloads(store: Tables): [string, WorkloadRow][] {
   return Object.entries(store.table("workload"))
     .filter(([, row]) => !row.system && row.kind !== "DaemonSet")
     .sort(([keyA, a], [keyB, b]) => rank(a) - rank(b) || byNumber(keyA, keyB));
-}
-
-interface App {
-  /** The Service's key, or else the workload's. */
-  key: string;
-  service?: ServiceRow;
-  workload?: WorkloadRow;
-}
-
-/** Pair each Service with its workload. Workloads without a Service of their own come last. */
-export function appsOf(store: Tables): App[] {
-  const apps: App[] = namesOf(store).services.map((key) => ({ key, service: store.table("service")[key] }));
-  for (const [key, workload] of scalableWorkloads(store)) {
-    const pod = Object.values(store.table("pod")).find((each) => each.workload === key);
-    const service = serviceOf(store, pod ?? { ns: workload.ns, app: workload.name }) ?? store.table("service")[`${workload.ns}/${workload.name}`];
-    const app = apps.find((each) => each.service === service && !each.workload);
-    if (app) app.workload = workload;
-    else apps.push({ key, workload });
-  }
-  return apps;
 }
 
 export const queuedPods = (store: Tables): PodRow[] =>

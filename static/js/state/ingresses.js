@@ -1,9 +1,5 @@
 // Where Ingresses lead.
 
-/** Whether users have a way to a service, though no request may have come for it yet. */
-export const isLed = (state, service) => Object.entries(state.table("ingress")).some(([key, { rules }]) =>
-  rules.some((rule) => `${key.split("/")[0]}/${rule.service}` === service));
-
 /** Return every Ingress rule, with the keys of its Ingress and its Service, and with its host's TLS Secret. */
 export const rulesOf = (store) => Object.entries(store.table("ingress")).flatMap(([ingress, { rules, tls }]) =>
   rules.map((rule) => ({ ...rule, ingress, serviceKey: `${ingress.split("/")[0]}/${rule.service}`, secret: tls[rule.host] })));

@@ -11,16 +11,6 @@ const GIB = 2 ** 30;
 const cores = (value, round) => round(value / (CORE / 100)) / 100;
 const gibibytes = (value, round) => round((value / GIB) * 10) / 10;
 
-/** Return for CPU and memory which share of a node pods have reserved, and in words what is left. */
-export function roomOf(node) {
-  const cpu = node.allocatable_cpu - node.requested_cpu;
-  const memory = node.allocatable_memory - node.requested_memory;
-  return [
-    { reserved: 1 - cpu / node.allocatable_cpu, left: t("{n} CPU free", { n: cores(cpu, Math.floor) }) },
-    { reserved: 1 - memory / node.allocatable_memory, left: t("{n} GiB memory free", { n: gibibytes(memory, Math.floor) }) },
-  ];
-}
-
 /**
  * Say what a pod needs beside what the node has that has most left; a pod that is larger than any machine
  * is compared with a whole one.

@@ -5,8 +5,10 @@
 
 import { many, number, t } from "../words.js";
 import { isControlPlaneDown, podStatus, statusWord, STATUS_OF_LETTER } from "../cluster/status.ts";
-import { MISSING_MS } from "../state/belief.js";
 import { once, workersOf } from "./size.js";
+
+/** Heartbeats come every ten seconds. */
+const MISSING_MS = 12_000;
 
 /** Letter to phase; a dot is a place that is free. */
 export const PHASES = Object.fromEntries([..."rsftgoc"].map((letter) => [letter, STATUS_OF_LETTER[letter]]));

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { ballotOf, buildingsOf, changeOf, connectedVoters } from "../../static/js/figures/control-plane-state.js";
+import { ballotOf, buildingsOf, changeOf, connectedVoters } from "../../static/js/views/stage/model/votes.ts";
 
 function storeOf(roles, { since = 0, ...tables } = {}) {
   const rows = (row) => Object.fromEntries(roles.map((role, index) => [`cp-${index + 1}`, row(role)]));
-  const all = { machine: rows(() => ({ role: "control-plane", since })), member: rows((role) => ({ role, votes: true, vote: "cp-1" })), ...tables };
-  return { settings: { opened: 0 }, table: (name) => all[name] ?? {} };
+  const all = { settings: { lab: { opened: 0 } }, machine: rows(() => ({ role: "control-plane", since })), member: rows((role) => ({ role, votes: true, vote: "cp-1" })), ...tables };
+  return { table: (name) => all[name] ?? {} };
 }
 
 const event = (key, session, at) => ({ at, subject: `Session/${session}`, reason: { key, params: { command: "kubectl scale" } } });
