@@ -63,6 +63,6 @@ def measure_frame_time(row: Callable[..., Row]) -> Iterator[Row]:
         devtools.send("Emulation.setCPUThrottlingRate", {"rate": CPU_SLOWDOWN})
         page.get_by_role("button", name="Power off worker-3").first.click()
         intervals = page.evaluate(FRAME_INTERVALS, FAILURE_MS)
-        assert "NotReady" in visitor.node("worker-3").text_content(), "the node didn't fail in time"
+        assert visitor.not_ready_mark("worker-3").count(), "the node didn't fail in time"
     name = f"Frame time during a node failure, CPU slowed {CPU_SLOWDOWN}×, p95"
     yield row(name, statistics.quantiles(intervals, n=20)[-1], "ms", FRAME_BUDGET_MS)

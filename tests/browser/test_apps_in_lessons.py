@@ -18,7 +18,7 @@ def test_a_lesson_step_shows_a_deployment_with_a_working_control(
     visit: Visit, screen: dict
 ) -> None:
     learner = Learner(visit(bypass_csp=True, **screen), "you-only-say-how-many")
-    figure = learner.page.locator(".figure-deployment")
+    figure = learner.page.locator("#place [data-stage]")
     pods = figure.locator("[data-kind=Pod]")
     expect(pods).to_have_count(4)
     assert learner.visitor.axe_violations() == []
@@ -29,12 +29,14 @@ def test_a_lesson_step_shows_a_deployment_with_a_working_control(
 
     learner.wait_for_phase("after")
     expect(pods).to_have_count(4)
-    expect(figure.locator(".loop")).to_be_hidden()
+    controller = figure.locator("[data-card=controller]")
+    expect(controller).to_be_hidden()
     learner.continue_button.click()
     learner.page.locator("[data-control=replicas] input").fill("3")
     learner.wait_for_phase("after")
-    expect(figure.locator(".loop")).to_contain_text("wants 3")
-    expect(figure.locator(".removed")).to_have_count(1)
+    expect(controller).to_contain_text("wants 3")
+    expect(controller).to_contain_text("deleted")
+    expect(pods).to_have_count(3)
 
 
 def test_an_incident_is_explained_only_after_a_hint(visit: Visit) -> None:

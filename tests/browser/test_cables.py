@@ -16,7 +16,9 @@ def drag(page: Page, start: str, end: str) -> None:
     """Drag from one machine to another."""
     boxes = [machine(page, name).bounding_box() for name in (start, end)]
     assert boxes[0] and boxes[1]
-    (x1, y1), (x2, y2) = [(box["x"] + box["width"] / 2, box["y"] + 12) for box in boxes if box]
+    (x1, y1), (x2, y2) = [
+        (box["x"] + box["width"] / 2, box["y"] + box["height"] / 2) for box in boxes if box
+    ]
     page.mouse.move(x1, y1)
     page.mouse.down()
     page.mouse.move((x1 + x2) / 2, (y1 + y2) / 2, steps=4)

@@ -8,8 +8,8 @@ from tests.browser.visitor import Visit
 def test_a_disk_stays_on_its_dead_node_while_the_autoscaler_boots_another(visit: Visit) -> None:
     visitor = visit()
     visitor.open_lab(visitor.create_lab(scenario="zonal-disk"))
-    page, disk = visitor.page, visitor.page.locator("[data-node=worker-3] [data-disk]")
-    expect(disk).to_have_text("wiki-data")
+    page, disk = visitor.page, visitor.page.locator("[data-node=worker-3] [data-look=disk]")
+    expect(disk).to_contain_text("wiki-data")
 
     visitor.show_tab("inspector")
     page.get_by_role("button", name="Turn on the node autoscaler").dblclick()
@@ -21,7 +21,7 @@ def test_a_disk_stays_on_its_dead_node_while_the_autoscaler_boots_another(visit:
     visitor.advance(90)
 
     expect(disk).to_contain_text("detaches in")
-    expect(page.locator("[data-node=worker-5] [data-scaling]")).to_contain_text("Boots in")
+    expect(page.locator("[data-node=worker-5] [data-tag=boot]")).to_contain_text("Boots in")
     visitor.select("Node", "worker-5")
     expect(page.locator("[data-verdict]")).to_contain_text("is Pending and would fit there")
     assert visitor.axe_violations() == []

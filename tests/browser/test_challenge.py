@@ -2,7 +2,7 @@
 
 import re
 
-from playwright.sync_api import Route, expect
+from playwright.sync_api import expect
 
 from tests.browser.visitor import Visit, replace_text
 
@@ -25,7 +25,7 @@ def test_a_challenge_is_failed_watched_and_passed(visit: Visit) -> None:
     expect(page.locator("#head li").nth(1)).to_have_attribute("data-done", "false")
     serving.get_by_role("button", name="Watch").click()
     page.locator("#replay input").press("End")
-    expect(page.locator("[data-node=worker-3]")).to_contain_text("NotReady")
+    expect(page.locator("[data-node=worker-3] [data-term=notready]")).to_have_text("NotReady")
     assert visitor.axe_violations() == []
     page.get_by_role("button", name="Back to my lab").click()
     expect(page.get_by_role("button", name="Power off worker-3")).to_be_visible()
@@ -51,21 +51,13 @@ def test_a_node_is_dragged_to_another_building_in_the_picture(visit: Visit) -> N
     visitor = visit()
     page = visitor.page
     page.goto(visitor.site.url)
-    held: list[Route] = []
-    page.route("**/control-plane-*.js", lambda route: held.append(route), times=1)
     page.locator(".path li", has_text="Why three, not four").get_by_role("button").click()
     second, third = (page.locator(f"#diagram [data-place={name}]") for name in "bc")
-    chip = page.locator("#step-controls [data-chip=cp-1]")
+    chip = page.locator("#diagram [data-chip=cp-1]")
     chip.wait_for()
-    visitor.wait_until(lambda: held, lambda: "the page never asked for the figure")
     page.evaluate("document.fonts.ready.then(() => {})")
 
-    # The drag starts in the control panel. The figure takes over the nodes when its code arrives.
-    chip.hover()
-    page.mouse.down()
-    held[0].continue_()
-    third.hover()
-    page.mouse.up()
+    chip.drag_to(third)
     expect(third).to_contain_text("cp-1")
     expect(page.locator("#terminal")).to_contain_text("node/cp-1 labeled")
     third.get_by_role("button", name="cp-1").drag_to(second)
@@ -74,7 +66,7 @@ def test_a_node_is_dragged_to_another_building_in_the_picture(visit: Visit) -> N
     expect(page.locator("#step-controls [data-place]")).to_have_count(0)
     page.get_by_role("button", name="Test my solution").click()
     page.locator("[data-check=building-b]").get_by_role("button", name="Watch").click()
-    expect(second.locator("[data-node=cp-1]")).to_have_attribute("data-look", "off")
+    expect(page.locator("#diagram [data-node=cp-1]")).to_have_attribute("data-look", "off")
 
 
 def test_a_pod_that_crashes_without_a_kubelet_is_drawn_as_down(visit: Visit) -> None:

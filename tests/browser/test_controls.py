@@ -59,8 +59,9 @@ def check_without_a_quorum_writes_wait_and_traffic_flows(learner: Visitor) -> No
     learner.power_off("cp-1")
     learner.power_off("cp-2")
     learner.advance(10)
-    control = page.locator("#scene")
-    expect(control).to_contain_text("writes blocked")
+    control = page.locator("#scene").get_by_role("group", name="Control plane")
+    expect(control).to_have_attribute("data-blocked", "true")
+    expect(control).to_contain_text("can’t save")
 
     learner.select("Pod", "default/report")
     expect(page.locator("#inspector header small").last).to_have_text("Pod · Ready · Running")
@@ -77,7 +78,7 @@ def check_without_a_quorum_writes_wait_and_traffic_flows(learner: Visitor) -> No
     learner.power_on("cp-1")
     learner.power_on("cp-2")
     learner.advance(120)
-    expect(control).not_to_contain_text("writes blocked")
+    expect(control).not_to_have_attribute("data-blocked", "true")
     learner.enter_command("kubectl scale deployment/web --replicas=5")
     learner.advance_until_output("deployment.apps/web scaled")
     learner.advance(60)
@@ -238,7 +239,7 @@ def check_a_disconnected_worker_becomes_not_ready_and_recovers(learner: Visitor)
     page.locator("#inspector button[data-do=heal]").first.click()
     learner.advance(30)
 
-    expect(learner.node("worker-2")).not_to_contain_text("NotReady")
+    expect(learner.not_ready_mark("worker-2")).to_have_count(0)
 
 
 def test_everything_works_without_a_mouse(visit: Visit) -> None:
@@ -288,20 +289,21 @@ def check_pods_keep_serving_when_their_kubelet_is_killed(learner: Visitor) -> No
     page.locator("#inspector button[data-do=start-process]").click()
     learner.advance(30)
 
-    expect(learner.node("worker-2")).not_to_contain_text("NotReady")
+    expect(learner.not_ready_mark("worker-2")).to_have_count(0)
 
 
 def check_a_fourth_control_plane_node_raises_the_quorum_but_not_the_fault_tolerance(
     learner: Visitor,
 ) -> None:
     page = learner.page
-    scene = page.locator("#scene")
-    expect(scene).to_contain_text("3/3 members up · quorum 2 · can lose 1")
+    count, inspector = page.locator("[data-card=plane]"), page.locator("#inspector")
+    expect(count).to_contain_text("3 of 3 up, needs 2")
 
     page.locator("#inspector button[data-do=add-control-plane]").click()
     learner.advance(180)
-    expect(scene).to_contain_text("4/4 members up · quorum 3 · can lose 1")
+    expect(count).to_contain_text("4 of 4 up, needs 3")
     learner.select("Node", "cp-4")
+    expect(inspector).to_contain_text("4/4 members up · quorum 3 · can lose 1")
     processes = page.locator("#inspector details").filter(has_text="process")
     # The list stays open until all processes have started.
     expect(processes).not_to_have_attribute("open", "")
@@ -309,7 +311,9 @@ def check_a_fourth_control_plane_node_raises_the_quorum_but_not_the_fault_tolera
     page.locator("#inspector button[data-do=remove-control-plane]").click()
     learner.advance(60)
 
-    expect(scene).to_contain_text("3/3 members up · quorum 2 · can lose 1")
+    expect(count).to_contain_text("3 of 3 up, needs 2")
+    learner.select("Node", "cp-1")
+    expect(inspector).to_contain_text("3/3 members up · quorum 2 · can lose 1")
 
 
 def test_changing_workloads(visit: Visit) -> None:

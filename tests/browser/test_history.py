@@ -116,8 +116,10 @@ def test_without_a_quorum_the_page_says_that_waiting_does_not_help(visit: Visit)
     learner.power_off("cp-2")
     learner.advance(30)
     expect(page.locator("#pace")).to_contain_text("2 of 3 control plane nodes are off")
-    worker = page.locator("#scene").get_by_text("no heartbeat").first
-    expect(worker).to_be_visible()
+    expect(page.locator("[data-caption]")).to_contain_text("nothing can change")
+    learner.select("Node", "worker-1")
+    expect(page.locator("#inspector")).to_contain_text("no heartbeat")
+    learner.close_inspector()
 
     web = page.locator("#inspector .line").filter(has_text="web").first
     with learner.frozen_clocks():
@@ -129,7 +131,7 @@ def test_without_a_quorum_the_page_says_that_waiting_does_not_help(visit: Visit)
     expect(ending).to_contain_text("Running pods don’t need a quorum")
     learner.story(".ways").get_by_role("button", name="Power them back on").click()
     learner.advance(120)
-    expect(page.locator("#scene")).to_contain_text("3/3 members up")
+    expect(page.locator("[data-card=plane]")).to_contain_text("3 of 3 up")
     expect(ending).to_contain_text("Was any data lost while cp-2 was down?")
 
 
@@ -145,29 +147,25 @@ def check_similar_events_are_grouped_into_one_expandable_line(learner: Visitor) 
     expect(learner.story(".ending details[open]")).to_have_count(0)
 
 
-SILENCE = r"""() => {
-  const said = [document.querySelector("[data-term=belief-clock] dd span"), document.querySelector("#scene")]
-    .map((place) => place?.textContent.match(/(?<=silent for |no heartbeat for )\d+|\d+(?=초째 (?:응답|하트비트))/i)?.[0] ?? "");
-  const lines = (each) => each.getClientRects().length;
-  const names = [...document.querySelectorAll("#pane-story .story span.name")];
-  return { said, names: names.length, broken: names.filter((each) => lines(each) > 1).length };
-}"""
-
-
-def check_the_clock_and_the_diagram_agree_on_the_silence_and_names_do_not_wrap(
+def check_the_clock_and_the_diagram_agree_on_the_time_left_and_names_do_not_wrap(
     learner: Visitor,
 ) -> None:
     page = learner.page
     learner.power_off("worker-3")
     learner.advance(20)
-    learner.show_tab("story")
 
-    seen = page.wait_for_function(
-        f"() => {{ const seen = ({SILENCE})(); return seen.said.every(Boolean) && seen; }}"
-    ).json_value()
-
-    assert seen["said"][0] == seen["said"][1]
-    assert seen["names"] and not seen["broken"]
+    countdown = page.locator("[data-node=worker-3] [data-stop=next]")
+    expect(countdown).to_contain_text(re.compile(r"0:[1-3]\d"))
+    seconds = re.findall(r"0:(\d\d)", countdown.inner_text())[0]
+    expect(learner.story("[data-term=belief-clock]")).to_contain_text(
+        re.compile(rf"\b{seconds}(\ss|초)")
+    )
+    names = learner.story(".story span.name")
+    assert set(names.evaluate_all("all => all.map((each) => each.getClientRects().length)")) <= {
+        0,
+        1,
+    }
+    expect(names.first).to_be_attached()
     mark = page.locator("#timeline [data-term=mark-bad]").first
     expect(mark).to_have_attribute("data-more", re.compile(r"^\d\d:\d\d:\d\d .*worker-3"))
 
@@ -188,7 +186,7 @@ def check_why_traces_an_event_back_to_its_first_cause(learner: Visitor) -> None:
 
 def check_looking_back_shows_the_past_while_the_lab_advances(learner: Visitor) -> None:
     page = learner.page
-    worker = learner.node("worker-3")
+    not_ready = learner.not_ready_mark("worker-3")
     learner.advance_until_not_ready("worker-3")
     live = learner.lab_seconds()
 
@@ -198,10 +196,10 @@ def check_looking_back_shows_the_past_while_the_lab_advances(learner: Visitor) -
     expect(page.get_by_role("button", name="Back to now")).to_be_visible()
     learner.advance(5)
     expect(page.locator("#labclock")).to_have_text("00:00:00")
-    expect(worker).not_to_contain_text("NotReady")
+    expect(not_ready).to_have_count(0)
     expect(page.locator("#inspector .machines button[data-do=power-off]").first).to_be_disabled()
     page.get_by_role("button", name="Back to now").click()
-    expect(worker).to_contain_text("NotReady")
+    expect(not_ready).to_be_visible()
     assert learner.lab_seconds() == live + 5
 
 
@@ -225,7 +223,7 @@ def test_the_clocks_follow_one_fault_after_another(visit: Visit) -> None:
 @pytest.mark.parametrize("lang", ["ko", pytest.param("en", marks=pytest.mark.soak)])
 def test_reading_about_an_outage_in_each_language(visit: Visit, site: Site, lang: str) -> None:
     learner = visit(lang, panels="charts machines").open_lab()
-    check_the_clock_and_the_diagram_agree_on_the_silence_and_names_do_not_wrap(learner)
+    check_the_clock_and_the_diagram_agree_on_the_time_left_and_names_do_not_wrap(learner)
     learner.advance_until_not_ready("worker-3")
     check_terms_in_sentences_are_marked_and_explained(learner, {"ko": "파드", "en": "pod"}[lang])
     check_after_a_takeover_the_charts_say_when_their_data_starts(learner, site, lang)

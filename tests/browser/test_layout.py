@@ -18,7 +18,7 @@ OUT_OF_FRAME = """() => {
     .filter((text) => text.textContent && text.checkVisibility());
   texts.forEach((text, i) => {
     const a = text.getBoundingClientRect();
-    for (const selector of ["[data-kind], #scene", "[data-node], [data-anchor], #scene", "#scene"]) {
+    for (const selector of ["[data-kind], [data-tag], #scene", "[data-node], [data-card], #scene", "#scene"]) {
       const frame = text.closest(selector).getBoundingClientRect();
       if (a.left < frame.left - 1 || a.right > frame.right + 1) found.push(`out of its frame: ${text.textContent}`);
     }
@@ -158,10 +158,8 @@ def check_each_part_of_the_diagram_explains_its_own_term(learner: Visitor) -> No
 
     quorum = "#scene [data-term=quorum]"
     assert [term_at(quorum, share / 10, 0.5) for share in range(1, 10)] == ["quorum"] * 9
-    assert term_at("#scene [data-kind=Service]", 0.5, 0.5) == "service"
-    bars = '#scene [data-key="worker-1"] [data-bars]'
-    found = {term_at(bars, 0.5, share / 20) for share in range(5, 18)}
-    assert found == {"requested", "used"}
+    for term in ("service", "endpoint", "requested", "used"):
+        assert term_at(f"#scene [data-term={term}]", 0.5, 0.5) == term
 
 
 def check_the_tab_order_of_pods_is_their_reading_order(learner: Visitor) -> None:

@@ -19,6 +19,12 @@ IS_DOTTED = "return getComputedStyle(arguments[0]).textDecorationStyle === 'dott
 IS_UNSELECTABLE = """for (let each = arguments[0]; each; each = each.parentElement) {
   if (getComputedStyle(each).webkitUserSelect === "none") return true;
 }"""
+HAS_WIDTH = "return arguments[0].getBoundingClientRect().width > 20"
+# A worker owns the canvas, so the page can only read a copy.
+IS_PAINTED = """const { width, height } = arguments[0];
+const copy = Object.assign(document.createElement("canvas"), { width, height }).getContext("2d");
+copy.drawImage(arguments[0], 0, 0);
+return copy.getImageData(0, 0, width, height).data.some(Boolean);"""
 
 
 @pytest.fixture(params=FINDERS)
@@ -47,11 +53,13 @@ def advance(driver: Driver, seconds: int) -> None:
 
 def kill_a_node(driver: Driver) -> None:
     driver.press("Lab", within="header nav")
-    # The home page has the same button, and may still be showing.
+    # The home page has the same picture, and may still be showing.
+    driver.wait_for("#picture [data-node=worker-3] [data-phase=ok]", "pay", then=HAS_WIDTH)
+    driver.wait_for("#picture [data-stage] canvas", then=IS_PAINTED)
     driver.press("Power off worker-3", within="#picture")
     driver.wait_for("button, [role=button]", "Power on worker-3")
     advance(driver, 70)
-    driver.wait_for("[data-kind=Node]", "NotReady")
+    driver.wait_for("[data-node=worker-3] [data-stop=done]", "NotReady")
     # Otherwise, dragging across a cable selects the labels.
     driver.wait_for("[data-kind=Node]", then=IS_UNSELECTABLE)
     enter_command(driver, "kubectl get nodes")

@@ -50,7 +50,7 @@ def test_a_failed_command_is_explained_and_offered_again_for_editing(visit: Visi
     page.keyboard.type("c")
     page.keyboard.press("Enter")
     learner.wait_for_phase("after")
-    expect(page.locator(".figures .lit")).to_have_attribute("data-key", "server-c/web")
+    expect(page.locator("[data-stage] .lit")).to_have_attribute("data-key", "server-c/web")
 
 
 def test_a_container_started_in_the_terminal_appears_in_the_diagram(visit: Visit) -> None:

@@ -22,7 +22,7 @@ def test_the_story_follows_a_dead_worker_from_outage_to_recovery(visit: Visit, l
     # Users notice immediately. The control plane notices after the grace period.
     learner.advance(1)
     learner.wait_until(lambda: learner.error_percent() > 0, learner.error_percent)
-    expect(learner.node(name)).not_to_contain_text("NotReady")
+    expect(learner.not_ready_mark(name)).to_have_count(0)
     learner.advance_until_not_ready(name)
     expect(learner.story("[data-term=users-clock] b")).to_contain_text(re.compile(r"\d"))
     at = learner.story_seconds(name, OFF[lang])
@@ -52,8 +52,8 @@ def test_auto_plays_an_outage_with_animations(visit: Visit) -> None:
     learner.power_off("worker-3")
     learner.advance(35)
 
-    with learner.expect_briefly("#motion > *", ""):
+    with learner.page.expect_worker():
         learner.page.get_by_label("Lab speed").select_option("auto")
 
-    expect(learner.node("worker-3")).to_contain_text("NotReady")
+    expect(learner.not_ready_mark("worker-3")).to_be_visible()
     expect(learner.page.locator("#pace")).to_contain_text("Auto")

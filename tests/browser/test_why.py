@@ -36,9 +36,8 @@ def check_a_pending_pod_shows_each_nodes_reason_and_then_why_it_got_its_node(
     expect(inspector.locator(".rejections li", has_text="worker-1")).to_contain_text(
         "gpu=true:NoSchedule, which the pod doesn’t tolerate"
     )
-    expect(diagram.locator("[data-term=scheduler]", has_text="Needs label disk=ssd")).to_have_count(
-        4
-    )
+    rejections = diagram.locator("[data-node] [data-term=scheduler]")
+    expect(rejections.filter(has_text="Needs label disk=ssd")).to_have_count(4)
 
     learner.kubectl("label node worker-2 disk=ssd")
     learner.advance(10)
@@ -47,7 +46,7 @@ def check_a_pending_pod_shows_each_nodes_reason_and_then_why_it_got_its_node(
 
     expect(inspector).to_contain_text("worker-2 was the only node that could take this pod.")
     expect(inspector).to_contain_text("You created it with kubectl apply -f app.yaml at 00:00:01.")
-    expect(diagram.locator("[data-term=scheduler]")).to_have_count(0)
+    expect(rejections).to_have_count(0)
     assert learner.axe_violations() == []
 
     learner.node("worker-1").press("Enter")

@@ -239,6 +239,11 @@ class Visitor:
         """Return a node in the diagram."""
         return self.page.locator(f'#scene [data-kind=Node][data-key="{name}"]')
 
+    def not_ready_mark(self, name: str) -> Locator:
+        """Return the label that says a worker is NotReady. The countdown to it has the same word."""
+        mark = "[data-term=notready]:is([data-tag], [data-stop=done])"
+        return self.page.locator(f'#scene [data-node="{name}"] {mark}')
+
     def select(self, kind: str, key: str) -> None:
         """Click an object in the diagram."""
         self.page.locator(f'#scene [data-kind="{kind}"][data-key="{key}"]').first.click()
@@ -278,7 +283,7 @@ class Visitor:
 
     def advance_until_not_ready(self, name: str) -> None:
         """Run the lab until the control plane has noticed that a node is silent."""
-        self.advance_until(self.node(name).filter(has_text="NotReady"), step_s=10)
+        self.advance_until(self.not_ready_mark(name), step_s=10)
 
     def advance_until_calm(self) -> None:
         """Run the lab until it has recovered from a fault."""

@@ -24,7 +24,6 @@ FIREFOX_PREFERENCES = {
     "network.connectivity-service.enabled": False,
     "datareporting.policy.dataSubmissionEnabled": False,
     "services.settings.server": "data:,#remote-settings-dummy/v1",
-    "ui.prefersReducedMotion": 1,
 }
 FIND = """const [selector, name] = arguments;
 return [...document.querySelectorAll(selector)].find((each) =>

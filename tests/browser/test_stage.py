@@ -1,0 +1,214 @@
+"""The stage shows where requests go and why a pod doesn't fit, and makes room as the cluster grows."""
+
+import re
+
+import pytest
+from playwright.sync_api import Locator, expect
+
+from tests.browser.learner import Learner
+from tests.browser.test_practice import start_attempt
+from tests.browser.visitor import Visit, Visitor
+
+COUNTDOWN = re.compile(r"\d:\d\d")
+HUNGRY_POD = """
+apiVersion: v1
+kind: Pod
+metadata: {name: hungry}
+spec:
+  containers: [{name: app, image: nginx, resources: {requests: {cpu: 10m, memory: 64Gi}}}]
+"""
+WATCH_MOTION = """{
+  globalThis.motion = new Set();
+  globalThis.Worker = class extends Worker {
+    constructor(...args) {
+      super(...args);
+      motion.add("worker");
+    }
+  };
+  const { animate } = Element.prototype;
+  Element.prototype.animate = function (...args) {
+    if (this.closest("[data-stage]")) motion.add("flight");
+    return animate.apply(this, args);
+  };
+  for (const type of ["animationstart", "transitionrun"]) {
+    addEventListener(type, ({ target }) => target.closest("[data-stage]") && motion.add("css"));
+  }
+}"""
+# A teacher's lesson may only have `shows` and a task's `control`.
+WITHOUT_FIGURES = """{
+  const parse = JSON.parse;
+  const shows = ["users", "services", "members", "resources", "addresses"];
+  const plain = (step) => ({ ...step, figures: [], shows, do: step.do && { ...step.do, control: "power worker-3" } });
+  JSON.parse = (text) => parse(text, (key, value) => key === "controls" && Array.isArray(value) ? [] : value?.figures ? plain(value) : value);
+}"""
+
+
+def read_all(elements: Locator, expression: str) -> list:
+    return elements.evaluate_all(f"all => all.map((each) => {expression})")
+
+
+def check_selecting_the_control_plane_opens_it_in_place(learner: Visitor) -> None:
+    stage = learner.page.locator("#scene")
+    title = stage.get_by_role("button", name="Control plane")
+    members = stage.locator("[data-card^=cp-]")
+    expect(members.locator("[data-term=log]")).to_have_count(0)
+
+    title.click()
+
+    expect(title).to_have_attribute("aria-expanded", "true")
+    expect(members).to_contain_text([re.compile(r"term \d")] * 3)
+    expect(members.filter(has_text="Leader")).to_have_count(1)
+    for part in ("[data-committed]", "[data-term=api]", "[data-term=office-kube-scheduler]"):
+        expect(members.filter(has=learner.page.locator(part))).to_have_count(3)
+    expect(stage.locator("[data-tally]")).to_contain_text("3 of 3")
+    assert learner.axe_violations() == []
+    title.press("Enter")
+    expect(members.locator("[data-term=log]")).to_have_count(0)
+
+
+def check_selecting_a_service_marks_its_endpoints(learner: Visitor) -> None:
+    marked = learner.page.locator("[data-marks~=endpoint]")
+    expect(marked).to_have_count(0)
+
+    learner.select("Service", "default/cart")
+
+    expect(marked).to_contain_text(["cart"] * 4)
+    expect(marked).to_have_count(4)
+    learner.close_inspector()
+    expect(marked).to_have_count(0)
+
+
+def check_pods_are_as_wide_as_the_chosen_resource_or_the_one_that_runs_out(
+    learner: Visitor,
+) -> None:
+    page = learner.page
+    switch = page.get_by_role("group", name="Pod width")
+    chosen, pods = (
+        switch.get_by_role("button", pressed=True),
+        page.locator("#scene [data-kind=Pod]"),
+    )
+    expect(chosen).to_have_text("CPU")
+    by_cpu = read_all(pods, "each.offsetWidth")
+
+    switch.get_by_role("button", name="Memory").click()
+    expect(chosen).to_have_text("Memory")
+    assert read_all(pods, "each.offsetWidth") != by_cpu
+    switch.get_by_role("button", name="CPU").click()
+    expect(chosen).to_have_text("CPU")
+    assert read_all(pods, "each.offsetWidth") == by_cpu
+
+    learner.kubectl("apply -f app.yaml", HUNGRY_POD)
+    expect(page.locator("[data-queue] [data-key='default/hungry']")).to_be_visible()
+    expect(chosen).to_have_text("Memory")
+    learner.kubectl("delete pod hungry")
+    expect(chosen).to_have_text("CPU")
+
+
+def check_requests_reach_a_pod_stop_at_its_dead_node_and_find_its_replacement(
+    learner: Visitor,
+) -> None:
+    page = learner.page
+    wires = page.locator("path[data-service='default/pay']")
+    outcome = "[each.dataset.to, each.dataset.wire]"
+    assert read_all(wires, outcome) == [["worker-3", "served"]]
+
+    page.get_by_role("button", name="Power off worker-3").click()
+    learner.advance(5)
+    assert read_all(wires, outcome) == [["worker-3", "failed"]]
+    expect(page.locator("[data-caption]")).to_contain_text("worker-3")
+    expect(page.locator("[data-node=worker-3] [data-stop=next]")).to_contain_text(COUNTDOWN)
+
+    learner.advance(420)
+    host = page.locator("[data-node]:has([data-phase=ok][data-key^='default/pay-'])")
+    assert read_all(wires, outcome) == [[host.get_attribute("data-node"), "served"]]
+
+
+def check_a_small_laptop_fits_a_new_node_and_many_more_pods(learner: Visitor) -> None:
+    page = learner.page
+
+    page.get_by_role("button", name="Add a node").click()
+    learner.advance_until(learner.node("worker-5"), step_s=30)
+    learner.kubectl("create deployment many --image=nginx --replicas=41")
+    learner.advance(60)
+
+    expect(page.locator("#scene [data-kind=Pod]")).to_have_count(52)
+    for worker in page.locator("#scene [data-node]").all():
+        expect(worker).to_be_in_viewport(ratio=0.99)
+
+
+def test_a_lesson_without_figures_has_its_control_on_the_stage(visit: Visit) -> None:
+    visitor = visit()
+    visitor.page.add_init_script(WITHOUT_FIGURES)
+    learner = Learner(visitor)
+    learner.wait_for_task()
+    scene = learner.page.locator("#place [data-stage]")
+    expect(scene.locator(".lit")).to_have_attribute("data-node", "worker-3")
+    expect(scene.locator(".lit")).to_have_css("outline-style", "solid")
+    expect(scene.locator("[data-node=worker-1]")).to_have_css("outline-style", "none")
+    expect(scene.locator("[data-kind=Pod]").first).to_contain_text("10.244.")
+    expect(scene.locator("[data-kind=Ingress], [data-power]")).to_have_count(0)
+
+    learner.page.locator("#control [data-do=power-off]").click()
+
+    expect(scene.locator("[data-node=worker-3]")).to_contain_text("powered off")
+
+
+def test_a_cluster_is_explored_loses_a_node_and_then_grows(visit: Visit) -> None:
+    learner = visit("en", 1280, 630, panels="", bypass_csp=True).open_lab()
+    check_selecting_the_control_plane_opens_it_in_place(learner)
+    check_selecting_a_service_marks_its_endpoints(learner)
+    check_pods_are_as_wide_as_the_chosen_resource_or_the_one_that_runs_out(learner)
+    check_requests_reach_a_pod_stop_at_its_dead_node_and_find_its_replacement(learner)
+    learner.page.get_by_role("button", name="Power on worker-3").click()
+    learner.advance(120)
+    check_a_small_laptop_fits_a_new_node_and_many_more_pods(learner)
+
+
+def test_a_task_gets_neither_a_caption_nor_a_countdown(visit: Visit) -> None:
+    visitor = visit()
+    page = visitor.page
+    page.goto(start_attempt(visitor, mode="practice", task="fix-a-service"))
+    page.get_by_role("tab", name="Nodes").click()
+    worker = page.locator("[data-node=worker-1]")
+
+    worker.get_by_role("button", name="Power off").click()
+    expect(worker).to_have_attribute("data-look", "off")
+    visitor.advance(20)
+
+    expect(worker).to_contain_text("Ready")
+    expect(worker).not_to_contain_text(COUNTDOWN)
+    expect(page.locator("[data-caption]", has_text="worker-1")).to_have_count(0)
+
+
+@pytest.mark.parametrize("is_animated", [True, False])
+def test_nothing_moves_with_reduced_motion(visit: Visit, is_animated: bool) -> None:
+    learner = visit(animated=is_animated, panels="")
+    page = learner.page
+    page.add_init_script(WATCH_MOTION)
+    learner.open_lab()
+
+    page.locator("#play").click()
+    learner.wait_until(lambda: learner.lab_seconds() > 0, learner.lab_seconds)
+    page.get_by_role("button", name="Scale pay up").click()
+    expect(page.locator("[data-node] [data-key^='default/pay-']")).to_have_count(2)
+    page.get_by_role("button", name="Power off worker-3").click()
+    expect(page.locator("[data-node=worker-3]")).to_have_attribute("data-look", "off")
+    learner.advance(1)
+
+    def motion() -> list[str]:
+        return page.evaluate("[...motion].sort()")
+
+    expected = ["css", "flight", "worker"] if is_animated else []
+    learner.wait_until(lambda: motion() == expected, motion)
+
+
+def test_a_phone_shows_the_whole_warning_about_a_missing_ingress_controller(visit: Visit) -> None:
+    learner = visit("en", 1280, 630, panels="").open_lab()
+    learner.kubectl("scale deployment --all -n ingress-nginx --replicas=0")
+    learner.advance(60)
+
+    learner.page.set_viewport_size({"width": 390, "height": 664})
+
+    expect(learner.page.locator("[data-narrow] [data-term=failed]").first).to_be_visible()
+    warning = learner.page.locator("[data-narrow] [data-term=no-controller]")
+    assert warning.evaluate("(label) => label.scrollWidth - label.clientWidth") == 0
