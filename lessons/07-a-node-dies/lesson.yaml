@@ -3,7 +3,7 @@ number: 7
 minutes: 11
 picture: node-dies
 lab: {scenario: default}
-shows: [users, services]
+figures: [workers, traffic plain]
 earned: [worker, pod, deployment, control-plane, controller, api, scheduler, notready]
 links:
   - concepts/architecture/nodes

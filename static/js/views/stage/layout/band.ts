@@ -17,7 +17,6 @@ export interface Band extends Rect {
 }
 
 export interface BandStyle extends Fitting {
-  isTight: boolean;
   isSelected(card: Card): boolean;
   /** Em for each unit of the resource, and where the longest worker's bar ends. */
   scale: number;

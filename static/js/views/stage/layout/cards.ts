@@ -11,6 +11,7 @@ export interface PlacedCard extends Rect {
 export interface Fitting {
   now: number;
   isNarrow: boolean;
+  isTight: boolean;
 }
 
 export const GAP = 0.4;
@@ -23,6 +24,7 @@ const STEPPER_WIDTH = { wide: 4.5, narrow: 4.9 };
 const EXTRA_HEIGHT = { gauge: 0.65, log: 1 };
 /** A finger needs 44px. */
 const TOUCH_HEIGHT = 3.52;
+const PROMINENT_HEIGHT = 4.6;
 
 const isPill = ({ look }: Span): boolean => look === "pill" || look === "standby";
 const sizeOf = ({ look }: Span): number => (look === "title" ? 1 : SMALL);
@@ -43,14 +45,14 @@ function lineHeight(line: Span[], width: number, now: number): number {
 }
 
 /** Return a card with the text that fits a width, and the height that it needs. */
-export function fitCard(card: Card, w: number, { now, isNarrow }: Fitting): { card: Card; h: number } {
+export function fitCard(card: Card, w: number, { now, isNarrow, isTight }: Fitting): { card: Card; h: number } {
   const stepper = card.workload ? STEPPER_WIDTH[isNarrow ? "narrow" : "wide"] : 0;
   const width = w - 2 * PADDING.x - (card.machine ? POWER_WIDTH : 0) - stepper;
   const lines = card.lines.map((line) => fitLine(line, width, now));
   const extras = (card.gauge ? EXTRA_HEIGHT.gauge : 0) + (card.log ? EXTRA_HEIGHT.log : 0) + (card.table?.length ?? 0) * PILL.line;
   const text = sum(lines.map((line) => lineHeight(line, width, now))) + extras;
   const h = text + (text > 3 * LINE - 0.1 || extras ? 4 : 2) * PADDING.y;
-  return { card: { ...card, lines }, h: Math.max(h, card.machine ? POWER_WIDTH : 0, isNarrow && card.workload ? TOUCH_HEIGHT : 0) };
+  return { card: { ...card, lines }, h: Math.max(h, card.machine ? POWER_WIDTH : 0, isNarrow && card.workload ? TOUCH_HEIGHT : 0, card.isProminent && !isTight ? PROMINENT_HEIGHT : 0) };
 }
 
 /** Return the width that a card needs for all of its text. */

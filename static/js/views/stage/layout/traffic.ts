@@ -14,7 +14,6 @@ const SERVICE_HEIGHT = { min: 2.6, full: 4 };
 const NARROW_WIDTH = 6.6;
 
 interface Style extends Fitting {
-  isTight: boolean;
   isSelected(card: Card): boolean;
 }
 

@@ -158,7 +158,8 @@ function openMember(view: View, name: string, change: Change | null): Card {
     isElection && [{ text: view.explains ? t("{n} of {all} votes, needs {quorum}", { n: votes, all, quorum }) : t("{n} of {all}", { n: votes, all }), level: votes >= quorum ? "ok" : "" }],
     has(view, "etcd") && componentsOf(store, name));
   if (isElection) return { ...card, gauge: () => votes / all };
-  return has(view, "etcd") ? { ...card, log: (member?.log ?? []).slice(-LOG_ENTRIES).map(([, , isCommitted]) => isCommitted) } : card;
+  if (has(view, "etcd")) return { ...card, log: (member?.log ?? []).slice(-LOG_ENTRIES).map(([, , isCommitted]) => isCommitted) };
+  return { ...card, isProminent: !has(view, "workers") };
 }
 
 function roleOf(view: View, name: string): Span {

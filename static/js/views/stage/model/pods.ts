@@ -40,7 +40,8 @@ function statusWords(pod: PodRow, status: PodStatus): string[] {
     start: [t("starting")],
     unready: [t("not ready")],
     pend: ["Pending"],
-    bad: [pod.status, failure],
+    // Without a control plane, a crash is never reported.
+    bad: pod.status === "Running" ? [t("crashed")] : [pod.status, failure],
     gone: [pod.ghost ? t("evicted") : t("stopping")],
     ghost: [t("down")],
     orphan: pod.deleting === null ? [t("still running"), t("running")] : [t("evicted, still running"), t("still running"), t("running")],
@@ -82,6 +83,7 @@ export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Blo
     const [key, status] = [podKey(pod), podStatus(pod, store)];
     const names: string[] = namesOf(store, "Pod", key);
     const isFocused = !apps.length || apps.includes(pod.app) || names.some((name) => view.light?.includes(name));
+    const isNew = has(view, "template") && isFocused && pod.created > store.table("settings").lab.opened;
     const name = isNumbered(pod) ? pod.name : pod.app.replace(/^kube-/, "");
     return {
       key, names, status,
@@ -91,7 +93,7 @@ export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Blo
       color: appColor(store, pod),
       size: isFinished(pod) ? 0 : pod[resource],
       details: detailsOf(view, pod, status, resource),
-      badge: rollingOut.has(pod.workload) || (has(view, "versions") && isFocused) ? imageTag(pod.image) : undefined,
+      badge: rollingOut.has(pod.workload) || (has(view, "versions") && isFocused) ? imageTag(pod.image) : isNew ? t("new") : undefined,
       origin: pod.workload,
       load: has(view, "usage") && resource === "cpu" && status === "ok" && pod.cpu ? pod.used_cpu / pod.cpu : undefined,
       marks: present<Block["marks"][number]>(

@@ -43,6 +43,8 @@ export interface Card extends Thing {
   /** In em. It's fixed, so that a card doesn't move when its text changes. */
   width: number;
   look?: "bare" | "vacant" | "leader" | "off" | "timer";
+  /** It's the picture's subject, and is taller where there's room. */
+  isProminent?: boolean;
   /** Gives it that machine's power button. */
   machine?: string;
   /** Gives it that workload's scale buttons. */

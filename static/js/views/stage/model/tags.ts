@@ -24,7 +24,7 @@ export function tagsOf(view: View, name: string, pods: PodRow[]): Tag[] {
   return present<Tag>(
     ...beliefTags(view, name, pods),
     has(view, "timers") && pulseTag(view, name),
-    has(view, "kubelets") && view.explains && kubeletTag(view.store, name, pods),
+    has(view, "kubelets") && view.explains && view.store.table("machine")[name].power === "on" && kubeletTag(view.store, name, pods),
     ...cableTags(view, (ends) => ends.find((end) => view.store.table("machine")[end]?.role === "worker") === name, name),
     ...has(view, "placement") ? placementTags(view, name) : has(view, "taints") ? taintTags(view.store, name) : [],
     ...rejectionTags(view, name),
@@ -83,10 +83,10 @@ function pulseTag({ store }: View, name: string): Tag | undefined {
 
 /** Restart counts are only reported through the control plane, so this goes by the lab's events. */
 function kubeletTag(store: Tables, name: string, pods: PodRow[]): Tag {
-  const { power, stopped } = store.table("machine")[name];
+  const { stopped } = store.table("machine")[name];
   const crashed = Object.values(store.table("story")).filter(({ reason }) => CRASHES.includes(reason.key)).map(({ subject }) => subject);
   const restarted = pods.find((pod) => pod.reality === "running" && crashed.includes(`Pod/${podKey(pod)}`));
-  if (power !== "on" || stopped.includes("kubelet")) return { key: "kubelet", term: "kubelet", level: "bad", text: t("{process} stopped", { process: "kubelet" }) };
+  if (stopped.includes("kubelet")) return { key: "kubelet", term: "kubelet", level: "bad", text: t("{process} stopped", { process: "kubelet" }) };
   if (restarted) return { key: "kubelet", term: "kubelet", level: "ok", names: ["kubelet"], text: t("kubelet restarted {name}", { name: restarted.app }) };
   return { key: "kubelet", term: "kubelet", text: "kubelet" };
 }
