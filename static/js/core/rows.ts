@@ -15,6 +15,7 @@ export interface PodRow {
   /** The STATUS column of `kubectl get pods`. */
   status: string;
   ready: boolean;
+  restarts: number;
   created: number;
   deleting: number | null;
   unfit: boolean;

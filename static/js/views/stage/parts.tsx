@@ -79,11 +79,11 @@ function Pulse({ view, pulse }: { view: View; pulse: NonNullable<Tag["pulse"]> }
 }
 
 export function BlockView({ view, placed, parent }: { view: View; placed: PlacedBlock; parent: Rect }): VNode {
-  const { block, name, form, hasIcon, badge, detail } = placed;
+  const { block, name, form, hasIcon, hasLoad, badge, detail } = placed;
   return (
     <Pod
       {...selectProps(view, block)} {...highlightProps(view, block.names)} {...!name && { "aria-label": block.label }} isSelected={Boolean(view.select) && isSelected(view, block)}
-      size="block" class={styles.block} status={block.status} name={name} badge={badge} detail={detail && say(view, detail)} color={block.color} load={block.load} title={block.label}
+      size="block" class={styles.block} status={block.status} name={name} badge={badge} detail={detail && say(view, detail)} color={block.color} load={hasLoad ? block.load : 0} title={block.label}
       style={{ ...at(placed, parent), "--guest": block.guest && `${Math.round(100 * block.guest)}%` }}
       data-form={form} data-icon={hasIcon || undefined} data-marks={[...block.marks, block.guest ? "virtual" : ""].join(" ").trim() || undefined}
     />

@@ -35,10 +35,10 @@ const PRESETS: Record<string, Preset> = {
     options: { loop: ["controller"], replicasets: ["replicasets"], rollout: ["rollout"], versions: ["versions"], customers: ["customers"], stored: [] },
     names: ["apps", "services", "subject"],
   },
-  placement: { layers: ["workers", "placement"], names: ["apps", "subject"] },
-  drain: { layers: ["workers", "drain", "suffixes"], names: ["subject"] },
+  placement: { layers: ["workers", "control-plane", "placement"], names: ["apps", "subject"] },
+  drain: { layers: ["workers", "control-plane", "drain", "suffixes"], names: ["subject"] },
   zones: { layers: ["workers", ...TRAFFIC, "zones", "disks", "taints", "recovery", "caption"], names: ["services"] },
-  "node-pool": { layers: ["workers", ...TRAFFIC, "queue", "cost"], names: ["services"] },
+  "node-pool": { layers: ["workers", ...TRAFFIC, "control-plane", "scheduler", "queue", "cost"], names: ["services"] },
   servers: { layers: ["workers", "memory", "basics", "control-plane", "deployments", "heartbeats"], options: { users: ["customers"], memory: [] }, names: ["apps"] },
 };
 

@@ -12,17 +12,15 @@ import type { View } from "./view.ts";
 
 const PEOPLE = 10;
 
-export function TrafficView({ view, traffic: { customers, services, followed }, layout }: { view: View; traffic: Traffic; layout: Layout }): VNode {
+export function TrafficView({ view, traffic: { customers, followed }, layout }: { view: View; traffic: Traffic; layout: Layout }): VNode {
   const isColumn = !layout.isNarrow && layout.rows.length > 0;
   return (
     <div role="group" aria-label={t("Traffic")} class={styles.traffic} data-column={isColumn || undefined}>
       {layout.traffic.map((each) => {
         const { key } = each.card;
-        const endpoints = services.find((service) => service.key === key)?.endpoints ?? -1;
         return (
           <CardView key={key} view={view} placed={each}>
             {key === customers?.key && <People {...customers} isMeter={!isColumn} />}
-            {isColumn && endpoints >= 0 && each.card.lines.length < 3 && <small class={styles.port} data-term="endpoint" aria-hidden="true">{endpoints}</small>}
             {(layout.isNarrow || layout.columns > 1) && layout.rows.length > 0 && key === followed && <i class={styles.followed} />}
           </CardView>
         );

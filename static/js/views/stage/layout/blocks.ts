@@ -9,6 +9,7 @@ export interface Caption {
   name: string;
   form: "stacked" | "inline" | "upright" | "blank";
   hasIcon: boolean;
+  hasLoad?: boolean;
   badge?: string;
   detail?: Text;
 }
@@ -38,13 +39,15 @@ export function labelBlock(block: Block, { w, h }: Pick<Rect, "w" | "h">, now: n
   const nameWidth = textWidth(name, textWidth(name, 1) + ICON <= room ? 1 : SMALL);
   const badgeWidth = block.badge ? textWidth(block.badge) + BADGE_PADDING : 0;
   const hasBadge = nameWidth + badgeWidth <= room;
+  // During a rollout, the color says which app it is.
+  if (!hasBadge && h < 2 * LINE && /\d/.test(block.badge ?? "") && badgeWidth <= w) return { name: "", badge: block.badge, form: "inline", hasIcon: badgeWidth + ICON <= w };
   const left = room - nameWidth - (hasBadge ? badgeWidth : 0);
   const hasIcon = left >= ICON && textWidth(name, 1) + ICON <= room;
   const isStacked = h >= 2 * LINE;
   const detailRoom = isStacked ? room : left - (hasIcon ? ICON : 0) - 0.4;
-  const details = !hasBadge && block.status === "ok" ? [block.badge!] : block.details;
+  const details = !hasBadge && (block.status === "ok" || (block.status === "start" && hasIcon)) ? [block.badge!] : block.details;
   const detail = details.find((each) => textWidth(textAt(each, now)) <= detailRoom);
-  return { name, hasIcon, detail, badge: hasBadge ? block.badge : undefined, form: isStacked ? "stacked" : "inline" };
+  return { name, hasIcon, detail, hasLoad: h >= (isStacked && detail ? 2 * LINE + 0.35 : 0), badge: hasBadge ? block.badge : undefined, form: isStacked ? "stacked" : "inline" };
 }
 
 /** Return the width of a pod that reserves nothing, and so isn't drawn to scale. */

@@ -51,7 +51,7 @@ export function fitCard(card: Card, w: number, { now, isNarrow, isTight }: Fitti
   const lines = card.lines.map((line) => fitLine(line, width, now));
   const extras = (card.gauge ? EXTRA_HEIGHT.gauge : 0) + (card.log ? EXTRA_HEIGHT.log : 0) + (card.table?.length ?? 0) * PILL.line;
   const text = sum(lines.map((line) => lineHeight(line, width, now))) + extras;
-  const h = text + (text > 3 * LINE - 0.1 || extras ? 4 : 2) * PADDING.y;
+  const h = text + ((text > 3 * LINE - 0.1 || extras) && !card.workload ? 4 : card.workload && isNarrow ? 0 : 2) * PADDING.y;
   return { card: { ...card, lines }, h: Math.max(h, card.machine ? POWER_WIDTH : 0, isNarrow && card.workload ? TOUCH_HEIGHT : 0, card.isProminent && !isTight ? PROMINENT_HEIGHT : 0) };
 }
 

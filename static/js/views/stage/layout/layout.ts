@@ -47,6 +47,7 @@ interface Density {
 const DENSITIES: Density[] = [
   { isSlim: false, isTight: false, columns: 1 },
   { isSlim: true, isTight: false, columns: 1 },
+  { isSlim: false, isTight: true, columns: 1 },
   { isSlim: true, isTight: true, columns: 1 },
   { isSlim: true, isTight: true, columns: 2 },
 ];
@@ -54,10 +55,10 @@ const DENSITIES: Density[] = [
 /** A projector's small text is at least 18px. It shrinks below that only to keep every worker in view. */
 const FONT_PX = { desk: { min: 13, max: 22 }, projector: { min: 20.5, max: 36 }, phone: 12.5, crowdedProjector: 14 };
 /** The default lab is comfortable in this many em. Without workers, less is enough. */
-const COMFORTABLE = { map: { width: 57, height: 34 }, plane: { width: 46, height: 22 } };
+const COMFORTABLE = { map: { width: 57, height: 34 }, projector: { width: 52, height: 28 }, plane: { width: 46, height: 22 } };
 const NARROW_WIDTH = 38;
 const COLUMN_WIDTH_MIN = 19;
-const BAR_HEIGHT = { tall: { min: 2.3, max: 5.4 }, slim: { min: 1.85, max: 4 } };
+const BAR_HEIGHT = { tall: { min: 2.3, max: 7 }, slim: { min: 1.85, max: 4 } };
 const ROW_GAP = 0.35;
 const ZONE = { label: 1.4, padding: 0.25 };
 export const FOOTER_HEIGHT = 2.1;
@@ -66,14 +67,14 @@ export const captionHeight = (lines: number): number => [0, 1.9, 3.1, 3.6][lines
 export function fontSize({ width, height }: Size, { rows, isProjected }: Pick<Scene, "rows" | "isProjected">): number {
   const { min, max } = isProjected ? FONT_PX.projector : FONT_PX.desk;
   if (!isProjected && width < NARROW_WIDTH * min) return FONT_PX.phone;
-  const comfortable = rows.length ? COMFORTABLE.map : COMFORTABLE.plane;
+  const comfortable = COMFORTABLE[!rows.length ? "plane" : isProjected ? "projector" : "map"];
   return clamp(Math.floor(2 * Math.min(width / comfortable.width, height / comfortable.height)) / 2, min, max);
 }
 
 export function layOut(scene: Scene, size: Size, isSelected: (card: Card) => boolean = () => false): Layout {
   for (let fontPx = fontSize(size, scene); ; fontPx--) {
     const attempts: Layout[] = [];
-    for (const density of DENSITIES) {
+    for (const density of DENSITIES.filter(({ isTight }) => isTight || !scene.isProjected)) {
       const layout = arrange(scene, size.width / fontPx, size.height / fontPx, density, isSelected);
       if (layout?.fits) return { ...layout, fontPx };
       if (layout) attempts.push({ ...layout, fontPx });
@@ -90,7 +91,8 @@ function arrange(scene: Scene, width: number, height: number, { isSlim, isTight,
   const hasColumn = Boolean(traffic) && !isNarrow && rows.length > 0;
   const column = clamp(0.185 * width, 8.6, 11.5);
   const rowsX = pad + (hasColumn ? column + clamp(0.085 * width, 2.6, 7) : traffic && rows.length ? 0.9 : 0);
-  const gutter = rows.some((row) => row.heartbeat) ? (isNarrow ? 0.75 : 1.3) : 0;
+  // Heartbeats go up the right side, and a pod that doesn't fit sticks out there.
+  const gutter = scene.queue?.keeps === "always" ? (isNarrow ? 1.2 : 3.5) : rows.some((row) => row.heartbeat || row.wanted) ? (isNarrow ? 0.75 : 1.5) : 0;
   const inset = scene.zones.length ? ZONE : { label: 0, padding: 0 };
   const rowWidth = (width - pad - rowsX) / columns - gutter - inset.label - inset.padding - (columns - 1) * 0.2;
   if (columns > 1 && (rowWidth < COLUMN_WIDTH_MIN || scene.zones.length || rows.length < 5)) return undefined;
@@ -106,7 +108,7 @@ function arrange(scene: Scene, width: number, height: number, { isSlim, isTight,
 
   const band = placeBand(scene, { x: pad, y: pad, w: width - 2 * pad }, { ...style, scale, barEnd });
   let top = band ? bottom(band) + pad : pad;
-  const line = traffic && !hasColumn ? placeLine(traffic, { x: pad, y: top, w: width - 2 * pad }, style) : undefined;
+  const line = traffic && !hasColumn ? placeLine(traffic, { x: pad, y: top, w: width - 2 * pad - gutter }, style) : undefined;
   if (line) top += line.h + (rows.length ? 0.85 : pad);
   const crowd = scene.crowd && placeCrowd(scene.crowd, { x: rowsX, y: top, w: width - pad - rowsX - gutter }, style);
   if (crowd) top = bottom(crowd) + pad;
@@ -117,14 +119,15 @@ function arrange(scene: Scene, width: number, height: number, { isSlim, isTight,
   const room = height - captionHeight(captionLines) - (hasFooter && !isNarrow ? FOOTER_HEIGHT : 0);
   const end = room - (hasFooter && !isNarrow ? 0.1 : pad);
   const stack = (barHeight: number) => stackRows(scene, { x: rowsX, y: top, w: width - pad - rowsX - gutter }, columns, rowWidth + gutter + 0.4,
-    { now, isSlim, labelWidth, scale, barHeight, widthMin: Math.min(rowWidth, 17), skipsLoneKey: isTight && scene.hasLegend });
+    { now, isSlim, labelWidth, scale, barHeight, widthMin: Math.min(rowWidth, 17), overhangMax: gutter + pad, skipsLoneKey: isTight && scene.hasLegend });
   const stacked = tallestThatFits(stack, BAR_HEIGHT[isSlim ? "slim" : "tall"], end, Math.ceil(rows.length / columns));
   const needed = Math.max(stacked.end, hasColumn ? top + columnHeight(traffic!, column, style) : 0);
   const fits = needed <= end + 0.01;
   return {
     width, fits, isNarrow, isSlim, columns, band, crowd, rowsX, captionLines, hasFooter, rows: stacked.rows, zones: stacked.zones,
-    height: !rows.length ? top : fits ? room : needed + pad,
-    traffic: hasColumn ? placeColumn(traffic!, { x: pad, y: top, w: column, h: Math.max(needed, Math.min(end, top + 22)) - top }, style) : line?.cards ?? [],
+    // Without a control plane to hang from, a few rows are centered by their container.
+    height: !rows.length ? top : fits && (band || captionLines) ? room : needed + pad,
+    traffic: hasColumn ? placeColumn(traffic!, { x: pad, y: top, w: column, h: (band || captionLines ? Math.max(needed, Math.min(end, top + 22)) : needed) - top }, style) : line?.cards ?? [],
   };
 }
 

@@ -23,7 +23,7 @@ export interface PlacedRow extends Rect {
   free: (Rect & { span: Span })[];
   bar: Rect;
   system: Rect;
-  /** The outline of a waiting pod, and how much of it doesn't fit. */
+  /** The outline of a waiting pod. It starts at the gap, and sticks out of the machine by `excess`. */
   wanted?: Rect & { excess: number };
   /** The height at which requests travel along the row. */
   railY: number;
@@ -41,6 +41,8 @@ export interface RowStyle {
   barHeight: number;
   /** A row does without a key if it would need a shelf for just one. */
   skipsLoneKey: boolean;
+  /** How far a waiting pod may stick out of the bar. */
+  overhangMax: number;
   /** The least width of a row. */
   widthMin: number;
 }
@@ -65,7 +67,7 @@ export function fitTag(tag: Tag, room: number, now: number): { tag: Tag; w: numb
   if (tag.track) {
     // The stop that comes next matters most, and then the one before it.
     const next = Math.max(1, tag.track.findLastIndex(({ state }) => state !== "later"));
-    const track = [tag.track, tag.track.slice(next - 1, next + 1)].find((stops) => trackWidth(stops, now) <= room) ?? [tag.track[next]];
+    const track = [tag.track, tag.track.slice(next - 1, next + 2), tag.track.slice(next - 1, next + 1)].find((stops) => trackWidth(stops, now) <= room) ?? [tag.track[next]];
     return { tag: { ...tag, track }, w: Math.min(room, trackWidth(track, now)) };
   }
   const extras = sum([tag.pulse && WIDGET_WIDTH.pulse, tag.gauge && WIDGET_WIDTH.gauge, tag.color && WIDGET_WIDTH.swatch, tag.look === "disk" && WIDGET_WIDTH.disk].map((each) => each || 0))
@@ -101,7 +103,7 @@ function shelved(blocks: Block[], room: number, now: number): Item[] {
   ])];
 }
 
-export function placeRow(row: Row, x: number, y: number, { now, isSlim, labelWidth, scale, barHeight, widthMin, skipsLoneKey }: RowStyle): PlacedRow {
+export function placeRow(row: Row, x: number, y: number, { now, isSlim, labelWidth, scale, barHeight, widthMin, overhangMax, skipsLoneKey }: RowStyle): PlacedRow {
   const barX = x + (isSlim ? labelWidth : ROW_PADDING);
   const w = Math.max(widthMin, barX - x + row.capacity * scale + ROW_PADDING);
   const end = x + w - ROW_PADDING;
@@ -110,9 +112,9 @@ export function placeRow(row: Row, x: number, y: number, { now, isSlim, labelWid
   const squeezed = scale * Math.min(1, row.capacity / (row.system.size + sum(sized.map(({ size }) => size)) || 1));
   const sizes = sized.map((block) => ({ w: Math.max(BLOCK_GAP, block.size * squeezed - BLOCK_GAP), h: barHeight }));
   const captions = sized.map((block, i) => labelBlock(block, sizes[i], now));
-  const unnamed = byName(sized.filter((block, i) => !captions[i].name && !row.tags.some((tag) => tag.replacesKey === block.name)));
+  const unnamed = byName(sized.filter((block, i) => !captions[i].name && !captions[i].badge && !row.tags.some((tag) => tag.replacesKey === block.name)));
   const keys = skipsLoneKey && unnamed.length === 1 ? [] : unnamed.map((group) => keyTag(group, now));
-  const items = [...[...row.tags, ...keys].map((tag) => fitTag(tag, end - barX, now)), ...shelved(row.blocks.filter(({ size }) => size === 0), end - barX, now)];
+  const items = [...(row.tags[0]?.track ? [...keys, ...row.tags] : [...row.tags, ...keys]).map((tag) => fitTag(tag, end - barX, now)), ...shelved(row.blocks.filter(({ size }) => size === 0), end - barX, now)];
 
   const nameWidth = Math.min(end - barX, POWER_WIDTH + textWidth(row.key, 1) + (row.fault ? textWidth(textAt(row.fault.text, now)) + 0.6 : 0) + 0.7);
   const sayFree = (room: number, texts = row.free?.texts ?? []): Span | undefined => {
@@ -142,7 +144,7 @@ export function placeRow(row: Row, x: number, y: number, { now, isSlim, labelWid
     if ("tag" in item) tags.push({ tag: item.tag, ...rect });
     else blocks.push({ block: item.block, ...rect, ...item.gap ? { name: "", form: "blank", hasIcon: true } : labelBlock(item.block, rect, now) });
   }
-  const wantedWidth = Math.min(bar.w, (row.wanted ?? 0) * scale);
+  const wantedWidth = Math.min(right(bar) + overhangMax - next, (row.wanted ?? 0) * scale);
   const inGap = !isSlim && !wantedWidth && row.free?.inGap && sayFree(right(bar) - next - 0.6, [row.free.inGap]);
   return {
     row, x, y, w, h, bar, system, tags, blocks,
@@ -150,7 +152,7 @@ export function placeRow(row: Row, x: number, y: number, { now, isSlim, labelWid
     label: isSlim ? { x: x + 0.25, y, w: labelWidth - 0.3, h } : { x: barX, y, w: nameWidth, h: HEADER },
     note: row.fault ? { ...row.fault, text: shorten(textAt(row.fault.text, now), (isSlim ? labelWidth : end - barX) - POWER_WIDTH - 0.3) } : isSlim ? sayFree(labelWidth - POWER_WIDTH - 0.3, row.free?.texts.slice(-2)) : undefined,
     free: present(free && { x: header.to, y, w: freeWidth, h: HEADER, span: free }, inGap && { ...bar, x: next, w: right(bar) - next - 0.3, span: inGap }),
-    wanted: wantedWidth ? { ...bar, x: bar.x + bar.w - wantedWidth, w: wantedWidth, excess: next - (bar.x + bar.w - wantedWidth) } : undefined,
+    wanted: wantedWidth ? { ...bar, x: next + BLOCK_GAP, w: wantedWidth, excess: next + BLOCK_GAP + wantedWidth - right(bar) } : undefined,
   };
 }
 

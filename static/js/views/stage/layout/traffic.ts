@@ -17,7 +17,11 @@ interface Style extends Fitting {
   isSelected(card: Card): boolean;
 }
 
-const withoutDetail = <Kind extends Card>(card: Kind): Kind => ({ ...card, lines: card.lines.slice(0, card.lines[2]?.[0].look === "code" ? 3 : 2) });
+/** A Service's number of endpoints moves up beside its traffic, if it fits there. */
+function withoutDetail(card: Card): Card {
+  const [title, traffic, [detail] = []] = card.lines;
+  return !detail || detail.look === "code" ? card : { ...card, lines: [title, [...traffic, { ...detail, text: detail.brief ?? detail.text, isOptional: true }]] };
+}
 
 function entranceOf({ customers, ingress }: Traffic, w: number, style: Style): { card: Card; h: number }[] {
   return present(

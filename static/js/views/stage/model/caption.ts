@@ -6,11 +6,11 @@ import type { PodRow, Tables, WorkloadRow } from "../../../core/rows.ts";
 import { causeWord } from "../../../state/causes.js";
 import { quorumOf } from "../../../state/quorum.js";
 import { whyNotScheduled } from "../../../state/scheduling.js";
-import { because, between, listed, many, number, RATE_MIN, span, t } from "../../../words.js";
+import { because, between, lasting, listed, many, number, RATE_MIN, span, t } from "../../../words.js";
 import { amount } from "./amounts.ts";
 import { findShortage, imageTag } from "./pods.ts";
 import type { Caption } from "./scene.ts";
-import { timersOf, wereReplaced } from "./timers.ts";
+import { timersOf, tolerationMs, wereReplaced } from "./timers.ts";
 import { percent, ratesByService, totalOf } from "./traffic.ts";
 
 type Finding = Pick<Caption, "level" | "happened"> & Partial<Caption>;
@@ -37,6 +37,8 @@ function whoIsHurt(store: Tables, level: Caption["level"]): string {
     const { errors, rps } = totalOf((isNamed ? failing : all).map(([, rates]) => rates));
     const params = { n: percent(errors, rps), names: listed(failing.map(nameOf)) };
     if (!isNamed) return t("{n}% of requests fail.", params);
+    const pods = appPods(store).filter((pod) => pod.services.includes(failing[0][0]));
+    if (params.n === 100 && failing.length === 1 && pods.length === 1 && (pods[0].ghost || pods[0].orphan)) return t("The only {names} pod was there, so all its requests fail.", params);
     return params.n === 100 ? t("Every request to {names} fails.", params) : t("{n}% of requests to {names} fail.", params);
   }
   const slow = all.filter(([key, rates]) => key && rates.slow >= RATE_MIN);
@@ -51,7 +53,8 @@ function lostQuorum(store: Tables): Finding | undefined {
   const happened = !counts.up ? t("The control plane is down.")
     : counts.up < counts.quorum ? t("The control plane has {up} of {all} nodes up, but needs {quorum}.", counts)
       : t("The control plane is split, and no side has {quorum} nodes.", counts);
-  return { level: "bad", happened, next: t("Pods keep running, but nothing can change until it’s back.") };
+  const fix = counts.up < counts.quorum ? many("Nothing is scaled or replaced until {n} more node is up.", "Nothing is scaled or replaced until {n} more nodes are up.", counts.quorum - counts.up) : t("Nothing is scaled or replaced until the network is repaired.");
+  return { level: "bad", happened, next: fix };
 }
 
 /** Return the workers that the control plane doesn't hear from. The latest failure comes first. */
@@ -83,12 +86,13 @@ function outage(store: Tables): Finding | undefined {
   const left = (due: number, now: number) => ({ span: span(between(now, due)) });
   const finding = { level: "bad" as const, happened: whatFailed(store, silent) };
   if (detection.stage === "idle") return finding;
-  if (detection.stage === "running") return { ...finding, next: (now) => t("Kubernetes doesn’t know yet, and will notice in {span}.", left(detection.due, now)) };
+  if (detection.stage === "running") return { ...finding, next: (now) => t("Kubernetes notices in {span}, and replaces the pods {wait} later.", { ...left(detection.due, now), wait: lasting(tolerationMs(store)) }) };
   if (detection.stage === "waiting") return { ...finding, next: t("No controller is running to notice.") };
   if (eviction.stage === "running") return { ...finding, next: (now) => t("Kubernetes waits another {span} before it replaces the pods.", left(eviction.due, now)) };
   if (eviction.stage !== "done") return { ...finding, next: t("Kubernetes has noticed, and waits to see if it returns.") };
   const stuck = queuedPods(store).filter((pod) => pod.unfit).length;
   if (stuck) return { ...finding, next: many("{n} replacement pod fits on no worker.", "{n} replacement pods fit on no worker.", stuck) };
+  if (Object.values(store.table("disk")).some(({ node }) => node === name)) return { ...finding, next: t("A new pod can’t start while its disk is attached to {name}.", { name }) };
   const isStarting = appPods(store).some((pod) => !pod.ready && pod.node !== name && ["start", "unready", "pend"].includes(podStatus(pod, store)));
   return { ...finding, next: isStarting ? t("Replacement pods are starting on other workers.") : t("The pods were evicted, but some have no replacement yet.") };
 }
@@ -104,7 +108,7 @@ function waiting(store: Tables): Finding | undefined {
   if (!shortage) return { level: "warn", happened, next: t("Select a waiting pod to see why each worker rejects it.") };
   const { pod, resource, gap } = shortage;
   const why = t("A {app} pod needs {needed}, but the biggest gap is {gap}.", { app: pod.app, needed: amount(resource, pod[resource]), gap: amount(resource, gap, Math.floor) });
-  return { level: "warn", happened: `${happened} ${why}`, next: isGrowing ? t("A new worker is booting.") : t("Waiting pods start once a worker has room.") };
+  return { level: "warn", happened: `${happened} ${why}`, next: isGrowing ? t("A new worker is booting.") : t("Add a worker or scale down to make room.") };
 }
 
 function failingPods(store: Tables): Finding | undefined {
@@ -125,9 +129,11 @@ function problem(store: Tables): Finding | undefined {
 function rollout(store: Tables): Finding | undefined {
   const row = workloads(store).find(({ replicas, updated }) => replicas > updated);
   if (!row) return undefined;
-  const params = { name: row.name, version: imageTag(row.images[0]), n: row.updated, all: row.wanted };
+  const ready = appPods(store).filter((pod) => pod.ready && pod.workload === `${row.ns}/${row.kind}/${row.name}`);
+  const fresh = ready.filter((pod) => row.images.includes(pod.image)).length;
+  const params = { name: row.name, version: imageTag(row.images[0]), fresh, old: ready.length - fresh };
   if (row.stuck) return { level: "bad", happened: t("The rollout of {name} is stuck.", params) };
-  return { level: "", happened: t("{name} is rolling out version {version}: {n} of {all} pods are new.", params), next: t("Old pods stop as new ones become ready.") };
+  return { level: "", happened: t("{name} is rolling out {version}. Ready pods: {old} old, {fresh} new.", params), next: t("Old pods stop as new ones become ready.") };
 }
 
 function scaling(store: Tables): Finding | undefined {
@@ -170,5 +176,5 @@ function recovery(store: Tables, now: number): Finding | undefined {
 function calm(store: Tables): Finding {
   const running = appPods(store).filter((pod) => pod.ready).length;
   if (!running && !Object.keys(store.table("tile")).length) return { level: "", happened: t("The cluster is ready, but runs no apps yet.") };
-  return { level: "", happened: t("Every app has the pods that it asked for.") };
+  return { level: "", happened: t("Every app has the pods that it asked for."), next: t("Each colored box is a pod, and the dots are requests.") };
 }

@@ -5,7 +5,7 @@ import { nodeStatus } from "../../../cluster/status.ts";
 import { roleWord } from "../../../cluster/wording.ts";
 import type { Tables } from "../../../core/rows.ts";
 import { quorumOf } from "../../../state/quorum.js";
-import { t } from "../../../words.js";
+import { many, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { type Card, type Group, type Plane, present, type Span, type Tally } from "./scene.ts";
 import { ballotOf, buildingsOf, type Change, changeOf, connectedVoters, sitesOf } from "./votes.ts";
@@ -57,11 +57,12 @@ function verdictOf(view: View, names: string[]): Span {
 function titleCard(view: View): Card {
   const { store } = view;
   const { up, all, quorum, has: hasQuorum } = quorumOf(store);
-  const card = { key: "plane", names: ["control-plane"], target: { kind: "Cluster", key: "" }, look: "bare" as const, width: 9.6 };
+  const card = { key: "plane", names: ["control-plane"], target: { kind: "Cluster", key: "" }, look: "bare" as const, width: 10 };
   const title: Span = { text: has(view, "basics") ? t("Kubernetes") : t("Control plane"), look: "title", term: "control-plane" };
   if (!has(view, "members")) return { ...card, lines: [[title], [!hasQuorum ? verdictOf(view, namesOf(store).members) : { text: t("watches every worker") }]] };
   if (has(view, "buildings")) return { ...card, lines: [[title]] };
-  const count = view.explains ? t("{up} of {all} up, needs {quorum}", { up, all, quorum }) : t("{up} of {all} up", { up, all });
+  const params = { up, all, quorum, spare: up - quorum };
+  const count = !view.explains ? t("{up} of {all} up", params) : up > quorum ? t("{up} of {all} up, can lose {spare}", params) : t("{up} of {all} up, needs {quorum}", params);
   const status: Span = has(view, "leaders") ? { text: count, term: "quorum", level: !hasQuorum ? "bad" : up < all ? "warn" : "" } : verdictOf(view, namesOf(store).members);
   return { ...card, lines: [[title], [status]] };
 }
@@ -70,8 +71,9 @@ const isRunning = (store: Tables, name: string, process: string): boolean =>
   store.table("machine")[name].power === "on" && !store.table("machine")[name].stopped.includes(process);
 
 function apiCard(store: Tables): Card {
-  const isUp = namesOf(store).members.some((name) => isRunning(store, name, "kube-apiserver"));
-  const status: Span = !isUp ? { text: t("stopped"), level: "bad" } : quorumOf(store).has ? { text: t("running") } : { text: t("can’t save"), level: "bad" };
+  const { length } = namesOf(store).members.filter((name) => isRunning(store, name, "kube-apiserver"));
+  const running = { text: many("on {n} node", "on {n} nodes", length), brief: t("running") };
+  const status: Span = !length ? { text: t("stopped"), level: "bad" } : quorumOf(store).has ? running : { text: t("can’t save"), level: "bad" };
   return { key: "api", names: ["api-server"], term: "api", width: 6.4, level: status.level, lines: [[{ text: t("API server"), look: "title" }], [status]] };
 }
 
@@ -135,11 +137,11 @@ function closedMember(view: View, name: string): Card {
   const fault = powerWord(store, name) ?? (real && !has(view, "symptoms") ? { ...real, brief: t("faulty") } : undefined);
   if (fault || !has(view, "leaders")) return memberCard(view, name, has(view, "leaders") ? 8.6 : 6.6, [fault ?? { text: t("On") }]);
   const leases = Object.entries(processWords()).filter(([key]) => store.table("office")[key]?.holder === name && !store.table("office")[key].lost)
-    .map(([key, text]): Span => ({ text, term: `office-${key}`, isOptional: true }));
+    .map(([key, text]): Span => ({ text: t("active {component}", { component: text }), brief: text, term: `office-${key}`, isOptional: true }));
   const role: Span | false = member?.role === "leader" ? { text: t("etcd leader"), term: "office-etcd" }
     : !member?.votes ? { text: t("Joining"), term: "role-learner" }
-      : !member.leader && { text: t("seeks votes"), level: "warn", term: `role-${member.role}` };
-  const duties = present(role, ...leases).map((span, i) => (i ? { ...span, text: `· ${span.text}` } : { ...span, isOptional: false }));
+      : !member.leader && { text: quorumOf(store).has ? t("seeks votes") : t("too few votes to lead"), brief: t("no leader"), level: "warn", term: `role-${member.role}` };
+  const duties = present(role, ...leases).map((span, i) => (i ? { ...span, text: `· ${span.text}`, brief: `· ${span.brief}` } : { ...span, isOptional: false }));
   return memberCard(view, name, 8.6, duties.length ? duties : [{ text: t("standby"), term: "role-follower" }]);
 }
 

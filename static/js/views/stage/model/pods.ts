@@ -5,6 +5,7 @@ import { isStuck, namesOf as inventory, queuedPods } from "../../../cluster/inve
 import { describePod, nameSuffix, podStatus, type PodStatus } from "../../../cluster/status.ts";
 import type { PodRow, Tables } from "../../../core/rows.ts";
 import { namesOf } from "../../../state/names.js";
+import { quorumOf } from "../../../state/quorum.js";
 import { whyNotScheduled } from "../../../state/scheduling.js";
 import { many, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
@@ -13,6 +14,8 @@ import { type Block, present, type Queue, type Resource, type Span } from "./sce
 
 /** A pod that uses this much more than it requests says so. */
 const BURSTING = 1.15;
+/** A pod that's this young and not ready yet is just starting. */
+const STARTUP_MS = 45_000;
 const BINDING_SHOWN_MS = 15_000;
 
 export const podKey = ({ ns, name }: PodRow): string => `${ns}/${name}`;
@@ -59,7 +62,7 @@ function detailsOf(view: View, pod: PodRow, status: PodStatus, resource: Resourc
     has(view, "addresses") && pod.ip,
     has(view, "labels") && Object.entries(pod.labels)[0]?.join("="),
     has(view, "containers") && pod.containers.length > 1 && t("{ready}/{all} containers", { ready, all: pod.containers.length }),
-    has(view, "usage") && pod.cpu && pod.used_cpu > BURSTING * pod.cpu && t("uses {n}%", { n: Math.round((100 * pod.used_cpu) / pod.cpu) }),
+    has(view, "usage") && pod.cpu && pod.used_cpu > BURSTING * pod.cpu && t("{n}% of request", { n: Math.round((100 * pod.used_cpu) / pod.cpu) }),
     ...has(view, "requests") && request ? [request, resource === "cpu" && String(units(resource, pod.cpu, Math.ceil))] : [],
     !pod.owner && has(view, "recovery") && t("no owner"),
     has(view, "suffixes") && !view.isProjected && pod.owner && !isNumbered(pod) && nameSuffix(pod.name),
@@ -80,7 +83,9 @@ export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Blo
   const namespaces = (app: string) => new Set(pods.filter((pod) => pod.app === app).map((pod) => pod.ns));
   const ambiguous = [...new Set(pods.map((pod) => pod.app))].filter((app) => namespaces(app).size > 1);
   return (pod) => {
-    const [key, status] = [podKey(pod), podStatus(pod, store)];
+    const key = podKey(pod);
+    const listed = podStatus(pod, store);
+    const status = listed === "unready" && !pod.restarts && store.readAt - pod.created < STARTUP_MS ? "start" : listed;
     const names: string[] = namesOf(store, "Pod", key);
     const isFocused = !apps.length || apps.includes(pod.app) || names.some((name) => view.light?.includes(name));
     const isNew = has(view, "template") && isFocused && pod.created > store.table("settings").lab.opened;
@@ -89,7 +94,7 @@ export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Blo
       key, names, status,
       target: { kind: "Pod", key },
       name: ambiguous.includes(pod.app) && pod.ns !== "default" ? `${pod.ns}/${name}` : name,
-      label: [describePod(pod, status), !pod.owner && t("no owner")].filter(Boolean).join(", "),
+      label: [describePod(pod, listed), !pod.owner && t("no owner")].filter(Boolean).join(", "),
       color: appColor(store, pod),
       size: isFinished(pod) ? 0 : pod[resource],
       details: detailsOf(view, pod, status, resource),
@@ -131,7 +136,7 @@ export function buildQueue(view: View, toBlock: (pod: PodRow) => Block): Queue {
 
 function queueReason({ store }: View, pods: PodRow[], isBusy: boolean): Span | undefined {
   const blocked = whyNotScheduled(store);
-  if (blocked) return { text: blocked.word, level: "bad" };
+  if (blocked) return { text: quorumOf(store).has ? blocked.word : t("can’t place pods, because nothing can be saved"), brief: t("stopped"), level: "bad" };
   if (!isBusy) return undefined;
   const scheduler = pods.find((pod) => pod.scheduler)?.scheduler;
   if (scheduler) return { text: t("needs {scheduler}", { scheduler }), level: "warn" };

@@ -177,7 +177,7 @@ export interface Traffic {
   /** The shares of requests that fail and that are slow are drawn as people. */
   customers?: Card & { failing: number; slow: number };
   ingress?: Card;
-  services: (Card & { endpoints: number })[];
+  services: Card[];
   /** The Service whose wires a phone draws. */
   followed: string;
   flows: Flow[];

@@ -5,11 +5,11 @@ import { nodeStatus } from "../../../cluster/status.ts";
 import { linkWords } from "../../../cluster/wording.ts";
 import type { PodRow, Tables } from "../../../core/rows.ts";
 import { shortTaint, wordsFor } from "../../../panels/verdicts.js";
-import { between, many, span, stopwatch, t } from "../../../words.js";
+import { between, lasting, many, span, stopwatch, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { podKey } from "./pods.ts";
 import { present, type Stop, type Tag } from "./scene.ts";
-import { beatsOf, progress, type Timer, timersOf, wereReplaced } from "./timers.ts";
+import { beatsOf, progress, type Timer, timersOf, tolerationMs, wereReplaced } from "./timers.ts";
 
 /** How much of the past a heartbeat line shows. */
 const PULSE_MS = 70_000;
@@ -60,9 +60,9 @@ function recoveryTrack(store: Tables, name: string, pods: PodRow[]): Stop[] {
   });
   const isReplaced = eviction.stage === "done" && wereReplaced(store, name);
   const stops: Stop[] = [
-    { text: detection.stage === "done" ? t("Silent") : t("Still listed as Ready"), state: "done", term: "silent" },
+    { text: detection.stage === "done" ? t("Silent") : t("Listed as Ready"), state: "done", term: "silent" },
     stop(detection, "notready", "NotReady", (left) => t("NotReady in {left}", { left })),
-    stop(eviction, "evicted", t("Evicted"), (left) => t("Pods evicted in {left}", { left })),
+    stop(eviction, "evicted", eviction.stage === "idle" ? t("Evicted {span} later", { span: lasting(tolerationMs(store)) }) : t("Evicted"), (left) => t("Pods evicted in {left}", { left })),
     { text: isReplaced ? `✓ ${t("Replaced")}` : t("Replaced"), state: isReplaced ? "done" : eviction.stage === "done" ? "next" : "later", share: () => Number(isReplaced) },
   ];
   return pods.some((pod) => !pod.system) || store.table("tile")[name] ? stops : stops.slice(0, 2);

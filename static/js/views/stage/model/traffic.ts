@@ -75,7 +75,7 @@ const problemOf = ({ store, explains }: View, service: string) =>
 function customersCard({ rps, errors, slow }: ReturnType<typeof totalOf>): Traffic["customers"] {
   const { level } = healthOf({ rps, errors, slow });
   const outcome: Span = {
-    bad: { text: t("{n}% get errors", { n: percent(errors, rps) }), term: "failed" },
+    bad: { text: t("{n}% get errors", { n: percent(errors, rps) }), brief: t("{n}% errors", { n: percent(errors, rps) }), term: "failed" },
     warn: { text: t("{n}% wait longer", { n: percent(slow, rps) }) },
     ok: { text: t("All served") },
   }[level] ?? { text: t("no requests") };
@@ -83,7 +83,7 @@ function customersCard({ rps, errors, slow }: ReturnType<typeof totalOf>): Traff
     key: CUSTOMERS, names: ["users"], target: { kind: "Users", key: "internet" }, term: "internet", width: 9, level: level as Level,
     failing: level === "bad" ? errors / rps : 0,
     slow: slow >= RATE_MIN ? slow / rps : 0,
-    lines: [[{ text: t("Customers"), look: "title" }, { text: t("{n}/s", { n: number(rps) }), isOptional: true }], [{ ...outcome, level: level as Level }]],
+    lines: [[{ text: t("Customers"), look: "title" }, { text: t("{n}/s", { n: number(rps) }), isOptional: true }], present<Span>({ ...outcome, level: level as Level }, level === "bad" && slow >= RATE_MIN && { text: t("{n}% slow", { n: percent(slow, rps) }), level: "warn", isOptional: true })],
   };
 }
 
@@ -101,7 +101,7 @@ function ingressCard(store: Tables): Card {
   };
 }
 
-function serviceCard(view: View, key: string, rates?: Rates): Traffic["services"][number] {
+function serviceCard(view: View, key: string, rates?: Rates): Card {
   const { store } = view;
   const row = store.table("service")[key];
   const [ns, name] = key.split("/");
@@ -110,13 +110,14 @@ function serviceCard(view: View, key: string, rates?: Rates): Traffic["services"
   const health = healthOf(rates);
   const problem = problemOf(view, key);
   const level = (!endpoints.length || problem ? "bad" : health.level) as Level;
-  const traffic = health.level === "ok" ? t("{n}/s", { n: number(rates!.rps) }) : health.brief ?? health.text;
+  const retried = health.level === "warn" && dead > 0 && view.explains && t("{n}% retried", { n: percent(rates!.slow, rates!.rps) });
+  const traffic = health.level === "ok" ? t("{n}/s", { n: number(rates!.rps) }) : retried || (health.brief ?? health.text);
   const listed = !row ? t("doesn’t exist") : endpoints.length ? many("{n} endpoint", "{n} endpoints", endpoints.length) : t("no ready pods");
   const detail = (has(view, "labels") && Object.entries(row?.selector ?? {})[0]?.join("=")) || (has(view, "addresses") && row?.cluster_ip);
   const isPlain = has(view, "plain");
-  const count: Span = { text: dead && view.explains ? `${listed}, ${t("{n} dead", { n: dead })}` : listed, brief: dead && view.explains ? t("{n} dead", { n: dead }) : listed, term: "endpoint" };
+  const count: Span = { text: dead && view.explains ? t("{dead} of {all} pods dead", { dead, all: endpoints.length }) : listed, brief: `· ${many("{n} pod", "{n} pods", endpoints.length)}`, term: "endpoint" };
   return {
-    key, level, width: 7, endpoints: isPlain ? -1 : endpoints.length,
+    key, level, width: 7,
     target: { kind: "Service", key },
     // Without Deployments in the picture, a lesson's scale buttons go here.
     names: present(`service/${name}`, !has(view, "deployments") && `deployment/${name}`),

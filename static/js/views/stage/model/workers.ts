@@ -43,13 +43,15 @@ export function buildWorkers(view: View, resource: Resource, toBlock: (pod: PodR
 }
 
 function workerRow(view: View, name: string, pods: PodRow[], resource: Resource, toBlock: (pod: PodRow) => Block, wanted: number): Row {
-  const { store } = view;
+  const { store, setup: { apps = [] } } = view;
+  // A first look at Kubernetes is about one app.
+  const isAlone = has(view, "basics") && apps.length > 0;
   const [machine, node] = [store.table("machine")[name], store.table("node")[name]];
   const { look, real, recorded } = nodeStatus(store, name);
   // Some lessons ask the learner to find a stopped process.
   const isHidden = machine.power === "on" && (has(view, "symptoms") || (has(view, "kubelets") && machine.stopped.length > 0));
   const isUnnoticed = isHidden && has(view, "symptoms") && recorded?.level !== "bad";
-  const shown = pods.filter((pod) => !pod.system || store.showSystem).map(toBlock);
+  const shown = pods.filter((pod) => (!pod.system || store.showSystem) && (!isAlone || apps.includes(pod.app))).map(toBlock);
   const blocks = store.table("tile")[name] && !has(view, "only") ? lettersAsBlocks(store, name) : shown;
   const capacity = machine[resource];
   const free = node ? node[`allocatable_${resource}`] - node[`requested_${resource}`] : capacity;
@@ -59,6 +61,8 @@ function workerRow(view: View, name: string, pods: PodRow[], resource: Resource,
   const usage = has(view, "usage") && used !== undefined && wanted <= free && t("{requested} of {all} requested, {used} in use", {
     requested: units(resource, capacity - free, Math.ceil), all: amount(resource, capacity, Math.round), used: units(resource, used, Math.round),
   });
+  const lack = wanted > free && t("needs {needed}, has {free}", { needed: amount(resource, wanted), free: units(resource, Math.max(0, free)) });
+  const shortfall = lack ? present(has(view, "usage") && used !== undefined && `${lack} · ${t("{n} in use", { n: units(resource, used, Math.round) })}`, lack) : [];
   const isSilent = !node || node.heartbeat !== null || machine.power !== "on";
   const tags = tagsOf(view, name, pods);
   return {
@@ -67,9 +71,9 @@ function workerRow(view: View, name: string, pods: PodRow[], resource: Resource,
     look: machine.power === "booting" ? "booting" : isUnnoticed ? "ok" : look,
     zone: machine.role === "worker" ? machine.zone : "",
     isMember: machine.role !== "worker",
-    system: { size: blocks.reduce((rest, block) => rest - block.size, capacity - free), text: blocks === shown ? t("system") : t("requested") },
+    system: { size: blocks.reduce((rest, block) => rest - block.size, capacity - free), text: isAlone ? t("other") : blocks === shown ? t("system") : t("requested") },
     fault: machine.power === "off" ? { text: t("Off"), level: "bad" } : real && !isHidden ? real : undefined,
-    free: isUsable || isUnnoticed ? { texts: present(usage, ...room), inGap: usage ? room[2] : undefined, term: "requested", level: wanted > free ? "warn" : "" } : undefined,
+    free: isUsable || isUnnoticed ? { texts: present(usage, ...shortfall, ...room), inGap: usage ? room[2] : undefined, term: "requested", level: wanted > free ? "warn" : "" } : undefined,
     tags: tags.filter(({ pulse }) => !pulse || [undefined, name].includes(followedNode(view).name)),
     wanted: isUsable && machine.role === "worker" && wanted > free ? wanted : undefined,
     heartbeat: !has(view, "heartbeats") || machine.role !== "worker" ? undefined : !quorumOf(store).has && machine.power === "on" ? "unheard" : isSilent && !isUnnoticed ? "silent" : "alive",

@@ -23,7 +23,7 @@ function workloadCard(view: View, key: string, row: WorkloadRow): Card {
   const { store } = view;
   const { kind, ns, name } = row;
   const hasProblem = view.explains && Object.values(store.table("problem")).some(({ app, level }) => level === "bad" && app === key);
-  const count = countOf(view, key, row);
+  const counts = countsOf(view, key, row);
   const template: Span[] = [{ text: t("Pod template"), term: "pod-template", names: ["template"] }, ...row.images.map((text): Span => ({ text, look: "code", names: ["template"] }))];
   return {
     key,
@@ -35,22 +35,32 @@ function workloadCard(view: View, key: string, row: WorkloadRow): Card {
     workload: view.controls ? row : undefined,
     width: has(view, "template") ? 21 : view.controls ? 13 : 10.6,
     lines: has(view, "template")
-      ? [[{ text: kind, term: "deployment" }, { text: name, look: "title" }, count], template]
-      : [present<Span>(!has(view, "basics") && { text: kind, isOptional: true, term: kind.toLowerCase() }, { text: ns === "default" ? name : `${ns}/${name}`, look: "title" }), [count]],
+      ? [[{ text: kind, term: "deployment" }, { text: name, look: "title" }, ...counts], template]
+      : [present<Span>(!has(view, "basics") && { text: kind, isOptional: true, term: kind.toLowerCase() }, { text: ns === "default" ? name : `${ns}/${name}`, look: "title" }), counts],
   };
 }
 
 /** The API's count can be wrong: it includes pods on a dead node, and it's frozen without a quorum. */
-function countOf(view: View, key: string, { ready, wanted }: WorkloadRow): Span {
+function countsOf(view: View, key: string, { ready, wanted, images }: WorkloadRow): Span[] {
   const { store } = view;
   const params = { ready: number(ready), wanted: number(wanted) };
   const brief = `${params.ready}/${params.wanted}`;
-  const down = Object.values(store.table("pod")).filter((pod) => pod.workload === key && pod.ready && pod.ghost).length;
-  if (view.explains && !quorumOf(store).has) return { text: t("last known: {count}", { count: brief }), brief: `${brief}?`, term: "quorum" };
-  if (view.explains && down) return { text: t("{count}, but {n} down", { count: brief, n: down }), brief: `${number(ready - down)}/${params.wanted}`, level: down === ready ? "bad" : "warn", term: "phase-ghost" };
+  const pods = Object.values(store.table("pod")).filter((pod) => pod.workload === key && pod.deleting === null);
+  const down = pods.filter((pod) => pod.ready && pod.ghost).length;
+  if (view.explains && !quorumOf(store).has) return [{ text: t("last seen: {count}", { count: brief }), brief, term: "quorum" }, { text: "", brief: t("last seen") }];
+  if (view.explains && down) {
+    const really = { text: t("{n} really up", { n: number(ready - down) }), brief: t("{n} down", { n: down }), term: "phase-ghost" };
+    return [{ text: t("{ready} listed,", params), brief }, { ...really, level: down === ready ? "bad" : "warn" }];
+  }
+  const [fresh, old] = [true, false].map((isNew) => pods.filter((pod) => images.includes(pod.image) === isNew));
+  if (old.length && !has(view, "template")) {
+    const readyOf = (some: typeof pods) => some.filter((pod) => pod.ready).length;
+    const counts = { old: readyOf(old), ready: readyOf(fresh), all: fresh.length };
+    return [{ text: t("Ready: {old} old,", counts), brief: t("{old} old", counts), term: "rollout" }, { text: t("{ready} of {all} new", counts), brief: t("{ready}/{all} new", counts), term: "rollout" }];
+  }
   const level: Level = ready >= wanted ? "" : ready ? "warn" : "bad";
   const text = has(view, "template", "basics") ? t("wants {wanted}, has {count} ready", { ...params, count: params.ready }) : t("{ready} of {wanted} ready", params);
-  return { text, brief, level, term: "replicas" };
+  return [{ text, brief, level, term: "replicas" }];
 }
 
 function autoscalerCard({ ns, name, min, max, sums: [sum] }: AutoscalerRow): Card {

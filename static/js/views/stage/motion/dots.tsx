@@ -68,7 +68,7 @@ export function Dots({ store, layout, wires, isRunning }: Props): VNode {
     const beatsPerSecond = (store.pace?.running_at || 1) / (store.table("settings").lab.heartbeat_s || 1);
     const picture = {
       width: layout.width, height: layout.height, scale: layout.fontPx * devicePixelRatio, isRunning, colors: { bad: ink("bad"), halo: ink("surface") },
-      streams: [...requestStreams(wires.routes), ...heartbeatStreams(wires.heartbeats, beatsPerSecond)].map(resolved),
+      streams: [...requestStreams(wires.routes), ...heartbeatStreams(wires.heartbeats, beatsPerSecond, layout.isNarrow)].map(resolved),
     };
     const text = JSON.stringify(picture);
     if (text !== sent.current) connection.send({ picture });

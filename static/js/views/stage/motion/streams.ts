@@ -28,11 +28,11 @@ export function requestStreams(routes: Route[]): Stream[] {
   });
 }
 
-/** `perSecond` is how often each worker's heartbeat comes on screen, at the lab's speed. */
-export function heartbeatStreams(heartbeats: Wires["heartbeats"], perSecond: number): Stream[] {
+/** `perSecond` is how often each worker's heartbeat comes on screen, at the lab's speed. On a phone, a cross would seem to belong to a Service. */
+export function heartbeatStreams(heartbeats: Wires["heartbeats"], perSecond: number, isNarrow: boolean): Stream[] {
   return heartbeats.filter(({ state }) => state !== "silent").map(({ row, state, points }) => ({
     key: `heartbeat ${row}`, perSecond: Math.min(HEARTBEATS_PER_SECOND_MAX, perSecond), size: 1.2,
-    legs: [{ points, color: "var(--raft)" }], end: state === "unheard" ? "cross" : undefined,
+    legs: [{ points, color: "var(--raft)" }], end: state === "unheard" && !isNarrow ? "cross" : undefined,
   }));
 }
 
