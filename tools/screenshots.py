@@ -51,7 +51,6 @@ def open_page(browser: Browser, url: str, language: str) -> Page:
         viewport={"width": 1280, "height": 800},
         locale=LOCALES[language],
         color_scheme="dark",
-        reduced_motion="reduce",
     )
     context.set_default_timeout(PATIENCE_S * 1000)
     return context.new_page()
@@ -75,10 +74,8 @@ def record_node_failure(page: Page) -> list[Image.Image]:
     page.locator("#play").click()
     expect(speed).not_to_contain_text("×")
     frames = [capture(page)]
-    page.locator('#scene [data-kind="Node"][data-key="worker-3"]').first.press("Enter")
-    page.locator('[data-command="power-off worker-3"]:visible').first.click()
+    page.locator('[data-power="worker-3"]').click()
     expect(page.locator("#pane-story .story > ol > li").first).to_be_attached()
-    page.keyboard.press("Escape")
     frames.append(capture(page))
     while True:
         before = clock.inner_text()

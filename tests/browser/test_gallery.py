@@ -7,6 +7,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, expect
 
 from tests.browser.screen_checker import open_gallery_page
+from tools.gallery.hard_cases import CASES
 from tools.gallery.server import serve_gallery
 
 SERVICES = {
@@ -25,6 +26,12 @@ BREAKAGES = {
     "overlap": ("ready/after", "#place .caller > * { grid-area: 1 / 1 }"),
     "highlight out of view": ("lost/say", "#place .lit { translate: 200vw }"),
     "answer out of view": ("replaced/predict", ".answer { margin-top: 50vh !important }"),
+}
+
+STAGES = {
+    "laptop": {"width": 791, "height": 527},
+    "phone": {"width": 390, "height": 365},
+    "projector": {"width": 1280, "height": 600, "isProjected": True},
 }
 
 OpenGallery = Callable[[str, str], Page]
@@ -66,6 +73,28 @@ def test_the_check_notices_each_kind_of_problem(open_gallery: OpenGallery) -> No
 
         assert problem in " ".join(page.evaluate("gallery.findLayoutProblems()"))
         style.evaluate("style => style.remove()")
+
+
+@pytest.mark.parametrize(("language", "theme"), [("en", "light"), ("ko", "dark")])
+def test_the_stage_draws_every_hard_case_without_overlaps_or_cut_off_text(
+    open_gallery: OpenGallery, language: str, theme: str
+) -> None:
+    page = open_gallery("laptop", language)
+    page.evaluate("theme => (document.documentElement.dataset.theme = theme)", theme)
+
+    problems = {
+        f"{case} on a {screen}": found
+        for case in CASES
+        for screen, size in STAGES.items()
+        if (found := page.evaluate("place => gallery.checkCase(...place)", [case, size]))
+    }
+
+    assert problems == {}
+    for case in ("dead-node", "no-quorum", "broken-rollout"):
+        page.evaluate("place => gallery.showCase(...place)", [case, STAGES["laptop"]])
+        assert Axe().run(page, "#diagram").response["violations"] == []
+    page.add_style_tag(content="[data-card] { max-width: 3em }")
+    assert page.evaluate("size => gallery.checkCase('healthy', size)", STAGES["laptop"])
 
 
 def test_the_service_figure_shows_each_outcome(open_gallery: OpenGallery) -> None:

@@ -1,11 +1,10 @@
-"""`capacity [OPTION…] [DEPLOYMENT] [worker-N]`: each worker as a bar, with pods as wide as the CPU that they request.
+"""`capacity [OPTION…] [DEPLOYMENT] [worker-N]`: a preset of the stage, with each pod's request and a place for waiting pods.
 
-When explanations are shown, a pod that fits nowhere is laid over each worker's free space. Naming a Deployment keeps
-a place for its waiting pods and its scale buttons. Naming a worker that doesn't exist yet keeps a place for it.
-Pods that are too narrow for a label are part of the gray "other" block, unless they're named or highlighted.
+When explanations are shown, a pod that fits nowhere is laid into each worker's gap. Naming a Deployment mutes the
+other pods. Naming a worker that doesn't exist yet keeps a place for it.
 
 - `memory` measures memory instead of CPU.
-- `scheduler` adds the scheduler above the workers.
+- `scheduler` names the scheduler, where the pods wait.
 """
 
 from collections.abc import Sequence

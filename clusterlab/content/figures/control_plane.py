@@ -1,7 +1,7 @@
-"""`control-plane [OPTION…] [APP…]`: the control plane's nodes, and whether it accepts changes.
+"""`control-plane [OPTION…] [APP…]`: a preset of the stage, with the control plane's nodes and whether it accepts changes.
 
-- `small`: one slim card, for steps about something else.
-- `paths`: the workers, with customers' requests arriving from above and kubectl's changes from below.
+- `small`: only that, for steps about something else.
+- `paths`: the workers, and the customers' requests, which don't pass through the control plane.
 - `kubelets`: each worker's kubelet, with `paths`, while explanations are shown.
 - `api`: the API server, with `small` or `paths`.
 - `taints`: each node's free CPU, its taints and the pods on it.
@@ -12,9 +12,9 @@
 - `sites`: three buildings, for the nodes with the label `pool=a`, `pool=b` or `pool=c`.
 - `sizes`: a table of how many nodes a control plane can lose, up to its current size.
 
-Naming a node that doesn't exist yet, such as `cp-5`, keeps a place for it in the large card.
+Naming a node that doesn't exist yet, such as `cp-5`, keeps a place for it.
 
-Any other word names an app. The figure shows its Service's traffic and its pods. The quorum
+Any other word names an app. The stage shows its Deployment, its Service and its pods. The quorum
 is only marked when explanations are shown.
 """
 

@@ -1,12 +1,12 @@
-"""`deployment NAME [OPTION…]`: a Deployment with its template's image and its pods.
+"""`deployment NAME [OPTION…]`: a preset of the stage, with a Deployment, its template's image and its pods.
 
 - `loop` adds the controller's latest decision: how many pods it wanted, how many it counted, and what it did.
   It's hidden while the step withholds its `explanations`.
-- `replicasets` groups the pods by ReplicaSet.
+- `replicasets` adds its ReplicaSets.
 - `rollout` lists the pods that the latest rollout created and deleted, in order.
-- `versions` labels each pod with its image's tag instead of its node.
+- `versions` labels each pod with its image's tag.
 - `customers` adds the requests to the Service with the same name.
-- `stored` draws the Deployment inside the control plane, without its pods. Add `workers NAME` to show them.
+- `stored` is accepted, but the stage always draws the Deployment inside the control plane.
 """
 
 from collections.abc import Sequence

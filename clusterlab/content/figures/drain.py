@@ -1,4 +1,4 @@
-"""`drain [WORKLOAD]`: the workers, the latest `kubectl drain`, and the PodDisruptionBudget that covers a workload.
+"""`drain [WORKLOAD]`: a preset of the stage, with the latest `kubectl drain` and a workload's PodDisruptionBudget.
 
 The pods that the budget covers have a shield. While explanations are shown, the budget shows how many disruptions it
 allows. `drain` and `budget` highlight the command and the budget.

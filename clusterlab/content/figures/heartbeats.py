@@ -1,9 +1,8 @@
-"""`heartbeats [worker-N] [WORKLOAD] [known] [follow]`: the heartbeats that reach the control plane from each worker.
+"""`heartbeats [worker-N] [WORKLOAD] [known] [follow]`: a preset of the stage, with each worker's heartbeats.
 
-Naming a worker shows only that worker, with the timers until it's marked NotReady and until its pods are evicted.
-Naming a workload compares its evicted pod with the replacement, while both exist.
+Naming a worker adds the timers until it's marked NotReady and until its pods are evicted.
 `known` shows the second timer before it starts, instead of a question mark.
-`follow` shows the worker of the workload's pod, wherever that is, with the pod's own toleration as the second timer.
+`follow` times the worker of the workload's pod, wherever that is, with the pod's own toleration as the second timer.
 """
 
 from collections.abc import Sequence

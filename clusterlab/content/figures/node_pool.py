@@ -1,4 +1,4 @@
-"""`node-pool SERVICE…`: the Pending pods, the workers that the node autoscaler adds and removes, and their cost.
+"""`node-pool SERVICE…`: a preset of the stage, with the workers that the node autoscaler adds and removes, and their cost.
 
 Pods that run the pause image are drawn as placeholders. `cost` highlights the cost, and `queue` the Pending pods.
 """

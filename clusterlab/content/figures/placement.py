@@ -1,6 +1,6 @@
-"""`placement [WORKLOAD] [worker-N]`: the workers with their taints and labels, and where a workload's pods may go.
+"""`placement [WORKLOAD] [worker-N]`: a preset of the stage, with the workers' taints and labels.
 
-With a workload, the figure shows only its pods, below its tolerations, node selector and node affinity. While
+With a workload, the control plane shows its tolerations, node selector and node affinity. While
 explanations are shown, each worker says whether it would accept a new pod. Naming a worker that doesn't exist yet
 keeps a place for it. `taint`, `label` and `rules` highlight the taints, the labels and the workload's rules.
 """

@@ -1,12 +1,13 @@
 """`servers [OPTION…] [SERVER…]`: servers without Kubernetes, and their containers.
 
-`users` adds the customers' traffic. `memory` draws containers and virtual machines as large as their memory.
+It's a preset of the stage, on which containers and virtual machines are as wide as their memory, with or without the
+option `memory`. `users` adds the customers' traffic. Two options draw a diagram of their own instead.
 `libraries` compares the library versions that each app requires with the ones that it finds. `kernel` shows the
 kernel that a server's containers share, and each virtual machine's own.
 To highlight the containers that get traffic, use the name `serving`.
 The name `system` highlights the operating system or the kernel.
 
-In a cluster, it draws the workers in the same style, with Kubernetes below them. Name workloads to show only their pods.
+In a cluster, it draws the workers in the same style, with Kubernetes above them. Name workloads to show only their pods.
 """
 
 from collections.abc import Iterator, Sequence

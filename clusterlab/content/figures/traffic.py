@@ -1,7 +1,7 @@
-"""`traffic [OPTION…] [SERVICE…]`: the customers, and whether their requests to each Service are OK, slow or failing.
+"""`traffic [OPTION…] [SERVICE…]`: a preset of the stage, with the customers and their requests to each Service.
 
 - `plain` leaves out the word Service, for lessons that haven't taught it.
-- `small` leaves out the customers.
+- `small` is accepted, but the stage decides how much room the customers get.
 """
 
 from collections.abc import Sequence

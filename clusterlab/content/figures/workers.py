@@ -1,11 +1,10 @@
-"""`workers [OPTION…] [worker-N] [WORKLOAD…]`: the worker nodes, with the pods of some workloads or of all.
+"""`workers [OPTION…] [worker-N] [WORKLOAD…]`: a preset of the stage, with the workers and their pods.
 
-Each worker shows its real state next to the status that the cluster has recorded. Naming a worker that doesn't
-exist yet keeps a place for it. In a large cluster, each worker is a square, and only the named ones get a card.
+Naming workloads mutes the other pods. Naming a worker that doesn't exist yet keeps a place for it. In a large
+cluster, each worker is a square, and only the named ones get a row.
 
-- `small` draws each pod as one line, without its name suffix.
-- `pods-only` hides the workers around the pods.
 - `kubelets` adds each worker's kubelet while explanations are shown. `kubelet` highlights any that restarted a container.
+- `small` and `pods-only` are accepted, but the stage decides how much room a pod gets.
 """
 
 import re

@@ -1,6 +1,6 @@
-"""`zones SERVICE`: the workers by zone, with their pods and zonal disks, below the requests to a Service.
+"""`zones SERVICE`: a preset of the stage, with the workers by zone, their zonal disks and the requests to a Service.
 
-A wire joins a disk to the worker that it's attached to. `volumes` highlights the disks, and `queue` the Pending pods.
+A disk is drawn on the worker that it's attached to. `volumes` highlights the disks, and `queue` the Pending pods.
 """
 
 from collections.abc import Sequence
