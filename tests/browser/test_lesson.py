@@ -8,8 +8,6 @@ from tests.browser.learner import Learner
 from tests.browser.visitor import PHONE, WATCH_FOR_TEXT, Visit
 from tests.clusterlab.running import Site
 
-POWERED_OFF = re.compile("powered off", re.IGNORECASE)
-
 
 def find_the_weak_spot(learner: Learner) -> None:
     """Play lesson 7 by keyboard up to its first prediction."""
@@ -140,15 +138,15 @@ def test_undo_back_and_free_play_leave_the_lesson_as_it_was(visit: Visit) -> Non
     page.get_by_role("button", name="Power off worker-3").click()
     learner.fast_forward("plug")
     learner.wait_for_phase("predict")
-    worker = page.locator('#place [data-name~="worker-3"]').first
-    expect(worker).to_contain_text(POWERED_OFF)
+    worker = page.locator("#place [data-node=worker-3]")
+    expect(worker).to_have_attribute("data-look", "off")
     outage = page.locator("#timeline [data-period=failing]").first
 
     page.get_by_role("button", name="Back", exact=True).click()
-    expect(worker).not_to_contain_text(POWERED_OFF)
+    expect(worker).not_to_have_attribute("data-look", "off")
     expect(learner.column.locator("input:checked")).to_have_value("d")
     page.get_by_role("navigation").get_by_text("Go to step 4").click()
-    expect(worker).to_contain_text(POWERED_OFF)
+    expect(worker).to_have_attribute("data-look", "off")
     expect(outage).to_be_visible()
     page.get_by_role("button", name="Free play").click()
     page.wait_for_url("**/lab/**")

@@ -150,7 +150,7 @@ def test_a_lesson_without_figures_has_its_control_on_the_stage(visit: Visit) -> 
 
     learner.page.locator("#control [data-do=power-off]").click()
 
-    expect(scene.locator("[data-node=worker-3]")).to_contain_text("powered off")
+    expect(scene.locator("[data-node=worker-3]")).to_have_attribute("data-look", "off")
 
 
 def test_a_cluster_is_explored_loses_a_node_and_then_grows(visit: Visit) -> None:
