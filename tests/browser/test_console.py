@@ -38,6 +38,9 @@ def test_a_demo_opens_in_the_lab_and_asks_a_question_there(visit: Visit, site: S
     expect(lab.locator("#terminal .waiting")).to_have_text("Ctrl-C to stop")
     lab.get_by_role("button", name="The lab is paused").click()
     expect(lab.get_by_role("log")).to_contain_text("deployment.apps/web scaled")
+    # The blue button doesn't turn into one that would drop the question on a second click.
+    expect(page.locator("#next")).to_have_text("The lab is running")
+    expect(page.locator("#next")).to_be_disabled()
     room.press("B No")
     expect(page.get_by_role("button", name="B No")).to_have_attribute("aria-pressed", "true")
     assert room.instructor.axe_violations() == []

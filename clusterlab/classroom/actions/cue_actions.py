@@ -5,6 +5,7 @@ from collections.abc import Callable
 from django.db.models import F
 from django.utils import timezone
 
+from clusterlab.classroom.actions import question_actions
 from clusterlab.classroom.commands import Command
 from clusterlab.classroom.live import (
     bookmarks,
@@ -66,10 +67,14 @@ def _next(command: Command) -> None:
     room = command.room
     _check_number(command)
     question = polls.current_question(room)
+    was_covered = room.poster or room.recalled
     room.poster, room.recalled = False, ""
     match next_action(room, command.sheet, question):
         case "start":
             start_class(room, command.sheet)
+        case "end" if command.sheet.is_demo and question is not None and not was_covered:
+            # A demo has no next cue, so the remote finishes its question.
+            question_actions.run_or_dismiss(command, question)
         case "wait" | "end":
             # On a remote nobody sees that there is nothing to press, and it ends no class.
             return

@@ -66,6 +66,14 @@ def _dismiss(command: Command) -> None:
     recording.record(command.room, "dismiss")
 
 
+def run_or_dismiss(command: Command, question: Question) -> None:
+    """Run the lab to see what happens. Once the instructor has scored the question, dismiss it."""
+    if question.stage == Question.DECIDED:
+        _dismiss(command)
+    else:
+        _resume_after(command, question)
+
+
 def _recall(command: Command) -> None:
     """Show an earlier question again, with what was answered and what came; or what stood there before."""
     room, key = command.room, command.fields.get("question")

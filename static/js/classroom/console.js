@@ -200,7 +200,7 @@ function door(state) {
 
 // The remote works here as well, where nothing else wants the key.
 document.addEventListener("keydown", (event) => {
-  if (isAssistant || page.sheet || event.target !== document.body) return;
+  if (isAssistant || page.sheet || !event.target.matches("body, button")) return;
   if (event.key === "PageDown") room.next();
   else if (event.key === "PageUp" && room.state.cue.n > 0) room.go(room.state.cue.n - 1);
   else return;

@@ -77,14 +77,15 @@ export function nextButton(page) {
   const { cue, n, skipping } = room.state;
   const { when, about, label, act } = nextOf(room.state, page.isPaused);
   const isBusy = room.isAsked(PRESSES[act]?.[0] ?? act) || (act === "skip" && skipping);
+  const isOff = isBusy || act === "score";
   const press = () => {
-    if (isBusy) return;
+    if (isOff) return;
     if (act === "end") page.ask("end");
     else if (act === "lab") page.showTab("lab");
     else if (act === "next") room.next();
     else room.act(...(PRESSES[act] ?? ["skip", { n, cue: cue.n }]));
   };
-  const common = { type: "button", key: "next", "aria-disabled": isBusy ? "true" : undefined, onclick: press };
+  const common = { type: "button", key: "next", "aria-disabled": isOff ? "true" : undefined, onclick: press };
   return h("div", { class: "next" },
     h("p", null, h("small", null, when), h("span", null, typeof about === "string" ? about : pressed(about))),
     h("div", { class: "presses" },

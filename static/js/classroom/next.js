@@ -9,7 +9,7 @@ import { said } from "./shown.js";
  * @property {string} when above it, small
  * @property {any} about a text of the class, or a sentence
  * @property {string} label of the button; empty while there is nothing to press
- * @property {"next" | "end" | "skip" | "poster" | "run" | "dismiss" | "together" | "lab"} act what a press does
+ * @property {"next" | "end" | "skip" | "poster" | "run" | "score" | "dismiss" | "together" | "lab"} act what a press does. "score" does nothing until the instructor picks an answer
  */
 
 /**
@@ -34,7 +34,7 @@ function inDemo({ poster, question, recalled, mode }, isPaused) {
     if (question.stage !== "shown") return { act: "dismiss", when: t("Next"), about: t("Take the question off every screen."), label: t("Dismiss question") };
     return isPaused
       ? { act: "run", when: t("The lab is paused"), about: t("Run the lab to see what happens."), label: t("Run the lab") }
-      : { act: "dismiss", when: t("No correct answer yet"), about: t("Choose what happened to score the question."), label: t("Dismiss without scoring") };
+      : { act: "score", when: t("No correct answer yet"), about: t("Choose what happened to score the question."), label: t("The lab is running") };
   }
   if (mode === "own") return { act: "together", when: t("When they’re done"), about: t("Students return to the shared lab and keep their copies."), label: t("Bring everyone back") };
   return { act: "lab", when: t("Live demo"), about: t("The projector follows what you do in the lab."), label: t("Open lab") };

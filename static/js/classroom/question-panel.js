@@ -53,6 +53,7 @@ function outcome({ room, isPaused }, question) {
     h("p", { class: "outcomes" }, answersOf(question).filter(({ letter }) => letter !== "?").map(({ letter, text }) =>
       h("button", { type: "button", class: "small", "aria-pressed": String(question.came === letter), onclick: () => room.act("decide", { choice: letter }) }, h("b", null, signOf(letter)), " ", h("span", null, pressed(text))))),
     h("p", { class: "choices-row" },
-      isPaused && act !== "run" && button(t("Run the lab"), () => room.act("run", { on: true })),
-      act !== "dismiss" && button(t("Dismiss question"), () => room.act("dismiss"))));
+      // Run the lab disappears when it's clicked, so it comes last and nothing takes its place.
+      act !== "dismiss" && button(question.came ? t("Dismiss question") : t("Dismiss without scoring"), () => room.act("dismiss")),
+      isPaused && act !== "run" && button(t("Run the lab"), () => room.act("run", { on: true }))));
 }

@@ -103,6 +103,23 @@ def test_a_dismissed_question_leaves_the_screens_and_keeps_its_votes():
     assert hall.room.questions.get().votes.count() == 1
 
 
+def test_the_remote_runs_the_lab_after_a_question_and_dismisses_only_a_scored_one():
+    hall = Hall()
+    hall.do("ask", text="Ready?", answers=["Yes", "No"])
+    answer_and_reveal(hall, hall.join("Mina"), "a")
+    hall.serve()
+    assert hall.hosted.pace.paused
+
+    for _ in range(2):
+        hall.do("next")
+        hall.serve()
+        assert (hall.hosted.pace.paused, hall.state()["question"]["stage"]) == (False, "shown")
+
+    hall.do("decide", choice="a")
+    hall.do("next")
+    assert hall.state()["question"] is None
+
+
 def test_a_bookmark_can_be_revisited_twice_and_is_deleted_with_the_class():
     hall = Hall()
     hall.do("fault", line="power-off worker-1", to="shared")
