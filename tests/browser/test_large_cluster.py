@@ -46,7 +46,7 @@ def check_the_one_broken_worker_can_be_found_and_inspected(visitor: Visitor) -> 
     looks.click()
 
     node = page.locator(f'#scene [data-node="{BROKEN}"]')
-    expect(node).to_contain_text("powered off")
+    expect(node).to_have_attribute("data-look", "off")
     expect(page.locator("#scene [data-phase=ghost]")).to_have_count(10)
     expect(page.locator("#inspector header")).to_contain_text(BROKEN)
     page.locator("#scene [data-kind=Pod]").first.click()

@@ -1,7 +1,7 @@
 // A workload's pods: tiles for a few, small squares for dozens, and counts by status for more.
 
 import { h } from "preact";
-import { serviceColor } from "../cluster/color.ts";
+import { appColor } from "../cluster/color.ts";
 import { Pod, StatusIcon } from "../cluster/pod.tsx";
 import { STATUS_OF_LETTER, describePod, nameSuffix, podStatus, statusWord } from "../cluster/status.ts";
 import { number, t } from "../words.js";
@@ -32,10 +32,10 @@ function podTile(view, row, pod, size) {
   // A large lab's pod table only has the failing pods.
   const known = view.store.table("pod")[key];
   const status = known ? podStatus(known, view.store) : STATUS_OF_LETTER[pod.letter];
-  const service = row.fronts.find((each) => each.service.matches)?.service;
+  const color = appColor(view.store, known ?? { ns: row.ns, app: row.name, system: row.system });
   return pickable(view, "Pod", key, {
     as: Pod, size, status, class: size === "tile" ? "tile" : "square", label: describePod(pod, status), title: pod.name,
-    name: known?.app ?? row.name, detail: nameSuffix(pod.name), color: service && serviceColor(service), load: known?.cpu ? known.used_cpu / known.cpu : 0,
+    name: known?.app ?? row.name, detail: nameSuffix(pod.name), color, load: known?.cpu ? known.used_cpu / known.cpu : 0,
   });
 }
 

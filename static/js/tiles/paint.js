@@ -1,13 +1,15 @@
 // The tiles on a canvas. Only tiles that changed are painted anew: a picture costs what happened.
 //
 // What is well recedes. A phase is a shape as well as a colour, down to the few pixels that a pod may have;
-// what is gravely wrong fills its tile.
+// a dead worker's tile is dark. A tile doesn't know its pods' apps, so they all have the first app's color.
 
 import { ink } from "../ink.js";
 
 /** From this width on a tile has room for its name. */
 const NAMED = 74;
 const HEAD = 17;
+/** These workers are dark, as on the stage. */
+const DEAD = ["lost", "silent"];
 /** Pods have places for so many at least, in steps: a few more change no size. */
 const STEPS = [6, 12, 24, 40, 60, 110, 250];
 
@@ -59,8 +61,8 @@ export function paintTile(context, { name, standing, letters, at }, room) {
   const { x, y, w, h } = at;
   const isNamed = w >= NAMED;
   context.clearRect(x - 0.5, y - 0.5, w + 1, h + 1);
-  const isLost = standing === "lost";
-  context.fillStyle = isLost ? ink("bad", w < 16 ? 0.75 : 0.22) : ink("surface");
+  const isDead = DEAD.includes(standing);
+  context.fillStyle = ink(isDead ? "off" : "surface");
   box(context, x, y, w, h, Math.min(8, w / 8));
   context.fill();
   if (w >= 16 || standing !== "well") {
@@ -73,7 +75,7 @@ export function paintTile(context, { name, standing, letters, at }, room) {
   }
   if (isNamed) head(context, name, standing, at);
   pods(context, letters, room, inner(at, isNamed));
-  if (!isNamed && (isLost || standing === "silent")) cross(context, at);
+  if (!isNamed && isDead) cross(context, at);
 }
 
 function box(context, x, y, w, h, radius) {
@@ -88,11 +90,11 @@ function inner({ x, y, w, h }, isNamed) {
   return { x: x + side, y: y + top, w: w - 2 * side, h: h - top - side };
 }
 
-const SIGN = { lost: "bad", silent: "bad", failing: "bad", starting: "warn", cordoned: "text2", well: "ok" };
+const SIGN = { lost: "bad-on-off", silent: "bad-on-off", failing: "bad", starting: "warn", cordoned: "text2", well: "ok" };
 
 function head(context, name, standing, { x, y, w }) {
   sign(context, x + 10, y + 11, standing);
-  context.fillStyle = ink(standing === "lost" ? "bad" : "text2");
+  context.fillStyle = ink(DEAD.includes(standing) ? "on-off" : "text2");
   context.font = `600 ${w > 110 ? 12 : 11}px ${getComputedStyle(context.canvas).fontFamily}`;
   context.textBaseline = "middle";
   context.fillText(name, x + 18, y + 11.5, w - 22);
@@ -119,7 +121,7 @@ function sign(context, x, y, standing) {
 
 /** A worker that is not heard is struck through, however small it is. */
 function cross(context, { x, y, w, h }) {
-  context.strokeStyle = ink(w < 16 ? "surface" : "bad");
+  context.strokeStyle = ink("bad-on-off");
   context.lineWidth = w < 16 ? 1 : 1.6;
   context.beginPath();
   context.moveTo(x + 1.5, y + h - 1.5);
@@ -159,13 +161,13 @@ const outline = (token, dash = []) => (context, x, y, size) => {
 
 const SHAPES = {
   r: (context, x, y, size) => {
-    context.fillStyle = ink("ok", 0.55);
+    context.fillStyle = ink("app-0", 0.8);
     context.fillRect(x, y, size, size);
   },
   s: (context, x, y, size) => {
-    context.fillStyle = ink("ok");
+    context.fillStyle = ink("app-0");
     context.fillRect(x, y + size / 2, size, size / 2);
-    if (size >= 5) outline("ok")(context, x, y, size);
+    if (size >= 5) outline("app-0")(context, x, y, size);
   },
   f: (context, x, y, size) => {
     context.fillStyle = ink("bad");
