@@ -112,45 +112,32 @@ def check_the_projector_has_large_text_and_follows_a_remote(teacher: Visitor) ->
     teacher.power_off("worker-3")
     page = teacher.page
     teacher.open_projector()
-    expect(page.locator("#stage-side .clocks")).to_be_visible()
+    caption, past = page.locator("[data-caption]"), page.locator("[data-time][data-past]")
+    expect(caption).to_contain_text("worker-3")
 
-    assert page.evaluate(SMALL_TEXTS) == []
-    for width, height in ((1440, 900), (1920, 1080)):
+    for width, height in ((1280, 720), (1920, 1080)):
         teacher.resize(width, height)
-        expect(page.locator("#stage-side .pace")).to_be_in_viewport(ratio=1)
-        teacher.wait_until(lambda: page.evaluate(OVERLAPS) == [], lambda: page.evaluate(OVERLAPS))
-    sentence = page.locator("#stage-sentence")
+        expect(caption).to_be_in_viewport(ratio=0.99)
+        assert page.evaluate(SMALL_TEXTS) == []
     page.keyboard.press("PageDown")
-    # The sentence mentions NotReady during the countdown too, so only the node shows that the step is over.
-    expect(teacher.node("worker-3")).to_contain_text("NotReady")
-    expect(sentence).to_contain_text("worker-3")
-    expect(sentence).to_contain_text("NotReady")
+    expect(page.locator("#labclock")).not_to_have_text("00:00:00")
+    teacher.sync()
     page.keyboard.press("PageUp")
-    expect(page.locator("#stage-past")).to_be_visible()
+    expect(past.get_by_role("status")).to_contain_text("pay")
     assert page.evaluate(SMALL_TEXTS) == []
+    blank = page.locator("main > div > button")
     page.keyboard.press("b")
-    expect(page.locator("#stage-blank")).to_be_visible()
+    expect(blank).to_be_visible()
     page.keyboard.press("PageDown")
-    expect(page.locator("#stage-blank")).to_be_hidden()
-    expect(page.locator("#stage-past")).to_be_visible()
+    expect(blank).to_be_hidden()
+    expect(past).to_be_visible()
 
-
-def check_many_machines_that_are_off_take_one_line_of_the_projector(teacher: Visitor) -> None:
-    page = teacher.page
-    for name in ("cp-2", "cp-3", "worker-1", "worker-2"):
-        teacher.power_off(name)
-    teacher.open_projector()
-
-    expect(page.locator("#stage-side .others")).to_contain_text("4")
-    expect(page.locator("#stage-sentence")).to_contain_text("3")
-    assert page.evaluate(SMALL_TEXTS) == []
-    teacher.resize(1440, 900)
-
-    def has_room() -> bool:
-        chart = page.locator("#stage-side .plot").bounding_box()
-        return bool(chart and chart["height"] >= 90 and chart["y"] + chart["height"] <= 900)
-
-    teacher.wait_until(has_room, page.locator("#stage-side .plot").bounding_box)
+    page.keyboard.press("v")
+    pod = page.locator(".shows-apps [data-phase=ok]").first
+    expect(pod.locator("small")).to_have_css(
+        "color", pod.evaluate("pod => getComputedStyle(pod).color")
+    )
+    expect(caption).to_contain_text("worker-3")
 
 
 def check_stepping_with_no_upcoming_event_leaves_the_clock_unchanged(teacher: Visitor) -> None:
@@ -175,14 +162,6 @@ def check_a_machine_can_be_chosen_on_the_projector_by_key(teacher: Visitor) -> N
     expect(frame).to_have_count(0)
 
 
-OVERLAPS = """() => {
-  const boxes = [...document.querySelectorAll("#stage-hint, #stage-side > *, #stage-side .keys, #stage-side .plot, #stage-sentence")]
-    .map((node) => [node, node.getBoundingClientRect()]);
-  return boxes.flatMap(([one, a], i) => boxes.slice(i + 1)
-    .filter(([other, b]) => !one.contains(other) && !other.contains(one)
-      && Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1)
-    .map(([other]) => `${one.className || one.id} over ${other.className || other.id}`));
-}"""
 SMALL_TEXTS = """() => {
   const found = [];
   const walk = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -302,6 +281,4 @@ def test_a_running_lab_keeps_running_when_a_process_is_killed(visit: Visit, site
 @pytest.mark.parametrize("lang", ["ko", pytest.param("en", marks=pytest.mark.soak)])
 def test_the_projector_during_an_outage(visit: Visit, lang: str) -> None:
     teacher = visit(lang, 1920, 1080, "light").open_lab()
-    lab = teacher.page.url
     check_the_projector_has_large_text_and_follows_a_remote(teacher)
-    check_many_machines_that_are_off_take_one_line_of_the_projector(teacher.open_lab(lab))

@@ -48,13 +48,7 @@ export function charts(store, now) {
   ];
 }
 
-/** Draw the one that the last row can read. */
-export function stageChart(store, now) {
-  return requests(store, shownAt(store, now), STAGE_FONT_PX);
-}
-
 const FONT_PX = 11;
-const STAGE_FONT_PX = 18;
 
 function shownAt(store, now) {
   const view = windowTo(store, now);
@@ -65,7 +59,7 @@ function shownAt(store, now) {
   return { samples, view, marks };
 }
 
-function requests(store, { samples, view, marks }, font = FONT_PX) {
+function requests(store, { samples, view, marks }) {
   const current = rates(store.tables);
   const total = current.ok + current.slow + current.errors;
   const top = ceiling(Math.max(10, ...samples.map(all)));
@@ -77,7 +71,7 @@ function requests(store, { samples, view, marks }, font = FONT_PX) {
       h("b", { class: "num" }, number(total), " ",
         h("small", { class: share >= 0.05 ? "bad" : "" }, t("{n}% failing", { n: share.toFixed(1) })))),
     h(Plot, {
-      ...FATES, view, top, marks, font, dot: 1, label: t("Requests per second: successful, slow, and failed"),
+      ...FATES, view, top, marks, font: FONT_PX, dot: 1, label: t("Requests per second: successful, slow, and failed"),
       data: [samples.map((s) => s.at), samples.map((s) => s.ok), samples.map((s) => s.ok + s.slow), samples.map(all)],
     }),
     h("p", { class: "keys" },

@@ -53,17 +53,17 @@ export function whyThen(fault) {
     : t("The last heartbeat arrived {before} before the failure. The node controller checks every {looks} s, so its {limit} s timeout can start up to {looks} s late. It marks the node NotReady at the first check after the timeout.", { before, limit, looks });
 }
 
-/** Draw the card: it is about one fault, the latest. Where room is short it folds to a line when all is calm. */
-export function clocksCard(store, now, folds = false) {
+/** Draw the card: it is about one fault, the latest. It folds to a line when all is calm. */
+export function clocksCard(store, now) {
   const fault = store.clocks;
   if (!fault) return null;
   const name = fault.machine;
   const stage = stageOf(store);
   const tag = { healed: t("recovered"), replaced: t("recovered without this node") }[stage];
   // Folded, it says all in one line below its title.
-  const isFolded = tag && folds;
+  const isFolded = Boolean(tag);
   const title = h("h2", { "data-term": "three-clocks" }, t("Three clocks for {name}", { name }),
-    !isFolded && h("span", { class: "tag" }, tag ?? t("ongoing")));
+    !isFolded && h("span", { class: "tag" }, t("ongoing")));
   const content = [
     h("dl", null, machineClock(store, fault, now), beliefClock(store, fault, now), usersClock(store, fault, now)),
     others(store, name).map((sentence) => h("p", { class: "quiet", key: sentence }, sentence)),

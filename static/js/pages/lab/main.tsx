@@ -2,7 +2,6 @@
 
 import { Lab } from "../../net/lab.js";
 import { startTooltips } from "../../panels/tooltip.js";
-import { startRemote } from "../../stage.js";
 import { Button } from "../../ui/button.tsx";
 import { startCopyButtons } from "../../ui/clipboard.ts";
 import { t } from "../../words.js";
@@ -14,7 +13,7 @@ import { ProjectorView } from "./projector-view.tsx";
 import "./header.css";
 
 const { dataset } = document.body;
-const isProjector = dataset.view === "stage";
+const isProjector = dataset.view === "projector";
 const redraw = startPage(() => lab, () => (
   <>
     <Banner lab={lab} whenGone={<Button type="submit" form="another">{t("Open a new lab")}</Button>} />
@@ -25,6 +24,5 @@ const lab: Lab = new Lab(dataset.ws!, { role: dataset.role, changed: redraw.soon
 const session: LabSession = new LabSession(dataset.lab!, lab, redraw, new URLSearchParams(location.search).get("picture"));
 if (!document.getElementById("class-goal")) session.rememberPanels();
 redraw.now();
-if (isProjector) startRemote(lab.store, session.actions, () => session.actions.view(session.view === "apps" ? "nodes" : "apps"));
-else startTooltips();
+if (!isProjector) startTooltips();
 startCopyButtons();

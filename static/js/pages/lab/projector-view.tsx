@@ -1,26 +1,95 @@
-// A lab without its controls, large enough to read from the back row.
+// A lab without its controls, large enough to read from the back row. A presenter's remote steps through its events.
 
 import type { VNode } from "preact";
-import { useLayoutEffect } from "preact/hooks";
-import { drawStage } from "../../stage.js";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import type { Store } from "../../core/lab.ts";
+import { paceSentence } from "../../panels/toolbar.js";
+import { BACK, BLANK, FORWARD } from "../../remote.js";
+import { isMany } from "../../tiles/size.js";
 import { ClusterPicture } from "../../views/cluster-picture.tsx";
-import { t } from "../../words.js";
+import { captionOf } from "../../views/stage/model/caption.ts";
+import { textAt } from "../../views/stage/model/scene.ts";
+import { clock, t } from "../../words.js";
 import type { LabSession } from "../../workspace/lab/session.ts";
-import "../../../css/stage.css";
+import { describeEvent } from "./describe-event.ts";
+import styles from "./projector.module.css";
 
-export function ProjectorView({ session: { lab, view } }: { session: LabSession }): VNode {
-  const now = lab.store.now();
-  useLayoutEffect(() => {
-    if (lab.store.loaded) drawStage(lab.store, now);
-  });
+/** A press this soon after returning to the present was meant for the past, so it doesn't advance the lab. */
+const HURRIED_MS = 2_000;
+
+export function ProjectorView({ session }: { session: LabSession }): VNode {
+  const { lab, lab: { store }, view } = session;
+  const now = store.now();
+  const [isBlank, setBlank] = useState(false);
+  useRemote(session, isBlank, setBlank);
   return (
-    <div class="stage-page">
+    <div class={styles.projector}>
       <h1 class="unseen">{t("Lab")}</h1>
-      <p id="stage-past" hidden />
-      <div id="picture" data-fills>{lab.store.loaded && <ClusterPicture lab={lab} now={now} actions={null} view={view} explains sought={null} />}</div>
-      <div id="stage-side" />
-      <p id="stage-sentence" aria-live="polite" />
-      <button id="stage-blank" type="button" hidden aria-label={t("Show the diagram again")} />
+      {store.loaded && (
+        <>
+          <TimeStrip store={store} now={now} />
+          <div id="picture" data-fills><ClusterPicture lab={lab} now={now} actions={null} view={view} explains sought={null} /></div>
+          {(view === "apps" || isMany(store)) && <Caption store={store} now={now} />}
+        </>
+      )}
+      {isBlank && <button type="button" class={styles.blank} aria-label={t("Show the diagram again")} onClick={() => setBlank(false)} />}
     </div>
   );
+}
+
+function TimeStrip({ store, now }: { store: Store; now: number }): VNode {
+  const { past, isPast } = store;
+  const keys = store.mayEver
+    ? t("← → previous or next event · V Nodes or Apps · B blank screen · P pause")
+    : t("← → previous or next event · V Nodes or Apps · B blank screen");
+  return (
+    <div class={styles.time} data-time data-past={isPast || undefined}>
+      <b id="labclock" class="num">{clock(now)}</b>
+      <p>{isPast ? t("Viewing the past at {at} · The lab is now at {now}", { at: clock(past.place), now: clock(store.liveNow()) }) : paceSentence(store, now)}</p>
+      <p role="status">{past.event && describeEvent(past.event.marks, store.clocks?.fault)}</p>
+      <p class={styles.keys}>{keys}</p>
+    </div>
+  );
+}
+
+/** The stage has its own caption. The Apps view and the tiles don't. */
+function Caption({ store, now }: { store: Store; now: number }): VNode {
+  const { happened, hurt, next, level } = captionOf(store, now);
+  return (
+    <div class={styles.caption} data-caption data-level={level}>
+      {/* A countdown would be read aloud every second. */}
+      <p><span role="status"><b>{happened}</b> {hurt}</span> {textAt(next, now)}</p>
+    </div>
+  );
+}
+
+function useRemote(session: LabSession, isBlank: boolean, setBlank: (isBlank: boolean) => void): void {
+  const { lab: { store }, actions } = session;
+  const returnedAt = useRef(-Infinity);
+
+  function forward(): void {
+    if (store.isPast) {
+      actions.lookBeside(1);
+      if (!store.isPast) returnedAt.current = performance.now();
+    } else if (store.mayEver && performance.now() - returnedAt.current > HURRIED_MS) actions.pace({ step: true });
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    const { key } = event;
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    if (isBlank) setBlank(false);
+    else if ((event.target as Element).matches(".pick:focus-visible")) return;
+    else if (BACK.has(key)) actions.lookBeside(-1);
+    else if (FORWARD.has(key)) forward();
+    else if (BLANK.has(key)) setBlank(true);
+    else if (key.toLowerCase() === "v") actions.view(session.view === "apps" ? "nodes" : "apps");
+    else if (key.toLowerCase() === "p" && store.mayEver) actions.pace({ paused: !store.pace?.paused });
+    else return;
+    event.preventDefault();
+  }
+
+  useLayoutEffect(() => {
+    document.addEventListener("keydown", onKeyDown);
+    return () => document.removeEventListener("keydown", onKeyDown);
+  });
 }

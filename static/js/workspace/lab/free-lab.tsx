@@ -24,7 +24,7 @@ export function FreeLab({ session, buttons }: { session: LabSession; buttons?: C
   const isCluster = store.loaded && !hasServers(store);
   const events = store.loaded && (
     <div class={styles.cards} data-scrolls tabIndex={0}>
-      {isCluster && clocksCard(store, store.now(), true)}
+      {isCluster && clocksCard(store, store.now())}
       {isCluster && waysBack(store, actions)}
       {isCluster && (isMany(store) ? session.tab !== "inspector" && firstLooksBeside(store, actions) : ending(store, actions))}
       {!store.clocks && <Suggestion session={session} />}

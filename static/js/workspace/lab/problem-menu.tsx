@@ -3,8 +3,8 @@
 import type { VNode } from "preact";
 import { explanation, nameOf } from "../../apps/problems.js";
 import type { Reason, Store } from "../../core/lab.ts";
-import { headline } from "../../state/headline.js";
 import { rates } from "../../state/history.js";
+import { captionOf } from "../../views/stage/model/caption.ts";
 import { because, many, number, t } from "../../words.js";
 import styles from "./lab.module.css";
 import type { LabSession, Problem } from "./session.ts";
@@ -16,11 +16,12 @@ export function ProblemMenu({ session: { lab: { store }, actions }, explains }: 
   const problems = Object.entries<Row>(explains ? store.table("problem") : {}).sort(([a, one], [b, other]) => one.level.localeCompare(other.level) || a.localeCompare(b));
   const outage = outageLabel(store, problems.length);
   if (!problems.length && !outage) return null;
+  const caption = outage && captionOf(store, now);
   return (
     <details id="problem-list" class={styles.problems} data-menu>
       <summary data-level={outage ? "bad" : problems[0][1].level}>{outage || many("{n} problem", "{n} problems", problems.length)}</summary>
       <ul onClick={({ currentTarget }) => currentTarget.parentElement!.removeAttribute("open")}>
-        {outage && <li><button type="button" onClick={() => actions.view("nodes")}><b>{outage}</b><span>{headline(store, now)}</span></button></li>}
+        {caption && <li><button type="button" onClick={() => actions.view("nodes")}><b>{outage}</b><span>{explains && `${caption.happened} `}{caption.hurt}</span></button></li>}
         {problems.map(([id, problem]) => (
           <li key={id}>
             <button type="button" onClick={(event) => actions.showProblem(problem, event.detail === 0)}>{heading(problem)}{explanation(problem, now)}</button>
