@@ -167,7 +167,7 @@ def test_the_instructor_can_inject_faults_help_learners_and_export_results(room:
         expect(room.page.locator("#sheet .refusal")).to_have_count(refusals)
     expect(room.page.locator("#sheet")).to_be_hidden()
     for page in (projector, tern.page):
-        expect(page.locator(".figures")).to_contain_text("powered off")
+        expect(page.locator("[data-node=worker-2]")).to_have_attribute("data-look", "off")
 
     # In self-paced mode, each learner has a lab.
     room.press("Self-paced")
@@ -264,14 +264,16 @@ def test_a_class_led_by_remote_survives_killed_servers(room: Classroom, site: Si
         expect(room.page.locator("#next")).to_have_text(label)
         expect(projector.locator(f".choices.{stage}")).to_be_visible()
         projector.keyboard.press("PageDown")
-    expect(projector.locator(".figures")).to_contain_text("powered off")
+    dead = projector.locator("[data-stage] [data-look=off]")
+    expect(dead).to_be_visible()
     site.kill("host@")
 
     # Another host takes over the shared lab and finishes the run.
     expect(tern.page.locator(".answer.so")).to_contain_text("Nothing")
     expect(projector.locator(".choices.decided")).to_be_visible()
     projector.keyboard.press("PageUp")
-    expect(projector.locator(".figures")).to_contain_text("Accepting changes")
+    expect(dead).to_have_count(0)
+    expect(projector.locator("[data-stage]")).to_be_visible()
 
 
 @pytest.mark.parametrize(

@@ -41,6 +41,18 @@ class ConsoleLab:
         return re.findall(r"pods=([a-z][^;]*);", text)[-1].split()
 
 
+def check_the_class_follows_the_timeline(lab, screens):
+    lab.frame.get_by_role("slider", name="Timeline").press("Home")
+    for screen in screens:
+        expect(screen.locator(".past-tag")).to_be_in_viewport()
+        expect(screen.locator("[data-node=worker-2]")).not_to_have_attribute("data-look", "off")
+
+    lab.frame.get_by_role("button", name="Back to now").click()
+    for screen in screens:
+        expect(screen.locator(".past-tag")).to_have_count(0)
+        expect(screen.locator("[data-node=worker-2]")).to_have_attribute("data-look", "off")
+
+
 def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(visit, site):
     room = Classroom(visit, site, start='[value="demo:default"]')
     page, projector = room.page, room.project("en")
@@ -61,6 +73,9 @@ def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(v
         assert "hunter2" not in screen.content()
 
     lab.run("power-off worker-2", until="done")
+    for screen in screens:
+        expect(screen.locator("[data-node=worker-2]")).to_have_attribute("data-look", "off")
+    check_the_class_follows_the_timeline(lab, screens)
     room.press("Bookmark")
     expect(page.locator("#toast")).to_have_text("Bookmark added.")
     lab.run("kubectl delete deployment cart", until="deleted")

@@ -155,25 +155,27 @@ test("YAML's colors survive a line break", () => {
 });
 
 const [HD, XGA] = [{ width: 1_920, height: 1_080 }, { width: 1_024, height: 768 }].map(boardSize);
-const layoutOf = (board, content, previous) => boardLayout(board, { words: "", panel: null, hasSelection: false, picture: "nodes", ...content }, previous);
+const layoutOf = (board, content) => boardLayout(board, { words: "", panel: null, hasSelection: false, picture: "nodes", ...content });
 
 test("text keeps its share of the height on a 4:3 projector, which stacks what a wide one puts side by side", () => {
-  const panel = terminal([command("kubectl get pods -o wide", WIDE_PODS)]);
+  const panel = terminal([command("kubectl", numbered(8, "x".repeat(60)))]);
 
   assert.deepEqual([XGA.width, XGA.height], [1_440, 1_080]);
   assert.deepEqual([HD, XGA].map((board) => layoutOf(board, { panel }).arrangement), ["beside", "below"]);
   assert.deepEqual([HD, XGA].map((board) => layoutOf(board, { words: "text" }).arrangement), ["beside", "banner"]);
 });
 
-test("the picture moves only for output that needs the room, and doesn't move back for a short one", () => {
-  const after = (output, previous) => layoutOf(HD, { panel: terminal([command("kubectl", output)]) }, previous);
+test("a terminal takes only the room that its latest command needs", () => {
+  const after = (output, typing = "") => {
+    const { side, bottom } = layoutOf(HD, { panel: terminal([command("earlier", numbered(40)), command("kubectl", output)], { typing }) });
+    return [side, bottom];
+  };
 
-  const short = after("ok");
-  const wide = after(numbered(8, "x".repeat(110)), short);
-
-  assert.deepEqual([short.arrangement, wide.arrangement], ["beside", "below"]);
-  assert.deepEqual(after("ok", wide), wide);
-  assert.deepEqual(after(numbered(25), wide), short);
+  assert.deepEqual(after("ok"), [0, 150]);
+  assert.deepEqual(after(numbered(25)), [700, 0]);
+  assert.deepEqual(after(numbered(25, "x".repeat(60))), [1_020, 0]);
+  assert.deepEqual(after(numbered(8, "x".repeat(110))), [0, 340]);
+  assert.deepEqual(after("ok", numbered(12)), [700, 0]);
 });
 
 test("on a 4:3 projector, a figure gets most of the width beside a question, a short command or a narrow file", () => {

@@ -15,7 +15,7 @@ test("a demo's blue button finishes what the instructor started, and never ends 
   assert.equal(act({ poster: true }), "poster");
   assert.equal(act({ mode: "own" }), "together");
   assert.equal(act({ question: { stage: "shown" } }, true), "run");
-  assert.equal(act({ question: { stage: "shown" } }, false), "dismiss");
+  assert.equal(act({ question: { stage: "shown" } }, false), "score");
   assert.equal(act({ question: { stage: "decided" } }, true), "dismiss");
   assert.equal(act({ demo: false }), "end");
 });
@@ -44,6 +44,7 @@ test("a cue that runs a command names it once", () => {
 test("the console says what the class sees, and offers to hide the instructor's panel", () => {
   assert.deepEqual(describeScreens(demo, null), { text: "Nodes view", hide: "" });
   assert.deepEqual(describeScreens(demo, { view: "apps", panel: "terminal", terminal: [] }), { text: "Apps view + Terminal", hide: "Hide terminal" });
+  assert.equal(describeScreens(demo, { past: 0 }).text, "Nodes view in the past");
   assert.deepEqual(describeScreens({ ...demo, poster: true }, { panel: "editor" }), { text: "Join code", hide: "" });
 });
 

@@ -55,6 +55,7 @@ class Report(msgspec.Struct):
     prompt: str | UnsetType = UNSET
     editor: Editor | UnsetType | None = UNSET
     browser: Browser | UnsetType | None = UNSET
+    past: int | UnsetType | None = UNSET
     clear: bool = False
     """Clears the terminal before `commands` are added."""
     commands: list[CommandReport] = []
@@ -79,7 +80,7 @@ def update(room_id: str, visitor: permissions.Visitor, role: str, fields: dict[s
     for kind, step in mirror_store.change(room_id, lambda mirror: _apply(report, mirror)):
         recording.record(room, kind, **step)
     shown = report.view, report.overlay, report.selection, report.highlight, report.panel
-    if room.poster and any(shown):
+    if room.poster and (any(shown) or report.past):
         # The instructor has started to show something, and the join code would cover it.
         Classroom.objects.filter(id=room_id).update(poster=False)
 
@@ -104,6 +105,7 @@ def _parse(fields: dict[str, Any]) -> Report:
         or len(report.commands) > limits.MIRROR_COMMANDS_MAX
         or any(len(each.id) > ID_LENGTH_MAX for each in report.commands)
         or (browser and (len(browser.url) > URL_CHARACTERS_MAX or not 0 <= browser.n <= 2**53))
+        or (report.past and not 0 <= report.past <= 2**53)
     ):
         raise Refused("message-malformed")
     if report.typing:

@@ -79,6 +79,8 @@ class Mirror(msgspec.Struct):
     prompt: str = ""
     editor: Editor | None = None
     browser: Browser | None = None
+    past: int | None = None
+    """The earlier lab time that the instructor is viewing, in milliseconds."""
     generation: str = ""
     """Changes with every reset, so that a host can tell that its cue is over."""
 

@@ -15,10 +15,10 @@ const HIDE_LABELS = { terminal: () => t("Hide terminal"), file: () => t("Hide YA
  */
 export function describeScreens(state, mirror, typed) {
   if (state.poster) return { text: t("Join code"), hide: "" };
-  const { picture: { view, figures }, panel, overlay } = follow(state, mirror, typed);
+  const { picture: { view, figures }, panel, overlay, past = null } = follow(state, mirror, typed);
   const picture = figures?.length ? t("Diagram") : view === "apps" ? t("Apps view") : t("Nodes view");
   return {
-    text: [OVERLAY_NAMES[overlay?.name]?.() ?? picture, panel && PANEL_NAMES[panel.kind](), sidebar(state, overlay)].filter(Boolean).join(" + "),
+    text: [OVERLAY_NAMES[overlay?.name]?.() ?? (past === null ? picture : t("{view} in the past", { view: picture })), panel && PANEL_NAMES[panel.kind](), sidebar(state, overlay)].filter(Boolean).join(" + "),
     hide: mirror?.panel && panel ? HIDE_LABELS[panel.kind]() : "",
   };
 }

@@ -8,7 +8,7 @@ const HEIGHT = 1_080;
 /** The width of a 4:3 screen. */
 const WIDTH_MIN = 1_440;
 const WIDE_FROM = 1_700;
-const FOOTER = 84;
+const FOOTER = 64;
 /** The font sizes of terminals and files. Text that doesn't fit at the last one is cut instead. */
 export const CODE_SIZES = [36, 32, 28, 24];
 /** These match class-panels.css. */
@@ -23,9 +23,11 @@ const ABOVE_LONG_FILE = 300;
 const SHORT_PANEL = 270;
 /** On a 4:3 screen, a column of this width leaves a figure large enough to read. */
 const SLIM_COLUMN = { words: 540, file: 630 };
-/** The heights of a strip across a 4:3 screen that holds one command and its output. */
-const STRIPS = [190, 270];
-/** Another arrangement has to show this many more lines to be worth moving the picture. */
+/** The heights of a strip across the screen that holds one command, its output and the prompt. */
+const STRIPS = [150, 190, 270, 310];
+/** The widths and heights that longer output can have, if there's no text beside it. */
+const STEPS = { side: [700, 860, 1_020], bottom: [340, 420] };
+/** Beside text, a larger terminal has to show this many more lines to be worth the picture's room. */
 const GAIN_MIN = 2;
 
 /** Return the board's size for a screen, and the scale that makes it fill that screen. */
@@ -70,14 +72,13 @@ export function fitCode(panel, box, previous = Infinity) {
  * @param {import("./following.js").Panel | null} content.panel
  * @param {boolean} content.hasSelection
  * @param {"nodes" | "apps" | "figures"} content.picture the Apps view needs width, and figures need height
- * @param {Layout | null} [previous] stays while it's nearly as good as any other
  * @returns {Layout}
  */
-export function boardLayout({ width, height }, { words, panel, hasSelection, picture }, previous = null) {
+export function boardLayout({ width, height }, { words, panel, hasSelection, picture }) {
   const isWide = width >= WIDE_FROM;
   const hasCard = hasSelection && (!words || (words === "text" && !panel && isWide));
   const beside = (side) => ({ arrangement: "beside", side, bottom: 0, hasCard });
-  const column = isWide ? (picture === "apps" ? 680 : 780) : SLIM_COLUMN.words;
+  const column = isWide ? { nodes: 640, apps: 680, figures: 780 }[picture] : SLIM_COLUMN.words;
   if (!panel) {
     if (!isWide && (words === "text" || hasCard)) return { ...beside(0), arrangement: "banner" };
     return beside(words ? column : hasCard ? 560 : 0);
@@ -87,18 +88,20 @@ export function boardLayout({ width, height }, { words, panel, hasSelection, pic
   if (panel.kind === "file" && !isWide && words !== "question" && rowsIn(panel, { width: SLIM_COLUMN.file, height: Infinity }, CODE_SIZES.at(-1)).loss === 0) narrow.side = SLIM_COLUMN.file;
   if (panel.kind !== "terminal") return narrow;
   const below = { arrangement: "below", side: words ? column : 0, bottom: hasCard || words === "question" ? 420 : 520, hasCard };
-  const strip = STRIPS.find((each) => rowsIn({ ...panel, typing: null }, { width, height: each }, CODE_SIZES[2]).loss < 1);
-  if (!isWide && strip && (picture === "figures" || (words && panel.commands.length === 1))) return { ...below, bottom: strip };
+  const strip = STRIPS.find((each) => rowsIn({ ...panel, typing: "" }, { width, height: each }, CODE_SIZES[2]).loss < 1);
+  const wantsStrip = picture === "figures" ? !isWide : words ? !isWide && panel.commands.length === 1 : !(isWide && hasCard);
+  if (strip && wantsStrip && !panel.typing?.includes("\n")) return { ...below, bottom: strip };
   const broad = { ...narrow, side: isWide ? width - 740 : 790 };
   const isShort = rowsIn({ ...panel, typing: "" }, { width: narrow.side, height: SHORT_PANEL }, CODE_SIZES[2]).loss < 1;
   if (isShort) narrow.text = height - FOOTER - SHORT_PANEL;
-  const choices = words ? [narrow, broad, below] : isWide ? [broad, below] : [below, broad];
   const lossIn = ({ arrangement, side, bottom }) => rowsIn({ ...panel, typing: null }, arrangement === "below"
     ? { width, height: bottom }
     : { width: side, height: height - FOOTER - (ABOVE_PANEL[words || (hasCard && "card")] ?? 0) }, CODE_SIZES.at(-1)).loss;
   // A figure is the subject of its step, so it gets its room back as soon as it can.
   if (picture === "figures") return lossIn(narrow) - lossIn(broad) >= 2 * GAIN_MIN ? broad : narrow;
-  const current = choices.find((each) => each.arrangement === previous?.arrangement && each.side === previous.side) ?? choices[0];
-  const best = choices.reduce((a, b) => (lossIn(b) < lossIn(a) ? b : a));
-  return lossIn(current) - lossIn(best) >= GAIN_MIN ? best : current;
+  const columns = [...STEPS.side.filter((side) => side < broad.side).map((side) => ({ ...narrow, side })), broad];
+  const rows = [...STEPS.bottom.map((bottom) => ({ ...below, bottom })), below];
+  const choices = words ? [narrow, broad, below] : isWide ? [...columns, ...rows] : [...rows, ...columns];
+  const losses = choices.map(lossIn);
+  return choices[losses.findIndex((loss) => loss - Math.min(...losses) < (words ? GAIN_MIN : 1))];
 }

@@ -67,6 +67,7 @@ export class Board {
     picture.draw(shown, { hasCard });
     find(".under").classList.toggle("held", state.frozen);
     find(".under").classList.toggle("fast", !state.frozen && isFast(store));
+    find(".under").classList.toggle("past", Boolean(store?.isPast));
     render(under(state, this.join, store), find(".under"));
   }
 
@@ -74,7 +75,7 @@ export class Board {
     const { element } = this;
     const arranged = JSON.stringify([content, this.size]);
     if (arranged === this.arranged) return this.layout;
-    const { arrangement, side, bottom, text } = (this.layout = boardLayout(this.size, content, this.layout));
+    const { arrangement, side, bottom, text } = (this.layout = boardLayout(this.size, content));
     this.arranged = arranged;
     Object.assign(element.dataset, { arrangement, words: content.words, panel: content.panel?.kind ?? "" });
     for (const [name, size] of Object.entries({ side, bottom, text })) element.style.setProperty(`--${name}-size`, `${size ?? 0}px`);
@@ -99,8 +100,11 @@ export class Board {
 /** Who sees five minutes pass in seconds has to know it. */
 const isFast = (store) => Boolean(store?.loaded) && store.pace?.running_at > FAST;
 
-/** A still picture could also mean that nothing happens, so say when the lab is paused. */
-export const pausedTag = (store) => Boolean(store?.loaded && store.pace?.paused) && h("span", { class: "paused-tag" }, t("Paused"));
+/** A still picture could also mean that nothing happens, so say when it shows the past or a paused lab. */
+export function stillTag(store) {
+  if (store?.isPast) return h("span", { class: "past-tag" }, t("Viewing the past: {at}", { at: clock(store.past.place) }));
+  return Boolean(store?.loaded && store.pace?.paused) && h("span", { class: "paused-tag" }, t("Paused"));
+}
 
 /** Draw how to join, for all who can see it. */
 export function poster({ code, locked, people, rehearsal }, join) {
@@ -172,10 +176,11 @@ function under(state, join, store) {
 }
 
 function underRight(state, asked, store) {
+  if (store?.isPast) return stillTag(store);
   if (state.frozen) return t("All labs are paused");
   if (isFast(store)) return [t("Fast-forwarding"), " ", h("b", { class: "num" }, clock(store.now()))];
   if (state.lead) return t("{name} is controlling the shared lab", { name: state.lead.name });
   if (asked?.stage === "asking") return t("Answer on your own screen");
   if (!store?.loaded) return null;
-  return [!state.rehearsal && [many("{n} student", "{n} students", state.people), " · "], pausedTag(store) || t("lab"), " ", h("b", { class: "num" }, clock(store.now()))];
+  return [!state.rehearsal && [many("{n} student", "{n} students", state.people), " · "], stillTag(store) || t("lab"), " ", h("b", { class: "num" }, clock(store.now()))];
 }

@@ -21,6 +21,7 @@ export function toolbar(page) {
       h("p", { key: "text", title: text }, h("small", null, room.state.mode === "own" ? t("The projector shows") : t("The class sees")), h("b", null, text)),
       hide && button("hide", hide, () => room.act("mirror", { panel: "" })),
       room.mirror.overlay && page.tab !== "lab" && button("diagram", t("Show diagram"), () => room.act("mirror", { overlay: null })),
+      page.board.picture.store?.isPast && page.tab !== "lab" && button("now", t("Back to now"), () => room.act("mirror", { past: null })),
       wayOut(page)),
     tools(page),
   ];

@@ -14,16 +14,17 @@ const ALL_COLUMNS = ["sources", "services", "uses"];
 /**
  * Combine the class's state with the mirror of the instructor's lab.
  * @param {Command | null} typed the result of the cue's own terminal command
- * @returns {{picture: any, selection: Target | null, highlight: Target | null, panel: Panel | null, overlay?: {name: string}}}
+ * @returns {{picture: any, selection: Target | null, highlight: Target | null, panel: Panel | null, overlay?: {name: string}, past?: number | null}}
  */
 export function follow(state, mirror, typed) {
   const picture = { ...state.picture, isWholeLab: !state.lesson };
   if (!state.started || state.ended) return { picture, selection: null, highlight: null, panel: null };
   if (mirror?.overlay) return { picture, selection: null, highlight: null, panel: mirroredPanel(mirror, state.cue), overlay: mirror.overlay };
-  const { view, selection = null, highlight } = mirror ?? {};
+  const { view, selection = null, highlight, past } = mirror ?? {};
   return {
     picture: view ? { ...picture, view, figures: [], rows: [], columns: ALL_COLUMNS, isWholeLab: true } : picture,
     selection,
+    past,
     highlight: highlight ?? state.cue.highlight ?? null,
     panel: mirroredPanel(mirror ?? {}, state.cue) ?? cuePanel(state.cue, typed),
   };

@@ -8,7 +8,7 @@ import { startTooltips } from "../panels/tooltip.js";
 import { storage } from "../storage.js";
 import { language, lasting, many, number, t } from "../words.js";
 import { banner, wrong } from "./banner.js";
-import { answered, besides, pausedTag, spoken } from "./board.js";
+import { answered, besides, spoken, stillTag } from "./board.js";
 import { keepDrawn } from "./drawing.js";
 import { follow } from "./following.js";
 import { hand, notices } from "./notices.js";
@@ -45,7 +45,7 @@ function draw() {
   document.body.classList.toggle("put-aside", isAside);
   render([grip(), h("div", { class: "phase", key: momentOf(state, at) }, SCREENS[at](state, you))], $("column"));
   render(notices(room), $("notices"));
-  render(state.ended ? null : [hand(room), state.started && pausedTag(picture.store), state.started && lookAround(state)], $("foot"));
+  render(state.ended ? null : [hand(room), state.started && stillTag(picture.store), state.started && !picture.store?.isPast && lookAround(state)], $("foot"));
   if (!state.ended) drawLab(state, at);
   banner(room.connection === "gone" ? t("You’re no longer in this class.") : wrong(room, picture));
   tell(momentOf(state, at));

@@ -16,7 +16,7 @@ export class PanelView {
    * @param {boolean} isProjected a projector fits the text to its room, and other screens scroll
    */
   constructor(element, changed, isProjected) {
-    Object.assign(this, { element, isProjected, figures: new Figures(changed), drawn: "", scrolled: "", terminalSize: undefined });
+    Object.assign(this, { element, isProjected, figures: new Figures(changed), drawn: "", scrolled: "", terminal: null });
   }
 
   /**
@@ -43,8 +43,8 @@ export class PanelView {
     // A file's name and status take some of the room, so they're drawn first.
     render(code(panel, []), this.element);
     const { offsetWidth: width, offsetHeight: height } = this.element.querySelector("pre");
-    const { rows, size } = fitCode(panel, { width, height }, this.terminalSize);
-    if (panel.kind === "terminal") this.terminalSize = size;
+    const { rows, size } = fitCode(panel, { width, height }, this.terminal?.width === width ? this.terminal.size : undefined);
+    if (panel.kind === "terminal") this.terminal = { width, size };
     render(code(panel, rows, size), this.element);
   }
 

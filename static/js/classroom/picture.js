@@ -16,6 +16,8 @@ const PROJECTED_FONT_PX = { min: 21.5, max: 36, figures: { min: 17, max: 36, wid
 /** In less than this width, the projector's Apps view has room for Services and workloads only. */
 const ALL_COLUMNS_WIDTH_MIN = 1_190;
 const IN_OUTER_COLUMNS = ["ConfigMap", "Gateway", "HTTPRoute", "Ingress", "PersistentVolumeClaim", "Secret", "ServiceAccount"];
+/** How long to wait before asking again for a past moment that the lab couldn't send. */
+const PAST_RETRY_MS = 3_000;
 
 export class Picture {
   /**
@@ -24,7 +26,7 @@ export class Picture {
    * @param {boolean} [isProjected] whether it has to be large enough for the back row
    */
   constructor(place, changed, isProjected = false) {
-    Object.assign(this, { place, changed, isProjected, lab: null });
+    Object.assign(this, { place, changed, isProjected, lab: null, past: null });
     this.views = new ViewPicker(place, changed, isProjected ? PROJECTED_FONT_PX : undefined);
     this.views.viewport.element.id = "diagram";
     this.pointer = new Pointer(place, isProjected);
@@ -42,8 +44,21 @@ export class Picture {
   follow(lab) {
     if (lab?.ws === this.lab?.address) return;
     this.lab?.leave();
+    this.past = null;
     const { changed } = this;
     this.lab = lab && new Lab(lab.ws, { role: "viewer", changed, moved: changed, gone: changed });
+  }
+
+  /** Show the earlier lab time that the instructor is viewing, or the present with null. */
+  rewind(at) {
+    if (at === this.past) return;
+    this.past = at;
+    const { past } = this.store;
+    if (at === null) return past.leave();
+    past.look(at).catch(() => setTimeout(() => {
+      if (!this.store?.isPast) this.past = null;
+      this.changed();
+    }, PAST_RETRY_MS));
   }
 
   /**
@@ -51,7 +66,7 @@ export class Picture {
    * @param {ReturnType<import("./following.js").follow>} shown
    * @param {{hasCard: boolean}} how
    */
-  draw({ picture, selection, highlight, overlay }, { hasCard }) {
+  draw({ picture, selection, highlight, overlay, past = null }, { hasCard }) {
     const { store, place, views } = this;
     const { size, element } = views.viewport;
     this.overlay.draw(size.width ? overlay : null, this.lab?.address);
@@ -59,6 +74,8 @@ export class Picture {
       place.classList.add("is-loading");
       return;
     }
+    this.rewind(past);
+    place.classList.toggle("is-past", store.isPast);
     const hasMany = isMany(store);
     document.body.classList.toggle("still", !isRunning(store));
     // Only the projector opens the selected worker, because that takes a query every few seconds.

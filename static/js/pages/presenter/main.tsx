@@ -1,6 +1,7 @@
 // The lab inside the instructor's console. It reports what the instructor does (classroom/mirror-relay.js), and follows
 // what the class sees. Only the instructor's own actions are reported, so opening the page never changes a screen.
 
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { Highlighter, isObject } from "../../classroom/highlighter.js";
 import { startManifestMenu } from "../../classroom/manifest-menu.js";
 import { Reporter } from "../../classroom/reporter.js";
@@ -11,7 +12,7 @@ import { Banner } from "../../workspace/banner.tsx";
 import { FreeLab } from "../../workspace/lab/free-lab.tsx";
 import { LabSession } from "../../workspace/lab/session.ts";
 import { startPage } from "../../workspace/page.tsx";
-import { mount } from "../../workspace/tools.tsx";
+import { mount, report } from "../../workspace/tools.tsx";
 import "./presenter.css";
 
 const LAST_LAB_KEY = `clusterlab.last-lab.${location.pathname}`;
@@ -21,6 +22,7 @@ const highlightButtons = Object.assign(document.createElement("div"), { id: "hig
 const redraw = startPage(() => lab, () => (
   <>
     <Banner lab={lab} />
+    <PastReport at={store.past.shown} />
     <FreeLab session={session} buttons={<div ref={mount(highlightButtons)} />} />
   </>
 ));
@@ -31,6 +33,16 @@ const session: LabSession = new LabSession(dataset.lab!, lab, redraw, null, { li
 const { store } = lab;
 const { tools } = session;
 const highlighter = new Highlighter(highlightButtons, store, (highlight) => send({ highlight }));
+
+/** Reports each moment that the timeline has loaded, so a drag asks no more of the class's screens than of this one. */
+function PastReport({ at }: { at: number | null }): null {
+  const reported = useRef(at);
+  useLayoutEffect(() => {
+    if (at !== reported.current) send({ past: at });
+    reported.current = at;
+  }, [at]);
+  return null;
+}
 
 function reportToClass(): void {
   tools.onShow = (panel) => (panel ? reporter.opened(panel) : reporter.closed("terminal", "editor", "browser"));
@@ -55,10 +67,15 @@ function reportToClass(): void {
 function followClass(): void {
   let isFirst = true;
   let knownOverlay = "null";
+  let wasPast = false;
   addEventListener("message", ({ source, data }) => {
     if (source !== parent || !data?.screens) return;
-    const { view, overlay, panel, selection, highlight, cueHighlight } = data.screens;
+    const { view, overlay, panel, selection, highlight, past, cueHighlight } = data.screens;
     if (isFirst) session.isInspecting = Boolean(store.selection ??= selection);
+    // Any other moment is an echo of this page's own timeline, which may have moved on.
+    if (isFirst && past !== null) store.past.look(past).catch(report);
+    if (wasPast && past === null) store.past.leave();
+    wasPast = past !== null;
     isFirst = false;
     reporter.panel = panel;
     highlighter.follow(highlight, cueHighlight);

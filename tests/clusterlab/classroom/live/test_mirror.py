@@ -52,6 +52,15 @@ def test_an_overlay_has_a_small_state_and_makes_way_for_the_task() -> None:
     assert mirror.read(hall.id)["overlay"] is None
 
 
+def test_the_class_follows_the_timeline_into_the_past_and_back() -> None:
+    hall = Hall()
+    assert [report(hall, past=at)["past"] for at in (0, None, 30_000)] == [0, None, 30_000]
+    for bad in (-1, 2**60, 0.5, "now"):
+        with pytest.raises(Refused, match="message-malformed"):
+            report(hall, past=bad)
+    assert report(hall, typing="k")["past"] == 30_000
+
+
 def test_reports_change_the_mirror_and_are_recorded_once() -> None:
     hall = Hall()
     Classroom.objects.update(poster=True)
