@@ -26,7 +26,7 @@ export interface BandStyle extends Fitting {
 export const MORE_APPS = "more apps";
 export const BAND_PADDING = 0.35;
 /** The scheduler's name needs this much, however large the waiting pod is. */
-export const QUEUE_LABEL_MIN = 6;
+export const QUEUE_LABEL_MIN = 7;
 const QUEUE_HEIGHT = 2.75;
 const TALLY_HEIGHT = 3.1;
 const DRAG_CONTROL_HEIGHT = 9.5;
