@@ -22,6 +22,12 @@ COUNT_DRAWING = """() => {
     .observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });
   return counts;
 }"""
+# Preact keeps each root's virtual tree in `__k`, and replaces an element's node whenever its component renders.
+VIRTUAL_NODES = """() => {
+  const flatten = (node) => (node ? [node, ...(node.__k ?? []).flatMap(flatten)] : []);
+  const nodes = ["main", "diagram"].flatMap((id) => flatten(document.getElementById(id).__k));
+  return ["#picture", "[data-stage]"].map((selector) => nodes.find((node) => typeof node.type === "string" && node.__e.matches(selector)));
+}"""
 
 
 def expect_all_in_view(locator, at_least):
@@ -160,6 +166,37 @@ def test_a_phones_editor_scrolls_to_the_field_that_the_feedback_names(visit):
     expect(port).to_be_in_viewport()
 
 
+@pytest.mark.parametrize("place", ["lab", "projector", "lesson"])
+def test_a_tick_of_the_clock_redraws_neither_the_page_nor_the_stage(visit, place):
+    learner = visit()
+    page = learner.page
+    page.clock.install()
+    if place == "lesson":
+        Learner(learner)
+    else:
+        learner.open_lab().control("order", {"do": "power-off", "node": "worker-3"})
+    if place == "projector":
+        learner.open_projector()
+    learner.advance(10)
+    page.clock.run_for(2_000)
+    page.wait_for_load_state("networkidle")
+    page.evaluate("document.fonts.ready")
+    page.clock.pause_at(page.evaluate("Date.now() / 1000 + 5"))
+    learner.control("order", {"pace": {"mode": "manual", "speed": 4, "paused": False}})
+    learner.sync()
+    page.evaluate("labControl.lab.socket.onmessage = null")
+    page.clock.run_for(100)
+    seconds, nodes = learner.lab_seconds(), page.evaluate_handle(VIRTUAL_NODES)
+    counts = page.evaluate_handle(COUNT_DRAWING)
+
+    page.clock.run_for(1_000)
+
+    assert learner.lab_seconds() > seconds
+    assert counts.json_value()["frames"] == 0
+    is_same = "(before, after) => before.map((node, i) => node && node === after[i])"
+    assert nodes.evaluate(is_same, page.evaluate_handle(VIRTUAL_NODES)) == [True, True]
+
+
 def test_a_paused_lab_draws_no_frames(visit):
     learner = visit(animated=True, panels="")
     page = learner.page
@@ -174,5 +211,6 @@ def test_a_paused_lab_draws_no_frames(visit):
 
     assert counts.json_value() == {"frames": 0, "mutations": 0}
     page.wait_for_function("() => document.getAnimations().every((a) => a.playState !== 'running')")
+    learner.control("order", {"do": "power-off", "node": "worker-3"})
     learner.advance(1)
     assert counts.json_value()["frames"] > 0

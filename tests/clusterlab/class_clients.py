@@ -1,7 +1,7 @@
 """A class without pages: its instructor and learners, over HTTP and sockets, as browsers come.
 
 Each has cookies, a socket of the class and, once on their own, a lab. A socket that is lost connects again
-as soon as a page's does (static/js/net/again.js).
+as soon as a page's does (static/js/core/socket.ts).
 """
 
 import asyncio

@@ -6,6 +6,7 @@ const { waiting } = await import("../../static/js/lesson/waiting.js");
 
 test("a wait whose lab stays paused offers to resume it", (context) => {
   let now = 0;
+  context.mock.timers.enable({ apis: ["setTimeout"] });
   context.mock.method(performance, "now", () => now);
   const pace = { paused: true };
   const page = {

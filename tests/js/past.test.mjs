@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { neighbour, Past, thinned } from "../../static/js/state/past.js";
+import { Past } from "../../static/js/core/past.ts";
+import { neighbour, thinned } from "../../static/js/state/past.js";
 
 const mark = (at, level = "info") => ({ id: at, at, level });
 
@@ -22,10 +23,7 @@ test("marks that would lie upon one another are left out, the bad ones last", ()
 
 test("of the time before an update the nearest moment is shown, under its own time", async () => {
   const kept = [120_000, 300_000];
-  const past = new Past(
-    async (at) => ({ at: at < 400_000 ? kept.findLast((each) => each <= at) : at, state: {} }),
-    () => {},
-  );
+  const past = new Past(async (at) => ({ at: at < 400_000 ? kept.findLast((each) => each <= at) : at, state: {} }));
 
   past.stepped = { at: 350_000, marks: [] };
   await past.look(350_000);

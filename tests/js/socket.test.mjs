@@ -1,172 +1,180 @@
-// The socket: what comes in is taken in order, also when a snapshot has to be inflated first.
+// The socket, as a lab and a class use it.
 
+import { effect } from "@preact/signals";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deflateSync } from "node:zlib";
+import { Room } from "../../static/js/classroom/room.js";
+import { Lab } from "../../static/js/core/lab-client.ts";
+import { fakeBrowser } from "./fake-browser.mjs";
 
-const sockets = [];
+const snapshot = (epoch, seq) => ({ t: "snapshot", epoch, seq, at: seq, state: {} });
+const delta = (seq) => ({ t: "delta", epoch: 1, base: seq - 1, seq, at: seq, d: [["pod", "web", null, { seq }]] });
+const reasonOf = (request) => request.then(() => assert.fail("The request succeeded."), ({ reason }) => reason.key);
+const copies = (socket, field) => socket.sent.filter((message) => field in message).length;
 
-class FakeWebSocket {
-  static CONNECTING = 0;
-  static OPEN = 1;
-  constructor(url) {
-    this.url = url;
-    this.readyState = 1;
-    this.sent = [];
-    sockets.push(this);
-  }
-  send(text) {
-    this.sent.push(JSON.parse(text));
-  }
-  close() {}
+function openLab(context) {
+  const browser = fakeBrowser(context);
+  const lab = new Lab("/ws?k=x", { moved() {} });
+  return { ...browser, lab, store: lab.store, socket: browser.sockets[0] };
 }
 
-globalThis.WebSocket = FakeWebSocket;
-globalThis.location = { protocol: "http:", host: "lab" };
-globalThis.document = { addEventListener() {}, hidden: false };
-globalThis.addEventListener = () => {};
-globalThis.setInterval = () => 0;
-const { LabSocket } = await import("../../static/js/net/socket.js");
-
-const delta = (seq, value) =>
-  JSON.stringify({
-    t: "delta", epoch: 1, base: seq - 1, seq, at: seq, messages: [],
-    d: [["pod", "web", null, { value }]],
-  });
-
-test("deltas wait for the compressed snapshot before them", async () => {
-  const frames = [];
-  const lab = new LabSocket("/ws", {
-    frame: (frame) => frames.push(frame.seq), connection() {}, message() {},
-  });
-  const socket = sockets.at(-1);
-  const snapshot = deflateSync(JSON.stringify({ t: "snapshot", epoch: 1, seq: 4, at: 4, state: {} }));
-
-  socket.onmessage({ data: new Uint8Array(snapshot) });
-  socket.onmessage({ data: delta(5, 1) });
-  socket.onmessage({ data: delta(6, 2) });
-  while (lab.queue) await lab.queue;
-  socket.onmessage({ data: delta(7, 3) });
-
-  assert.deepEqual(frames, [4, 5, 6, 7]);
-  assert.equal(lab.tables.pod.web.value, 3);
-  assert.ok(!socket.sent.some((message) => message.resync));
-});
-
-test("a page that comes back says where it was", () => {
-  const lab = new LabSocket("/ws?k=x", { frame() {}, connection() {}, message() {} });
-  lab.snapshot({ t: "snapshot", epoch: 3, seq: 9, at: 0, state: {} });
-
-  lab.connect();
-
-  assert.match(sockets.at(-1).url, /k=x&epoch=3&seq=9$/);
-});
-
-/** A socket of which everything is noted, on a clock that the test moves. */
-function watched(mock) {
-  mock.timers.enable({ apis: ["setTimeout"] });
-  const told = { states: [], messages: [], now: 0 };
-  mock.method(performance, "now", () => told.now);
-  told.lab = new LabSocket("/ws", {
-    frame() {},
-    connection: (state) => told.states.push(state),
-    message: (message) => told.messages.push(message),
-  });
-  return told;
+function openRoom(context) {
+  const browser = fakeBrowser(context);
+  const room = new Room({ ws: "/ws/class/1", state: { n: 4, now: 0 } }, () => {});
+  return { ...browser, room, socket: browser.sockets[0] };
 }
 
-test("a connection that neither opens nor fails is given up, and one other is made", ({ mock }) => {
-  const told = watched(mock);
-  const first = sockets.at(-1);
-  first.readyState = FakeWebSocket.CONNECTING;
-  const before = sockets.length;
+test("deltas wait for the compressed snapshot before them", async (context) => {
+  const { store, socket } = openLab(context);
 
-  told.now = 9_000;
-  told.lab.pulse();
-  const patient = told.states.at(-1);
-  told.now = 10_500;
-  told.lab.pulse();
-  told.lab.pulse();
-  first.onclose?.({ code: 1006 });
-  mock.timers.tick(60_000);
+  socket.onmessage({ data: new Uint8Array(deflateSync(JSON.stringify(snapshot(1, 4)))) });
+  socket.receive(delta(5));
+  socket.receive(delta(6));
+  await new Promise((resolve) => effect(() => void (store.frames === 3 && resolve())));
 
-  assert.equal(patient, "connecting");
-  assert.equal(told.states.at(-1), "lost");
-  assert.equal(sockets.length, before + 1);
+  assert.equal(store.table("pod").web.seq, 6);
+  assert.equal(copies(socket, "resync"), 0);
 });
 
-for (const [way, end] of [
-  ["by a message", (socket) => socket.onmessage({ data: '{"t": "gone"}' })],
-  ["by the code", () => {}],
-]) {
-  test(`a lab that is gone, told ${way}, is not asked for again, and every question is answered`, async ({ mock }) => {
-    const told = watched(mock);
-    const socket = sockets.at(-1);
-    const before = sockets.length;
-    told.lab.send({ ask: "history", id: "before" });
+test("a gap between frames leads to one request for a snapshot", (context) => {
+  const { store, socket } = openLab(context);
+
+  for (const frame of [snapshot(1, 4), delta(6), delta(7)]) socket.receive(frame);
+
+  assert.deepEqual([copies(socket, "resync"), store.table("pod")], [1, {}]);
+});
+
+test("a page that reconnects says which frame it has", (context) => {
+  const { socket, sockets, advance } = openLab(context);
+  socket.receive(snapshot(3, 9));
+
+  socket.onclose({ code: 1006 });
+  advance(250);
+
+  assert.match(sockets[1].url, /k=x&epoch=3&seq=9$/);
+});
+
+test("a connection that neither opens nor fails is replaced once", (context) => {
+  const { store, socket, sockets, advance } = openLab(context);
+  socket.readyState = WebSocket.CONNECTING;
+
+  advance(10_000);
+  assert.equal(store.connection, "connecting");
+  advance(5_000);
+
+  assert.deepEqual([store.connection, socket.onclose, sockets.length], ["lost", null, 2]);
+});
+
+for (const [how, end] of [["message", (socket) => socket.receive({ t: "gone" })], ["close code", (socket) => socket.onclose({ code: 4404 })]]) {
+  test(`after a ${how} says that the lab is gone, every request is refused and nothing reconnects`, async (context) => {
+    const { lab, store, socket, sockets, advance, emit } = openLab(context);
+    const before = reasonOf(lab.ask({ ask: "history" }));
 
     end(socket);
-    socket.onclose({ code: way === "by the code" ? 4404 : 1006 });
-    told.lab.send({ ask: "history", id: "after" });
-    const atOnce = told.messages.length;
-    await Promise.resolve();
-    told.now = 60_000;
-    told.lab.pulse();
-    told.lab.retry();
-    mock.timers.tick(60_000);
+    socket.onclose({ code: 1006 });
+    const after = reasonOf(lab.ask({ ask: "history" }));
+    emit("online");
+    advance(60_000);
 
-    assert.equal(atOnce, 1);
-    assert.deepEqual(told.messages.map(({ id, reason }) => [id, reason.key]), [["before", "lab-gone"], ["after", "lab-gone"]]);
-    assert.equal(told.states.at(-1), "gone");
-    assert.equal(sockets.length, before);
+    assert.deepEqual([await before, await after, store.connection, sockets.length], ["lab-gone", "lab-gone", "gone", 1]);
   });
 }
 
-test("waits are short again once the lab was seen, though it stands still", ({ mock }) => {
-  const told = watched(mock);
-  told.lab.snapshot({ t: "snapshot", epoch: 3, seq: 9, at: 0, state: {} });
+test("a paused lab's heartbeat resets the backoff", (context) => {
+  const { socket, sockets, advance } = openLab(context);
+  socket.receive(snapshot(3, 9));
   for (let loss = 0; loss < 9; loss += 1) {
     sockets.at(-1).onclose({ code: 1006 });
-    mock.timers.tick(60_000);
+    advance(5_000);
   }
 
-  sockets.at(-1).onmessage({ data: '{"t": "heartbeat", "epoch": 3, "seq": 9}' });
-  const before = sockets.length;
+  sockets.at(-1).receive({ t: "heartbeat", epoch: 3, seq: 9 });
   sockets.at(-1).onclose({ code: 1006 });
-  mock.timers.tick(300);
+  advance(250);
 
-  assert.equal(sockets.length, before + 1);
+  assert.equal(sockets.length, 11);
 });
 
-test("a command that the lab has and cannot store yet is neither given up nor sent without end", ({ mock }) => {
-  const told = watched(mock);
-  const socket = sockets.at(-1);
-  told.lab.send({ do: "power-off", node: "worker-3", id: "off" });
+test("a request without a response is sent ten times under one id, and then refused", async (context) => {
+  const { lab, socket, advance } = openLab(context);
+  const reason = reasonOf(lab.order({ do: "add-worker" }, "add"));
 
-  for (let second = 1; second <= 120; second += 1) {
-    told.now = second * 1_000;
-    if (second % 2) socket.onmessage({ data: '{"t": "held", "ids": ["off"], "reason": {"key": "database-away", "params": {}}}' });
-    told.lab.pulse();
+  for (let second = 0; second < 60; second += 1) {
+    socket.receive({ t: "heartbeat", epoch: -1 });
+    advance(1_000);
   }
-  socket.onmessage({ data: '{"t": "applied", "id": "off", "at": 5}' });
 
-  assert.equal(socket.sent.filter((message) => message.do).length, 1);
-  assert.deepEqual([...new Set(told.messages.map(({ t }) => t))], ["held", "applied"]);
+  assert.deepEqual(socket.sent, Array(10).fill({ do: "add-worker", id: "add" }));
+  assert.equal(await reason, "out-of-reach");
+});
+
+test("a request that's too large is refused without being sent", async (context) => {
+  const { lab, socket } = openLab(context);
+
+  assert.equal(await reasonOf(lab.order({ do: "apply", text: "x".repeat(600_000) })), "message-too-large");
+  assert.deepEqual(socket.sent, []);
+});
+
+test("a command that the lab holds back is neither resent nor given up", async (context) => {
+  const { lab, socket, advance } = openLab(context);
+  const applied = lab.order({ do: "power-off", node: "worker-3" }, "off");
+
+  for (let second = 0; second < 120; second += 2) {
+    socket.receive({ t: "held", ids: ["off"], reason: { key: "database-away", params: {} } });
+    advance(2_000);
+  }
+  socket.receive({ t: "applied", id: "off", at: 5 });
+
+  assert.deepEqual([await applied, copies(socket, "do")], ["off", 1]);
 });
 
 test("a request to a busy lab is rarely resent and never given up", (context) => {
-  const told = watched(context.mock);
-  const socket = sockets.at(-1);
-  const copies = () => socket.sent.filter(({ id }) => id === "q").length;
-  told.lab.send({ ask: "line", line: "slow", id: "q" });
+  const { lab, socket, advance } = openLab(context);
+  lab.ask({ ask: "line", line: "slow" });
 
-  for (told.now = 1_000; told.now <= 600_000; told.now += 1_000) {
-    socket.onmessage({ data: '{"t":"busy"}' });
-    told.lab.pulse();
+  for (let second = 0; second < 600; second += 1) {
+    socket.receive({ t: "busy" });
+    advance(1_000);
   }
+  assert.equal(copies(socket, "ask"), 21);
+  advance(3_000);
 
-  assert.deepEqual([copies(), told.messages, told.states], [21, [], ["connecting"]]);
-  told.now += 3_000;
-  told.lab.pulse();
-  assert.equal(copies(), 22);
+  assert.equal(copies(socket, "ask"), 22);
+});
+
+test("the blue button stays pressed until the class has moved on", async (context) => {
+  const { room, socket } = openRoom(context);
+  const pressed = room.next();
+
+  socket.receive({ t: "done", id: socket.sent[0].id });
+  assert.equal(await pressed, true);
+  assert.equal(room.isAsked("next"), true);
+  assert.equal(await room.next(), false);
+  assert.equal(socket.sent.length, 1);
+
+  socket.receive({ t: "state", n: 5 });
+  assert.equal(room.isAsked("next"), false);
+});
+
+test("going offline is noticed immediately, and the next connection resends what had no response", (context) => {
+  const { room, socket, sockets, emit } = openRoom(context);
+  room.act("hand", { up: true, text: "Why?" });
+
+  emit("offline");
+  assert.equal(room.connection, "lost");
+  emit("online");
+  sockets[1].onopen();
+
+  assert.deepEqual(sockets[1].sent, socket.sent);
+});
+
+test("a quiet member of a class reports that they're here until the class ends", (context) => {
+  const { socket, advance } = openRoom(context);
+
+  advance(5_000);
+  socket.receive({ t: "state", ended: true });
+  advance(60_000);
+
+  assert.deepEqual(socket.sent, [{ do: "here" }]);
 });

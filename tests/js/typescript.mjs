@@ -14,6 +14,6 @@ export async function load(url, context, nextLoad) {
   if (loader === "css") return asModule("export default new Proxy({}, { get: (_, name) => name });");
   if (loader !== "ts" && loader !== "tsx") return nextLoad(url, context);
   const { transform } = await import("esbuild");
-  const { code } = await transform(await readFile(new URL(url), "utf8"), { loader, jsx: "automatic", jsxImportSource: "preact" });
+  const { code } = await transform(await readFile(new URL(url), "utf8"), { loader, target: "es2022", jsx: "automatic", jsxImportSource: "preact" });
   return asModule(code);
 }

@@ -27,13 +27,13 @@ export class Tab {
   navigation = { url: "", form: null, attempt: 0, language, trusted: [], cookies: {} };
   #pending = null;
 
-  /** @param {import("../net/lab.js").Lab} lab */
+  /** @param {import("../core/lab.ts").Lab} lab */
   constructor(lab, changed) {
     Object.assign(this, { lab, changed, store: lab.store });
   }
 
   get page() {
-    return this.store.isPast ? this.store.past.page : this.livePage;
+    return this.store.isPast ? this.store.past.moment?.page ?? null : this.livePage;
   }
 
   /** Whether a request is under way, including an automatic refresh. */

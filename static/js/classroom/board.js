@@ -2,6 +2,7 @@
 // It has the same size in its own pixels everywhere, and is scaled to fit the projector or the console's preview.
 
 import { h, render } from "preact";
+import { Live } from "../core/signals.ts";
 import { paragraphs } from "../lesson/parts.js";
 import { pressed } from "../lesson/texts.js";
 import { language, clock, lasting, many, number, t } from "../words.js";
@@ -178,9 +179,9 @@ function under(state, join, store) {
 function underRight(state, asked, store) {
   if (store?.isPast) return stillTag(store);
   if (state.frozen) return t("All labs are paused");
-  if (isFast(store)) return [t("Fast-forwarding"), " ", h("b", { class: "num" }, clock(store.now()))];
+  if (isFast(store)) return [t("Fast-forwarding"), " ", h("b", { class: "num" }, h(Live, { draw: () => clock(store.now()) }))];
   if (state.lead) return t("{name} is controlling the shared lab", { name: state.lead.name });
   if (asked?.stage === "asking") return t("Answer on your own screen");
   if (!store?.loaded) return null;
-  return [!state.rehearsal && [many("{n} student", "{n} students", state.people), " · "], stillTag(store) || t("lab"), " ", h("b", { class: "num" }, clock(store.now()))];
+  return [!state.rehearsal && [many("{n} student", "{n} students", state.people), " · "], stillTag(store) || t("lab"), " ", h("b", { class: "num" }, h(Live, { draw: () => clock(store.now()) }))];
 }

@@ -1,6 +1,7 @@
 // The console's toolbar: what the class sees, and the tools for a live demo.
 
 import { h } from "preact";
+import { isWithin } from "../core/clock.ts";
 import { many, number, t } from "../words.js";
 import { describeScreens, isRevealed } from "./audience.js";
 import { addBookmark } from "./bookmarks.js";
@@ -39,7 +40,7 @@ function wayOut(page) {
   if (lead) return offer(t("Take back the shared lab"), "lead", { member: null });
   if (recalled && demo) return offer(t("Hide answers"), "recall", { question: null });
   if (mode === "own") return !demo && !next.together && offer(t("Bring everyone back"), "mode", { mode: "together" });
-  const isStalled = next.do === "wait" && performance.now() - page.ranAt > STALLED_MS;
+  const isStalled = Boolean(page.stalledAt) && !isWithin(page.stalledAt, STALLED_MS);
   return page.isPaused && !question && (demo || isStalled) && offer([icon("play"), t("Run the lab")], "run", { on: true });
 }
 

@@ -1,6 +1,8 @@
 // The instructor's console. The Lab tab has the shared lab, and the Class tab has the students and the cue sheet.
 
 import { h, render } from "preact";
+import { isWithin } from "../core/clock.ts";
+import { keepDrawn } from "../core/draw.ts";
 import { startTooltips } from "../panels/tooltip.js";
 import { lasting } from "../storage.js";
 import { because, many, t } from "../words.js";
@@ -8,7 +10,6 @@ import { banner, wrong } from "./banner.js";
 import { Board, poster } from "./board.js";
 import { head, name, tabs } from "./console-head.js";
 import { toolbar } from "./console-toolbar.js";
-import { keepDrawn } from "./drawing.js";
 import { mountLab } from "./lab-frame.js";
 import { beside, later, modes, notes, now, onScreen, steps } from "./lead.js";
 import { prompter } from "./prompter.js";
@@ -50,8 +51,8 @@ const page = {
   tab: isAssistant ? "class" : { "#lab": "lab", "#class": "class" }[location.hash] ?? (room.state.demo ? "lab" : "class"),
   /** Whether the Lab tab shows the projector preview. */
   hasPreview: room.state.rehearsal || lasting.getItem(PREVIEW_KEY) === "on",
-  /** The last time that the lab wasn't paused in the middle of a cue. */
-  ranAt: 0,
+  /** Since when the lab has been paused in the middle of a cue, or null. */
+  stalledAt: null,
   get title() {
     return said(room.state.title) || data.title;
   },
@@ -65,7 +66,7 @@ const page = {
     return room.state.question?.stage === "asking";
   },
   get isWallBusy() {
-    return performance.now() - aimedAt < AIMING_MS || Boolean($("wall").querySelector(":focus-visible"));
+    return isWithin(aimedAt, AIMING_MS) || Boolean($("wall").querySelector(":focus-visible"));
   },
   open(id) {
     this.opened = this.opened === id ? 0 : id;
@@ -126,7 +127,7 @@ function draw() {
     // Someone whose role has changed gets the console for their new role.
     fetch(location.href, { method: "HEAD" }).then((response) => response.ok && location.replace(response.url), () => {});
   }
-  if (!page.isPaused || state.next.do !== "wait") page.ranAt = performance.now();
+  page.stalledAt = page.isPaused && state.next.do === "wait" ? page.stalledAt ?? performance.now() : null;
   drawFrame(state);
   const isLab = page.tab === "lab";
   if (isLab) mountLab($("lab-place"), data.id, room);

@@ -2,10 +2,10 @@
 // there, and the way out. It closes when the lab is given back, for then nobody is told any more who is in it.
 
 import { h, render } from "preact";
+import { keepDrawn } from "../core/draw.ts";
+import { newId } from "../core/socket.ts";
 import { paragraphs } from "../lesson/parts.js";
-import { identity } from "../net/requests.js";
 import { t } from "../words.js";
-import { keepDrawn } from "./drawing.js";
 import { lookIn } from "./lookin.js";
 import { Room } from "./room.js";
 import { said, whyNot } from "./shown.js";
@@ -21,7 +21,7 @@ const room = new Room({ ws }, changed);
 let isLeaving = false;
 
 // A heartbeat that is lost must not be sent again later, so these bypass `room.act`.
-const report = (more) => room.push({ do: "visiting", id: identity(), member: Number(member), ...more });
+const report = (more) => room.socket.send({ do: "visiting", id: newId(), member: Number(member), ...more });
 setInterval(report, HEARTBEAT_MS);
 addEventListener("pagehide", () => report({ closed: page }));
 

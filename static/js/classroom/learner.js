@@ -1,6 +1,7 @@
 // The class on a learner's own screen: what stands on the wall, in their language, with answers to choose.
 
 import { h, render } from "preact";
+import { keepDrawn } from "../core/draw.ts";
 import { sentence } from "../lesson/parts.js";
 import { pressed } from "../lesson/texts.js";
 import { verdictCard } from "../lesson/verdict.js";
@@ -9,7 +10,6 @@ import { storage } from "../storage.js";
 import { language, lasting, many, number, t } from "../words.js";
 import { banner, wrong } from "./banner.js";
 import { answered, besides, spoken, stillTag } from "./board.js";
-import { keepDrawn } from "./drawing.js";
 import { follow } from "./following.js";
 import { hand, notices } from "./notices.js";
 import { essentials, objectCard } from "./object-card.js";

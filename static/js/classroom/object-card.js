@@ -25,10 +25,10 @@ function pod(store, { key }) {
   };
 }
 
-function node(store, { key }, now) {
+function node(store, { key }) {
   const [row, machine, member, server] = ["node", "machine", "member", "server"].map((table) => store.table(table)[key]);
   if (!row && !machine) return null;
-  const notes = noteOf(row, machine, now);
+  const notes = noteOf(row, machine, store.now());
   const isServer = store.settings.kind === "servers";
   return {
     label: isServer ? t("Server") : member ? t("Control plane") : t("Worker node"),
@@ -117,7 +117,7 @@ export function essentials(store, target, explains) {
   const read = Object.hasOwn(READERS, kind) ? READERS[kind] : isApiObject(kind) && used;
   if (!read) return null;
   const [ns, name] = splitKey(key);
-  const found = read(store, target, store.now());
+  const found = read(store, target);
   if (!found && (read === used || LISTED.includes(kind)) && !(kind === "Pod" && store.table("census").pods)) return null;
   const row = kind === "Pod" && store.table("pod")[key];
   // A problem that several pods have is listed once, for their workload.

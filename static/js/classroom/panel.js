@@ -21,7 +21,7 @@ export class PanelView {
 
   /**
    * @param {import("./following.js").Panel | null} panel
-   * @param {import("../net/lab.js").Lab | null} lab
+   * @param {import("../core/lab.ts").Lab | null} lab
    */
   draw(panel, lab, explains) {
     const { element } = this;
@@ -65,7 +65,7 @@ export class PanelView {
   page({ url, n }, lab, explains) {
     // Spaces and bars would separate a figure's arguments.
     const figures = [`browser ${url.replace(/[\s|]/g, encodeURIComponent)}`];
-    const view = { store: lab.store, now: lab.store.now(), lab, actions: null, explains, light: [] };
+    const view = { store: lab.store, get now() { return lab.store.now(); }, lab, actions: null, explains, light: [] };
     // Only the projector repeats each reload. Students' pages catch up at their own pace.
     return this.figures.load(figures) && h("div", { class: "shown-page", key: this.isProjected ? n : 0 }, this.figures.draw(view, figures));
   }

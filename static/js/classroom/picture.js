@@ -1,9 +1,10 @@
 // The picture of a class's shared lab. It follows the class into another lab when that one is gone back to.
 
+import { Lab } from "../core/lab-client.ts";
 import { isRunning } from "../core/lab.ts";
 import { onInk } from "../ink.js";
 import { ViewPicker } from "../lesson/picture.js";
-import { Lab } from "../net/lab.js";
+import { same } from "../state/fold.js";
 import { isMany } from "../tiles/size.js";
 import { WHOLE_LAB } from "../views/stage/view.ts";
 import { t } from "../words.js";
@@ -46,7 +47,7 @@ export class Picture {
     this.lab?.leave();
     this.past = null;
     const { changed } = this;
-    this.lab = lab && new Lab(lab.ws, { role: "viewer", changed, moved: changed, gone: changed });
+    this.lab = lab && new Lab(lab.ws, { role: "viewer", moved: changed, gone: changed });
   }
 
   /** Show the earlier lab time that the instructor is viewing, or the present with null. */
@@ -79,17 +80,14 @@ export class Picture {
     const hasMany = isMany(store);
     document.body.classList.toggle("still", !isRunning(store));
     // Only the projector opens the selected worker, because that takes a query every few seconds.
-    if (hasMany && this.isProjected) {
-      store.selection = selection;
-      store.opened.follow();
-    }
+    if (hasMany && this.isProjected && !same(selection, store.selection)) store.selection = selection;
     const target = highlight ?? selection;
     const node = (target && standIns(store, target).flat().find(({ kind }) => kind === "Node")?.key) ?? "";
     const isSlim = this.isProjected && picture.isWholeLab && size.width < ALL_COLUMNS_WIDTH_MIN && !IN_OUTER_COLUMNS.includes(target?.kind);
     views.draw(this.lab, isSlim ? { ...picture, columns: picture.columns.filter((each) => each === "services") } : picture, {
       id: "scene", isProjected: this.isProjected, pointedAt: node, ...(picture.isWholeLab && { setup: WHOLE_LAB }),
     });
-    store.arrivals.length = 0;
+    if (target) views.viewport.redrawAfterMotion();
     place.classList.toggle("is-loading", picture.figures?.length > 0 && place.ariaBusy === "true");
     this.pointer.draw(store, element, { selection, highlight, hasCard, explains: picture.explains });
   }

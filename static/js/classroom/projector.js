@@ -1,11 +1,11 @@
 // What stands on the wall. No learner's click moves it; a presenter's remote goes through the cues.
 
+import { keepDrawn } from "../core/draw.ts";
 import { BACK, BLANK, FORWARD } from "../remote.js";
 import { startTooltips } from "../panels/tooltip.js";
 import { t } from "../words.js";
 import { banner, wrong } from "./banner.js";
 import { Board } from "./board.js";
-import { keepDrawn } from "./drawing.js";
 import { Room } from "./room.js";
 import { whyNot } from "./shown.js";
 

@@ -1,6 +1,7 @@
 // Turns what happens in the instructor's terminal, editor and Open app panel into reports for the class's mirror.
 
-import { identity } from "../net/requests.js";
+import { newId } from "../core/socket.ts";
+
 
 /** The server shows even less of a long text. These only keep a report within the socket's size limit. */
 const TEXT_MAX = 16_000;
@@ -78,7 +79,7 @@ export class Reporter {
 
   #reportCommand(running, text, status) {
     const isNew = !this.#commands.has(running);
-    const command = this.#commands.get(running) ?? { id: identity(), line: commandText(running.line), prompt: running.prompt, output: "" };
+    const command = this.#commands.get(running) ?? { id: newId(), line: commandText(running.line), prompt: running.prompt, output: "" };
     this.#commands.set(running, command);
     if (text) command.output = withoutMiddle(`${command.output}${text.replace(/\n$/, "")}\n`);
     const commands = [{ ...command, ...status, output: sendable(command.output), ...(isNew && { is_new: true }) }];

@@ -1,10 +1,10 @@
 // The class above a lesson or a lab: who is led sees there what the instructor does, and the way back.
 
 import { h, render } from "preact";
+import { keepDrawn } from "../core/draw.ts";
 import { written } from "../lesson/texts.js";
 import { storage } from "../storage.js";
 import { t } from "../words.js";
-import { keepDrawn } from "./drawing.js";
 import { hand, notices } from "./notices.js";
 import { Room, secretOf } from "./room.js";
 import { LED, said, spread } from "./shown.js";

@@ -14,7 +14,7 @@ export class Typed {
   /**
    * Ask what a cue asks, unless that was done.
    * @param {{started: boolean, cue: {n: number, terminal: string}}} state
-   * @param {import("../net/lab.js").Lab | null} lab
+   * @param {import("../core/lab.ts").Lab | null} lab
    * @param {{terminal: {line: string}[]} | null} [mirror] has the output already if the cue ran the command
    */
   follow({ started, cue }, lab, mirror = null) {

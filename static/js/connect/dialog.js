@@ -18,7 +18,7 @@ const SHELLS = { bash: posixCommand, zsh: posixCommand, PowerShell: (file) => `$
 
 let kubeconfigs = null;
 
-/** @param {() => import("../net/lab.js").Lab} getLab */
+/** @param {() => import("../core/lab.ts").Lab} getLab */
 export async function openDialog(getLab) {
   if (document.getElementById("connect")) return;
   kubeconfigs ??= new Kubeconfigs(getLab);

@@ -11,7 +11,7 @@ export class Kubeconfigs {
   #created = null;
   #requests = 0;
 
-  /** @param {() => import("../net/lab.js").Lab} getLab returns the current lab, which changes during a lesson */
+  /** @param {() => import("../core/lab.ts").Lab} getLab returns the current lab, which changes during a lesson */
   constructor(getLab) {
     this.getLab = getLab;
   }

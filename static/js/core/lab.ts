@@ -1,6 +1,9 @@
-// Types for a lab's connection and state, which are written in JavaScript.
+// Types and helpers for code that shows a lab.
 
-import type { Lab as Connection } from "../net/lab.js";
+import type { Store } from "./store.ts";
+
+export type { Lab } from "./lab-client.ts";
+export type { Store };
 
 export interface Reason {
   key: string;
@@ -16,7 +19,7 @@ export interface Mark {
   id: string;
   at: number;
   level: "bad" | "good" | "info";
-  reason?: Reason;
+  reason: Reason;
 }
 
 export interface Pace {
@@ -26,9 +29,6 @@ export interface Pace {
   paused: boolean;
   clients?: unknown[];
 }
-
-export type Lab = Connection;
-export type Store = Lab["store"];
 
 /** Whether lab time is passing on screen. */
 export function isRunning(store: Store): boolean {

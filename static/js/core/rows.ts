@@ -135,11 +135,15 @@ export interface StoryRow {
   at: number;
   subject: string;
   reason: Reason;
+  /** Set if the user did this. */
+  action?: unknown;
 }
 
 /** The latest fault that silenced a node. */
 export interface FaultRow {
   machine: string;
+  /** The key of the reason that silenced it. */
+  fault: string;
   fault_at: number;
   not_ready_at: number | null;
   evicted_at: number | null;
@@ -150,6 +154,7 @@ export interface FaultRow {
 export interface SettingsRow {
   opened: number;
   heartbeat_s: number;
+  grace_s: number;
   toleration_s: number;
   kind?: "servers";
 }
@@ -228,10 +233,10 @@ export interface Rows {
   disk: { node: string; claim: string; attached: boolean; detaches_at: number | null };
   scaling: { stage: "on" | "kept" | "upcoming" | "unneeded" | "draining"; reason: { key: string; params: object } | null; removes_at?: number | null };
   shutdown: { pod: string; app: string; exit_code: number } & Record<`${"began" | "term" | "closes" | "exits" | "kill" | "removed"}_at`, number>;
-  office: { holder: string; lost: boolean; change?: { voters: string[]; committed: boolean } | null };
+  office: { holder: string; lost: boolean; writes?: boolean; change?: { voters: string[]; committed: boolean } | null };
   ingress: { rules: { host: string }[] };
   route: { host: string; service: string };
-  problem: { level: string; app: string; service: string; symptom: Reason; reason: Reason; object: { kind: string; key: string } };
+  problem: { at: string; level: string; app: string; service: string; symptom: Reason; reason: Reason; object: { kind: string; key: string } };
   server: { memory: number; system: number; free: number; disk: number };
   image: { server: string };
   container: ContainerRow;
@@ -247,9 +252,21 @@ export interface Rows {
   volumes: { claims?: string[]; volume?: string; zone?: string; is_database?: boolean; order_count?: number };
   /** A large lab has one letter for each of a worker's pods. */
   tile: { pods: string };
+  namespace: object;
 }
 
 /** A live store or a recorded frame. */
 export interface Tables {
   table<Name extends keyof Rows>(name: Name): Record<string, Rows[Name]>;
+}
+
+/** All of a lab's tables. An empty one is left out. */
+export type State = { [Name in keyof Rows]?: Record<string, Rows[Name]> };
+
+export type EtcdMessage = [at: number, from: string, to: string, kind: string];
+
+/** Why each node rejects a pod. */
+export interface Verdicts {
+  state: string;
+  rejections: { nodes: string[]; reasons: { key: string; params: object }[] }[];
 }

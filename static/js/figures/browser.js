@@ -5,6 +5,7 @@ import { PageFrame } from "../browser/frame.js";
 import { pageNotice, resultLine } from "../browser/notices.js";
 import { Tab, isFailure } from "../browser/tab.js";
 import { resolve } from "../browser/urls.js";
+import { invalidate } from "../core/draw.ts";
 import { sentence } from "../inspect/sentence.js";
 import { icon, named, state } from "../views/figures/parts.tsx";
 import { because, t } from "../words.js";
@@ -49,7 +50,7 @@ function stillNotice(store, url) {
 }
 
 class LiveBrowser extends Component {
-  tab = new Tab(this.props.view.lab, () => this.props.view.store.changed());
+  tab = new Tab(this.props.view.lab, invalidate);
   /** What the learner is typing into the address bar. */
   draft = null;
   /** The state of the lab when the page was last loaded. */
@@ -82,7 +83,7 @@ class LiveBrowser extends Component {
 
   showFor(tables) {
     this.shown = tables;
-    this.props.view.store.changed();
+    invalidate();
   }
 
   componentWillUnmount() {

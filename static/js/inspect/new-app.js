@@ -1,6 +1,7 @@
 // The Add an app form.
 
 import { h } from "preact";
+import { invalidate } from "../core/draw.ts";
 import { t } from "../words.js";
 import { whyNot } from "../panels/act.js";
 import { manifests, validate } from "../state/new-app.js";
@@ -48,7 +49,7 @@ function form(store, actions, cluster) {
   const yaml = manifests(app, cluster);
   const edit = (name) => (event) => {
     edits[name] = event.target.value;
-    store.changed();
+    invalidate();
   };
   const field = (name, label, hint, props) => h("div", { class: `field ${name}`, key: name },
     h("label", null, label, h("input", {
@@ -106,7 +107,7 @@ async function submit(store, actions, cluster, element) {
   if (store.askedAt(PLACE)?.state !== "applied") return;
   if (app.access === "ingress") actions.command({ do: "load", route: app.host + app.path, rps: FIRST_RPS }, `load ${app.host}${app.path}`, t("Customer traffic"));
   edits = {};
-  store.forget(PLACE);
+  store.commands.dismiss(PLACE);
   if (store.selection?.kind !== "NewApp") return;
   actions.select("Deployment", `${app.namespace}/${app.name}`);
   actions.view("apps");

@@ -11,10 +11,7 @@ export function placement(store, key, row) {
   if (!row.node) return row.deleting === null && (row.scheduler || !whyNotScheduled(store)) && verdicts(store, key);
   if (store.isPast) return null;
   const isOpen = store.openPlacement === key;
-  const toggle = () => {
-    store.openPlacement = isOpen ? "" : key;
-    store.changed();
-  };
+  const toggle = () => (store.openPlacement = isOpen ? "" : key);
   return h("div", { class: "object-why", key: "placement" },
     h("button", { type: "button", class: "disclose", "aria-expanded": String(isOpen), onclick: toggle }, t("Why on {node}?", { node: row.node })),
     isOpen && withPlacement(store, key, (answer) => (answer.state === "decided" ? decision(answer) : h("p", null, withCode(withoutDecision(answer))))));

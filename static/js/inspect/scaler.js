@@ -1,6 +1,7 @@
 // The − and + buttons that scale a workload.
 
 import { h } from "preact";
+import { isWithin } from "../core/clock.ts";
 import { short, t } from "../words.js";
 import { outcome, whyNot } from "../panels/act.js";
 import { namespaceFlag } from "../state/commands.js";
@@ -47,9 +48,9 @@ export const scaleCommand = ({ kind, ns, name }, replicas) =>
 
 /** Return the count of the latest scale command that the frames don't show yet, or else the current count. */
 function requestedReplicas(store, { kind, ns, name, wanted }) {
-  const last = [...store.asked.values()].findLast(({ command }) => command.do === "scale" && command.kind === kind && command.key === `${ns}/${name}`);
+  const last = [...store.commands.all.values()].findLast(({ command }) => command.do === "scale" && command.kind === kind && command.key === `${ns}/${name}`);
   if (!last || store.isPast) return wanted;
-  const isPending = ["asked", "waiting"].includes(last.state) || (last.state === "applied" && Date.now() - last.at < FRAME_LAG_MS);
+  const isPending = ["asked", "waiting"].includes(last.state) || (last.state === "applied" && isWithin(last.at, FRAME_LAG_MS));
   return isPending ? last.command.replicas : wanted;
 }
 
@@ -63,7 +64,7 @@ function count(store, { ready, wanted }, target) {
 function autoscalerWarning(store, { kind, ns, name }, place) {
   const asked = store.askedAt(place);
   const found = asked && Object.values(store.table("autoscaler")).find((each) => each.workload === `${ns}/${kind}/${name}`);
-  return found && h("div", { class: "outcome", onclick: () => store.forget(place) },
+  return found && h("div", { class: "outcome", onclick: () => store.commands.dismiss(place) },
     h("p", { class: "refusal warning", role: "status" }, asked.command.replicas === 0
       ? t("The {name} autoscaler stops at 0 replicas, until you scale up again.", { name: found.name })
       : t("The {name} autoscaler controls this count, so it will change it back to match the load.", { name: found.name })));

@@ -1,6 +1,7 @@
 // "Why?" for the selected object: a short answer, with the full chain of causes underneath.
 
 import { h } from "preact";
+import { invalidate } from "../core/draw.ts";
 import { because, clock, t, toldAt } from "../words.js";
 import { causeList, whoDidIt } from "../panels/story.js";
 import { command, explained } from "../panels/terms.js";
@@ -16,7 +17,7 @@ export function why(store, actions) {
   if (question && question.detail !== store.detail) ask(store, actions, question);
   const toggle = () => {
     if (!questions.delete(selection)) questions.set(selection, {});
-    store.changed();
+    invalidate();
   };
   return h("div", { class: "object-why", key: "why" },
     h("button", { type: "button", class: "disclose", "aria-expanded": String(Boolean(question)), onclick: toggle }, t("Why?"),
@@ -31,7 +32,7 @@ async function ask(store, actions, question) {
   } catch (problem) {
     question.refusal = problem.reason;
   }
-  store.changed();
+  invalidate();
 }
 
 function content(store, { answer, refusal }) {

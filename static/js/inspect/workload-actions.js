@@ -60,7 +60,7 @@ export function result(store, place) {
   const waiting = store.pace?.paused ? t("The command will finish when you unpause the lab.") : t("Waiting for the API server…");
   return h("div", { class: "result", key: "result" },
     outcome(store, place),
-    h("p", { role: "status" }, asked?.state === "waiting" ? waiting : asked?.state === "applied" && asked.printed && h("code", null, `✓ ${asked.printed}`)));
+    h("p", { role: "status" }, asked?.state === "waiting" ? waiting : asked?.state === "applied" && asked.stdout && h("code", null, `✓ ${asked.stdout}`)));
 }
 
 /** The Change image button, which opens a form for one container at a time. */

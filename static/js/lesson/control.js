@@ -1,7 +1,7 @@
 // The control of a step, at the thing that it acts upon: one is lit, or where the choice is free each thing has its own.
 
 import { h } from "preact";
-import { sendCommand } from "../net/buttons.js";
+import { isWithin } from "../core/clock.ts";
 import { outcomeText } from "../panels/act.js";
 import { namesOf } from "../state/names.js";
 import { t } from "../words.js";
@@ -21,7 +21,7 @@ function lit({ lab: { store }, run }) {
   const found = controlOf(store, run.phase.control);
   const asked = store.askedAt(PLACE);
   const isFilling = found?.kind === "Machine" && store.table("server")[found.key]?.filling?.full === false;
-  const isDone = isFilling || (found?.acts.length === 1 && asked?.state === "applied" && Date.now() - asked.at < SEEN_MS);
+  const isDone = isFilling || (found?.acts.length === 1 && asked?.state === "applied" && isWithin(asked.at, SEEN_MS));
   return isDone ? null : found;
 }
 
@@ -46,6 +46,7 @@ function handle(page, found, look) {
   // On a phone, the button is below the text.
   const element = found && !page.isPhone && locate(page, found);
   if (!element) return null;
+  page.stage.views.viewport.redrawAfterMotion();
   const ref = (box) => box && placeNear(box, element, page.apps);
   return h("div", { class: `handle ${look ? "" : "menu"} ${found.kind}`, key: `${found.kind} ${found.key}`, ref },
     found.acts.map((act) => button(page, act, look)), look !== "less" && refusal(page.lab.store));
@@ -93,7 +94,7 @@ function button(page, act, look, isLong = false) {
   return h("button", {
     type: "button", class: act.isLess ? "less" : look, "aria-label": act.long || undefined, "data-do": act.body.do, disabled: act.isDisabled,
     "aria-disabled": isAsked ? "true" : undefined,
-    onclick: () => isAsked || sendCommand(lab, act.body, PLACE),
+    onclick: () => isAsked || lab.press(act.body, PLACE),
   }, act.sign && sign(act.sign), isAsked ? t("Sending…") : said);
 }
 

@@ -1,6 +1,7 @@
 // The ways out of a task or a wait: hints, Reset step and Skip.
 
 import { h } from "preact";
+import { isWithin } from "../core/clock.ts";
 import { t } from "../words.js";
 import { reveal } from "./parts.js";
 import { pressed, written } from "./texts.js";
@@ -36,7 +37,7 @@ export function helpBar(page) {
 /** Return the number of the hint to show when the learner returns to a task. The last hint has been used up. */
 export const hintsSeen = (run) => Math.min(run.told.hints[run.place] ?? 0, 2);
 
-const isRecent = (page) => performance.now() - page.helpedAt < PATIENCE_MS;
+const isRecent = (page) => isWithin(page.helpedAt, PATIENCE_MS);
 
 /** On a phone, Skip appears where Continue just was, so skipping a task takes two taps. */
 function confirmSkip(page) {

@@ -3,6 +3,7 @@
 import { h } from "preact";
 import { appsView } from "../apps/view.js";
 import { isRunning } from "../core/lab.ts";
+import { Live } from "../core/signals.ts";
 import { chooseView } from "../views/choose-view.ts";
 import { Figures, splitFigures } from "../views/figures/figures.tsx";
 import { namesOf } from "../state/names.js";
@@ -37,20 +38,21 @@ export class ViewPicker {
 
   /**
    * Draw a lab in the chosen view, and subscribe to the tables that the view needs.
-   * @param {import("../net/lab.js").Lab} lab a recorded lab has only a `store`
+   * @param {import("../core/lab.ts").Lab} lab a recorded lab has only a `store`
    * @param {{view: string, figures?: string[], rows: string[], columns: string[], shows: string[], names: string[], explains: boolean, light: string[], actions?: any}} choice
    * @param {Partial<import("../views/machines-view.tsx").MachinesProps> & {spare?: string}} [more] more options for the stage
    */
   draw(lab, { view: chosen, figures = [], rows, columns, shows, names, explains, light, actions = null }, more = {}) {
     const { store } = lab;
     const { viewport } = this;
+    store.watchPicture();
     const { select, powerButton, dragControl } = actions ?? {};
     const stageWith = (setup) => ({ store, size: viewport.size, setup, explains, light, isRunning: isRunning(store), select, powerButton, dragControl, ...more });
     if (figures.length) {
       const { above, stage, below } = splitFigures(figures);
       const setup = setupOfFigures(stage);
       lab.subscription?.set(store.settings.kind === "servers" ? [] : ["problems", "apps", ...topicsOf(setup), ...this.figures.topics(figures)]);
-      const figureView = { store, now: store.now(), lab: lab.subscription ? lab : null, actions, explains, light };
+      const figureView = { store, get now() { return store.now(); }, lab: lab.subscription ? lab : null, actions, explains, light };
       const isLoaded = this.figures.load(figures);
       this.place.ariaBusy = String(!isLoaded);
       // The previous picture stays until the figures' code has arrived.
@@ -65,8 +67,8 @@ export class ViewPicker {
       const shown = columns.filter((each) => each !== "uses" || hasUses(store, rows));
       // The ref runs before the pods take off, so they fly to their final places.
       viewport.show(view, h("div", { class: `apps-frame ${shown.length ? "" : "only-workloads"}`, ref: (frame) => frame && this.fit(frame, rows, { ...this.fontPx, widthEm: appsWidth(shown) }) },
-        appsView(store, store.now(), { actions, only: rows, columns: shown, explains, namesOf: (kind, key) => namesInApps(store, kind, key),
-          isLit: (kind, key) => namesInApps(store, kind, key).some((name) => light.includes(name)) })));
+        h(Live, { draw: () => appsView(store, store.now(), { actions, only: rows, columns: shown, explains, namesOf: (kind, key) => namesInApps(store, kind, key),
+          isLit: (kind, key) => namesInApps(store, kind, key).some((name) => light.includes(name)) }) })));
     }
     this.place.ariaBusy = String(!view && viewport.shown !== "apps");
   }

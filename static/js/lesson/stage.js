@@ -29,10 +29,7 @@ export class Stage {
       select: (...selected) => page.selection.select(...selected),
       powerButton: (name) => powerButton(page.controls, name),
       dragControl: () => dragControl(page.controls),
-      toggleSystem() {
-        page.lab.store.showSystem = !page.lab.store.showSystem;
-        changed();
-      },
+      toggleSystem: () => (page.lab.store.showSystem = !page.lab.store.showSystem),
     };
     this.listen();
   }
@@ -50,7 +47,6 @@ export class Stage {
     const { page, page: { run }, views, views: { viewport } } = this;
     if (!store.loaded || !viewport.size.width || page.isPreparing || run.told.done) return;
     const hasMany = isMany(store);
-    if (hasMany) store.opened.follow();
     const light = store.isPast && !run.told.wrong ? [] : run.light;
     const controlled = store.isPast ? null : controlledThing(page);
     const lit = controlled ? [controlled] : light;
@@ -61,7 +57,6 @@ export class Stage {
       { id: "scene", spare: spareOf(run), isQuestionOpen: isQuestionOpen(run), ...(hasMany && { select: this.actions.select }) });
     // The next step's picture should appear together with its text.
     views.figures.load(run.lesson.steps[run.lesson.steps.indexOf(run.step) + 1]?.figures ?? []);
-    store.arrivals.length = 0;
     page.apps = viewport.element;
     if (page.hasSwitch) this.drawTabs(chosen);
     this.scrolling.follow(viewport, this.subjects(store.selection, lit), page.moment);

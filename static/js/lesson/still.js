@@ -1,7 +1,7 @@
 // Still pictures: one frame of a lesson's lab, drawn as its step draws it. clusterlab/lessons/pages/stills.py serves them.
 
 import { Component, h, render } from "preact";
-import { Store } from "../state/store.js";
+import { Store } from "../core/store.ts";
 import { t } from "../words.js";
 import { ViewPicker } from "./picture.js";
 import "../../css/still.css";
@@ -38,7 +38,7 @@ export class Still extends Component {
     if (!this.element) return;
     if (tables) {
       this.store = new Store("viewer");
-      this.store.frame({ t: "snapshot", at, pace: { paused: true } }, tables);
+      this.store.show(at, tables);
       this.fallback?.remove();
       this.draw();
       return;

@@ -1,6 +1,8 @@
 // Time passes: what is waited for, how long it still takes, and the moments at which the clock stopped.
 
 import { h } from "preact";
+import { isWithin } from "../core/clock.ts";
+import { Live } from "../core/signals.ts";
 import { between, lasting, span, stopwatch, t } from "../words.js";
 import { DeadEnd } from "../pages/lesson/dead-end.tsx";
 import { hintCard, solvedCard } from "./help.js";
@@ -28,16 +30,17 @@ function progress(page) {
   if (run.phase.asks && !run.told.asked && !run.asking) {
     return [yourWords(page), goOn(page, run.phase.button ? h("span", null, pressed(run.phase.button)) : t("Run it"))];
   }
-  return [yourWords(page), wait(page), resumeButton(page), past(page)];
+  return [yourWords(page), h(Live, { draw: () => wait(page) }), resumeButton(page), past(page)];
 }
 
-let running = { moment: "", at: 0 };
+let pace = { moment: "", isPaused: false, since: 0 };
 
 /** The learner may have paused the lab, or the message to run it may have been lost in an outage. */
 function resumeButton(page) {
   const { moment, lab: { store } } = page;
-  if (moment !== running.moment || !store.pace?.paused) running = { moment, at: performance.now() };
-  return performance.now() - running.at > STALLED_MS && h("button", { type: "button", class: "offer", onclick: () => page.lab.order({ pace: { paused: false } }).catch(page.changed) }, t("The lab is paused. Resume"));
+  const isPaused = Boolean(store.pace?.paused);
+  if (moment !== pace.moment || isPaused !== pace.isPaused) pace = { moment, isPaused, since: performance.now() };
+  return isPaused && !isWithin(pace.since, STALLED_MS) && h("button", { type: "button", class: "offer", onclick: () => page.lab.order({ pace: { paused: false } }).catch(page.changed) }, t("The lab is paused. Resume"));
 }
 
 /** The step ended in another way than the lesson intends. */

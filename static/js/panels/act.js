@@ -44,9 +44,9 @@ export function press(store, actions, act) {
   // button's opposite instead, such as Power on after Power off.
   const onclick = (event) => {
     const isSecondClick = isSame || (asked && event.detail > 1 && asked.command.do !== act.body.do);
-    if (waiting || act.disabled || (isSecondClick && Date.now() - asked.at < DOUBLE_CLICK_MS)) return;
+    if (waiting || act.disabled || (isSecondClick && performance.now() - asked.at < DOUBLE_CLICK_MS)) return;
     act.also?.();
-    actions.command(act.body, act.place, act.label);
+    actions.command(act.body, act.place);
   };
   return { asked, waiting, onclick };
 }
@@ -68,12 +68,12 @@ export function outcome(store, place) {
   const asked = store.askedAt(place);
   const sentence = asked && outcomeText(asked);
   if (!sentence) return null;
-  return h("div", { class: "outcome", key: `outcome ${place}`, onclick: () => store.forget(place) },
+  return h("div", { class: "outcome", key: `outcome ${place}`, onclick: () => store.commands.dismiss(place) },
     h("p", { class: "refusal", role: "alert", ref: keepInSight }, sentence));
 }
 
 /** Say what holds a command up, or why it failed, in the terminal's words. */
-export function outcomeText({ state, reason, waiting, isUnanswered, said: told }) {
+export function outcomeText({ state, reason, waiting, isUnanswered, stderr: told }) {
   if (state === "refused") return because(reason);
   const silent = t("No response: the control plane has no quorum");
   if (state === "waiting") return waiting?.key === "waiting-for-quorum" && silent;

@@ -1,6 +1,7 @@
 // The real clients that are connected to a lab, and a notice when the lab's pace gets in their way.
 
 import { h } from "preact";
+import { invalidate } from "../core/draw.ts";
 import { namesOf, noticeFor } from "../state/clients.js";
 import "../../css/clients.css";
 import { t } from "../words.js";
@@ -23,7 +24,7 @@ export function clientStatus(store, { play, slowDown }) {
   if (!isWaiting) closed = "";
   const close = () => {
     closed = notice.title;
-    store.changed();
+    invalidate();
   };
   const action = notice?.kind === "paused"
     ? play && h("button", { type: "button", class: "action", onclick: play }, icon("M3 1.5v9l7.5-4.5z"), t("Play"))

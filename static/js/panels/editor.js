@@ -3,7 +3,7 @@
 
 import { h, render } from "preact";
 import { loadChunk } from "../core/chunks.ts";
-import { announceCommand } from "../net/lab.js";
+import { announceCommand } from "../core/lab-client.ts";
 import { whenSeen } from "../seen.js";
 import { quote } from "../state/commands.js";
 import { FIRST_APPLIED, isImmutable, plainly } from "../state/plain.js";

@@ -2,6 +2,7 @@
 // run, and says afterwards what did, in the numbers of this run. What has a way back keeps its button in sight.
 
 import { h } from "preact";
+import { isWithin } from "../core/clock.ts";
 import { rates } from "../state/history.js";
 import { isMany } from "../tiles/size.js";
 import { between, number, span, t } from "../words.js";
@@ -23,7 +24,7 @@ const SEEN_MS = 10_000;
 const FAILS = 0.5;
 
 /** The way back comes in the place of what was pressed: the second half of a double click does not take it. */
-const isFresh = (store) => performance.now() - store.tried < DOUBLE_CLICK_MS;
+const isFresh = (store) => isWithin(store.tried, DOUBLE_CLICK_MS);
 
 /** Draw the experiments. */
 export function experiments(store, actions) {
@@ -37,10 +38,7 @@ export function experiments(store, actions) {
 function chips(store, actions) {
   const all = listed(store, actions);
   const chosen = all.find(({ key }) => key === store.experiment);
-  const choose = (key) => () => {
-    store.experiment = key === store.experiment ? null : key;
-    store.changed();
-  };
+  const choose = (key) => () => (store.experiment = key === store.experiment ? null : key);
   return [
     h("div", { class: "tries", key: "tries" }, all.map(({ key, title }) => h("button", {
       class: "try", key, "aria-expanded": String(key === store.experiment), "aria-controls": "experiment", onclick: choose(key),
@@ -55,10 +53,7 @@ function chips(store, actions) {
 function trialOf(store, { key, text, asks, options, says, act: begin, back, places }) {
   const { choice: said, at, came } = store.trials.of(key);
   const isRunning = store.trials.isRunning(key);
-  const choose = (letter) => {
-    store.trials.choose(key, letter);
-    store.changed();
-  };
+  const choose = (letter) => store.trials.choose(key, letter);
   return [
     h("p", { key: "text" }, explained(text)),
     h("p", { key: "asks", class: "asks" }, explained(asks)),

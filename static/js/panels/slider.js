@@ -1,6 +1,8 @@
 // A rate that is dragged: it stays where it was put until the lab has followed.
 
 import { h } from "preact";
+import { isWithin } from "../core/clock.ts";
+import { invalidate } from "../core/draw.ts";
 
 /** Commands while it is being dragged: more would say nothing that can be seen. */
 const SEND_MS = 150;
@@ -13,7 +15,7 @@ const dragged = new Map();
 /** Return what a slider shows: where it was just put, or else what is so. */
 export function shownAt(place, value) {
   const held = dragged.get(place);
-  return held && Date.now() - held.at < SETTLES_MS ? held.value : value;
+  return held && isWithin(held.at, SETTLES_MS) ? held.value : value;
 }
 
 /**
@@ -28,8 +30,9 @@ export function slider(place, value, send, props) {
     type: "range", class: "drag", key: `drag ${place}`, value: shownAt(place, value), ...props,
     oninput: (event) => {
       const now = dragged.get(place) ?? { timer: 0 };
-      Object.assign(now, { value: Number(event.target.value), at: Date.now() });
+      Object.assign(now, { value: Number(event.target.value), at: performance.now() });
       dragged.set(place, now);
+      invalidate();
       now.timer ||= setTimeout(() => {
         now.timer = 0;
         send(now.value);

@@ -2,6 +2,7 @@
 // comes back as commands, and what takes lab time is a session whose output is fetched until it ends.
 // Lines run one after the other, as in a shell: what is typed or pasted meanwhile waits for its turn.
 
+import { invalidate } from "../core/draw.ts";
 import { storage } from "../storage.js";
 import { because, t } from "../words.js";
 import { HistoryKeys, expandHistory } from "../workspace/terminal/history.ts";
@@ -177,6 +178,7 @@ export class Terminal {
       const output = { stdout: "", stderr: "" };
       const running = { line, output, prompt: this.inside?.prompt ?? "", session: null, since: performance.now() };
       this.running = running;
+      invalidate();
       this.draw();
       const say = (content, tone, messages) => {
         if (this.running !== running) return;
@@ -192,6 +194,7 @@ export class Terminal {
       }
       if (this.running !== running) return;
       this.running = null;
+      invalidate();
       if (line && !this.begun) this.lab.ran?.(line, Boolean(status), output);
       if (line && line !== "clear" && !this.begun) this.lab.listener?.ended(running, Boolean(status));
     }
@@ -214,6 +217,7 @@ export class Terminal {
     else this.screen.commit(`${this.line.text}^C`);
     if (running) this.lab.listener?.ended(running, false, "^C");
     this.running = null;
+    invalidate();
     this.line = { ...empty(this.line.history), cut: this.line.cut };
     this.prompt();
     if (running?.session) this.lab.order({ do: "cancel", session: running.session }).catch(() => {});

@@ -10,10 +10,9 @@ const NAMES_MAX = 4;
 /** Draw the answer to a pod's placement query. The page repeats the query for as long as this is drawn. */
 export function withPlacement(store, key, draw) {
   if (store.isPast) return null;
-  store.judged = key;
-  const { told: answer, refused } = store.verdicts?.key === key ? store.verdicts : {};
+  const { answer, refusal } = store.verdictsFor(key);
   return h("div", { class: "placement", key: "placement" },
-    answer ? draw(answer) : h("p", { class: "quiet" }, refused ? because(refused) : t("Loading…")));
+    answer && !refusal ? draw(answer) : h("p", { class: "quiet" }, refusal ? because(refusal) : t("Loading…")));
 }
 
 /** Draw why a pod has no node. */

@@ -17,7 +17,7 @@ export const isApiObject = (kind) => !WITHOUT_DETAIL.includes(kind) && !Object.h
 
 /**
  * Ask about what is chosen.
- * @param {import("../net/lab.js").Lab} lab
+ * @param {import("../core/lab.ts").Lab} lab
  */
 export async function learnDetail(lab) {
   const { store } = lab;
@@ -33,23 +33,4 @@ export async function learnDetail(lab) {
     if (store.selection !== chosen) return;
     [store.detail, store.detailRefused] = [null, problem.reason];
   }
-  store.changed();
-}
-
-/**
- * Ask what the scheduler says of the pod whose verdicts are shown.
- * @param {import("../net/lab.js").Lab} lab
- */
-export async function learnVerdicts(lab) {
-  const { store } = lab;
-  const pod = store.judged;
-  store.judged = null;
-  const { key, at } = store.verdicts ?? {};
-  if (!pod || store.connection !== "open" || (key === pod && performance.now() - at < DETAIL_MS)) return;
-  const before = key === pod ? store.verdicts : {};
-  store.verdicts = { ...before, key: pod, at: performance.now() };
-  const answer = await lab.ask({ ask: "placement", pod }).then((told) => ({ told }), ({ reason }) => ({ refused: reason }));
-  if (store.verdicts.key !== pod) return;
-  store.verdicts = { key: pod, at: performance.now(), ...answer };
-  store.changed();
 }

@@ -1,5 +1,7 @@
 // The glossary: what terms mean, and where they stand in sentences.
 
+import { signal } from "@preact/signals";
+
 import { language } from "../words.js";
 
 const SENTENCES_MAX = 1_000;
@@ -7,7 +9,7 @@ const SENTENCES_MAX = 1_000;
 const EVERYDAY = ["job", "role", "secret"];
 let asked = null;
 let defined = null;
-let marker = null;
+const marker = signal(null);
 const known = new Map();
 
 async function fetchTerms(query = "") {
@@ -25,8 +27,8 @@ export function definitions() {
 /** Fetch the patterns that find terms in a sentence. */
 export function glossary() {
   asked ??= fetchTerms("?patterns").then((terms) => {
-    marker = markerOf(terms);
     known.clear();
+    marker.value = markerOf(terms);
     return terms;
   });
   return asked.catch(() => (asked = null));
@@ -62,14 +64,14 @@ export function split(sentence, { pattern, names }) {
   return found;
 }
 
-export const hasGlossary = () => marker !== null;
+export const hasGlossary = () => marker.value !== null;
 
 /** Return the parts of a sentence, or null as long as no term is known. */
 export function parts(sentence) {
-  if (!marker) return null;
+  if (!marker.value) return null;
   if (!known.has(sentence)) {
     if (known.size > SENTENCES_MAX) known.clear();
-    known.set(sentence, split(sentence, marker));
+    known.set(sentence, split(sentence, marker.value));
   }
   return known.get(sentence);
 }

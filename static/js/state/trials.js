@@ -1,5 +1,7 @@
 // What this reader said before each experiment, and what came of it: both outlive a reload of the page.
 
+import { invalidate } from "../core/draw.ts";
+
 export class Trials {
   /** @param {string} lab @param {Pick<Storage, "getItem"|"setItem">} storage */
   constructor(lab, storage) {
@@ -38,6 +40,7 @@ export class Trials {
 
   keep(key, trial) {
     this.kept[key] = trial;
+    invalidate();
     this.storage.setItem(this.place, JSON.stringify(this.kept));
   }
 }

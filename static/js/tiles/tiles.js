@@ -4,6 +4,7 @@
 // the arrow keys came to. It says what the tile shows, and leads into the worker.
 
 import { h } from "preact";
+import { invalidate } from "../core/draw.ts";
 import { ink } from "../ink.js";
 import "../../css/tiles.css";
 import { many, number, t } from "../words.js";
@@ -28,8 +29,8 @@ export class Tiles {
   /** Return the name of the worker that's shown instead of the tiles, or an empty string. */
   openedWorker() {
     const { store } = this;
-    const name = store.opened?.name;
-    const isOpen = Boolean(name && store.table("machine")[name] && (this.wasOpen || store.opened.isTold));
+    const name = store.opened.name;
+    const isOpen = Boolean(name && store.table("machine")[name] && (this.wasOpen || store.opened.isReady));
     // The focus returns to the worker's tile, unless it's in use elsewhere on the page.
     if (this.wasOpen && !isOpen) this.hasToFocus = !document.activeElement?.closest("input, textarea, #story, .time");
     this.wasOpen = isOpen;
@@ -86,7 +87,7 @@ export class Tiles {
   group(kind) {
     Object.assign(this, { by: kind, at: { zone: 0, index: 0 }, isPointed: false });
     this.painter?.forget();
-    this.store.changed();
+    invalidate();
   }
 
   /** A name leads to its tile while it is typed, and into the worker with Enter. */
@@ -107,7 +108,7 @@ export class Tiles {
     this.sought = text.trim();
     const at = found(groupsOf(this.store, this.by), this.sought);
     Object.assign(this, { at: at ?? this.at, isPointed: Boolean(at) });
-    this.store.changed();
+    invalidate();
   }
 
   /** Point at a worker's tile, or at none. */
@@ -175,7 +176,7 @@ export class Tiles {
     event.preventDefault();
     event.stopPropagation();
     Object.assign(this, { at: next, isPointed: false, hasToFocus: true });
-    this.store.changed();
+    invalidate();
   }
 
   find({ clientX, clientY }) {
@@ -188,12 +189,12 @@ export class Tiles {
     const isSame = place && this.isPointed && place.zone === this.at.zone && place.index === this.at.index;
     if (isSame || (!place && !this.isPointed)) return;
     Object.assign(this, { at: place ?? this.at, isPointed: Boolean(place), sought: "" });
-    this.store.changed();
+    invalidate();
   }
 
   leave() {
     this.isPointed = false;
-    this.store.changed();
+    invalidate();
   }
 
   open(event) {
@@ -217,7 +218,7 @@ export class Tiles {
     this.sizes?.disconnect();
     this.sizes = new ResizeObserver(([{ contentRect: { width, height } }]) => {
       this.size = { width, height, ratio: Math.min(2, devicePixelRatio || 1) };
-      this.store.changed();
+      invalidate();
     });
     this.sizes.observe(field);
   }

@@ -3,7 +3,9 @@
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { appsView } from "../apps/view.js";
+import { invalidate } from "../core/draw.ts";
 import { isRunning, type Lab } from "../core/lab.ts";
+import { Live } from "../core/signals.ts";
 import { chooseView } from "./choose-view.ts";
 import styles from "./cluster-picture.module.css";
 import { MachinesView } from "./machines-view.tsx";
@@ -15,7 +17,6 @@ const PROJECTOR_MIN_PX = 1_200;
 
 interface Props {
   lab: Lab;
-  now: number;
   /** Null on the projector, which has no buttons. */
   actions: PictureActions | null;
   view: "nodes" | "apps";
@@ -35,7 +36,7 @@ export function ClusterPicture(props: Props): VNode {
   const select = props.actions?.select ?? ((kind, key) => store.select(kind, key));
 
   useLayoutEffect(() => {
-    viewport.current = new Viewport(place.current!, () => store.changed());
+    viewport.current = new Viewport(place.current!, invalidate);
     viewport.current.element.id = "diagram";
     return () => viewport.current!.close();
   }, [store]);
@@ -58,12 +59,11 @@ export function ClusterPicture(props: Props): VNode {
   return <div ref={place} class={styles.picture} onClick={onClick} />;
 }
 
-function draw(viewport: Viewport, { lab, now, actions, view, explains = true }: Props, select: PictureActions["select"]): void {
+function draw(viewport: Viewport, { lab, actions, view, explains = true }: Props, select: PictureActions["select"]): void {
   const { store } = lab;
   const chosen = chooseView(lab, view, Boolean(actions) || explains);
-  store.opened.follow();
   if (chosen === "apps") {
-    viewport.show("apps", appsView(store, now, { actions, search: store.search, explains } as Parameters<typeof appsView>[2]));
+    viewport.show("apps", <Live draw={() => appsView(store, store.now(), { actions, search: store.search, explains } as Parameters<typeof appsView>[2])} />);
   } else if (chosen || viewport.shown !== "apps") {
     const { size } = viewport;
     viewport.show("nodes", (
@@ -73,7 +73,6 @@ function draw(viewport: Viewport, { lab, now, actions, view, explains = true }: 
       />
     ));
   }
-  store.arrivals.length = 0;
 }
 
 function findSelection(viewport: Viewport, selection: Target): Element | undefined {

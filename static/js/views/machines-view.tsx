@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { useLayoutEffect, useMemo } from "preact/hooks";
+import { Live } from "../core/signals.ts";
 import { isMany } from "../tiles/size.js";
 import { Tiles } from "../tiles/tiles.js";
 import { Stage, type StageProps } from "./stage/stage.tsx";
@@ -26,13 +27,10 @@ function LargeCluster(view: MachinesProps): VNode {
   tiles.actions = { select };
   if (pointedAt !== undefined) tiles.pointAt(pointedAt);
   const opened = tiles.openedWorker();
-  useLayoutEffect(() => {
-    if (!opened) tiles.paint();
-  });
   if (opened) {
     return (
       <>
-        {tiles.back(opened)}
+        <Live draw={() => tiles.back(opened)} />
         <Stage {...view} setup={{ layers: ["workers", "only", "suffixes", "usage", "recovery"], machines: [opened] }} size={{ ...size, height: size.height - BACK_ROW_PX }} />
       </>
     );
@@ -40,7 +38,13 @@ function LargeCluster(view: MachinesProps): VNode {
   return (
     <div class="tiles-picture" inert={!select} onClick={(event) => event.stopPropagation()}>
       {controls && <Stage {...view} id={undefined} setup={{ layers: ["deployments"] }} size={{ ...size, height: 0 }} isRunning={false} />}
-      {tiles.field()}
+      <TileField tiles={tiles} />
     </div>
   );
+}
+
+/** Tiles read the clock, because a worker turns silent without an event. */
+function TileField({ tiles }: { tiles: Tiles }): VNode {
+  useLayoutEffect(() => tiles.paint());
+  return <>{tiles.field()}</>;
 }

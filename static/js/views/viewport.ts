@@ -20,7 +20,7 @@ export class Viewport {
   #observer: ResizeObserver;
 
   /** Fill `place`, which must be positioned. `changed` asks for a redraw. */
-  constructor(place: HTMLElement, changed: () => void) {
+  constructor(place: HTMLElement, private readonly changed: () => void) {
     const { element } = this;
     element.className = "cluster-viewport";
     element.setAttribute("role", "group");
@@ -53,6 +53,12 @@ export class Viewport {
     if (!departures) return;
     element.scrollTo(0, 0);
     if (!matchMedia("(prefers-reduced-motion: reduce)").matches) this.#fly(departures);
+  }
+
+  /** Ask for a redraw once everything that's gliding has arrived. Whatever floats over the picture needs this. */
+  redrawAfterMotion(): void {
+    const moving = this.element.getAnimations({ subtree: true }).filter(({ playState, effect }) => playState === "running" && effect?.getTiming().iterations === 1);
+    if (moving.length) Promise.allSettled(moving.map(({ finished }) => finished)).then(this.changed);
   }
 
   /** Return the elements that show an object. */

@@ -1,7 +1,6 @@
 // What the picture, the inspector and the time controls can do to a lab, on any page.
 
 import type { Lab, Pace } from "../core/lab.ts";
-import { sendCommand } from "../net/buttons.js";
 import { neighbour } from "../state/past.js";
 import { type Tools, report } from "./tools.tsx";
 
@@ -19,7 +18,7 @@ export interface TimeActions {
 export interface ObjectActions {
   select: Select;
   ask(question: object): Promise<unknown>;
-  command(body: object, place: string, label?: string): Promise<unknown>;
+  command(body: { do: string }, place: string): Promise<unknown>;
   /** Follow a request from a pod, or from outside the cluster. The lab suggests a URL if there's none. */
   trace(request?: { url?: string; from?: string; attempt?: number; browser?: object }, byKey?: boolean): void;
   run: Tools["run"];
@@ -51,7 +50,7 @@ export function objectActions(lab: Lab, tools: Tools, select: Select): ObjectAct
   return {
     select,
     ask: (question) => lab.ask(question),
-    command: (body, place, label) => sendCommand(lab, body, place, label),
+    command: (body, place) => lab.press(body, place),
     trace: ({ url = "", from = "", attempt = 0, browser } = {}, byKey = false) => select("Request", JSON.stringify({ url, from, attempt, browser }), byKey),
     run: (line) => tools.run(line),
     edit: (kind, key, target) => tools.edit(kind, key, target),

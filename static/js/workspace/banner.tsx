@@ -8,15 +8,16 @@ import { Button } from "../ui/button.tsx";
 import { because, many, t } from "../words.js";
 import { report } from "./tools.tsx";
 
-function labProblem({ store, socket }: Lab): string {
+function labProblem(lab: Lab): string {
+  const { store } = lab;
   if (store.connection === "gone") return because({ key: "lab-gone" });
   if (store.trouble) return because(store.trouble);
   if (store.connection === "lost" || (store.isUnheard && !navigator.onLine)) {
-    const held = socket.held() && many("{n} command will be sent when you reconnect.", "{n} commands will be sent when you reconnect.", socket.held());
+    const held = lab.pendingCommands && many("{n} command will be sent when you reconnect.", "{n} commands will be sent when you reconnect.", lab.pendingCommands);
     return [t("Connection lost. Reconnecting…"), held].filter(Boolean).join(" ");
   }
   if (store.isUnheard) return t("The lab isn’t responding. If its host went down, another host will take over, and no accepted changes will be lost.");
-  return store.heldFor ? because(store.heldFor) : "";
+  return store.commands.heldFor ? because(store.commands.heldFor) : "";
 }
 
 interface Props {

@@ -1,31 +1,34 @@
 // Draws a page that shows a lab, and keeps it up to date.
 
-import { type ComponentChildren, render } from "preact";
+import { untracked } from "@preact/signals";
+import { type ComponentChildren, options, render } from "preact";
+import { invalidate, keepDrawn, scheduleRender } from "../core/draw.ts";
 import { type Lab, hasServers, isRunning } from "../core/lab.ts";
-import { type Redraw, createRedraw } from "../core/redraw.ts";
 import { phone } from "../core/screen.ts";
 import { onInk } from "../ink.js";
 import { keepFocus } from "../panels/focus.js";
-import { learnVerdicts } from "../state/detail.js";
 import { closeMenusOnLeave } from "../ui/menu.ts";
 import "./page.css";
 
 /** Start drawing into the page's main element, from the next frame on. */
-export function startPage(getLab: () => Lab | undefined, content: () => ComponentChildren): Redraw {
+export function startPage(getLab: () => Lab | undefined, content: () => ComponentChildren): void {
   const main = document.getElementById("main")!;
 
-  function draw(): void {
+  keepDrawn(() => {
     const store = getLab()?.store;
+    store?.watchPicture();
     const states = store && { loading: !store.loaded, past: store.isPast, still: !isRunning(store), bare: hasServers(store) };
     for (const [name, isOn] of Object.entries(states ?? {})) document.body.classList.toggle(name, Boolean(isOn));
-    keepFocus(() => render(content(), main));
-    if (store) learnVerdicts(getLab()!);
-  }
+    keepFocus(() => {
+      const page = content();
+      // What the components' effects read mustn't subscribe the whole page.
+      untracked(() => render(page, main));
+    });
+  });
 
-  const redraw = createRedraw(draw, () => !getLab()?.store.pace?.paused || getLab()?.store.connection !== "open");
-  phone.addEventListener("change", redraw.soon);
-  onInk(redraw.soon);
+  options.debounceRendering = (renderComponents) => scheduleRender(() => keepFocus(renderComponents));
+  phone.addEventListener("change", invalidate);
+  document.fonts.addEventListener("loadingdone", invalidate);
+  onInk(invalidate);
   closeMenusOnLeave();
-  redraw.soon();
-  return redraw;
 }

@@ -1,8 +1,8 @@
 // The terminal and the editor of a workspace: which one is open, and how they reach the lab and each other.
 
 import type { ComponentChildren } from "preact";
+import { drawNow } from "../core/draw.ts";
 import type { Lab } from "../core/lab.ts";
-import type { Redraw } from "../core/redraw.ts";
 import { hasKeyboard } from "../core/screen.ts";
 import { Editor } from "../panels/editor.js";
 import { say } from "../panels/notice.js";
@@ -62,7 +62,7 @@ function createHost(tools: Tools, getLab: () => Lab, options: ToolOptions) {
       return tools.mayCommand;
     },
     say,
-    ask: (question: object) => getLab().ask(question),
+    ask: <Answer,>(question: object) => getLab().ask<Answer>(question),
     play: () => getLab().order({ pace: { paused: false } }).catch(report),
     now: (): number => getLab().store.now(),
     table: (name: string) => Reflect.get(getLab().store.live, name) ?? {},
@@ -80,6 +80,9 @@ export const mount = (element: HTMLElement) => (parent: HTMLElement | null): voi
   if (parent && element.parentElement !== parent) parent.append(element);
 };
 
+/** An object's YAML, and the command that applies it. */
+type Source = { yaml: string; argv: string[] };
+
 export class Tools {
   /** The id of the open panel, or "". */
   shown = "";
@@ -95,7 +98,7 @@ export class Tools {
   readonly editor: Editor;
   #loading: Promise<Terminal | null> | null = null;
 
-  constructor(labId: string, private readonly getLab: () => Lab, private readonly redraw: Redraw, options: ToolOptions = {}) {
+  constructor(labId: string, private readonly getLab: () => Lab, options: ToolOptions = {}) {
     this.host = createHost(this, getLab, options);
     this.files = new LabFiles(labId, this.host);
     this.editor = new Editor(this.editorElement, this.host);
@@ -113,7 +116,7 @@ export class Tools {
     this.shown = id;
     this.isExpanded &&= Boolean(id);
     this.onShow(id);
-    this.redraw.now();
+    drawNow();
   }
 
   loadTerminal(): Promise<Terminal | null> {
@@ -146,7 +149,7 @@ export class Tools {
   /** Open an object or a file of the lab in the editor. `target` is what to point out: see Editor.show. */
   async edit(kind: string, key: string, target?: object): Promise<void> {
     try {
-      const answer = kind === "File" ? {} : await this.host.ask({ ask: "yaml", kind, key });
+      const answer = kind === "File" ? {} as Source : await this.host.ask<Source>({ ask: "yaml", kind, key });
       await this.editor.show(kind, key, answer, target);
     } catch (problem) {
       report(problem);
@@ -184,7 +187,7 @@ export class Tools {
       },
       onExpand: (isExpanded) => {
         this.isExpanded = isExpanded;
-        this.redraw.now();
+        drawNow();
       },
     };
   }

@@ -2,9 +2,10 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { drawNow } from "../../core/draw.ts";
+import { Lab } from "../../core/lab-client.ts";
 import { pageData } from "../../core/lab.ts";
 import { phone } from "../../core/screen.ts";
-import { Lab } from "../../net/lab.js";
 import { startTooltips } from "../../panels/tooltip.js";
 import { t } from "../../words.js";
 import { Banner } from "../../workspace/banner.tsx";
@@ -17,9 +18,9 @@ import type { RecordedTask } from "./outline-form.tsx";
 
 const { dataset } = document.body;
 const task = pageData<RecordedTask>("authored-task");
-const redraw = startPage(() => lab, () => <Recorder />);
-const lab: Lab = new Lab(dataset.ws!, { role: dataset.role, changed: redraw.soon, moved: () => location.reload() });
-const session: LabSession = new LabSession(dataset.lab!, lab, redraw);
+startPage(() => lab, () => <Recorder />);
+const lab: Lab = new Lab(dataset.ws!, { role: dataset.role, moved: () => location.reload() });
+const session: LabSession = new LabSession(dataset.lab!, lab);
 if (task.outline) session.tools.shown = "";
 
 function Recorder(): VNode {
@@ -41,5 +42,5 @@ function Recorder(): VNode {
   );
 }
 
-redraw.now();
+drawNow();
 startTooltips();

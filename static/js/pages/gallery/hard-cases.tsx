@@ -1,7 +1,7 @@
 // Shows the labs of tools/gallery/hard_cases.py on the stage.
 
 import { render } from "preact";
-import { Store } from "../../state/store.js";
+import { Store } from "../../core/store.ts";
 import { Stage } from "../../views/stage/stage.tsx";
 import { WHOLE_LAB } from "../../views/stage/view.ts";
 
@@ -18,7 +18,7 @@ const idle = () => {};
 export async function showCase(name: string, { width, height, isProjected, isRunning = false }: Screen): Promise<HTMLElement> {
   const { at, tables, selection } = await (await fetch(`/stage/${name}.json`)).json();
   const store = new Store("owner");
-  store.frame({ t: "snapshot", at, pace: { paused: true } }, tables);
+  store.show(at, tables);
   if (selection) store.select(...(selection as [string, string]));
   const main = document.getElementById("main")!;
   const controls = isProjected ? null : { select: idle, command: idle };

@@ -1,8 +1,8 @@
 // Shows any screen of any lesson, with the lesson page's own components.
 
 import type { VNode } from "preact";
+import { invalidate } from "../../core/draw.ts";
 import { Run } from "../../lesson/run.js";
-import { Playhead } from "../../state/playhead.js";
 import { startPage } from "../../workspace/page.tsx";
 import { LessonWorkspace } from "../lesson/lesson-workspace.tsx";
 import { type Lesson, type LessonRun, Player } from "../lesson/player.ts";
@@ -32,8 +32,7 @@ export async function showScreen(name: string, position: string): Promise<void> 
   isFrozen = false;
   player ??= startPlayer(lesson, screen.run);
   Object.assign(player.run, { lesson, told: screen.run });
-  // A playhead never goes back in time.
-  Object.assign(player.lab.store, { playhead: new Playhead(), sentRequest: screen.request });
+  player.lab.store.sentRequest = screen.request;
   RecordedSocket.latest.play(screen);
   await settle();
 }
@@ -46,15 +45,15 @@ export function freeze(): void {
 function startPlayer(lesson: Lesson, state: Run["told"]): Player {
   Object.assign(globalThis, { WebSocket: RecordedSocket });
   let page: VNode;
-  const redraw = startPage(() => player!.lab, () => {
+  startPage(() => player!.lab, () => {
     if (isFrozen) return page;
     player!.prepare();
     document.body.classList.toggle("recalling", player!.run.told.phase === "recall");
     page = <LessonWorkspace player={player!} />;
     return page;
   });
-  const run = new Run(lesson, state, { changed: redraw.soon, token: "", fetch: async () => new Response("{}") });
-  return new Player(run as LessonRun, redraw);
+  const run = new Run(lesson, state, { changed: invalidate, token: "", fetch: async () => new Response("{}") });
+  return new Player(run as LessonRun);
 }
 
 /** The text decides how much room the picture has, and the picture adapts a frame later. */

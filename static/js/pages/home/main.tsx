@@ -1,11 +1,13 @@
 // The cluster on the home page. It's one recorded frame until the visitor powers off a worker, which opens a real lab.
 
+import { effect } from "@preact/signals";
 import { type VNode, render } from "preact";
 import { PowerButton } from "../../cluster/node-card.tsx";
+import { keepDrawn } from "../../core/draw.ts";
+import { Lab } from "../../core/lab-client.ts";
 import { csrfToken } from "../../core/lab.ts";
-import { createRedraw } from "../../core/redraw.ts";
-import { Lab } from "../../net/lab.js";
-import { Store } from "../../state/store.js";
+import { Live } from "../../core/signals.ts";
+import { Store } from "../../core/store.ts";
 import { Stage } from "../../views/stage/stage.tsx";
 import type { Setup } from "../../views/stage/view.ts";
 import { Viewport } from "../../views/viewport.ts";
@@ -24,26 +26,28 @@ let victim = "";
 let speed = 0;
 let error = "";
 
-const redraw = createRedraw(draw, () => speed > 0);
-const viewport = new Viewport(place, redraw.soon);
+const redraw = keepDrawn(draw);
+const viewport = new Viewport(place, redraw);
 
 async function powerOff(node: string): Promise<void> {
   victim = node;
   error = "";
-  redraw.soon();
+  redraw();
   try {
     const response = await fetch("/", { method: "POST", body: new URLSearchParams({ csrfmiddlewaretoken: csrfToken(), paused: "1" }) });
     if (!response.redirected) throw new Error(`The server responded with ${response.status}.`);
     const { pathname, search } = new URL(response.url);
     labUrl = pathname + search;
-    lab = new Lab(`/ws${labUrl}`, { changed: follow, moved: () => location.reload() });
+    lab = new Lab(`/ws${labUrl}`, { moved: () => location.reload() });
+    effect(follow);
+    redraw();
     await lab.order({ do: "power-off", node });
   } catch {
     lab?.leave();
     lab = null;
     victim = "";
     error = t("The server couldn’t open a lab just now. Try again in a few minutes.");
-    redraw.soon();
+    redraw();
   }
 }
 
@@ -55,10 +59,9 @@ function follow(): void {
   if (stage && stage.speed !== speed) {
     speed = stage.speed;
     // Once the outage is over, the lab belongs to the free lab's page.
-    const done = lab!.order({ pace: speed ? { mode: "manual", speed, paused: false } : { mode: "auto" } }).catch(redraw.soon);
+    const done = lab!.order({ pace: speed ? { mode: "manual", speed, paused: false } : { mode: "auto" } }).catch(redraw);
     if (!speed) done.then(() => lab!.leave());
   }
-  redraw.soon();
 }
 
 function powerButton(name: string): VNode | undefined {
@@ -72,11 +75,10 @@ function draw(): void {
   const store = lab?.store.loaded ? lab.store : preview;
   const stage = currentStage();
   viewport.show("nodes", <Stage store={store} size={viewport.size} setup={SETUP} explains isRunning powerButton={powerButton} />);
-  store.arrivals.length = 0;
   render((
     <>
       <p role="status">{stage ? stage.sentence : error || (victim ? t("Starting the lab…") : t("Four machines run this shop. Power one off, and see what happens."))}</p>
-      {stage && (stage.speed ? <time>{clock(store.now())}</time> : <a href={labUrl}>{t("Continue in the free lab")}</a>)}
+      {stage && (stage.speed ? <time><Live draw={() => clock(store.now())} /></time> : <a href={labUrl}>{t("Continue in the free lab")}</a>)}
     </>
   ), caption);
 }
@@ -88,6 +90,5 @@ place.addEventListener("click", ({ target }) => {
 });
 
 fetch(place.dataset.frame!).then((response) => response.json()).then(({ at, tables }) => {
-  preview.frame({ t: "snapshot", at, pace: { paused: true } }, tables);
-  redraw.soon();
+  preview.show(at, tables);
 }, () => (place.parentElement!.hidden = true));

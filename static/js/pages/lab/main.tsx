@@ -1,6 +1,7 @@
 // The free lab, and its projector view.
 
-import { Lab } from "../../net/lab.js";
+import { drawNow } from "../../core/draw.ts";
+import { Lab } from "../../core/lab-client.ts";
 import { startTooltips } from "../../panels/tooltip.js";
 import { Button } from "../../ui/button.tsx";
 import { startCopyButtons } from "../../ui/clipboard.ts";
@@ -14,15 +15,15 @@ import "./header.css";
 
 const { dataset } = document.body;
 const isProjector = dataset.view === "projector";
-const redraw = startPage(() => lab, () => (
+startPage(() => lab, () => (
   <>
     <Banner lab={lab} whenGone={<Button type="submit" form="another">{t("Open a new lab")}</Button>} />
     {isProjector ? <ProjectorView session={session} /> : <FreeLab session={session} />}
   </>
 ));
-const lab: Lab = new Lab(dataset.ws!, { role: dataset.role, changed: redraw.soon, moved: (id) => location.replace(`/lab/${id}${location.search}`) });
-const session: LabSession = new LabSession(dataset.lab!, lab, redraw, new URLSearchParams(location.search).get("picture"));
+const lab: Lab = new Lab(dataset.ws!, { role: dataset.role, moved: (id) => location.replace(`/lab/${id}${location.search}`) });
+const session: LabSession = new LabSession(dataset.lab!, lab, new URLSearchParams(location.search).get("picture"));
 if (!document.getElementById("class-goal")) session.rememberPanels();
-redraw.now();
+drawNow();
 if (!isProjector) startTooltips();
 startCopyButtons();

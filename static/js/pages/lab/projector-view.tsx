@@ -19,7 +19,6 @@ const HURRIED_MS = 2_000;
 
 export function ProjectorView({ session }: { session: LabSession }): VNode {
   const { lab, lab: { store }, view } = session;
-  const now = store.now();
   const [isBlank, setBlank] = useState(false);
   useRemote(session, isBlank, setBlank);
   return (
@@ -27,9 +26,9 @@ export function ProjectorView({ session }: { session: LabSession }): VNode {
       <h1 class="unseen">{t("Lab")}</h1>
       {store.loaded && (
         <>
-          <TimeStrip store={store} now={now} />
-          <div id="picture" data-fills><ClusterPicture lab={lab} now={now} actions={null} view={view} explains sought={null} /></div>
-          {(view === "apps" || isMany(store)) && <Caption store={store} now={now} />}
+          <TimeStrip store={store} />
+          <div id="picture" data-fills><ClusterPicture lab={lab} actions={null} view={view} explains sought={null} /></div>
+          {(view === "apps" || isMany(store)) && <Caption store={store} />}
         </>
       )}
       {isBlank && <button type="button" class={styles.blank} aria-label={t("Show the diagram again")} onClick={() => setBlank(false)} />}
@@ -37,7 +36,8 @@ export function ProjectorView({ session }: { session: LabSession }): VNode {
   );
 }
 
-function TimeStrip({ store, now }: { store: Store; now: number }): VNode {
+function TimeStrip({ store }: { store: Store }): VNode {
+  const now = store.now();
   const { past, isPast } = store;
   const keys = store.mayEver
     ? t("← → previous or next event · V Nodes or Apps · B blank screen · P pause")
@@ -45,7 +45,7 @@ function TimeStrip({ store, now }: { store: Store; now: number }): VNode {
   return (
     <div class={styles.time} data-time data-past={isPast || undefined}>
       <b id="labclock" class="num">{clock(now)}</b>
-      <p>{isPast ? t("Viewing the past at {at} · The lab is now at {now}", { at: clock(past.place), now: clock(store.liveNow()) }) : paceSentence(store, now)}</p>
+      <p>{isPast ? t("Viewing the past at {at} · The lab is now at {now}", { at: clock(past.place!), now: clock(store.liveNow()) }) : paceSentence(store, now)}</p>
       <p role="status">{past.event && describeEvent(past.event.marks, store.clocks?.fault)}</p>
       <p class={styles.keys}>{keys}</p>
     </div>
@@ -53,7 +53,8 @@ function TimeStrip({ store, now }: { store: Store; now: number }): VNode {
 }
 
 /** The stage has its own caption. The Apps view and the tiles don't. */
-function Caption({ store, now }: { store: Store; now: number }): VNode {
+function Caption({ store }: { store: Store }): VNode {
+  const now = store.now();
   const { happened, hurt, next, level } = captionOf(store, now);
   return (
     <div class={styles.caption} data-caption data-level={level}>

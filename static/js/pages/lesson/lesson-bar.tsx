@@ -1,6 +1,7 @@
 // A lesson's title and progress, with the ways back and out.
 
 import type { VNode } from "preact";
+import { Live } from "../../core/signals.ts";
 import { Button } from "../../ui/button.tsx";
 import { clock, language, t } from "../../words.js";
 import styles from "./lesson.module.css";
@@ -31,7 +32,7 @@ export function LessonBar({ player }: { player: Player }): VNode {
           );
         })}
       </ol>
-      <small aria-hidden="true">{player.isPhone ? clock(player.lab.store.now()) : `${number} / ${of}`}</small>
+      <small aria-hidden="true">{player.isPhone ? <Live draw={() => clock(player.lab.store.now())} /> : `${number} / ${of}`}</small>
       {forward && <Button look="plain" data-go="forward" onClick={() => player.act("back", forward)}>{goTo(lesson.steps.findIndex(({ id }) => id === forward.step))}</Button>}
       <Button look="plain" onClick={() => player.openFreePlay()}>{t("Free play")}</Button>
     </nav>

@@ -45,7 +45,7 @@ export function LessonWorkspace({ player }: { player: Player }): VNode {
             {watching.replay ? <ReplayBar replay={watching.replay} onClose={() => watching.close()} /> : <ControlPanel player={player} />}
           </>
         ),
-        footer: !player.isPhone && !watching.replay && <TimeBar {...time} status={paceStatus(player)} history={player.timeline.read()} />,
+        footer: !player.isPhone && !watching.replay && <TimeBar {...time} status={() => paceStatus(player)} history={() => player.timeline.read()} />,
       }}
     />
   );

@@ -1,5 +1,6 @@
 // The page of a lesson or an incident.
 
+import { drawNow, invalidate } from "../../core/draw.ts";
 import "./styles.ts";
 import { startConnect } from "../../connect/button.js";
 import { csrfToken, pageData } from "../../core/lab.ts";
@@ -17,7 +18,7 @@ function jobError(error: string): string {
   return error === "too-busy" ? t("Your lab is too busy to test. Use fewer pods, and try again.") : error && t("The server couldn’t finish that. Try again.");
 }
 
-const redraw = startPage(() => player.lab, () => {
+startPage(() => player.lab, () => {
   player.prepare();
   // A review question is about another cluster than the one in the picture.
   document.body.classList.toggle("recalling", run.told.phase === "recall");
@@ -28,9 +29,9 @@ const redraw = startPage(() => player.lab, () => {
     </>
   );
 });
-const run = new Run(pageData("lesson"), pageData("run"), { changed: redraw.soon, token: csrfToken() }) as LessonRun;
+const run = new Run(pageData("lesson"), pageData("run"), { changed: invalidate, token: csrfToken() }) as LessonRun;
 startRecovery(run);
-const player: Player = new Player(run, redraw);
+const player: Player = new Player(run);
 
 // A student who was waiting for the class continues with it (classroom/strip.js).
 document.addEventListener("class-went-on", () => run.told.waits && player.act("next"));
@@ -38,4 +39,4 @@ addEventListener("pagehide", () => player.timeline.save());
 startKeys(player);
 startConnect(() => player.lab);
 startTooltips();
-redraw.now();
+drawNow();

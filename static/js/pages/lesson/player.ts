@@ -3,8 +3,9 @@
 // The server knows where the learner is, and the lab reports what has come true. The page asks to continue, and
 // never moves ahead by itself.
 
+import { drawNow, invalidate } from "../../core/draw.ts";
+import { Lab, type Watch } from "../../core/lab-client.ts";
 import { hasServers } from "../../core/lab.ts";
-import type { Redraw } from "../../core/redraw.ts";
 import { phone } from "../../core/screen.ts";
 import { commandsOf } from "../../lesson/chips.js";
 import { hintsSeen } from "../../lesson/help.js";
@@ -12,7 +13,7 @@ import { reveal } from "../../lesson/parts.js";
 import type { Run } from "../../lesson/run.js";
 import type { Stage } from "../../lesson/stage.js";
 import { Timeline } from "../../lesson/timeline.js";
-import { Lab } from "../../net/lab.js";
+import { same } from "../../state/fold.js";
 import { timeActions } from "../../workspace/actions.ts";
 import type { Challenge } from "./challenge/challenge.tsx";
 import { Watching } from "./challenge/watching.ts";
@@ -53,7 +54,7 @@ export class Player {
   readonly coach = new Coach(this);
   readonly dock: LessonTools;
   /** The lab's latest report on what the lesson waits for. */
-  watch: { readings?: Record<string, unknown>; holding?: string[] } | null = null;
+  watch: Watch = null;
   /** The answer that is chosen but not submitted. */
   chosen = "";
   /** The terminal's latest line, if it failed. */
@@ -78,15 +79,15 @@ export class Player {
   #begun = "";
   #polling: Promise<void> | null = null;
 
-  constructor(readonly run: LessonRun, readonly redraw: Redraw) {
+  constructor(readonly run: LessonRun) {
     this.#connect();
-    this.dock = new LessonTools(this, redraw);
+    this.dock = new LessonTools(this);
     this.waitForJob();
     // A change to the lab during a wait may rule out its outcome, which the server checks when it's polled.
     setInterval(() => run.phase.limit && !run.asking && this.lab.store.pace?.paused === false && this.act("poll"), POLL_MS.wait);
   }
 
-  changed = (): void => this.redraw.soon();
+  changed = invalidate;
 
   get isPhone(): boolean {
     return phone.matches;
@@ -156,7 +157,7 @@ export class Player {
     const givenUp = ["reset", "skip"].includes(action) || (action === "hint" && fields?.n === run.phase.hints?.length) ? dock.file : null;
     const { step, challenge: wasInChallenge } = run.told;
     const response = run.act(action, fields);
-    this.redraw.now();
+    drawNow();
     const state = await response;
     if (action === "answer" && state?.wrong) this.#wrongAnswers += 1;
     const { drafts } = dock.files;
@@ -189,7 +190,7 @@ export class Player {
   choose(letter: string): void {
     if (!this.run.told.answered) this.chosen = letter;
     // The next key may be for the button that this enables.
-    this.redraw.now();
+    drawNow();
     reveal(document.querySelector("#column .main"));
   }
 
@@ -263,13 +264,15 @@ export class Player {
     this.watch = null;
     // If the lab was cleaned up, the server starts the step in a new one.
     const reload = () => location.reload();
-    const watched = (watch: Player["watch"]) => {
+    const watched = (watch: Watch) => {
+      if (!same(watch, this.watch)) invalidate();
       this.watch = watch;
       this.#continueIfReached();
     };
-    this.lab = new Lab(told.lab.ws, { changed: this.changed, watched, moved: reload, gone: reload });
+    this.lab = new Lab(told.lab.ws, { watched, moved: reload, gone: reload });
     if (this.#labId && this.#labId !== told.lab.id) this.dock.moveEdits(this.#labId, told.lab.id, keepsEdits);
     this.#labId = told.lab.id;
+    invalidate();
     this.timeline = new Timeline(told, this.lab.store);
   }
 

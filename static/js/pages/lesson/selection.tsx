@@ -1,7 +1,9 @@
 // What the learner selected in a lesson's picture, and the inspector for it.
 
 import type { ComponentChildren } from "preact";
+import { drawNow } from "../../core/draw.ts";
 import type { Selection, Store } from "../../core/lab.ts";
+import { Live } from "../../core/signals.ts";
 import { SCALABLE_KINDS, scaler } from "../../inspect/scaler.js";
 import { inspector } from "../../panels/inspector.js";
 import { t } from "../../words.js";
@@ -26,7 +28,7 @@ export class LessonSelection {
   }
 
   select = (kind: string | null, key = "", byKey = false): void => {
-    const { lab: { store }, free, hasSwitch, redraw, controls } = this.player;
+    const { lab: { store }, free, hasSwitch, controls } = this.player;
     const name = key.split("/").at(-1)!;
     const control = controls.areEnabled && controls.find("tap", name);
     if (control) return void controls.choose(control, name);
@@ -36,21 +38,26 @@ export class LessonSelection {
     this.isInFront = Boolean(kind);
     this.#focus.around(Boolean(kind), byKey, () => {
       store.select(kind, key);
-      redraw.now();
+      drawNow();
     });
   };
 
   /** Return the inspector's content, or null if there's nothing to inspect. */
   details(): ComponentChildren {
-    const { lab, lab: { store }, run, dock, mayChange, mayInspect } = this.player;
-    if (!store.selection || !mayInspect || this.hasMenu) return null;
+    const { lab: { store }, mayInspect } = this.player;
+    return store.selection && mayInspect && !this.hasMenu ? <Live draw={() => this.#drawInspector()} /> : null;
+  }
+
+  #drawInspector(): ComponentChildren {
+    const { lab, lab: { store, store: { selection } }, run, dock, mayChange } = this.player;
+    if (!selection) return null;
     const actions = objectActions(lab, dock, this.select);
     // Whatever the step's own solutions use stays in view.
     const taught = run.lesson.taught && [...run.lesson.taught, ...run.phase.about ?? []];
-    const options = { taught, hasOverview: false, explains: run.explains, extra: mayChange && ownerScaler(store, store.selection, actions) };
+    const options = { taught, hasOverview: false, explains: run.explains, extra: mayChange && ownerScaler(store, selection, actions) };
     const content = inspector(store, actions, store.now(), options);
     // The object no longer exists.
-    if (!content) this.select(null);
+    if (!content) queueMicrotask(() => store.selection === selection && this.select(null));
     return content;
   }
 }
@@ -59,8 +66,8 @@ export class LessonSelection {
 function ownerScaler(store: Store, { kind, key }: Selection, actions: ObjectActions): ComponentChildren {
   const pods: string[] = { Pod: [key], Service: store.table("service")[key]?.endpoints }[kind] ?? [];
   const [workload, ...others] = new Set(pods.map((each) => store.table("pod")[each]?.workload));
-  const owner = !others.length && store.table("workload")[workload];
-  return SCALABLE_KINDS.includes(owner?.kind) && (
+  const owner = store.table("workload")[workload];
+  return !others.length && SCALABLE_KINDS.includes(owner?.kind) && (
     <div class="line" key="owner">
       <button type="button" class="name" onClick={() => actions.select(owner.kind, `${owner.ns}/${owner.name}`)}><b>{t("Number of {name} pods", { name: owner.name })}</b></button>
       {scaler(store, actions, owner)}

@@ -1,6 +1,5 @@
 // The terminal and the editor of a lesson. Each step opens the tool that it needs, with its command or its file.
 
-import type { Redraw } from "../../core/redraw.ts";
 import { hasKeyboard } from "../../core/screen.ts";
 import { filled } from "../../lesson/sentences.js";
 import { storage } from "../../storage.js";
@@ -35,8 +34,8 @@ export class LessonTools extends Tools {
   #mayYield = false;
   #feedback: Element | null = null;
 
-  constructor(private readonly player: Player, redraw: Redraw) {
-    super(player.run.told.lab.id, () => player.lab, redraw, {
+  constructor(private readonly player: Player) {
+    super(player.run.told.lab.id, () => player.lab, {
       wraps: true,
       hasGaps: true,
       // A lesson runs its lab by itself, and a command mustn't replace the step's file.
@@ -59,6 +58,7 @@ export class LessonTools extends Tools {
     const drawFile = this.files.onChange;
     this.files.onChange = (change) => {
       drawFile(change);
+      player.changed();
       player.coach.noteFile(this.files.text, change !== "status");
     };
     this.onShow = (id) => {

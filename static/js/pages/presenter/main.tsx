@@ -5,7 +5,8 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { Highlighter, isObject } from "../../classroom/highlighter.js";
 import { startManifestMenu } from "../../classroom/manifest-menu.js";
 import { Reporter } from "../../classroom/reporter.js";
-import { Lab } from "../../net/lab.js";
+import { invalidate } from "../../core/draw.ts";
+import { Lab } from "../../core/lab-client.ts";
 import { startTooltips } from "../../panels/tooltip.js";
 import { storage } from "../../storage.js";
 import { Banner } from "../../workspace/banner.tsx";
@@ -19,17 +20,17 @@ const LAST_LAB_KEY = `clusterlab.last-lab.${location.pathname}`;
 
 const { dataset } = document.body;
 const highlightButtons = Object.assign(document.createElement("div"), { id: "highlighter" });
-const redraw = startPage(() => lab, () => (
+startPage(() => lab, () => (
   <>
     <Banner lab={lab} />
-    <PastReport at={store.past.shown} />
+    <PastReport at={store.past.moment?.at ?? null} />
     <FreeLab session={session} buttons={<div ref={mount(highlightButtons)} />} />
   </>
 ));
-const lab: Lab = new Lab(dataset.ws!, { role: dataset.role, changed: redraw.soon, moved: () => location.reload() });
+const lab: Lab = new Lab(dataset.ws!, { role: dataset.role, moved: () => location.reload() });
 const send = (mirror: object) => parent.postMessage({ mirror }, location.origin);
 const reporter = new Reporter(send, () => tools.editor);
-const session: LabSession = new LabSession(dataset.lab!, lab, redraw, null, { listener: reporter });
+const session: LabSession = new LabSession(dataset.lab!, lab, null, { listener: reporter });
 const { store } = lab;
 const { tools } = session;
 const highlighter = new Highlighter(highlightButtons, store, (highlight) => send({ highlight }));
@@ -83,7 +84,7 @@ function followClass(): void {
     // An unchanged overlay may be older than the instructor's last click.
     if (knownOverlay !== JSON.stringify(overlay)) session.overlay = overlay ?? null;
     knownOverlay = JSON.stringify(overlay);
-    redraw.soon();
+    invalidate();
   });
   const consoleRoot = parent.document.documentElement;
   const followTheme = () => (document.documentElement.dataset.theme = consoleRoot.dataset.theme);

@@ -1,8 +1,7 @@
 // Connects a task to its lab: records the learner's commands, and keeps their work.
 
-import type { Redraw } from "../../core/redraw.ts";
+import { Lab } from "../../core/lab-client.ts";
 import { scaleCommand } from "../../inspect/scaler.js";
-import { Lab } from "../../net/lab.js";
 import type { Attempt } from "../../practice/attempt.js";
 import { keepOutput } from "../../practice/output.js";
 import { ANY_SURVIVED, type Driver } from "../../workspace/chaos/driver.ts";
@@ -12,11 +11,11 @@ import { guardUnsavedEdits } from "./save-guard.ts";
 const ignore = () => {};
 
 /** Open the attempt's current lab. `view` is the picture to start with. */
-export function openLab(attempt: Attempt, redraw: Redraw, view: string): LabSession {
+export function openLab(attempt: Attempt, view: string): LabSession {
   const { mode, lab: { id, ws } } = attempt.state;
   Object.assign(document.body.dataset, { lab: id, ws });
   const checkSoon = () => attempt.checkSoon();
-  const lab = new Lab(ws, { changed: redraw.soon, moved: () => location.reload(), gone: () => attempt.poll(), pressed: recordButton });
+  const lab = new Lab(ws, { moved: () => location.reload(), gone: () => attempt.poll(), pressed: recordButton });
 
   function recordButton({ do: verb, kind, key = "", replicas }: { do: string; kind?: string; key?: string; replicas?: number }): void {
     const [ns, name] = key.split("/");
@@ -30,7 +29,7 @@ export function openLab(attempt: Attempt, redraw: Redraw, view: string): LabSess
     checkSoon();
   }
 
-  const session: LabSession = new LabSession(id, lab, redraw, view, {
+  const session: LabSession = new LabSession(id, lab, view, {
     isExam: mode === "exam",
     sent: recordChange,
     // A saved file changes nothing until it's applied, and a needless chaos test would replace the one to compare with.

@@ -1,6 +1,7 @@
 // The page of a task, a drill or an exam. It shows the text right away, and opens the lab when it's ready.
 
 import { type VNode, render } from "preact";
+import { drawNow } from "../../core/draw.ts";
 import { csrfToken, pageData } from "../../core/lab.ts";
 import { phone } from "../../core/screen.ts";
 import { say } from "../../panels/notice.js";
@@ -38,12 +39,12 @@ let session: LabSession | undefined;
 let isLeaving = false;
 /** The action that waits for confirmation: "submit", "reset" or "". */
 let asking = "";
-const redraw = startPage(() => session?.lab, () => <TaskPage />);
+startPage(() => session?.lab, () => <TaskPage />);
 const attempt = new Attempt(url, state, { token: csrfToken(), changed: followAttempt, failed: say });
 
 function confirm(action: string): void {
   asking = action;
-  redraw.now();
+  drawNow();
 }
 
 function areas(): WorkspaceProps {
@@ -79,13 +80,13 @@ function followAttempt(): void {
   if (isFinished) location.replace(resultsUrl);
   else if (wasReset) location.reload();
   else if (lab && !session) {
-    session = openLab(attempt, redraw, task.view);
+    session = openLab(attempt, task.view);
     if (task.file) session.tools.editor.restore({ name: task.file, text: "" });
     if (task.has_chaos_test) connectChaosTest(attempt, session);
   }
   document.body.classList.toggle("preparing", !session);
   drawClock();
-  redraw.now();
+  drawNow();
 }
 
 followAttempt();

@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { loadChunk } from "../../core/chunks.ts";
+import { Live } from "../../core/signals.ts";
 import { isOnStage } from "../stage/presets.ts";
 import { CATALOG, type Figure } from "./catalog.ts";
 import type { FigureView } from "./parts.tsx";
@@ -31,7 +32,10 @@ export class Figures {
     for (const name of names) {
       if (this.#requested.has(name)) continue;
       this.#requested.add(name);
-      const retrySoon = () => setTimeout(() => this.#requested.delete(name), RETRY_MS);
+      const retrySoon = () => setTimeout(() => {
+        this.#requested.delete(name);
+        this.redraw();
+      }, RETRY_MS);
       loadChunk(CATALOG[name]()).then((figure) => this.#loaded.set(name, figure), retrySoon).finally(this.redraw);
     }
     return names.every((name) => this.#loaded.has(name));
@@ -47,7 +51,7 @@ export class Figures {
       <div class="figures" key="figures">
         {parse(rows).map((row) => (
           <div class="figure-row" key={row.map(([name]) => name).join(" ")}>
-            {row.map(([name, ...words], i) => <div key={i} class={`figure figure-${name}`}>{this.#loaded.get(name)?.draw(view, ...words)}</div>)}
+            {row.map(([name, ...words], i) => <div key={i} class={`figure figure-${name}`}><Live draw={() => this.#loaded.get(name)?.draw(view, ...words)} /></div>)}
           </div>
         ))}
       </div>

@@ -13,7 +13,8 @@ export { kindLabel, wrappable } from "../../apps/cards.js";
 /** What every figure gets. */
 export interface FigureView {
   store: Tables & { selection: Selection | null };
-  now: number;
+  /** Reading this redraws the figure at each tick of the clock. */
+  readonly now: number;
   /** Null in a picture that isn't live. */
   lab: Lab | null;
   /** Null where nothing can be selected. */

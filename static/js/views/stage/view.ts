@@ -1,7 +1,7 @@
 // What the stage is given: a lab, the layers to draw, and what the viewer may do.
 
 import type { ComponentChildren } from "preact";
-import type { Tables } from "../../core/rows.ts";
+import type { EtcdMessage, Tables, Verdicts } from "../../core/rows.ts";
 import type { Card } from "./model/scene.ts";
 
 export interface Target {
@@ -28,10 +28,9 @@ export interface PictureStore extends Tables {
   readAt: number;
   /** The lab time on screen. Only clocks read it, so that nothing else redraws when it ticks. */
   now(): number;
-  /** The deltas that the picture hasn't animated yet. */
-  arrivals: { frame: { messages?: [at: number, from: string, to: string, kind: string][] } }[];
+  onMessages(listener: (messages: EtcdMessage[]) => void): () => void;
   /** Why each node rejects the selected Pending pod. */
-  verdicts?: { key: string; told?: { state: string; rejections: { nodes: string[]; reasons: { key: string; params: object }[] }[] } } | null;
+  verdicts?: Verdicts | null;
 }
 
 /** clusterlab/content/figures/stage.py explains each one to lesson authors. */

@@ -1,7 +1,8 @@
 // Plays one cell of the table in the picture, beside the same cell of the previous test.
 
 import type { VNode } from "preact";
-import { useEffect, useLayoutEffect, useReducer, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { invalidate } from "../../core/draw.ts";
 import type { Store } from "../../core/lab.ts";
 import { phone } from "../../core/screen.ts";
 import { Button } from "../../ui/button.tsx";
@@ -74,13 +75,12 @@ export function Playback({ url, place, current, previous, audience, onChange, on
 
 function useReplay(url: string, failure: string, reports: Report[]): { replay?: Replay; hasFailed?: boolean } {
   const [state, setState] = useState({});
-  const [, redraw] = useReducer<number, void>((count) => count + 1, 0);
   useEffect(() => {
     const loading = new AbortController();
     let replay: Replay | undefined;
     Promise.all(reports.map((report) => fetchRecording(url, report, failure, loading.signal))).then(([first, ...others]) => {
       const hasFailed = [first, ...others].some(({ frames }) => !frames.length);
-      setState(hasFailed ? { hasFailed } : { replay: (replay = new Replay(first, redraw, ...others)) });
+      setState(hasFailed ? { hasFailed } : { replay: (replay = new Replay(first, ...others)) });
     }, () => setState({ hasFailed: true }));
     return () => {
       loading.abort();
@@ -95,10 +95,15 @@ function Run({ label, cell, replay, store, isProjected }: { label: string; cell:
   const place = useRef<HTMLDivElement>(null);
   const viewport = useRef<Viewport>(null);
   useLayoutEffect(() => {
-    viewport.current = new Viewport(place.current!, () => store.changed());
+    viewport.current = new Viewport(place.current!, invalidate);
     return () => viewport.current!.close();
   }, []);
-  useLayoutEffect(() => viewport.current!.show("nodes", <MachinesView store={store} size={viewport.current!.size} setup={SETUP} explains isRunning={replay.isPlaying} isProjected={isProjected} />));
+  const { isPlaying } = replay;
+  // The stage follows the replay's frames by itself.
+  useLayoutEffect(
+    () => viewport.current!.show("nodes", <MachinesView store={store} size={viewport.current!.size} setup={SETUP} explains isRunning={isPlaying} isProjected={isProjected} />),
+    [store, isPlaying, isProjected, viewport.current?.size],
+  );
   const percent = (frames: number) => `${(100 * frames) / replay.lastIndex}%`;
   return (
     <figure class={styles.run} data-status={cell.status}>

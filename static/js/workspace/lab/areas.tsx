@@ -5,6 +5,7 @@ import { useLayoutEffect, useState } from "preact/hooks";
 import { appsTools } from "../../apps/tools.js";
 import { AppBrowser } from "../../browser/panel.js";
 import { hasServers, labUrl } from "../../core/lab.ts";
+import { Live } from "../../core/signals.ts";
 import { charts } from "../../panels/charts.js";
 import { inspector } from "../../panels/inspector.js";
 import { serversInspector } from "../../panels/servers.js";
@@ -37,10 +38,9 @@ interface Options {
 
 export function labAreas(session: LabSession, { panels: [first, ...others], explains = true, mentioned, buttons, hasChaosTest, hasHistory }: Options): WorkspaceProps {
   const { lab, lab: { store }, actions, tools } = session;
-  const now = store.now();
   const isCluster = store.loaded && !hasServers(store);
   const wanted = session.isInspecting && store.selection ? "inspector" : session.tab;
-  const details = store.loaded && wanted === "inspector" && (isCluster ? inspector(store, actions, now, { explains }) : serversInspector(store, actions));
+  const details = store.loaded && wanted === "inspector" && <Live draw={() => (isCluster ? inspector(store, actions, store.now(), { explains }) : serversInspector(store, actions))} />;
   const panels = [first, { id: "inspector", label: t("Inspector"), content: <Inspector lab={lab}>{details}</Inspector> }, ...others];
   const toolArea = tools.area([{ id: "browser", label: t("Browser"), content: <BrowserPanel session={session} /> }], isCluster && <Button look="plain" data-connect aria-haspopup="dialog">{t("Connect kubectl")}</Button>);
   const [terminal, ...otherTools] = toolArea.panels;
@@ -56,12 +56,12 @@ export function labAreas(session: LabSession, { panels: [first, ...others], expl
       content: store.loaded ? (
         <>
           {isCluster && session.view === "apps" && <div id="apps-tools" class={styles.appsTools}>{appsTools(store, actions)}</div>}
-          <div data-fills><ClusterPicture lab={lab} now={now} actions={actions} view={session.view} explains={explains} mentioned={mentioned} sought={session.sought} /></div>
-          {session.hasCharts && <div id="charts" class={styles.charts}>{charts(store, now)}</div>}
+          <div data-fills><ClusterPicture lab={lab} actions={actions} view={session.view} explains={explains} mentioned={mentioned} sought={session.sought} /></div>
+          {session.hasCharts && <div id="charts" class={styles.charts}><Live draw={() => charts(store, store.now())} /></div>}
           <Clients {...time} />
         </>
       ) : store.connection !== "gone" && !store.trouble && <Waiting>{document.getElementById("main")!.dataset.loading}</Waiting>,
-      footer: store.loaded && <TimeBar {...time} status={paceSentence(store, now)} hasWhatIf={hasHistory && store.mayEver} />,
+      footer: store.loaded && <TimeBar {...time} status={() => paceSentence(store, store.now())} hasWhatIf={hasHistory && store.mayEver} />,
     },
   };
 }

@@ -4,6 +4,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { hasServers } from "../../core/lab.ts";
 import { phone } from "../../core/screen.ts";
+import { Live } from "../../core/signals.ts";
 import { clocksCard, ongoingClocks } from "../../panels/clocks.js";
 import { ending } from "../../panels/ending.js";
 import { experiments, waysBack } from "../../panels/experiments.js";
@@ -24,9 +25,9 @@ export function FreeLab({ session, buttons }: { session: LabSession; buttons?: C
   const isCluster = store.loaded && !hasServers(store);
   const events = store.loaded && (
     <div class={styles.cards} data-scrolls tabIndex={0}>
-      {isCluster && clocksCard(store, store.now())}
-      {isCluster && waysBack(store, actions)}
-      {isCluster && (isMany(store) ? session.tab !== "inspector" && firstLooksBeside(store, actions) : ending(store, actions))}
+      {isCluster && store.clocks && <Live draw={() => clocksCard(store, store.now())} />}
+      {isCluster && <Live draw={() => waysBack(store, actions)} />}
+      {isCluster && <Live draw={() => (isMany(store) ? session.tab !== "inspector" && firstLooksBeside(store, actions) : ending(store, actions))} />}
       {!store.clocks && <Suggestion session={session} />}
       <Story session={session} />
     </div>
@@ -35,12 +36,12 @@ export function FreeLab({ session, buttons }: { session: LabSession; buttons?: C
   const goal = document.getElementById("class-goal")?.innerHTML;
   if (goal) panels.unshift({ id: "goal", label: t("Task"), content: <div class={styles.goal} data-scrolls tabIndex={0} dangerouslySetInnerHTML={{ __html: goal }} /> });
   if (isCluster && store.mayEver) {
-    panels.push({ id: "experiments", label: t("Experiments"), content: session.tab === "experiments" && <div class={styles.cards} data-scrolls>{experiments(store, actions)}</div> });
+    panels.push({ id: "experiments", label: t("Experiments"), content: session.tab === "experiments" && <div class={styles.cards} data-scrolls><Live draw={() => experiments(store, actions)} /></div> });
   }
   const areas = labAreas(session, { panels, buttons, hasChaosTest: true, hasHistory: true });
   const isStoryCovered = areas.guide.shown !== "story" || (phone.matches && Boolean(session.tools.shown));
-  const clocks = isCluster && isStoryCovered && !session.tools.isExpanded && ongoingClocks(store, store.now());
-  const footer = clocks && <div id="outage" class={styles.outage}>{clocks}</div>;
+  const hasClocks = isCluster && isStoryCovered && !session.tools.isExpanded && store.clocks?.over_at === null;
+  const footer = hasClocks && <div id="outage" class={styles.outage}><Live draw={() => ongoingClocks(store, store.now())} /></div>;
   return (
     <>
       <h1 class="unseen">{t("Lab")}</h1>

@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import { explanation, nameOf } from "../../apps/problems.js";
 import type { Reason, Store } from "../../core/lab.ts";
+import { Live } from "../../core/signals.ts";
 import { rates } from "../../state/history.js";
 import { captionOf } from "../../views/stage/model/caption.ts";
 import { because, many, number, t } from "../../words.js";
@@ -12,11 +13,10 @@ import type { LabSession, Problem } from "./session.ts";
 type Row = Problem & { level: string; symptom: Reason };
 
 export function ProblemMenu({ session: { lab: { store }, actions }, explains }: { session: LabSession; explains: boolean }): VNode | null {
-  const now = store.now();
   const problems = Object.entries<Row>(explains ? store.table("problem") : {}).sort(([a, one], [b, other]) => one.level.localeCompare(other.level) || a.localeCompare(b));
   const outage = outageLabel(store, problems.length);
   if (!problems.length && !outage) return null;
-  const caption = outage && captionOf(store, now);
+  const caption = outage && captionOf(store, store.readAt);
   return (
     <details id="problem-list" class={styles.problems} data-menu>
       <summary data-level={outage ? "bad" : problems[0][1].level}>{outage || many("{n} problem", "{n} problems", problems.length)}</summary>
@@ -24,7 +24,7 @@ export function ProblemMenu({ session: { lab: { store }, actions }, explains }: 
         {caption && <li><button type="button" onClick={() => actions.view("nodes")}><b>{outage}</b><span>{explains && `${caption.happened} `}{caption.hurt}</span></button></li>}
         {problems.map(([id, problem]) => (
           <li key={id}>
-            <button type="button" onClick={(event) => actions.showProblem(problem, event.detail === 0)}>{heading(problem)}{explanation(problem, now)}</button>
+            <button type="button" onClick={(event) => actions.showProblem(problem, event.detail === 0)}>{heading(problem)}<Live draw={() => explanation(problem, store.now())} /></button>
           </li>
         ))}
       </ul>

@@ -1,8 +1,9 @@
 // A lab that the user controls freely, and what they have open in it. The free lab, tasks and the console share it.
 
+import { effect, untracked } from "@preact/signals";
 import { startConnect } from "../../connect/button.js";
+import { drawNow, invalidate } from "../../core/draw.ts";
 import { type Lab, type Selection, pageData } from "../../core/lab.ts";
-import type { Redraw } from "../../core/redraw.ts";
 import { phone } from "../../core/screen.ts";
 import { Trials } from "../../state/trials.js";
 import { lasting, storage } from "../../storage.js";
@@ -50,25 +51,26 @@ export class LabSession {
   readonly #focus = new SelectionFocus();
   #remembersPanels = false;
 
-  constructor(readonly id: string, readonly lab: Lab, readonly redraw: Redraw, firstView?: string | null, toolOptions?: ToolOptions) {
+  constructor(readonly id: string, readonly lab: Lab, firstView?: string | null, toolOptions?: ToolOptions) {
     const { store } = lab;
-    Object.assign(store, { labId: id, trials: new Trials(id, storage) });
+    store.trials = new Trials(id, storage);
     this.view = (storage.getItem(`clusterlab.view.${id}`) ?? firstView) === "apps" ? "apps" : "nodes";
-    this.tools = new Tools(id, () => lab, redraw, toolOptions);
+    this.tools = new Tools(id, () => lab, toolOptions);
     this.tools.shown = phone.matches ? "" : "terminal";
     // A student's copy of a lab starts with the instructor's latest file.
     queueMicrotask(() => this.tools.editor.restore(pageData("lab-file")));
-    store.onChange(() => this.tools.files.followLab());
-    const update = (fields: object) => Object.assign(store, fields).changed();
+    effect(() => {
+      if (store.frames) untracked(() => this.tools.files.followLab());
+    });
     this.actions = {
       ...timeActions(lab),
       ...objectActions(lab, this.tools, (kind, key, byKey) => this.#select(kind, key, byKey)),
       view: (view: View) => this.#showView(view),
       why: (entry: string) => this.#explain(entry),
       showTrace: (id: string) => this.showTrace(id),
-      search: (search: string) => update({ search }),
-      follow: (follow: string) => update({ follow }),
-      toggleSystem: () => update({ showSystem: !store.showSystem }),
+      search: (search: string) => (store.search = search),
+      follow: (follow: string) => (store.follow = follow),
+      toggleSystem: () => (store.showSystem = !store.showSystem),
       onVisit: (url: string) => this.onVisit(url),
       showProblem: (problem: Problem, byKey: boolean) => {
         store.search = "";
@@ -103,7 +105,7 @@ export class LabSession {
     if (phone.matches) this.overlay = null;
     this.isInspecting = this.tools.isExpanded = false;
     this.#savePanels();
-    this.redraw.now();
+    drawNow();
   }
 
   /** Open the chaos test or a trace, or move around in it. */
@@ -111,7 +113,7 @@ export class LabSession {
     if (phone.matches && !this.overlay) this.tools.show("");
     this.overlay = overlay;
     this.onOverlay(overlay);
-    this.redraw.soon();
+    invalidate();
   }
 
   /** Trace a line of the story. By default, that's the latest action. */
@@ -124,7 +126,7 @@ export class LabSession {
   toggleCharts(): void {
     this.hasCharts = !this.hasCharts;
     this.#savePanels();
-    this.redraw.soon();
+    invalidate();
   }
 
   #savePanels(): void {
@@ -137,7 +139,7 @@ export class LabSession {
     this.overlay = null;
     storage.setItem(`clusterlab.view.${this.id}`, view);
     this.onView(view);
-    this.redraw.soon();
+    invalidate();
   }
 
   #select(kind: string | null, key?: string, byKey = false): void {
@@ -150,7 +152,7 @@ export class LabSession {
       store.select(kind, key);
       if (kind) this.tools.isExpanded = false;
       if (kind && phone.matches) this.tools.show("");
-      else this.redraw.now();
+      else drawNow();
     });
   }
 
@@ -158,10 +160,8 @@ export class LabSession {
   async #explain(id: string): Promise<void> {
     const { store } = this.lab;
     store.why = store.why?.id === id ? null : { id, chain: null };
-    store.changed();
-    const { why } = store;
-    if (!why) return;
-    why.chain = (await this.lab.ask({ ask: "why", entry: Number(id) }).catch(report))?.chain ?? [];
-    store.changed();
+    if (!store.why) return;
+    const answer = await this.lab.ask<{ chain: object[] }>({ ask: "why", entry: Number(id) }).catch(report);
+    if (store.why?.id === id) store.why = { id, chain: answer?.chain ?? [] };
   }
 }

@@ -1,8 +1,8 @@
 // Plays a recorded run (simulation/scenarios/recording.py) into a store, which any picture can draw.
 
+import { tracked } from "../../core/signals.ts";
+import { Store } from "../../core/store.ts";
 import { apply } from "../../state/fold.js";
-import { Playhead } from "../../state/playhead.js";
-import { Store } from "../../state/store.js";
 
 const FRAME_MS = 180;
 /** A command stays on screen for this long before its effect appears. */
@@ -16,8 +16,8 @@ export interface Recording {
 export class Replay {
   /** One for each recording. */
   readonly stores: Store[];
-  index = 0;
-  isPlaying = false;
+  @tracked accessor index = 0;
+  @tracked accessor isPlaying = false;
   #timer = 0;
   /** The time of every frame in any of the recordings, counted from that recording's start. */
   readonly #times: number[];
@@ -25,7 +25,7 @@ export class Replay {
   readonly #commands: Recording["commands"];
 
   /** The `others` play alongside the first recording, on the same timeline. */
-  constructor(recording: Recording, changed: () => void, ...others: Recording[]) {
+  constructor(recording: Recording, ...others: Recording[]) {
     this.#frames = [recording, ...others].map(({ frames }) => {
       let tables = {};
       return frames.map(([at, delta]) => ({ at, tables: (tables = apply(tables, delta)) }));
@@ -33,10 +33,7 @@ export class Replay {
     this.#times = [...new Set(this.#frames.flatMap((frames) => frames.map(({ at }) => at - frames[0].at)))].sort((a, b) => a - b);
     this.#commands = recording.commands.map(([at, line]) => [at - recording.frames[0][0], line]);
     this.stores = this.#frames.map(() => new Store("viewer"));
-    for (const store of this.stores) {
-      store.onChange(changed);
-      store.connected("open");
-    }
+    for (const store of this.stores) store.setConnection("open");
     this.seek(0, true);
   }
 
@@ -72,9 +69,7 @@ export class Replay {
     this.stores.forEach((store, number) => {
       const frames = this.#frames[number];
       const { at, tables } = frames.filter((frame) => frame.at - frames[0].at <= now).at(-1)!;
-      // A playhead never goes back in time.
-      store.playhead = new Playhead();
-      store.frame({ t: "snapshot", at, pace: { paused: true } }, tables);
+      store.show(at, tables);
     });
     const hasCommand = this.#commands.some(([at]) => now <= at && at < next);
     if (this.isPlaying) this.#timer = window.setTimeout(() => this.seek(index + 1, true), hasCommand ? COMMAND_MS : FRAME_MS);

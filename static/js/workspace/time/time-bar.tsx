@@ -3,6 +3,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { type Pace, type Store, csrfToken, labUrl } from "../../core/lab.ts";
+import { Live } from "../../core/signals.ts";
 import { whyNot } from "../../panels/act.js";
 import { clientStatus } from "../../panels/clients.js";
 import { explained } from "../../panels/terms.js";
@@ -18,27 +19,26 @@ const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 4, 8, 12, 30, 60, 100];
 interface Props {
   store: Store;
   actions: TimeActions;
-  /** Says how time passes, or why it doesn't. */
-  status: string;
+  /** Say how time passes, or why it doesn't. */
+  status(): string;
   mayPause: boolean;
   /** A lesson sets the speed itself. */
   hasSpeed?: boolean;
-  history?: History;
+  history?(): History;
   hasWhatIf?: boolean;
 }
 
 export function TimeBar({ store, actions, status, mayPause, hasSpeed, history, hasWhatIf }: Props): VNode {
   const isPaused = store.pace?.paused ?? true;
-  const sentence = store.isPast ? pastSentence(store) : status;
   return (
     <section id="controls" class={styles.bar} aria-label={t("Lab time")}>
       <IconButton
         id="play" look="outlined" icon={isPaused ? "play" : "pause"} label={isPaused ? t("Play") : t("Pause")} data-term="pause"
         disabled={!mayPause} title={hasSpeed && !mayPause ? whyNot(store) : undefined} onClick={() => actions.pace({ paused: !isPaused })}
       />
-      <span id="labclock" class={styles.clock} data-term="lab-time">{clock(store.now())}</span>
+      <span id="labclock" class={styles.clock} data-term="lab-time"><Live draw={() => clock(store.now())} /></span>
       <Timeline store={store} actions={actions} history={history} />
-      <p id="pace" class={styles.status} role={store.isPast ? "status" : undefined}>{explained(sentence)}</p>
+      <p id="pace" class={styles.status} role={store.isPast ? "status" : undefined}><Live draw={() => explained(store.isPast ? pastSentence(store) : status())} /></p>
       {hasSpeed && (
         <div class={styles.steps}>
           <IconButton icon="previous" label={t("Previous event")} data-term="timeline" onClick={() => actions.lookBeside(-1)} />
@@ -77,7 +77,7 @@ function WhatIf({ store }: { store: Store }): VNode {
 }
 
 function pastSentence(store: Store): string {
-  const times = { at: clock(store.past.place), now: clock(store.liveNow()) };
+  const times = { at: clock(store.past.place!), now: clock(store.liveNow()) };
   return store.past.isNearest
     ? t("Viewing {at}, the closest moment saved before the update. The lab is now at {now}.", times)
     : t("Viewing {at}. The lab is now at {now}.", times);

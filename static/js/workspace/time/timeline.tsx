@@ -25,7 +25,7 @@ interface Props {
   store: Store;
   actions: TimeActions;
   /** A whole history to show, instead of the lab's last few minutes. */
-  history?: History;
+  history?(): History;
 }
 
 export function Timeline({ store, actions, history }: Props): VNode {
@@ -35,7 +35,7 @@ export function Timeline({ store, actions, history }: Props): VNode {
   const from = history ? opened : Math.max(opened, Math.min(now - WINDOW_MS, store.isPast ? past.reach - BEFORE_PLAYHEAD_MS : now));
   const length = Math.max(SHORTEST_MS, now - from);
   const shown = past.place ?? now;
-  const { outages, marks }: History = history ?? { outages: failures(samples, now), marks: store.history.marks };
+  const { outages, marks }: History = history?.() ?? { outages: failures(samples, now), marks: store.history.marks };
   const x = (at: number) => Math.round(1000 * Math.max(0, Math.min(1, (at - from) / length))) / 10;
   const periods = (kind: string, spans: number[][]) => spans.filter(([, end]) => end >= from).map(([start, end]) =>
     <i data-period={kind} style={{ left: `${x(start)}%`, width: `${x(end) - x(start)}%` }} />);

@@ -25,7 +25,8 @@ export class Watching {
     const recording = await fetch(url).then((response) => response.json()).catch(() => null);
     if (this.check !== check || this.replay) return;
     if (recording) {
-      this.replay = new Replay(recording, player.changed);
+      this.replay = new Replay(recording);
+      player.changed();
     } else {
       this.close();
       say(t("The replay didn’t load. Test your solution again, and then watch."));

@@ -37,7 +37,7 @@ export class Coach {
     this.attempts = [];
     this.#known = null;
     this.#file.applied = this.#file.text;
-    for (const id of this.player.lab.store.asked.keys()) this.#seenButtons.add(id);
+    for (const id of this.player.lab.store.commands.all.keys()) this.#seenButtons.add(id);
   }
 
   beforeChange(): void {
@@ -67,7 +67,7 @@ export class Coach {
     this.#advice ??= await loadChunk(import("./advice.ts"));
     const line = this.#advice.lookupFor(result);
     // `lab.ask` would count the lookup as one of the learner's commands.
-    const answer = line ? await lab.requests.send({ ask: "line", line })[1].catch(() => null) : null;
+    const answer = line ? await lab.order<{ stdout: string }>({ ask: "line", line }).catch(() => null) : null;
     if (attempts.push({ ...result, file, isOffered, lookup: answer?.stdout }) > ATTEMPTS_MAX) attempts.shift();
     if (this.nextHint(player.hint) !== player.hint) player.hint = 0;
     player.changed();
@@ -121,14 +121,14 @@ export class Coach {
   }
 
   #noteButtons(): void {
-    for (const [id, { command, state, place, said, printed }] of this.player.lab.store.asked) {
+    for (const [id, { command, state, place, stdout, stderr }] of this.player.lab.store.commands.all) {
       if (this.#seenButtons.has(id)) continue;
       this.beforeChange();
       const line = buttonLine(command);
       // kubectl's output arrives after the lab has accepted the command.
-      if (!["applied", "failed"].includes(state) || (line.startsWith("kubectl") && said === undefined)) continue;
+      if (!["applied", "failed"].includes(state) || (line.startsWith("kubectl") && stderr === undefined)) continue;
       this.#seenButtons.add(id);
-      if (place !== "control" || this.player.free || command.do === "scale") this.note({ line, hasFailed: state === "failed", stdout: printed ?? "", stderr: said ?? "" });
+      if (place !== "control" || this.player.free || command.do === "scale") this.note({ line, hasFailed: state === "failed", stdout: stdout ?? "", stderr: stderr ?? "" });
     }
   }
 

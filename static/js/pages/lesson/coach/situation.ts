@@ -1,9 +1,9 @@
 // What the coach knows, and what it says. The rules in this folder are pure functions from one to the other.
 
-import type { Store } from "../../../core/lab.ts";
 import type { Result } from "./command.ts";
 
-export type Row = ReturnType<Store["table"]>[string];
+// eslint-disable-next-line @typescript-eslint/no-explicit-any -- The rules read many fields that core/rows.ts doesn't declare.
+export type Row = any;
 
 /** Backticks mark code. The learner sees the symptom, and can ask for the rest. */
 export interface Feedback {

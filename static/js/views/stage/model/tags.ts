@@ -122,8 +122,8 @@ function placementTags({ store, setup, explains }: View, name: string): Tag[] {
 }
 
 /** Say why a node rejects the selected Pending pod. */
-function rejectionTags({ store: { isPast, selection, verdicts } }: View, name: string): Tag[] {
-  const verdict = !isPast && selection?.kind === "Pod" && verdicts?.key === selection.key ? verdicts.told : undefined;
+function rejectionTags({ store: { isPast, verdicts } }: View, name: string): Tag[] {
+  const verdict = isPast ? null : verdicts;
   const rejection = verdict?.state === "pending" ? verdict.rejections.find(({ nodes }) => nodes.includes(name)) : undefined;
   return (rejection?.reasons ?? []).map((reason): string => wordsFor(reason)[1]).filter(Boolean).slice(0, REASONS_MAX)
     .map((text) => ({ key: `rejects ${text}`, level: "bad", term: "scheduler", text: `✕ ${text}` }));

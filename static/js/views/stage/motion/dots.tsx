@@ -62,10 +62,9 @@ export function Dots({ store, layout, wires, isRunning }: Props): VNode {
     };
   }, [hasMoved.current]);
 
+  const beatsPerSecond = (store.pace?.running_at || 1) / (store.table("settings").lab.heartbeat_s || 1);
   useLayoutEffect(() => {
-    const arrivals = store.arrivals.splice(0);
     if (!connection) return;
-    const beatsPerSecond = (store.pace?.running_at || 1) / (store.table("settings").lab.heartbeat_s || 1);
     const picture = {
       width: layout.width, height: layout.height, scale: layout.fontPx * devicePixelRatio, isRunning, colors: { bad: ink("bad"), halo: ink("surface") },
       streams: [...requestStreams(wires.routes), ...heartbeatStreams(wires.heartbeats, beatsPerSecond, layout.isNarrow)].map(resolved),
@@ -73,9 +72,12 @@ export function Dots({ store, layout, wires, isRunning }: Props): VNode {
     const text = JSON.stringify(picture);
     if (text !== sent.current) connection.send({ picture });
     sent.current = text;
-    const messages = voteMessages(arrivals.flatMap(({ frame }) => frame.messages ?? []), layout.band?.cards ?? []).map(resolved);
-    if (messages.length && !document.hidden) connection.send({ messages });
   });
+
+  useLayoutEffect(() => store.onMessages((arrived) => {
+    const messages = voteMessages(arrived, layout.band?.cards ?? []).map(resolved);
+    if (messages.length && !document.hidden) connection?.send({ messages });
+  }));
 
   return <canvas ref={canvas} class={styles.dots} aria-hidden="true" />;
 }

@@ -1,0 +1,72 @@
+// Runs a page's drawing code when the signals that it reads change, at most once per animation frame.
+
+import { effect } from "@preact/signals";
+import { options } from "preact";
+import { Revision } from "./signals.ts";
+
+const revision = new Revision();
+const stale = new Set<() => void>();
+let renderComponents: (() => void) | null = null;
+let frame = 0;
+let isDrawing = false;
+
+/** Redraw the page in the next frame. State that isn't in a signal needs this. */
+export const invalidate = (): void => revision.bump();
+
+/** Redraw the page before returning, so that the caller can focus or measure the result. */
+export function drawNow(): void {
+  invalidate();
+  if (!isDrawing) flush();
+}
+
+/** Call `draw` in the next frame, and again after each change. Return a function that asks for one more call. */
+export function keepDrawn(draw: () => void): () => void {
+  let unsubscribe = () => {};
+
+  function schedule(): void {
+    stale.add(run);
+    frame ||= requestAnimationFrame(flush);
+  }
+
+  function run(): void {
+    let hasDrawn = false;
+    unsubscribe();
+    unsubscribe = effect(() => {
+      if (hasDrawn) return schedule();
+      hasDrawn = true;
+      revision.watch();
+      try {
+        draw();
+      } catch (error) {
+        // An effect that throws loses its subscriptions, and the page would never recover.
+        reportError(error);
+      }
+    });
+  }
+
+  schedule();
+  return schedule;
+}
+
+/** Let components wait for a page that's about to be drawn. They then render once, and never with new tables and old props. */
+export function scheduleRender(render: () => void): void {
+  renderComponents = render;
+  queueMicrotask(() => frame || flush());
+}
+
+function flush(): void {
+  const [pages, render] = [[...stale], renderComponents];
+  cancelAnimationFrame(frame);
+  frame = 0;
+  stale.clear();
+  renderComponents = null;
+  isDrawing = true;
+  try {
+    for (const run of pages) run();
+    render?.();
+  } finally {
+    isDrawing = false;
+  }
+}
+
+options.debounceRendering = scheduleRender;

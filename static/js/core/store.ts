@@ -1,0 +1,259 @@
+// What a page knows about one lab: its tables, its clock, and what the user has selected.
+//
+// Each table and each tracked field is a signal. The clock is a separate one, so a tick redraws only what calls `now()`.
+
+import { type ReadonlySignal, batch, computed } from "@preact/signals";
+import { same } from "../state/fold.js";
+import { History } from "../state/history.js";
+import { Playhead } from "../state/playhead.js";
+import type { Trials } from "../state/trials.js";
+import { setOpened } from "../words.js";
+import { atNextTick } from "./clock.ts";
+import { Commands, type SentCommand } from "./commands.ts";
+import type { Pace, Reason, Selection } from "./lab.ts";
+import { OpenedNode } from "./opened-node.ts";
+import { type Moment, Past } from "./past.ts";
+import { Query } from "./query.ts";
+import type { EtcdMessage, FaultRow, Rows, SettingsRow, State, Verdicts } from "./rows.ts";
+import { Revision, tracked } from "./signals.ts";
+import type { Connection } from "./socket.ts";
+
+const NO_ROWS = {};
+const DEFAULT_SETTINGS: SettingsRow = { opened: 0, grace_s: 50, toleration_s: 300, heartbeat_s: 10 };
+const COMMANDING_ROLES = ["owner", "operator", "examinee"];
+const MOMENT_TIMEOUT_MS = 8_000;
+const VERDICTS_REFRESH_MS = 2_500;
+
+/** Ask the lab a question. A refusal rejects with `{ reason }`. */
+export type Ask = <Answer>(question: object) => Promise<Answer>;
+type Table = Record<string, object>;
+
+export interface Update {
+  at: number;
+  /** Left out if only the time has changed. */
+  tables?: State;
+  pace?: Pace;
+  messages?: EtcdMessage[];
+}
+
+/** A recorded lab never answers. */
+const askNobody: Ask = () => new Promise(() => {});
+
+export class Store {
+  @tracked accessor role: string;
+  @tracked accessor connection: Connection = "connecting";
+  /** Why the lab has stopped. */
+  @tracked accessor trouble: Reason | null = null;
+  /** Whether a running lab has gone silent although the connection is open. */
+  @tracked accessor isUnheard = false;
+  @tracked accessor loaded = false;
+  /** The lab's current tables. The page may be showing earlier ones. */
+  @tracked accessor live: State = {};
+  /** How many frames have changed a table. */
+  @tracked accessor frames = 0;
+  @tracked accessor pace: Pace | null = null;
+  /** Whether the page forbids changes for now, as a lesson does between its tasks. */
+  @tracked accessor isLocked = false;
+
+  @tracked accessor selection: Selection | null = null;
+  /** What frames don't carry about the selected object, such as its events. */
+  @tracked accessor detail: object | null = null;
+  @tracked accessor detailRefused: Reason | null = null;
+  @tracked accessor showSystem = false;
+  /** The Apps view's filter. */
+  @tracked accessor search = "";
+  /** The Service whose traffic stands out. */
+  @tracked accessor follow = "";
+  /** The story entry whose causes are open. `chain` is null while they load. */
+  @tracked accessor why: { id: string; chain: object[] | null } | null = null;
+  /** The pod whose scheduling decision is open in the inspector. */
+  @tracked accessor openPlacement = "";
+  /** The latest HTTP request that this page's terminal sent. */
+  @tracked accessor sentRequest: unknown = null;
+
+  /** The open experiment. */
+  @tracked accessor experiment: string | null = null;
+  /** When an experiment was last started or undone, by `performance.now()`. */
+  @tracked accessor tried = -Infinity;
+  /** The user's predictions. Only pages with experiments have them. */
+  trials: Trials | null = null;
+  /** The replica count that undoes the scaling experiment. */
+  usualSize: number | null = null;
+  /** The Deployment that the replicas chart stays with. */
+  watched: { key: string; until: number } | null = null;
+
+  readonly history = new History();
+  readonly commands = new Commands();
+  readonly past: Past;
+  readonly opened: OpenedNode;
+  /** Called when the user selects something. */
+  readonly selectionListeners: (() => void)[] = [];
+
+  @tracked accessor #liveReadAt = 0;
+  #playhead = new Playhead();
+  #tickTimer = 0;
+  readonly #clock = new Revision();
+  readonly #tables = new Map<string, ReadonlySignal<Table>>();
+  readonly #verdicts = new Map<string, Query<Verdicts>>();
+  readonly #messageListeners = new Set<(messages: EtcdMessage[]) => void>();
+
+  constructor(role: string, private readonly ask = askNobody) {
+    this.role = role;
+    this.opened = new OpenedNode(this, ask);
+    this.past = new Past((at, navigation) => new Promise((resolve, reject) => {
+      ask<Moment>({ ask: "moment", at, navigation }).then(resolve, reject);
+      setTimeout(reject, MOMENT_TIMEOUT_MS, { reason: { key: "out-of-reach", params: {} } });
+    }));
+  }
+
+  /** All the tables on screen. This subscribes to every one of them, so prefer `table`. */
+  get tables(): State {
+    return this.past.moment?.state ?? this.live;
+  }
+
+  table<Name extends keyof Rows>(name: Name): Record<string, Rows[Name]> {
+    if (!this.#tables.has(name)) {
+      const rows = computed<Table>(() => this.tables[name] ?? NO_ROWS);
+      const extraRows = computed<Table | undefined>(() => (this.isPast ? undefined : this.opened.tables?.[name]));
+      this.#tables.set(name, computed(() => (extraRows.value ? mergeRows(extraRows.value, rows.value) : rows.value)));
+    }
+    return this.#tables.get(name)!.value as Record<string, Rows[Name]>;
+  }
+
+  /** Subscribe to everything that moves things in the picture. Code that measures the picture needs this. */
+  watchPicture(): void {
+    void [this.tables, this.opened.tables, this.opened.isReady, this.selection, this.showSystem];
+  }
+
+  get settings(): SettingsRow {
+    return this.table("settings").lab ?? DEFAULT_SETTINGS;
+  }
+
+  /** The latest fault's timeline. */
+  get clocks(): FaultRow | null {
+    return this.table("clocks").fault ?? null;
+  }
+
+  get isPast(): boolean {
+    return this.past.at !== null;
+  }
+
+  /** Whether the user may change the lab while viewing the present. */
+  get mayEver(): boolean {
+    return !this.isLocked && COMMANDING_ROLES.includes(this.role);
+  }
+
+  get mayCommand(): boolean {
+    return !this.isPast && this.mayEver;
+  }
+
+  /** The lab time of the tables on screen. */
+  get readAt(): number {
+    return this.past.moment?.at ?? this.#liveReadAt;
+  }
+
+  /** Return the lab time on screen, and subscribe to the clock. */
+  now(): number {
+    return this.past.moment?.at ?? this.liveNow();
+  }
+
+  /** Return the lab's own time, and subscribe to the clock. */
+  liveNow(): number {
+    this.#clock.watch();
+    return this.#playhead.now(performance.now());
+  }
+
+  askedAt(place: string): SentCommand | null {
+    return this.commands.latestAt(place);
+  }
+
+  /** Return why each node accepts or rejects a pod. The answer stays fresh for as long as something draws it. */
+  verdictsFor(pod: string): Query<Verdicts> {
+    const query = this.#verdictsQuery(pod);
+    if (this.connection === "open") query.refresh(this.frames, VERDICTS_REFRESH_MS);
+    return query;
+  }
+
+  /** The selected pod's verdicts, if a panel has asked for them. */
+  get verdicts(): Verdicts | null {
+    return this.selection?.kind === "Pod" ? this.#verdictsQuery(this.selection.key).answer : null;
+  }
+
+  select(kind: string | null, key = ""): void {
+    batch(() => {
+      this.selection = kind ? { kind, key } : null;
+      this.detail = this.detailRefused = null;
+      this.#verdicts.clear();
+    });
+    for (const listener of this.selectionListeners) listener();
+  }
+
+  /** Listen to etcd's messages as they arrive. Return a function that stops listening. */
+  onMessages(listener: (messages: EtcdMessage[]) => void): () => void {
+    this.#messageListeners.add(listener);
+    return () => void this.#messageListeners.delete(listener);
+  }
+
+  /** Take in a frame from the lab. */
+  update({ at, tables, pace, messages }: Update): void {
+    batch(() => {
+      const hasNewPace = pace && !same(pace, this.pace);
+      if (hasNewPace) this.pace = pace;
+      this.#playhead.thaw();
+      this.#playhead.sync(at, performance.now(), pace);
+      this.isUnheard = false;
+      if (tables) {
+        if (tables.settings?.lab) setOpened(tables.settings.lab.opened);
+        this.history.take(at, tables);
+        this.live = tables;
+        this.#liveReadAt = at;
+        this.frames += 1;
+        this.loaded = true;
+      }
+      // A running lab's clocks can wait for their tick.
+      if (tables || hasNewPace || !this.#tickTimer) this.#clock.bump();
+    });
+    this.#scheduleTick();
+    if (messages?.length && !this.isPast) for (const listener of this.#messageListeners) listener(messages);
+  }
+
+  /** Show a recorded frame, which may be earlier than the last one. */
+  show(at: number, tables: State): void {
+    this.#playhead = new Playhead();
+    this.update({ at, tables, pace: { mode: "manual", speed: 1, running_at: 0, paused: true } });
+  }
+
+  setConnection(state: Connection): void {
+    if (state === this.connection) return;
+    if (state !== "open") this.#playhead.freeze(performance.now());
+    this.isUnheard = false;
+    this.connection = state;
+  }
+
+  #verdictsQuery(pod: string): Query<Verdicts> {
+    if (!this.#verdicts.has(pod)) this.#verdicts.set(pod, new Query(() => this.ask({ ask: "placement", pod })));
+    return this.#verdicts.get(pod)!;
+  }
+
+  /** The clock ticks only while lab time passes. */
+  #scheduleTick(): void {
+    if (this.#playhead.speed && !this.#playhead.frozen && !this.isUnheard) {
+      this.#tickTimer ||= atNextTick(() => this.#tick());
+    } else {
+      clearTimeout(this.#tickTimer);
+      this.#tickTimer = 0;
+    }
+  }
+
+  #tick(): void {
+    this.#tickTimer = 0;
+    this.isUnheard = this.#playhead.silence(performance.now()) > 0;
+    if (!document.hidden) this.#clock.bump();
+    this.#scheduleTick();
+  }
+}
+
+/** Add an opened node's rows to a table. Where both have a field, the table's is newer. */
+function mergeRows(extraRows: Table, rows: Table): Table {
+  return { ...rows, ...Object.fromEntries(Object.entries(extraRows).map(([key, row]) => [key, { ...row, ...rows[key] }])) };
+}
