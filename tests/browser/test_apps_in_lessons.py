@@ -19,7 +19,7 @@ def test_a_lesson_step_shows_a_deployment_with_a_working_control(
 ) -> None:
     learner = Learner(visit(bypass_csp=True, **screen), "you-only-say-how-many")
     figure = learner.page.locator("#place [data-stage]")
-    pods = figure.locator("[data-kind=Pod]")
+    pods = figure.locator("[data-kind=Pod][data-key^='default/cart-']")
     expect(pods).to_have_count(4)
     assert learner.visitor.axe_violations() == []
 
