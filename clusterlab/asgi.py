@@ -31,6 +31,7 @@ from clusterlab.labs.limits import WRITING_WAITS_S  # noqa: E402
 from clusterlab.labs.static_files import StaticFilesMiddleware  # noqa: E402
 from clusterlab.practice.timing import announce_web_server, beat_in_web_server  # noqa: E402
 from clusterlab.runtime.host.pulse import Pulse  # noqa: E402
+from clusterlab.warm_up import warm_up  # noqa: E402
 
 _database = connections.settings["default"]
 # Threads keep their connections, and a visitor shouldn't get one that the database has closed since.
@@ -63,6 +64,7 @@ site = ProtocolTypeRouter(
 application = KubernetesApi(site)
 registry.preload()
 if _is_server:
+    warm_up()
     collect_less_often()
     Pulse(announce_web_server).start()
     Pulse(beat_in_web_server).start()

@@ -114,7 +114,12 @@ def measure_cold_opens(row: Callable[..., Row]) -> list[Row]:
     name = f"{PEOPLE} people open the home page and a lab right after startup"
     return [
         row(name, cold, "s", 10.0),
-        row("That wait divided by the wait on a warm site", cold / warm, "×", 1.33),
+        row(
+            f"{PEOPLE} people's wait right after startup, relative to a warm site",
+            cold / warm,
+            "×",
+            1.33,
+        ),
     ]
 
 

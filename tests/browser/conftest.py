@@ -1,8 +1,5 @@
 """Fixtures for end-to-end tests: the site as `make run` starts it, and a real browser."""
 
-import contextlib
-import os
-import signal
 import tempfile
 from collections.abc import Iterator
 from pathlib import Path
@@ -57,17 +54,14 @@ def browser() -> Iterator[Browser]:
         launched.close()
 
 
-def stop_background_work(site: Site, tmpdir: Path) -> None:
-    """Unload all labs, which hosts would keep running for a minute, and stop prebuilding large clusters."""
+def unload_labs(tmpdir: Path) -> None:
+    """Unload all labs, which hosts would keep running for a minute."""
     (socket,) = tmpdir.glob("*/valkey.sock")
     with redis.Redis(unix_socket_path=str(socket)) as valkey:
         valkey.delete(keys.WANTED_LABS)
         # A host drops a lab as soon as someone else holds its lease.
         for lease in valkey.keys(keys.lease("*")):
             valkey.set(lease, "finished-test")
-    for pid in site.pids("prepare"):
-        with contextlib.suppress(ProcessLookupError):
-            os.kill(pid, signal.SIGTERM)
 
 
 @pytest.fixture
@@ -104,5 +98,5 @@ def visit(site: Site, site_tmpdir: Path, browser: Browser) -> Iterator[Visit]:
     yield new_visitor
     for visitor in visitors:
         visitor.page.context.close()
-    stop_background_work(site, site_tmpdir)
+    unload_labs(site_tmpdir)
     assert [error for visitor in visitors for error in visitor.errors] == []

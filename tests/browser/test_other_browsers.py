@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.browser.conftest import stop_background_work
+from tests.browser.conftest import unload_labs
 from tests.browser.limits import WAIT_MAX_S
 from tests.browser.webdriver import ENTER, Driver, launch
 from tests.clusterlab.running import Site
@@ -36,7 +36,7 @@ def driver(
         pytest.skip(f"{request.param} or its driver isn't installed. Run: python -m tools.machine")
     with launch(request.param, *programs, tmp_path) as window:
         yield window
-    stop_background_work(site, site_tmpdir)
+    unload_labs(site_tmpdir)
 
 
 def enter_command(driver: Driver, line: str) -> None:

@@ -2,6 +2,7 @@
 
 import errno
 import hashlib
+import math
 import os
 import platform
 import signal
@@ -51,6 +52,9 @@ WORKER = [
 LOW_PRIORITY = 10
 """Grading a class's exams must not slow down the labs that are running."""
 PREPARE = [sys.executable, "-m", "django", "prepare", "--skip-checks"]
+PREPARE_AFTER_S = 30
+"""A class that's waiting for the address arrives first. Even at the lowest priority, `prepare` slows down a web
+server that shares its physical core."""
 OPEN_FILES = 10_240 if sys.platform == "darwin" else 65_536
 """Each browser holds about eight connections, and a Mac's terminal allows only 256 open files by default.
 macOS rejects values above OPEN_MAX, which is 10,240."""
@@ -105,10 +109,11 @@ class Command(BaseCommand):
             for number in range(1, hosts + 1):
                 self._add_host(supervisor, number)
             supervisor.add("daphne", daphne_argv(host, port))
-            if not wait_for(lambda: _is_up(host, port), READY_S, supervisor.watch):
-                raise CommandError("The web server didn't start. See the messages above.")
+            # The web server warms up while a host opens the first lab.
             if not _a_lab_ticks(supervisor):
                 raise CommandError("The workers couldn't start a lab. See the messages above.")
+            if not wait_for(lambda: _is_up(host, port), READY_S, supervisor.watch):
+                raise CommandError("The web server didn't start. See the messages above.")
             # Started last, because they would compete for the CPU with the parts that a lab needs.
             self._add_background_workers(supervisor, folder)
             # From here on, a signal only sets a flag. A KeyboardInterrupt gets lost in a finalizer, and
@@ -152,8 +157,12 @@ class Command(BaseCommand):
     def _watch(self, supervisor: Supervisor, site: str, signals: list[int]) -> None:
         """Keep the processes running and renew the site's lock on Redis, until a signal arrives."""
         said_at = time.monotonic()
+        prepare_at = said_at + PREPARE_AFTER_S
         while not signals:
             supervisor.watch()
+            if time.monotonic() > prepare_at:
+                prepare_at = math.inf
+                supervisor.add("prepare", PREPARE, has_end=True, niceness=LOW_PRIORITY)
             time.sleep(WATCH_PERIOD_S)
             if time.monotonic() - said_at > limits.HOST_FORGOTTEN_S / 3:
                 said_at = time.monotonic()
@@ -194,7 +203,6 @@ class Command(BaseCommand):
         # Embedded in a worker, beat would be an unsupervised process.
         beat = [*CELERY, "beat", "-l", "WARNING", "--schedule", str(folder / "beat"), "--pidfile="]
         supervisor.add("beat", beat, niceness=LOW_PRIORITY)
-        supervisor.add("prepare", PREPARE, has_end=True, niceness=LOW_PRIORITY)
 
     def _add_host(self, supervisor: Supervisor, number: int) -> None:
         name = f"{number}-{_own_name()}"
