@@ -37,6 +37,8 @@ def site(tmp_path_factory: pytest.TempPathFactory, site_tmpdir: Path) -> Iterato
     environ = {"TMPDIR": str(site_tmpdir), "CLUSTERLAB_EXAM_TASKS": "2", **TEST_SETTINGS}
     state = tmp_path_factory.mktemp("site")
     copy_migrated_database(state / FILE_NAME)
+    # Rendering stills plays a whole lesson. With no folder for them, reviews show the lesson's drawing instead.
+    (state / "stills").touch()
     running = Site(state, **environ)
     yield running
     running.end()
