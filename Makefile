@@ -11,7 +11,7 @@ PLATFORMS := x86_64-manylinux_2_28 aarch64-manylinux_2_28 aarch64-apple-darwin
 # ClusterLab runs as several processes. Without cached bytecode, each one would compile every module again.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: run run-python run-browser run-bytecode dev quick test test-programs test-bytecode durations
+.PHONY: run run-python run-browser run-bytecode dev quick test test-suite test-pages test-programs test-bytecode durations
 .PHONY: check check-python check-browser fix fuzz bench golden gallery lessons lock soak
 
 run: export CLUSTERLAB_BEGUN := $(shell date +%s)
@@ -40,12 +40,17 @@ quick: check
 	$(BIN)/python -m tools.vendor
 	$(PYTEST) -n 2 -m "not slow and not soak" --ignore=tests/browser $(ARGS)
 
-# There are more workers than cores because the tests that start servers spend much of their time waiting.
+# The tests don't wait for the Python checks, which can only use one core.
 test: dev
-	@$(MAKE) --no-print-directory -j4 check-python check-browser test-programs test-bytecode
+	@$(MAKE) --no-print-directory -j4 check-python test-suite
+
+# There are more workers than cores because the tests that start servers spend much of their time waiting.
+test-suite: test-pages test-programs test-bytecode
+	$(PYTEST) $(or $(ARGS),-n 3 --durations=12)
+
+test-pages: check-browser
 	$(BIN)/python -m tools.words
 	$(BIN)/python -m tools.vendor
-	$(PYTEST) $(or $(ARGS),-n 3 --durations=12)
 
 test-programs:
 	@$(BIN)/python -m tools.machine
