@@ -38,7 +38,7 @@ function textProblems(root: HTMLElement): string[] {
   const whole = lines.filter((line) => !isCutOff(line, root));
   return [
     ...lines.filter((line) => !whole.includes(line)).map(({ text }) => `cut off: ${text}`),
-    ...whole.flatMap((a, i) => whole.slice(i + 1).filter((b) => isCaption(a) === isCaption(b) && overlaps(a, b)).map((b) => `overlap: ${a.text} / ${b.text}`)),
+    ...whole.flatMap((a, i) => whole.slice(i + 1).filter((b) => overlaps(a, b) && isCaption(a) === isCaption(b)).map((b) => `overlap: ${a.text} / ${b.text}`)),
   ];
 }
 
