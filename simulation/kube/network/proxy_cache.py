@@ -38,7 +38,13 @@ def get_service_map(cluster: NetworkCluster, machine: str) -> ServiceMap:
     if frozen is not None:
         return frozen.services
     view = _view(cluster, machine)
-    return build_service_map(view, machine, _common(cluster, view).fronts)
+    common = _common(cluster, view)
+    if common.services is not None:
+        return common.services
+    services = build_service_map(view, machine, common.fronts)
+    if len(services.fronts) == len(common.fronts):
+        common.services = services
+    return services
 
 
 def _common(cluster: NetworkCluster, view: View) -> SharedProxyCache:

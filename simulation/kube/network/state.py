@@ -99,13 +99,15 @@ class StaleSlice(Record):
 class SharedProxyCache:
     """Proxy data shared by all machines with the same view version. Never checkpointed."""
 
-    __slots__ = ("fronts", "tables", "versions")
+    __slots__ = ("fronts", "services", "tables", "versions")
 
     def __init__(self, versions: tuple[int, int]) -> None:
         self.versions = versions
         """Of the view, and of the store that it is read from."""
         self.tables: IngressTables | None = None
         self.fronts: dict[str, ServiceInfo] = {}
+        self.services: ServiceMap | None = None
+        """The whole map, unless a Service leads elsewhere on some nodes."""
 
 
 class EndpointGap(Record):

@@ -69,7 +69,8 @@ class PodApp:
     @cached_property
     def files(self) -> Mapping[str, str]:
         """Return the files that it sees now."""
-        return filesystem.make_exec_context(self.cluster, self.kubelet, self.run, self.each).files
+        container = self.cluster, self.kubelet, self.run, self.each
+        return filesystem.visible_files(*container, filesystem.list_mounts(*container))
 
 
 def server_of(cluster: KubeletCluster, run: PodRun, each: ContainerRun) -> Server | None:

@@ -19,7 +19,13 @@ from simulation.kernel.units import Instant
 from simulation.kube.kubelet import environment, security_context
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.pid_namespace import target_container, visible_processes
-from simulation.kube.kubelet.pod_state import ContainerRun, KubeletState, PodRun, effective_spec
+from simulation.kube.kubelet.pod_state import (
+    ContainerRun,
+    KubeletState,
+    PodRun,
+    effective_spec,
+    image_of,
+)
 from simulation.kube.kubelet.volumes import ephemeral_storage, refresh, setup_retry
 from simulation.kube.kubelet.volumes.limits import LAYER_BYTES_ALWAYS_ALLOWED
 from simulation.kube.limits import WRITTEN_BYTES_MAX
@@ -251,6 +257,22 @@ def _texts(view: View, run: PodRun, kind: str, name: str, at: Instant) -> Files:
 # --- programs that read and write them
 
 
+def visible_files(
+    cluster: KubeletCluster,
+    kubelet: KubeletState,
+    run: PodRun,
+    each: ContainerRun,
+    mounts: list[Mount],
+) -> Files:
+    """Return the files that a container sees: its image's, its own and those of its mounts."""
+    own = cluster.images.profile(image_of(run, each)).files | each.written
+    files = {path: text for path, text in own.items() if text is not None}
+    for mount in reversed(mounts):
+        files = {path: files[path] for path in files if not path.startswith(f"{mount.path}/")}
+        files |= mount.seen()
+    return expand_sparse_files(files | cluster.pending_files(kubelet, run, each))
+
+
 def make_exec_context(
     cluster: KubeletCluster,
     kubelet: KubeletState,
@@ -264,13 +286,7 @@ def make_exec_context(
     """
     container, machine = effective_spec(run, each), cluster.machines[kubelet.node]
     profile = cluster.images.profile(container.image)
-    own = profile.files | each.written
-    files = {path: text for path, text in own.items() if text is not None}
     there = list_mounts(cluster, kubelet, run, each)
-    for mount in reversed(there):
-        files = {path: files[path] for path in files if not path.startswith(f"{mount.path}/")}
-        files |= mount.seen()
-    files |= cluster.pending_files(kubelet, run, each)
     user, group = map(
         security_context.format_user_or_group,
         security_context.effective_uid_gid(run.pod, container, cluster.images),
@@ -285,7 +301,7 @@ def make_exec_context(
         hostname=pod_hostname(run.pod),
         domain=pod_fqdn(run.pod).partition(".")[2],
         system=system_of(profile),
-        files=expand_sparse_files(files),
+        files=visible_files(cluster, kubelet, run, each, there),
         env=tuple(f"{name}={text}" for name, text in known.items()),
         workdir=str(container.rest.get("workingDir") or profile.workdir or "/"),
         processes=visible_processes(machine, kubelet, run, each),
