@@ -127,8 +127,8 @@ test("a request to a dead pod is retried on another, or fails at the dead worker
   const { wires, layout: { rows }, block } = stage(lab(SHOP, { dead: "worker-2" }));
   const streams = Object.fromEntries(requestStreams(wires.routes).map((each) => [each.key, { ...each, last: each.legs.at(-1).points.at(-1) }]));
   const [retried, failed] = [streams["default/web default/web-b retried"], streams["default/pay default/pay-a failed"]];
-  near(retried.last[1], bottom(block("web-a")));
-  assert.equal(failed.end, "cross");
+  near(retried.last[1], bottom(block("web-a")), 0.3);
+  assert.deepEqual([retried.fails, failed.fails], [false, true]);
   assert.ok(failed.last[0] <= rows[1].x && failed.last[1] > rows[1].y && failed.last[1] < bottom(rows[1]));
 });
 

@@ -47,7 +47,7 @@ export function Footer({ view, scene, layout, onChoose }: { view: View; scene: S
       {scene.hasControls && <AddButtons view={view} />}
       {scene.hasLegend && (
         <>
-          <small class={styles.key} data-term="requested">{layout.isNarrow ? t("Pod width") : t("A pod’s width is what it requests:")}</small>
+          <small class={styles.key} data-term="requested">{layout.isNarrow ? t("Pod width") : t("Pod width is what it reserves:")}</small>
           <span class={styles.choice} role="group" aria-label={t("Pod width")}>
             {(["cpu", "memory"] as const).map((each) => <button key={each} type="button" aria-pressed={scene.resource === each} onClick={() => onChoose(each)}>{choices[each]}</button>)}
           </span>

@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { Box } from "../../cluster/box.tsx";
+import { t } from "../../words.js";
 import type { PlacedRow } from "./layout/rows.ts";
 import { shorten, textWidth } from "./layout/text.ts";
 import { at, BlockView, highlightProps, isSelected, PowerLight, powerButton, selectProps, TagView, Words } from "./parts.tsx";
@@ -35,12 +36,12 @@ export function RowView({ view, placed, isSlim }: { view: View; placed: PlacedRo
       {free.map((each) => <div key={each.y === bar.y} class={styles.free} style={at(each, placed)}><Words view={view} span={each.span} /></div>)}
       {system.w > 0.1 && (
         <Box {...highlightProps(view, ["system"])} class={styles.system} style={at(system, placed)} title={row.system.text}>
-          {textWidth(row.system.text) <= system.w - 0.2 && <small>{row.system.text}</small>}
+          {textWidth(row.system.text) <= Math.max(system.w, system.w > 1 ? system.h : 0) - 0.1 && <small data-upright={textWidth(row.system.text) > system.w - 0.1 || undefined}>{row.system.text}</small>}
         </Box>
       )}
       {placed.tags.map((each) => <TagView key={each.tag.key} view={view} placed={each} parent={placed} />)}
       {placed.blocks.map((each) => <BlockView key={each.block.key} view={view} placed={each} parent={placed} />)}
-      {wanted && <div class={styles.wanted} style={{ ...at(wanted, placed), "--excess": `${wanted.excess.toFixed(2)}em` }} data-wanted />}
+      {wanted && <div class={styles.wanted} style={{ ...at(wanted, placed), "--excess": `${wanted.excess.toFixed(2)}em` }} data-wanted>{textWidth(t("won’t fit")) < wanted.w - 0.9 && <small>{t("won’t fit")}</small>}</div>}
     </Box>
   );
 }

@@ -51,7 +51,7 @@ export function Stage(view: StageProps): VNode {
     <div id={view.id} class={styles.stage} style={{ fontSize: `${layout.fontPx}px` }} data-stage data-narrow={layout.isNarrow || undefined} data-resizing={isResizing || undefined}>
       <div ref={map} class={styles.map} style={{ height: `${layout.height.toFixed(2)}em` }} onPointerDown={(event) => controls && dragCable(event, map.current!, store, controls)}>
         <Zones view={view} zones={layout.zones} />
-        <WiresView view={view} layout={layout} wires={wires} />
+        <WiresView view={view} layout={layout} wires={wires} followed={scene.traffic?.followed} />
         {layout.band && <BandView view={view} band={layout.band} plane={scene.plane} />}
         {scene.traffic && <TrafficView view={view} traffic={scene.traffic} layout={layout} />}
         {scene.crowd && <Crowd view={view} crowd={scene.crowd} place={layout.crowd!} />}

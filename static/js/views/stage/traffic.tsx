@@ -47,10 +47,12 @@ const pathOf = (points: Point[]): string => `M${points.map(([x, y]) => `${x.toFi
 const crossAt = ([x, y]: Point, size: number): string => pathOf([[x - size, y - size], [x + size, y + size]]) + pathOf([[x - size, y + size], [x + size, y - size]]);
 
 /** The wires are below the cards, and the signs where they break are above them. */
-export function WiresView({ view: { store }, layout, wires }: { view: View; layout: Layout; wires: Wires }): VNode {
+export function WiresView({ view: { store }, layout, wires, followed }: { view: View; layout: Layout; wires: Wires; followed?: string }): VNode {
   const focus = store.selection?.kind === "Service" ? store.selection.key : store.follow;
   const box = { viewBox: `0 0 ${layout.width.toFixed(2)} ${layout.height.toFixed(2)}`, "aria-hidden": true } as const;
   const beats = wires.heartbeats.filter(({ state }) => state !== "silent");
+  const [, [lineX] = [], [, lineTop] = []] = beats[0]?.points ?? [];
+  const hasLabel = beats.length > 1 && !layout.isNarrow && layout.columns === 1 && !layout.rows.some(({ wanted }) => wanted);
   return (
     <>
       <svg {...box} class={styles.wires}>
@@ -59,10 +61,11 @@ export function WiresView({ view: { store }, layout, wires }: { view: View; layo
         {wires.ribbons.map(({ source, row, outcome, color, width, points }) => (
           <path
             key={`${source} ${row} ${outcome}`} class={styles.ribbon} d={pathOf(points)} style={{ "--app": color, strokeWidth: width }}
-            data-service={source} data-to={row} data-wire={outcome} data-thin={width < 0.3 || undefined} data-faded={(focus && focus !== source) || undefined}
+            data-service={source} data-to={row} data-wire={outcome} data-thin={width < 0.3 || undefined} data-faded={(layout.isNarrow ? followed !== source : focus && focus !== source) || undefined}
           />
         ))}
       </svg>
+      {hasLabel && <div class={styles.beatsLabel} style={{ left: `${lineX + 0.15}em`, top: `${lineTop + 0.6}em` }}><small data-term="heartbeat">{t("heartbeats")}</small></div>}
       <svg {...box} class={styles.signs}>
         {wires.routes.filter(({ flow, rail }) => flow.source === focus && rail.length).map(({ flow, rail }) => <path key={flow.block} class={styles.rail} d={pathOf(rail)} style={{ "--app": flow.color }} />)}
         {wires.ribbons.filter(({ isBlocked, outcome }) => isBlocked && outcome !== "idle" && outcome !== "served").map(({ source, row, outcome, points }) => {

@@ -7,7 +7,7 @@ import { LINE, shorten, SMALL, textWidth } from "./text.ts";
 export interface Caption {
   /** How the name is written. Without room for one, the row has a key instead. */
   name: string;
-  form: "stacked" | "inline" | "upright" | "blank";
+  form: "stacked" | "narrow" | "inline" | "upright" | "blank";
   hasIcon: boolean;
   hasLoad?: boolean;
   badge?: string;
@@ -47,6 +47,8 @@ export function labelBlock(block: Block, { w, h }: Pick<Rect, "w" | "h">, now: n
   const detailRoom = isStacked ? room : left - (hasIcon ? ICON : 0) - 0.4;
   const details = !hasBadge && (block.status === "ok" || (block.status === "start" && hasIcon)) ? [block.badge!] : block.details;
   const detail = details.find((each) => textWidth(textAt(each, now)) <= detailRoom);
+  // The status matters more than a suffix, so an icon that doesn't fit beside the name goes below it.
+  if (isStacked && !hasIcon && !hasBadge && (!detail || (block.status === "ok" && !block.badge && !/^[\d.]/.test(textAt(detail, now))))) return { name, hasIcon: true, form: "narrow" };
   return { name, hasIcon, detail, hasLoad: h >= (isStacked && detail ? 2 * LINE + 0.35 : 0), badge: hasBadge ? block.badge : undefined, form: isStacked ? "stacked" : "inline" };
 }
 

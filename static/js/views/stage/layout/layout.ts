@@ -6,7 +6,7 @@
 import type { Card, Scene } from "../model/scene.ts";
 import { type Band, BAND_PADDING, placeBand, QUEUE_LABEL_MIN } from "./band.ts";
 import { fitCard, type PlacedCard } from "./cards.ts";
-import { bottom, clamp, type Rect, right } from "./geometry.ts";
+import { bottom, clamp, type Rect, right, sum } from "./geometry.ts";
 import { fitTag, type PlacedRow, type PlacedTag, placeRow, ROW_PADDING, type RowStyle, TAG_HEIGHT } from "./rows.ts";
 import { textWidth } from "./text.ts";
 import { columnHeight, placeColumn, placeLine } from "./traffic.ts";
@@ -59,6 +59,7 @@ const COMFORTABLE = { map: { width: 57, height: 34 }, projector: { width: 52, he
 const NARROW_WIDTH = 38;
 const COLUMN_WIDTH_MIN = 19;
 const BAR_HEIGHT = { tall: { min: 2.3, max: 7 }, slim: { min: 1.85, max: 4 } };
+const OVERHANG_MAX = 5;
 const ROW_GAP = 0.35;
 const ZONE = { label: 1.4, padding: 0.25 };
 export const FOOTER_HEIGHT = 2.1;
@@ -92,14 +93,16 @@ function arrange(scene: Scene, width: number, height: number, { isSlim, isTight,
   const column = clamp(0.185 * width, 8.6, 11.5);
   const rowsX = pad + (hasColumn ? column + clamp(0.085 * width, 2.6, 7) : traffic && rows.length ? 0.9 : 0);
   // Heartbeats go up the right side, and a pod that doesn't fit sticks out there.
-  const gutter = scene.queue?.keeps === "always" ? (isNarrow ? 1.2 : 3.5) : rows.some((row) => row.heartbeat || row.wanted) ? (isNarrow ? 0.75 : 1.5) : 0;
+  const largest = Math.max(1, ...rows.map(({ capacity }) => capacity));
+  const overhang = Math.max(0, ...rows.map(({ wanted, capacity, system, blocks }) => (wanted ? wanted + system.size + sum(blocks.map(({ size }) => size)) - capacity : 0)));
+  const margin = scene.queue?.keeps === "always" ? OVERHANG_MAX : (overhang * (width - rowsX)) / (largest + overhang) - pad / 2;
+  const gutter = Math.max(Math.min(margin, isNarrow ? OVERHANG_MAX / 3 : OVERHANG_MAX), rows.some((row) => row.heartbeat) ? (isNarrow ? 0.75 : 1.5) : 0);
   const inset = scene.zones.length ? ZONE : { label: 0, padding: 0 };
   const rowWidth = (width - pad - rowsX) / columns - gutter - inset.label - inset.padding - (columns - 1) * 0.2;
   if (columns > 1 && (rowWidth < COLUMN_WIDTH_MIN || scene.zones.length || rows.length < 5)) return undefined;
 
   const labelWidth = clamp(2.9 + Math.max(...rows.map(({ key }) => textWidth(key, 1))), isNarrow || columns > 1 ? 8.3 : 9.2, 0.45 * rowWidth);
   const barWidth = rowWidth - ROW_PADDING - (isSlim ? labelWidth : ROW_PADDING);
-  const largest = Math.max(1, ...rows.map(({ capacity }) => capacity));
   const waiting = scene.queue?.isBusy ? scene.queue.blocks[0].size : 0;
   const barStart = rowsX + inset.label + rowWidth - ROW_PADDING - barWidth;
   const queueStart = pad + BAND_PADDING + QUEUE_LABEL_MIN;
@@ -119,7 +122,7 @@ function arrange(scene: Scene, width: number, height: number, { isSlim, isTight,
   const room = height - captionHeight(captionLines) - (hasFooter && !isNarrow ? FOOTER_HEIGHT : 0);
   const end = room - (hasFooter && !isNarrow ? 0.1 : pad);
   const stack = (barHeight: number) => stackRows(scene, { x: rowsX, y: top, w: width - pad - rowsX - gutter }, columns, rowWidth + gutter + 0.4,
-    { now, isSlim, labelWidth, scale, barHeight, widthMin: Math.min(rowWidth, 17), overhangMax: gutter + pad, skipsLoneKey: isTight && scene.hasLegend });
+    { now, isSlim, labelWidth, scale, barHeight, widthMin: Math.min(rowWidth, 17), overhangEnd: rowsX + inset.label + rowWidth + gutter + pad / 2, skipsLoneKey: isTight && scene.hasLegend });
   const stacked = tallestThatFits(stack, BAR_HEIGHT[isSlim ? "slim" : "tall"], end, Math.ceil(rows.length / columns));
   const needed = Math.max(stacked.end, hasColumn ? top + columnHeight(traffic!, column, style) : 0);
   const fits = needed <= end + 0.01;
@@ -153,7 +156,7 @@ function stackRows({ rows, zones: frames, now }: Scene, area: Omit<Rect, "h">, c
       zones.push({ ...zone, ...area, y, h: 0, tags });
       y += ZONE.padding + tags.length * (TAG_HEIGHT + ZONE.padding);
     }
-    const line = rows.slice(first, first + columns).map((row, i) => placeRow(row, area.x + (frames.length ? ZONE.label : 0) + i * columnWidth, y, style));
+    const line = rows.slice(first, first + columns).map((row, i) => placeRow(row, area.x + (frames.length ? ZONE.label : 0) + i * columnWidth, y, { ...style, overhangEnd: style.overhangEnd + i * columnWidth }));
     placed.push(...line);
     y = Math.max(...line.map(bottom));
     if (zone && rows[first + 1]?.zone !== zone.name) {

@@ -41,8 +41,8 @@ export interface RowStyle {
   barHeight: number;
   /** A row does without a key if it would need a shelf for just one. */
   skipsLoneKey: boolean;
-  /** How far a waiting pod may stick out of the bar. */
-  overhangMax: number;
+  /** How far right a waiting pod may reach. */
+  overhangEnd: number;
   /** The least width of a row. */
   widthMin: number;
 }
@@ -103,7 +103,7 @@ function shelved(blocks: Block[], room: number, now: number): Item[] {
   ])];
 }
 
-export function placeRow(row: Row, x: number, y: number, { now, isSlim, labelWidth, scale, barHeight, widthMin, overhangMax, skipsLoneKey }: RowStyle): PlacedRow {
+export function placeRow(row: Row, x: number, y: number, { now, isSlim, labelWidth, scale, barHeight, widthMin, overhangEnd, skipsLoneKey }: RowStyle): PlacedRow {
   const barX = x + (isSlim ? labelWidth : ROW_PADDING);
   const w = Math.max(widthMin, barX - x + row.capacity * scale + ROW_PADDING);
   const end = x + w - ROW_PADDING;
@@ -144,7 +144,7 @@ export function placeRow(row: Row, x: number, y: number, { now, isSlim, labelWid
     if ("tag" in item) tags.push({ tag: item.tag, ...rect });
     else blocks.push({ block: item.block, ...rect, ...item.gap ? { name: "", form: "blank", hasIcon: true } : labelBlock(item.block, rect, now) });
   }
-  const wantedWidth = Math.min(right(bar) + overhangMax - next, (row.wanted ?? 0) * scale);
+  const wantedWidth = Math.min(overhangEnd - next, (row.wanted ?? 0) * scale);
   const inGap = !isSlim && !wantedWidth && row.free?.inGap && sayFree(right(bar) - next - 0.6, [row.free.inGap]);
   return {
     row, x, y, w, h, bar, system, tags, blocks,

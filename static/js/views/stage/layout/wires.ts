@@ -52,9 +52,9 @@ function curve([x0, y0]: Point, [x1, y1]: Point): Point[] {
 export function routeWires(scene: Scene, layout: Layout): Wires {
   const cards = new Map(layout.traffic.map((each) => [each.card.key, each]));
   const rows = new Map(layout.rows.map((each) => [each.row.key, each]));
-  // A phone has room for the wires of one Service, and so do two columns.
+  // Two columns have room for the wires of only one Service.
   const isThin = layout.isNarrow || layout.columns > 1;
-  const flows = (scene.traffic?.flows ?? []).filter(({ source }) => layout.rows.length && cards.has(source) && (!isThin || source === scene.traffic!.followed));
+  const flows = (scene.traffic?.flows ?? []).filter(({ source }) => layout.rows.length && cards.has(source) && (layout.columns === 1 || source === scene.traffic!.followed));
   const sources = [...new Set(flows.map(({ source }) => source))].sort((a, b) => cards.get(a)!.y - cards.get(b)!.y);
   const routes = flows.flatMap((flow): Route[] => {
     const [source, row] = [cards.get(flow.source)!, rows.get(flow.row ?? "")];
@@ -65,7 +65,7 @@ export function routeWires(scene: Scene, layout: Layout): Wires {
     const block = row.blocks.find((each) => each.block.key === flow.block);
     const isReached = block && flow.outcome !== "retried" && row.row.look !== "off" && block.block.status !== "orphan";
     const inside = Math.max(row.x, ribbon.at(-1)![0]) + 0.2;
-    const rail: Point[] = isReached || (block && flow.outcome === "served") ? [[inside, ribbon.at(-1)![1]], [inside, row.railY], [midX(block), row.railY], [midX(block), bottom(block)]] : [];
+    const rail: Point[] = isReached || (block && flow.outcome === "served") ? [[inside, ribbon.at(-1)![1]], [inside, row.railY], [midX(block), row.railY], [midX(block), bottom(block) - 0.15]] : [];
     return [{ flow, entry, ribbon, rail }];
   });
   const trunks = layout.traffic.flatMap((each) => entryTo(layout, cards, each));
@@ -114,7 +114,7 @@ function heartbeatsOf({ band, rows, isNarrow, zones }: Layout): Wires["heartbeat
   return rows.flatMap((each) => {
     const { row: { key, heartbeat }, label } = each;
     if (!band || !heartbeat) return [];
-    const x = Math.max(...[...rows.filter((other) => other.x === each.x), ...zones].map(right)) + (isNarrow ? 0.45 : 0.8);
+    const x = Math.max(...[...rows.filter((other) => other.x === each.x), ...zones].map(right)) + 0.5;
     return [{ row: key, state: heartbeat, points: [[right(each), midY(label)], [x, midY(label)], [x, bottom(band)]] as Point[] }];
   });
 }

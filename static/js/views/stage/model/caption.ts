@@ -17,6 +17,7 @@ type Finding = Pick<Caption, "level" | "happened"> & Partial<Caption>;
 
 /** How long a recovery stays news once its node is back, in lab time. */
 const NEWS_MS = 120_000;
+const ROLLOUT_NEWS_MS = 600_000;
 
 const appPods = (store: Tables): PodRow[] => Object.values(store.table("pod")).filter((pod) => !pod.system && pod.deleting === null);
 const workloads = (store: Tables): WorkloadRow[] => Object.values(store.table("workload")).filter((row) => !row.system);
@@ -24,7 +25,7 @@ const workloads = (store: Tables): WorkloadRow[] => Object.values(store.table("w
 /** `foretells` is false in lessons whose next question may be what comes next. */
 export function captionOf(store: Tables, now: number, foretells = true): Caption {
   const finding = lostQuorum(store) ?? outage(store) ?? waiting(store) ?? failingPods(store) ?? problem(store) ?? rollout(store) ?? scaling(store)
-    ?? trafficTrouble(store) ?? weakenedPlane(store) ?? recovery(store, now) ?? calm(store);
+    ?? trafficTrouble(store) ?? weakenedPlane(store) ?? finishedRollout(store, now) ?? recovery(store, now) ?? calm(store);
   return { hurt: whoIsHurt(store, finding.level), next: "", ...finding, ...!foretells && { next: "" } };
 }
 
@@ -32,16 +33,18 @@ function whoIsHurt(store: Tables, level: Caption["level"]): string {
   const all = Object.entries(ratesByService(store));
   const nameOf = ([key]: (typeof all)[number]) => key.split("/")[1];
   const failing = all.filter(([, rates]) => rates.errors >= RATE_MIN);
+  const slow = all.filter(([key, rates]) => key && rates.slow >= RATE_MIN && rates.errors < RATE_MIN);
   if (failing.length) {
     const isNamed = failing.every(nameOf);
     const { errors, rps } = totalOf((isNamed ? failing : all).map(([, rates]) => rates));
     const params = { n: percent(errors, rps), names: listed(failing.map(nameOf)) };
     if (!isNamed) return t("{n}% of requests fail.", params);
-    const pods = appPods(store).filter((pod) => pod.services.includes(failing[0][0]));
-    if (params.n === 100 && failing.length === 1 && pods.length === 1 && (pods[0].ghost || pods[0].orphan)) return t("The only {names} pod was there, so all its requests fail.", params);
-    return params.n === 100 ? t("Every request to {names} fails.", params) : t("{n}% of requests to {names} fail.", params);
+    const pods = appPods(store).filter((pod) => pod.services.includes(failing[0][0]) || `${pod.ns}/${pod.app}` === failing[0][0]);
+    const wasOnlyPod = failing.length === 1 && pods.length === 1 && (pods[0].ghost || pods[0].orphan);
+    const failures = params.n < 100 ? t("{n}% of requests to {names} fail.", params)
+      : wasOnlyPod ? t("The only {names} pod was there, so all its requests fail.", params) : t("Every request to {names} fails.", params);
+    return slow.length ? `${failures} ${t("Some others are slow.")}` : failures;
   }
-  const slow = all.filter(([key, rates]) => key && rates.slow >= RATE_MIN);
   if (slow.length) return t("Some requests to {names} are slow.", { names: listed(slow.map(nameOf)) });
   if (!all.some(([, rates]) => rates.rps > 0)) return "";
   return level === "bad" || level === "warn" ? t("Customers aren’t affected.") : t("Every customer is served.");
@@ -51,9 +54,11 @@ function lostQuorum(store: Tables): Finding | undefined {
   const { has, ...counts } = quorumOf(store);
   if (has || !counts.all) return undefined;
   const happened = !counts.up ? t("The control plane is down.")
-    : counts.up < counts.quorum ? t("The control plane has {up} of {all} nodes up, but needs {quorum}.", counts)
+    : counts.up < counts.quorum ? t("Only {up} of {all} control plane nodes can vote, and a change needs {quorum}.", counts)
       : t("The control plane is split, and no side has {quorum} nodes.", counts);
-  const fix = counts.up < counts.quorum ? many("Nothing is scaled or replaced until {n} more node is up.", "Nothing is scaled or replaced until {n} more nodes are up.", counts.quorum - counts.up) : t("Nothing is scaled or replaced until the network is repaired.");
+  const off = namesOf(store).members.filter((name) => store.table("machine")[name].power === "off");
+  const missing = { n: counts.quorum - counts.up, names: off.join(", ") };
+  const fix = missing.n > 0 && off.length >= missing.n ? t("Nothing can change until you power on {n} of these: {names}.", missing) : t("Nothing can change until a majority is back.");
   return { level: "bad", happened, next: fix };
 }
 
@@ -89,7 +94,7 @@ function outage(store: Tables): Finding | undefined {
   if (detection.stage === "running") return { ...finding, next: (now) => t("Kubernetes notices in {span}, and replaces the pods {wait} later.", { ...left(detection.due, now), wait: lasting(tolerationMs(store)) }) };
   if (detection.stage === "waiting") return { ...finding, next: t("No controller is running to notice.") };
   if (eviction.stage === "running") return { ...finding, next: (now) => t("Kubernetes waits another {span} before it replaces the pods.", left(eviction.due, now)) };
-  if (eviction.stage !== "done") return { ...finding, next: t("Kubernetes has noticed, and waits to see if it returns.") };
+  if (eviction.stage !== "done") return { ...finding, next: t("Kubernetes has noticed, and replaces the pods in about {wait}.", { wait: lasting(tolerationMs(store)) }) };
   const stuck = queuedPods(store).filter((pod) => pod.unfit).length;
   if (stuck) return { ...finding, next: many("{n} replacement pod fits on no worker.", "{n} replacement pods fit on no worker.", stuck) };
   if (Object.values(store.table("disk")).some(({ node }) => node === name)) return { ...finding, next: t("A new pod can’t start while its disk is attached to {name}.", { name }) };
@@ -108,7 +113,9 @@ function waiting(store: Tables): Finding | undefined {
   if (!shortage) return { level: "warn", happened, next: t("Select a waiting pod to see why each worker rejects it.") };
   const { pod, resource, gap } = shortage;
   const why = t("A {app} pod needs {needed}, but the biggest gap is {gap}.", { app: pod.app, needed: amount(resource, pod[resource]), gap: amount(resource, gap, Math.floor) });
-  return { level: "warn", happened: `${happened} ${why}`, next: isGrowing ? t("A new worker is booting.") : t("Add a worker or scale down to make room.") };
+  const isTooBig = namesOf(store).workers.every((name) => store.table("machine")[name][resource] < pod[resource]);
+  if (isTooBig) return { level: "warn", happened: `${happened} ${why}`, next: t("It’s bigger than any worker, so more workers won’t help.") };
+  return { level: "warn", happened: `${happened} ${why}`, next: isGrowing ? t("A new worker is booting.") : t("What counts is reserved, not used. Add a worker or scale down.") };
 }
 
 function failingPods(store: Tables): Finding | undefined {
@@ -134,6 +141,14 @@ function rollout(store: Tables): Finding | undefined {
   const params = { name: row.name, version: imageTag(row.images[0]), fresh, old: ready.length - fresh };
   if (row.stuck) return { level: "bad", happened: t("The rollout of {name} is stuck.", params) };
   return { level: "", happened: t("{name} is rolling out {version}. Ready pods: {old} old, {fresh} new.", params), next: t("Old pods stop as new ones become ready.") };
+}
+
+/** It stays news until the next command or failure. */
+function finishedRollout(store: Tables, now: number): Finding | undefined {
+  const latest = Object.values(store.table("story")).findLast(({ reason }) => ["asked", "rollout-finished"].includes(reason.key));
+  const since = Math.max(store.table("settings").lab.opened, store.table("clocks").fault?.fault_at ?? 0, now - ROLLOUT_NEWS_MS);
+  const row = latest?.reason.key === "rollout-finished" && latest.at > since && workloads(store).find(({ name }) => name === latest.reason.params.deployment);
+  return row ? { level: "ok", happened: t("The rollout has finished: every {name} pod runs {version}.", { name: row.name, version: imageTag(row.images[0]) }) } : undefined;
 }
 
 function scaling(store: Tables): Finding | undefined {
@@ -176,5 +191,5 @@ function recovery(store: Tables, now: number): Finding | undefined {
 function calm(store: Tables): Finding {
   const running = appPods(store).filter((pod) => pod.ready).length;
   if (!running && !Object.keys(store.table("tile")).length) return { level: "", happened: t("The cluster is ready, but runs no apps yet.") };
-  return { level: "", happened: t("Every app has the pods that it asked for."), next: t("Each colored box is a pod, and the dots are requests.") };
+  return { level: "", happened: t("Every app has the pods that it asked for."), next: t("Each colored box is a pod, and the dots are traffic.") };
 }

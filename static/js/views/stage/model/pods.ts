@@ -62,7 +62,7 @@ function detailsOf(view: View, pod: PodRow, status: PodStatus, resource: Resourc
     has(view, "addresses") && pod.ip,
     has(view, "labels") && Object.entries(pod.labels)[0]?.join("="),
     has(view, "containers") && pod.containers.length > 1 && t("{ready}/{all} containers", { ready, all: pod.containers.length }),
-    has(view, "usage") && pod.cpu && pod.used_cpu > BURSTING * pod.cpu && t("{n}% of request", { n: Math.round((100 * pod.used_cpu) / pod.cpu) }),
+    has(view, "usage") && pod.cpu && pod.used_cpu > BURSTING * pod.cpu && t("busy: {n}%", { n: Math.round((100 * pod.used_cpu) / pod.cpu) }),
     ...has(view, "requests") && request ? [request, resource === "cpu" && String(units(resource, pod.cpu, Math.ceil))] : [],
     !pod.owner && has(view, "recovery") && t("no owner"),
     has(view, "suffixes") && !view.isProjected && pod.owner && !isNumbered(pod) && nameSuffix(pod.name),

@@ -58,12 +58,13 @@ function recoveryTrack(store: Tables, name: string, pods: PodRow[]): Stop[] {
     text: timer.stage === "running" ? (now) => soon(countdown(timer.due, now)) : word,
     share: (now) => progress(timer, now),
   });
+  const wait = { span: lasting(tolerationMs(store)) };
   const isReplaced = eviction.stage === "done" && wereReplaced(store, name);
   const stops: Stop[] = [
     { text: detection.stage === "done" ? t("Silent") : t("Listed as Ready"), state: "done", term: "silent" },
-    stop(detection, "notready", "NotReady", (left) => t("NotReady in {left}", { left })),
-    stop(eviction, "evicted", eviction.stage === "idle" ? t("Evicted {span} later", { span: lasting(tolerationMs(store)) }) : t("Evicted"), (left) => t("Pods evicted in {left}", { left })),
-    { text: isReplaced ? `✓ ${t("Replaced")}` : t("Replaced"), state: isReplaced ? "done" : eviction.stage === "done" ? "next" : "later", share: () => Number(isReplaced) },
+    stop(detection, "notready", detection.stage === "done" ? "NotReady" : t("Not noticed yet"), (left) => t("NotReady in {left}", { left })),
+    stop(eviction, "evicted", { idle: t("Evicted {span} later", wait), waiting: t("Eviction in about {span}", wait), running: "", done: t("Evicted") }[eviction.stage], (left) => t("Pods evicted in {left}", { left })),
+    { text: isReplaced ? `✓ ${t("Replaced")}` : eviction.stage === "done" ? t("Replacing…") : t("Replaced"), state: isReplaced ? "done" : eviction.stage === "done" ? "next" : "later", share: () => Number(isReplaced) },
   ];
   return pods.some((pod) => !pod.system) || store.table("tile")[name] ? stops : stops.slice(0, 2);
 }

@@ -58,10 +58,10 @@ function workerRow(view: View, name: string, pods: PodRow[], resource: Resource,
   const isUsable = node?.ready === "True" && look === "ok";
   const room = freeOf(resource, free, capacity);
   const used = machine[`used_${resource}`];
-  const usage = has(view, "usage") && used !== undefined && wanted <= free && t("{requested} of {all} requested, {used} in use", {
+  const usage = has(view, "usage") && used !== undefined && wanted <= free && t("{requested} of {all} reserved, {used} in use", {
     requested: units(resource, capacity - free, Math.ceil), all: amount(resource, capacity, Math.round), used: units(resource, used, Math.round),
   });
-  const lack = wanted > free && t("needs {needed}, has {free}", { needed: amount(resource, wanted), free: units(resource, Math.max(0, free)) });
+  const lack = wanted > free && t("{free} unreserved, but the pod needs {needed}", { needed: units(resource, wanted, Math.ceil), free: amount(resource, Math.max(0, free), Math.floor) });
   const shortfall = lack ? present(has(view, "usage") && used !== undefined && `${lack} · ${t("{n} in use", { n: units(resource, used, Math.round) })}`, lack) : [];
   const isSilent = !node || node.heartbeat !== null || machine.power !== "on";
   const tags = tagsOf(view, name, pods);

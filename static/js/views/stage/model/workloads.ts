@@ -46,7 +46,7 @@ function countsOf(view: View, key: string, { ready, wanted, images }: WorkloadRo
   const params = { ready: number(ready), wanted: number(wanted) };
   const brief = `${params.ready}/${params.wanted}`;
   const pods = Object.values(store.table("pod")).filter((pod) => pod.workload === key && pod.deleting === null);
-  const down = pods.filter((pod) => pod.ready && pod.ghost).length;
+  const down = pods.some((pod) => pod.ghost) ? Math.max(0, ready - pods.filter((pod) => pod.ready && !pod.ghost).length) : 0;
   if (view.explains && !quorumOf(store).has) return [{ text: t("last seen: {count}", { count: brief }), brief, term: "quorum" }, { text: "", brief: t("last seen") }];
   if (view.explains && down) {
     const really = { text: t("{n} really up", { n: number(ready - down) }), brief: t("{n} down", { n: down }), term: "phase-ghost" };

@@ -14,8 +14,8 @@ export interface Stream {
   key: string;
   perSecond: number;
   legs: Leg[];
-  /** What shows where the dot stops. */
-  end?: "ripple" | "cross";
+  /** A cross shows where the dot stops. Otherwise it shrinks into its destination. */
+  fails?: boolean;
   size?: number;
 }
 
@@ -40,7 +40,8 @@ interface Dot extends Omit<Stream, "perSecond"> {
 
 const SPEED = 19;
 const RADIUS = 0.21;
-const MARK_SECONDS = { ripple: 0.35, cross: 1.1 };
+const CROSS_SECONDS = 0.8;
+const SHRINK_LENGTH = 0.35;
 const STEP_SECONDS_MAX = 0.1;
 const WARM_UP_SECONDS = 3;
 
@@ -63,7 +64,7 @@ export class Painter {
   /** By stream, the share of its interval until the next dot. */
   #due = new Map<string, number>();
   #dots: Dot[] = [];
-  #marks: { kind: "ripple" | "cross"; at: Point; age: number; drift: number }[] = [];
+  #marks: { at: Point; age: number; drift: number }[] = [];
   #frame = 0;
   #paintedAt = 0;
 
@@ -86,6 +87,9 @@ export class Painter {
     const startsOver = isResized || (!picture.isRunning && !this.#picture?.isRunning);
     this.#picture = picture;
     this.#due = new Map(picture.streams.map(({ key }) => [key, this.#due.get(key) ?? Math.random()]));
+    // A dot follows its stream when the picture rearranges, and disappears with it.
+    const streams = new Map(picture.streams.map((stream) => [stream.key, stream]));
+    this.#dots = this.#dots.flatMap((dot) => (dot.isMessage ? [dot] : streams.has(dot.key) ? [{ ...streams.get(dot.key)!, traveled: dot.traveled }] : []));
     if (!startsOver) return;
     const messages = this.#dots.filter(({ isMessage }) => isMessage);
     [this.#dots, this.#marks] = [[], []];
@@ -112,10 +116,10 @@ export class Painter {
     this.#dots = this.#dots.filter((dot) => {
       if (isRunning || dot.isMessage) dot.traveled += seconds * SPEED;
       if (dot.traveled < 0 || locate(dot)) return true;
-      if (dot.end) this.#marks.push({ kind: dot.end, at: dot.legs.at(-1)!.points.at(-1)!, age: 0, drift: Math.random() * 2 - 1.5 });
+      if (dot.fails) this.#marks.push({ at: dot.legs.at(-1)!.points.at(-1)!, age: 0, drift: Math.random() * 2 - 1 });
       return false;
     });
-    if (isRunning) this.#marks = this.#marks.filter((mark) => (mark.age += seconds) < MARK_SECONDS[mark.kind]);
+    if (isRunning) this.#marks = this.#marks.filter((mark) => (mark.age += seconds) < CROSS_SECONDS);
   }
 
   #paint({ width, height, scale, colors }: Picture): void {
@@ -128,25 +132,24 @@ export class Painter {
       if (!place) continue;
       context.fillStyle = place.color;
       context.beginPath();
-      context.arc(...place.at, RADIUS * (dot.size ?? 1), 0, 2 * Math.PI);
+      context.arc(...place.at, RADIUS * (dot.size ?? 1) * (dot.fails || locate({ ...dot, traveled: dot.traveled + SHRINK_LENGTH }) ? 1 : 0.65), 0, 2 * Math.PI);
       context.stroke();
       context.fill();
     }
-    for (const { kind, at: [x, y], age, drift } of this.#marks) {
-      const share = age / MARK_SECONDS[kind];
+    Object.assign(context, { strokeStyle: colors.bad, lineWidth: 0.16 });
+    for (const { at: [x, y], age, drift } of this.#marks) {
+      context.globalAlpha = 1 - age / CROSS_SECONDS;
       context.beginPath();
-      if (kind === "ripple") context.arc(x, y, RADIUS + 0.25 * share, 0, 2 * Math.PI);
-      else cross(context, x + drift * age * 1.4 - 0.3, y + age * age * 3 - age * 1.7);
-      Object.assign(context, { globalAlpha: Math.min(1, (kind === "cross" ? 2.2 : 1) * (1 - share)), strokeStyle: kind === "cross" ? colors.bad : colors.halo, lineWidth: kind === "cross" ? 0.18 : 0.12 });
+      cross(context, x - 0.4 - age * 1.2, y + drift * age);
       context.stroke();
     }
   }
 }
 
 function cross(context: CanvasPath, x: number, y: number): void {
-  for (const side of [0.3, -0.3]) {
-    context.moveTo(x - 0.3, y - side);
-    context.lineTo(x + 0.3, y + side);
+  for (const side of [0.24, -0.24]) {
+    context.moveTo(x - 0.24, y - side);
+    context.lineTo(x + 0.24, y + side);
   }
 }
 

@@ -24,7 +24,7 @@ export function requestStreams(routes: Route[]): Stream[] {
     const retry = flow.outcome === "retried" && others[i % others.length];
     if (retry) legs.push(leg(ribbon.toReversed(), "var(--warn)"), leg([...retry.ribbon, ...retry.rail], "var(--warn)"));
     const perSecond = Math.max((dots * flow.rate) / total, flow.outcome === "served" ? 0 : TROUBLE_DOTS_MIN);
-    return legs.length ? [{ key: `${flow.source} ${flow.block} ${flow.outcome}`, legs, perSecond, end: flow.outcome === "failed" ? "cross" : "ripple" }] : [];
+    return legs.length ? [{ key: `${flow.source} ${flow.block} ${flow.outcome}`, legs, perSecond, fails: flow.outcome === "failed" }] : [];
   });
 }
 
@@ -32,7 +32,7 @@ export function requestStreams(routes: Route[]): Stream[] {
 export function heartbeatStreams(heartbeats: Wires["heartbeats"], perSecond: number, isNarrow: boolean): Stream[] {
   return heartbeats.filter(({ state }) => state !== "silent").map(({ row, state, points }) => ({
     key: `heartbeat ${row}`, perSecond: Math.min(HEARTBEATS_PER_SECOND_MAX, perSecond), size: 1.2,
-    legs: [{ points, color: "var(--raft)" }], end: state === "unheard" && !isNarrow ? "cross" : undefined,
+    legs: [{ points, color: "var(--raft)" }], fails: state === "unheard" && !isNarrow,
   }));
 }
 
