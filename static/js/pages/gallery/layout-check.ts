@@ -69,6 +69,8 @@ function isCutOff(line: Line, root: HTMLElement): boolean {
   for (let element = line.element; root.contains(element); element = element.parentElement!) {
     const { overflowX, overflowY, textOverflow } = getComputedStyle(element);
     const isFixed = element.matches("[data-card], [data-caption], [data-tally], [data-stage] :is([data-phase], [data-node], [data-tag])");
+    // A pod that doesn't fit is meant to stick out of its worker.
+    if (element.matches("[data-node]") && line.element.closest("[data-wanted]")) continue;
     if (overflowX === "visible" && !isFixed && !element.matches(".card, [data-phase]")) continue;
     const box = element.getBoundingClientRect();
     // The smallest excess is enough for an ellipsis.

@@ -115,7 +115,7 @@ function waiting(store: Tables): Finding | undefined {
   const why = t("A {app} pod needs {needed}, but the biggest gap is {gap}.", { app: pod.app, needed: amount(resource, pod[resource]), gap: amount(resource, gap, Math.floor) });
   const isTooBig = namesOf(store).workers.every((name) => store.table("machine")[name][resource] < pod[resource]);
   if (isTooBig) return { level: "warn", happened: `${happened} ${why}`, next: t("It’s bigger than any worker, so more workers won’t help.") };
-  return { level: "warn", happened: `${happened} ${why}`, next: isGrowing ? t("A new worker is booting.") : t("What counts is reserved, not used. Add a worker or scale down.") };
+  return { level: "warn", happened: `${happened} ${why}`, next: isGrowing ? t("A new worker is booting.") : t("Only reservations count, so add a worker or scale down.") };
 }
 
 function failingPods(store: Tables): Finding | undefined {
