@@ -3,6 +3,7 @@
 import json
 import re
 import time
+from functools import partial
 
 import pytest
 from playwright.sync_api import expect
@@ -112,19 +113,20 @@ def check_the_projector_has_large_text_and_follows_a_remote(teacher: Visitor) ->
     teacher.power_off("worker-3")
     page = teacher.page
     teacher.open_projector()
+    small_texts = partial(page.evaluate, SMALL_TEXTS)
     caption, past = page.locator("[data-caption]"), page.locator("[data-time][data-past]")
     expect(caption).to_contain_text("worker-3")
 
     for width, height in ((1280, 720), (1920, 1080)):
         teacher.resize(width, height)
         expect(caption).to_be_in_viewport(ratio=0.99)
-        assert page.evaluate(SMALL_TEXTS) == []
+        teacher.wait_until(lambda: not small_texts(), small_texts)
     page.keyboard.press("PageDown")
     expect(page.locator("#labclock")).not_to_have_text("00:00:00")
     teacher.sync()
     page.keyboard.press("PageUp")
     expect(past.get_by_role("status")).to_contain_text("pay")
-    assert page.evaluate(SMALL_TEXTS) == []
+    assert small_texts() == []
     blank = page.locator("main > div > button")
     page.keyboard.press("b")
     expect(blank).to_be_visible()
