@@ -11,7 +11,7 @@ let doubted = "";
  */
 export async function cause({ room, board: { picture } }, line, to) {
   const { lab } = picture;
-  const said = await lab?.soon({ ask: "line", line }).catch(() => null);
+  const said = await lab?.ask({ ask: "line", line }).catch(() => null);
   const orders = said?.orders ?? [];
   const wrong = (!said?.waits && said?.stderr?.trim()) || missing(lab, orders);
   if (wrong && (to === "shared" || doubted !== line)) {
