@@ -180,8 +180,10 @@ SMALL_TEXTS = """() => {
   return found;
 }"""
 
+# A pod on the stage doesn't clip its name, which may be turned upright.
 CUT_OFF = """() => [...document.querySelectorAll("button, h1, h2, dt, dd b, .pill, label")]
-  .filter((node) => node.offsetParent && !node.closest(".unseen") && node.scrollWidth > node.clientWidth + 1
+  .filter((node) => node.offsetParent && node.textContent && node.scrollWidth > node.clientWidth + 1
+    && !node.closest(".unseen, [data-stage] [data-phase]")
     && getComputedStyle(node).display !== "inline" && !node.querySelector("code"))
   .map((node) => node.textContent.trim().slice(0, 40))"""
 
