@@ -84,7 +84,7 @@ export function BlockView({ view, placed, parent }: { view: View; placed: Placed
     <Pod
       {...selectProps(view, block)} {...highlightProps(view, block.names)} {...!name && { "aria-label": block.label }} isSelected={Boolean(view.select) && isSelected(view, block)}
       size="block" class={styles.block} status={block.status} name={name} badge={badge} detail={detail && say(view, detail)} color={block.color} load={hasLoad ? block.load : 0} title={block.label}
-      style={{ ...at(placed, parent), "--guest": block.guest && `${Math.round(100 * block.guest)}%` }}
+      style={{ ...at(placed, parent), paddingRight: block.guest && em(placed.w * (1 - block.guest)), "--guest": block.guest && `${Math.round(100 * block.guest)}%` }}
       data-form={form} data-icon={hasIcon || undefined} data-marks={[...block.marks, block.guest ? "virtual" : ""].join(" ").trim() || undefined}
     />
   );

@@ -30,7 +30,8 @@ function namesOf({ name }: Block): string[] {
 }
 
 export function labelBlock(block: Block, { w, h }: Pick<Rect, "w" | "h">, now: number): Caption {
-  const room = w - PADDING;
+  // A virtual machine is labeled on its operating system.
+  const room = w * (block.guest ?? 1) - PADDING;
   const name = namesOf(block).find((each) => textWidth(each) <= room) ?? (room > 7 ? shorten(block.name, room) : "");
   if (!name) {
     const upright = w >= 1 && namesOf(block).find((each) => textWidth(each) <= h - 0.2);

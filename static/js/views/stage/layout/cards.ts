@@ -20,6 +20,8 @@ const SPAN_GAP = 0.4;
 const PADDING = { x: 0.55, y: 0.14 };
 const PILL = { padding: 0.7, line: 1.4 };
 const POWER_WIDTH = 2.1;
+/** The control plane's title has an arrow that opens it. */
+const ARROW_WIDTH = 0.9;
 const STEPPER_WIDTH = { wide: 4.5, narrow: 4.9 };
 const EXTRA_HEIGHT = { gauge: 0.65, log: 1 };
 /** A finger needs 44px. */
@@ -47,7 +49,7 @@ function lineHeight(line: Span[], width: number, now: number): number {
 /** Return a card with the text that fits a width, and the height that it needs. */
 export function fitCard(card: Card, w: number, { now, isNarrow, isTight }: Fitting): { card: Card; h: number } {
   const stepper = card.workload ? STEPPER_WIDTH[isNarrow ? "narrow" : "wide"] : 0;
-  const width = w - 2 * PADDING.x - (card.machine ? POWER_WIDTH : 0) - stepper;
+  const width = w - 2 * PADDING.x - (card.machine ? POWER_WIDTH : card.target?.kind === "Cluster" ? ARROW_WIDTH : 0) - stepper;
   const lines = card.lines.map((line) => fitLine(line, width, now));
   const extras = (card.gauge ? EXTRA_HEIGHT.gauge : 0) + (card.log ? EXTRA_HEIGHT.log : 0) + (card.table?.length ?? 0) * PILL.line;
   const text = sum(lines.map((line) => lineHeight(line, width, now))) + extras;

@@ -55,7 +55,7 @@ const DENSITIES: Density[] = [
 /** A projector's small text is at least 18px. It shrinks below that only to keep every worker in view. */
 const FONT_PX = { desk: { min: 13, max: 22 }, projector: { min: 20.5, max: 36 }, phone: 12.5, crowdedProjector: 14 };
 /** The default lab is comfortable in this many em. Without workers, less is enough. */
-const COMFORTABLE = { map: { width: 57, height: 34 }, projector: { width: 52, height: 28 }, plane: { width: 46, height: 22 } };
+const COMFORTABLE = { map: { width: 57, height: 34 }, projector: { width: 50, height: 26 }, plane: { width: 46, height: 22 } };
 const NARROW_WIDTH = 38;
 const COLUMN_WIDTH_MIN = 19;
 const BAR_HEIGHT = { tall: { min: 2.3, max: 7 }, slim: { min: 1.85, max: 4 } };

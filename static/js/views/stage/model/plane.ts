@@ -57,13 +57,13 @@ function verdictOf(view: View, names: string[]): Span {
 function titleCard(view: View): Card {
   const { store } = view;
   const { up, all, quorum, has: hasQuorum } = quorumOf(store);
-  const card = { key: "plane", names: ["control-plane"], target: { kind: "Cluster", key: "" }, look: "bare" as const, width: 11.4 };
+  const card = { key: "plane", names: ["control-plane"], target: { kind: "Cluster", key: "" }, look: "bare" as const, width: 12 };
   const title: Span = { text: has(view, "basics") ? t("Kubernetes") : t("Control plane"), look: "title", term: "control-plane" };
   if (!has(view, "members")) return { ...card, lines: [[title], [!hasQuorum ? verdictOf(view, namesOf(store).members) : { text: t("watches every worker") }]] };
   if (has(view, "buildings")) return { ...card, lines: [[title]] };
   const params = { up, all, quorum, spare: up - quorum };
   const count = !view.explains ? t("{up} of {all} up", params) : up > quorum ? t("{up} of {all} up, can lose {spare}", params) : up < quorum ? t("only {up} of {all} up", params) : t("{up} of {all} up, none to spare", params);
-  const status: Span = has(view, "leaders") ? { text: count, term: "quorum", level: !hasQuorum ? "bad" : up < all ? "warn" : "" } : verdictOf(view, namesOf(store).members);
+  const status: Span = has(view, "leaders") ? { text: count, brief: t("{up} of {all} up", params), term: "quorum", level: !hasQuorum ? "bad" : up < all ? "warn" : "" } : verdictOf(view, namesOf(store).members);
   return { ...card, lines: [[title], [status]] };
 }
 
