@@ -74,7 +74,8 @@ def check_tapping_a_term_shows_its_tooltip_and_tapping_elsewhere_hides_it(learne
     tip = page.locator("#tip")
     expect(tip).to_be_attached()
 
-    page.locator("#scene [data-term=quorum]").tap()
+    page.locator("#scene").get_by_role("button", name="Control plane").tap()
+    page.locator("#scene [data-tally]").tap()
     expect(tip).to_contain_text("Quorum")
     page.locator("[data-tab=story]").tap()
     expect(tip).to_be_hidden()

@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { classes } from "../../cluster/box.tsx";
 import { t } from "../../words.js";
 import styles from "./band.module.css";
-import { CardView } from "./card.tsx";
+import { CardView, keepSelection } from "./card.tsx";
 import type { Band } from "./layout/band.ts";
 import type { Rect } from "./layout/geometry.ts";
 import type { Plane, Tally } from "./model/scene.ts";
@@ -33,7 +33,7 @@ export function BandView({ view, band, plane }: { view: View; band: Band; plane?
 /** One seat for each voting node, filled from the left, with a line where the quorum is reached. */
 function Seats({ tally: { title, count, taken, all, quorum }, style }: { tally: Tally; style: Record<keyof Rect | string, string> }): VNode {
   return (
-    <div class={styles.tally} style={style} data-term="quorum" data-tally>
+    <div class={styles.tally} style={style} data-term="quorum" data-tally onClick={keepSelection}>
       <small>{title}</small> <b>{count}</b>
       <div class={styles.seats} aria-hidden="true">
         {Array.from({ length: all }, (_, seat) => <i key={seat} data-taken={seat < taken || undefined} data-quorum={seat + 1 === quorum || undefined} />)}
