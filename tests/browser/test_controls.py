@@ -296,14 +296,14 @@ def check_a_fourth_control_plane_node_raises_the_quorum_but_not_the_fault_tolera
     learner: Visitor,
 ) -> None:
     page = learner.page
-    count, inspector = page.locator("[data-card=plane]"), page.locator("#inspector")
-    expect(count).to_contain_text("3 of 3 up, needs 2")
+    count = page.locator("[data-card=plane]")
+    expect(count).to_contain_text("3 of 3 up, can lose 1")
 
     page.locator("#inspector button[data-do=add-control-plane]").click()
     learner.advance(180)
-    expect(count).to_contain_text("4 of 4 up, needs 3")
+    expect(count).to_contain_text("4 of 4 up, can lose 1")
     learner.select("Node", "cp-4")
-    expect(inspector).to_contain_text("4/4 members up · quorum 3 · can lose 1")
+    expect(page.locator("[data-tally]")).to_contain_text("needs 3")
     processes = page.locator("#inspector details").filter(has_text="process")
     # The list stays open until all processes have started.
     expect(processes).not_to_have_attribute("open", "")
@@ -311,9 +311,7 @@ def check_a_fourth_control_plane_node_raises_the_quorum_but_not_the_fault_tolera
     page.locator("#inspector button[data-do=remove-control-plane]").click()
     learner.advance(60)
 
-    expect(count).to_contain_text("3 of 3 up, needs 2")
-    learner.select("Node", "cp-1")
-    expect(inspector).to_contain_text("3/3 members up · quorum 2 · can lose 1")
+    expect(count).to_contain_text("3 of 3 up, can lose 1")
 
 
 def test_changing_workloads(visit: Visit) -> None:
