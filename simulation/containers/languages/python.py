@@ -67,7 +67,8 @@ HARMLESS = re.compile(
 """Calls that can't fail or change a response."""
 SURROGATE = re.compile(r"[\ud800-\udfff]")
 GRAMMAR = (3, 11)
-NESTED_QUOTES = re.compile(r"""\b[fF](["'])(?:[^"'{\n]|\{[^}"'\n]*+\})*+\{[^{}"'\n]*+\1""")
+# Before Python 3.11.5, a possessive repeat of this group ends in the wrong place (gh-106052).
+NESTED_QUOTES = re.compile(r"""\b[fF](["'])(?>(?:[^"'{\n]|\{[^}"'\n]*+\})*)\{[^{}"'\n]*+\1""")
 """An f-string that reuses its own quotes, which parsers from 3.12 on accept in any grammar."""
 NEWER_SYNTAX = re.compile(
     r"\b[rR]?[fFtT][rR]?[\"']|^\s*(?:type \w|(?:def|class) \w+\[|except \w+,)"
