@@ -3,7 +3,7 @@
 
 import { build } from "esbuild";
 import { copyFile, readFile, readdir, rm, writeFile } from "node:fs/promises";
-import { basename } from "node:path";
+import { basename, resolve } from "node:path";
 
 const FOLDER = "static/vendor";
 const BROWSERS = ["es2022", "safari16.4", "chrome111", "firefox125"];
@@ -18,6 +18,9 @@ JetBrains Mono, Copyright 2020 The JetBrains Mono Project Authors: SIL Open Font
 // Code is split by the set of scripts that use it. Apart from the others, the workspace's scripts need far fewer chunks.
 const isWorkspaceScript = (entry) => /\/pages\/(?!home\/|authoring\/|live-exam|plan\/|roster\/)|\/classroom\/(strip|helping)\./.test(entry);
 const isAuthoringScript = (entry) => entry.includes("/pages/authoring/");
+// The painter also runs in a worker, and the packages borrow nothing from the page.
+const STANDALONE = /\/painter\.ts$|\/packages\//;
+const LARGEST_PAGE = "static/js/pages/lesson/main.tsx";
 const staticPath = (file) => `vendor/${basename(file)}`;
 
 /** Bundle a stylesheet, and return its file. */
@@ -53,22 +56,47 @@ async function reserveGlobalClasses() {
   return `${[...new Set(sheets.join("").match(/\.[a-z]\w?(?![\w-])/gi))].join(",")}{color:inherit}`;
 }
 
+/** Return a file and all that it imports statically. `graph` is a metafile's inputs or outputs. */
+function withImports(graph, file) {
+  const files = new Set([file]);
+  for (const each of files) {
+    for (const { path, kind } of graph[each].imports) if (kind === "import-statement" && path in graph) files.add(path);
+  }
+  return files;
+}
+
+/**
+ * esbuild makes a chunk for each combination of importers, so every figure that borrows from the page splits off another tiny one.
+ * Return a plugin that makes all lazy modules import the same part of the page, which then stays in one piece.
+ */
+function shareOneChunk({ inputs, outputs }) {
+  const lazy = Object.values(outputs).map(({ entryPoint = "" }) => entryPoint)
+    .filter((path) => path.startsWith("static/js/") && !wanted.scripts.includes(path) && !STANDALONE.test(path));
+  const borrowed = new Set(lazy.flatMap((path) => [...withImports(inputs, path)]));
+  // Another import of a module with styles would change the order of the page's CSS.
+  const mayLoadStyles = (path) => path.endsWith(".css") || inputs[path].imports.some(({ kind }) => kind === "dynamic-import");
+  const shared = [...withImports(inputs, LARGEST_PAGE)].filter((path) => path.startsWith("static/js/") && borrowed.has(path) && ![...withImports(inputs, path)].some(mayLoadStyles));
+  const imports = shared.map((path) => `\nimport ${JSON.stringify(resolve(path))};`).join("");
+  const paths = lazy.map((path) => resolve(path));
+  const load = async ({ path }) => (paths.includes(path) ? { contents: await readFile(path, "utf8") + imports, loader: "default" } : undefined);
+  return { name: "share-one-chunk", setup: ({ onLoad }) => onLoad({ filter: /\.(js|tsx?)$/ }, load) };
+}
+
 /** Bundle some pages together, so that a shared module runs once. Return each page's file, followed by its imports and styles. */
-async function bundlePages(entries) {
+async function bundlePages(entries, { mergesChunks = false } = {}) {
   const nameOf = (entry) => entry.replace(/^static\/js\/|\.\w+$/g, "");
-  const { metafile: { outputs } } = await build({
+  const options = {
     ...OPTIONS,
     entryPoints: entries.map((entry) => ({ in: entry, out: nameOf(entry).replaceAll("/", "-") })),
     entryNames: "[name]-[hash]",
     stdin: { contents: await reserveGlobalClasses(), loader: "global-css" },
     format: "esm",
     splitting: true,
-  });
+  };
+  const plugins = mergesChunks ? [shareOneChunk((await build({ ...options, write: false })).metafile)] : [];
+  const { metafile: { outputs } } = await build({ ...options, plugins });
   return Object.fromEntries(Object.entries(outputs).filter(([, { entryPoint }]) => entries.includes(entryPoint)).map(([file, { entryPoint, cssBundle }]) => {
-    const files = new Set([file]);
-    for (const each of files) {
-      for (const { path, kind } of outputs[each].imports) if (kind === "import-statement") files.add(path);
-    }
+    const files = withImports(outputs, file);
     if (cssBundle) files.add(cssBundle);
     const isTranslated = [...files].some((each) => "static/js/words.js" in outputs[each].inputs);
     return [nameOf(entryPoint), { files: [...files].map(staticPath), is_translated: isTranslated }];
@@ -82,7 +110,7 @@ const manifest = {
   site_script: await bundleSiteScript(),
   styles: await bundleStyles(wanted.styles),
   scripts: {
-    ...await bundlePages(wanted.scripts.filter(isWorkspaceScript)),
+    ...await bundlePages(wanted.scripts.filter(isWorkspaceScript), { mergesChunks: true }),
     ...await bundlePages(wanted.scripts.filter(isAuthoringScript)),
     ...await bundlePages(wanted.scripts.filter((entry) => !isWorkspaceScript(entry) && !isAuthoringScript(entry))),
   },
