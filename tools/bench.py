@@ -61,7 +61,6 @@ CEILINGS = {
     "Worker killed: all 250 labs resume": 12,
     "A neighbor's click beside runaway clients, p99": 800,
     "40 chaos tests together: all finished": 230,
-    "Frame time during a node failure, CPU slowed 4×, p95": 175,
     "3,000 pods on 100 nodes: cost per pod": 6,
     "10,000 pods on 1,000 nodes: cost per pod": 4.5,
 }

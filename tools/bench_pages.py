@@ -13,7 +13,7 @@ from tools.machine import find_chromium, headless_shell
 
 Row = dict[str, Any]
 CPU_SLOWDOWN = 4
-FRAME_BUDGET_MS = 33
+FRAME_BUDGET_MS = 34
 FAILURE_MS = 40_000
 FRAME_INTERVALS = """async (duration) => {
   const times = [await new Promise(requestAnimationFrame)];

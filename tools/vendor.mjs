@@ -18,8 +18,8 @@ JetBrains Mono, Copyright 2020 The JetBrains Mono Project Authors: SIL Open Font
 // Code is split by the set of scripts that use it. Apart from the others, the workspace's scripts need far fewer chunks.
 const isWorkspaceScript = (entry) => /\/pages\/(?!home\/|authoring\/|live-exam|plan\/|roster\/)|\/classroom\/(strip|helping)\./.test(entry);
 const isAuthoringScript = (entry) => entry.includes("/pages/authoring/");
-// The painter also runs in a worker, and the packages borrow nothing from the page.
-const STANDALONE = /\/painter\.ts$|\/packages\//;
+// The painter also runs in a worker, the packages borrow nothing from the page, and a class's strip is added to other pages.
+const STANDALONE = /\/painter\.ts$|\/packages\/|\/classroom\/strip\./;
 const LARGEST_PAGE = "static/js/pages/lesson/main.tsx";
 const staticPath = (file) => `vendor/${basename(file)}`;
 
@@ -66,18 +66,18 @@ function withImports(graph, file) {
 }
 
 /**
- * esbuild makes a chunk for each combination of importers, so every figure that borrows from the page splits off another tiny one.
- * Return a plugin that makes all lazy modules import the same part of the page, which then stays in one piece.
+ * esbuild makes a chunk for each combination of importers, so every figure or page that borrows from the largest page splits
+ * off another tiny one. Return a plugin that makes them all import the same part of that page, which then stays in one piece.
  */
 function shareOneChunk({ inputs, outputs }) {
-  const lazy = Object.values(outputs).map(({ entryPoint = "" }) => entryPoint)
-    .filter((path) => path.startsWith("static/js/") && !wanted.scripts.includes(path) && !STANDALONE.test(path));
-  const borrowed = new Set(lazy.flatMap((path) => [...withImports(inputs, path)]));
-  // Another import of a module with styles would change the order of the page's CSS.
-  const mayLoadStyles = (path) => path.endsWith(".css") || inputs[path].imports.some(({ kind }) => kind === "dynamic-import");
-  const shared = [...withImports(inputs, LARGEST_PAGE)].filter((path) => path.startsWith("static/js/") && borrowed.has(path) && ![...withImports(inputs, path)].some(mayLoadStyles));
+  const borrowers = Object.values(outputs).map(({ entryPoint = "" }) => entryPoint)
+    .filter((path) => path.startsWith("static/js/") && path !== LARGEST_PAGE && !STANDALONE.test(path));
+  const borrowed = new Set(borrowers.flatMap((path) => [...withImports(inputs, path)]));
+  // Another import of a module with global styles would change the order of the page's CSS.
+  const mayLoadStyles = (path) => /(?<!\.module)\.css$/.test(path) || inputs[path].imports.some(({ kind }) => kind === "dynamic-import");
+  const shared = [...withImports(inputs, LARGEST_PAGE)].filter((path) => /^static\/js\/.*\.(js|tsx?)$/.test(path) && borrowed.has(path) && ![...withImports(inputs, path)].some(mayLoadStyles));
   const imports = shared.map((path) => `\nimport ${JSON.stringify(resolve(path))};`).join("");
-  const paths = lazy.map((path) => resolve(path));
+  const paths = borrowers.map((path) => resolve(path));
   const load = async ({ path }) => (paths.includes(path) ? { contents: await readFile(path, "utf8") + imports, loader: "default" } : undefined);
   return { name: "share-one-chunk", setup: ({ onLoad }) => onLoad({ filter: /\.(js|tsx?)$/ }, load) };
 }

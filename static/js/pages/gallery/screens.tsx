@@ -56,6 +56,9 @@ function startPlayer(lesson: Lesson, state: Run["told"]): Player {
   return new Player(run as LessonRun);
 }
 
+/** A lesson's ending hides the picture, and has no recording for the figures in it. */
+const findLoading = (): Element | undefined => [...document.querySelectorAll(LOADING)].find((each) => each.checkVisibility());
+
 /** The text decides how much room the picture has, and the picture adapts a frame later. */
 async function settle(): Promise<void> {
   const deadline = performance.now() + LOADING_MS_MAX;
@@ -63,12 +66,12 @@ async function settle(): Promise<void> {
   while (performance.now() < deadline) {
     await new Promise(requestAnimationFrame);
     const layout = [...document.querySelectorAll("#place, #place > *")].map((each) => [each.clientHeight, each.scrollHeight, each.scrollTop]).join();
-    const isLoading = document.fonts.status === "loading" || document.querySelector(LOADING) || !document.querySelector("#place[aria-busy]");
+    const isLoading = document.fonts.status === "loading" || findLoading() || !document.querySelector("#place[aria-busy]");
     if (!isLoading && layout === previous) return;
     previous = isLoading ? "" : layout;
     if (!isLoading) continue;
     await Promise.all([document.fonts.ready, new Promise((resolve) => setTimeout(resolve, LOADING_POLL_MS))]);
     player!.changed();
   }
-  throw new Error(`The screen ${player!.moment} didn't settle.`);
+  throw new Error(`The screen ${player!.moment} didn't settle: ${findLoading()?.outerHTML.slice(0, 200) ?? previous}`);
 }

@@ -51,7 +51,7 @@ export function WiresView({ view: { store }, layout, wires, followed }: { view: 
   const focus = store.selection?.kind === "Service" ? store.selection.key : store.follow;
   const box = { viewBox: `0 0 ${layout.width.toFixed(2)} ${layout.height.toFixed(2)}`, "aria-hidden": true } as const;
   const beats = wires.heartbeats.filter(({ state }) => state !== "silent");
-  const [, [lineX] = [], [, lineTop] = []] = beats[0]?.points ?? [];
+  const [lineX, lineTop] = beats[0]?.points.at(-1) ?? [0, 0];
   const hasLabel = beats.length > 1 && !layout.isNarrow && layout.columns === 1 && !layout.rows.some(({ wanted }) => wanted);
   return (
     <>
