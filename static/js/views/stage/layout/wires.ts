@@ -110,7 +110,7 @@ function ribbonsOf(routes: Route[], isThin: boolean): Ribbon[] {
 }
 
 /** Heartbeats go up the right side of each column of workers. */
-function heartbeatsOf({ band, rows, isNarrow, zones }: Layout): Wires["heartbeats"] {
+function heartbeatsOf({ band, rows, zones }: Layout): Wires["heartbeats"] {
   return rows.flatMap((each) => {
     const { row: { key, heartbeat }, label } = each;
     if (!band || !heartbeat) return [];
