@@ -1,7 +1,7 @@
 """`servers [OPTION…] [SERVER…]`: servers without Kubernetes, and their containers.
 
 It's a preset of the stage, on which containers and virtual machines are as wide as their memory, with or without the
-option `memory`. `users` adds the customers' traffic. Two options draw a diagram of their own instead.
+option `memory`. `users` adds the customers' traffic. Two options draw a separate diagram instead.
 `libraries` compares the library versions that each app requires with the ones that it finds. `kernel` shows the
 kernel that a server's containers share, and each virtual machine's own.
 To highlight the containers that get traffic, use the name `serving`.

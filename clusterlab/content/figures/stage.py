@@ -1,6 +1,6 @@
 """`stage LAYER… [NAME…]`: the map of the cluster, with the layers that a step needs.
 
-Things keep their places from step to step, so add layers as a lesson goes on. A machine's name keeps a place for it if
+Things keep their places from step to step, so add layers one at a time. A machine's name keeps a place for it if
 it doesn't exist yet. Any other name is an app: the pods of other apps are muted, and their Deployments and Services
 are left out. The first app is the subject of layers such as `template` and `placement`.
 
