@@ -108,3 +108,15 @@ test("selecting a worker of a large lab adds its pods to the table until it's cl
 
   assert.deepEqual(store.table("pod"), {});
 });
+
+test("a change of the automatic speed waits for the next tick, and doesn't reach those who only ask whether the lab is playing", (context) => {
+  const { store, advance } = openStore(context, RUNNING);
+  const [speeds, playing] = [() => store.pace.running_at, () => store.isPlaying].map(observe);
+
+  for (const speed of [2, 3]) store.update({ at: speed, pace: { ...RUNNING, running_at: speed } });
+  assert.deepEqual(speeds, [1]);
+  advance(500);
+  store.update({ at: 500, pace: PAUSED });
+
+  assert.deepEqual([speeds, playing], [[1, 3, 1], [true, false]]);
+});

@@ -32,7 +32,7 @@ export interface Pace {
 
 /** Whether lab time is passing on screen. */
 export function isRunning(store: Store): boolean {
-  return store.pace?.paused === false && !store.isPast && store.connection === "open" && !store.isUnheard;
+  return store.isPlaying && !store.isPast && store.connection === "open" && !store.isUnheard;
 }
 
 /** Whether the lab has plain servers instead of a cluster. */

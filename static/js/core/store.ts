@@ -92,6 +92,9 @@ export class Store {
   @tracked accessor #liveReadAt = 0;
   #playhead = new Playhead();
   #tickTimer = 0;
+  /** The lab's latest pace. The automatic pace changes its speed many times a second, and that can wait for a tick. */
+  #latestPace: Pace | null = null;
+  readonly #isPlaying = computed(() => this.pace?.paused === false);
   readonly #clock = new Revision();
   readonly #tables = new Map<string, ReadonlySignal<Table>>();
   readonly #verdicts = new Map<string, Query<Verdicts>>();
@@ -132,6 +135,11 @@ export class Store {
   /** The latest fault's timeline. */
   get clocks(): FaultRow | null {
     return this.table("clocks").fault ?? null;
+  }
+
+  /** Whether the lab isn't paused. Unlike `pace`, this doesn't subscribe to its speed. */
+  get isPlaying(): boolean {
+    return this.#isPlaying.value;
   }
 
   get isPast(): boolean {
@@ -197,8 +205,8 @@ export class Store {
   /** Take in a frame from the lab. */
   update({ at, tables, pace, messages }: Update): void {
     batch(() => {
-      const hasNewPace = pace && !same(pace, this.pace);
-      if (hasNewPace) this.pace = pace;
+      if (pace) this.#latestPace = pace;
+      const hasNewPace = pace && !same({ ...pace, running_at: 0 }, { ...this.pace, running_at: 0 });
       this.#playhead.thaw();
       this.#playhead.sync(at, performance.now(), pace);
       this.isUnheard = false;
@@ -211,7 +219,7 @@ export class Store {
         this.loaded = true;
       }
       // A running lab's clocks can wait for their tick.
-      if (tables || hasNewPace || !this.#tickTimer) this.#clock.bump();
+      if (tables || hasNewPace || !this.#tickTimer) this.#showTime();
     });
     this.#scheduleTick();
     if (messages?.length && !this.isPast) for (const listener of this.#messageListeners) listener(messages);
@@ -248,8 +256,13 @@ export class Store {
   #tick(): void {
     this.#tickTimer = 0;
     this.isUnheard = this.#playhead.silence(performance.now()) > 0;
-    if (!document.hidden) this.#clock.bump();
+    if (!document.hidden) batch(() => this.#showTime());
     this.#scheduleTick();
+  }
+
+  #showTime(): void {
+    if (this.#latestPace && !same(this.#latestPace, this.pace)) this.pace = this.#latestPace;
+    this.#clock.bump();
   }
 }
 
