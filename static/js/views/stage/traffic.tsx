@@ -57,7 +57,7 @@ export function WiresView({ view: { store }, layout, wires, followed }: { view: 
     <>
       <svg {...box} class={styles.wires}>
         <path class={styles.trunk} d={wires.trunks.map(pathOf).join("")} />
-        <path class={styles.heartbeats} d={beats.map(({ points }) => pathOf(points)).join("")} />
+        <path class={styles.heartbeats} data-unheard={beats[0]?.state === "unheard" || undefined} d={beats.map(({ points }) => pathOf(points)).join("")} />
         {wires.ribbons.map(({ source, row, outcome, color, width, points }) => (
           <path
             key={`${source} ${row} ${outcome}`} class={styles.ribbon} d={pathOf(points)} style={{ "--app": color, strokeWidth: width }}

@@ -140,7 +140,7 @@ function rollout(store: Tables): Finding | undefined {
   const fresh = ready.filter((pod) => row.images.includes(pod.image)).length;
   const params = { name: row.name, version: imageTag(row.images[0]), fresh, old: ready.length - fresh };
   if (row.stuck) return { level: "bad", happened: t("The rollout of {name} is stuck.", params) };
-  return { level: "", happened: t("{name} is rolling out {version}. Ready pods: {old} old, {fresh} new.", params), next: t("Old pods stop as new ones become ready.") };
+  return { level: "", happened: t("{name} is rolling out {version}. Ready pods: {old} old, {fresh} new.", params), next: t("Pods are replaced a few at a time.") };
 }
 
 /** It stays news until the next command or failure. */

@@ -75,7 +75,7 @@ const problemOf = ({ store, explains }: View, service: string) =>
 function customersCard({ rps, errors, slow }: ReturnType<typeof totalOf>): Traffic["customers"] {
   const { level } = healthOf({ rps, errors, slow });
   const outcome: Span = {
-    bad: { text: t("{n}% get errors", { n: percent(errors, rps) }), brief: t("{n}% errors", { n: percent(errors, rps) }), term: "failed" },
+    bad: { text: t("{n}% get errors", { n: percent(errors, rps) }), brief: t("{n}% fail", { n: percent(errors, rps) }), term: "failed" },
     warn: { text: t("{n}% wait longer", { n: percent(slow, rps) }) },
     ok: { text: t("All served") },
   }[level] ?? { text: t("no requests") };

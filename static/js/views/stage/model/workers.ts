@@ -62,7 +62,7 @@ function workerRow(view: View, name: string, pods: PodRow[], resource: Resource,
     requested: units(resource, capacity - free, Math.ceil), all: amount(resource, capacity, Math.round), used: units(resource, used, Math.round),
   });
   const lack = wanted > free && t("{free} unreserved, but the pod needs {needed}", { needed: units(resource, wanted, Math.ceil), free: amount(resource, Math.max(0, free), Math.floor) });
-  const shortfall = lack ? present(has(view, "usage") && used !== undefined && `${lack} · ${t("{n} in use", { n: units(resource, used, Math.round) })}`, lack) : [];
+  const shortfall = lack ? present(has(view, "usage") && used !== undefined && `${lack} (${t("{n} in use", { n: units(resource, used, Math.round) })})`, lack) : [];
   const isSilent = !node || node.heartbeat !== null || machine.power !== "on";
   const tags = tagsOf(view, name, pods);
   return {

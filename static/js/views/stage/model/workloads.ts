@@ -55,7 +55,7 @@ function countsOf(view: View, key: string, { ready, wanted, images }: WorkloadRo
   const [fresh, old] = [true, false].map((isNew) => pods.filter((pod) => images.includes(pod.image) === isNew));
   if (old.length && !has(view, "template")) {
     const readyOf = (some: typeof pods) => some.filter((pod) => pod.ready).length;
-    const counts = { old: readyOf(old), ready: readyOf(fresh), all: fresh.length };
+    const counts = { old: readyOf(old), ready: readyOf(fresh), all: wanted };
     return [{ text: t("Ready: {old} old,", counts), brief: t("{old} old", counts), term: "rollout" }, { text: t("{ready} of {all} new", counts), brief: t("{ready}/{all} new", counts), term: "rollout" }];
   }
   const level: Level = ready >= wanted ? "" : ready ? "warn" : "bad";
