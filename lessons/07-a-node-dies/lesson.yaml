@@ -53,7 +53,7 @@ steps:
   - id: friday
     start: first
     # Cue sheets power off the control plane in this picture.
-    figures: [workers, traffic plain]
+    figures: [workers, traffic plain, control-plane small]
     recall: {right: a, about: nobody-left-to-decide/fuse/recall}
 
   - id: plug
@@ -105,7 +105,7 @@ steps:
     say: {light: [heartbeats]}
 
   - id: wait
-    figures: [workers, traffic plain, heartbeats worker-3]
+    figures: [workers, traffic plain, heartbeats worker-3 pay]
     predict:
       right: c
       outcomes:
@@ -139,7 +139,7 @@ steps:
         lost: 'failed("pay", "plug")'
 
   - id: told
-    figures: [workers, traffic plain, heartbeats worker-3]
+    figures: [workers, traffic plain, heartbeats worker-3 pay]
     rule: {about: told/rule}
 
   - id: faster

@@ -265,7 +265,7 @@ def test_a_class_led_by_remote_survives_killed_servers(room: Classroom, site: Si
         expect(projector.locator(f".choices.{stage}")).to_be_visible()
         projector.keyboard.press("PageDown")
     dead = projector.locator("[data-stage] [data-look=off]")
-    expect(dead).to_be_visible()
+    expect(dead).to_have_count(3)
     site.kill("host@")
 
     # Another host takes over the shared lab and finishes the run.

@@ -1,6 +1,7 @@
 """`heartbeats [worker-N] [WORKLOAD] [known] [follow]`: a preset of the stage, with each worker's heartbeats.
 
 Naming a worker adds the timers until it's marked NotReady and until its pods are evicted.
+Naming a workload compares its evicted pod with the replacement, while both exist.
 `known` shows the second timer before it starts, instead of a question mark.
 `follow` times the worker of the workload's pod, wherever that is, with the pod's own toleration as the second timer.
 """

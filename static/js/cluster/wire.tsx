@@ -10,36 +10,7 @@ interface Look {
   color?: string;
 }
 
-/** Draw a wire along a path, inside an SVG element whose units are pixels. */
-export function WirePath({ d, state = "flowing", color }: Look & { d: string }): VNode {
-  return (
-    <g class={styles.wire} style={{ "--app": color }} data-wire={state}>
-      <path d={d} />
-    </g>
-  );
-}
-
-/** A straight part of a wire, in pixels and degrees. `traveled` is the length of the wire before it. */
-export interface Stretch {
-  x: number;
-  y: number;
-  length: number;
-  angle: number;
-  traveled: number;
-}
-
-/** With a common start, a bead that leaves one stretch enters the next. */
-function synchronize({ target }: AnimationEvent): void {
-  for (const animation of (target as Element).getAnimations()) animation.startTime = 0;
-}
-
-/** Draw beads over a stretch of a WirePath. They're a sliding strip of HTML, which a browser moves without painting it again. */
-export function Beads({ x, y, length, angle, traveled, color }: Stretch & Pick<Look, "color">): VNode {
-  const style = { left: `${x}px`, top: `${y}px`, width: `${length}px`, rotate: `${angle}deg`, "--traveled": `${traveled}px`, "--app": color };
-  return <span class={styles.beads} style={style} onAnimationStart={synchronize}><span /></span>;
-}
-
-export function Cross({ x, y }: { x: number | string; y: number | string }): VNode {
+function Cross({ x, y }: { x: number | string; y: number | string }): VNode {
   const d = "M-4-4l8 8m0-8l-8 8";
   return (
     <svg x={x} y={y} width="1em" height="1em" viewBox="0 0 13 13" class={styles.cross}>

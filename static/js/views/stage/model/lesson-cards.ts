@@ -7,7 +7,7 @@ import { countRequests } from "../../../figures/report-facts.js";
 import { between, lasting, many, number, span, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { latestDecision, rolloutActions } from "./deployment-history.ts";
-import { imageTag, isFinished, podKey } from "./pods.ts";
+import { byAge, imageTag, isFinished, podKey } from "./pods.ts";
 import { type Card, present, type Span } from "./scene.ts";
 import { progress, type Timer, timersOf, tolerationMs } from "./timers.ts";
 import { followedNode } from "./workers.ts";
@@ -28,6 +28,7 @@ export function lessonCards(view: View): Card[] {
     ...app && has(view, "replicasets") ? app.groups.toReversed().map((group) => replicaSetCard(view.store, app, group)) : [],
     app && has(view, "rollout") && rolloutCard(view.store, app),
     ...has(view, "timers") ? timerCards(view) : [],
+    has(view, "timers") && !has(view, "follow") && replacementCard(view),
     has(view, "placement") && view.setup.subject && rulesCard(view),
     ...has(view, "drain") ? drainCards(view) : [],
     ...has(view, "cost") ? costCards(view.store) : [],
@@ -90,6 +91,15 @@ function timerCards(view: View): Card[] {
       : card("eviction", eviction, t("2. Wait for the node"), t("for up to {span}", { span: lasting(waitMs) }),
         { idle: t("Not started"), waiting: givesUp(span(waitMs)), running: givesUp, done: t("Pods evicted") }),
   ];
+}
+
+/** Compare an evicted pod with the pod that replaces it, once that has an IP address. */
+function replacementCard({ store, setup }: View): Card | undefined {
+  const pods = podsOf(store, setup.subject).sort(byAge);
+  const [old, fresh] = [pods.find((pod) => pod.deleting !== null), pods.findLast((pod) => pod.deleting === null)];
+  const line = (heading: string, { app, name, ip, node }: PodRow): Span[] =>
+    [title(heading), ...[`${app}-…-${nameSuffix(name)}`, ip].map((text): Span => ({ text, look: "code" })), { text: node, isOptional: true }];
+  return old && fresh?.ip ? { key: "replacement", width: 22, lines: [line(t("Old pod"), old), line(t("New pod"), fresh)] } : undefined;
 }
 
 function rulesCard({ store, setup: { subject = "" } }: View): Card {

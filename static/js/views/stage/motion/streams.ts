@@ -11,7 +11,7 @@ const DOTS_PER_SECOND = { min: 3, max: 45 };
 /** Even a few failures are worth seeing. */
 const TROUBLE_DOTS_MIN = 1.2;
 const HEARTBEATS_PER_SECOND_MAX = 1.2;
-export const HOP_SECONDS = 0.6;
+const HOP_SECONDS = 0.6;
 
 export function requestStreams(routes: Route[]): Stream[] {
   const total = sum(routes.map(({ flow }) => flow.rate));
