@@ -117,7 +117,7 @@ def test_experimenting_with_etcd(visit: Visit) -> None:
     check_dragging_cuts_a_cable_and_dragging_again_heals_it(learner)
     learner.close_inspector()
     check_the_queue_explains_a_lost_quorum(
-        learner, "no quorum", "1 of 3 members are up, and it needs 2"
+        learner, "can’t place pods", "1 of 3 members are up, and it needs 2"
     )
 
 
