@@ -126,5 +126,5 @@ def test_cables_and_quorum_in_korean(visit: Visit) -> None:
     check_a_cable_is_delayed_held_healed_and_cut_by_keyboard(learner)
     learner.close_inspector()
     check_the_queue_explains_a_lost_quorum(
-        learner, "정족수 없음", "멤버 2개가 필요한데 3개 중 1개만 동작해요"
+        learner, "파드를 배치하지 못해요", "멤버 2개가 필요한데 3개 중 1개만 동작해요"
     )
