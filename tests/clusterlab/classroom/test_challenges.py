@@ -64,7 +64,7 @@ def test_a_generated_class_ends_with_the_challenge_and_has_no_optional_part():
 def test_the_projector_names_the_challenge_beside_the_previous_picture(hall):
     state = hall.state("projector")
 
-    assert state["picture"]["figures"][0].startswith("heartbeats")
+    assert "heartbeats worker-3 pay" in state["picture"]["figures"]
     assert "prepare payments" in to_plain_text(state["task"]["en"][0])
 
 
