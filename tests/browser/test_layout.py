@@ -19,7 +19,8 @@ OUT_OF_FRAME = """() => {
   texts.forEach((text, i) => {
     const a = text.getBoundingClientRect();
     for (const selector of ["[data-kind], [data-tag], #scene", "[data-node], [data-card], #scene", "#scene"]) {
-      const frame = text.closest(selector).getBoundingClientRect();
+      // A pod that doesn't fit is meant to stick out of its worker, so it is its label's frame.
+      const frame = text.closest(selector === "#scene" ? selector : `[data-wanted], ${selector}`).getBoundingClientRect();
       if (a.left < frame.left - 1 || a.right > frame.right + 1) found.push(`out of its frame: ${text.textContent}`);
     }
     for (const other of texts.slice(i + 1).filter((each) => !text.contains(each))) {
