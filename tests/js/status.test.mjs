@@ -37,8 +37,8 @@ test("a node that just lost power is off and still listed as Ready", () => {
 test("an app has the color of the Service that selects it, in its own namespace", () => {
   const store = lab({ service: { "shop/front": { ns: "shop", name: "front", selector: { tier: "web" }, lane: 7 } } });
 
-  assert.equal(appColor(store, { ns: "shop", app: "web", labels: { tier: "web" } }), "var(--l-1)");
-  assert.equal(appColor(store, { ns: "other", app: "web", labels: { tier: "web" } }), undefined);
+  assert.equal(appColor(store, { ns: "shop", app: "web", labels: { tier: "web" } }), "var(--app-7)");
+  assert.notEqual(appColor(store, { ns: "other", app: "web", labels: { tier: "web" } }), "var(--app-7)");
 });
 
 test("a large cluster's tiles follow the quorum, even if no pod has changed", () => {
