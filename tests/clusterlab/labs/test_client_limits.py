@@ -7,7 +7,10 @@ from clusterlab.lessons.limits import SAVED_FILE_BYTES_MAX
 from simulation.lab.limits import FILES_BYTES_MAX
 from tests.clusterlab.running import ROOT
 
-SOCKET = (ROOT / "static" / "js" / "net" / "socket.js").read_text(encoding="utf-8")
+SOCKET = "".join(
+    (ROOT / "static/js/core" / name).read_text(encoding="utf-8")
+    for name in ("socket.ts", "lab-client.ts")
+)
 
 
 def number(name: str, script: str = SOCKET) -> int:
@@ -31,7 +34,7 @@ def test_the_page_knows_how_large_a_file_can_be() -> None:
 
 def test_the_page_acknowledges_before_the_server_waits_for_it() -> None:
     assert 2 * number("ACK_EVERY_FRAMES") <= limits.WINDOW_FRAMES
-    assert number("ACK_EVERY_MS") < limits.SILENCE_MAX_S * 1000
+    assert number("PULSE_MS") < limits.SILENCE_MAX_S * 1000
 
 
 def test_the_page_gives_a_line_up_only_after_several_beats() -> None:
@@ -39,7 +42,8 @@ def test_the_page_gives_a_line_up_only_after_several_beats() -> None:
 
 
 def test_the_page_gives_up_where_there_is_no_lab_and_nowhere_else() -> None:
-    assert re.findall(r"code === (\d+)", SOCKET) == [str(close_codes.NOT_FOUND)]
+    assert re.findall(r"goneCode: (\w+),", SOCKET) == ["NOT_FOUND_CODE"]
+    assert number("NOT_FOUND_CODE") == close_codes.NOT_FOUND
 
 
 def test_each_reason_to_close_has_a_code_of_its_own() -> None:
