@@ -71,7 +71,7 @@ def _play(lesson: Lesson, say: Say) -> list[Problem]:
     visit_challenge(lesson, visit)
     problems += controls.problems
     former = registry.find_edition(lesson, archive.FORMER_EDITION)
-    # An archived edition is proved as a folder of its own.
+    # Archived editions are proved separately.
     if former.edition == archive.FORMER_EDITION and not archive.parse_name(former.folder):
         for each in _play_main_path(former):
             problems.append(Problem(each.file, each.line, f"In the former edition: {each.text}"))
