@@ -7,6 +7,7 @@ import msgspec
 
 from clusterlab.content.files import CHALLENGE_FOLDER, TASK_FILE, cached_loader
 from clusterlab.content.lessons.loader import COURSE, Lesson
+from clusterlab.content.lessons.solution_actions import Action, read_actions
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks.loader import load_task
 from clusterlab.content.tasks.registry import find_folder, source_of
@@ -48,6 +49,12 @@ def load_challenge(lesson: Lesson, seed: int, is_trusted: bool = True) -> Task:
 
 
 _load = cached_loader(load_task)
+
+
+def solution_actions(task: Task) -> list[Action]:
+    """Return what a learner does to follow a challenge's main solution."""
+    files = {name: task.files[name] for name in task.definition.files}
+    return read_actions(task.definition.solution, files, task.files)
 
 
 def relative_to_lesson(lesson: Lesson, problems: list[Problem]) -> list[Problem]:
