@@ -23,6 +23,7 @@ urlpatterns = [
     path("lesson/<str:name>/still/<str:step>/<str:phase>", stills.still, name="lesson-still"),
     path("incident", lessons.incident, name="incident"),
     path("learned", lessons.learned, name="learned"),
+    path("notes", lessons.your_notes, name="notes"),
     path("course/code", lessons.code, name="course-code"),
     path("course/enter", lessons.enter, name="course-enter"),
     path("gallery", views.gallery, name="gallery"),

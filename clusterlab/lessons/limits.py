@@ -10,7 +10,14 @@ COMMANDS_MAX = 100
 """Commands remembered for each learner and lesson. The oldest ones are dropped."""
 
 COMMAND_LETTERS_MAX = 300
-"""Length of a remembered command. A longer one still runs, but isn't listed after the lesson."""
+"""Length of a remembered command. A longer one still runs, but instructors don't see it."""
+
+NOTES_MAX = 150
+NOTES_LETTERS_MAX = 60_000
+"""Commands and files in a learner's notes on one lesson. Those that completed a step are dropped last."""
+
+NOTED_COMMAND_LETTERS_MAX = 2_000
+"""Length of a command in the notes, with room for a manifest in a here-document."""
 
 SAVED_FILE_BYTES_MAX = 20_000
 """Size of a file that a learner keeps from a lesson's editor. Most are about 1 KB."""

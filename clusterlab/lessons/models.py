@@ -50,7 +50,9 @@ class Run(models.Model):
     had_instructor = models.BooleanField(default=False, db_default=False)
     """An instructor has taken over one of this run's labs, or injected a fault into it."""
     commands = models.JSONField(default=list, db_default=[])
-    """The commands that the learner ran in the terminal."""
+    """Every command that succeeded in the terminal, including those of controls. Instructors see these."""
+    notes = models.JSONField(null=True)
+    """What the learner typed and wrote (runs/notes.py). If it's null, `commands` and `files` stand in for it."""
     files = models.JSONField(default=dict, db_default={})
     """The files that the learner saved in the editor, by name."""
     file_copies = models.JSONField(default=list, db_default=[])

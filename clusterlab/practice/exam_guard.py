@@ -1,4 +1,4 @@
-"""Middleware that closes free play, other tasks, results, chaos tests and kubeconfigs during a person's exam."""
+"""Middleware that closes free play, other tasks, results, notes, chaos tests and kubeconfigs during a person's exam."""
 
 from collections.abc import Callable
 
@@ -22,7 +22,7 @@ from simulation.kernel.reasons import Refused
 OPENS_LAB = ("landing", "latest-lab", "start-over", "what-if")
 """The names of the routes that open a free lab when they get a POST."""
 KUBECONFIG, LESSON_ACTION = "kubeconfig", "lesson-act"
-TRACE, TASK, RESULTS = "trace", "attempt-task", "attempt-results"
+TRACE, TASK, RESULTS, NOTES = "trace", "attempt-task", "attempt-results", "notes"
 CLOSED_PAGES = ("lab", "lesson-recording")
 CHAOS_TEST = ("chaos-test", "chaos-recording")
 
@@ -52,6 +52,9 @@ class ExamGuard:
             return error(text, 409)
         if route == TRACE:
             text = gettext("Traces aren’t available during an exam.")
+            return JsonResponse({"error": text}, status=409)
+        if route == NOTES:
+            text = gettext("Your notes aren’t available during an exam.")
             return JsonResponse({"error": text}, status=409)
         if route in CHAOS_TEST:
             return error(gettext("The chaos test isn’t available during an exam."), 409)
@@ -91,7 +94,7 @@ def _is_attempt_page_closed(request: HttpRequest, route: str) -> bool:
 def _is_closed(request: HttpRequest, route: str) -> bool:
     if route in (TASK, RESULTS):
         return request.method != "POST" and _is_attempt_page_closed(request, route)
-    if route in (*CHAOS_TEST, TRACE):
+    if route in (*CHAOS_TEST, TRACE, NOTES):
         return True
     if request.method != "POST":
         return _is_in_challenge(request) if route == "lesson" else route in CLOSED_PAGES

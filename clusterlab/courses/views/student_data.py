@@ -4,6 +4,7 @@ from typing import Any
 
 from django.db.models import F, QuerySet
 from django.http import HttpRequest, HttpResponse, JsonResponse
+from django.utils.translation import get_language
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
@@ -11,6 +12,8 @@ from clusterlab.classroom.models import Member, Vote
 from clusterlab.courses.access import for_students, former_student
 from clusterlab.courses.assignments.student_summary import opened_grades
 from clusterlab.courses.models import AssignedAttempt, Assignment, Student
+from clusterlab.lessons.pages.review import collect_notes
+from clusterlab.practice import attempts
 from clusterlab.practice.models import EXAM, AttemptTask
 
 ROSTER_FIELDS = (
@@ -87,8 +90,15 @@ def _collect(student: Student) -> dict[str, Any]:
         "student": {name: getattr(student, name) for name in ROSTER_FIELDS},
         "grades": _grades(student),
         "attempts": _attempts(student),
+        "notes": _notes(student),
         **{name: list(rows) for name, rows in lists.items()},
     }
+
+
+def _notes(student: Student) -> list[dict[str, Any]]:
+    """Return the student's notes on the lessons, unless an exam has closed them."""
+    is_closed = attempts.running_exam(student.person) is not None
+    return [] if is_closed else collect_notes(student.person, get_language())
 
 
 def _unreleased(student: Student) -> QuerySet[Assignment]:

@@ -14,7 +14,7 @@ from clusterlab.content.texts import Section
 from clusterlab.labs.translations import UnicodeJSONEncoder, translate_glossary
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages import stills
-from clusterlab.lessons.runs import progress, task_outcomes, verdicts
+from clusterlab.lessons.runs import notes, progress, task_outcomes, verdicts
 
 
 def build_context(person: Person | None, language: str) -> dict[str, Any]:
@@ -43,6 +43,25 @@ def build_context(person: Person | None, language: str) -> dict[str, Any]:
     }
 
 
+def collect_notes(person: Person | None, language: str) -> list[dict[str, Any]]:
+    """Return a learner's notes on each lesson, in course order. Nothing is listed twice."""
+    runs = {run.lesson: run for run in person.runs.defer("file_copies")} if person else {}
+    found: list[dict[str, Any]] = []
+    seen: set[str] = set()
+    for name, lesson in all_lessons().items():
+        if name not in runs:
+            continue
+        noted = notes.describe(runs[name], progress.edition_of(runs[name], lesson))
+        commands = [line for line in noted["commands"] if line not in seen]
+        files = [each for each in noted["files"] if each["text"] not in seen]
+        seen.update(commands, (each["text"] for each in files))
+        if commands or files:
+            title, url = lesson.words[language].title, f"/lesson/{name}"
+            heading = {"name": name, "number": lesson.number, "title": title, "url": url}
+            found.append({**heading, "commands": commands, "files": files})
+    return found
+
+
 def _is_read(run: Run, lesson: Lesson) -> bool:
     """Return whether a learner has passed a lesson's rule, in this run or an earlier one."""
     places, here = lesson.positions(), f"{run.step}/{run.phase}"
@@ -63,7 +82,7 @@ def _repaired(runs: list[Run]) -> list[Lesson]:
 
 
 def build_recap(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
-    """Return a lesson's rule and its picture, with the learner's own predictions and commands."""
+    """Return a lesson's rule and its picture, with the learner's own predictions and notes."""
     words, is_incident = lesson.words[language], lesson.source == INCIDENT
     step = next((each for each in lesson.structure.steps if each.rule), None)
     rule, picture = Section(0), None
@@ -85,5 +104,5 @@ def build_recap(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
         "predictions": [each for each in predictions if each["result"] != verdicts.UNTESTED],
         "challenge": task_outcomes.challenge_result(run),
         "values": run.values,
-        "commands": run.commands,
+        **notes.describe(run, lesson),
     }

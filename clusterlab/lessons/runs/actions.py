@@ -24,6 +24,7 @@ from clusterlab.lessons.runs import (
     job_queue,
     learner_work,
     missed_questions,
+    notes,
     progress,
     run_labs,
 )
@@ -52,6 +53,8 @@ class Action(msgspec.Struct):
     text: str = ""
     check: str = ""
     files: dict[str, str] = {}
+    is_typed: bool | None = None
+    """Whether the learner entered the command themselves. None means that the page doesn't say."""
 
 
 def is_idle_poll(run: Run, act: Action) -> bool:
@@ -78,6 +81,7 @@ def apply_action(run: Run, lesson: Lesson, act: Action) -> None:
     run.left_open = False
     # A command may complete its task before the page reports it.
     if act.do == "ran":
+        notes.add_command(run, lesson, act.text, act.is_typed)
         learner_work.record_command(run, act.text)
     elif act.do == "saved":
         learner_work.record_file(run, lesson, act.file, act.text)
@@ -307,6 +311,7 @@ def _undo(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
     elif run.phase in ("do", "after", "challenge") and run_labs.undo(run, pin):
         # Undoing the last command of the lesson's solution doesn't make it the learner's own.
         was_solving = SOLVING in run.read
+        notes.give_up_last_change(run)
         progress.begin_phase(run, lesson, step, run.phase)
         run.read = [SOLVING] if was_solving else []
 

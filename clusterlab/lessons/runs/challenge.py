@@ -14,7 +14,7 @@ from clusterlab.content.tasks.registry import new_seed
 from clusterlab.content.tasks.schema import Task
 from clusterlab.lessons import solutions
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import file_copies, job_queue, run_labs
+from clusterlab.lessons.runs import file_copies, job_queue, notes, run_labs
 from clusterlab.runtime.models import Pin
 
 TEST_PIN_PREFIX = "test/"
@@ -80,6 +80,7 @@ def fill_variables(part: Part, run: Run, lesson: Lesson) -> Part:
 def request_new_variant(run: Run, lesson: Lesson) -> None:
     """Start a new attempt. A worker opens its lab."""
     file_copies.keep_step_changes(run, lesson, run.step)
+    notes.give_up_attempt(run, run.step)
     run.challenge = {"seed": _pick_other_seed(run, lesson) if run.challenge else new_seed()}
     run.pins = {name: lab for name, lab in run.pins.items() if name != run.step}
     job_queue.request(run, job_queue.OPEN)

@@ -7,6 +7,7 @@ from clusterlab.lessons.runs import (
     challenge,
     file_copies,
     job_queue,
+    notes,
     progress,
     run_labs,
     task_outcomes,
@@ -21,6 +22,8 @@ def apply_action(run: Run, lesson: Lesson, step: Step, name: str, n: int, check:
     """Apply an action. `n` is the number of a hint, and `check` names the check to watch."""
     attempt, job = challenge.get_attempt(run), job_queue.pending(run)
     if name in ("skip", "escape") or (name == "next" and (attempt.has_passed or run.waits)):
+        if name == "skip":
+            notes.add_files(run, lesson, step.id, file_copies.step_changes(run, step.id))
         _leave(run, lesson, step, attempt.has_passed)
     elif job == job_queue.OPEN:
         return
@@ -28,6 +31,7 @@ def apply_action(run: Run, lesson: Lesson, step: Step, name: str, n: int, check:
         challenge.request_new_variant(run, lesson)
     elif name == "reset":
         file_copies.keep_step_changes(run, lesson, step.id)
+        notes.give_up_attempt(run, step.id)
         run_labs.rewind(run, step.id)
         challenge.update(run, grade=None)
         progress.begin_phase(run, lesson, step, "challenge", pin=step.id)

@@ -13,7 +13,7 @@ from clusterlab.content.lessons.registry import Lesson, all_lessons
 from clusterlab.content.lessons.scenes import RETRY
 from clusterlab.content.lessons.schema import FIRST, NEW
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import learner_work, progress, run_labs, task_outcomes
+from clusterlab.lessons.runs import learner_work, notes, progress, run_labs, task_outcomes
 from clusterlab.runtime.actors import CLASS_ACTOR
 from clusterlab.runtime.labs import forks
 from clusterlab.runtime.models import JournalEntry, Lab, Link
@@ -114,6 +114,8 @@ def transfer_run(run: Run, person: Person) -> None:
         keeps_own = _progress(own) > _progress(run) >= 0 and (is_same_edition or not run.until)
         own.until, own.frozen = run.until, run.frozen
         run, other = (own, run) if keeps_own else (run, own)
+        if edition := _edition(run):
+            notes.inherit(run, edition, other)
         for name in MERGED_FIELDS:
             setattr(run, name, getattr(other, name) | getattr(run, name))
         if is_same_edition:

@@ -10,6 +10,7 @@ from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.schema import editor_file
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs import notes
 from clusterlab.runtime.labs import forks
 from clusterlab.runtime.models import JournalEntry, Lab, Pin
 from clusterlab.runtime.storage import archive
@@ -35,7 +36,11 @@ def keep(run: Run, lesson: Lesson, step: str, files: Mapping[str, str]) -> None:
 
 def keep_step_changes(run: Run, lesson: Lesson, step: str) -> None:
     """Keep the files that have changed in a step's lab since the step started, in the editor or the terminal."""
-    keep(run, lesson, step, step_changes(run, step))
+    changes, challenge = step_changes(run, step), lesson.structure.challenge_step
+    keep(run, lesson, step, changes)
+    # The page reports the files of other steps when they're saved.
+    if challenge and challenge.id == step:
+        notes.add_files(run, lesson, step, changes)
 
 
 def step_changes(run: Run, step: str) -> dict[str, str]:

@@ -23,6 +23,7 @@ from clusterlab.lessons.runs import (
     file_copies,
     forecast,
     job_queue,
+    notes,
     progress,
     project,
     run_labs,
@@ -94,9 +95,10 @@ def _test(run: Run, lesson: Lesson, step: Step) -> Apply:
     assert run.link is not None
     tested = run.link.lab_id, run.job["subject"]
     final = forks.retry_until_pinned(lambda: forks.load_pin(*tested))
-    result = grade(
-        challenge.get_task(run, lesson), forks.load_pin(run.pins[step.id], step.id), final
-    )
+    start = forks.load_pin(run.pins[step.id], step.id)
+    result = grade(challenge.get_task(run, lesson), start, final)
+    given, files = (each.thaw().world.outside.files for each in (start, final))
+    written = {name: text for name, text in files.items() if text != given.get(name)}
     lab, pin = challenge.get_attempt(run).tested
     is_unchanged = not run_labs.has_changed_since(run, pin if lab == tested[0] else step.id)
 
@@ -109,7 +111,9 @@ def _test(run: Run, lesson: Lesson, step: Step) -> Apply:
             tests=challenge.get_attempt(run).tests + 1,
         )
         attempt = challenge.get_attempt(run)
+        notes.add_files(run, lesson, step.id, written)
         if attempt.has_passed:
+            notes.complete_attempt(run, step.id)
             outcome = task_outcomes.record_challenge(
                 run, step, attempt.saw_solution, attempt.hints > 0
             )

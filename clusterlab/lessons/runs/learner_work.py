@@ -4,7 +4,7 @@ from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.schema import Step, editor_file
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import file_copies
+from clusterlab.lessons.runs import file_copies, notes
 from clusterlab.lessons.runs.file_copies import NUL
 from simulation.kernel.reasons import Refused
 
@@ -22,12 +22,14 @@ def record_file(run: Run, lesson: Lesson, name: str, text: str) -> None:
     size = len(text.encode())
     if size > limits.SAVED_FILE_BYTES_MAX:
         raise Refused("message-too-large", size_bytes=size, limit_bytes=limits.SAVED_FILE_BYTES_MAX)
+    notes.add_files(run, lesson, run.step, {name: text})
     run.files = {**run.files, name: text}
 
 
 def forget_file(run: Run, lesson: Lesson, step: Step) -> None:
     """Discard the learner's version of a step's file, and keep a copy."""
     name = editor_file(step)
+    notes.convert(run, lesson)
     file_copies.keep(run, lesson, step.id, {name: saved_files(run, lesson).get(name, "")})
     run.files = {name: text for name, text in run.files.items() if name not in _file_names(step)}
 

@@ -17,6 +17,7 @@ from clusterlab.lessons.runs import (
     forecast,
     job_queue,
     missed_questions,
+    notes,
     run_labs,
     task_outcomes,
 )
@@ -231,6 +232,8 @@ def first_phase(run: Run, lesson: Lesson, step: Step) -> str:
 def begin_phase(run: Run, lesson: Lesson, step: Step, phase: str, pin: str = "") -> None:
     """Put a run at a phase, and send its scene to the lab. With `pin`, the lab is saved under that name first."""
     run.waits, run.job = False, {}
+    if pin == step.id and not step.challenge:
+        notes.give_up_attempt(run, step.id)
     if phase == "after" and step.controls:
         # Undo and Continue return to this pin, so it has to be in the current lab.
         pin = run_labs.solved_pin(step)
@@ -290,6 +293,7 @@ def mark_solved(run: Run, step: Step) -> None:
     if run.phase == active_phases(step)[-1]:
         run.solved = [*(id for id in run.solved if id != step.id), step.id]
         run_labs.pin_lab(run, run_labs.solved_pin(step))
+        notes.complete_attempt(run, step.id)
 
 
 def active_phases(step: Step) -> list[str]:

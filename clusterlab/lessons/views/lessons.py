@@ -42,6 +42,7 @@ from clusterlab.lessons.runs import (
     file_copies,
     job_queue,
     navigation,
+    notes,
     progress,
     run_labs,
 )
@@ -176,6 +177,13 @@ def learned(request: HttpRequest) -> HttpResponse:
 
 
 @require_safe
+def your_notes(request: HttpRequest) -> HttpResponse:
+    """Return the commands and the files that a learner has written, by lesson."""
+    lessons = review.collect_notes(visitors.get_person(request), get_language())
+    return disable_caching(JsonResponse({"lessons": lessons}, encoder=UnicodeJSONEncoder))
+
+
+@require_safe
 def lab(request: HttpRequest, lab_id: str) -> HttpResponse:
     """Show a lab. If it was forked from a lesson, its owner gets a link back to the lesson."""
     owned = OwnedLab.by(request.GET.get("k", ""))
@@ -234,6 +242,7 @@ def start(request: HttpRequest, name: str) -> HttpResponse:
             run.missed, run.done_at, run.until = old.missed, old.done_at, old.until
             file_copies.keep_everything(old, progress.edition_of(old, found))
             run.task_outcomes, run.file_copies = old.task_outcomes, old.file_copies
+            notes.inherit(run, progress.edition_of(old, found), old)
             old.delete()
         # A class's limit is a position in the class's edition.
         progress.start_run(run, progress.edition_of(old, found) if old and old.until else found)

@@ -186,7 +186,7 @@ def test_an_exam_leaves_unknown_attempts_not_found_and_finished_tasks_redirectin
     assert response.status_code == 409
 
 
-def test_a_lesson_offers_no_free_play_during_an_exam() -> None:
+def test_a_lesson_offers_no_free_play_or_notes_during_an_exam() -> None:
     learner = Learner()
     learner.begin()
     start_attempt(learner.client)
@@ -198,6 +198,7 @@ def test_a_lesson_offers_no_free_play_during_an_exam() -> None:
 
     assert free.json()["refused"]["key"] == "exam-running"
     assert malformed.status_code == 400
+    assert learner.client.get("/notes").status_code == 409
 
 
 def test_an_unfinished_task_stays_closed_until_the_exam_is_over() -> None:

@@ -76,6 +76,7 @@ def row_counts():
 def test_the_download_has_all_of_a_students_data_and_nobody_elses(course):
     student, browser = busy_student(course, "#01")
     busy_student(course, "#02")
+    student.person.runs.create(lesson="a-node-dies", commands=["kubectl get pods"])
     assign(course, title="Not open yet", opens_at=dates.now() + timedelta(days=1))
 
     response = browser.get(f"/courses/{course.id}/data")
@@ -86,6 +87,7 @@ def test_the_download_has_all_of_a_students_data_and_nobody_elses(course):
     assert student.secret not in response.text
     data = response.json()
     assert [(each["title"], each["points"]) for each in data["grades"]] == [("Homework", 7)]
+    assert data["notes"][0]["commands"] == ["kubectl get pods"]
     assert len(data["attendance"]) == len(data["votes"]) == 1
 
 
