@@ -214,6 +214,7 @@ def _structure(incident: Incident) -> Structure:
         commands=incident.commands,
         holds=incident.holds,
         near={"holding": incident.goal},
+        progress=["holding"],
         # It worked again when the goal came true, not when that had held for long enough.
         values={"took": f'seconds("{CALL}-end") - {incident.holds // SECOND}', "lost": lost},
         solution=incident.solution,

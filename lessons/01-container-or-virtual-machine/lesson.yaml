@@ -94,6 +94,7 @@ steps:
       goal: 'server("server-a").serving_vms >= 6 && containers("server-b").filter(c, c.serves).size() >= 6'
       near:
         booting: 'server("server-a").serving_vms < 6 && machine("vm-6").booting'
+      progress: [booting]
       solution: [add-vm server-a shop.local/catalog, docker -c server-b run -d shop.local/catalog]
       also:
         - [docker -c server-b run -d --name catalog-6 shop.local/catalog, add-vm server-a shop.local/catalog]

@@ -158,6 +158,7 @@ steps:
           && container("server/shop").serves
         built: 'image("laptop/shop.local/shop:1").id != image("server/shop.local/shop:1").id'
         unchanged: 'work("server/pull").layers == 0 || work("laptop/push").layers == 0'
+      progress: [pushed, built]
       solution: [*build, *push, *pull, *remove, *run]
       also:
         - [*push, *remove, *run, *build, *push, *remove, *pull, *run]

@@ -47,6 +47,7 @@ steps:
       near:
         too-big: 'pods("search").exists(p, p.node == "" && p.reserved > 1500)'
         small: 'deployment("search").revision > 1 && pods("search").exists(p, p.status == "Running" && p.reserved < 1500)'
+      progress: [small]
       values: {node: '(pods("search").map(p, p.node) + [""])[0]'}
       solution: [kubectl set resources deployment search --requests=cpu=1500m]
       also:

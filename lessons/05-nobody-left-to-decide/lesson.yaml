@@ -50,6 +50,7 @@ steps:
       near:
         worker: 'machines("worker").exists(m, !m.on)'
         some: 'machines("control-plane").exists(m, !m.on)'
+      progress: [some]
       solution: [power-off cp-1, power-off cp-2, power-off cp-3]
       also:
         - [power-off cp-3, wait 10s, power-off cp-2, power-off cp-1]
@@ -90,6 +91,7 @@ steps:
         power: '!machine("worker-3").on'
         still-running: '"kubelet" in machine("worker-3").stopped && pods("pay").exists(p, p.running)'
         comes-back: '!("kubelet" in machine("worker-3").stopped) && failed("pay") > 0'
+      progress: [still-running, comes-back]
       solution: [kill-process worker-3 kubelet, kill-container pay]
       also:
         - [kill-container pay, wait 30s, kill-process worker-3 kubelet, kill-container pay]
@@ -133,6 +135,7 @@ steps:
         no-kubelet: 'writes() && "kubelet" in machine("worker-3").stopped'
         forgotten: 'writes() && deployment("web").replicas != 8'
         dark-worker: 'writes() && machines("worker").exists(m, !m.on && !m.booting)'
+      progress: [starting, alone, no-kubelet, dark-worker]
       values: {wanted: 'deployment("web").replicas'}
       solution:
         - power-on cp-1

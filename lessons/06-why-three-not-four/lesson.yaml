@@ -56,6 +56,7 @@ steps:
         one: 'machines("control-plane").filter(m, !m.on).size() == 1'
         too-many: 'machines("control-plane").filter(m, !m.on).size() > 2'
         worker: 'machines("worker").exists(m, !m.on)'
+      progress: [booting, one]
       solution: [power-off cp-3, power-off cp-4]
       also:
         - [power-off cp-1, power-off cp-2]
@@ -75,6 +76,7 @@ steps:
       near:
         booting: *booting
         enough: 'writes() && deployment("web").replicas < 7'
+      progress: [booting, enough]
       solution: [power-on zone/a, power-on zone/b, wait 30s, &scale kubectl scale deployment web --replicas=7]
       also:
         - [power-on cp-4, wait 60s, *scale]
@@ -127,6 +129,7 @@ steps:
         joining: 'machines("control-plane").size() > members().filter(m, m.voter).size()'
         untested: 'members().size() >= 5 && members().filter(m, !m.up).size() < 2'
         worker: 'machines("worker").size() > 4'
+      progress: [joining, untested]
       values:
         size: 'members().filter(m, m.voter).size()'
         quorum: 'members().filter(m, m.voter).size() / 2 + 1'

@@ -40,6 +40,7 @@ steps:
         several: 'machines("worker").filter(m, !m.on && !m.booting).size() > 1'
         survived: 'machine("worker-3").on && machines("worker").exists(m, !m.on && !m.booting)'
         booting: 'machines("worker").exists(m, m.booting)'
+      progress: [booting]
       values: {down: 'machines("worker").filter(m, !m.on && !m.booting).map(m, m.name)'}
       solution: [power-off worker-3]
       also:
@@ -160,6 +161,7 @@ steps:
         missed: 'machines("worker").exists(m, !m.on && !m.booting)'
         restarting: 'pods("pay").size() > 1'
         prepared: 'pods("pay").exists(p, p.ready && p.age <= seconds())'
+      progress: [counting, restarting, prepared]
       values:
         outage: 'failed("pay") / 42'
         toleration: *toleration

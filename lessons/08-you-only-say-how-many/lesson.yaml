@@ -49,6 +49,7 @@ steps:
       near:
         scaled: 'deployment("cart").replicas != 4'
         replaced: 'pods("cart").exists(p, p.age <= seconds())'
+      progress: [replaced]
       solution: [kubectl delete pod -l app=cart --field-selector spec.nodeName!=worker-1]
       also:
         - [kubectl delete pod -l app=cart]
@@ -66,6 +67,7 @@ steps:
       near:
         again: 'deployment("cart").replicas == 4 && pods("cart").exists(p, p.age <= seconds())'
         other-number: 'deployment("cart").replicas < 3 || deployment("cart").replicas > 4'
+      progress: [again]
       values: {wanted: 'deployment("cart").replicas'}
       solution: [kubectl scale deployment cart --replicas=3]
       also:

@@ -46,6 +46,7 @@ steps:
       near:
         moving: 'pods("web").size() > 1'
         moved: 'request("http://localhost:9000/", "web").code == 200'
+      progress: [moving, moved]
       solution: [*remove, *add, wait 1m, *call]
       also:
         - [*add, wait 1m, *call]

@@ -40,6 +40,7 @@ steps:
       near:
         narrow: '["bike", "hat"].filter(p, request("http://shop.local/cart/win/" + p).pod.startsWith("page-")).size() == 1'
         missed: 'ingress("prize").exists && !request("http://shop.local/cart/win/bike").pod.startsWith("page-")'
+      progress: [narrow]
       solution: [kubectl create ingress prize --class=nginx "--rule=shop.local/cart/win*=page:80"]
       also:
         - [kubectl create ingress prize --class=nginx --rule=shop.local/cart/win/bike=page:80 --rule=shop.local/cart/win/hat=page:80]
@@ -103,6 +104,7 @@ steps:
       holds: 4s
       near:
         one-left: 'deployment("ingress-nginx/ingress-nginx-controller").replicas == 1'
+      progress: [one-left]
       solution: [*stop]
       also:
         - [kubectl delete deployment ingress-nginx-controller -n ingress-nginx]

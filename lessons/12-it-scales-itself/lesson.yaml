@@ -94,6 +94,7 @@ steps:
       near:
         few: 'asked("shop.local/") > 160 && asked("shop.local/") < 290'
         many: 'asked("shop.local/") > 340'
+      progress: [few, many]
       values: {needed: 'autoscaler("web").needed'}
       solution: [load 300/s http://shop.local/]
       also:
@@ -126,6 +127,7 @@ steps:
       near:
         lower: 'autoscaler("web").goal > 0 && autoscaler("web").goal < 50'
         higher: 'autoscaler("web").goal > 50 && autoscaler("web").needed > 5'
+      progress: [higher]
       values: {target: 'autoscaler("web").goal', needed: 'autoscaler("web").needed'}
       solution:
         - >-
@@ -152,6 +154,7 @@ steps:
       goal: 'asked("shop.local/") <= 160'
       near:
         busy: 'asked("shop.local/") > 160 && asked("shop.local/") < 290'
+      progress: [busy]
       solution: [load 160/s http://shop.local/]
       also:
         - [load 100/s http://shop.local/]

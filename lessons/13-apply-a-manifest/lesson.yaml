@@ -37,6 +37,7 @@ steps:
       near:
         saved: 'file("web.yaml").matches("replicas: +2") && deployment("web").replicas != 2'
         other: 'deployment("web").exists && !file("web.yaml").matches("replicas: +2")'
+      progress: [saved]
       solution: [&two "sed -i 's/# Add.*/replicas: 2/' web.yaml", &apply kubectl apply -f web.yaml]
       also:
         - [*apply, *two, *apply]
@@ -105,6 +106,7 @@ steps:
         not-saved: 'deployment("web").replicas == 4 && !file("web.yaml").matches("replicas: +4")'
         not-applied: 'deployment("web").replicas != 4 && file("web.yaml").matches("replicas: +4")'
         other: '!file("web.yaml").matches("(?m)^  replicas: +[24] *(#.*)?$")'
+      progress: [not-applied]
       solution:
         - "sed -i 's/replicas: .*/replicas: 4/' web.yaml"
         - kubectl apply -f web.yaml

@@ -39,6 +39,7 @@ steps:
       near:
         no-node: 'pods("cart").exists(p, p.reserved > 2000)'
         no-image: 'pods("cart").exists(p, p.status in ["ErrImagePull", "ImagePullBackOff"])'
+      progress: [no-node, no-image]
       solution: [&port kubectl set env deploy/cart PORT=abc]
       also:
         - [&cpu kubectl set resources deploy/cart --requests=cpu=64, *port, kubectl set resources deploy/cart --requests=cpu=400m]

@@ -41,6 +41,7 @@ steps:
       near:
         stale: >-
           pods("web").all(p, p.ready && env(p.name, "BANNER") != object("ConfigMap", "shop").data.BANNER)
+      progress: [stale]
       solution:
         - &ten >-
           kubectl patch configmap shop -p '{"data":{"BANNER":"10% OFF"}}'
@@ -69,6 +70,7 @@ steps:
           object("ConfigMap", "shop").data.BANNER.contains("30")
           && pods("web").all(p, p.ready && !env(p.name, "BANNER").contains("30"))
         early: 'deployment("web").revision > 1 && !object("ConfigMap", "shop").data.BANNER.contains("30")'
+      progress: [stale]
       solution:
         - &thirty >-
           kubectl patch configmap shop -p '{"data":{"BANNER":"30% OFF"}}'
@@ -151,6 +153,7 @@ steps:
           object("Deployment", "web").spec.template.spec.containers.exists(c,
           has(c.volumeMounts) && has(c.env) && c.env.exists(e, e.name == "BANNER"))
         scaled: 'deployment("web").replicas != 3'
+      progress: [variable]
       solution: [kubectl replace -f web-files-right.yaml]
       also:
         - [kubectl apply -f web-files-right.yaml]

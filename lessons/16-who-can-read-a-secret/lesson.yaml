@@ -69,6 +69,7 @@ steps:
       near:
         hidden: 'can("mina", "create", "pods") && !can("mina", "get", "pods/log")'
         both: '!can("mina", "create", "pods") && !can("mina", "get", "pods/log")'
+      progress: [both]
       solution: [*no-pods]
       also:
         - [*no-logs, *no-pods, *logs]

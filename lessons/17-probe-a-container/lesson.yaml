@@ -164,6 +164,7 @@ steps:
       goal: 'object("ConfigMap", "cart").data.STARTUP_DELAY == "30s" && pods("cart").size() == 2 && pods("cart").all(p, !p.ready && p.restarts >= 2)'
       near:
         in-time: 'has(object("ConfigMap", "cart").data.STARTUP_DELAY) && pods("cart").all(p, p.ready && p.age <= seconds())'
+      progress: [in-time]
       solution:
         - &slow kubectl patch configmap cart -p '{"data":{"STARTUP_DELAY":"30s"}}'
         - &replace kubectl delete pods -l app=cart --wait=false

@@ -44,6 +44,7 @@ steps:
       goal: 'pods("db").size() == 1 && pods("db")[0].age <= seconds() && request("http://shop.local/orders").body.contains("No orders")'
       near:
         survived: 'pods("db").exists(p, p.restarts > 0 && p.status == "Running")'
+      progress: [survived]
       solution: [kill-container db, wait 10s, kubectl delete pod -l app=db]
       also:
         - [kubectl rollout restart deployment db]
@@ -188,6 +189,7 @@ steps:
       near:
         in-use: 'deployment("db").exists && has(object("pvc", "orders").metadata.deletionTimestamp)'
         claim-left: '!deployment("db").exists && !has(object("pvc", "orders").metadata.deletionTimestamp)'
+      progress: [in-use, claim-left]
       solution: [kubectl delete deployment db, kubectl delete pvc orders]
       also:
         - [kubectl delete pvc orders --wait=false, kubectl delete deployment db]

@@ -29,6 +29,7 @@ steps:
       near:
         grown: 'objects("pv").size() == 3 && object("statefulset", "db").spec.replicas > 1'
         two: 'objects("pv").size() == 2'
+      progress: [grown, two]
       solution: [&up kubectl scale statefulset db --replicas=3, wait 60s, kubectl scale statefulset db --replicas=1]
       also:
         - [*up, kubectl rollout status sts/db, kubectl scale sts/db --replicas=1]
@@ -133,6 +134,7 @@ steps:
         in-use: 'object("statefulset", "db").spec.replicas > 1 && objects("pvc").exists(c, has(c.metadata.deletionTimestamp))'
         replaced: 'object("statefulset", "db").spec.replicas == 3 && pods("db").exists(p, p.age < seconds())'
         claims-left: 'pods("db").size() == 1 && objects("pvc").filter(c, !has(c.metadata.deletionTimestamp)).size() > 1'
+      progress: [in-use, claims-left]
       solution: [kubectl scale statefulset db --replicas=1, kubectl delete pvc data-db-1 data-db-2]
       also:
         - [kubectl delete pvc data-db-1 data-db-2 --wait=false, kubectl scale statefulset db --replicas=1]

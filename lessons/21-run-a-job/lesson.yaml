@@ -120,6 +120,7 @@ steps:
       near:
         spoiled: *spoiled
         retrying: 'has(object("Job", "mug").status.failed) && deployment("mail").replicas == 0'
+      progress: [retrying]
       solution: [kubectl apply -f safe.yaml, wait 10s, *mail-on]
       also:
         - [*mail-on, kubectl apply -f safe.yaml]

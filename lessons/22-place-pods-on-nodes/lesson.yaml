@@ -44,6 +44,7 @@ steps:
       near:
         weak: 'object("Node", "worker-3").spec.taints.all(t, t.effect != "NoExecute")'
         several: 'object("Node", "worker-3").spec.taints.size() > 1'
+      progress: [several]
       solution: [&strong "kubectl taint node worker-3 dedicated=pay:NoExecute"]
       also:
         - [kubectl scale deployment web --replicas=6, *strong]

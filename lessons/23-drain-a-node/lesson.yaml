@@ -45,6 +45,7 @@ steps:
       near:
         down: 'failing("shop.local/") > 0 && deployment("pay").ready == 0'
         cordoned: 'node("worker-3").cordoned && pods("pay").exists(p, p.node == "worker-3" && p.status == "Running")'
+      progress: [down, cordoned]
       values: {lost: 'failed("shop.local/")'}
       solution: [*drain]
       also:
@@ -90,6 +91,7 @@ steps:
           objects("pdb").exists(b, !has(b.spec) || !has(b.spec.selector) || !has(b.spec.selector.matchLabels)
           || b.spec.selector.matchLabels != {"app": "pay"})
         number: 'objects("pdb").exists(b, !has(b.spec.minAvailable) || b.spec.minAvailable != 1)'
+      progress: [number]
       solution: [kubectl apply -f pay-budget-right.yaml]
       also:
         - [kubectl create pdb pay --selector=app=pay --min-available=1]
@@ -130,6 +132,7 @@ steps:
         unprotected: 'objects("pdb").size() == 0'
         starting: 'deployment("pay").replicas > 1 && deployment("pay").ready < 2 && node("worker-3").pods > 1'
         ready: 'deployment("pay").ready > 1 && node("worker-3").pods > 1'
+      progress: [starting, ready]
       solution:
         - kubectl scale deployment pay --replicas=2
         - kubectl drain worker-3 --ignore-daemonsets --timeout=2m

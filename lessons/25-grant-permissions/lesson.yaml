@@ -51,6 +51,7 @@ steps:
         one-verb: 'can("jun", "get", "pods") != can("jun", "list", "pods")'
         unbound: 'objects("Role").size() > 0 && objects("RoleBinding").size() == 0'
         no-role: 'objects("Role").size() == 0 && objects("RoleBinding").size() > 0'
+      progress: [one-verb, unbound, no-role]
       solution: [&role "kubectl create role pod-reader --verb=get,list --resource=pods", *bind]
       also:
         - [*view]

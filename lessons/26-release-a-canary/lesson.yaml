@@ -86,6 +86,7 @@ steps:
         more: 'failing("shop.local/") > 10'
         pods: 'failing("shop.local/") == 10 && deployment("canary").replicas != 3'
         none: 'failing("shop.local/") == 0 && deployment("canary").replicas > 1'
+      progress: [pods, none]
       solution: [kubectl apply -f route.yaml, &three kubectl scale deployment canary --replicas=3]
       also:
         - [*three, "sed 's/___/10/; s/weight: 9/weight: 90/' split.yaml | kubectl apply -f -"]
@@ -171,6 +172,7 @@ steps:
       near:
         some: 'answers("shop.local/") && object("HTTPRoute", "shop").spec.rules[0].backendRefs.filter(b, !has(b.weight) || b.weight > 0).size() > 1'
         errors: 'failing("shop.local/") > 0'
+      progress: [some]
       solution: [kubectl apply -f released.yaml]
       also:
         - [kubectl set image deployment/web web=shop.local/v2/web:2.1, wait 1m]

@@ -204,6 +204,7 @@ steps:
         direct: 'deployment("blog").replicas == 3 && object("Website", "blog").spec.replicas != 3'
         stale: 'object("Website", "blog").spec.replicas == 3 && deployment("blog").replicas != 3'
         other: 'deployment("blog").exists && object("Website", "blog").spec.replicas != 3'
+      progress: [stale, other]
       solution: [&want "kubectl patch website blog --type=merge -p 'spec: {replicas: 3}'", *operate]
       also:
         - [*operate, *want, *operate]

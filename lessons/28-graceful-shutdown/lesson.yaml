@@ -65,6 +65,7 @@ steps:
         && shutdowns("booking").size() >= 3
       near:
         scaled: deployment("booking").ready >= 3 && pods("booking").size() == deployment("booking").updated && shutdowns("booking").size() < 3
+      progress: [scaled]
       values: {lost: failed("booking")}
       solution: [&three kubectl scale deployment booking --replicas=3, *status, *release]
       also:
@@ -125,6 +126,7 @@ steps:
         untested: >-
           objects("Pod", "app=booking").all(p, p.spec.terminationGracePeriodSeconds == 6)
           && pods("booking").size() == deployment("booking").replicas && shutdowns("booking")[0].grace != 6
+      progress: [untested]
       solution:
         - &six kubectl patch deployment booking -p '{"spec":{"template":{"spec":{"terminationGracePeriodSeconds":6}}}}'
         - *status
@@ -152,6 +154,7 @@ steps:
           pods("booking").size() == deployment("booking").replicas && shutdowns("booking")[0].killed
           && shutdowns("booking")[0].age <= seconds()
         slow: pods("booking").size() == deployment("booking").replicas && shutdowns("booking")[0].grace > 8
+      progress: [untested, slow]
       solution:
         - &enough kubectl patch deployment booking -p '{"spec":{"template":{"spec":{"containers":[{"name":"booking","lifecycle":{"preStop":{"sleep":{"seconds":3}}}}]}}}}'
         - &eight kubectl patch deployment booking -p '{"spec":{"template":{"spec":{"terminationGracePeriodSeconds":8}}}}'

@@ -156,6 +156,7 @@ steps:
           !machine("worker-2").on && objects("Node", "kubernetes.io/hostname=worker-2")
           .exists(n, !has(n.spec.taints) || !n.spec.taints.exists(t, t.key == "node.kubernetes.io/out-of-service"))
         running: machine("worker-2").on && deployment("db").ready == 0
+      progress: [untainted, running]
       solution: [power-off zone/a, *taint, wait 90s]
       also:
         - [power-off worker-2, wait 1m, *taint]
@@ -176,6 +177,7 @@ steps:
         tainted: >-
           node("worker-2").status == "Ready" && objects("Node", "topology.kubernetes.io/zone=a")
           .all(n, n.spec.taints.exists(t, t.key.endsWith("out-of-service")))
+      progress: [tainted]
       solution: [power-on zone/a, kubectl taint node worker-1 worker-2 node.kubernetes.io/out-of-service-]
       also:
         - [power-on worker-2, kubectl taint node worker-2 node.kubernetes.io/out-of-service:NoExecute-]

@@ -41,6 +41,7 @@ steps:
       goal: machines("worker").size() > 2 && pods("web").exists(p, p.node == "")
       near:
         fits: asked("web") < 500 && deployment("web").ready == 4
+      progress: [fits]
       solution: [load 700/s http://shop.local/, wait 1m]
       also:
         - [*sale, wait 1m]
@@ -119,6 +120,7 @@ steps:
       goal: deployment("spare").ready >= 5
       near:
         few: deployment("spare").replicas in [1, 2, 3, 4]
+      progress: [few]
       solution: [kubectl scale deployment spare --replicas=5, wait 5m]
       also:
         - [kubectl apply -f spare.yaml, wait 5m]

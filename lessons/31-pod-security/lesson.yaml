@@ -66,6 +66,7 @@ steps:
         !(has(c.privileged) && c.privileged) && c.readOnlyRootFilesystem && c.capabilities.drop.exists(name, name in ["ALL", "NET_RAW"]))
       near:
         overruled: '[object("Deployment", "photos").spec.template.spec.containers[0].securityContext].all(c, c.privileged && (c.readOnlyRootFilesystem || "ALL" in c.capabilities.drop))'
+      progress: [overruled]
       solution: [*unprivileged, *drop, *read-only]
       also:
         - ["sh secure.sh 'privileged: null, readOnlyRootFilesystem: true, capabilities: {drop: [NET_RAW]}'"]
@@ -96,6 +97,7 @@ steps:
       near:
         escalates: '[object("Deployment", "photos").spec.template.spec.containers[0].securityContext].all(c, c.runAsUser > 0 && (!has(c.allowPrivilegeEscalation) || c.allowPrivilegeEscalation))'
         root: '[object("Deployment", "photos").spec.template.spec.containers[0].securityContext].all(c, !c.allowPrivilegeEscalation && (!has(c.runAsUser) || c.runAsUser == 0))'
+      progress: [escalates]
       solution: [&user "sh secure.sh 'runAsUser: 1000'", *no-escalation]
       also:
         - ["sh secure.sh 'runAsUser: 65534, allowPrivilegeEscalation: false'"]

@@ -19,6 +19,7 @@ steps:
       control: terminal
       goal: deployment("pay").replicas == 3
       near: {cart: 'deployment("cart").replicas == 5'}
+      progress: [cart]
       solution: [kubectl scale deployment pay --replicas=3]
   - id: expose
     predict:
@@ -123,8 +124,8 @@ def test_feedback_follows_what_the_learner_does(learner: Learner) -> None:
     expect(coach).to_contain_text("Deleting a pod")
     page.get_by_role("tab", name="Terminal").click()
     run("kubectl scale deploy cart --replicas=5")
-    expect(column).to_contain_text("The carts are fine.")
-    expect(coach).to_be_hidden()
+    expect(coach).to_have_text("The carts are fine.")
+    expect(coach).to_have_attribute("data-tone", "progress")
     run("kubectl scale deploy pay --replicas=3")
     column.locator("label:has([value=a])").click()
     column.locator(".main button, button.main").first.click()

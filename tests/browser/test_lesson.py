@@ -39,7 +39,7 @@ def test_a_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
     learner.press("b", "Tab", "Tab", "Enter")
     learner.wait_for_phase("do")
     # The next screen is about the output, so a command that fails doesn't count.
-    general_feedback = learner.page.evaluate_handle(WATCH_FOR_TEXT, ["#column .near", ""])
+    general_feedback = learner.page.evaluate_handle(WATCH_FOR_TEXT, ["#coach", "이 단계에는"])
     learner.visitor.enter_command("kubectl get pod nothing")
     expect(learner.column).to_contain_text("이름이 nothing인 pod 리소스를 찾지 못했어요.")
     assert general_feedback.json_value() == {"isSeen": False}
@@ -208,7 +208,7 @@ def test_a_file_is_edited_kept_across_a_reload_and_built(visit: Visit) -> None:
     page.locator("#terminal textarea").focus()
     page.keyboard.press("Control+u")
     page.keyboard.type("ls\n")
-    expect(learner.column.locator(".near")).to_contain_text("This step needs a different command")
+    expect(learner.column.locator("#coach")).to_contain_text("This step needs a different command")
     with learner.visitor.expect_briefly("#column .phase.do", "working through the Dockerfile"):
         page.locator("#dock .run").click()
 

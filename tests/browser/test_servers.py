@@ -31,7 +31,7 @@ def test_a_failed_command_is_explained_and_offered_again_for_editing(visit: Visi
     learner = Learner(visit(), "who-repairs-it-at-night")
     page, column = learner.page, learner.column
     page.get_by_role("button", name="Crash web").click()
-    expect(column.locator(".near")).to_contain_text("Docker restarted")
+    expect(column.locator("#coach")).to_contain_text("Docker restarted")
     page.locator("[data-power=server-a]").click()
     learner.answer("predict", "c")
     learner.fast_forward("asleep")
@@ -42,7 +42,7 @@ def test_a_failed_command_is_explained_and_offered_again_for_editing(visit: Visi
     learner.wait_for_phase("do")
     expect(page.locator("#dock .run")).to_be_visible()
     learner.press("Enter")
-    expect(column.locator(".near")).to_contain_text("That command went to server-a")
+    expect(column.locator("#coach")).to_contain_text("That command went to server-a")
     page.keyboard.press("Home")
     for _ in "docker -c server-a":
         page.keyboard.press("ArrowRight")

@@ -162,7 +162,7 @@ def test_a_phones_editor_scrolls_to_the_field_that_the_feedback_names(visit):
 
     page.get_by_role("button", name="Apply").tap()
 
-    expect(player.column.locator(".near")).to_contain_text("Which one belongs")
+    expect(player.column.locator("#coach")).to_contain_text("Which one belongs")
     expect(port).to_be_in_viewport()
 
 

@@ -12,6 +12,7 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.lab import commands, queries
+from simulation.lab.conditions.observer import Observer
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
 from tools.vendor import find_node
@@ -37,7 +38,9 @@ def start_coach() -> Iterator[Call]:
         yield call
 
 
-def type_line(lab: Lab, line: str, files: dict[str, str] | None = None) -> dict[str, Any]:
+def type_line(
+    lab: Lab, line: str, files: dict[str, str] | None = None, watch: Observer | None = None
+) -> dict[str, Any]:
     """Run a line as the page's terminal does, and return its result."""
     answer = queries.answer(lab, {"ask": "line", "line": line})
     output = {stream: answer.get(stream) or "" for stream in ("stdout", "stderr")}
@@ -49,7 +52,7 @@ def type_line(lab: Lab, line: str, files: dict[str, str] | None = None) -> dict[
         order = {"do": "kubectl", "argv": answer["argv"], "files": files or {}}
         lab.submit(commands.parse(order), name, "test")
         for _ in range(60):
-            lab.advance(lab.now + SECOND)
+            lab.advance(lab.now + SECOND, watch=watch)
             if (session := lab.world.sessions.output_since(name, 0))["done"]:
                 break
         has_failed = bool(session["exit_code"])

@@ -160,6 +160,8 @@ class Task(Record):
     retry: Condition = ""
     """When this is true the goal is out of reach, and the step has to begin again."""
     near: dict[str, Condition] = {}
+    progress: list[str] = []
+    """The near misses that are steps toward the goal, and not mistakes."""
     slips: dict[str, str] = {}
     """Near misses that leave no trace in the lab: a pattern of the line that failed."""
     values: dict[str, Condition] = {}

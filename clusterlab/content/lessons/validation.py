@@ -261,6 +261,10 @@ def _task(written: YamlReader, task: Task, files: dict[str, str], path: Place) -
         )
         written.wrong(text, *path)
     _slips(written, task, path)
+    for name in task.progress:
+        if name not in task.near:
+            text = f'There is no near miss "{name}". {suggest_name(name, list(task.near))}'
+            written.wrong(text, *path, "progress")
     if task.prints and (problem := _prints_problem(task)):
         written.wrong(problem, *path, "prints")
     scripts: list[tuple[Place, list[str]]] = [((*path, "solution"), task.solution)]

@@ -160,6 +160,7 @@ def _do(lesson: Lesson, step: Step, said: Section) -> dict[str, Any]:
         "line": task.line,
         "near": {name: _part(said, name).text for name in (*task.near, *task.slips)},
         "slips": task.slips,
+        "progress": task.progress,
         "hints": _part(said, "hints").items,
         "files": files,
         **(

@@ -19,8 +19,8 @@ export function task(page) {
     meanwhile(page),
     page.free && h("p", { class: "more" }, t("Select anything in the diagram to see what you can do with it.")),
     !run.told.retry && chips(page, commandsBelowText(page)),
-    isCoached(page) && h(CoachCard, { player: page }),
-    h("div", { class: "nearly", role: "status" }, run.told.retry ? retry(page) : near(page)),
+    !(run.told.retry && run.told.fault) && h(CoachCard, { player: page }),
+    h("div", { class: "nearly", role: "status" }, run.told.retry && retry(page)),
     h("div", { class: `thumb ${isControlBelowText(page) ? "needed" : ""}` }, underThumb(page)),
     reopenButton(page),
     hintCard(page),
@@ -39,43 +39,8 @@ function meanwhile({ run, dock }) {
   return text && h("p", { class: "more", role: "status" }, written(text));
 }
 
-/** Return the name of the author's near miss that applies. A line that just failed comes first. */
-function nearName({ run, watch, failed }) {
-  const slip = failed && Object.entries(run.phase.slips ?? {}).find(([, pattern]) => new RegExp(`^(?:${pattern})`).test(failed));
-  return slip ? slip[0] : Object.keys(run.phase.near ?? {}).find((each) => each in (watch?.now ?? {}));
-}
-
-const nearMissByAttempt = new WeakMap();
-
-/** The author's feedback wins. But a near miss that describes the lab says nothing about a command that failed. */
-function isCoached(page) {
-  const { run, coach } = page;
-  const name = nearName(page);
-  if (run.told.retry || name in run.phase.slips) return false;
-  const last = coach.attempts.at(-1);
-  if (last && !nearMissByAttempt.has(last)) nearMissByAttempt.set(last, name);
-  // A control's error is out of date once the lab has moved on to another near miss.
-  const isStale = last?.isOffered && nearMissByAttempt.get(last) !== name;
-  return !name || (last?.hasFailed && !isStale && !coach.feedback?.delayMs);
-}
-
-/** Draw the near miss, with the values from this lab. */
-function near(page) {
-  const { run, watch, coach } = page;
-  const now = watch?.now ?? {};
-  const name = nearName(page);
-  if (!name && page.ranOther && !run.phase.prints) return nearMiss("other", t("This step needs a different command. It’s filled in for you, so run it to continue."));
-  if (!name && coach.feedback) return null;
-  if (!name && page.ranOther && coach.attempts.length) return nearMiss("other", t("That output doesn’t show what this step asks for yet."));
-  if (!name) return page.savedUnchanged && nearMiss("unchanged", t("The file hasn’t changed yet. Edit it, and then try again."));
-  const values = { [run.told.step]: { ...run.told.values[run.told.step], ...now[name] } };
-  return nearMiss(name, run.phase.near[name].flatMap((text) => written(text, values, run.told.step)));
-}
-
-const nearMiss = (key, content) => h("p", { class: "near", key, ref: reveal }, content);
-
 /** The goal is out of reach: the step can begin anew. */
 function retry(page) {
-  const said = near(page) || nearMiss("retry", t("You can’t reach the goal from here. Try the step again."));
-  return [page.run.told.fault ? nearMiss("fault", page.run.told.fault) : said, mainButton(t("Try again"), () => page.act("reset"))];
+  const text = page.run.told.fault || (!page.coach.message && t("You can’t reach the goal from here. Try the step again."));
+  return [text && h("p", { class: "near", ref: reveal }, text), mainButton(t("Try again"), () => page.act("reset"))];
 }

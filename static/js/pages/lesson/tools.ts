@@ -181,8 +181,8 @@ export class LessonTools extends Tools {
 
   /** Scroll the editor to the field that new feedback is about. */
   followFeedback(): void {
-    const feedback = document.querySelector("#column .near");
-    const line = feedback !== this.#feedback && this.#lineNamedIn("#column .near");
+    const feedback = document.querySelector("#coach");
+    const line = feedback !== this.#feedback && this.#lineNamedIn("#coach");
     this.#feedback = feedback;
     if (line) this.editor.view?.reveal(line, line + 1);
   }

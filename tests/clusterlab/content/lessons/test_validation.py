@@ -83,6 +83,12 @@ def test_all_mistakes_are_told_at_once_with_their_lines(copied: Path) -> None:
         ),
         ("lesson.yaml", "- id: told", "- id: wait", "Another step or stop already has"),
         (
+            "lesson.yaml",
+            "solution: [power-off worker-3]",
+            "progress: [cable]\n      solution: [power-off worker-3]",
+            'no near miss "cable". Did you mean "cables"?',
+        ),
+        (
             "en.md",
             "- d. None until worker-3 comes back\n",
             "",

@@ -32,7 +32,10 @@ export function advise(attempts: Attempt[], situation: Situation, known: Record<
   const all = attempts.map((attempt) => ({ ...situation, ...parse(attempt.line), ...attempt }));
   const last = all.at(-1);
   if (!last) return undefined;
-  const immediate = apiServerDown(last) ?? (last.isOffered ? undefined : explainError(last) ?? noEffect(last));
+  const outage = apiServerDown(last);
+  const error = !outage && !last.isOffered && explainError(last);
+  if (error) return { ...error, isError: true };
+  const immediate = outage ?? (last.isOffered ? undefined : noEffect(last));
   if (immediate) return immediate;
   if (situation.isLooking) return (isChange(last) ? wrongChange(last) : undefined) ?? wrongOutput(last, parse(situation.solutions[0]));
   // Feedback on a change stays while the learner investigates it.

@@ -1,20 +1,30 @@
-// The coach's feedback: the symptom first, and then, on request, where to look and the cause.
+// A task's one message: the symptom first, and then, on request, where to look and the cause.
 
-import type { VNode } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { withCode } from "../../../apps/problems.js";
 import { reveal } from "../../../lesson/parts.js";
+import type { Text } from "../../../lesson/sentences.js";
+import { written } from "../../../lesson/texts.js";
 import { t } from "../../../words.js";
 import type { Player } from "../player.ts";
 import styles from "./coach-card.module.css";
-import type { Feedback } from "./situation.ts";
+import type { Message } from "./message.ts";
+import type { Screen } from "./screen.ts";
 
 export function CoachCard({ player }: { player: Player }): VNode {
-  const { feedback } = player.coach;
-  return <div class={styles.region} aria-live="polite">{feedback && <Card key={feedback.symptom} feedback={feedback} player={player} />}</div>;
+  const { message } = player.coach;
+  return <div class={styles.region} aria-live="polite">{message && <Card key={message.name ?? message.symptom} message={message} player={player} />}</div>;
 }
 
-function Card({ feedback: { symptom, look, cause, offersUndo }, player }: { feedback: Feedback; player: Player }): VNode {
+/** Draw the author's text with its bold words and its glossary terms. */
+function authored(name: string, { run: { phase, told }, watch }: Player): ComponentChildren {
+  const now = (watch as Pick<Screen, "now"> | null)?.now?.[name];
+  const values = { ...told.values, [told.step]: { ...told.values[told.step], ...now } };
+  return phase.near[name].flatMap((text: Text) => written(text, values, told.step));
+}
+
+function Card({ message: { tone, name, symptom, look, cause, offersUndo }, player }: { message: Message; player: Player }): VNode {
   const [count, setCount] = useState(1);
   const card = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => void reveal(card.current), [count]);
@@ -28,8 +38,8 @@ function Card({ feedback: { symptom, look, cause, offersUndo }, player }: { feed
   }
 
   return (
-    <div id="coach" ref={card} class={styles.card}>
-      {parts.slice(0, count).map((part, i) => <p key={i}>{withCode(part)}</p>)}
+    <div id="coach" ref={card} class={styles.card} data-tone={tone}>
+      {parts.slice(0, count).map((part, i) => <p key={i}>{name && !i ? authored(name, player) : withCode(part)}</p>)}
       {count < parts.length && <button type="button" onClick={showMore}>{parts[count] === look ? t("Where should I look?") : t("What’s wrong?")}</button>}
       {offersUndo && <button type="button" onClick={() => player.act("undo")}>{t("Undo my last change")}</button>}
     </div>

@@ -2,27 +2,27 @@
 
 import { loadChunk } from "../../../core/chunks.ts";
 import { commandsOf } from "../../../lesson/chips.js";
-import { type Text, filled } from "../../../lesson/sentences.js";
 import { t } from "../../../words.js";
 import type { Player } from "../player.ts";
-import type * as Advice from "./advice.ts";
 import { type Result, buttonLine, parse } from "./command.ts";
 import { isDone, stepWords } from "./hints.ts";
-import type { Attempt, Feedback, Row, Situation } from "./situation.ts";
+import type * as Rules from "./message.ts";
+import { type Screen, situationOf } from "./screen.ts";
+import type { Attempt, Row } from "./situation.ts";
 
 /** After this long without typing, an edit looks finished. */
 const IDLE_MS = 8_000;
 const ATTEMPTS_MAX = 20;
 
 export class Coach {
-  feedback: Feedback | undefined;
+  message: Rules.Message | undefined;
   attempts: Attempt[] = [];
-  #advice: typeof Advice | null = null;
+  #rules: typeof Rules | null = null;
   /** The problems from before the learner's first change. */
   #known: Record<string, Row> | null = null;
   /** The open file as it was opened, as it was last applied, and as it is now. */
-  #file = { opened: "", applied: "", text: "", dueAt: 0 };
-  #pending = { symptom: "", dueAt: 0 };
+  #file = { opened: "", applied: "", text: "", dueAt: 0, isNewer: false };
+  #pending = { key: "", dueAt: 0 };
   #timer = 0;
   readonly #seenButtons = new Set<string>();
 
@@ -45,9 +45,9 @@ export class Coach {
   }
 
   noteFile(text: string, isOpened: boolean): void {
-    if (isOpened) this.#file = { opened: text, applied: text, text, dueAt: 0 };
+    if (isOpened) this.#file = { opened: text, applied: text, text, dueAt: 0, isNewer: false };
     if (text === this.#file.text) return;
-    Object.assign(this.#file, { text, dueAt: performance.now() + IDLE_MS });
+    Object.assign(this.#file, { text, dueAt: performance.now() + IDLE_MS, isNewer: true });
     this.player.changed();
   }
 
@@ -61,11 +61,10 @@ export class Coach {
     const original = this.#file.opened.split("\n");
     const file = text ? { text, written: text.split("\n").filter((line) => line.trim() && !original.includes(line)) } : undefined;
     if (applies) this.#file.applied = sent ?? this.#file.text;
-    this.#file.dueAt = 0;
+    Object.assign(this.#file, { dueAt: 0, isNewer: false });
     const isControl = dock.controlLines.includes(result.line);
     const isOffered = isControl ? !(result.hasFailed && player.controls.all.some(({ kind }) => kind === "text")) : !file && !result.hasFailed && commandsOf(run).includes(result.line);
-    this.#advice ??= await loadChunk(import("./advice.ts"));
-    const line = this.#advice.lookupFor(result);
+    const line = (await this.#load()).lookupFor(result);
     // `lab.ask` would count the lookup as one of the learner's commands.
     const answer = line ? await lab.order<{ stdout: string }>({ ask: "line", line }).catch(() => null) : null;
     if (attempts.push({ ...result, file, isOffered, lookup: answer?.stdout }) > ATTEMPTS_MAX) attempts.shift();
@@ -81,26 +80,27 @@ export class Coach {
 
   completions(line: string): string[] {
     const goals = this.player.challenge?.checks.map(({ expected }) => expected);
-    return this.isActive ? stepWords(line, this.#situation(goals)) : [];
+    return this.isActive ? stepWords(line, situationOf(this.#screen(), goals)) : [];
   }
 
   /** Call this before each draw. */
   update(): void {
     const { told } = this.player.run;
-    this.feedback = undefined;
+    this.message = undefined;
     clearTimeout(this.#timer);
     if (!this.isActive || told.solving || told.skipping || told.challenge?.passed) return;
     this.#noteButtons();
-    // The goal is already met, and only has to hold for a moment.
-    if (this.player.watch?.holding?.includes("goal")) return;
-    const found = this.#advice?.advise(this.attempts, this.#situation(), this.#known ?? this.#table("problem"));
-    const { symptom = "", delayMs = 0 } = found ?? {};
-    if (symptom !== this.#pending.symptom) this.#pending = { symptom, dueAt: performance.now() + delayMs };
     if (told.job === "test") this.#file.dueAt = 0;
-    const unapplied = this.#unapplied();
-    const isNewError = found && !delayMs && !this.#file.dueAt;
-    if (unapplied && !isNewError && this.#isDue(this.#file.dueAt)) this.feedback = { symptom: unapplied };
-    else if (this.#isDue(this.#pending.dueAt)) this.feedback = found;
+    const screen = this.#screen();
+    if (!this.#rules && (screen.edits || screen.goal || Object.keys(screen.now).length)) this.#load().then(this.player.changed);
+    const found = this.#rules?.chooseMessage(this.attempts, screen);
+    const key = found?.name ?? found?.symptom ?? "";
+    if (key !== this.#pending.key) this.#pending = { key, dueAt: performance.now() + (found?.delayMs ?? 0) };
+    if (this.#isDue(this.#pending.dueAt)) this.message = found;
+  }
+
+  async #load(): Promise<typeof Rules> {
+    return (this.#rules ??= await loadChunk(import("./message.ts")));
   }
 
   /** Return whether a time has come. If it hasn't, draw again when it does. */
@@ -112,12 +112,12 @@ export class Coach {
     return false;
   }
 
-  #unapplied(): string {
-    const { editor: { name, isFile }, files } = this.player.dock;
-    const { text, applied } = this.#file;
-    if (text === applied || text.includes("___")) return "";
-    if (!isFile) return t("Your edits to `{name}` aren’t in the cluster yet. Select Apply when you’re ready.", { name });
-    return files.status === "unsaved" ? t("Your edits to `{name}` aren’t saved yet. Select Save when you’re ready.", { name }) : "";
+  #edits(): Screen["edits"] {
+    const { savedUnchanged, dock: { editor: { name, isFile }, files } } = this.player;
+    const { text, applied, dueAt, isNewer } = this.#file;
+    const isPending = text !== applied && !text.includes("___") && (!isFile || files.status === "unsaved");
+    if (isPending && this.#isDue(dueAt)) return { name, state: isFile ? "unsaved" : "unapplied", isNewer };
+    return savedUnchanged && !isPending ? { name, state: "unchanged" } : undefined;
   }
 
   #noteButtons(): void {
@@ -134,15 +134,15 @@ export class Coach {
 
   #table = (name: string): Record<string, Row> => this.player.dock.host.table(name);
 
-  #situation(goals: Text[] = []): Situation {
-    const { challenge, isDoing, isLooking, dock, run: { phase, told } } = this.player;
-    const pieces: Text = (challenge ? [...challenge.text, ...challenge.requirements, ...goals] : phase.text).flatMap((text: Text) => [...text, ["text", " "]]);
+  #screen(): Screen {
+    const { challenge, watch, run: { phase, told } } = this.player;
+    const { now = {}, came = {}, holding = [] } = (watch ?? {}) as { now?: Screen["now"]; came?: object; holding?: string[] };
+    const isReached = this.player.isDoing && !phase.terminal && "goal" in came;
     return {
-      mode: challenge ? "challenge" : isDoing ? "task" : "experiment",
-      text: pieces.map(([kind, text]) => (kind === "value" ? filled(`{${text}}`, told.values, told.step) : kind === "code" ? `\`${text}\`` : text)).join(""),
-      about: (challenge ?? phase).about ?? [],
-      solutions: isLooking ? [dock.model] : phase.solutions ?? [],
-      isLooking,
+      phase, challenge, step: told.step, values: told.values, now,
+      goal: told.retry ? "lost" : isReached ? "reached" : holding.includes("goal") ? "holding" : undefined,
+      known: this.#known ?? this.#table("problem"),
+      edits: this.#edits(),
       table: this.#table,
     };
   }

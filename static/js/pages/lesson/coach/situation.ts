@@ -11,6 +11,8 @@ export interface Feedback {
   look?: string;
   cause?: string;
   offersUndo?: boolean;
+  /** Whether this is about a command that the lab refused. */
+  isError?: boolean;
   /** The change may still turn out to be right, so the feedback waits this long. */
   delayMs?: number;
 }

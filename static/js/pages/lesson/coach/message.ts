@@ -1,0 +1,59 @@
+// Chooses the one message that a task shows: the author's, or the coach's own.
+
+import { t } from "../../../words.js";
+import { advise } from "./advice.ts";
+import { SETTLE_MS } from "./detours.ts";
+import { type Screen, plainText, situationOf } from "./screen.ts";
+import type { Attempt, Feedback } from "./situation.ts";
+
+export { lookupFor } from "./advice.ts";
+
+/** Most steps move on sooner than this, and a message that only flashes is no use. */
+const SUCCESS_MS = 400;
+
+export type Tone = "progress" | "mistake" | "success";
+
+export interface Message extends Feedback {
+  tone: Tone;
+  /** The author's near miss or slip, if the message is one. */
+  name?: string;
+}
+
+export function chooseMessage(attempts: Attempt[], screen: Screen): Message | undefined {
+  if (screen.goal === "reached") return { tone: "success", symptom: t("That’s it. You’ve reached the goal."), delayMs: SUCCESS_MS };
+  const last = attempts.at(-1);
+  const slip = last?.hasFailed && Object.entries(screen.phase.slips ?? {}).find(([, pattern]) => new RegExp(`^(?:${pattern})`).test(last.line));
+  if (slip) return authored(slip[0], screen);
+  const name = Object.keys(screen.phase.near ?? {}).find((each) => each in screen.now);
+  const near = name === undefined ? undefined : authored(name, screen);
+  if (screen.goal) return near;
+  const found = advise(attempts, situationOf(screen), screen.known);
+  const own: Message | undefined = found && { tone: "mistake", ...found };
+  const edits = editsMessage(screen);
+  // A near miss describes the lab, so it says nothing about a command that the lab refused.
+  if (own?.isError && !(edits && screen.edits?.isNewer)) return own;
+  if (near) return near.tone === "mistake" && last && !last.isOffered ? { ...near, delayMs: SETTLE_MS } : near;
+  return edits ?? own ?? (last && otherCommand(screen));
+}
+
+function authored(name: string, screen: Screen): Message {
+  const { phase, step, values, now } = screen;
+  const symptom = plainText(phase.near?.[name] ?? [], { ...values, [step]: { ...values[step], ...now[name] } }, step);
+  return { tone: phase.progress?.includes(name) ? "progress" : "mistake", name, symptom };
+}
+
+function editsMessage({ edits }: Screen): Message | undefined {
+  if (!edits) return undefined;
+  const { name, state } = edits;
+  if (state === "unchanged") return { tone: "mistake", symptom: t("The file hasn’t changed yet. Edit it, and then try again.") };
+  const symptom = state === "unsaved" ? t("Your edits to `{name}` aren’t saved yet. Select Save when you’re ready.", { name })
+    : t("Your edits to `{name}` aren’t in the cluster yet. Select Apply when you’re ready.", { name });
+  return { tone: "progress", symptom };
+}
+
+/** A task that is only to run a command has no attempts but the ones that didn't complete it. */
+function otherCommand({ phase }: Screen): Message | undefined {
+  if (!phase.terminal) return undefined;
+  const symptom = phase.prints ? t("That output doesn’t show what this step asks for yet.") : t("This step needs a different command. It’s filled in for you, so run it to continue.");
+  return { tone: "mistake", symptom };
+}
