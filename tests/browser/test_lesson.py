@@ -77,6 +77,15 @@ def test_a_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
     learner.press("Home")
     expect(learner.page.locator("#terminal")).to_contain_text("deployment.apps/pay patched")
     expect(learner.page.locator("[data-control=toleration] [aria-busy=false]")).to_have_text("10초")
+    check_the_terminal_has_the_whole_lesson_but_no_patch(learner)
+
+
+def check_the_terminal_has_the_whole_lesson_but_no_patch(learner: Learner) -> None:
+    log = learner.page.get_by_role("log", include_hidden=True)
+    expect(log).to_contain_text(re.compile("power-off worker-3.*get po -o wide.*10초", re.DOTALL))
+    expect(log).not_to_contain_text("kubectl patch")
+    expect(log.locator("[data-label='시뮬레이터 전용']")).to_have_count(1)
+    assert log.locator("[data-label$=단계]").count() >= 3
 
 
 def test_a_lesson_can_be_played_by_touch(visit: Visit) -> None:

@@ -1,7 +1,6 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { common, complete } from "../../static/js/panels/complete.js";
-import { here } from "../../static/js/panels/paths.js";
+import { commonPrefix, complete } from "../../static/js/workspace/terminal/completion.ts";
 
 const TABLES = {
   machine: { "cp-1": {}, "worker-1": {}, "worker-2": {} },
@@ -52,10 +51,8 @@ test("files are completed from where the terminal stands, one folder after the o
     ["~/demo", "kubectl create cm x --from-file=c", ["--from-file=c.yaml"]],
   ];
   for (const [folder, text, options] of cases) {
-    here.folder = folder;
-    assert.deepEqual(complete(text, world).options, options, `${folder} ${text}`);
+    assert.deepEqual(complete(text, { ...world, folder }).options, options, `${folder} ${text}`);
   }
-  here.folder = "";
 });
 
 test("the word that is completed begins where it begins", () => {
@@ -63,6 +60,6 @@ test("the word that is completed begins where it begins", () => {
 });
 
 test("what all have in common is theirs", () => {
-  assert.equal(common(["worker-1", "worker-2"]), "worker-");
-  assert.equal(common([]), "");
+  assert.equal(commonPrefix(["worker-1", "worker-2"]), "worker-");
+  assert.equal(commonPrefix([]), "");
 });

@@ -1,6 +1,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { LINE_MAX, afresh, cellsOf, empty, entered, hasGap, offering, paste, plain, press, withoutGap } from "../../static/js/panels/line.js";
+import { LINE_MAX, dropPrefilled, empty, entered, hasGap, paste, prefill, press, printable, withoutGap } from "../../static/js/workspace/terminal/line.ts";
+import { cellsOf } from "../../static/js/workspace/terminal/wrapping.ts";
 import { shortcutOf } from "../../static/js/workspace/terminal/keys.ts";
 import { keysOf } from "./keyboard.mjs";
 
@@ -24,7 +25,7 @@ test("each key does to the line what a shell's would", () => {
 
 test("a command that is typed behind an offered line takes its place, and a change does not", () => {
   const offered = "docker -c server-a run web";
-  const ends = (typing) => [...typing].reduce((line, text) => afresh(press(line, { text }), offered), at(`${offered}|`)).text;
+  const ends = (typing) => [...typing].reduce((line, text) => dropPrefilled(press(line, { text }), offered), at(`${offered}|`)).text;
   assert.equal(ends("docker ps"), "docker ps");
   assert.equal(ends(":2 docker"), `${offered}:2 docker`);
   assert.equal(ends(" --docker x"), `${offered} --docker x`);
@@ -58,7 +59,7 @@ test("pasted lines are entered but the last, and a backslash joins two", () => {
 });
 
 test("nothing that a terminal obeys is left in a text", () => {
-  assert.equal(plain("a\x1b[2Jb\x9bc\x07d\te\r\nf\x00"), "a[2Jbcd\te\nf");
+  assert.equal(printable("a\x1b[2Jb\x9bc\x07d\te\r\nf\x00"), "a[2Jbcd\te\nf");
   assert.equal(paste(empty(), "a\x1b[201~b\tc")[0].text, "a[201~b c");
 });
 
@@ -78,7 +79,7 @@ test("Korean takes two cells, and one that does not fit goes to the next row who
 
 test("typing takes the place of an offered command's gap", () => {
   const offered = "kubectl scale --replicas=___ deploy/web";
-  const line = offering([], offered);
+  const line = prefill([], offered);
   const filled = typed(withoutGap(line), "3");
 
   assert.equal(shown(filled), "kubectl scale --replicas=3| deploy/web");

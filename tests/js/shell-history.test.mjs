@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { empty, press } from "../../static/js/panels/line.js";
+import { empty, press } from "../../static/js/workspace/terminal/line.ts";
 import { keysOf } from "./keyboard.mjs";
 import { HistoryKeys, expandHistory } from "../../static/js/workspace/terminal/history.ts";
 

@@ -1,7 +1,7 @@
 // A message from the engine's catalog, in the reader's language. It's in English until the translations arrive.
 
 import { Component, h } from "preact";
-import { printed } from "../panels/printed.js";
+import { loadTranslator } from "../core/engine-messages.ts";
 
 let translate = null;
 let loading = null;
@@ -9,7 +9,7 @@ let loading = null;
 class EngineMessage extends Component {
   componentDidMount() {
     if (translate) return;
-    loading ??= printed().then((loaded) => (translate = loaded), () => (loading = null));
+    loading ??= loadTranslator().then((loaded) => (translate = loaded), () => (loading = null));
     loading.then(() => this.forceUpdate());
   }
 

@@ -14,7 +14,6 @@ import { FileList } from "../workspace/editor/file-list.tsx";
 import { explain } from "../workspace/editor/files.ts";
 import { SaveProblem, SaveStatus } from "../workspace/editor/save-status.tsx";
 import { droppedFiles, upload } from "../workspace/editor/upload.ts";
-import { here } from "./paths.js";
 import { LEAVE, openSheet } from "./sheet.js";
 
 const EXAMPLE = `apiVersion: apps/v1
@@ -307,7 +306,7 @@ export class Editor {
     this.runs.set(run.name, run);
     try {
       if (!object && !await files.saveOpen()) return this.note("");
-      const command = replaces ? await this.replacement(target.name, run.text) : !isFile && applyCommand(run, object);
+      const command = replaces ? await this.replacement(target.name, run.text) : !isFile && applyCommand(run, object, this.lab.folder());
       const outcome = command ? await this.outcome(run, command) : { lines: [], problems: [], status: 0 };
       if (command) this.lab.sent?.(command.argv.map(quote).join(" "), run.text, outcome);
       if (!object && outcome.status === 0) this.lab.saved?.(run.name, run.text);
@@ -440,10 +439,10 @@ export class Editor {
   }
 }
 
-function applyCommand({ name, text }, object) {
+function applyCommand({ name, text }, object, folder) {
   if (object) return { do: "kubectl", argv: object.argv, files: { [name]: text } };
   // Names are relative to the home directory, and the terminal may be somewhere else.
-  return { do: "kubectl", argv: ["kubectl", "apply", "-f", here.folder && !name.startsWith("/") ? `/home/lab/${name}` : name] };
+  return { do: "kubectl", argv: ["kubectl", "apply", "-f", folder && !name.startsWith("/") ? `/home/lab/${name}` : name] };
 }
 
 function make(tag, attributes, ...children) {

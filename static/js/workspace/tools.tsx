@@ -6,18 +6,19 @@ import type { Lab } from "../core/lab.ts";
 import { hasKeyboard } from "../core/screen.ts";
 import { Editor } from "../panels/editor.js";
 import { say } from "../panels/notice.js";
-import { Terminal } from "../panels/terminal.js";
 import { storage } from "../storage.js";
 import { t } from "../words.js";
 import { LabFiles, explain } from "./editor/files.ts";
+import type { Command } from "./terminal/shell.ts";
+import { Terminal } from "./terminal/terminal.ts";
 import type { Panel, ToolArea } from "./workspace.tsx";
 import "./editor/editor.css";
 
 /** Hears what happens in the tools, for a class's screens or a task's record. */
 export interface ToolListener {
   typed(text: string, prompt: string): void;
-  printed(command: object, text: string): void;
-  ended(command: { line: string; isReadOnly?: boolean; editsObject?: boolean }, hasFailed: boolean): void;
+  printed(command: Command, text: string): void;
+  ended(command: Command, hasFailed: boolean, text?: string): void;
   cleared(): void;
   edited(): void;
 }
@@ -33,7 +34,8 @@ export interface ToolOptions {
   order?(command: { do?: string }): ReturnType<Lab["order"]>;
   isPaused?(): boolean;
   preload?(name: string): Promise<void>;
-  loaded?(screen: unknown): void;
+  /** Where to store the terminal's output, so that it survives a reload. */
+  outputKey?: string;
   ran?(line: string, hasFailed: boolean, output: { stdout: string; stderr: string }): void;
   sent?(line: string, text: string, outcome: { lines: { stream: string; text: string }[]; status: number }): void;
   /** Return more completions for the end of a line. */
@@ -68,12 +70,18 @@ function createHost(tools: Tools, getLab: () => Lab, options: ToolOptions) {
     table: (name: string) => Reflect.get(getLab().store.live, name) ?? {},
     reveal: (): void => tools.show("editor"),
     edit: (kind: string, key: string, target?: object): Promise<void> => tools.edit(kind, key, target),
-    async showTerminal(output: string): Promise<void> {
+    folder: (): string => tools.terminal?.shell.folder ?? "",
+    async showTerminal(output?: string): Promise<void> {
       tools.show("terminal");
-      (await tools.loadTerminal())?.resumeAfterEditor(output);
+      const { screen } = await tools.loadTerminal();
+      if (output) screen.print(output);
+      screen.focus();
     },
   };
 }
+
+/** Everything that the terminal and the editor call. */
+export type ToolHost = Readonly<ReturnType<typeof createHost>>;
 
 /** Return a ref that puts an element into the page. The tools draw into their elements themselves. */
 export const mount = (element: HTMLElement) => (parent: HTMLElement | null): void => {
@@ -91,12 +99,11 @@ export class Tools {
   /** Null until it has loaded. */
   terminal: Terminal | null = null;
   readonly files: LabFiles;
-  /** Everything that the terminal and the editor call. */
-  readonly host: Readonly<ReturnType<typeof createHost>>;
+  readonly host: ToolHost;
   readonly terminalElement = Object.assign(document.createElement("div"), { id: "terminal" });
   readonly editorElement = Object.assign(document.createElement("div"), { id: "editor" });
   readonly editor: Editor;
-  #loading: Promise<Terminal | null> | null = null;
+  #loading: Promise<Terminal> | null = null;
 
   constructor(labId: string, private readonly getLab: () => Lab, options: ToolOptions = {}) {
     this.host = createHost(this, getLab, options);
@@ -119,30 +126,22 @@ export class Tools {
     drawNow();
   }
 
-  loadTerminal(): Promise<Terminal | null> {
+  loadTerminal(): Promise<Terminal> {
     // The terminal measures its element, so it waits for a draw that is under way.
-    this.#loading ??= Promise.resolve().then(() => {
-      const terminal = new Terminal(this.terminalElement, this.host);
-      terminal.load();
-      return (this.terminal = terminal);
-    }).catch(() => {
-      this.terminalElement.textContent = t("The terminal didn’t load. Reload the page.");
-      return null;
-    });
-    return this.#loading;
+    return this.#loading ??= Promise.resolve().then(() => (this.terminal = new Terminal(this.terminalElement, this.host)));
   }
 
   /** Focus the terminal, unless the user has moved on while it was loading. */
   async focusTerminal(): Promise<void> {
     const before = document.activeElement;
     const terminal = await this.loadTerminal();
-    if ([before, document.body].includes(document.activeElement)) terminal?.screen?.focus();
+    if ([before, document.body].includes(document.activeElement)) terminal.screen.focus();
   }
 
   /** Open the terminal and run a line in it. */
   async run(line: string): Promise<void> {
     this.show("terminal");
-    (await this.loadTerminal())?.enterOutside(line);
+    (await this.loadTerminal()).run(line);
     if (hasKeyboard()) await this.focusTerminal();
   }
 

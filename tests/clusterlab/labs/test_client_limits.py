@@ -4,6 +4,7 @@ import re
 
 from clusterlab.labs import close_codes, limits
 from clusterlab.lessons.limits import SAVED_FILE_BYTES_MAX
+from simulation.lab.commands import FAULTS
 from simulation.lab.limits import FILES_BYTES_MAX
 from tests.clusterlab.running import ROOT
 
@@ -22,6 +23,13 @@ def number(name: str, script: str = SOCKET) -> int:
 
 def test_the_page_sends_nothing_that_the_server_would_not_read() -> None:
     assert number("MESSAGE_BYTES_MAX") == limits.MESSAGE_BYTES_MAX
+
+
+def test_the_page_marks_every_lab_command_as_the_simulators() -> None:
+    script = (ROOT / "static/js/workspace/terminal/command-kind.ts").read_text(encoding="utf-8")
+    listed = script.partition("SIMULATOR_COMMANDS = `")[2].partition("`")[0].split()
+
+    assert set(listed) == {*FAULTS, "request", "trace"}
 
 
 def test_the_page_knows_how_large_a_file_can_be() -> None:

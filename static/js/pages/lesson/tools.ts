@@ -4,13 +4,13 @@ import { hasKeyboard } from "../../core/screen.ts";
 import { filled } from "../../lesson/sentences.js";
 import { storage } from "../../storage.js";
 import { t } from "../../words.js";
+import { commandKind } from "../../workspace/terminal/command-kind.ts";
+import type { Terminal } from "../../workspace/terminal/terminal.ts";
 import { Tools, report } from "../../workspace/tools.tsx";
 import type { Player } from "./player.ts";
 
-const OUTPUT_KEY = "clusterlab.output";
 const HANGING_MS = 2_000;
 const CHECK_MS = 100;
-const OUTPUT_MAX = 4_000;
 /** A larger file is only kept in the lab, and not with the learner's progress. */
 const SAVED_FILE_BYTES_MAX = 20_000;
 
@@ -24,13 +24,16 @@ export class LessonTools extends Tools {
   file: { name: string; original: string | null } | null = null;
   /** The tools that the learner has met. Only these get a tab. */
   readonly introduced = new Set<string>();
-  /** The command that a control ran last. */
+  /** The last command of the control that was used last, if people type it on a real system. */
   controlLine = "";
   /** All the commands of the control that was used last. */
   controlLines: string[] = [];
   #labId = "";
-  /** Names the step whose output the terminal shows. */
-  #outputKey = "";
+  /** The step that the prompt was last emptied for. */
+  #promptStep = "";
+  #phase = "";
+  /** Whether a command has run since the learner last chose to continue. */
+  #hasNewOutput = false;
   #mayYield = false;
   #feedback: Element | null = null;
 
@@ -38,6 +41,7 @@ export class LessonTools extends Tools {
     super(player.run.told.lab.id, () => player.lab, {
       wraps: true,
       hasGaps: true,
+      outputKey: `clusterlab.output.${location.pathname}`,
       // A lesson runs its lab by itself, and a command mustn't replace the step's file.
       isPaused: () => false,
       preload: async () => {},
@@ -45,7 +49,10 @@ export class LessonTools extends Tools {
       maySave: () => this.#mayChangeLab,
       order: (command) => this.#order(command),
       suggest: (line) => player.coach.completions(line),
-      ran: (line, hasFailed, output) => player.ran({ line, hasFailed, ...output }),
+      ran: (line, hasFailed, output) => {
+        this.#hasNewOutput = true;
+        player.ran({ line, hasFailed, ...output });
+      },
       sent(line, text, { lines, status }) {
         const read = (stream: string) => lines.filter((each) => each.stream === stream).map((each) => `${each.text}\n`).join("");
         player.coach.note({ line, hasFailed: status !== 0, stdout: read("stdout"), stderr: read("stderr") }, text);
@@ -65,10 +72,6 @@ export class LessonTools extends Tools {
       this.introduced.add(id);
       player.selection.isInFront = false;
     };
-    addEventListener("pagehide", () => {
-      const output = this.terminalElement.querySelector("[role=log]")?.textContent;
-      if (output) storage.setItem(OUTPUT_KEY, this.#outputKey + output.slice(-OUTPUT_MAX));
-    });
   }
 
   override get mayCommand(): boolean {
@@ -130,20 +133,24 @@ export class LessonTools extends Tools {
   follow(): void {
     const { told } = this.player.run;
     const { id, file } = this.wanted;
-    const isFirst = !this.#labId;
-    const outputKey = id === "terminal" ? `${told.lab.id} ${told.step}\n` : this.#outputKey;
-    // An earlier step's output would distract from this one's.
-    if (outputKey !== this.#outputKey || this.#labId !== told.lab.id) this.terminal?.restart();
-    this.#outputKey = outputKey;
+    const isNewLab = this.#labId !== told.lab.id;
+    // A task or a wait ends by itself, so the learner may still be reading what its command printed.
+    this.#hasNewOutput = ["do", "run"].includes(this.#phase) && (this.#hasNewOutput || this.isRunning);
+    const keepsOutput = this.#hasNewOutput && this.shown === "terminal";
+    if (isNewLab || (id === "terminal" && this.#promptStep !== told.step)) {
+      this.terminal?.reset(isNewLab);
+      this.#promptStep = told.step;
+    }
     this.#labId = told.lab.id;
-    this.#mayYield = told.phase === "after";
+    this.#phase = told.phase;
+    if (this.terminal) this.#startSection(this.terminal);
+    this.#mayYield = told.phase === "after" && !keepsOutput;
     this.file = null;
     this.isExpanded = false;
     if (told.phase !== "run" && told.phase !== "after") this.controlLine = "";
     if (this.player.challenge?.is_open) this.#offerEverything(this.player.challenge.files[0]);
-    this.show(id);
+    this.show(id || (keepsOutput ? "terminal" : ""));
     if (this.line || (id === "terminal" && this.offered)) this.prefill(this.offered);
-    if (id === "terminal" && isFirst && told.phase !== "do") this.#restoreOutput();
     if (file) this.#openFile(file);
   }
 
@@ -154,17 +161,34 @@ export class LessonTools extends Tools {
     if (file) this.files.open({ name: file }).catch(report);
   }
 
-  /** Run a control's commands in the terminal, and wait until they've ended. The control keeps the focus. */
-  async runForControl(lines: string[]): Promise<void> {
+  override async loadTerminal(): Promise<Terminal> {
+    const terminal = await super.loadTerminal();
+    this.#startSection(terminal);
+    return terminal;
+  }
+
+  /** Set the step's output apart from what came before. Going back starts a new section too, because it changes the lab. */
+  #startSection({ screen, running }: Terminal): void {
+    // The command that completed the previous step may still print its result.
+    if (running) return;
+    const { lab, step, number, phase } = this.player.run.told;
+    screen.output.startSection(`${lab.id} ${step}`, phase === "challenge" ? t("Challenge") : t("Step {n}", { n: number }));
+  }
+
+  /**
+   * Run a control's commands in the terminal, and wait until they've ended. The control keeps the focus.
+   * `note` says what changed. It's printed in place of commands that nobody would type.
+   */
+  async runForControl(lines: string[], note = ""): Promise<void> {
     const terminal = await this.loadTerminal();
     // A command that hangs, as it does without a quorum, mustn't hold up the control that would fix it.
-    if (terminal?.running && performance.now() - terminal.running.since > HANGING_MS) terminal.interrupt();
+    if (terminal.running && performance.now() - terminal.running.since > HANGING_MS) terminal.shell.interrupt();
     if (this.player.lab.store.pace?.paused && !this.player.isExperimenting) this.host.play();
     this.introduced.add("terminal");
     this.controlLines = lines;
-    this.controlLine = lines.at(-1) ?? "";
-    for (const line of lines) terminal?.enterOutside(line);
-    while (terminal?.running) await new Promise((resolve) => setTimeout(resolve, CHECK_MS));
+    this.controlLine = lines.findLast((line) => commandKind(line) === "real") ?? "";
+    terminal.runForControl(lines, note);
+    while (terminal.running) await new Promise((resolve) => setTimeout(resolve, CHECK_MS));
   }
 
   reopen(): void {
@@ -195,13 +219,13 @@ export class LessonTools extends Tools {
   async prefill(line: string): Promise<void> {
     this.line = line;
     const terminal = await this.loadTerminal();
-    if (this.line === line) terminal?.put(line);
+    if (this.line === line) terminal.put(line);
   }
 
   /** Run what's at the prompt. */
   async submit(): Promise<void> {
     const terminal = await this.loadTerminal();
-    if (terminal?.submit(terminal.line.text || this.line)) this.line = "";
+    if (terminal.submit(terminal.line.text || this.line)) this.line = "";
     this.player.changed();
   }
 
@@ -212,7 +236,7 @@ export class LessonTools extends Tools {
 
   /** Bring back a command that failed, so that the learner can fix it. After a different command, the draft comes back. */
   async offerAgain(line: string, hasFailed: boolean): Promise<void> {
-    if ((await this.loadTerminal())?.line.text) return;
+    if ((await this.loadTerminal()).line.text) return;
     this.line = "";
     if (hasFailed) this.prefill(line);
     else if (commandName(line) !== commandName(this.offered)) this.prefill(this.offered);
@@ -236,12 +260,6 @@ export class LessonTools extends Tools {
     this.editor.draw("opened");
     this.show("editor");
     return replaced === text ? "" : replaced;
-  }
-
-  /** After a reload, print the output that the question is about again. */
-  async #restoreOutput(): Promise<void> {
-    const [saved, key] = [storage.getItem(OUTPUT_KEY), this.#outputKey];
-    if (saved?.startsWith(key)) (await this.loadTerminal())?.screen?.print(saved.slice(key.length));
   }
 
   /** Open the step's file at the line in question. It's one of the lesson's manifests, or else a file in the lab. */

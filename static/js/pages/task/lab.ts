@@ -3,7 +3,6 @@
 import { Lab } from "../../core/lab-client.ts";
 import { scaleCommand } from "../../inspect/scaler.js";
 import type { Attempt } from "../../practice/attempt.js";
-import { keepOutput } from "../../practice/output.js";
 import { ANY_SURVIVED, type Driver } from "../../workspace/chaos/driver.ts";
 import { LabSession } from "../../workspace/lab/session.ts";
 import { guardUnsavedEdits } from "./save-guard.ts";
@@ -34,7 +33,7 @@ export function openLab(attempt: Attempt, view: string): LabSession {
     sent: recordChange,
     // A saved file changes nothing until it's applied, and a needless chaos test would replace the one to compare with.
     stored: () => session.chaosDriver || checkSoon(),
-    loaded: (screen) => keepOutput(screen, `clusterlab.task-output.${id}`),
+    outputKey: `clusterlab.task-output.${id}`,
     listener: {
       typed: ignore, printed: ignore, cleared: ignore, edited: ignore,
       ended({ line, isReadOnly, editsObject }) {

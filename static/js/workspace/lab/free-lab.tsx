@@ -64,7 +64,7 @@ function Suggestion({ session: { id, tools } }: { session: LabSession }): VNode 
 
   async function run(line: string): Promise<void> {
     // A fault prints nothing, and a phone's terminal would take the place of the story.
-    if (phone.matches && line.startsWith("power-off")) (await tools.loadTerminal())?.enterOutside(line);
+    if (phone.matches && line.startsWith("power-off")) (await tools.loadTerminal())?.run(line);
     else await tools.run(line);
   }
 

@@ -2,10 +2,10 @@
 
 import type { RefObject } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { GAP, LINE_MAX, type Line } from "../../panels/line.js";
 import { t } from "../../words.js";
 import { keepFocus } from "./key-row.tsx";
 import { type Key, shortcutOf } from "./keys.ts";
+import { GAP, LINE_MAX, type Line } from "./line.ts";
 import styles from "./terminal.module.css";
 
 interface Props {
@@ -29,6 +29,9 @@ export function CommandLine({ field, prompt, line, hasGap, isSearching, hasRunBu
     const start = line.text.indexOf(GAP);
     if (hasGap) field.current!.setSelectionRange(start, start + GAP.length);
   }
+
+  // As a prop, this would set Safari's boolean property, for which "off" is true.
+  useLayoutEffect(() => field.current!.setAttribute("autocorrect", "off"), []);
 
   useLayoutEffect(() => {
     const input = field.current!;

@@ -1,6 +1,6 @@
 // Bash's history shortcuts: Ctrl-R, Alt+period, `!!` and `!$`.
 
-import { type Line, write } from "../../panels/line.js";
+import { type Line, write } from "./line.ts";
 import type { Key } from "./keys.ts";
 
 interface Search {

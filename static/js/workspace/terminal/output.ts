@@ -1,24 +1,34 @@
 // The terminal's output: ordinary text that scrolls, and that can be selected, searched and read aloud.
 
-import { isTableHeading, isTableRow } from "../../panels/columns.js";
-import { plain } from "../../panels/line.js";
+import { storage } from "../../storage.js";
 import { t } from "../../words.js";
+import { printable } from "./line.ts";
 import styles from "./terminal.module.css";
+import { isTableHeading, isTableRow } from "./wrapping.ts";
+
+export type Tone = "muted" | "error" | "success" | "warning";
+type Entry =
+  | { kind: "command"; text: string; prompt: string; isSimulator: boolean }
+  | { kind: "output"; text: string; tone?: Tone }
+  | { kind: "note"; text: string }
+  | { kind: "divider"; text: string; id: string };
 
 /** About 2,000 lines. */
 const SCROLLBACK_CHARS = 200_000;
+/** How much of the scrollback survives a reload. */
+const KEPT_CHARS = 60_000;
 /** A character's width in JetBrains Mono at 12px. */
 const COLUMN_PX = 7.2;
-const TONES: Record<string, string> = { m: styles.muted, r: styles.bad, g: styles.ok, y: styles.warn };
+const TONES: Record<string, string> = { muted: styles.muted, error: styles.bad, success: styles.ok, warning: styles.warn };
 /** Statuses get the colors that their pods and nodes have in the picture. */
 const STATUSES = new Map(Object.entries({
-  g: "Running Completed Succeeded Active Bound Ready",
-  y: "Pending ContainerCreating PodInitializing SchedulingDisabled Unknown",
-  r: "CrashLoopBackOff ErrImagePull ImagePullBackOff Error OOMKilled Evicted Failed NotReady",
-  m: "Terminating",
+  success: "Running Completed Succeeded Active Bound Ready",
+  warning: "Pending ContainerCreating PodInitializing SchedulingDisabled Unknown",
+  error: "CrashLoopBackOff ErrImagePull ImagePullBackOff Error OOMKilled Evicted Failed NotReady",
+  muted: "Terminating",
 }).flatMap(([tone, words]) => words.split(" ").map((word) => [word, TONES[tone]] as const)));
 /** A status, or a short word that the browser would break at a hyphen or a slash. */
-const MARKED = new RegExp(`((?<=\\s)(?:${[...STATUSES.keys()].join("|")})(?=[\\s,])|(?<!\\S)(?=\\S{2,36}\\s)\\S*[-/]\\S*)`);
+const MARKED = new RegExp(`((?<=\\s)(?:${[...STATUSES.keys()].join("|")})(?=[\\s,])|(?<!\\S)(?=\\S{2,36}(?!\\S))\\S*[-/]\\S*)`);
 
 function element(tag: string, className: string, children: (Node | string)[]): HTMLElement {
   const created = Object.assign(document.createElement(tag), { className });
@@ -30,9 +40,17 @@ function markWords(line: string, hasColors: boolean): (Node | string)[] {
   return line.split(MARKED).map((part, index) => (index % 2 ? element("span", (hasColors && STATUSES.get(part)) || styles.unbroken, [part]) : part));
 }
 
-/** The log only grows at its end, so it's built directly instead of being diffed. Each child is a command or a piece of output. */
+/** The style sheet draws the label, so that it's never copied along with a command. */
+function label(tag: string, className: string, text: string): HTMLElement {
+  const created = element(tag, className, []);
+  created.dataset.label = text;
+  return created;
+}
+
+/** The log only grows at its end, so it's built directly instead of being diffed. Each child shows one entry. */
 export class Output {
   readonly log = element("div", styles.output, []);
+  #entries: Entry[] = [];
   #length = 0;
   #isInTable = false;
   #command: HTMLElement | null = null;
@@ -61,22 +79,38 @@ export class Output {
     return Math.floor(this.log.clientWidth / COLUMN_PX) || 80;
   }
 
-  addCommand(prompt: string, text: string): void {
-    this.#command = element("div", styles.command, [element("span", styles.ok, [prompt]), ...markWords(`${text}\n`, false)]);
-    this.#anchor = null;
-    this.#isInTable = false;
-    this.#isFollowing = true;
-    this.log.scrollLeft = 0;
-    this.#append(this.#command);
+  /** With `showsStart`, output that arrives together and doesn't fit opens at its first line. */
+  add(entry: Entry, showsStart = false): void {
+    const added = this.#format(entry);
+    if (entry.kind === "command" || entry.kind === "note") {
+      this.#command = added;
+      this.#anchor = null;
+      this.#isFollowing = true;
+      this.log.scrollLeft = 0;
+    } else if (entry.kind === "output" && !this.#isScrollPending) this.#anchor = showsStart ? added : null;
+    this.log.append(added);
+    this.#entries.push(entry);
+    this.#length += entry.text.length;
+    while (this.#length > SCROLLBACK_CHARS && this.#entries.length > 1) this.#remove(0);
+    if (!this.#isScrollPending) queueMicrotask(() => this.#scroll());
+    this.#isScrollPending = true;
   }
 
-  /** With `showsStart`, output that arrives together and doesn't fit opens at its first line. */
-  print(content: string, tone: string, showsStart: boolean): void {
-    const text: string = plain(content.endsWith("\n") ? content : `${content}\n`);
-    const lines = text.split(/(?<=\n)/).flatMap((line) => (tone ? markWords(line, false) : this.#formatLine(line)));
-    const entry = element("div", TONES[tone === "r" && text.startsWith("Warning: ") ? "y" : tone] ?? "", lines);
-    if (!this.#isScrollPending) this.#anchor = showsStart ? entry : null;
-    this.#append(entry);
+  /** Start a section with a divider, unless it's the current one. A section in which nothing was printed leaves no trace. */
+  startSection(id: string, title: string): void {
+    if (this.#entries.findLast((entry) => entry.kind === "divider")?.id === id) return;
+    if (this.#entries.at(-1)?.kind === "divider") this.#remove(this.#entries.length - 1);
+    this.add({ kind: "divider", text: title, id });
+  }
+
+  /** Restore the output that was stored under a key, and store it again whenever the page is hidden. */
+  keepIn(key: string): void {
+    const stored: (Entry | string)[] = JSON.parse(storage.getItem(key) ?? "[]");
+    // Earlier releases stored only the text.
+    for (const entry of stored) this.add(typeof entry === "string" ? { kind: "output", text: entry } : entry);
+    const store = () => storage.setItem(key, JSON.stringify(this.#latestEntries()));
+    addEventListener("pagehide", store);
+    document.addEventListener("visibilitychange", store);
   }
 
   /** Scroll to the start of the latest command, or of its output. */
@@ -87,9 +121,24 @@ export class Output {
 
   clear(): void {
     this.log.replaceChildren();
+    this.#entries = [];
     this.#length = 0;
     this.#anchor = this.#command = null;
     this.#isFollowing = true;
+  }
+
+  #format(entry: Entry): HTMLElement {
+    const text = printable(entry.text).replace(/\n?$/, "\n");
+    this.#isInTable &&= entry.kind === "output";
+    if (entry.kind === "divider") return label("div", styles.divider, entry.text);
+    if (entry.kind === "note") return element("div", styles.note, [text]);
+    if (entry.kind === "command") {
+      const tag = entry.isSimulator ? label("span", styles.tag, t("simulator only")) : "";
+      return element("div", styles.command, [element("span", styles.ok, [entry.prompt]), ...markWords(text.slice(0, -1), false), tag, "\n"]);
+    }
+    const { tone } = entry;
+    const lines = text.split(/(?<=\n)/).flatMap((line) => (tone ? markWords(line, false) : this.#formatLine(line)));
+    return element("div", tone ? TONES[tone === "error" && text.startsWith("Warning: ") ? "warning" : tone] : "", lines);
   }
 
   /** A table scrolls sideways instead of wrapping. The rows of a watch arrive long after their heading. */
@@ -101,15 +150,20 @@ export class Output {
     return this.#isInTable && isTableRow(line) ? [element("span", styles.unbroken, words)] : words;
   }
 
-  #append(entry: HTMLElement): void {
-    this.log.append(entry);
-    this.#length += entry.textContent.length;
-    while (this.#length > SCROLLBACK_CHARS && this.log.firstChild !== entry) {
-      this.#length -= this.log.firstChild!.textContent!.length;
-      this.log.firstChild!.remove();
+  #remove(index: number): void {
+    this.#length -= this.#entries.splice(index, 1)[0].text.length;
+    this.log.children[index].remove();
+  }
+
+  #latestEntries(): Entry[] {
+    const latest = [];
+    let room = KEPT_CHARS;
+    for (const entry of this.#entries.toReversed()) {
+      // The oldest entry may not fit, so it loses its first lines.
+      if (room > 0) latest.push(entry.text.length > room ? { ...entry, text: entry.text.slice(-room).replace(/^.*\n/, "") } : entry);
+      room -= entry.text.length;
     }
-    if (!this.#isScrollPending) queueMicrotask(() => this.#scroll());
-    this.#isScrollPending = true;
+    return latest.reverse();
   }
 
   #scroll(): void {

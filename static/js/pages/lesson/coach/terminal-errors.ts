@@ -1,6 +1,6 @@
 // Errors in how a command is written.
 
-import { complete } from "../../../panels/complete.js";
+import { complete } from "../../../workspace/terminal/completion.ts";
 import { t } from "../../../words.js";
 import { type Failure, type Rule, helpFor, lookAt, misspelled, tryThis } from "./rule.ts";
 import { type Feedback, wordsOf } from "./situation.ts";

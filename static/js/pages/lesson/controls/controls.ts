@@ -61,11 +61,13 @@ export class Controls {
   async choose(control: Control, item: string, value = ""): Promise<void> {
     const { player } = this;
     if (!this.areEnabled || this.requested(control, item) === value) return;
-    const lines = control.options.find((option) => option.value === value)?.run ?? control.run;
+    const option = control.options.find((each) => each.value === value);
+    const lines = option?.run ?? control.run;
     const fields = { "{item}": item, "{value}": control.kind === "text" ? quote(value) : value };
+    const note = [control.label, item, option?.label ?? value].filter(Boolean).join(" · ");
     const request = (this.#requested = { control: control.name, item, value });
     player.changed();
-    await player.dock.runForControl(lines.map((line) => line.replace(/\{item\}|\{value\}/g, (name) => fields[name as keyof typeof fields])));
+    await player.dock.runForControl(lines.map((line) => line.replace(/\{item\}|\{value\}/g, (name) => fields[name as keyof typeof fields])), note);
     if (this.#requested === request) this.#requested = null;
     player.changed();
   }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { folded, isTableHeading, isTableRow, wrapped } from "../../static/js/panels/columns.js";
+import { isTableHeading, isTableRow, wrap } from "../../static/js/workspace/terminal/wrapping.ts";
 
 const TABLE = "NAME   READY   NOMINATED NODE\nweb-1  1/1     <none>-and-a-long-name\n";
 
@@ -13,20 +13,20 @@ test("a table's lines are told apart from other lines", () => {
 
 test("a row without a heading isn't folded", () => {
   const event = "Warning  Failed  kubelet  no such host";
-  assert.equal(folded(event, 20), event);
+  assert.equal(wrap(event, 20), event);
 });
 
 test("what stands beside a table is folded at its spaces, the table is not", () => {
-  assert.equal(folded(`${TABLE}\none two three\n`, 8), `${TABLE}\none two\nthree\n`);
+  assert.equal(wrap(`${TABLE}\none two three\n`, 8), `${TABLE}\none two\nthree\n`);
 });
 
 test("a word that is too long is cut, and Korean counts two cells a letter", () => {
-  assert.equal(folded("abcdefghij", 4), "abcd\nefgh\nij");
-  assert.equal(folded("파드 목록", 5), "파드\n목록");
+  assert.equal(wrap("abcdefghij", 4), "abcd\nefgh\nij");
+  assert.equal(wrap("파드 목록", 5), "파드\n목록");
 });
 
 test("on a narrow screen, a description in help moves below its command and breaks between words", () => {
   const row = "  power-off NODE     노드 전원을 끄고 복구 과정 보기";
-  assert.equal(wrapped(row, 80), row);
-  assert.equal(wrapped(row, 24), "  power-off NODE\n    노드 전원을 끄고\n    복구 과정 보기");
+  assert.equal(wrap(row, 80), row);
+  assert.equal(wrap(row, 24), "  power-off NODE\n    노드 전원을 끄고\n    복구 과정 보기");
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { translator } from "../../static/js/panels/printed.js";
+import { translator } from "../../static/js/core/engine-messages.ts";
 
 const translate = translator({
   missing: "{what}: 지원하지 않아요. 대신: {instead}",

@@ -1,0 +1,180 @@
+// The terminal's prompt. It edits, recalls and completes the line, and hands finished lines to the shell.
+
+import { storage } from "../../storage.js";
+import { t } from "../../words.js";
+import type { ToolHost } from "../tools.tsx";
+import { commandKind, controlInputs } from "./command-kind.ts";
+import { type Vocabulary, commonPrefix, complete } from "./completion.ts";
+import { HistoryKeys, expandHistory } from "./history.ts";
+import type { Key } from "./keys.ts";
+import { GAP, type Line, dropPrefilled, empty, entered, hasGap, paste, prefill, press, printable, withoutGap, write } from "./line.ts";
+import { Screen } from "./screen.tsx";
+import { type Command, Shell } from "./shell.ts";
+
+const HISTORY_KEY = "clusterlab.history";
+const COMPLETIONS_MAX = 60;
+
+export class Terminal {
+  line: Line = empty(JSON.parse(storage.getItem(HISTORY_KEY) ?? "[]"));
+  readonly screen: Screen;
+  readonly shell: Shell;
+  /** The command that the page has put at the prompt. */
+  #prefilled = "";
+  readonly #historyKeys = new HistoryKeys();
+  readonly #vocabulary: Pick<Vocabulary, "faults" | "kinds"> = { faults: {}, kinds: {} };
+
+  constructor(place: HTMLElement, private readonly host: ToolHost) {
+    this.screen = new Screen(place, {
+      press: (key) => this.#press(key),
+      edit: (text, at) => this.#edit(text, at),
+      completions: () => this.#completions().options,
+      choose: (word) => this.#choose(word),
+      play: host.play,
+    });
+    this.shell = new Shell(host, this.screen, () => this.#draw());
+    if (host.outputKey) this.screen.output.keepIn(host.outputKey);
+    for (const ask of ["faults", "kinds"]) host.ask({ ask }).then((words) => Object.assign(this.#vocabulary, { [ask]: words }), () => {});
+    this.shell.findFolder().catch(() => {});
+    this.#draw();
+  }
+
+  get running(): Command | null {
+    return this.shell.running;
+  }
+
+  /** Put a command at the prompt, as if it had been typed. */
+  put(text: string): void {
+    this.#historyKeys.reset();
+    this.#prefilled = text;
+    this.line = prefill(this.line.history, text);
+    this.#draw();
+  }
+
+  /** Run a line and return true, unless the prefilled command's gap is still empty. */
+  submit(typed: string): boolean {
+    if (hasGap(this.line, this.#prefilled)) {
+      this.#echoLine();
+      this.screen.print(t("Type your answer to replace ___, and then run the command."), "muted");
+      this.screen.focus();
+      return false;
+    }
+    try {
+      // A here-document's lines stay as they are.
+      const text = this.shell.unfinished ? typed : expandHistory(typed, this.line.history.at(-1));
+      this.#remember([text]);
+      this.shell.run([{ text }]);
+    } catch (error) {
+      this.#echoLine();
+      this.screen.print((error as Error).message, "error");
+      this.#remember([]);
+      this.#draw();
+    }
+    return true;
+  }
+
+  /** Run a button's line. */
+  run(text: string): void {
+    this.#remember([text]);
+    this.shell.runLocally([{ text }]);
+  }
+
+  /** Run a control's lines, and leave the prompt's text alone. `note` is printed in place of the hidden lines. */
+  runForControl(lines: string[], note: string): void {
+    const { text, at } = this.line;
+    this.#remember(lines.filter((line) => commandKind(line) === "real"));
+    this.line = { ...this.line, text, at };
+    this.shell.runLocally(controlInputs(lines, note));
+  }
+
+  /** Start with an empty prompt, for a lesson's next step or lab. The output stays. */
+  reset(isNewLab: boolean): void {
+    this.shell.reset(isNewLab);
+    this.put("");
+  }
+
+  /** Empty the prompt, and add commands to the history. */
+  #remember(commands: string[]): void {
+    this.line = [...commands, ""].reduce((line, text) => entered({ ...line, text }), this.line);
+    this.#historyKeys.reset();
+    storage.setItem(HISTORY_KEY, JSON.stringify(this.line.history));
+  }
+
+  #press(key: Key): void {
+    const recalled = this.#historyKeys.press(this.line, key);
+    if (key.text && !recalled && hasGap(this.line, this.#prefilled)) {
+      this.line = withoutGap(this.line);
+      this.#prefilled = this.line.text;
+    }
+    if (recalled) this.line = recalled;
+    else if (key.name === "delete" && this.shell.remote && !this.line.text) this.shell.run([{ text: "exit" }]);
+    else if (key.name === "enter") this.submit(this.line.text);
+    else if (key.name === "interrupt") this.#interrupt();
+    else if (key.name === "clear") this.shell.clear();
+    else if (key.name === "complete") this.#complete();
+    else this.line = dropPrefilled(press(this.line, key), this.#prefilled);
+    this.#draw();
+  }
+
+  /** Take over the text field's content. If several lines were pasted, run all but the last. */
+  #edit(text: string, at: number): void {
+    if (hasGap(this.line, this.#prefilled) && text !== this.#prefilled) this.#prefilled = this.#prefilled.replace(GAP, "");
+    const [line, completed] = paste({ ...this.line, text: printable(text.slice(at)), at: 0 }, text.slice(0, at));
+    this.line = dropPrefilled(line, this.#prefilled);
+    this.#historyKeys.reset();
+    if (completed.length) storage.setItem(HISTORY_KEY, JSON.stringify(line.history));
+    this.shell.run(completed.map((text) => ({ text })));
+  }
+
+  #interrupt(): void {
+    const { shell, shell: { running } } = this;
+    if (!running && !this.line.text) shell.stopForwarding();
+    const stopped = shell.interrupt();
+    if (!running) this.#echoLine("^C");
+    if (!shell.running) this.#remember([]);
+    // Ctrl-C is how a watch ends, so what it printed counts.
+    if (stopped?.output.stdout) this.host.ran?.(stopped.line, false, stopped.output);
+  }
+
+  #completions(): { from: number; options: string[] } {
+    const { table, files, suggest } = this.host;
+    const typed = this.line.text.slice(0, this.line.at);
+    const unsaved = files.text && !files.target.object ? [files.target.name] : [];
+    const { from, options } = complete(typed, { ...this.#vocabulary, table, files: unsaved, folder: this.shell.folder });
+    // A bare `web` beside `web-5dd68-x2x7q` would stop Tab from completing the pod's name.
+    const more = (suggest?.(typed) ?? []).filter((word) => !options.some((each) => each.startsWith(word)));
+    return { from, options: [...options, ...new Set(more)] };
+  }
+
+  /** Replace the word before the cursor with one of its completions. */
+  #choose(word: string): void {
+    this.line = write(this.line, /[=/]$/.test(word) ? word : `${word} `, this.#completions().from);
+    this.#draw();
+  }
+
+  /** Complete the word before the cursor as far as it's unambiguous, or else list the choices. */
+  #complete(): void {
+    const { from, options } = this.#completions();
+    const prefix = commonPrefix(options);
+    if (options.length === 1) this.#choose(prefix);
+    else if (prefix.length > this.line.at - from) this.line = write(this.line, prefix, from);
+    else if (options.length && !this.running) {
+      const rest = options.length - COMPLETIONS_MAX;
+      this.#echoLine();
+      this.screen.print(options.slice(0, COMPLETIONS_MAX).join("  ") + (rest > 0 ? `  … +${rest}` : ""), "muted");
+    }
+  }
+
+  #echoLine(suffix = ""): void {
+    this.screen.echo(this.shell.prompt, this.line.text + suffix);
+  }
+
+  #draw(): void {
+    const { line, shell: { running, unfinished, remote, prompt } } = this;
+    const searchPrompt = this.#historyKeys.prompt;
+    this.screen.update({
+      prompt: running ? "" : searchPrompt ?? prompt, line, hasGap: hasGap(line, this.#prefilled),
+      isSearching: Boolean(searchPrompt), isContinued: Boolean(unfinished), waiting: running?.waiting,
+    });
+    if (!running) this.host.listener?.typed(unfinished ? `${unfinished}\n${line.text}` : line.text, remote?.prompt ?? "");
+  }
+}
