@@ -227,12 +227,29 @@ def check_a_dropped_folder_is_listed_and_replaces_nothing_without_a_backup(
         devtools.send("Input.dispatchDragEvent", {"type": event, "data": data, **place})
 
     expect(page.locator("#editor .problems")).to_contain_text("shop/logo.png: Only text files")
-    listed = page.locator(".file-list button")
+    listed = page.locator(".file-list button.mono")
     expect(listed).to_have_text(["shop/app.yaml", "shop/app.yaml.bak", "shop/src/a.py"])
     assert learner.axe_violations() == []
     for index, text in ((1, "# earlier"), (0, "# mine")):
         listed.nth(index).click()
         expect(editor).to_have_text(text)
+
+
+def check_a_new_file_needs_a_valid_name(learner: Visitor) -> None:
+    editor = learner.page.locator("#editor")
+    editor.get_by_role("button", name="New file").click()
+    name = editor.get_by_role("textbox", name="File name")
+    for typed, problem in (("../a b", "Use a name like"), ("shop", "shop is a directory")):
+        name.fill(typed)
+        name.press("Enter")
+        expect(editor.locator(".said")).to_contain_text(problem)
+
+    name.fill("shop/new.yaml")
+    name.press("Enter")
+
+    expect(editor.locator(".head b")).to_have_text("shop/new.yaml")
+    expect(editor.locator(".cm-content")).to_be_focused()
+    expect(status(learner)).to_have_text("Saved")
 
 
 def test_edits_are_not_lost(visit: Visit) -> None:
@@ -246,4 +263,5 @@ def test_edits_are_not_lost(visit: Visit) -> None:
 def test_bringing_your_own_files_and_habits(visit: Visit, tmp_path: Path) -> None:
     learner = new_visitor(visit).open_lab()
     check_a_dropped_folder_is_listed_and_replaces_nothing_without_a_backup(learner, tmp_path)
+    check_a_new_file_needs_a_valid_name(learner)
     check_vim_keys_write_discard_and_return_to_the_shells_history(learner)

@@ -200,6 +200,9 @@ def test_a_file_is_edited_kept_across_a_reload_and_built(visit: Visit) -> None:
 
     page.reload()
     expect(line).to_contain_text(", Mina</h1>")
+    page.locator("#editor .cm-content").press("Control+Enter")
+    expect(page.locator("#editor .said")).to_have_text("To save this file, press Ctrl+S.")
+    expect(page.locator("#editor .save-status")).to_have_text("Not saved")
     with page.expect_request(lambda request: '"saved"' in (request.post_data or "")) as saved:
         page.get_by_role("button", name="Save").click()
     assert ", Mina</h1>" in saved.value.post_data_json["text"]

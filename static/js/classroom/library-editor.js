@@ -1,6 +1,6 @@
 // The text editor for library files: CodeMirror, or the page's textarea if CodeMirror can't be loaded.
 
-import { openSheet } from "../panels/sheet.js";
+import { loadChunk } from "../core/chunks.ts";
 import { element } from "./page-controls.js";
 
 /**
@@ -12,7 +12,8 @@ export async function openEditor(textarea, { isYaml, onChange, onCheck }) {
   const place = element("div", { className: "editor" });
   let sheet;
   try {
-    sheet = await openSheet(place, "", onCheck, !isYaml, onChange);
+    const { createCodeView } = await loadChunk(import("../workspace/editor/code-view.ts"));
+    sheet = createCodeView(place, { wraps: !isYaml, onSubmit: onCheck, onChange });
   } catch {
     return plainEditor(textarea, onChange, onCheck);
   }

@@ -23,7 +23,7 @@ export class Reporter {
 
   /**
    * @param {(fields: object) => void} report
-   * @param {() => import("../panels/editor.js").Editor | null} editor
+   * @param {() => import("../workspace/editor/editor.tsx").Editor | null} editor
    */
   constructor(report, editor) {
     Object.assign(this, { report, editor });
@@ -91,7 +91,7 @@ export class Reporter {
     const editor = this.editor();
     if (!editor) return null;
     const text = sendable((editor.view?.read() ?? editor.text).slice(0, EDITOR_MAX));
-    const status = editor.error || editor.said.textContent;
+    const status = editor.error || editor.report.message;
     return { editor: { name: editor.name, text, line: editor.view?.cursorLine() ?? 1, status, failed: Boolean(editor.error) } };
   }
 }

@@ -4,15 +4,15 @@ import type { ComponentChildren } from "preact";
 import { drawNow } from "../core/draw.ts";
 import type { Lab } from "../core/lab.ts";
 import { hasKeyboard } from "../core/screen.ts";
-import { Editor } from "../panels/editor.js";
 import { say } from "../panels/notice.js";
 import { storage } from "../storage.js";
+import { mount } from "../ui/mount.ts";
 import { t } from "../words.js";
+import { Editor, type OpenOptions } from "./editor/editor.tsx";
 import { LabFiles, explain } from "./editor/files.ts";
 import type { Command } from "./terminal/shell.ts";
 import { Terminal } from "./terminal/terminal.ts";
 import type { Panel, ToolArea } from "./workspace.tsx";
-import "./editor/editor.css";
 
 /** Hears what happens in the tools, for a class's screens or a task's record. */
 export interface ToolListener {
@@ -26,12 +26,12 @@ export interface ToolListener {
 /** What a page can change about the tools' behavior. */
 export interface ToolOptions {
   isExam?: boolean;
-  wraps?: boolean;
-  hasGaps?: boolean;
+  /** In a lesson, long lines wrap, `___` is a gap to fill, and Ctrl+Enter only ever applies. */
+  isLesson?: boolean;
   listener?: ToolListener;
   autosaves?(): boolean;
   maySave?(): boolean;
-  order?(command: { do?: string }): ReturnType<Lab["order"]>;
+  order?(command: object): Promise<string>;
   isPaused?(): boolean;
   preload?(name: string): Promise<void>;
   /** Where to store the terminal's output, so that it survives a reload. */
@@ -55,7 +55,7 @@ function createHost(tools: Tools, getLab: () => Lab, options: ToolOptions) {
     },
     autosaves: (): boolean => true,
     maySave: (): boolean => getLab().store.mayEver,
-    order: (command: { do?: string }) => getLab().order(command),
+    order: (command: object): Promise<string> => getLab().order(command),
     ...options,
     get files(): LabFiles {
       return tools.files;
@@ -69,7 +69,7 @@ function createHost(tools: Tools, getLab: () => Lab, options: ToolOptions) {
     now: (): number => getLab().store.now(),
     table: (name: string) => Reflect.get(getLab().store.live, name) ?? {},
     reveal: (): void => tools.show("editor"),
-    edit: (kind: string, key: string, target?: object): Promise<void> => tools.edit(kind, key, target),
+    edit: (kind: string, key: string, options?: OpenOptions): Promise<void> => tools.edit(kind, key, options),
     folder: (): string => tools.terminal?.shell.folder ?? "",
     async showTerminal(output?: string): Promise<void> {
       tools.show("terminal");
@@ -82,14 +82,6 @@ function createHost(tools: Tools, getLab: () => Lab, options: ToolOptions) {
 
 /** Everything that the terminal and the editor call. */
 export type ToolHost = Readonly<ReturnType<typeof createHost>>;
-
-/** Return a ref that puts an element into the page. The tools draw into their elements themselves. */
-export const mount = (element: HTMLElement) => (parent: HTMLElement | null): void => {
-  if (parent && element.parentElement !== parent) parent.append(element);
-};
-
-/** An object's YAML, and the command that applies it. */
-type Source = { yaml: string; argv: string[] };
 
 export class Tools {
   /** The id of the open panel, or "". */
@@ -145,14 +137,9 @@ export class Tools {
     if (hasKeyboard()) await this.focusTerminal();
   }
 
-  /** Open an object or a file of the lab in the editor. `target` is what to point out: see Editor.show. */
-  async edit(kind: string, key: string, target?: object): Promise<void> {
-    try {
-      const answer = kind === "File" ? {} as Source : await this.host.ask<Source>({ ask: "yaml", kind, key });
-      await this.editor.show(kind, key, answer, target);
-    } catch (problem) {
-      report(problem);
-    }
+  /** Open an object or a file of the lab in the editor. */
+  edit(kind: string, key: string, options?: OpenOptions): Promise<void> {
+    return (kind === "File" ? this.editor.openFile(key, options) : this.editor.openObject(kind, key, options)).catch(report);
   }
 
   /** Open text as a new file in the editor. */

@@ -72,8 +72,11 @@ def test_the_browser_completes_explains_and_checks_manifests(tmp_path: Path) -> 
     data = tmp_path / "data.json"
     data.write_text(json.dumps({"schemas": schemas, "manifests": dict(valid_manifests())}))
 
+    loader = Path(__file__).parents[2] / "js" / "typescript.mjs"
+    module = Path(__file__).with_name("editor.test.mjs")
+
     result = subprocess.run(
-        [node / "node", "--test-reporter=spec", Path(__file__).with_name("editor.test.mjs")],
+        [node / "node", "--import", loader, "--test-reporter=spec", module],
         env={**os.environ, "EDITOR_TEST_DATA": str(data)},
         capture_output=True,
         text=True,

@@ -1,13 +1,14 @@
 // A task's page: an editor for its files, beside the result of Check.
 
 import { type VNode, render } from "preact";
+import { loadChunk } from "../../core/chunks.ts";
 import { pageData } from "../../core/lab.ts";
 import { send } from "../../core/requests.ts";
-import { openSheet } from "../../panels/sheet.js";
 import { Button } from "../../ui/button.tsx";
 import { closeMenusOnLeave } from "../../ui/menu.ts";
 import { Tabs } from "../../ui/tabs.tsx";
 import { t } from "../../words.js";
+import type { CodeView } from "../../workspace/editor/code-view.ts";
 import styles from "./authoring.module.css";
 import { type Problem, type Result, TaskPreview, Verdict, fetchResult } from "./result.tsx";
 
@@ -20,12 +21,12 @@ let { base } = page;
 let saved = page.shown === base ? serialize() : "";
 let openName = TASK_FILE;
 let result: Result | null = null;
-let sheet: Awaited<ReturnType<typeof openSheet>>;
+let sheet: CodeView;
 
 function open(name: string): void {
   openName = name;
   files.set(name, files.get(name) ?? "");
-  sheet.write(files.get(name), /\.ya?ml$/.test(name), name);
+  sheet.write(files.get(name)!, /\.ya?ml$/.test(name), name);
   markProblems();
   draw();
 }
@@ -95,8 +96,8 @@ function noteEdit(isEdit: boolean): void {
   draw();
 }
 
-openSheet(byId("file"), "", saveAndCheck, true, noteEdit).then((opened) => {
-  sheet = opened;
+loadChunk(import("../../workspace/editor/code-view.ts")).then(({ createCodeView }) => {
+  sheet = createCodeView(byId("file"), { wraps: true, onSubmit: saveAndCheck, onChange: noteEdit });
   open(TASK_FILE);
   follow();
 });

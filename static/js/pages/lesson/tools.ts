@@ -39,8 +39,7 @@ export class LessonTools extends Tools {
 
   constructor(private readonly player: Player) {
     super(player.run.told.lab.id, () => player.lab, {
-      wraps: true,
-      hasGaps: true,
+      isLesson: true,
       outputKey: `clusterlab.output.${location.pathname}`,
       // A lesson runs its lab by itself, and a command mustn't replace the step's file.
       isPaused: () => false,

@@ -1,6 +1,6 @@
 // Commands that worked, but didn't do what the step needs.
 
-import { closest } from "../../../editor/spelling.js";
+import { closest } from "../../../workspace/editor/assist/spelling.ts";
 import { t } from "../../../words.js";
 import { type Command, appOf, kindOf, parse, parseLine } from "./command.ts";
 import { differingFlag, subjectOf } from "./completion.ts";

@@ -1,6 +1,6 @@
 // The form of a rule that explains an error message, and the sentences that many rules share.
 
-import { closest } from "../../../editor/spelling.js";
+import { closest } from "../../../workspace/editor/assist/spelling.ts";
 import { t } from "../../../words.js";
 import type { Command } from "./command.ts";
 import type { Attempt, Feedback, Situation } from "./situation.ts";

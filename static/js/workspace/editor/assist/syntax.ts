@@ -1,13 +1,14 @@
 // Turns the YAML parser's errors into one problem that a learner can act on.
 
-import { findLayoutMistake } from "../state/yaml-mistakes.js";
-import { t } from "../words.js";
-import { lineAround } from "./documents.js";
+import type { Document, YAMLError } from "yaml";
+import { findLayoutMistake } from "../../../state/yaml-mistakes.js";
+import { t } from "../../../words.js";
+import { type Problem, lineAround } from "./documents.ts";
 
-const count = (text, characters) => [...text].filter((each) => characters.includes(each)).length;
+const count = (text: string, characters: string) => [...text].filter((each) => characters.includes(each)).length;
 
 /** Return whether the parser rejects something that kubectl accepts, such as a bracket or quote that continues unindented. */
-function kubectlAccepts({ code, message }, source) {
+function kubectlAccepts({ code, message }: YAMLError, source: string): boolean {
   const quote = /^Missing closing (.)quote/.exec(message)?.[1];
   if (quote) return count(source, quote) % 2 === 0;
   if (code === "BAD_INDENT" && message.startsWith("Flow")) return count(source, "[{") === count(source, "]}");
@@ -15,12 +16,12 @@ function kubectlAccepts({ code, message }, source) {
 }
 
 /** Return a document's first syntax error, or null. Later errors are usually caused by the first. */
-export function syntaxProblem(document, text) {
+export function syntaxProblem(document: Document.Parsed, text: string): Problem | null {
   // After an error, the document's range can end early.
   const [source] = text.slice(document.contents?.range[0] ?? document.range[0]).split(/^---/m);
   if (document.errors.some((error) => kubectlAccepts(error, source))) return null;
   const { code, message, pos } = document.errors.reduce((first, each) => (each.pos[0] < first.pos[0] ? each : first));
-  const onLine = (position, sentence) => {
+  const onLine = (position: number, sentence: string) => {
     const { from, to } = lineAround(text, position);
     return { from: from + Math.max(0, text.slice(from, to).search(/[^ ]/)), to, message: sentence };
   };

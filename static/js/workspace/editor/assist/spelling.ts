@@ -1,7 +1,7 @@
 // Finds the name that a misspelled word was meant to be.
 
 /** Return the closest name that is at most two typos away (one for a short word), ignoring case. */
-export function closest(word, names) {
+export function closest(word: string, names: string[]): string | undefined {
   const allowed = word.length > 5 ? 2 : 1;
   const near = names.filter((name) => Math.abs(name.length - word.length) <= allowed)
     .map((name) => ({ name, typos: distance(word.toLowerCase(), name.toLowerCase()) }));
@@ -9,7 +9,7 @@ export function closest(word, names) {
 }
 
 /** Return the edit distance, where swapping two neighbors is one edit. */
-function distance(a, b) {
+function distance(a: string, b: string): number {
   const rows = [Array.from({ length: b.length + 1 }, (_, j) => j)];
   for (let i = 1; i <= a.length; i++) {
     rows[i] = [i];

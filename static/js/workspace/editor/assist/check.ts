@@ -1,20 +1,22 @@
 // Checks manifests against their schemas. Anything that the API server might accept passes.
 
 import * as YAML from "yaml";
-
-import { t } from "../words.js";
-import { lineAround, parse } from "./documents.js";
-import { elementType, fieldOf, isGap, isList, isMap, isScalar, schemaOf } from "./schema.js";
-import { closest } from "./spelling.js";
-import { syntaxProblem } from "./syntax.js";
+import { t } from "../../../words.js";
+import { type Problem, type Scalar, keysOf, lineAround, parse, textOf } from "./documents.ts";
+import { type Field, type Schema, type Structs, elementType, fieldOf, isGap, isList, isMap, isScalar, schemaOf } from "./schema.ts";
+import { closest } from "./spelling.ts";
+import { syntaxProblem } from "./syntax.ts";
 
 const NULL = /^(|~|null|Null|NULL)$/;
 const BOOLEAN = /^([yYnN]|[yY]es|YES|[nN]o|NO|[oO]n|ON|[oO]ff|OFF|[tT]rue|TRUE|[fF]alse|FALSE)$/;
 const NUMBER = /^[-+]?(0[xX][\da-fA-F]+|0[bB][01]+|0[oO][0-7]+|(\.\d+|\d+(\.\d*)?)([eE][-+]?\d+)?)$/;
 const QUANTITY = /^[-+]?[\d.]*([KMGTPE]i|[numkMGTPE]|[eE][-+]?\d+)?$/;
 
-/** Resolve to the problems in a text. Each has a range, a `message`, and possibly a `fix` that replaces the range. */
-export async function check(text) {
+type JsonType = "list" | "object" | "string" | "boolean" | "number";
+/** A field in a document. `key` is the node of its name, unless it's an item of a list. */
+type Slot = Field & { key?: unknown; isItem?: boolean };
+
+export async function check(text: string): Promise<Problem[]> {
   const problems = await Promise.all(parse(text).map(async (document) => {
     if (document.errors.length) return syntaxProblem(document, text) ?? [];
     const schema = await schemaOf(document);
@@ -24,60 +26,64 @@ export async function check(text) {
   return problems.flat().map((each) => ({ ...each, to: Math.min(each.to, lineAround(text, each.from).to) }));
 }
 
-const problemAt = (node, message, fix) => ({ from: node.range[0], to: node.range[1], message, fix });
-const withSuggestion = (sentence, name) => `${sentence} ${t("Did you mean “{name}”?", { name })}`;
+function problemAt(node: unknown, message: string, fix?: string): Problem {
+  const [from, to] = (node as YAML.ParsedNode).range;
+  return { from, to, message, fix };
+}
+
+const withSuggestion = (sentence: string, name: string) => `${sentence} ${t("Did you mean “{name}”?", { name })}`;
 
 /** Catch a built-in kind that is misspelled or has the wrong version. Custom resources have API groups of their own. */
-function headerProblem(document, { kinds, kind }) {
-  const version = document.get("apiVersion");
-  if (typeof kind !== "string" || typeof version !== "string" || !version || isGap(version)) return null;
-  const inVersion = [...kinds.keys()].filter((name) => kinds.get(name).versions.includes(version));
+function headerProblem(document: YAML.Document, { kinds, kind, version }: Schema): Problem | null {
+  if (!kind || !version || isGap(version)) return null;
+  const inVersion = [...kinds.keys()].filter((name) => kinds.get(name)!.versions.includes(version));
   if (kinds.has(kind)) {
-    const [wanted] = kinds.get(kind).versions;
+    const [wanted] = kinds.get(kind)!.versions;
     const isBuiltInGroup = !version.includes(".") || version.split("/")[0] === wanted.split("/")[0];
     if (inVersion.includes(kind) || !isBuiltInGroup) return null;
     return problemAt(document.get("apiVersion", true), t("{kind} needs apiVersion {version}.", { kind, version: wanted }), wanted);
   }
   const meant = closest(kind, inVersion);
-  return meant && problemAt(document.get("kind", true), withSuggestion(t("Unknown kind “{kind}”.", { kind }), meant), meant);
+  return meant ? problemAt(document.get("kind", true), withSuggestion(t("Unknown kind “{kind}”.", { kind }), meant), meant) : null;
 }
 
 /** Return a node's JSON type as kubectl reads it, or null if there's nothing to check. */
-function jsonType(node) {
+function jsonType(node: unknown): JsonType | null {
   if (YAML.isCollection(node)) return YAML.isSeq(node) ? "list" : "object";
   if (!YAML.isScalar(node) || node.tag || isGap(node.value)) return null;
   if (node.type !== "PLAIN") return "string";
-  if (NULL.test(node.source)) return null;
-  if (BOOLEAN.test(node.source)) return "boolean";
-  const digits = node.source.replace(/(?<=^[-+\d].*)_/g, "");
+  const { source = "" } = node;
+  if (NULL.test(source)) return null;
+  if (BOOLEAN.test(source)) return "boolean";
+  const digits = source.replace(/(?<=^[-+\d].*)_/g, "");
   // An exponent can be too large for a number, as in a commit hash such as 12e4567.
-  return NUMBER.test(digits) && Math.abs(digits) !== Infinity ? "number" : "string";
+  return NUMBER.test(digits) && Math.abs(Number(digits)) !== Infinity ? "number" : "string";
 }
 
-/** @param {{name: string, type: string}[]} outer the structs around the node, innermost first */
-function* checkNode(structs, node, field, outer) {
+/** `outer` lists the structs around the node, innermost first. */
+function* checkNode(structs: Structs, node: unknown, field: Slot, outer: Field[]): Generator<Problem> {
   const { type, name, key } = field;
   const given = jsonType(node);
   if (!given || type === "a") return;
-  const wrong = typeProblem(node, given, field);
+  const wrong = typeProblem(node as Scalar, given, field);
   if (wrong) {
     yield problemAt(YAML.isScalar(node) ? node : key ?? node, ...wrong);
-  } else if (isList(type)) {
+  } else if (YAML.isSeq(node)) {
     const item = { ...field, type: elementType(type), key: null, isItem: true };
     for (const each of node.items) yield* checkNode(structs, each, item, outer);
-  } else if (!isScalar(type)) {
+  } else if (YAML.isMap(node)) {
     for (const pair of node.items) {
-      const child = pair.key?.value;
-      if (typeof child !== "string" || child === "<<" || isGap(child)) continue;
+      const child = textOf(pair.key);
+      if (child === undefined || child === "<<" || isGap(child)) continue;
       const found = isMap(type) ? { type: elementType(type) } : fieldOf(structs, type, child);
       if (found) yield* checkNode(structs, pair.value, { ...found, name: child, key: pair.key }, [{ name, type }, ...outer]);
-      else yield unknownField(structs, pair.key, node, type, outer);
+      else yield unknownField(structs, pair.key as Scalar, node, type, outer);
     }
   }
 }
 
 /** Return a message and possibly a fix if a value doesn't suit its field. */
-function typeProblem(node, given, { type, name: field, values, isItem }) {
+function typeProblem(node: Scalar, given: JsonType, { type, name: field = "", values, isItem }: Slot): [message: string, fix?: string] | null {
   const { value } = node;
   if (isList(type)) return given === "list" ? null : [t("{field} must be a list. Start each item with a dash (-)", { field })];
   if (!isScalar(type)) {
@@ -101,13 +107,13 @@ function typeProblem(node, given, { type, name: field, values, isItem }) {
   return [t("{field} must be one of these: {values}.", { field, values: values.join(", ") }), closest(value, values)];
 }
 
-function unknownField(structs, key, map, type, outer) {
+function unknownField(structs: Structs, key: Scalar, map: YAML.YAMLMap, type: string, outer: Field[]): Problem {
   const sentence = t("Unknown field “{field}”.", { field: key.value });
-  const siblings = map.items.map((pair) => pair.key?.value);
+  const siblings = keysOf(map);
   const meant = closest(key.value, Object.keys(structs[type]).filter((name) => !siblings.includes(name)));
   if (meant) return problemAt(key, withSuggestion(sentence, meant), meant);
-  const above = siblings[siblings.indexOf(key.value) - 1];
-  const inner = { name: above, type: fieldOf(structs, type, above)?.type.replace("*", "") };
+  const above = siblings[siblings.indexOf(key.value) - 1] ?? "";
+  const inner = { name: above, type: fieldOf(structs, type, above)?.type.replace("*", "") ?? "" };
   const home = [inner, ...outer.slice(0, 2)].find((each) => fieldOf(structs, each.type, key.value));
-  return problemAt(key, home ? t("{field} belongs directly under {parent}. Check its indentation.", { field: key.value, parent: home.name }) : sentence);
+  return problemAt(key, home ? t("{field} belongs directly under {parent}. Check its indentation.", { field: key.value, parent: home.name! }) : sentence);
 }

@@ -1,0 +1,301 @@
+// The editor's state: what it has open, and what it has to say about it. frame.tsx draws it.
+
+import { createRef, render } from "preact";
+import { loadChunk } from "../../core/chunks.ts";
+import { whenSeen } from "../../seen.js";
+import { addIngressRule, findField, fold, unfold } from "../../state/yaml-lines.js";
+import { t } from "../../words.js";
+import type { ToolHost } from "../tools.tsx";
+import type { CodeView } from "./code-view.ts";
+import { EXAMPLE } from "./example.ts";
+import { type Change, type LabFiles, explain } from "./files.ts";
+import { Frame } from "./frame.tsx";
+import type { Report } from "./problems.ts";
+import { Sender } from "./sender.ts";
+import { type Upload, droppedFiles, upload } from "./upload.ts";
+
+/** An object's YAML, and the command that applies it. */
+export type ObjectSource = { yaml: string; argv: string[] };
+
+export interface OpenOptions {
+  usesVim?: boolean;
+  /** A field to highlight with a `message`. `hint` is its value or its container's name, to choose among several. */
+  field?: string;
+  hint?: string;
+  message?: string;
+  /** An ingress rule to add to a NetworkPolicy. */
+  rule?: string;
+}
+
+export class Editor {
+  readonly files: LabFiles;
+  /** Null until CodeMirror has loaded. */
+  view: CodeView | null = null;
+  /** The name of a manifest that the button only saves, because the lesson applies it later. */
+  onlySaves = "";
+  /** The text as it was opened. The value of an object's last-applied annotation is folded away, into `folded`. */
+  text = "";
+  folded = "";
+  report: Report = { message: "", problems: [] };
+  list: "closed" | "open" | "naming" = "closed";
+  /** A page can put its own buttons here. */
+  readonly extraButtons = document.createElement("div");
+  readonly sheet = createRef<HTMLDivElement>();
+  readonly button = createRef<HTMLButtonElement>();
+  readonly mayApply: boolean;
+  readonly sender: Sender;
+  #onFirstFile = () => {};
+  readonly #firstFile = new Promise<void>((resolve) => (this.#onFirstFile = resolve));
+  #hasOpened = false;
+  #loading: Promise<void> | null = null;
+  #vim: typeof import("./vim.tsx") | null = null;
+
+  constructor(private readonly place: HTMLElement, readonly host: ToolHost) {
+    this.files = host.files;
+    this.mayApply = host.mayCommand;
+    this.sender = new Sender(this, host);
+    this.files.onChange = (change) => this.draw(change);
+    document.addEventListener("keydown", (event) => this.#saveOnCtrlS(event));
+    for (const type of ["dragover", "drop"] as const) place.addEventListener(type, (event) => this.#acceptDrop(event), true);
+    this.#render();
+    whenSeen(place, () => this.#load());
+  }
+
+  get name(): string {
+    const { object, name } = this.files.target;
+    return object ? `${object.name}.yaml` : name;
+  }
+
+  /** Whether the button saves the file without applying it. */
+  get isFile(): boolean {
+    return !this.files.isManifest || this.files.target.name === this.onlySaves;
+  }
+
+  get #isYaml(): boolean {
+    return !this.isFile || /\.ya?ml$/.test(this.name);
+  }
+
+  get mayUpload(): boolean {
+    return !this.host.isExam && this.host.maySave();
+  }
+
+  /** The first error since the text was last sent, or "". */
+  get error(): string {
+    return this.report.problems.find(({ isNote }) => !isNote)?.text ?? "";
+  }
+
+  read(): string {
+    return unfold(this.view?.read() ?? this.text, this.folded);
+  }
+
+  /** Open the file that was open last, or else a first file. */
+  restore({ name = "example.yaml", text = EXAMPLE } = {}): void {
+    this.files.restore({ name, starter: text }).catch(() => this.note(t("The editor didn’t load. Reload the page."), "bad"));
+  }
+
+  async openFile(name: string, { usesVim }: OpenOptions = {}): Promise<void> {
+    const { files } = this;
+    await this.#loadVim(usesVim);
+    await this.#switchTo(files.open({ ...(name === files.target.name && files.target), name, usesVim }));
+  }
+
+  /** Open an object in a temporary file, as `kubectl edit` does. */
+  async openObject(kind: string, key: string, { usesVim, field, hint, message = "", rule }: OpenOptions = {}): Promise<void> {
+    const { yaml, argv } = await this.host.ask<ObjectSource>({ ask: "yaml", kind, key });
+    await this.#loadVim(usesVim);
+    const { text, value } = fold(yaml);
+    const added = rule ? addIngressRule(text, rule) : null;
+    const name = key.split("/").pop()!;
+    const starter = added ? unfold(added.text, value) : yaml;
+    await this.#switchTo(this.files.create({ name: `/tmp/kubectl-edit-${name.slice(0, 63)}.yaml`, starter, object: { kind, key, name, argv }, usesVim }));
+    const found = field && findField(text, field, hint);
+    if (added) this.#highlight(added.lines, Infinity, t("The highlighted rule is new. Apply to add it to the policy."));
+    else if (found) this.#highlight([found.line], found.column, message);
+  }
+
+  /** Open generated text as a new file. */
+  create(name: string, starter: string): Promise<void> {
+    return this.#switchTo(this.files.create({ name, starter }));
+  }
+
+  /** Create an empty file, unless it exists, and open it. */
+  async createEmpty(name: string): Promise<void> {
+    if (!/^[\p{L}\p{N}_./-]+$/u.test(name) || /(^|\/)\.{0,2}(\/|$)/.test(name)) return this.note(t("Use a name like web.yaml or shop/web.yaml, without spaces."), "bad");
+    try {
+      if (!this.files.names.includes(name)) await this.files.put(name, "");
+      this.list = "closed";
+      await this.openFile(name);
+    } catch (problem) {
+      this.note(explain(problem), "bad");
+    }
+  }
+
+  async addFiles(uploads: AsyncIterable<Upload>): Promise<void> {
+    this.list = "open";
+    this.note(t("Saving…"));
+    const { added, notes } = await upload(this.files, uploads).catch((problem) => ({ added: [], notes: [explain(problem)] }));
+    if (added.length) await this.host.edit("File", added[0]);
+    const problems = notes.map((text) => ({ text, isNote: true }));
+    this.showReport({ message: t("Files added: {n}", { n: added.length }), tone: added.length ? "good" : "bad", problems });
+  }
+
+  showList(list: Editor["list"]): void {
+    this.list = list;
+    this.#render();
+  }
+
+  /** Put the cursor at the end of the first line that contains some text, without taking the focus. */
+  async showLine(part: string): Promise<void> {
+    await this.#load();
+    this.view?.jump(Math.max(1, this.#findLine((line) => line.includes(part))), Infinity, false);
+    this.view?.selectGap();
+  }
+
+  /** Save the text, and apply it unless it's only a file. Return whether that worked. */
+  async send(replaces = false): Promise<boolean> {
+    this.#clear();
+    const gapLine = this.host.isLesson && this.#isYaml && this.#findLine((line) => /^[^#]*___/.test(line));
+    if (!gapLine) return this.sender.send(replaces);
+    // The API server's error would only confuse.
+    this.view?.jump(gapLine, Infinity);
+    this.view?.selectGap();
+    this.note(t("Fill in the ___ on line {line} first.", { line: gapLine }), "bad");
+    return false;
+  }
+
+  async save(): Promise<void> {
+    const { files } = this;
+    const isSaved = this.name && await files.saveOpen();
+    if (isSaved && files.target.object) this.note(t("A copy is saved as {name}. Select Apply to change the object.", { name: files.target.name }));
+  }
+
+  async resolveConflict(winner: "editor" | "lab"): Promise<void> {
+    try {
+      const name = await this.files.resolve(winner);
+      if (name) this.note(t("The version that you didn’t choose is saved as {name}.", { name }));
+    } catch (problem) {
+      this.note(explain(problem), "bad");
+    }
+    this.button.current?.focus();
+  }
+
+  /** Change the status line, and keep the list of problems. */
+  note(message: string, tone?: Report["tone"]): void {
+    this.report = { ...this.report, message, tone };
+    this.#render();
+    this.host.listener?.edited();
+  }
+
+  showReport(report: Report): void {
+    this.report = report;
+    this.note(report.message, report.tone);
+    this.view?.mark(report.problems.flatMap(({ mark }) => mark ?? []));
+  }
+
+  /** Catch up with a change to `files`. */
+  draw(change: Change): void {
+    const { files } = this;
+    if (change !== "status") ({ text: this.text, value: this.folded } = files.target.object ? fold(files.text) : { text: files.text, value: "" });
+    if (change === "opened") {
+      this.#writeView();
+      // Opening the page must not report anything, because another console may be showing its editor to the class.
+      if (this.#hasOpened) this.#clear();
+      this.#hasOpened ||= Boolean(this.name);
+      if (this.name) this.#onFirstFile();
+    } else if (change === "replaced") {
+      this.view?.replace(this.text);
+      this.#clear();
+      const what = files.status === "new" ? t("This file was deleted or moved.") : t("This file changed outside the editor.");
+      if (this.view) this.note(`${what} ${t("Ctrl+Z brings back the earlier text.")}`);
+    }
+    this.#render();
+  }
+
+  #render(): void {
+    render(<Frame editor={this} />, this.place);
+  }
+
+  #clear(): void {
+    this.sender.shown = null;
+    this.showReport({ message: "", problems: [] });
+  }
+
+  #findLine(matches: (line: string) => boolean): number {
+    return this.read().split("\n").findIndex(matches) + 1;
+  }
+
+  #highlight(lines: number[], column: number, message: string): void {
+    this.view?.mark(lines.map((line) => ({ line, column: 1, message, severity: "warning" })));
+    this.view?.jump(lines[0], column);
+    this.note(message);
+  }
+
+  /** Take the focus once a file has opened. */
+  async #switchTo(opening: Promise<void>): Promise<void> {
+    const { files, files: { target } } = this;
+    const isUnapplied = target.object && files.status !== "new" && !this.sender.pending.has(this.name);
+    await opening;
+    if (isUnapplied) this.note(t("The changes that you didn’t apply are in {name}.", { name: target.name }));
+    this.host.reveal();
+    await this.#load();
+    if (files.target.usesVim && !this.#vim) this.note(t("Vim keys didn’t load, so this is a plain editor."), "bad");
+    this.view?.jump(1, 1);
+  }
+
+  #load(): Promise<void> {
+    return this.#loading ??= this.#createView().catch(() => {
+      this.note(t("The editor didn’t load. Reload the page."), "bad");
+      this.#loading = null;
+    });
+  }
+
+  async #createView(): Promise<void> {
+    const { host, files } = this;
+    const [{ createCodeView }, yamlExtensions] = await Promise.all([
+      loadChunk(import("./code-view.ts")),
+      // The editor still works if completion and live errors fail to load.
+      host.isExam ? [] : loadChunk(import("./assist/assist.tsx")).then(({ assist }) => assist, () => []),
+      this.#firstFile.then(() => this.#loadVim(files.target.usesVim)),
+    ]);
+    this.view = createCodeView(this.sheet.current!, {
+      wraps: host.isLesson || matchMedia("(max-width: 700px)").matches,
+      yamlExtensions,
+      // A learner who got used to saving with Ctrl+Enter would apply the challenge's file too early.
+      onSubmit: () => (host.isLesson && this.isFile ? this.note(t("To save this file, press Ctrl+S.")) : this.send()),
+      onChange: (isEdit) => {
+        if (isEdit && this.read() !== files.text) files.edit(this.read());
+        host.listener?.edited();
+      },
+    });
+    this.#writeView();
+  }
+
+  async #loadVim(isNeeded?: boolean): Promise<void> {
+    if (isNeeded) this.#vim ??= await loadChunk(import("./vim.tsx")).catch(() => null);
+  }
+
+  #writeView(): void {
+    const { name, usesVim } = this.files.target;
+    this.view?.write(this.text, this.#isYaml, name);
+    if (usesVim && this.#vim) this.view?.useKeys(this.#vim.vimKeys(this));
+  }
+
+  #saveOnCtrlS(event: KeyboardEvent): void {
+    // With a Korean layout, the key isn't a Latin letter.
+    const isS = /^[a-z]$/i.test(event.key) ? event.key.toLowerCase() === "s" : event.code === "KeyS";
+    if (!isS || !(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey || !this.place.offsetParent) return;
+    event.preventDefault();
+    if (this.name && this.isFile) this.send();
+    else this.save();
+  }
+
+  #acceptDrop(event: DragEvent): void {
+    const { dataTransfer } = event;
+    if (!dataTransfer?.types.includes("Files")) return;
+    // CodeMirror would paste the files' text into the open file.
+    event.preventDefault();
+    event.stopPropagation();
+    if (!this.mayUpload) dataTransfer.dropEffect = "none";
+    else if (event.type === "drop") this.addFiles(droppedFiles(dataTransfer));
+  }
+}
