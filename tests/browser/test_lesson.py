@@ -220,7 +220,7 @@ def test_a_file_is_edited_kept_across_a_reload_and_built(visit: Visit) -> None:
     page.locator("#terminal textarea").focus()
     page.keyboard.press("Control+u")
     page.keyboard.type("ls\n")
-    expect(learner.column.locator("#coach")).to_contain_text("This step needs a different command")
+    expect(learner.column.locator("#coach")).to_contain_text("ls doesn’t show what this step asks for")
     with learner.visitor.expect_briefly("#column .phase.do", "working through the Dockerfile"):
         page.locator("#dock .run").click()
 

@@ -36,7 +36,7 @@ export interface ToolOptions {
   preload?(name: string): Promise<void>;
   /** Where to store the terminal's output, so that it survives a reload. */
   outputKey?: string;
-  ran?(line: string, hasFailed: boolean, output: { stdout: string; stderr: string }): void;
+  ran?(line: string, hasFailed: boolean, output: { stdout: string; stderr: string }, isTyped: boolean): void;
   sent?(line: string, text: string, outcome: { lines: { stream: string; text: string }[]; status: number }): void;
   /** Return more completions for the end of a line. */
   suggest?(line: string): string[];

@@ -209,7 +209,7 @@ export class Player {
   }
 
   /** Report a command to the server, because one that only reads leaves no trace in the lab. */
-  ran(result: Result): void {
+  ran(result: Result, isTyped: boolean): void {
     const { line, hasFailed } = result;
     const { run, dock } = this;
     // A table needs its headings. Other output ends with its result.
@@ -217,7 +217,7 @@ export class Player {
     this.failed = hasFailed ? line : "";
     this.changed();
     if (this.isDoing && run.phase.draft) dock.offerAgain(line, hasFailed);
-    if (!hasFailed) this.act("ran", { text: line });
+    if (!hasFailed) this.act("ran", { text: line, is_typed: isTyped });
     this.ranOther = this.isLooking && !completes(result, { model: dock.model, offered: commandsOf(run), prints: run.phase.prints });
     if (!this.isLooking || this.ranOther) this.coach.note(result);
     if (!this.isLooking) return;

@@ -48,9 +48,9 @@ export class LessonTools extends Tools {
       maySave: () => this.#mayChangeLab,
       order: (command) => this.#order(command),
       suggest: (line) => player.coach.completions(line),
-      ran: (line, hasFailed, output) => {
+      ran: (line, hasFailed, output, isTyped) => {
         this.#hasNewOutput = true;
-        player.ran({ line, hasFailed, ...output });
+        player.ran({ line, hasFailed, ...output }, isTyped);
       },
       sent(line, text, { lines, status }) {
         const read = (stream: string) => lines.filter((each) => each.stream === stream).map((each) => `${each.text}\n`).join("");

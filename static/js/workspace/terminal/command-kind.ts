@@ -21,6 +21,8 @@ export function commandKind(line: string): CommandKind {
 /** A line that waits for its turn in the shell. */
 export interface Input {
   text: string;
+  /** Whether the user entered it at the prompt. */
+  isTyped?: boolean;
   /** What to print after the prompt, if it isn't `text`. With null, not even the prompt is printed. */
   echo?: string | null;
   /** A remark to print before the line runs. */

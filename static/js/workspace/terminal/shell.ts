@@ -56,6 +56,7 @@ export interface Command {
   output: { stdout: string; stderr: string };
   /** Whether a control ran it without printing it. */
   isSilent: boolean;
+  isTyped: boolean;
   session?: string;
   /** Whether Ctrl-C goes to a program in a container. */
   isAttached?: boolean;
@@ -157,12 +158,12 @@ export class Shell {
     this.host.order({ do: "cancel", session }).catch(() => {});
   }
 
-  async #runNext({ text, echo = text, note }: Input): Promise<void> {
+  async #runNext({ text, echo = text, note, isTyped = false }: Input): Promise<void> {
     const { host, screen, remote, unfinished } = this;
     if (note) screen.output.add({ kind: "note", text: note });
     if (echo !== null) screen.echo(this.prompt, echo, !remote && !unfinished && commandKind(text) === "simulator");
     const line = unfinished ? `${unfinished}\n${text}` : text.trim();
-    const command: Command = { line, prompt: remote?.prompt ?? "", since: performance.now(), output: { stdout: "", stderr: "" }, isSilent: echo === null };
+    const command: Command = { line, prompt: remote?.prompt ?? "", since: performance.now(), output: { stdout: "", stderr: "" }, isSilent: echo === null, isTyped };
     this.#setRunning(command);
     const hasFailed = await this.#execute(command, line).catch((problem) => {
       this.#print(command, explain(problem) || String(problem), "error");
@@ -171,7 +172,7 @@ export class Shell {
     if (this.running !== command) return;
     this.#setRunning(null);
     if (!line || this.unfinished) return;
-    if (!command.isLeftBehind) host.ran?.(line, hasFailed, command.output);
+    if (!command.isLeftBehind) host.ran?.(line, hasFailed, command.output, isTyped);
     if (line !== "clear") host.listener?.ended(command, hasFailed);
   }
 

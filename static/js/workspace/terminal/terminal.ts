@@ -62,7 +62,7 @@ export class Terminal {
       // A here-document's lines stay as they are.
       const text = this.shell.unfinished ? typed : expandHistory(typed, this.line.history.at(-1));
       this.#remember([text]);
-      this.shell.run([{ text }]);
+      this.shell.run([{ text, isTyped: true }]);
     } catch (error) {
       this.#echoLine();
       this.screen.print((error as Error).message, "error");
@@ -122,7 +122,7 @@ export class Terminal {
     this.line = dropPrefilled(line, this.#prefilled);
     this.#historyKeys.reset();
     if (completed.length) storage.setItem(HISTORY_KEY, JSON.stringify(line.history));
-    this.shell.run(completed.map((text) => ({ text })));
+    this.shell.run(completed.map((text) => ({ text, isTyped: true })));
   }
 
   #interrupt(): void {
@@ -132,7 +132,7 @@ export class Terminal {
     if (!running) this.#echoLine("^C");
     if (!shell.running) this.#remember([]);
     // Ctrl-C is how a watch ends, so what it printed counts.
-    if (stopped?.output.stdout) this.host.ran?.(stopped.line, false, stopped.output);
+    if (stopped?.output.stdout) this.host.ran?.(stopped.line, false, stopped.output, stopped.isTyped);
   }
 
   #completions(): { from: number; options: string[] } {
