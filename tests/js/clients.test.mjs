@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-const { noticeFor } = await import("../../static/js/state/clients.js");
+const { noticeFor } = await import("../../static/js/panels/client-pace.js");
 
 const helm = { name: "helm", waiting: true };
 const pace = (changes) => ({ mode: "auto", speed: 1, paused: false, clients: [helm], ...changes });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Past } from "../../static/js/core/past.ts";
-import { neighbour, thinned } from "../../static/js/state/past.js";
+import { neighbour, thinned } from "../../static/js/workspace/time/events.js";
 
 const mark = (at, level = "info") => ({ id: at, at, level });
 

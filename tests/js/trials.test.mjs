@@ -1,6 +1,6 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { Trials } from "../../static/js/state/trials.js";
+import { Trials } from "../../static/js/core/trials.js";
 
 function kept() {
   const values = new Map();

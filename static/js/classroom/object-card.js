@@ -6,7 +6,7 @@ import { linkWords, roleWord, noteOf, readyWord } from "../cluster/wording.ts";
 import { podStatus, statusWord } from "../cluster/status.ts";
 import { lookOfContainer, stateWord } from "../state/servers.js";
 import { splitKey } from "../state/commands.js";
-import { isApiObject } from "../state/detail.js";
+import { isApiObject } from "../core/detail.js";
 import { because, many, number, quantity, t } from "../words.js";
 
 const LIST_MAX = 3;

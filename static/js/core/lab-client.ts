@@ -3,7 +3,7 @@
 // Frames are numbered. After a gap or a new epoch, the client asks for a snapshot.
 
 import { effect } from "@preact/signals";
-import { learnDetail } from "../state/detail.js";
+import { learnDetail } from "./detail.js";
 import { apply } from "../state/fold.js";
 import type { Progress, SentCommand } from "./commands.ts";
 import { invalidate } from "./draw.ts";

@@ -6,7 +6,7 @@ import { type ReadonlySignal, batch, computed } from "@preact/signals";
 import { same } from "../state/fold.js";
 import { History } from "../state/history.js";
 import { Playhead } from "../state/playhead.js";
-import type { Trials } from "../state/trials.js";
+import type { Trials } from "./trials.js";
 import { setOpened } from "../words.js";
 import { atNextTick } from "./clock.ts";
 import { Commands, type SentCommand } from "./commands.ts";

@@ -7,7 +7,7 @@ import { Tab, isFailure } from "../browser/tab.js";
 import { resolve } from "../browser/urls.js";
 import { invalidate } from "../core/draw.ts";
 import { sentence } from "../inspect/sentence.js";
-import { icon, named, state } from "../views/figures/parts.tsx";
+import { icon, named, state } from "./parts.tsx";
 import { because, t } from "../words.js";
 import "../../css/figures/browser.css";
 

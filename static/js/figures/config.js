@@ -2,8 +2,8 @@
 
 import { h } from "preact";
 import { podStatus, statusWord } from "../cluster/status.ts";
-import { podCard } from "../views/figures/objects.tsx";
-import { icon, kindLabel, link, named, podsOf, state, thing, wrappable } from "../views/figures/parts.tsx";
+import { podCard } from "./objects.tsx";
+import { icon, kindLabel, link, named, podsOf, state, thing, wrappable } from "./parts.tsx";
 import { between, lasting, many, t } from "../words.js";
 import "../../css/figures/config.css";
 

@@ -3,8 +3,8 @@
 import type { VNode } from "preact";
 import { classes } from "../cluster/box.tsx";
 import { namesOf } from "../cluster/inventory.ts";
-import { nodeCard, podBlock } from "../views/figures/objects.tsx";
-import { type FigureView, link, named, podsOf, state, thing } from "../views/figures/parts.tsx";
+import { nodeCard, podBlock } from "./objects.tsx";
+import { type FigureView, link, named, podsOf, state, thing } from "./parts.tsx";
 import { t } from "../words.js";
 import styles from "./control-loop.module.css";
 

@@ -1,8 +1,8 @@
 // The `gateway` figure: how the customers of an address are split between Services and versions.
 
 import { h } from "preact";
-import { podTile, serviceCard } from "../views/figures/objects.tsx";
-import { kindLabel, link, named, podsOf, state, thing } from "../views/figures/parts.tsx";
+import { podTile, serviceCard } from "./objects.tsx";
+import { kindLabel, link, named, podsOf, state, thing } from "./parts.tsx";
 import { many, number, t } from "../words.js";
 import "../../css/figures/gateway.css";
 

@@ -3,7 +3,7 @@
 import { h } from "preact";
 import { StatusIcon } from "../cluster/pod.tsx";
 import { podStatus } from "../cluster/status.ts";
-import { named, thing } from "../views/figures/parts.tsx";
+import { named, thing } from "./parts.tsx";
 import { lasting, many, t } from "../words.js";
 
 /** A Job with the default backoffLimit makes seven attempts. */

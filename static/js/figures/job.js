@@ -1,7 +1,7 @@
 // The `job` figure: a Job and its attempts, or a CronJob and its Jobs.
 
 import { h } from "preact";
-import { kindLabel, named, podsOf, state, thing } from "../views/figures/parts.tsx";
+import { kindLabel, named, podsOf, state, thing } from "./parts.tsx";
 import { span, t } from "../words.js";
 import { timeline } from "./job-timeline.js";
 import "../../css/figures/job.css";

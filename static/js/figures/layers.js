@@ -3,7 +3,7 @@
 import { h } from "preact";
 import { PageFrame } from "../browser/frame.js";
 import { shownLayers, strata } from "../state/layers.js";
-import { named } from "../views/figures/parts.tsx";
+import { named } from "./parts.tsx";
 import { number, t } from "../words.js";
 import { containerBox, containerState, containersOn, serverCard } from "./servers-parts.js";
 import "../../css/figures/layers.css";

@@ -1,8 +1,8 @@
 // The `manifest` figure: what a file asks for, beside what the cluster has.
 
 import { h } from "preact";
-import { podBlock, serviceCard } from "../views/figures/objects.tsx";
-import { icon, kindLabel, link, named, podsOf, state, thing } from "../views/figures/parts.tsx";
+import { podBlock, serviceCard } from "./objects.tsx";
+import { icon, kindLabel, link, named, podsOf, state, thing } from "./parts.tsx";
 import { many, t } from "../words.js";
 import "../../css/figures/manifest.css";
 

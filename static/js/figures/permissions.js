@@ -1,7 +1,7 @@
 // The `permissions` figure: the bindings that connect a user to roles, and the permissions that they add up to.
 
 import { h } from "preact";
-import { icon, kindLabel, named, state, thing, wrappable } from "../views/figures/parts.tsx";
+import { icon, kindLabel, named, state, thing, wrappable } from "./parts.tsx";
 import { t } from "../words.js";
 import "../../css/figures/permissions.css";
 

@@ -1,7 +1,7 @@
 // The latest request that the learner sent from the terminal, as an arrow with its result.
 
 import { h } from "preact";
-import { link, state } from "../views/figures/parts.tsx";
+import { link, state } from "./parts.tsx";
 import { t } from "../words.js";
 
 /** The arrow of a call that reaches nothing in the picture ends after this share of the width. */

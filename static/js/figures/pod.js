@@ -3,8 +3,8 @@
 import { h } from "preact";
 import { Pod, StatusIcon } from "../cluster/pod.tsx";
 import { nameSuffix, podStatus, statusWord } from "../cluster/status.ts";
-import { podCard } from "../views/figures/objects.tsx";
-import { highlightProps, link, named, podsOf, state } from "../views/figures/parts.tsx";
+import { podCard } from "./objects.tsx";
+import { highlightProps, link, named, podsOf, state } from "./parts.tsx";
 import { between, many, span, t } from "../words.js";
 import { arrow, computer, latestCall, summary } from "./pod-call.js";
 import "../../css/figures/pod.css";

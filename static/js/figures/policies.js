@@ -6,8 +6,8 @@ import { h } from "preact";
 import { Wire } from "../cluster/wire.tsx";
 import { commas, sentence } from "../inspect/sentence.js";
 import { healthOf } from "../state/demand.js";
-import { podBlock } from "../views/figures/objects.tsx";
-import { kindLabel, named, state, thing } from "../views/figures/parts.tsx";
+import { podBlock } from "./objects.tsx";
+import { kindLabel, named, state, thing } from "./parts.tsx";
 import { t } from "../words.js";
 import "../../css/figures/policies.css";
 

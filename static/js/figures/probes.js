@@ -3,8 +3,8 @@
 import { h } from "preact";
 import { nameSuffix, podStatus, statusWord } from "../cluster/status.ts";
 import { demandOf, healthOf } from "../state/demand.js";
-import { podCard, serviceCard } from "../views/figures/objects.tsx";
-import { laneStyle, link, named, podsOf, state } from "../views/figures/parts.tsx";
+import { podCard, serviceCard } from "./objects.tsx";
+import { laneStyle, link, named, podsOf, state } from "./parts.tsx";
 import { many, t } from "../words.js";
 import "../../css/figures/probes.css";
 

@@ -1,7 +1,7 @@
 // The `report` figure: how many requests were lost and why, and what a Deployment could do about it.
 
 import { h } from "preact";
-import { gauge, named, state } from "../views/figures/parts.tsx";
+import { gauge, named, state } from "./parts.tsx";
 import { number, t } from "../words.js";
 import { countRequests, explainCause, reviewSetup } from "./report-facts.js";
 import "../../css/figures/report.css";

@@ -2,8 +2,8 @@
 
 import { h } from "preact";
 import { podStatus } from "../cluster/status.ts";
-import { podBlock } from "../views/figures/objects.tsx";
-import { icon, kindLabel, link, named, podsOf, state, thing, wrappable } from "../views/figures/parts.tsx";
+import { podBlock } from "./objects.tsx";
+import { icon, kindLabel, link, named, podsOf, state, thing, wrappable } from "./parts.tsx";
 import { t } from "../words.js";
 import "../../css/figures/secret.css";
 

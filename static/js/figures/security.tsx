@@ -3,8 +3,8 @@
 import type { VNode } from "preact";
 import type { SecurityRow } from "../core/rows.ts";
 import { Wire } from "../cluster/wire.tsx";
-import { podTile } from "../views/figures/objects.tsx";
-import { type FigureView, icon, named, podsOf, state, thing, wire } from "../views/figures/parts.tsx";
+import { podTile } from "./objects.tsx";
+import { type FigureView, icon, named, podsOf, state, thing, wire } from "./parts.tsx";
 import { t } from "../words.js";
 import styles from "./security.module.css";
 

@@ -4,7 +4,7 @@ import { h } from "preact";
 import { nameColor } from "../cluster/color.ts";
 import { Pod } from "../cluster/pod.tsx";
 import { tenantsOf } from "../state/servers.js";
-import { named, objectProps } from "../views/figures/parts.tsx";
+import { named, objectProps } from "./parts.tsx";
 import { t } from "../words.js";
 import { containerBox, containerState, containersOn, serverCard } from "./servers-parts.js";
 

@@ -1,7 +1,7 @@
 // A server whose apps show which library versions they require, and which ones they find.
 
 import { h } from "preact";
-import { state } from "../views/figures/parts.tsx";
+import { state } from "./parts.tsx";
 import { t } from "../words.js";
 import { containerBox, containersOn, serverCard } from "./servers-parts.js";
 

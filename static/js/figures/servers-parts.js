@@ -5,8 +5,8 @@ import { nameColor } from "../cluster/color.ts";
 import { Pod } from "../cluster/pod.tsx";
 import { nodeStatus } from "../cluster/status.ts";
 import { lookOfContainer, stateWord } from "../state/servers.js";
-import { nodeCard } from "../views/figures/objects.tsx";
-import { objectProps } from "../views/figures/parts.tsx";
+import { nodeCard } from "./objects.tsx";
+import { objectProps } from "./parts.tsx";
 import { t } from "../words.js";
 
 /** Return the containers of a server with their keys, oldest first. */

@@ -2,8 +2,8 @@
 
 import type { VNode } from "preact";
 import { demandOf, healthOf } from "../state/demand.js";
-import { serviceCard } from "../views/figures/objects.tsx";
-import { type FigureView, state } from "../views/figures/parts.tsx";
+import { serviceCard } from "./objects.tsx";
+import { type FigureView, state } from "./parts.tsx";
 import { number, t } from "../words.js";
 import { countRequests } from "./report-facts.js";
 

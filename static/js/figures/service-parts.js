@@ -3,8 +3,8 @@
 import { Component, h } from "preact";
 import { TROUBLES } from "../inspect/request.js";
 import { sentence } from "../inspect/sentence.js";
-import { podBlock } from "../views/figures/objects.tsx";
-import { link, named, podsOf, state } from "../views/figures/parts.tsx";
+import { podBlock } from "./objects.tsx";
+import { link, named, podsOf, state } from "./parts.tsx";
 import { t } from "../words.js";
 import { browser } from "./browser.js";
 import "../../css/figures/service-parts.css";

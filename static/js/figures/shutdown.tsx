@@ -3,8 +3,8 @@
 import type { ComponentChildren, VNode } from "preact";
 import type { Rows } from "../core/rows.ts";
 import { nameSuffix } from "../cluster/status.ts";
-import { podBlock } from "../views/figures/objects.tsx";
-import { type FigureView, link, named, podsOf, state } from "../views/figures/parts.tsx";
+import { podBlock } from "./objects.tsx";
+import { type FigureView, link, named, podsOf, state } from "./parts.tsx";
 import { t } from "../words.js";
 import { failedSoFar, serviceHealth } from "./service-health.tsx";
 import styles from "./shutdown.module.css";

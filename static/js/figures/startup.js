@@ -1,8 +1,8 @@
 // The `startup` figure: a pod on its way to Ready, and the events and logs that say why it has stopped.
 
 import { h } from "preact";
-import { podTile } from "../views/figures/objects.tsx";
-import { named, podsOf, state } from "../views/figures/parts.tsx";
+import { podTile } from "./objects.tsx";
+import { named, podsOf, state } from "./parts.tsx";
 import { many, t } from "../words.js";
 import "../../css/figures/startup.css";
 

@@ -1,8 +1,8 @@
 // The `statefulset` figure: a column for each ordinal, with its pod, its claim and its disk.
 
 import { h } from "preact";
-import { serviceCard } from "../views/figures/objects.tsx";
-import { kindLabel, link, named, state, thing } from "../views/figures/parts.tsx";
+import { serviceCard } from "./objects.tsx";
+import { kindLabel, link, named, state, thing } from "./parts.tsx";
 import { many, t } from "../words.js";
 import { claimCard, claimStatus, curve, disk, storagePod, rowsOf } from "./storage-parts.js";
 import "../../css/figures/statefulset.css";

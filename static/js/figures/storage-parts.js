@@ -2,8 +2,8 @@
 
 import { h } from "preact";
 import { podStatus } from "../cluster/status.ts";
-import { podCard } from "../views/figures/objects.tsx";
-import { named, state, thing } from "../views/figures/parts.tsx";
+import { podCard } from "./objects.tsx";
+import { named, state, thing } from "./parts.tsx";
 import { many, t } from "../words.js";
 import "../../css/figures/storage-parts.css";
 

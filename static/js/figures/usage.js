@@ -5,8 +5,8 @@ import { namesOf } from "../cluster/inventory.ts";
 import { Pod } from "../cluster/pod.tsx";
 import { podStatus, statusWord } from "../cluster/status.ts";
 import { demandOf, healthOf } from "../state/demand.js";
-import { nodeCard, podBlock, podTile } from "../views/figures/objects.tsx";
-import { gauge, kindLabel, named, podsOf, state, thing } from "../views/figures/parts.tsx";
+import { nodeCard, podBlock, podTile } from "./objects.tsx";
+import { gauge, kindLabel, named, podsOf, state, thing } from "./parts.tsx";
 import { many, quantity, t } from "../words.js";
 import "../../css/figures/usage.css";
 

@@ -6,8 +6,8 @@
 import { h } from "preact";
 import { namesOf } from "../cluster/inventory.ts";
 import { nodeStatus } from "../cluster/status.ts";
-import { nodeCard } from "../views/figures/objects.tsx";
-import { named, podsOf, state } from "../views/figures/parts.tsx";
+import { nodeCard } from "./objects.tsx";
+import { named, podsOf, state } from "./parts.tsx";
 import { many, t } from "../words.js";
 import { claimCard, claimStatus, curve, disk, storagePod, rowsOf } from "./storage-parts.js";
 import "../../css/figures/volumes.css";

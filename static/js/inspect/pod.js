@@ -7,7 +7,7 @@ import { between, moment, quantity, span, t } from "../words.js";
 import { podStatus, statusWord } from "../cluster/status.ts";
 import { Pod, podProps } from "../cluster/pod.tsx";
 import { act, outcome } from "../panels/act.js";
-import { learnDetail } from "../state/detail.js";
+import { learnDetail } from "../core/detail.js";
 import { whyNotScheduled } from "../state/scheduling.js";
 import { isMany } from "../tiles/size.js";
 import { namespaceFlag, splitKey } from "../state/commands.js";

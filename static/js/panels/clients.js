@@ -2,7 +2,7 @@
 
 import { h } from "preact";
 import { invalidate } from "../core/draw.ts";
-import { namesOf, noticeFor } from "../state/clients.js";
+import { namesOf, noticeFor } from "./client-pace.js";
 import "../../css/clients.css";
 import { t } from "../words.js";
 import { icon } from "./time-parts.js";

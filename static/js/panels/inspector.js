@@ -20,7 +20,7 @@ import { foldUntaught, topic } from "../inspect/topics.tsx";
 import { why } from "../inspect/why.js";
 import { workload } from "../inspect/workload.js";
 import { describeCommand } from "../state/commands.js";
-import { isApiObject } from "../state/detail.js";
+import { isApiObject } from "../core/detail.js";
 import { group } from "../tiles/group.js";
 import { cable } from "./cable.js";
 import { entry } from "./entry.js";

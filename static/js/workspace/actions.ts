@@ -1,7 +1,7 @@
 // What the picture, the inspector and the time controls can do to a lab, on any page.
 
 import type { Lab, Pace } from "../core/lab.ts";
-import { neighbour } from "../state/past.js";
+import { neighbour } from "./time/events.js";
 import { type Tools, report } from "./tools.tsx";
 
 export type Select = (kind: string | null, key?: string, byKey?: boolean) => void;

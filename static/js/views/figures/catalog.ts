@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import "../../../css/figures/base.css";
-import type { FigureView } from "./parts.tsx";
+import type { FigureView } from "../../figures/parts.tsx";
 
 export interface Figure {
   draw(view: FigureView, ...words: string[]): ComponentChildren;

@@ -5,7 +5,7 @@ import { loadChunk } from "../../core/chunks.ts";
 import { Live } from "../../core/signals.ts";
 import { isOnStage } from "../stage/presets.ts";
 import { CATALOG, type Figure } from "./catalog.ts";
-import type { FigureView } from "./parts.tsx";
+import type { FigureView } from "../../figures/parts.tsx";
 
 const RETRY_MS = 2_000;
 

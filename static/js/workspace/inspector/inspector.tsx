@@ -3,7 +3,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Lab } from "../../core/lab.ts";
-import { DETAIL_MS, learnDetail } from "../../state/detail.js";
+import { DETAIL_MS, learnDetail } from "../../core/detail.js";
 import "./styles.ts";
 
 export function Inspector({ lab, children }: { lab: Lab; children: ComponentChildren }): VNode {

@@ -5,7 +5,7 @@ import { startConnect } from "../../connect/button.js";
 import { drawNow, invalidate } from "../../core/draw.ts";
 import { type Lab, type Selection, pageData } from "../../core/lab.ts";
 import { phone } from "../../core/screen.ts";
-import { Trials } from "../../state/trials.js";
+import { Trials } from "../../core/trials.js";
 import { lasting, storage } from "../../storage.js";
 import { isMany } from "../../tiles/size.js";
 import { objectActions, timeActions } from "../actions.ts";

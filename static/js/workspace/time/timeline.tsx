@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import type { Mark, Store } from "../../core/lab.ts";
 import { failures } from "../../state/history.js";
-import { thinned } from "../../state/past.js";
+import { thinned } from "./events.js";
 import { because, clock, t } from "../../words.js";
 import type { TimeActions } from "../actions.ts";
 import styles from "./time.module.css";

@@ -1,6 +1,6 @@
 // Steps through the notable events of a lab's past.
 
-import { RESOLUTION_MS } from "../core/past.ts";
+import { RESOLUTION_MS } from "../../core/past.ts";
 
 /** Marks so close belong together: one press shows them all. */
 const TOGETHER_MS = 1_000;

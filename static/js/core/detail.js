@@ -17,7 +17,7 @@ export const isApiObject = (kind) => !WITHOUT_DETAIL.includes(kind) && !Object.h
 
 /**
  * Ask about what is chosen.
- * @param {import("../core/lab.ts").Lab} lab
+ * @param {import("./lab.ts").Lab} lab
  */
 export async function learnDetail(lab) {
   const { store } = lab;

@@ -1,6 +1,6 @@
 // What this reader said before each experiment, and what came of it: both outlive a reload of the page.
 
-import { invalidate } from "../core/draw.ts";
+import { invalidate } from "./draw.ts";
 
 export class Trials {
   /** @param {string} lab @param {Pick<Storage, "getItem"|"setItem">} storage */

@@ -1,14 +1,14 @@
 // Building blocks that all figures share. css/figures/base.css has their styles, and the classes for cards and badges.
 
 import { type ComponentChildren, type VNode, h } from "preact";
-import { Box, type BoxProps, classes } from "../../cluster/box.tsx";
-import { serviceColor } from "../../cluster/color.ts";
-import type { ServiceRow, Tables } from "../../core/rows.ts";
-import { Wire } from "../../cluster/wire.tsx";
-import type { Lab, Selection } from "../../core/lab.ts";
-import { namesOf } from "../../state/names.js";
+import { Box, type BoxProps, classes } from "../cluster/box.tsx";
+import { serviceColor } from "../cluster/color.ts";
+import type { ServiceRow, Tables } from "../core/rows.ts";
+import { Wire } from "../cluster/wire.tsx";
+import type { Lab, Selection } from "../core/lab.ts";
+import { namesOf } from "../state/names.js";
 
-export { kindLabel, wrappable } from "../../apps/cards.js";
+export { kindLabel, wrappable } from "../apps/cards.js";
 
 /** What every figure gets. */
 export interface FigureView {

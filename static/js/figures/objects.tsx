@@ -1,11 +1,11 @@
 // The cluster's pods, nodes and Services, connected to a figure's highlights and selection.
 
 import type { ComponentChildren, ComponentProps, VNode } from "preact";
-import { serviceColor } from "../../cluster/color.ts";
-import { NodeCard } from "../../cluster/node-card.tsx";
-import { Pod, type PodProps, podProps } from "../../cluster/pod.tsx";
-import { ServiceCard } from "../../cluster/service-card.tsx";
-import { nodeStatus } from "../../cluster/status.ts";
+import { serviceColor } from "../cluster/color.ts";
+import { NodeCard } from "../cluster/node-card.tsx";
+import { Pod, type PodProps, podProps } from "../cluster/pod.tsx";
+import { ServiceCard } from "../cluster/service-card.tsx";
+import { nodeStatus } from "../cluster/status.ts";
 import { type FigureView, type Named, highlightProps, objectProps } from "./parts.tsx";
 
 export function podBlock(view: FigureView, key: string, { names, ...props }: Named<PodProps> = {}): VNode {
