@@ -19,6 +19,8 @@ def _start_lesson(visitor: Visitor) -> str:
     page.request.get(url)
     token = next(each["value"] for each in page.context.cookies() if "csrf" in each["name"])
     page.request.post(f"{url}/start", form={"csrfmiddlewaretoken": token})
+    past_review = {"do": "escape", "at": "friday/recall"}
+    page.request.post(f"{url}/act", data=past_review, headers={"X-CSRFToken": token})
     return url
 
 

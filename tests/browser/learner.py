@@ -4,6 +4,8 @@ A lesson sets its lab's pace and pauses it wherever there's something to read. T
 never for a phase that ends by itself.
 """
 
+import json
+
 from playwright.sync_api import expect
 
 from tests.browser.visitor import Visitor
@@ -12,7 +14,9 @@ from tests.browser.visitor import Visitor
 class Learner:
     """A visitor in a lesson. `column` is the lesson's text beside the diagram."""
 
-    def __init__(self, visitor: Visitor, lesson: str = "a-node-dies") -> None:
+    def __init__(
+        self, visitor: Visitor, lesson: str = "a-node-dies", stops_at_review: bool = False
+    ) -> None:
         self.visitor, self.page, self.lesson = visitor, visitor.page, lesson
         self.column = self.page.locator("#column")
         self.continue_button = self.column.locator(".main:not(.off)")
@@ -20,6 +24,11 @@ class Learner:
         self.page.locator("main form button").first.focus()
         self.page.keyboard.press("Enter")
         self.wait_for_lab()
+        run = json.loads(self.page.locator("#run").text_content())
+        if run["phase"] == "recall" and not stops_at_review:
+            self.answer("recall", "a")
+            self.press_continue()
+            expect(self.column).not_to_have_attribute("data-at", run["at"])
 
     def wait_for_lab(self) -> None:
         """Wait for the diagram."""
@@ -56,12 +65,6 @@ class Learner:
         """Wait for a question and answer it with the keyboard."""
         self.wait_for_phase(phase)
         self.press(letter, "Tab", "Enter")
-
-    def pass_opening(self, letter: str) -> None:
-        """Answer the review question that opens a lesson, and continue past its first paragraph."""
-        self.answer("recall", letter)
-        self.press_continue()
-        self.press_continue("say")
 
     def tab_to(self, selector: str) -> None:
         """Wait for an element, then press Tab until it has the focus."""

@@ -14,8 +14,6 @@ def find_the_weak_spot(learner: Learner) -> None:
     learner.tab_to("[data-power=worker-3]")
     learner.press("Enter")
     learner.press_continue("after")
-    learner.answer("recall", "a")
-    learner.press_continue()
 
 
 def test_a_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
@@ -89,9 +87,14 @@ def check_the_terminal_has_the_whole_lesson_but_no_patch(learner: Learner) -> No
 
 
 def test_a_lesson_can_be_played_by_touch(visit: Visit) -> None:
-    learner = Learner(visit("en", scheme="dark", bypass_csp=True, **PHONE), "why-three-not-four")
+    visitor = visit("en", scheme="dark", bypass_csp=True, **PHONE)
+    learner = Learner(visitor, "why-three-not-four", stops_at_review=True)
     page, column = learner.page, learner.column
 
+    expect(page.locator(".review-origin")).to_contain_text("Review of lesson 5")
+    expect(page.locator("#place > .cluster-viewport")).to_be_hidden()
+    learner.tap_answer("b", ".main")
+    learner.tap_continue()
     learner.wait_for_phase("do")
     for node in ("cp-3", "cp-4"):
         page.get_by_role("button", name=f"Power off {node}").tap()
@@ -104,11 +107,6 @@ def test_a_lesson_can_be_played_by_touch(visit: Visit) -> None:
     for name in ("Next hint", "Next hint", "Do it"):
         column.get_by_role("button", name=name).tap()
     learner.wait_for_phase("after")
-    learner.tap_continue()
-    learner.wait_for_phase("recall")
-    expect(page.locator(".review-origin")).to_contain_text("Review of lesson 5")
-    expect(page.locator("#place > .cluster-viewport")).to_be_hidden()
-    learner.tap_answer("b", ".main")
     learner.tap_continue()
     learner.wait_for_phase("predict")
     learner.tap_answer("c")
@@ -154,14 +152,14 @@ def test_undo_back_and_free_play_leave_the_lesson_as_it_was(visit: Visit) -> Non
     page.get_by_role("button", name="Back", exact=True).click()
     expect(worker).not_to_have_attribute("data-look", "off")
     expect(learner.column.locator("input:checked")).to_have_value("d")
-    page.get_by_role("navigation").get_by_text("Go to step 4").click()
+    page.get_by_role("navigation").get_by_text("Go to step 3").click()
     expect(worker).to_have_attribute("data-look", "off")
     expect(outage).to_be_visible()
     page.get_by_role("button", name="Free play").click()
     page.wait_for_url("**/lab/**")
     learner.visitor.wait_for_lab().resize(360, 780)
     assert page.evaluate("document.documentElement.scrollWidth") <= 360
-    page.get_by_role("link", name="Back to step 4 of").click()
+    page.get_by_role("link", name="Back to step 3 of").click()
 
     learner.wait_for_lab()
     learner.wait_for_phase("predict")
@@ -189,8 +187,6 @@ def test_a_file_is_edited_kept_across_a_reload_and_built(visit: Visit) -> None:
         )
     page.get_by_role("button", name="Try it").click()
     learner.press_continue("after")
-    learner.answer("recall", "b")
-    learner.press_continue()
     line = page.locator("#editor .cm-activeLine")
     expect(line).to_contain_text("<h1>")
     page.locator("#editor .cm-content").focus()

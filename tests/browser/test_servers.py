@@ -36,8 +36,6 @@ def test_a_failed_command_is_explained_and_offered_again_for_editing(visit: Visi
     learner.answer("predict", "c")
     learner.fast_forward("asleep")
     learner.press_continue("after")
-    learner.answer("recall", "c")
-    learner.press_continue()
 
     learner.wait_for_phase("do")
     expect(page.locator("#dock .run")).to_be_visible()

@@ -30,10 +30,19 @@ class Learner:
         self.lines_typed = 0
         self.has_worker = True
 
-    def begin(self, **fields: str) -> None:
+    def start(self, **fields: str) -> None:
         """Press the button of the lesson's cover."""
         self.client.post(f"{self.lesson}/start", fields)
         self.look()
+
+    def begin(self, **fields: str) -> None:
+        """Start the lesson, and go to its opening without answering the review."""
+        self.start(**fields)
+        self._pass_review()
+
+    def _pass_review(self) -> None:
+        if self.state["phase"] == "recall":
+            self.act("escape")
 
     def begin_edition(self, number: int) -> None:
         """Start the lesson as someone did while an earlier edition was the current one."""
@@ -41,6 +50,7 @@ class Learner:
         with mock.patch.object(home, "find_lesson", return_value=edition):
             self.client.post(f"{self.lesson}/start")
         self.look()
+        self._pass_review()
 
     def skip_to(self, position: str) -> None:
         """Hurry to a step/phase position, without waiting for tasks to take effect."""

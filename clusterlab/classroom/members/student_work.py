@@ -15,7 +15,7 @@ from django.dispatch import receiver
 
 from clusterlab.accounts.models import OwnedLab
 from clusterlab.classroom.models import Classroom, Member
-from clusterlab.content.lessons.schema import Step
+from clusterlab.content.lessons.schema import Step, step_numbers
 from clusterlab.content.lessons.text_validation import HINT_COUNT
 from clusterlab.content.sheets.cues import Sheet
 from clusterlab.lessons.models import Run
@@ -148,11 +148,15 @@ def _collect(room: Classroom, sheet: Sheet, members: list[Member]) -> dict[int, 
 
 
 def step_number(run: Run, steps: list[Step]) -> int:
-    """Return the number of a run's step. A finished run is at the last one, and a step of another edition is 0."""
-    ids = [each.id for each in steps]
-    if run.step in ids:
-        return ids.index(run.step) + 1
-    return len(ids) if is_past_end(run, steps) else 0
+    """Return the place of a run's step, from 1. A finished run is at the last one, and another edition's step is 0."""
+    if here := progress.story_step(run, steps):
+        return steps.index(here) + 1
+    return len(steps) if is_past_end(run, steps) else 0
+
+
+def shown_number(place: int, steps: list[Step]) -> int:
+    """Return the number that the lesson's page shows for the step at a place."""
+    return step_numbers(steps)[steps[place - 1].id] if 0 < place <= len(steps) else place
 
 
 def is_past_end(run: Run, steps: list[Step]) -> bool:
@@ -180,7 +184,7 @@ def _lesson_work(run: Run, steps: list[Step], journals: Journals) -> Work:
     # The class puts learners at its own step, so their position alone says nothing about their work.
     has_worked = (
         any((run.values, run.hints, run.commands, run.task_outcomes, not run.step))
-        or len(run.pins) > 1
+        or len(run.pins.keys() - {step.id for step in steps if step.is_only_review}) > 1
         or journals.count(set(run.pins.values()), LEARNER) > 0
     )
     is_done = is_past_end(run, steps) or progress.is_looking_back(run, steps)

@@ -118,7 +118,8 @@ def _members(room: Classroom, questions: list[Fields]) -> Fields:
             **_attendance(room, member),
             **_position(runs.get(member.person_id), steps, own),
             **_answers(questions, [votes.get((member.pk, each["id"]), {}) for each in questions]),
-            **_tasks(own, tasks),
+            **_tasks(own, tasks, steps),
+            "reached": student_work.shown_number(own.step, steps),
             "work": own,
             "goals_met": member.goals_met,
             "challenge": describe_challenge(own.tasks.get(challenge, "")) if challenge else "",
@@ -162,8 +163,9 @@ def _attendance(room: Classroom, member: Member) -> Fields:
 
 def _position(run: Run | None, steps: list[Step], work: Work) -> Fields:
     """Return where a learner is in the lesson now, which includes what they did after the class."""
+    total = student_work.shown_number(len(steps), steps)
     if run is None or not steps:
-        return {"step": 0, "of": len(steps), "solved": False, "tasks": ""}
+        return {"step": 0, "of": total, "solved": False, "tasks": ""}
     current = student_work.step_number(run, steps)
     # A learner who has moved to another edition stays where the class left them.
     number = current or min(work.step, len(steps))
@@ -171,15 +173,15 @@ def _position(run: Run | None, steps: list[Step], work: Work) -> Fields:
     if step.challenge or not current:
         is_solved = student_work.has_reached_goal(run, step)
     else:
-        is_solved = run.step != step.id or _is_past_task(run, step)
+        is_solved = (run.step != step.id and run.phase != "recall") or _is_past_task(run, step)
     solved = [
-        place
+        student_work.shown_number(place, steps)
         for place, each in enumerate(steps, 1)
         if student_work.has_reached_goal(run, each) and work.tasks.get(place) != HELPED
     ]
     return {
-        "step": number,
-        "of": len(steps),
+        "step": student_work.shown_number(number, steps),
+        "of": total,
         "solved": is_solved and work.tasks.get(number) != HELPED,
         "tasks": _listed(solved),
     }
@@ -215,11 +217,12 @@ def _up_to_last_vote(rounds: list[int], chosen: dict[int, str]) -> list[str]:
     return [chosen.get(round, "") for round in rounds if round <= max(chosen, default=0)]
 
 
-def _tasks(work: Work, class_tasks: set[int]) -> Fields:
+def _tasks(work: Work, class_tasks: set[int], steps: list[Step]) -> Fields:
     """Return a learner's tasks by outcome. `class_tasks` holds the tasks that anyone worked on in class."""
 
     def ended(outcome: str) -> list[int]:
-        return sorted(number for number in class_tasks if work.tasks.get(number) == outcome)
+        places = sorted(each for each in class_tasks if work.tasks.get(each) == outcome)
+        return [student_work.shown_number(each, steps) for each in places]
 
     return {
         "tasks_solved": len(ended(SOLVED)),

@@ -21,7 +21,7 @@ from clusterlab.content.lessons.scenes import extract_values
 from clusterlab.content.lessons.schema import Step
 from clusterlab.content.sheets.cues import Sheet
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import challenge, class_control, task_outcomes
+from clusterlab.lessons.runs import challenge, class_control, progress, task_outcomes
 from clusterlab.runtime.messaging import status_reports
 from clusterlab.runtime.models import Link
 
@@ -113,6 +113,8 @@ def _completion(run: Run | None, steps: list[Step], assignment: Assignment) -> R
     place = positions.get(f"{run.step}/{run.phase}", -1)
     if student_work.is_past_end(run, steps):
         place = len(positions)
+    elif progress.is_at_opening_review(run):
+        place = -1
     # A learner who waits for the class has completed the position that they're at.
     completed = place if run.waits else place - 1
     is_past = bool(tasks) and completed >= positions[f"{tasks[-1]}/do"]
@@ -201,8 +203,8 @@ def _place(run: Run | None, steps: list[Step]) -> Row:
     if run is None or not steps:
         return {"step": 0, "of": 0, "phase": "", "since": None, "done": False, "waits": False}
     return {
-        "step": student_work.step_number(run, steps),
-        "of": len(steps),
+        "step": student_work.shown_number(student_work.step_number(run, steps), steps),
+        "of": student_work.shown_number(len(steps), steps),
         "phase": run.phase,
         "since": int(run.changed_at.timestamp()),
         "done": student_work.is_past_end(run, steps),

@@ -116,7 +116,7 @@ class Recall(Record):
     about: str = ""
     """The picture that goes with the question, as LESSON/STEP/PHASE."""
     first: bool = False
-    """Ask the question before the step's `say`, so that it doesn't interrupt the story."""
+    """The text has the question before the step's `say`. Either way, it's asked before the lesson's opening."""
 
 
 class Prediction(Record):
@@ -292,6 +292,11 @@ class Step(Record):
             found.sort(key=lambda phase: phase != "recall")
         return found
 
+    @property
+    def is_only_review(self) -> bool:
+        """Whether the step has nothing left once its review has been asked, before the lesson's opening."""
+        return self.phases() == ["recall"]
+
     def is_settled(self, phase: str) -> bool:
         """Return whether a phase comes after the step's prediction, task and observation."""
         if phase == "challenge":
@@ -361,6 +366,16 @@ class Structure(Record):
             return (f"scaling {scales}",)
         shows = self.shows if step.shows is None else step.shows
         return ("layers",) if "layers" in shows else ()
+
+
+def step_numbers(steps: list[Step]) -> dict[str, int]:
+    """Return the number that people see for each step. A step that is only a review shares the next one's."""
+    total = max(1, sum(not step.is_only_review for step in steps))
+    numbers, number = {}, 1
+    for step in steps:
+        numbers[step.id] = min(number, total)
+        number += not step.is_only_review
+    return numbers
 
 
 def editor_file(step: Step) -> str:

@@ -8,7 +8,7 @@ from django.utils.translation import gettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from clusterlab.classroom.members.student_work import step_number
+from clusterlab.classroom.members.student_work import shown_number, step_number
 from clusterlab.content.lessons.registry import Lesson, all_lessons
 from clusterlab.courses.access import signed_in_students
 from clusterlab.courses.assignments import assigned_work
@@ -68,9 +68,10 @@ def redo_button(standing: Standing) -> dict[str, str] | None:
     if not standing.remaining:
         return None
     number, step = next(iter(standing.remaining.items()))
+    steps = lesson.structure.steps
     if run and step.id in run_labs.available_pins(run):
         label = gettext("Redo step %(n)s")
-    elif run and step_number(run, lesson.structure.steps) < number:
+    elif run and shown_number(step_number(run, steps), steps) < number:
         # They have already started over, and will get there by continuing.
         return None
     else:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from clusterlab.content.lessons.archive import FIRST_EDITION, FORMER_EDITION
 from clusterlab.content.lessons.registry import Lesson, all_lessons, find_edition
-from clusterlab.content.lessons.schema import Step
+from clusterlab.content.lessons.schema import Step, step_numbers
 from clusterlab.courses.models import Assignment, LessonRecord, Student
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import progress
@@ -63,8 +63,9 @@ def graded_steps(lesson: Lesson, edition: Lesson) -> dict[int, Step] | None:
 
 
 def _goals(edition: Lesson) -> dict[int, Step]:
-    steps = enumerate(edition.structure.main_steps, 1)
-    return {number: step for number, step in steps if step.do and step.do.goal}
+    steps = edition.structure.main_steps
+    numbers = step_numbers(steps)
+    return {numbers[step.id]: step for step in steps if step.do and step.do.goal}
 
 
 def load_standing(student: Student, assignment: Assignment, name: str) -> Standing:

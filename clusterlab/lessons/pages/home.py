@@ -133,7 +133,7 @@ def lesson_card(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any
     has_challenge = lesson.structure.challenge_step is not None
     lesson = progress.edition_of(run, lesson) if run else lesson
     structure, words = lesson.structure, lesson.words[language]
-    count = len(progress.counted_steps(run, lesson))
+    number, count = progress.step_count(run, structure.steps)
     found = {
         "name": lesson.name,
         "url": f"/lesson/{lesson.name}",
@@ -153,15 +153,15 @@ def lesson_card(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any
     }
     if run is None:
         return found
-    place = next((n for n, each in enumerate(structure.steps) if each.id == run.step), None)
-    if place is None:
+    here = progress.story_step(run, structure.steps)
+    if here is None:
         return found | {"state": DONE}
-    left = ceil(structure.minutes * (count - place) / count)
+    left = ceil(structure.minutes * (count - number + 1) / count)
     return found | {
         "state": DONE if run.done_at else HERE,
-        "step": place + 1,
+        "step": number,
         "minutes_left": left,
-        "sentence": to_plain_text(words.steps[run.step].text[0]),
+        "sentence": to_plain_text(words.steps[here.id].text[0]),
     }
 
 

@@ -15,7 +15,7 @@ from clusterlab.content.lessons import courses, registry
 from clusterlab.content.lessons.loader import INCIDENT, PROJECT, REAL_APPS
 from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import ASKED, LATE, RETRY
-from clusterlab.content.lessons.schema import NEW, Step
+from clusterlab.content.lessons.schema import NEW, Step, step_numbers
 from clusterlab.content.lessons.subjects import names_in
 from clusterlab.content.texts import Section, Text
 from clusterlab.lessons.models import Run
@@ -37,6 +37,7 @@ EDITOR = "editor"
 def serialize_lesson(lesson: Lesson, language: str) -> dict[str, Any]:
     """Return a lesson's text and structure in one language."""
     structure, words = lesson.structure, lesson.words[language]
+    numbers, resets = step_numbers(structure.steps), _resets(structure.steps)
     return {
         "name": lesson.name,
         "source": lesson.source,
@@ -57,9 +58,10 @@ def serialize_lesson(lesson: Lesson, language: str) -> dict[str, Any]:
         "steps": [
             {
                 "id": step.id,
+                "number": 0 if step.is_only_review else numbers[step.id],
                 "shows": structure.shows if step.shows is None else step.shows,
                 "names": step.names,
-                **({"resets": step.phases()[0]} if step.start not in ("", NEW) else {}),
+                **({"resets": resets[step.id]} if step.id in resets else {}),
                 "scales": structure.scales if step.scales is None else step.scales,
                 **msgspec.structs.asdict(structure.view_of(step)),
                 "settled": [phase for phase in step.phases() if step.is_settled(phase)],
@@ -71,6 +73,18 @@ def serialize_lesson(lesson: Lesson, language: str) -> dict[str, Any]:
             for step in structure.steps
         ],
     }
+
+
+def _resets(steps: list[Step]) -> dict[str, str]:
+    """Return the steps in which a learner finds the lab rewound, each with the phase that says so."""
+    found, start = {}, ""
+    for step in steps:
+        start = step.start or start
+        if not step.is_only_review:
+            if start not in ("", NEW):
+                found[step.id] = next(phase for phase in step.phases() if phase != "recall")
+            start = ""
+    return found
 
 
 def _next(lesson: Lesson, language: str) -> dict[str, Any] | None:
@@ -126,7 +140,7 @@ def _phase(lesson: Lesson, step: Step, phase: str, said: Section | None) -> Any:
         asked = {"text": said.text, "answers": _answers(said)}
         return asked | {"wrong": wrong, "replay": step.see.replay}
     if phase == "recall" and step.recall is not None:
-        return {"text": said.text, "answers": _answers(said), "first": step.recall.first}
+        return {"text": said.text, "answers": _answers(said)}
     if phase == "predict":
         return {"text": said.text, "answers": _answers(said), **_times(step)}
     if phase == "rule":
@@ -214,8 +228,10 @@ def _times(step: Step) -> dict[str, Any]:
 
 def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
     """Return a run's state, with only what the learner may see at its position."""
-    steps = [step.id for step in progress.counted_steps(run, lesson)]
+    number, total = progress.step_count(run, lesson.structure.steps)
     link, here = run.link, lesson.structure.step(run.step)
+    # A class that has ended keeps nobody.
+    waits = run.waits and progress.has_to_wait(run, lesson)
     return {
         "url": f"/lesson/{lesson.name}/act",
         "lesson": lesson.name,
@@ -223,8 +239,8 @@ def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
         "step": run.step,
         "phase": run.phase,
         "stop": run.stop,
-        "number": steps.index(run.step) + 1 if run.step in steps else len(steps),
-        "of": len(steps),
+        "number": number,
+        "of": total,
         "lab": {"id": link.lab_id, "ws": f"/ws/lab/{link.lab_id}?k={link.secret}"}
         if link
         else None,
@@ -243,7 +259,7 @@ def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
         and run.phase == "see",
         "retry": RETRY in run.read and run.phase == "do",
         "fault": _fault_notice(run),
-        "recall": _recall(run, lesson, language),
+        "recall": None if waits else _recall(run, lesson, language),
         "verdicts": verdicts.current_verdicts(run, lesson, language),
         "debrief": verdicts.scorecard(run, lesson, language) if run.phase == "debrief" else [],
         "controls": challenge_page.describe_controls(run, lesson, language),
@@ -255,8 +271,7 @@ def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
         "done": not run.step,
         "keep": project.ending_links(run),
         "recap": None if run.step else review.build_recap(run, lesson, language),
-        # A class that has ended keeps nobody.
-        "waits": run.waits and progress.has_to_wait(run, lesson),
+        "waits": waits,
         "until": run.until,
     }
 

@@ -68,7 +68,7 @@ def _is_read(run: Run, lesson: Lesson) -> bool:
     rule = next((n for n, place in enumerate(places) if place.endswith("/rule")), None)
     if rule is None or run.done_at is not None:
         return rule is not None
-    return here in places and places.index(here) > rule
+    return not progress.is_at_opening_review(run) and here in places and places.index(here) > rule
 
 
 def _repaired(runs: list[Run]) -> list[Lesson]:

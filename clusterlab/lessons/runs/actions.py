@@ -121,7 +121,7 @@ def _start_optional_part(run: Run, lesson: Lesson) -> None:
     if step is not None and not run.step:
         # The learner may be back after the lesson's labs were deleted.
         run.pins = {name: run.pins[name] for name in run_labs.available_pins(run)}
-        progress.enter_step(run, lesson, step)
+        progress.enter_part(run, lesson, step)
 
 
 def check_not_frozen(run: Run) -> None:
@@ -323,7 +323,8 @@ def _escape(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
     """
     steps, phases = lesson.structure.steps, step.phases()
     following = next(iter(steps[steps.index(step) + 1 :]), None)
-    if following and not progress.may_enter(run, lesson, following):
+    is_held = following and not progress.may_enter(run, lesson, following)
+    if is_held or progress.is_at_opening_review(run):
         progress.advance(run, lesson, step)
     elif (
         following

@@ -147,6 +147,8 @@ def _edition(run: Run) -> Lesson | None:
 def _progress(run: Run) -> float:
     """Return the share of its edition that a run has done, or -1 if it's finished or the position is unknown."""
     lesson, place = _edition(run), f"{run.step}/{run.phase}"
+    if progress.is_at_opening_review(run) and not run.done_at:
+        return 0
     positions = lesson.positions() if lesson else []
     return positions.index(place) / len(positions) if place in positions else -1
 
@@ -185,4 +187,5 @@ def join_lesson(person: Person, lesson: Lesson, moment: ClassPosition, until: st
 def _is_before(lesson: Lesson, run: Run, step: str) -> bool:
     """Tell whether a run has not come to a step yet, or was over before the class began."""
     ids = [each.id for each in lesson.structure.steps]
-    return run.step not in ids or ids.index(run.step) < ids.index(step)
+    here = progress.story_step(run, lesson.structure.steps)
+    return here is None or ids.index(here.id) < ids.index(step)

@@ -3,27 +3,24 @@
 from typing import Any
 
 from clusterlab.content.lessons.registry import Lesson
-from clusterlab.content.lessons.schema import Step
+from clusterlab.content.lessons.schema import Step, step_numbers
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import actions, progress, run_labs
 
 
 def _count_steps_reached(steps: list[Step], known: set[str]) -> int:
     """Count steps taken with a class or in an expired lab too, but not those skipped for the challenge."""
-    numbers = (
-        number
-        for number, step in enumerate(steps, 1)
-        if step.id in known and not (step.challenge or step.optional)
-    )
-    return max(numbers, default=0)
+    numbers = step_numbers(steps)
+    reached = (step for step in steps if step.id in known and not (step.challenge or step.optional))
+    return max((numbers[step.id] for step in reached), default=0)
 
 
 def serialize_navigation(run: Run, lesson: Lesson) -> dict[str, Any]:
     """Return where a learner can go from their position, and what the lesson is doing for them."""
-    steps, here = lesson.structure.steps, lesson.structure.step(run.step)
+    steps, here = lesson.structure.steps, progress.story_step(run, lesson.structure.steps)
     pins = run_labs.available_pins(run)
     allowed = [step for step in steps if step.id in pins and progress.may_enter(run, lesson, step)]
-    visited = [step for step in allowed if not progress.is_empty(run, step)]
+    visited = [step for step in allowed if not step.is_only_review]
     place = steps.index(here) if here else len(steps)
     earlier = [step for step in visited if steps.index(step) < place]
     later = [step for step in visited if steps.index(step) > place]
@@ -36,13 +33,13 @@ def serialize_navigation(run: Run, lesson: Lesson) -> dict[str, Any]:
     if (
         here in visited
         and here
-        and (run.stop or run.phase != progress.first_phase(run, lesson, here))
+        and (run.stop or run.phase not in ("recall", progress.first_phase(run, lesson, here)))
     ):
         back = {"step": here.id, "phase": ""}
     lab = run.link.lab if run.link else None
     return {
         "visited": [step.id for step in visited],
-        "steps_reached": _count_steps_reached(steps, {*pins, *run.solved, run.step}),
+        "steps_reached": _count_steps_reached(steps, {*pins, *run.solved, here.id if here else ""}),
         "back": back,
         "forward": explanation_of(later[-1]) if later else None,
         "solved": here is not None and actions.is_solved(run, here, pins),

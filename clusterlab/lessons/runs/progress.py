@@ -10,7 +10,7 @@ from clusterlab import clock
 from clusterlab.content.lessons import registry, scenes
 from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import ASKED, END, GOAL, LATE, RETRY
-from clusterlab.content.lessons.schema import FIRST, Step
+from clusterlab.content.lessons.schema import FIRST, Step, step_numbers
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import (
     challenge,
@@ -24,6 +24,8 @@ from clusterlab.lessons.runs import (
 
 SOLVING, SKIPPING = "/solving", "/skipping"
 """Entries of `Run.read` that aren't stops: the lesson is solving a task for the learner, or skipping a phase."""
+OPENING = "/opening"
+"""The entry of `Run.read` that tells a review before the opening from one that a stored run is at, in its own step."""
 ACTIVE_PHASES = ("do", "run")
 """The phases in which the lab changes."""
 
@@ -43,10 +45,27 @@ def change_edition(run: Run, lesson: Lesson) -> None:
     run.edition, run.step, run.pins, run.solved, run.challenge = lesson.edition, "", {}, [], {}
 
 
-def counted_steps(run: Run | None, lesson: Lesson) -> list[Step]:
-    """Return the steps that "step 3 of 8" counts. The optional part only counts for a learner who is in it."""
-    step = lesson.structure.step(run.step) if run else None
-    return lesson.structure.steps if step and step.optional else lesson.structure.main_steps
+def is_at_opening_review(run: Run) -> bool:
+    """Return whether a run is at a review before the opening. Its position names the step that has the question."""
+    return run.phase == "recall" and OPENING in run.read
+
+
+def story_step(run: Run, steps: list[Step]) -> Step | None:
+    """Return the step that a run has come to. During an opening review, that's the step which follows it."""
+    here = next((step for step in steps if step.id == run.step), None)
+    if here and is_at_opening_review(run):
+        return next(step for step in steps if step.optional == here.optional)
+    return here
+
+
+def step_count(run: Run | None, steps: list[Step]) -> tuple[int, int]:
+    """Return the numbers in "step 3 of 8". The optional part only counts for a learner who is in it."""
+    here = story_step(run, steps) if run else None
+    numbers = step_numbers(
+        [step for step in steps if not step.optional or (here and here.optional)]
+    )
+    total = max(numbers.values())
+    return numbers[here.id] if here else total, total
 
 
 def is_looking_back(run: Run, steps: list[Step]) -> bool:
@@ -58,7 +77,24 @@ def start_run(run: Run, lesson: Lesson) -> None:
     """Put a run at the start of its lesson."""
     run.edition = lesson.edition
     run.recall, run.left_open = missed_questions.choose_question(run, lesson), False
-    enter_step(run, lesson, lesson.structure.steps[0])
+    enter_part(run, lesson, lesson.structure.steps[0])
+
+
+def enter_part(run: Run, lesson: Lesson, first: Step) -> None:
+    """Start a lesson or its optional part. Its reviews come first, so that they don't interrupt the story."""
+    run_labs.prepare_lab(run, lesson, first)
+    _ask_review(run, lesson, first, lesson.structure.steps)
+
+
+def _ask_review(run: Run, lesson: Lesson, first: Step, candidates: list[Step]) -> None:
+    """Ask the next review of the part that starts with `first`. If none is left, start that step."""
+    for step in candidates:
+        is_due = step.optional == first.optional and f"{step.id}/recall" not in run.answers
+        if is_due and _has_review(run, step):
+            begin_phase(run, lesson, step, "recall")
+            run.read = [OPENING]
+            return
+    start_step(run, lesson, first)
 
 
 def is_intact(run: Run, lesson: Lesson) -> bool:
@@ -68,7 +104,7 @@ def is_intact(run: Run, lesson: Lesson) -> bool:
     step = lesson.structure.step(run.step)
     if step is None or run.phase not in step.phases() or run.link is None:
         return False
-    if is_at_empty_review(run, step):
+    if _skips_review(run, step):
         return False
     if run.job.get("kind") == job_queue.OPEN:
         return True
@@ -84,13 +120,13 @@ def resume_run(run: Run, lesson: Lesson) -> None:
     """
     step = lesson.structure.step(run.step)
     if step is not None and run.phase in step.phases() and run.link is not None:
-        if is_at_empty_review(run, step):
+        if _skips_review(run, step):
             advance(run, lesson, step)
         else:
             run_labs.send_scene(run, lesson, current_scene(run, lesson, step))
         return
     steps = lesson.structure.steps
-    place = steps.index(step) if step else 0
+    place = steps.index(story_step(run, steps) or steps[0])
     begins = [each for each in steps[: place + 1] if each.start or each.challenge] or steps[:1]
     run.link, run.pins = None, {}
     enter_step(run, lesson, begins[-1])
@@ -98,6 +134,10 @@ def resume_run(run: Run, lesson: Lesson) -> None:
 
 def advance(run: Run, lesson: Lesson, step: Step, past: tuple[str, ...] = ()) -> None:
     """Go to the next phase that isn't in `past`, unless the learner has to wait for their class."""
+    steps = lesson.structure.steps
+    if is_at_opening_review(run):
+        _ask_review(run, lesson, story_step(run, steps) or step, steps[steps.index(step) + 1 :])
+        return
     run.waits = has_to_wait(run, lesson)
     if run.waits:
         return
@@ -108,13 +148,13 @@ def advance(run: Run, lesson: Lesson, step: Step, past: tuple[str, ...] = ()) ->
     for phase in phases[phases.index(run.phase) + 1 :]:
         if phase not in past and _is_there(run, lesson, step, phase):
             begin_phase(run, lesson, step, phase)
+            run.waits = phase == "recall"
             return
-    ids = [each.id for each in lesson.structure.steps]
-    rest = lesson.structure.steps[ids.index(step.id) + 1 :]
+    rest = steps[steps.index(step) + 1 :]
     if rest and rest[0].optional == step.optional:
-        # An empty step's pin isn't saved yet, but the lab is still exactly there.
-        start = ids[0] if rest[0].start == FIRST else rest[0].start
-        if start != step.id or not is_empty(run, step):
+        # The pin of a step that is only a review isn't saved yet, but the lab is still exactly there.
+        start = steps[0].id if rest[0].start == FIRST else rest[0].start
+        if start != step.id or not step.is_only_review:
             run_labs.prepare_lab(run, lesson, rest[0])
         start_step(run, lesson, rest[0])
         return
@@ -139,15 +179,15 @@ def is_at_empty_review(run: Run, step: Step) -> bool:
     return run.phase == "recall" and not _has_review(run, step)
 
 
-def is_empty(run: Run, step: Step) -> bool:
-    """Return whether a step is only a review, and has nothing to ask this learner."""
-    return step.phases() == ["recall"] and not _has_review(run, step)
+def _skips_review(run: Run, step: Step) -> bool:
+    return is_at_empty_review(run, step) or (run.phase == "recall" and run.waits)
 
 
 def _is_there(run: Run, lesson: Lesson, step: Step, phase: str) -> bool:
     """Tell whether a phase has anything for this learner."""
     if phase == "recall":
-        return _has_review(run, step)
+        # The question was asked before the opening, but a class may still make its learners wait here.
+        return run.until == f"{step.id}/recall"
     if phase == "see":
         # Where another way led here, what was to be seen did not happen.
         is_fixed = bool(step.see and step.see.right)
@@ -219,7 +259,7 @@ def start_step(run: Run, lesson: Lesson, step: Step) -> None:
         challenge.request_new_variant(run, lesson)
         return
     begin_phase(run, lesson, step, first_phase(run, lesson, step), pin=step.id)
-    if is_at_empty_review(run, step):
+    if run.phase == "recall":
         advance(run, lesson, step)
 
 

@@ -50,9 +50,8 @@ function ahead() {
 }
 
 function spoken(page) {
-  const { told, step, phase } = page.run;
-  const leadsToReview = told.phase === "say" && step.recall?.answers.length > 0 && !step.recall.first;
-  return [told.phase === "after" && told.differed ? usualOutcome(page) : paragraphs(page, phase.text), page.isExperimenting ? h(CoachCard, { player: page }) : reopenButton(page), goOn(page, leadsToReview ? t("Continue to a quick review") : undefined)];
+  const { told, phase } = page.run;
+  return [told.phase === "after" && told.differed ? usualOutcome(page) : paragraphs(page, phase.text), page.isExperimenting ? h(CoachCard, { player: page }) : reopenButton(page), goOn(page)];
 }
 
 /** The explanation describes a run that the learner didn't have, so it's folded away. */

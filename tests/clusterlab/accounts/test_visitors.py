@@ -40,8 +40,8 @@ def test_home_shows_where_one_was_in_a_sentence_about_the_present_state() -> Non
     home = learner.client.get("/").context
 
     assert home["here"]["name"] == "a-node-dies"
-    assert (home["here"]["step"], home["here"]["steps"]) == (3, 9)
-    assert home["here"]["minutes_left"] == 9
+    assert (home["here"]["step"], home["here"]["steps"]) == (2, 8)
+    assert home["here"]["minutes_left"] == 10
     words = all_lessons()["a-node-dies"].words["ko"].steps[Run.objects.get().step]
     assert home["here"]["sentence"] == to_plain_text(words.text[0])
 
@@ -125,8 +125,7 @@ def test_a_lesson_begins_with_what_was_missed_earlier_the_surest_error_first() -
 
     later = Learner()
     later.client = learner.client
-    later.begin()
-    later.skip_to("friday/recall")
+    later.start()
 
     asked = later.state["recall"]
     assert (asked["from"]["number"], asked["step"], asked["after"]) == (5, "spare", None)
@@ -141,15 +140,11 @@ def test_an_incident_begins_with_what_was_missed_or_without_a_question() -> None
     step = "serve"
     later = Learner("incident-5-1")
     later.client = learner.client
-    later.begin()
-    while later.state["phase"] == "say":
-        later.act("next")
+    later.start()
     assert later.state["phase"] != "recall"
 
     Run.objects.filter(lesson="build-once-run-anywhere").update(missed={step: True})
-    later.begin()
-    while later.state["phase"] == "say":
-        later.act("next")
+    later.start()
 
     assert later.state["phase"] == "recall"
     assert later.state["recall"]["from"]["number"] == 2

@@ -362,9 +362,7 @@ def test_an_answer_counts_in_lesson_and_class_alike() -> None:
         told = {"do": do, "at": at, **more}
         return tern.post("/lesson/a-node-dies/act", told, content_type="application/json").json()
 
-    say("next", "friday/say")
-    say("answer", "friday/recall", choice="a")
-    assert say("next", "friday/recall")["at"] == "plug/predict"
+    assert say("next", "friday/say")["at"] == "plug/predict"
     here = say("answer", "plug/predict", choice="b")
     assert (here["at"], here["waits"]) == ("plug/predict", True)
 
@@ -420,8 +418,6 @@ def test_the_wall_says_in_one_line_what_went_wrong_in_a_learners_lab(clock: Fake
     tern.post(f"/class/{hall.id}/own")
     for told in (
         {"do": "next", "at": "friday/say"},
-        {"do": "answer", "at": "friday/recall", "choice": "a"},
-        {"do": "next", "at": "friday/recall"},
         {"do": "answer", "at": "plug/predict", "choice": "b"},
     ):
         here = tern.post("/lesson/a-node-dies/act", told, content_type="application/json").json()

@@ -51,7 +51,7 @@ def test_a_released_sheet_plays_to_its_end():
     assert taught(hall) == [] and hall.room.questions.filter(key="wait/see").exists()
 
 
-@pytest.mark.parametrize(("head", "place"), [(FORMER, (2, 10)), (CURRENT, (3, 9))])
+@pytest.mark.parametrize(("head", "place"), [(FORMER, (2, 10)), (CURRENT, (2, 8))])
 def test_a_student_from_the_other_edition_follows_the_class(head, place):
     hall, learner = Hall(f"{head}cue\nown plug until plug/do"), Learner()
     learner.client, learner.host = hall.join("Ada"), hall.host

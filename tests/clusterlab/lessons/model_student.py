@@ -86,7 +86,7 @@ class ModelStudent(RecordingLearner):
         return self.hosted.watching.watch
 
     def take_lesson(self) -> None:
-        self.begin()
+        self.start()
         self._play_to_the_end("ending")
         if any(step.optional for step in self.content.structure.steps):
             self.press("optional")

@@ -89,8 +89,9 @@ def review(
 ) -> RecordingLearner:
     learner = RecordingLearner(later)
     learner.client, learner.host = student.client, student.host
-    learner.begin()
-    learner.skip_to(at)
+    Run.objects.filter(lesson=student.content.name).update(missed=questions[0])
+    learner.start()
+    assert learner.state["at"] == at
     runs = Run.objects.filter(lesson=later.name)
     # The review's picture covers the lab's, so any frame will do.
     frame = next(iter(student.recorder.frames.values()))

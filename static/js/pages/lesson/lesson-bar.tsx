@@ -9,6 +9,7 @@ import type { Player } from "./player.ts";
 
 export function LessonBar({ player }: { player: Player }): VNode {
   const { lesson, told: { number, of, done, visited, steps_reached: stepsReached, back, forward } } = player.run;
+  const steps = lesson.steps.filter((step) => step.number);
   const goTo = (index: number) => t("Go to step {n}", { n: index + 1 });
   const note = lesson.number ? t("Lesson {n} of {of}", { n: lesson.number, of: lesson.of }) : lesson.only !== language && { ko: t("Korean only"), en: t("English only") }[lesson.only];
   return (
@@ -20,7 +21,7 @@ export function LessonBar({ player }: { player: Player }): VNode {
       </div>
       <div id="views" />
       <ol class={styles.steps} aria-label={t("Steps")}>
-        {lesson.steps.slice(0, of).map((step, index) => {
+        {steps.slice(0, of).map((step, index) => {
           const isCurrent = !done && index === number - 1;
           const isVisited = visited.includes(step.id);
           return (
@@ -33,7 +34,7 @@ export function LessonBar({ player }: { player: Player }): VNode {
         })}
       </ol>
       <small aria-hidden="true">{player.isPhone ? <Live draw={() => clock(player.lab.store.now())} /> : `${number} / ${of}`}</small>
-      {forward && <Button look="plain" data-go="forward" onClick={() => player.act("back", forward)}>{goTo(lesson.steps.findIndex(({ id }) => id === forward.step))}</Button>}
+      {forward && <Button look="plain" data-go="forward" onClick={() => player.act("back", forward)}>{goTo(steps.findIndex(({ id }) => id === forward.step))}</Button>}
       <Button look="plain" onClick={() => player.openFreePlay()}>{t("Free play")}</Button>
     </nav>
   );

@@ -101,7 +101,7 @@ def test_who_is_in_a_lesson_goes_on_while_it_is_being_rewritten(school: Write) -
     change(folder / "en.md", "### say\nIt's Friday", "### sya\nIt's Friday")
     learner.act("next")
 
-    assert learner.state["at"] == "friday/recall"
+    assert learner.state["at"] == "plug/predict"
     assert told() == [
         'our-shop/en.md:4: The phase "say" has no text. Add it under "### say".',
         'our-shop/en.md:7: lesson.yaml has no phase "sya" here. Did you mean "say"?',

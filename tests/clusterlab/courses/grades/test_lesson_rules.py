@@ -94,7 +94,7 @@ def test_a_completed_lesson_keeps_its_time_when_the_challenge_is_passed_later(cl
     assert (record.passed_at - completed_at).seconds == 3600
 
 
-@pytest.mark.parametrize(("edition", "number"), [(0, 2), (1, 3)])
+@pytest.mark.parametrize(("edition", "number"), [(0, 2), (1, 2)])
 def test_notices_say_what_is_left_in_the_students_edition(edition, number):
     term = Term()
     term.work({}, edition=edition)

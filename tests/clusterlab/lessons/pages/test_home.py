@@ -95,7 +95,7 @@ def test_after_a_class_the_course_goes_on_behind_its_lesson_and_the_task_can_be_
     assert '<a href="/lesson/a-node-dies">Finish “A node dies” from your class' in page
 
     # Who goes on in it has it back in the first place.
-    told = {"do": "answer", "at": "friday/recall", "choice": "a"}
+    told = {"do": "answer", "at": "plug/predict", "choice": "a"}
     tern.post("/lesson/a-node-dies/act", told, content_type="application/json")
     page = tern.get("/").content.decode()
     assert 'class="primary" href="/lesson/a-node-dies">Continue' in page

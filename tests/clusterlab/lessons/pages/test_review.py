@@ -104,8 +104,7 @@ def test_a_missed_prediction_is_reviewed_with_its_own_picture() -> None:
     Run.objects.update(missed={"ask": True})
     learner = Learner("you-only-say-how-many")
     learner.client = earlier.client
-    learner.begin()
-    learner.skip_to("monday/recall")
+    learner.start()
 
     asked = learner.state["recall"]
     assert asked["from"] == {"number": 7, "title": "A node dies"}

@@ -101,9 +101,9 @@ def test_going_back_keeps_the_answer_the_solved_task_and_the_way_forward() -> No
     assert learner.state["phase"] not in ("do", "run")
 
     Run.objects.update(until="plug/do")
-    learner.act("back", step="friday")
+    learner.act("back", step="weak-spot")
     learner.act("back", step=furthest)
-    assert (learner.state["step"], learner.state["forward"]["step"]) == ("friday", "plug")
+    assert (learner.state["step"], learner.state["forward"]["step"]) == ("weak-spot", "plug")
 
 
 def test_an_unsolved_task_cannot_be_passed() -> None:
@@ -143,12 +143,12 @@ def test_work_saved_under_a_steps_former_file_name_opens_until_there_is_newer_wo
 def test_the_next_lesson_button_keeps_progress_in_that_lesson() -> None:
     learner = Learner()
     learner.begin()
-    learner.skip_to("friday/recall")
+    learner.skip_to("plug/predict")
 
     learner.client.post(f"{learner.lesson}/start", {"resume": "1"})
 
     learner.look()
-    assert learner.state["at"] == "friday/recall"
+    assert learner.state["at"] == "plug/predict"
 
 
 def test_a_run_finishes_its_own_commands_however_late_the_page_reports_the_goal() -> None:

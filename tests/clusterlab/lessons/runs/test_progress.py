@@ -68,21 +68,6 @@ def test_a_second_tap_does_no_harm() -> None:
     assert learner.state["at"] == "heartbeat/say"
 
 
-def test_a_review_question_can_come_before_the_story() -> None:
-    learner = Learner("one-name-for-many")
-    learner.begin()
-    learner.skip_to("steer/after")
-    learner.act("next")
-    assert learner.state["at"] == "lost/recall"
-
-    learner.answer("c")
-    learner.act("next")
-    assert learner.state["at"] == "lost/say"
-
-    learner.act("next")
-    assert learner.state["at"] == "name/do"
-
-
 def test_nothing_goes_on_before_it_came_true() -> None:
     learner = at_the_plug()
 
@@ -182,7 +167,7 @@ def test_free_play_goes_off_from_here_and_shows_the_way_back() -> None:
 
     page = learner.client.get(address)
     assert page.status_code == 200
-    assert page.context["lesson"] == {"href": "/lesson/a-node-dies", "number": 3, "of": 9}
+    assert page.context["lesson"] == {"href": "/lesson/a-node-dies", "number": 2, "of": 8}
     learner.look()
     assert learner.state["at"] == "plug/do"
 
@@ -194,7 +179,7 @@ def test_a_lab_that_was_cleared_away_begins_again_where_it_can() -> None:
 
     learner.look()
 
-    assert learner.state["at"] == "friday/recall"
+    assert learner.state["at"] == "plug/predict"
 
 
 def test_a_class_behind_one_router_goes_back_as_often_as_it_likes_and_a_flood_does_not(
