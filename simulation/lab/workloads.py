@@ -28,6 +28,8 @@ from simulation.kube.store.store import Store
 WorkloadObject = (
     CronJob | DaemonSet | Deployment | Job | Pod | ReplicaSet | ReplicationController | StatefulSet
 )
+Matches = list[tuple[str, str, str]]
+"""Labels as a namespace, a key and a value."""
 CONTROLLER_KINDS = {
     "Deployment": (),
     "StatefulSet": (),
@@ -159,6 +161,31 @@ class LabelIndex:
             for each in fewest.values()
             if any(selector.items() <= labels.items() for labels in each.label_sets)
         ]
+
+    def select_templates(self, namespace: str, selector: Labels) -> list[Workload]:
+        """Return the workloads whose next pod will have all of these labels."""
+        found = self.select(namespace, selector)
+        return [e for e in found if selector.items() <= e.template.metadata.labels.items()]
+
+    def find_labels(self, namespace: str | None, key: str | None, value: str | None) -> Matches:
+        """Return the templates' labels that match two of a namespace, a key and a value. The third is None."""
+        return self._by_pattern.get((namespace, key, value), [])
+
+    @cached_property
+    def _by_pattern(self) -> dict[tuple[str | None, ...], Matches]:
+        found: dict[tuple[str | None, ...], Matches] = {}
+        for namespace, workloads in self._by_namespace.items():
+            labels = (
+                label for each in workloads for label in each.template.metadata.labels.items()
+            )
+            for key, value in dict.fromkeys(charge_each(labels)):
+                for pattern in (
+                    (None, key, value),
+                    (namespace, None, value),
+                    (namespace, key, None),
+                ):
+                    found.setdefault(pattern, []).append((namespace, key, value))
+        return found
 
     def closest_match(self, namespace: str, name: str, selector: Labels) -> Workload | None:
         """Return the workload that the Service `name` was clearly meant to select, if it selects none.

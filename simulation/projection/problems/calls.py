@@ -18,7 +18,6 @@ from simulation.kube.network.policy_rules import TCP, Policy
 from simulation.kube.network.state import Link
 from simulation.kube.network.traffic.call_graph import APP_ERROR, APP_HANGS
 from simulation.kube.network.traffic.destinations import service_named
-from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service, ServicePort
@@ -26,6 +25,7 @@ from simulation.kube.rules.pods import is_active
 from simulation.kube.store.indexes import owner_uid
 from simulation.kube.world import World
 from simulation.lab.command_lines import kubectl
+from simulation.lab.diagnosis.services import find_meant_service
 from simulation.projection.limits import PROBLEM_CANDIDATES_MAX
 from simulation.projection.problems.connections import Connection, check_policies, list_targets
 from simulation.projection.problems.problem import Problem, app_ref, join_names, sentence, symptom
@@ -91,7 +91,11 @@ def _check_link(scan: Scan, policies: list[Policy], pod: Pod, link: Link) -> Ite
                 yield from blocked
                 return
         if servers and service is None and link.cause == protocol.NO_NAME:
-            yield _problem(scan, pod, link, "no-name", _explain_name(scan, link.host))
+            meant = find_meant_service(scan.store, link.host) or {}
+            words = "caller-namespace" if meant else "caller-name"
+            yield _problem(
+                scan, pod, link, "no-name", sentence(words, **meant | {"host": link.host})
+            )
     yield from _check_response(scan, pod, link)
     if service is not None and not service.spec.external_name:
         yield from _check_service(scan, policies, pod, link, service)
@@ -125,18 +129,6 @@ def _check_response(scan: Scan, pod: Pod, link: Link) -> Iterator[Problem]:
     else:
         return
     yield replace(_problem(scan, pod, link, shown, reason), command=_logs_command(pod))
-
-
-def _explain_name(scan: Scan, host: str) -> Reason:
-    name, _, domain = host.partition(".")
-    is_internal = not domain or scan.store.get(Namespace, domain.partition(".")[0]) is not None
-    for service in scan.store.list(Service):
-        if is_internal and service.metadata.name == name:
-            namespace = service.metadata.namespace
-            return sentence(
-                "caller-namespace", host=host, namespace=namespace, name=f"{name}.{namespace}"
-            )
-    return sentence("caller-name", host=host)
 
 
 def _problem(scan: Scan, pod: Pod, link: Link, shown: str, reason: Reason) -> Problem:

@@ -9,7 +9,7 @@ from simulation.kube.kubelet.status.node_status import NETWORK_NOT_READY
 from simulation.kube.network.dns.resolver import DNS_SERVICE
 from simulation.kube.network.endpoints import INGRESS_LABELS
 from simulation.kube.network.routes import INGRESS_NAMESPACE
-from simulation.kube.objects.node import Node
+from simulation.kube.objects.node import Node, Taint
 from simulation.kube.objects.service import Service
 from simulation.kube.objects.workload import Deployment
 from simulation.kube.rules.pods import is_ready
@@ -40,20 +40,25 @@ INGRESS_DEPLOYMENT = f"{INGRESS_NAMESPACE}/ingress-nginx-controller"
 
 
 class NodeHealth:
-    """The unhealthy nodes, cached between reads."""
+    """The unhealthy nodes and the tainted ones, cached between reads."""
 
     def __init__(self) -> None:
+        self.taints: dict[str, tuple[Taint, ...]] = {}
         self._messages: dict[tuple[str, str], dict[str, str]] = {each: {} for each in CONDITIONS}
 
     def update(self, store: Store, news: DirtySet) -> None:
-        """Read the conditions of the nodes that have changed."""
+        """Read the conditions and the taints of the nodes that have changed."""
         if news.is_all:
+            self.taints = {}
             self._messages = {each: {} for each in CONDITIONS}
         changed = [each.key for each in news.changes if each.kind == "Node"]
         for name in store.keys(Node) if news.is_all else changed:
             for messages in self._messages.values():
                 messages.pop(name, None)
+            self.taints.pop(name, None)
             node = store.get(Node, name)
+            if node is not None and node.spec.taints:
+                self.taints[name] = node.spec.taints
             for each in node.status.conditions if node is not None else ():
                 # A new node reports this until its network plugin has started.
                 is_joining = each.message == NETWORK_NOT_READY

@@ -11,7 +11,6 @@ from msgspec.structs import replace
 from simulation.kernel.budget import allow_slice
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Json, Record
-from simulation.kube.api.printing.common import format_label_map, selector_to_string
 from simulation.kube.controllers.endpointslice.controller import find_target_port
 from simulation.kube.network.dns.resolver import DNS_PORT, UDP
 from simulation.kube.network.endpoints import INGRESS_LABELS
@@ -24,15 +23,13 @@ from simulation.kube.network.policy_rules import (
     Policy,
     check_connection,
     explain_connection,
-    selector_of,
 )
 from simulation.kube.network.routes import INGRESS_NAMESPACE
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service, ServicePort
-from simulation.kube.rules.names import HASH_LABEL
 from simulation.kube.rules.pods import is_ready
 from simulation.kube.store.indexes import EXPOSED, SERVICES_BY_EXPOSURE
-from simulation.lab.inspect.network.policies import format_port
+from simulation.lab.diagnosis.policies import RULE_FIELDS, find_culprits, format_port, list_allowed
 from simulation.machines.links import INTERNET
 from simulation.projection.limits import PROBLEM_CANDIDATES_MAX
 from simulation.projection.problems.problem import (
@@ -43,8 +40,7 @@ from simulation.projection.problems.problem import (
 )
 from simulation.projection.problems.routes import Routing
 from simulation.projection.problems.scan import Scan
-
-FIELDS = {INGRESS: ("ingress", "from"), EGRESS: ("egress", "to")}
+from simulation.projection.problems.selectors import explain_peer, own_labels
 
 
 class Connection(Record):
@@ -104,61 +100,85 @@ def check_policies(scan: Scan, policies: list[Policy], connection: Connection) -
     if not blocked:
         return
     direction, isolating = blocked[0]
-    # Next to a policy that denies everything, the one with rules is the one to fix.
-    chosen = [each for each in isolating if each.spec.get(FIELDS[direction][0])] or isolating
+    chosen = find_culprits(isolating, direction)
     guarded = connection.sender if direction == EGRESS else connection.receiver
     assert guarded is not None, "only pods have egress policies"
-    app, ref = scan.app_of(guarded), ("NetworkPolicy", f"{chosen[0].namespace}/{chosen[0].name}")
-    reason = _explain_policies(scan, chosen, direction, connection, end)
+    culprit, reason = _explain_policies(scan, chosen, direction, connection, end)
+    app, ref = scan.app_of(guarded), ("NetworkPolicy", f"{culprit.namespace}/{culprit.name}")
     id, shown = f"policy/{direction}/{app}", symptom("timeout")
     yield Problem(id, "policy", ref, shown, reason, app=app, service=connection.service, fix=ref)
 
 
 def _explain_policies(
     scan: Scan, policies: list[Policy], direction: str, connection: Connection, end: Peer
-) -> Reason:
-    """Return what the policies allow, next to the part of the connection that doesn't fit."""
-    field, side = FIELDS[direction]
+) -> tuple[Policy, Reason]:
+    """Return the policy whose rule comes closest, and the part of the connection that doesn't fit it."""
+    field, side = RULE_FIELDS[direction]
     start, port = connection.start, connection.port
-    names = join_names(each.name for each in policies)
-    rules = [rule or {} for each in policies for rule in each.spec.get(field) or ()]
-    if direction == EGRESS and port == DestinationPort(DNS_PORT, UDP):
-        return sentence("policy-dns", policy=names)
+    first, names = policies[0], join_names(each.name for each in policies)
+    rules = [(each, rule or {}) for each in policies for rule in each.spec.get(field) or ()]
+    is_lookup = direction == EGRESS and port == DestinationPort(DNS_PORT, UDP)
+    if is_lookup:
+        rules = [(each, rule) for each, rule in rules if _is_about_dns(rule)]
 
-    def allows(rule: Json, sender: Peer) -> bool:
+    def allows(rule: Json, sender: Peer = start) -> bool:
         spec = {"podSelector": {}, "policyTypes": [direction], field: [rule]}
-        return not check_connection([replace(policies[0], spec=spec)], sender, end, port)
+        return not check_connection([replace(first, spec=spec)], sender, end, port)
 
-    for rule in rules:
+    for policy, rule in rules:
         # A rule that opens a port to everyone, as for DNS, says nothing about this destination.
-        is_meant = direction == INGRESS or rule.get(side)
-        if is_meant and allows({side: rule.get(side)}, start):
+        is_meant = direction == INGRESS or is_lookup or rule.get(side)
+        if is_meant and allows({side: rule.get(side)}):
             allowed = join_names(map(format_port, rule.get("ports") or ()))
-            return sentence(
-                "policy-port", policy=names, ports=allowed, port=f"{port.port}/{port.protocol}"
-            )
-    peers = join_names(_format_peer(peer) for rule in rules for peer in rule.get(side) or ())
-    if direction == EGRESS:
-        key = "policy-egress" if peers else "policy-egress-none"
-        return sentence(key, policy=names, peers=peers, service=connection.service, port=port.port)
+            used = f"{port.port}/{port.protocol}"
+            return policy, sentence("policy-port", policy=policy.name, ports=allowed, port=used)
     neighbor = replace(start, namespace=end.namespace)
-    if start.name and any(allows(rule, neighbor) for rule in rules):
+    if direction == INGRESS and start.name and any(allows(rule, neighbor) for _, rule in rules):
         key = f"policy-namespace-{connection.source}"
-        return sentence(key, policy=names, allowed=end.namespace, namespace=start.namespace)
+        return first, sentence(key, policy=names, allowed=end.namespace, namespace=start.namespace)
+    other = start if direction == INGRESS else end
+    for policy, rule in rules if other.name else ():
+        for peer in rule.get(side) or () if allows({"ports": rule.get("ports")}) else ():
+            if reason := explain_peer(scan, policy, peer, other):
+                return policy, reason
+    if is_lookup:
+        return _explain_lookup(rules, first, names, end)
+    peers = _format_peers(policies, direction)
+    if direction == EGRESS:
+        key, service = "policy-egress" if peers else "policy-egress-none", connection.service
+        return first, sentence(key, policy=names, peers=peers, service=service, port=port.port)
     key = f"policy-{connection.source}" if peers else f"policy-{connection.source}-all"
     caller = scan.app_of(connection.sender).rpartition("/")[2] if connection.sender else ""
-    labels = {name: value for name, value in start.labels.items() if name != HASH_LABEL}
-    return sentence(key, policy=names, peers=peers, caller=caller, labels=format_label_map(labels))
+    return first, sentence(key, policy=names, peers=peers, caller=caller, labels=own_labels(start))
+
+
+def _is_about_dns(rule: Json) -> bool:
+    """Return whether an egress rule has DNS's port, or no ports and peers in other namespaces."""
+    if ports := rule.get("ports"):
+        return any(each.get("port") == DNS_PORT for each in ports)
+    return any(each.get("namespaceSelector") is not None for each in rule.get("to") or ())
+
+
+def _explain_lookup(
+    rules: list[tuple[Policy, Json]], first: Policy, names: str, server: Peer
+) -> tuple[Policy, Reason]:
+    for policy, rule in rules:
+        if rule.get("ports"):
+            peers = _format_peers([replace(policy, spec={"egress": [rule]})], EGRESS)
+            where = {"namespace": server.namespace, "labels": own_labels(server)}
+            return policy, sentence("policy-dns-peer", policy=policy.name, peers=peers, **where)
+    return first, sentence("policy-dns", policy=names)
+
+
+def _format_peers(policies: list[Policy], direction: str) -> str:
+    peers = (peer for each in policies for peer in list_allowed(each, direction))
+    return join_names(_format_peer(each) for each in peers if each["type"] != "anyone")
 
 
 def _format_peer(peer: Json) -> str:
-    if peer.get("ipBlock"):
-        excluded = "".join(f" except {each}" for each in peer["ipBlock"].get("except") or ())
-        return f"{peer['ipBlock'].get('cidr')}{excluded}"
-    pods = selector_to_string(selector_of(peer.get("podSelector")))
-    if peer.get("namespaceSelector") is None:
-        return pods or "podSelector: {}"
-    namespaces = selector_to_string(selector_of(peer["namespaceSelector"])) or "{}"
-    return (
-        f"{pods} (namespaceSelector: {namespaces})" if pods else f"namespaceSelector: {namespaces}"
-    )
+    if peer["type"] == "addresses":
+        return " except ".join([peer["cidr"], *peer["except"]])
+    if peer["type"] == "namespace":
+        return peer["pods"] or "podSelector: {}"
+    namespaces = f"namespaceSelector: {peer['namespaces'] or '{}'}"
+    return f"{peer['pods']} ({namespaces})" if peer["pods"] else namespaces

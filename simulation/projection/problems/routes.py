@@ -1,6 +1,7 @@
-"""Ingress and HTTPRoute problems: rules that nothing serves, missing backends and missing certificates."""
+"""Ingress and HTTPRoute problems: rules that nothing serves or matches, missing backends and missing certificates."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from itertools import islice
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
@@ -11,6 +12,7 @@ from simulation.kube.network.ingress.ingresses import (
     list_served_ingresses,
     load_certificate,
 )
+from simulation.kube.network.ingress.routing import PREFIX, RouteRule, uses_regex
 from simulation.kube.objects.config import Secret, Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.service import Ingress, IngressClass, Service, ServicePort
@@ -57,6 +59,7 @@ def check_routing(view: View) -> Routing:
                     _follow(view, routing, (kind, key), rule.host + rule.path, backend)
     routing.problems.extend(_check_ingresses(view, {key_of(each) for each in served}))
     routing.problems.extend(_check_gateways(view))
+    routing.problems.extend(islice(_check_paths(rules["Ingress"]), PROBLEM_CANDIDATES_MAX))
     return routing
 
 
@@ -69,6 +72,31 @@ def _check_ingresses(view: View, served: set[str]) -> Iterator[Problem]:
             if tls.secret_name:
                 secret = f"{ingress.metadata.namespace}/{tls.secret_name}"
                 yield from _check_tls(view, ingress, secret, tls.hosts)
+
+
+def _check_paths(rules: Sequence[RouteRule]) -> Iterator[Problem]:
+    """Yield the Ingress rules that never get a request. The rules come oldest first, and the first one wins a tie."""
+    with_patterns = {each.host for each in rules if uses_regex(each)}
+    winners: dict[tuple[str, str, str], RouteRule] = {}
+    for rule in (each for each in rules if not each.default):
+        path = rule.path.rstrip("/") if rule.path_type == PREFIX else rule.path
+        winner, shown = (
+            winners.setdefault((rule.host, path, rule.path_type), rule),
+            rule.host + rule.path,
+        )
+        if "*" in rule.path and rule.host not in with_patterns:
+            prefix = rule.path.partition("*")[0].rstrip("/.(") or "/"
+            reason = sentence("path-wildcard", path=rule.path, prefix=prefix)
+        elif winner.backend != rule.backend:
+            key = "path-repeated" if winner.ingress == rule.ingress else "path-taken"
+            name, first = (each.ingress.partition("/")[2] for each in (rule, winner))
+            backend = winner.backend.partition("/")[2]
+            reason = sentence(key, rule=shown, ingress=name, winner=first, backend=backend)
+        else:
+            continue
+        ref, service = ("Ingress", rule.ingress), rule.backend.rpartition(":")[0]
+        id, unused = f"path/{rule.ingress}/{shown}", symptom("rule-unused")
+        yield Problem(id, "source", ref, unused, reason, WARN, service=service, fix=ref)
 
 
 def _check_gateways(view: View) -> Iterator[Problem]:

@@ -2,13 +2,12 @@
 
 from simulation.kernel.units import Instant
 from simulation.kube.objects.kinds import AnyObject
-from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
-from simulation.kube.rules.pods import get_condition
 from simulation.kube.store.events import FOREVER
 from simulation.kube.store.view import View
 from simulation.kube.world import World
+from simulation.lab.diagnosis.services import is_node_ready
 from simulation.lab.workloads import row_key
 from simulation.projection.problems.pod_index import PodIndex
 
@@ -50,6 +49,4 @@ class Scan:
 
     def is_node_ready(self, name: str) -> bool:
         """Return whether the cluster believes that a node is Ready."""
-        node = self.store.get(Node, name)
-        ready = get_condition(node, "Ready") if node is not None else None
-        return ready is not None and ready.status == "True"
+        return is_node_ready(self.store, name)

@@ -43,6 +43,7 @@ from simulation.projection.problems.problem import (
     status_symptom,
 )
 from simulation.projection.problems.scan import Scan
+from simulation.projection.problems.tolerations import format_taint
 
 CONTROL_PLANE_TAINT = "node-role.kubernetes.io/control-plane"
 LATE_FILTERS = {
@@ -179,8 +180,7 @@ def _find_blocker(pod: PodInfo, node: NodeInfo) -> Reason | None:
             return sentence("schedule-cordoned", node=node.name)
         if taint.key in (taints.NOT_READY, taints.UNREACHABLE):
             return sentence("schedule-not-ready", node=node.name)
-        text = f"{taint.key}={taint.value}" if taint.value else taint.key
-        return sentence("schedule-taint", node=node.name, taint=f"{text}:{taint.effect}")
+        return sentence("schedule-taint", node=node.name, taint=format_taint(taint))
     return None
 
 

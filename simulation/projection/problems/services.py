@@ -16,6 +16,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import NODE_PORT_SERVICE_TYPES, Service, ServicePort
 from simulation.kube.rules.pods import is_ready
 from simulation.kube.world import World
+from simulation.lab.diagnosis.services import diagnose_pods, diagnose_selector
 from simulation.lab.workloads import LabelIndex
 from simulation.machines.machine import process_key, processes_of
 from simulation.projection.limits import CRASH_SHOWN_MAX
@@ -32,6 +33,7 @@ from simulation.projection.problems.problem import (
 )
 from simulation.projection.problems.routes import Routing
 from simulation.projection.problems.scan import Scan
+from simulation.projection.problems.selectors import explain_selector
 
 
 def list_busy_services(world: World) -> set[str]:
@@ -81,28 +83,26 @@ def _check_selector(
     if scan.store.get(Pod, f"{namespace}/{selector.get(NAME_LABEL)}") is not None:
         # The Service is for one pod of a StatefulSet, which is being replaced.
         return
-    for workload in workloads.select(namespace, selector):
-        if selector.items() <= workload.template.metadata.labels.items():
-            # A workload that wants pods but has none is starting, or has its own problem.
-            if is_exposed and getattr(workload.obj.spec, "replicas", None) == 0:
-                reason = sentence("no-replicas", kind=workload.kind, name=workload.name)
-                level = BAD if is_busy else WARN
-                yield _problem(service, reason, level, workload.key, ref_of(workload.obj))
-            return
-    closest = workloads.closest_match(namespace, service.metadata.name, selector)
-    if closest is None:
-        reason = sentence("selector-none", selector=format_label_map(selector), namespace=namespace)
-        yield _problem(service, reason, BAD if is_exposed else WARN, "", ref_of(service))
-    else:
-        labels = format_label_map(closest.template.metadata.labels)
-        reason = sentence("selector", selector=format_label_map(selector), labels=labels)
-        yield _problem(service, reason, BAD, closest.key, ref_of(service))
+    cause, labels = diagnose_selector(workloads, service), format_label_map(selector)
+    workload, ref = cause.workload, ref_of(service)
+    if workload is None:
+        reason = explain_selector(workloads, "selector", namespace, selector)
+        yield _problem(service, reason, BAD if is_exposed else WARN, "", ref)
+    elif cause.reason == "other-labels":
+        reason = sentence("selector", selector=labels, **cause.facts)
+        yield _problem(service, reason, BAD, workload.key, ref)
+    # A workload that wants pods but has none is starting, or has its own problem.
+    elif cause.reason == "no-replicas" and is_exposed:
+        reason = sentence("no-replicas", kind=workload.kind, name=workload.name)
+        yield _problem(
+            service, reason, BAD if is_busy else WARN, workload.key, ref_of(workload.obj)
+        )
 
 
 def _check_unready(scan: Scan, service: Service, pods: list[Pod]) -> Iterator[Problem]:
-    app, node = scan.app_of(pods[0]), pods[0].spec.node_name
-    if node and not scan.is_node_ready(node):
-        yield _problem(service, sentence("endpoints-node", node=node), BAD, app)
+    app, cause = scan.app_of(pods[0]), diagnose_pods(scan.world, pods)
+    if cause.reason == "node-not-ready":
+        yield _problem(service, sentence("endpoints-node", node=cause.facts["node"]), BAD, app)
     elif not service.spec.publish_not_ready_addresses:
         reason = sentence(
             "endpoints-unready", selector=format_label_map(service.spec.selector or {})
@@ -114,7 +114,7 @@ def _check_ports(
     scan: Scan, service: Service, pod: Pod, routed: list[ServicePort]
 ) -> Iterator[Problem]:
     listening = _listening_ports(scan, pod)
-    broken = [(port, _explain_port(port, pod, listening)) for port in service.spec.ports]
+    broken = [(port, _explain_port(scan, port, pod, listening)) for port in service.spec.ports]
     for port, reason in broken:
         if reason is None:
             continue
@@ -135,12 +135,12 @@ def _is_loopback_only(scan: Scan, pod: Pod, port: int | None) -> bool:
     return any(port in (each.loopback_ports or ()) for each in processes)
 
 
-def _explain_port(port: ServicePort, pod: Pod, listening: list[int] | None) -> Reason | None:
+def _explain_port(
+    scan: Scan, port: ServicePort, pod: Pod, listening: list[int] | None
+) -> Reason | None:
     target = find_target_port(port, pod)
     if target is None:
-        names = join_names(
-            one.name for each in pod.spec.containers for one in each.ports if one.name
-        )
+        names = join_names(diagnose_pods(scan.world, [pod], port).facts["names"])
         return sentence(
             "port-name" if names else "port-unnamed", port=port.target_port, names=names
         )

@@ -18,6 +18,7 @@ from simulation.kube.world import World
 from simulation.lab.workloads import (
     CONTROLLER_KINDS,
     LabelIndex,
+    Workload,
     controller_of,
     list_workloads,
 )
@@ -36,7 +37,13 @@ from simulation.projection.problems.references import find_unused_claim_problems
 from simulation.projection.problems.routes import Routing, check_routing
 from simulation.projection.problems.scan import Scan
 from simulation.projection.problems.scheduling import NodeCapacity
+from simulation.projection.problems.selectors import find_idle_policies
 from simulation.projection.problems.services import find_service_problems, list_busy_services
+from simulation.projection.problems.tolerations import (
+    blame_toleration,
+    find_toleration_problems,
+    list_tolerating,
+)
 
 
 class ProblemTable:
@@ -50,6 +57,7 @@ class ProblemTable:
         self._pods, self._nodes, self._capacity = PodIndex(), NodeHealth(), NodeCapacity()
         self._routing = Routing({}, [])
         self._workloads = LabelIndex(())
+        self._tolerating: list[Workload] = []
         self._template_problems: list[Problem] = []
 
     def read(self, world: World, news: DirtySet) -> Rows:
@@ -68,6 +76,7 @@ class ProblemTable:
         ):
             listed = list_workloads(world.store)
             self._workloads = LabelIndex(listed)
+            self._tolerating = list_tolerating(listed)
             self._template_problems = list(workloads.find_template_problems(scan, listed))
         found = _select(each for each in self._search(scan) if _is_relevant(world.store, each))
         rows = {each.id: _with_app(scan, each).as_row() for each in found}
@@ -79,12 +88,16 @@ class ProblemTable:
     def _search(self, scan: Scan) -> Iterator[Problem]:
         yield from self._nodes.find_problems()
         yield from find_addon_problems(scan, self._routing)
+        tolerations = {
+            e.id: e for e in find_toleration_problems(self._tolerating, self._nodes.taints)
+        }
         causes = [
             *find_admission_problems(scan),
             *find_pod_problems(scan, self._capacity),
             *workloads.find_job_problems(scan),
         ]
-        yield from (blame_dependency(scan, each) for each in causes)
+        yield from (blame_toleration(tolerations, blame_dependency(scan, each)) for each in causes)
+        yield from tolerations.values()
         # A workload's own problem explains its stuck rollout and its Service's lack of endpoints.
         explained = {each.app for each in causes}
         yield from (e for e in workloads.find_rollout_problems(scan) if e.app not in explained)
@@ -92,6 +105,7 @@ class ProblemTable:
         yield from find_service_problems(scan, self._workloads, self._routing, explained)
         yield from find_connection_problems(scan, self._routing)
         yield from find_call_problems(scan)
+        yield from find_idle_policies(scan, self._workloads)
         yield from self._template_problems
         yield from workloads.find_autoscaler_problems(scan)
         yield from find_unused_claim_problems(scan)

@@ -24,7 +24,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.pods import is_active
 from simulation.kube.world import World
-from simulation.lab.inspect.network.policies import list_allowed
+from simulation.lab.diagnosis.policies import list_allowed
 from simulation.projection.deltas import Row, Rows
 from simulation.projection.limits import SUBJECT_PARTS_MAX
 from simulation.projection.problems.calls import list_links

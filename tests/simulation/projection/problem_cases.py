@@ -142,6 +142,32 @@ CONTROLLER = [
 ]
 
 
+TAINT = "kubectl taint node worker-1 gpu=yes:NoSchedule"
+
+
+def tolerating(nodes=None, **fields):
+    toleration = {"key": "gpu", "value": "yes", "effect": "NoSchedule"} | fields
+    return deployment(pod={"tolerations": [toleration], "nodeSelector": nodes or {}})
+
+
+def in_namespace(name, key="kubernetes.io/metadata.name"):
+    return {"namespaceSelector": {"matchLabels": {key: name}}}
+
+
+def dns_case(rule, says):
+    """Return a case of an egress rule that was meant to allow DNS lookups."""
+    return Case(
+        [caller("http://pay"), policy("caller", egress=[{"to": pods("pay")}, rule]), 10],
+        [policy("caller", egress=[ALLOW_DNS, {"to": pods("pay")}]), 1],
+        "policy",
+        "NetworkPolicy default/lock",
+        CALLER,
+        "Connections time out",
+        says,
+        "default/pay",
+    )
+
+
 def pod_case(broken, seconds, symptom, says, level="bad"):
     """Return a case of a Deployment whose pods fail, and that a plain nginx fixes."""
     return Case(
@@ -169,6 +195,20 @@ CASES = {
         "service", "Service default/lone", "", "No endpoints",
         "The Service selects `tier=x`, but no pod in the `default` namespace has those labels.",
         "default/lone", "warn",
+    ),
+    "selector with an unknown value": Case(
+        [manifest("v1", "Service", "lone", spec={"selector": {"app": "payments"}, "ports": [{"port": 80}]}), 1],
+        ["kubectl delete service lone", 1],
+        "service", "Service default/lone", "", "No endpoints",
+        "*no pod in the `default` namespace has `app=payments`. The closest labels are `app=pay, *",
+        "default/lone", "warn",
+    ),
+    "selector in another namespace": Case(
+        ["kubectl create namespace test", "kubectl -n test create service clusterip pay --tcp=80", 1],
+        ["kubectl -n test delete service pay", 1],
+        "service", "Service test/pay", "", "No endpoints",
+        "The Service is in the `test` namespace, but the pods with `app=pay` are in `default`.*",
+        "test/pay", "warn",
     ),
     "no replicas": Case(
         ["kubectl scale deployment pay --replicas=0", 2],
@@ -296,6 +336,51 @@ CASES = {
         "policy", "NetworkPolicy default/lock", CALLER, "Connections time out",
         "NetworkPolicy `lock` blocks these pods’ DNS lookups. Allow egress to cluster DNS on UDP port 53.",
         "default/pay",
+    ),
+    "policy dns label": dns_case(
+        {"to": [in_namespace("kube-system") | pods("coredns")[0]], **ALLOW_DNS},
+        "No pod in `kube-system` has `app=coredns`, which NetworkPolicy `lock` asks for. `coredns-*` has `k8s-app=kube-dns`.",
+    ),
+    "policy dns namespace": dns_case(
+        {"to": [in_namespace("default")], **ALLOW_DNS},
+        "*only allows DNS lookups to `*=default`. The DNS pods are in the `kube-system` namespace, and have `k8s-app=kube-dns`.",
+    ),
+    "policy dns without a namespace": dns_case(
+        {"to": [{"podSelector": {"matchLabels": {"k8s-app": "kube-dns"}}}], **ALLOW_DNS},
+        "NetworkPolicy `lock` looks for `k8s-app=kube-dns` in the `default` namespace, but `coredns-*` is in `kube-system`.*",
+    ),
+    "policy dns protocol": dns_case(
+        {"ports": [{"port": 53}]},
+        "NetworkPolicy `lock` only allows port `53/TCP`, but the requests go to the pod’s port `53/UDP`.",
+    ),
+    "policy namespace label": Case(
+        [policy("pay", ingress=[{"from": [in_namespace("ingress-nginx", "name")]}]), 1],
+        [policy("pay", ingress=[{"from": CONTROLLER}]), 1],
+        "policy", "NetworkPolicy default/lock", PAY, "Connections time out",
+        "No namespace has `name=ingress-nginx`, *The `ingress-nginx` namespace has `*kubernetes.io/metadata.name=ingress-nginx*",
+        "default/pay",
+    ),
+    "policy without pods": Case(
+        [policy("pya"), 1], [DELETE_POLICY, 1],
+        "policy", "NetworkPolicy default/lock", "", "No pods selected",
+        "NetworkPolicy `lock` has no effect, because no pod * has `app=pya`. The closest labels are `app=pay, *",
+        level="warn",
+    ),
+    "path with a wildcard": Case(
+        [ingress("'shop.local/win/**=pay:80'"), 1], [DELETE_INGRESS, 1],
+        "source", "Ingress default/extra", PAY, "Rule not used",
+        "In the path `/win/[*]`, * Use `/win` with `pathType: Prefix`*", "default/pay", "warn",
+    ),
+    "path of another ingress": Case(
+        [2, ingress("'shop.local/cart*=pay:80'"), 1], [DELETE_INGRESS, 1],
+        "source", "Ingress default/extra", PAY, "Rule not used",
+        "Ingresses `shop` and `extra` both have a rule for `shop.local/cart`. `shop` wins, so the requests go to `cart:*",
+        "default/pay", "warn",
+    ),
+    "path twice": Case(
+        [ingress("new.local/=cart:80", "--rule=new.local/=pay:80"), 1], [DELETE_INGRESS, 1],
+        "source", "Ingress default/extra", PAY, "Rule not used",
+        "Ingress `extra` has two rules for `new.local/`. * go to `cart:80`.", "default/pay", "warn",
     ),
     "caller name": Case(
         [caller("http://payment"), 10],
@@ -488,6 +573,17 @@ CASES = {
         ["kubectl taint node worker-1 gpu-", 2],
         "workload", DEMO_POD, DEMO, "Pending",
         "No node accepts the pod. `worker-1` has the taint `gpu=yes:NoSchedule`, which the pod doesn’t tolerate.",
+    ),
+    "toleration effect": Case(
+        [TAINT, tolerating(effect="NoExecute"), 2], [tolerating(), 2],
+        "workload", "Deployment default/demo", DEMO, "Can’t use a node",
+        "The toleration has `effect: NoExecute`, but the taint on `worker-1` is `gpu=yes:NoSchedule`.*",
+        level="warn",
+    ),
+    "toleration value of a pending pod": Case(
+        [TAINT, tolerating({"kubernetes.io/hostname": "worker-1"}, value="no"), 2],
+        ["kubectl taint node worker-1 gpu-", 2],
+        "workload", DEMO_POD, DEMO, "Pending", "The toleration has `value: no`, but the taint on `worker-1` is*",
     ),
     "cordon": Case(
         ["kubectl cordon worker-1 worker-2 worker-3 worker-4", deployment(), 2], ["kubectl uncordon worker-2", 2],

@@ -48,7 +48,9 @@ from simulation.kube.rules.names import HASH_LABEL
 from simulation.kube.store.indexes import SLICES_BY_SERVICE
 from simulation.kube.store.view import View
 from simulation.kube.world import World
-from simulation.lab.inspect.network.policies import list_allowed, suggest_rule
+from simulation.lab.diagnosis.policies import find_culprits, list_allowed
+from simulation.lab.diagnosis.services import find_meant_service
+from simulation.lab.inspect.network.policies import suggest_rule
 from simulation.lab.inspect.network.routes import is_meant_for, list_rules
 from simulation.lab.inspect.network.services import explain_no_endpoints, find_port
 from simulation.lab.limits import NETWORK_ITEMS_MAX
@@ -255,12 +257,9 @@ class _Path:
             )
         if service is not None and service.spec.cluster_ip == HEADLESS:
             self.fail("dns", "headless", culprit=("Service", key_of(service)), host=host)
-        name = host.partition(".")[0]
-        for each in self.world.store.list(Service) if service is None else ():
-            there = each.metadata.namespace
-            if each.metadata.name == name and there != namespace:
-                facts: Json = {"host": host, "namespace": there, "name": f"{name}.{there}"}
-                self.fail("dns", "other-namespace", sender_namespace=namespace, **facts)
+        meant = None if service else find_meant_service(self.world.store, host)
+        if meant and meant["namespace"] != namespace:
+            self.fail("dns", "other-namespace", sender_namespace=namespace, **meant)
         self.fail("dns", "unknown", host=host, names=names)
 
     def _service_named(self, name: str) -> Service | None:
@@ -426,12 +425,10 @@ class _Path:
                 self.add("policy", "allowed", about, **facts)
             if allowing:
                 continue
-            allowed = {f"{e.namespace}/{e.name}": list_allowed(e, direction) for e in isolating}
-            # A policy with rules is a likelier place for the fix than a default-deny policy.
-            first, *others = sorted(allowed, key=lambda key: not allowed[key])
-            facts["allowed"] = [peer for each in allowed.values() for peer in each][
-                :NETWORK_ITEMS_MAX
-            ]
+            blamed = [*find_culprits(isolating, direction), *isolating]
+            first, *others = dict.fromkeys(f"{e.namespace}/{e.name}" for e in blamed)
+            allowed = [peer for each in isolating for peer in list_allowed(each, direction)]
+            facts["allowed"] = allowed[:NETWORK_ITEMS_MAX]
             facts |= {"others": others[:NETWORK_ITEMS_MAX], "is_dns": "dns" in missed}
             facts["rule"] = suggest_rule(source, target, port) if direction == INGRESS else None
             self.fail("policy", "blocked", ("NetworkPolicy", first), then=missed, **facts)

@@ -1,13 +1,11 @@
 """NetworkPolicies as data that the page can put into sentences."""
 
 from simulation.formats.yaml_emitter import to_yaml
-from simulation.kernel.budget import charge_each, charge_value
+from simulation.kernel.budget import charge_each
 from simulation.kernel.records import Json
 from simulation.kube.api.defaults.objects import NAME_LABEL
 from simulation.kube.api.printing.common import selector_to_string
 from simulation.kube.network.policy_rules import (
-    INGRESS,
-    TCP,
     DestinationPort,
     Peer,
     Policy,
@@ -16,9 +14,10 @@ from simulation.kube.network.policy_rules import (
 )
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.rules.pods import is_finished, matches_selector
-from simulation.kube.rules.unstructured import get_map, get_maps, get_string, get_strings
+from simulation.kube.rules.unstructured import get_map
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.world import World
+from simulation.lab.diagnosis.policies import list_allowed
 from simulation.lab.inspect.portable import POD_LABELS
 from simulation.lab.limits import NETWORK_ITEMS_MAX
 
@@ -41,17 +40,6 @@ def describe_policy(world: World, found: Unsimulated) -> Json:
     }
 
 
-def list_allowed(policy: Policy, direction: str) -> list[Json]:
-    """Return one entry for each peer of each rule. A rule without peers allows anyone."""
-    charge_value(policy.spec)
-    rules, peers = ("ingress", "from") if direction == INGRESS else ("egress", "to")
-    return [
-        {**_peer(policy, peer), "ports": [format_port(each) for each in get_maps(rule, "ports")]}
-        for rule in policy.spec.get(rules) or ()
-        for peer in get_maps(rule, peers) or [{}]
-    ]
-
-
 def suggest_rule(sender: Peer, receiver: Peer, port: DestinationPort) -> Json:
     """Return an ingress rule that allows a sender, as YAML, and how much it allows."""
     rule: Json = {"ports": [{"port": port.port, "protocol": port.protocol}]}
@@ -65,25 +53,3 @@ def suggest_rule(sender: Peer, receiver: Peer, port: DestinationPort) -> Json:
         peer["namespaceSelector"] = {"matchLabels": {NAME_LABEL: sender.namespace}}
     scope = "labels" if labels else "namespace"
     return {"yaml": to_yaml([{"from": [peer], **rule}]), "scope": scope}
-
-
-def _peer(policy: Policy, peer: Json) -> Json:
-    if not peer:
-        return {"type": "anyone"}
-    if block := get_map(peer, "ipBlock"):
-        return {
-            "type": "addresses",
-            "cidr": get_string(block, "cidr"),
-            "except": get_strings(block, "except"),
-        }
-    pods = selector_to_string(selector_of(peer.get("podSelector")))
-    if peer.get("namespaceSelector") is None:
-        return {"type": "namespace", "pods": pods, "namespace": policy.namespace}
-    namespaces = selector_to_string(selector_of(peer["namespaceSelector"]))
-    return {"type": "namespaces", "pods": pods, "namespaces": namespaces}
-
-
-def format_port(given: Json) -> str:
-    """Return a rule's port or range of ports, such as 80/TCP."""
-    numbers = "-".join(str(given[name]) for name in ("port", "endPort") if given.get(name))
-    return f"{numbers or '*'}/{given.get('protocol') or TCP}"

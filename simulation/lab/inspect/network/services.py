@@ -3,18 +3,16 @@
 from simulation.kernel.budget import charge_each
 from simulation.kernel.records import Json
 from simulation.kube.api.printing.common import format_label_map
-from simulation.kube.api.printing.pods import pod_status
-from simulation.kube.controllers.endpointslice.controller import find_target_port
 from simulation.kube.network.policy_rules import TCP
 from simulation.kube.objects.kinds import key_of
-from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service, ServicePort
 from simulation.kube.rules.hostnames import CLUSTER_DOMAIN
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
-from simulation.kube.rules.pods import get_condition, is_finished, is_ready, is_terminating
+from simulation.kube.rules.pods import is_finished
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE, SLICES_BY_SERVICE
 from simulation.kube.world import World
+from simulation.lab.diagnosis.services import diagnose_pods, diagnose_selector
 from simulation.lab.inspect.network.routes import list_rules
 from simulation.lab.inspect.network.senders import can_send
 from simulation.lab.limits import NETWORK_ITEMS_MAX
@@ -62,50 +60,13 @@ def explain_no_endpoints(world: World, service: Service, port: ServicePort | Non
     if not selector:
         return {"reason": "no-selector"}
     pods = [each for each in _pods(world, service.metadata.namespace) if not is_finished(each)]
-    selected = [each for each in pods if _selects(service, each)]
-    facts = {"selector": format_label_map(selector)}
-    if not selected:
-        return facts | _explain_no_pods(world, service, selector)
-    ready = [each for each in selected if is_ready(each) and not is_terminating(each)]
-    if not ready:
-        return facts | _explain_unready(world, min(selected, key=is_terminating))
-    if port is not None and not any(find_target_port(port, each) for each in ready):
-        names = [p.name for each in ready[0].spec.containers for p in each.ports if p.name]
-        return {"reason": "no-named-port", "target": port.target_port, "names": names}
-    return {"reason": "not-listed"}
-
-
-def _explain_no_pods(world: World, service: Service, selector: dict[str, str]) -> Json:
-    """Name the workload that is scaled to 0, or else the labels that a selector was meant for."""
-    meta = service.metadata
-    index = LabelIndex(e for e in list_workloads(world.store) if e.namespace == meta.namespace)
-    matching = index.select(meta.namespace, selector)
-    if matching and all(getattr(each.obj.spec, "replicas", None) == 0 for each in matching):
-        return {
-            "reason": "no-replicas",
-            "workload_kind": matching[0].kind,
-            "name": matching[0].name,
-        }
-    closest = None if matching else index.closest_match(meta.namespace, meta.name, selector)
-    labels = closest.template.metadata.labels if closest else None
-    if not labels:
-        return {"reason": "no-pods", "labels": ""}
-    return {"reason": "other-labels", "labels": format_label_map(labels)}
-
-
-def _explain_unready(world: World, pod: Pod) -> Json:
-    """Return why a pod isn't ready: its node, a call that fails, or else only its status."""
-    facts = {"pod": key_of(pod), "status": pod_status(pod)}
-    node = world.store.get(Node, pod.spec.node_name)
-    condition = get_condition(node, "Ready") if node is not None else None
-    if condition is not None and condition.status != "True":
-        return facts | {"reason": "node-not-ready", "node": pod.spec.node_name}
-    callers = charge_each(world.traffic.state.callers.values(), 1)
-    links = (link for each in callers if each.pod == facts["pod"] for link in each.links)
-    host = next((each.host for each in links if each.cause), "")
-    if host and facts["status"] == "Running":
-        return facts | {"reason": "failing-call", "host": host}
-    return facts | {"reason": "not-ready"}
+    if selected := [each for each in pods if _selects(service, each)]:
+        cause = diagnose_pods(world, selected, port)
+    else:
+        namespace = service.metadata.namespace
+        neighbors = (each for each in list_workloads(world.store) if each.namespace == namespace)
+        cause = diagnose_selector(LabelIndex(neighbors), service)
+    return {"reason": cause.reason, "selector": format_label_map(selector), **cause.facts}
 
 
 def node_address(world: World) -> str:

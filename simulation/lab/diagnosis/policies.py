@@ -1,0 +1,48 @@
+"""Which NetworkPolicy to blame for a blocked connection, and what it allows instead."""
+
+from simulation.kernel.budget import charge_value
+from simulation.kernel.records import Json
+from simulation.kube.api.printing.common import selector_to_string
+from simulation.kube.network.policy_rules import EGRESS, INGRESS, TCP, Policy, selector_of
+from simulation.kube.rules.unstructured import get_map, get_maps, get_string, get_strings
+
+RULE_FIELDS = {INGRESS: ("ingress", "from"), EGRESS: ("egress", "to")}
+"""The field that holds a direction's rules, and the field of a rule that holds its peers."""
+
+
+def find_culprits(isolating: list[Policy], direction: str) -> list[Policy]:
+    """Return the policies to fix. Next to a policy that denies everything, those are the ones with rules."""
+    return [each for each in isolating if each.spec.get(RULE_FIELDS[direction][0])] or isolating
+
+
+def list_allowed(policy: Policy, direction: str) -> list[Json]:
+    """Return one entry for each peer of each rule. A rule without peers allows anyone."""
+    charge_value(policy.spec)
+    rules, peers = RULE_FIELDS[direction]
+    return [
+        {**_peer(policy, peer), "ports": [format_port(each) for each in get_maps(rule, "ports")]}
+        for rule in policy.spec.get(rules) or ()
+        for peer in get_maps(rule, peers) or [{}]
+    ]
+
+
+def _peer(policy: Policy, peer: Json) -> Json:
+    if not peer:
+        return {"type": "anyone"}
+    if block := get_map(peer, "ipBlock"):
+        return {
+            "type": "addresses",
+            "cidr": get_string(block, "cidr"),
+            "except": get_strings(block, "except"),
+        }
+    pods = selector_to_string(selector_of(peer.get("podSelector")))
+    if peer.get("namespaceSelector") is None:
+        return {"type": "namespace", "pods": pods, "namespace": policy.namespace}
+    namespaces = selector_to_string(selector_of(peer["namespaceSelector"]))
+    return {"type": "namespaces", "pods": pods, "namespaces": namespaces}
+
+
+def format_port(given: Json) -> str:
+    """Return a rule's port or range of ports, such as 80/TCP."""
+    numbers = "-".join(str(given[name]) for name in ("port", "endPort") if given.get(name))
+    return f"{numbers or '*'}/{given.get('protocol') or TCP}"

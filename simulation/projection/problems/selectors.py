@@ -1,0 +1,85 @@
+"""Selector problems: a Service's or a NetworkPolicy's selector that matches nothing, and what comes closest."""
+
+from collections.abc import Iterator
+from itertools import islice
+
+from simulation.kernel.budget import allow_slice
+from simulation.kernel.reasons import Reason
+from simulation.kernel.records import Json
+from simulation.kube.api.printing.common import format_label_map, selector_to_string
+from simulation.kube.network.policies import policies_of
+from simulation.kube.network.policy_rules import Peer, Policy, selector_of
+from simulation.kube.objects.config import Namespace
+from simulation.kube.rules.pods import matches_selector
+from simulation.lab.inspect.portable import POD_LABELS
+from simulation.lab.workloads import LabelIndex
+from simulation.projection.limits import PROBLEM_CANDIDATES_MAX, PROBLEM_SAMPLES_MAX
+from simulation.projection.problems.problem import WARN, Problem, join_similar, sentence, symptom
+from simulation.projection.problems.scan import Scan
+
+
+def explain_selector(
+    workloads: LabelIndex, owner: str, namespace: str, selector: dict[str, str], **params: str
+) -> Reason:
+    """Name the namespace or the labels that a selector may have been meant for. `owner` starts the sentence's key."""
+    params |= {"selector": format_label_map(selector), "namespace": namespace}
+    for other, _, _ in workloads.find_labels(None, *min(selector.items()))[:PROBLEM_SAMPLES_MAX]:
+        if workloads.select_templates(other, selector):
+            return sentence(f"{owner}-namespace", other=other, **params)
+    for key, value in selector.items():
+        with_value = workloads.find_labels(namespace, None, value)
+        similar = with_value or workloads.find_labels(namespace, key, None)
+        if similar and (namespace, key, value) not in with_value:
+            label = f"{key}={value}"
+            labels = join_similar(label, (f"{each[1]}={each[2]}" for each in similar))
+            return sentence(f"{owner}-similar", label=label, labels=labels, **params)
+    return sentence(f"{owner}-none", **params)
+
+
+def find_idle_policies(scan: Scan, workloads: LabelIndex) -> Iterator[Problem]:
+    """Yield the NetworkPolicies whose `podSelector` matches no pod and no template."""
+    for policy in islice(policies_of(scan.world), PROBLEM_CANDIDATES_MAX):
+        allow_slice(20)
+        namespace, labels = (
+            policy.namespace,
+            selector_of(policy.spec.get("podSelector")).match_labels,
+        )
+        if not labels or workloads.select_templates(namespace, labels):
+            continue
+        if not scan.pods.select(namespace, labels):
+            reason = explain_selector(
+                workloads, "policy-selector", namespace, labels, policy=policy.name
+            )
+            ref, shown = ("NetworkPolicy", f"{namespace}/{policy.name}"), symptom("no-pods")
+            yield Problem(f"policy-selector/{ref[1]}", "policy", ref, shown, reason, WARN, fix=ref)
+
+
+def explain_peer(scan: Scan, policy: Policy, peer: Json, blocked: Peer) -> Reason | None:
+    """Return what a rule's peer asks for next to what a blocked pod has, if the peer matches nothing at all."""
+    namespaces, pods = [policy.namespace], selector_of(peer.get("podSelector"))
+    if peer.get("namespaceSelector") is not None:
+        wanted, every = selector_of(peer["namespaceSelector"]), scan.store.list(Namespace)
+        allow_slice(5 * len(every))
+        namespaces = [e.metadata.name for e in every if matches_selector(wanted, e.metadata.labels)]
+        if not namespaces:
+            selector = selector_to_string(wanted)
+            labels = join_similar(selector, map("=".join, blocked.namespace_labels.items()))
+            params = {"selector": selector, "namespace": blocked.namespace, "labels": labels}
+            return sentence("policy-peer-namespace", policy=policy.name, **params)
+    if not pods.match_labels or any(scan.pods.select(e, pods.match_labels) for e in namespaces):
+        return None
+    params = {"policy": policy.name, "selector": selector_to_string(pods), "pod": blocked.name}
+    if blocked.namespace in namespaces:
+        labels = own_labels(blocked)
+        return sentence("policy-peer", namespace=blocked.namespace, labels=labels, **params)
+    if matches_selector(pods, blocked.labels):
+        where = {"namespace": namespaces[0], "other": blocked.namespace}
+        return sentence("policy-peer-elsewhere", **where, **params)
+    return None
+
+
+def own_labels(peer: Peer) -> str:
+    """Return a pod's labels, without those that a controller generated."""
+    return format_label_map(
+        {key: text for key, text in peer.labels.items() if key not in POD_LABELS}
+    )

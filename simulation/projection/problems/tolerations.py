@@ -1,0 +1,80 @@
+"""Toleration problems: a toleration that was meant for a node's taint, but differs in one field."""
+
+from collections.abc import Iterable, Iterator
+from itertools import islice
+
+from msgspec.structs import replace
+
+from simulation.kernel.budget import allow_slice
+from simulation.kernel.reasons import Reason
+from simulation.kube.objects.node import Taint
+from simulation.kube.objects.pod import Toleration
+from simulation.kube.rules.names import SYSTEM_NAMESPACES
+from simulation.kube.rules.taints import is_tolerated, tolerates
+from simulation.kube.scheduler.plugins.taint_toleration import HARD_EFFECTS
+from simulation.lab.workloads import Workload
+from simulation.projection.limits import PROBLEM_CANDIDATES_MAX
+from simulation.projection.problems.problem import WARN, Problem, ref_of, sentence, symptom
+
+BUILT_IN_PREFIX = "node.kubernetes.io/"
+"""Pods get tolerations for some of these taints by default, and only for one of their effects."""
+
+
+def format_taint(taint: Taint) -> str:
+    """Return a taint as `kubectl taint` takes it."""
+    return (
+        f"{taint.key}={taint.value}:{taint.effect}"
+        if taint.value
+        else f"{taint.key}:{taint.effect}"
+    )
+
+
+def list_tolerating(workloads: list[Workload]) -> list[Workload]:
+    """Return the workloads that have tolerations of their own, except for the cluster's."""
+    return [
+        each
+        for each in workloads
+        if each.namespace not in SYSTEM_NAMESPACES
+        and any(not one.key.startswith(BUILT_IN_PREFIX) for one in each.template.spec.tolerations)
+    ]
+
+
+def blame_toleration(near_misses: dict[str, Problem], problem: Problem) -> Problem:
+    """Return a problem that names the toleration's mistake, if a taint is what keeps its pod Pending."""
+    found = near_misses.get(problem.id) if problem.reason.key == "problem-schedule-taint" else None
+    return replace(problem, reason=found.reason) if found else problem
+
+
+def _explain_near_miss(tolerations: Iterable[Toleration], taint: Taint, node: str) -> Reason | None:
+    """Return the field in which a toleration differs from a taint that it doesn't cover."""
+    for each in () if taint.key.startswith(BUILT_IN_PREFIX) else tolerations:
+        if each.key == taint.key:
+            field = "value" if each.effect in ("", taint.effect) else "effect"
+        elif each.value and each.value == taint.value:
+            field = "key"
+        else:
+            continue
+        given = f"""{field}: {getattr(each, field) or '""'}"""
+        return sentence("schedule-toleration", given=given, node=node, taint=format_taint(taint))
+    return None
+
+
+def find_toleration_problems(
+    workloads: list[Workload], taints_by_node: dict[str, tuple[Taint, ...]]
+) -> Iterator[Problem]:
+    """Yield the workloads whose tolerations match no taint, and narrowly miss one. Their pods may run elsewhere."""
+    distinct: dict[str, tuple[Taint, str]] = {}
+    for node in sorted(taints_by_node) if workloads else ():
+        for taint in taints_by_node[node]:
+            distinct.setdefault(format_taint(taint), (taint, node))
+    taints = list(islice(distinct.values(), PROBLEM_CANDIDATES_MAX))
+    for workload in workloads[:PROBLEM_CANDIDATES_MAX]:
+        tolerations = workload.template.spec.tolerations
+        allow_slice(len(tolerations) * len(taints))
+        unused = [each for each in tolerations if not any(tolerates(each, e) for e, _ in taints)]
+        for taint, node in taints:
+            is_repelled = taint.effect in HARD_EFFECTS and not is_tolerated(taint, tolerations)
+            if is_repelled and (reason := _explain_near_miss(unused, taint, node)):
+                ref, shown, app = ref_of(workload.obj), symptom("node-unusable"), workload.key
+                yield Problem(f"schedule/{app}", "workload", ref, shown, reason, WARN, app, fix=ref)
+                break
