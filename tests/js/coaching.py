@@ -13,8 +13,9 @@ import pytest
 from simulation.kernel.units import SECOND
 from simulation.lab import commands, queries
 from simulation.lab.conditions.observer import Observer
-from simulation.lab.lab import Lab
+from simulation.lab.lab import Lab, RefusedCommand
 from simulation.projection.frame import FrameFolder
+from simulation.scenarios.story_format import format_reason
 from tools.vendor import find_node
 
 FOLDER = Path(__file__).parent
@@ -47,7 +48,8 @@ def type_line(
     has_failed = bool(output["stderr"])
     name = f"typed-{lab.now}"
     for order in answer.get("orders") or []:
-        lab.submit(commands.parse(order), name, "test")
+        if isinstance(result := lab.submit(commands.parse(order), name, "test"), RefusedCommand):
+            has_failed, output["stderr"] = True, f"{format_reason(result.reason)}\n"
     if answer.get("waits") or answer.get("records"):
         order = {"do": "kubectl", "argv": answer["argv"], "files": files or {}}
         lab.submit(commands.parse(order), name, "test")

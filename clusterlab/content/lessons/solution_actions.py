@@ -8,6 +8,7 @@ import re
 import shlex
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from difflib import SequenceMatcher
 from functools import lru_cache
 
 from clusterlab.content.lessons.loader import Lesson, lesson_scenario
@@ -55,6 +56,13 @@ class Edit:
         """The YAML fields that change. Other kinds of files have none."""
         is_yaml = self.file.endswith((".yaml", ".yml"))
         return compare_fields(self.before, self.after) if is_yaml else []
+
+    @property
+    def written_lines(self) -> list[int]:
+        """The indexes of the lines in `after` that the learner adds or changes."""
+        before, after = self.before.split("\n"), self.after.split("\n")
+        blocks = SequenceMatcher(None, before, after, autojunk=False).get_opcodes()
+        return [n for tag, _, _, start, end in blocks if tag != "equal" for n in range(start, end)]
 
 
 @dataclass(frozen=True)
@@ -119,6 +127,8 @@ def _split_commands(lines: Iterable[str]) -> Iterator[tuple[str, str | None]]:
     """Yield each command of a script, with its here-document if it has one."""
     remaining = iter("\n".join(lines).splitlines())
     for line in map(str.strip, remaining):
+        while line.endswith("\\"):
+            line = f"{line[:-1]} {next(remaining, '').strip()}"
         if heredoc := HEREDOC.fullmatch(line):
             body = ""
             while (text := next(remaining, heredoc["end"])).strip() != heredoc["end"]:

@@ -1,0 +1,199 @@
+# The generated variations that complete their step, by LESSON/STEP. Any other one that does fails the test.
+
+# These do what the step's instructions ask, so they aren't mistakes.
+valid:
+  # The task asks for neither a name nor a background container.
+  container-or-virtual-machine/beside:
+    - docker -c server-b run --name chat team.local/chat
+    - docker -c server-b run -d team.local/chat
+    - docker -c server-b run -d --name chats team.local/chat
+  # Either one adds a container that serves. This image ignores its arguments.
+  container-or-virtual-machine/race:
+    - docker -c server-b run shop.local/catalog
+    - docker -c server-b run shop.local/catalog -d
+  # The old container has stopped, and the task asks for neither a name nor a background container.
+  build-once-run-anywhere/pack:
+    - docker rm shop
+    - docker run --name shop -p 8080:8080 shop
+    - docker run -d -p 8080:8080 shop
+    - docker run -d --name shops -p 8080:8080 shop
+  # Running in the foreground also starts the container.
+  build-once-run-anywhere/serve:
+    - docker -c server run --name shop -p 8080:8080 shop.local/shop:1
+  # Running in the foreground also starts the container.
+  build-once-run-anywhere/ship:
+    - docker -c server run --name shop -p 8080:8080 shop.local/shop:1
+  # Running in the foreground also starts the container.
+  build-once-run-anywhere/lose:
+    - docker -c server run --name shop -p 8080:8080 shop.local/shop:1
+  # Either copy may go.
+  who-repairs-it-at-night/tidy:
+    - docker rm -f web
+    - docker -c server-b rm -f web
+  # Any two nodes will do.
+  why-three-not-four/limit:
+    - power-off cp-2
+  # Any two nodes will do.
+  why-three-not-four/grow:
+    - power-off cp-2
+  # Deleting all four pods includes three of them.
+  you-only-say-how-many/whack:
+    - kubectl delete pod -l app=cart
+  # The task doesn't name the container.
+  you-only-say-how-many/write:
+    - 'spec.template.spec.containers.0.name: ctaalog'
+  # The pod's first container is the default.
+  two-programs-one-address/move:
+    - kubectl exec deploy/web -- curl localhost:9000
+  # The pod's first container is the default.
+  two-programs-one-address/volume:
+    - kubectl exec deploy/raffle -- cat /shared/prize.txt
+  # The task doesn't name the Ingress, and nginx is the default class.
+  the-way-in-from-outside/match:
+    - kubectl create ingress prize "--rule=shop.local/cart/win*=page:80"
+    - kubectl create ingress pirze --class=nginx "--rule=shop.local/cart/win*=page:80"
+  # Any value that isn't a port breaks the app.
+  debug-a-pod/sabotage:
+    - kubectl set env deploy/cart PORT=abcs
+  # The output includes the cart pods.
+  set-requests-and-limits/reason:
+    - kubectl describe pods | grep -A2 Last
+  # The task doesn't name the quota.
+  set-requests-and-limits/quota:
+    - kubectl create quota shops --hard=requests.cpu=3
+  # The output includes the cart pods.
+  set-requests-and-limits/missing:
+    - kubectl get pods
+  # The name is only an example.
+  grant-permissions/bind:
+    - kubectl create rolebinding jnu-read --role=pod-reader --user=jun
+  # The task doesn't name the binding.
+  grant-permissions/cluster-role:
+    - kubectl create rolebinding jnu-edit --clusterrole=edit --user=jun -n test
+  # The task doesn't name the binding.
+  grant-permissions/accident:
+    - kubectl create clusterrolebinding jnu-all --clusterrole=edit --user=jun
+  # The task doesn't name the binding.
+  grant-permissions/revoke:
+    - kubectl create rolebinding jnu-edit --clusterrole=edit --user=jun -n test
+  # kubectl accepts the singular.
+  grant-permissions/account:
+    - kubectl auth can-i patch deployment --as system:serviceaccount:default:deployer
+  # Any worker's kubelet will do.
+  the-control-loop/last-leg:
+    - ssh worker-1 systemctl stop kubelet
+  # The task doesn't name the pod.
+  the-control-loop/be-the-controller:
+    - kubectl run sapre --image=nginx:1.27 --labels=app=web
+  # The task allows either zone.
+  zones-and-disks/survive:
+    - power-off zone/b
+  # The database only needs one of the two nodes.
+  zones-and-disks/return:
+    - kubectl taint node worker-2 worker-2 node.kubernetes.io/out-of-service-
+    - kubectl taint node worker-1 worker-1 node.kubernetes.io/out-of-service-
+
+# These are mistakes, and count as getting no feedback. Fixing one changes a goal, which takes a new edition.
+false-passes:
+  # The page reads a `-c` after the container's name as Docker's own flag.
+  container-or-virtual-machine/inside:
+    - docker exec web uname -r -c server-b
+  # The goal doesn't check the published port, or that the container keeps running.
+  build-once-run-anywhere/pack:
+    - docker run --name shop -p 8080:8080 shop -d
+    - docker run -d -p 8080:8080 shop --name shop
+    - docker run -d --name shop shop
+    - docker run -d --name shop shop -p 8080:8080
+    - docker run -d --name shop -p 8080:80 shop
+  # The goal doesn't check the container's port, or that the container keeps running.
+  build-once-run-anywhere/serve:
+    - docker -c server run --name shop -p 8080:8080 shop.local/shop:1 -d
+    - docker -c server run -d --name shop -p 8080:80 shop.local/shop:1
+  # The goal doesn't check that customers can reach the page.
+  build-once-run-anywhere/ship:
+    - docker -c server run -d --name shop shop.local/shop:1
+    - docker -c server run -d --name shop -p 8080:80 shop.local/shop:1
+  # The goal doesn't check that customers can reach the page, or that the container keeps running.
+  build-once-run-anywhere/lose:
+    - docker -c server run --name shop -p 8080:8080 shop.local/shop:1 -d
+    - docker -c server run -d --name shop shop.local/shop:1
+    - docker -c server run -d --name shop shop.local/shop:1 -p 8080:8080
+    - docker -c server run -d --name shop -p 8080:80 shop.local/shop:1
+  # The goal also accepts deleting other apps' pods.
+  you-only-say-how-many/whack:
+    - kubectl delete pod --field-selector spec.nodeName!=worker-1
+  # The goal only checks the image's tag.
+  you-only-say-how-many/template:
+    - 'spec.template.spec.containers.0.image: shop.local/carts:1.5'
+  # The goal doesn't check the new image.
+  you-only-say-how-many/pace:
+    - kubectl set image deployment/cart cart=shop.local/carts:1.5
+  # The output is accepted from any pod.
+  two-programs-one-address/by-address:
+    - kubectl exec deploy/raffle -- curl 10.244.11.2:9000
+  # The output is accepted although `cat` gets the flag.
+  two-programs-one-address/volume:
+    - kubectl exec deploy/raffle -- cat /shared/prize.txt -c page
+  # The goal also accepts deleting the pods' owner.
+  two-programs-one-address/settings:
+    - kubectl delete deployment raffle
+  # Any failed connection is accepted.
+  two-programs-one-address/stale:
+    - kubectl exec deploy/raffle -- curl 10.244.11.2:9000
+    - kubectl exec deploy/web -- curl 10.244.11.2:8080
+    - curl 10.244.11.2:9000
+  # The goal also accepts deleting the pods' owner.
+  one-name-for-many/replaced:
+    - kubectl delete deployment tickets
+  # The output is accepted from any pod.
+  one-name-for-many/eight:
+    - 'kubectl exec deploy/pay -- curl -s -H "Connection: close" "http://cart/[1-8]"'
+  # The output is accepted from any pod.
+  one-name-for-many/kept:
+    - kubectl exec deploy/pay -- curl -s "http://cart/[1-8]"
+  # Any host gets the same default certificate.
+  the-way-in-from-outside/warned:
+    - curl https://rfafle.local/
+  # The goal doesn't check that the file is valid.
+  apply-a-manifest/overlay:
+    - line 6 (newTag) is indented too far
+    - line 6 (newTag) isn't indented enough
+  # The goal doesn't check who acts.
+  who-can-read-a-secret/audit:
+    - kubectl apply -f peek.yaml
+  # The output is accepted from any user.
+  who-can-read-a-secret/log:
+    - kubectl logs peek
+  # The goal doesn't check who acts.
+  who-can-read-a-secret/sandbox:
+    - kubectl apply -f peek.yaml -n sandbox
+  # The goal also accepts deleting the pods' owner.
+  keep-data-in-a-volume/kept:
+    - kubectl delete deployment db
+  # The goal also accepts deleting the pods' owner.
+  run-a-statefulset/replace:
+    - kubectl delete statefulset db
+  # The goal also accepts deleting the pods' owner.
+  run-a-job/mail-off:
+    - kubectl delete deployment mail
+  # The goal doesn't check that the rule still admits the auditor.
+  restrict-network-traffic/dash:
+    - 'spec.ingress.0.from.1.podSelector.matchLabels.app: aduitor'
+  # The goal doesn't check the TCP port.
+  restrict-network-traffic/dns:
+    - 'spec.egress.0.ports.1.port: 8080'
+  # The goal doesn't check who acts.
+  grant-permissions/accident:
+    - kubectl delete deployment pay
+  # The output is accepted from any namespace.
+  grant-permissions/audit:
+    - kubectl auth can-i --list --as jun -n kube-system
+  # The goal also accepts deleting the pods' owner.
+  release-a-canary/abandon:
+    - kubectl delete deployment canary
+  # The goal also accepts deleting the pods' owner.
+  graceful-shutdown/deadline:
+    - kubectl delete deployment booking
+  # The goal also accepts deleting the pods' owner.
+  graceful-shutdown/tune:
+    - kubectl delete deployment booking
