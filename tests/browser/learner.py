@@ -26,8 +26,10 @@ class Learner:
         self.wait_for_lab()
         run = json.loads(self.page.locator("#run").text_content())
         if run["phase"] == "recall" and not stops_at_review:
-            self.answer("recall", "a")
-            self.press_continue()
+            self.column.locator("label:has([value=a])").click()
+            for _ in ("Submit", "Start the lesson"):
+                self.continue_button.click()
+                self.wait_for_server()
             expect(self.column).not_to_have_attribute("data-at", run["at"])
 
     def wait_for_lab(self) -> None:

@@ -81,6 +81,9 @@ def jump_to_challenge(run: Run, lesson: Lesson) -> None:
     if progress.may_enter(run, lesson, step):
         if lesson is not edition:
             progress.change_edition(run, lesson)
+        elif progress.is_at_opening_review(run) and not run.pins:
+            # This saves the first step's lab, so that the learner can go back to it.
+            progress.start_step(run, lesson, lesson.structure.steps[0])
         if challenge.get_attempt(run).has_passed:
             file_copies.keep_step_changes(run, lesson, step.id)
             run.pins.pop(step.id, None)
