@@ -85,6 +85,8 @@ class StepPlayer:
         end += isinstance(actions[mistake.place], Edit)
         for action in actions[: mistake.place]:
             learner.do(action)
+        # A solution may start with a cleanup that has nothing to remove.
+        learner.has_failed = False
         for part in (actions[mistake.place : end], actions[end:]):
             if part and not learner.is_stopped:
                 learner.follow(part)
