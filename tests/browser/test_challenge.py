@@ -2,9 +2,9 @@
 
 import re
 
-from playwright.sync_api import expect
+from playwright.sync_api import Page, expect
 
-from tests.browser.visitor import Visit, replace_text
+from tests.browser.visitor import Visit, axe_violations, replace_text
 
 SLIDER_STOP_BY_DEADLINE = {"160": "2", "220": "3", "280": "4"}
 
@@ -118,7 +118,7 @@ def test_a_hint_that_is_already_done_is_skipped(visit: Visit) -> None:
 
 
 def test_a_phone_has_keys_for_yaml(visit: Visit) -> None:
-    visitor = visit(width=390, height=664, has_touch=True, is_mobile=True)
+    visitor = visit(width=390, height=664, has_touch=True, is_mobile=True, bypass_csp=True)
     page, editor = visitor.page, visitor.page.locator("#editor .cm-content")
     page.goto(f"{visitor.site.url}/lesson/change-a-configmap")
     page.get_by_role("button", name="Take the challenge").click()
@@ -136,3 +136,31 @@ def test_a_phone_has_keys_for_yaml(visit: Visit) -> None:
     page.get_by_role("button", name="Toggle comment").tap()
 
     assert editor.locator(".cm-line").all_text_contents() == ["spec:", "  replicas: 3"]
+    check_a_solution_is_built_by_tapping(page)
+
+
+def check_a_solution_is_built_by_tapping(page: Page) -> None:
+    builder, tab = page.locator("#pane-builder"), page.get_by_role("tab", name="Tap to build")
+
+    def tap(*names: str) -> None:
+        for name in names:
+            builder.get_by_role("button", name=name, exact=True).tap()
+
+    tab.tap()
+    expect(builder).to_contain_text("This counts as a hint.")
+    tap("Show the pieces", "kubectl", "get", "create", "Remove get", "configmap")
+    expect(page.locator("#place")).to_be_in_viewport()
+    assert axe_violations(page) == []
+    tap("Put in the terminal")
+    expect(page.locator("#terminal").get_by_role("textbox")).to_have_value(
+        "kubectl create configmap"
+    )
+
+    tab.tap()
+    tap("Next part", "volumes:", "volumeMounts:", "Move the line up", "- name: settings")
+    tap("Indent more", "Indent less", "Indent less", "mountPath: /etc/shops", "Remove the line")
+    tap("Put in the editor")
+    expect(page.locator("#editor .cm-content")).to_contain_text("volumes:")
+    *_, first, second, third, _ = page.locator("#editor .cm-line").all_text_contents()
+    assert (first.strip(), third.strip()) == ("volumeMounts:", "volumes:")
+    assert second == first.replace("volumeMounts:", "- name: settings")

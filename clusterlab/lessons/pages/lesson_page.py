@@ -19,7 +19,7 @@ from clusterlab.content.lessons.schema import NEW, Step, step_numbers
 from clusterlab.content.lessons.subjects import names_in
 from clusterlab.content.texts import Section, Text
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.pages import challenge_page, home, review, stills
+from clusterlab.lessons.pages import builder, challenge_page, home, review, stills
 from clusterlab.lessons.runs import (
     class_control,
     job_queue,
@@ -264,6 +264,7 @@ def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
         "debrief": verdicts.scorecard(run, lesson, language) if run.phase == "debrief" else [],
         "controls": challenge_page.describe_controls(run, lesson, language),
         "challenge": challenge_page.describe_challenge(run, lesson, language),
+        "pieces": builder.describe_pieces(run, lesson),
         "job": job_queue.blocking(run),
         "job_error": "" if run.job.get("kind") == job_queue.FORECAST else run.job.get("error", ""),
         "forecasting": job_queue.pending(run) == job_queue.FORECAST,

@@ -30,6 +30,8 @@ class Attempt(msgspec.Struct):
     seed: int = SAMPLE_SEED
     hints: int = 0
     saw_solution: bool = False
+    used_pieces: bool = False
+    """Whether the learner asked for the builder's pieces, which counts as a hint."""
     tests: int = 0
     outcome: str = ""
     """How the variant was passed (task_outcomes.py)."""

@@ -14,7 +14,7 @@ from clusterlab.lessons.runs import (
 )
 from clusterlab.runtime.labs import recordings
 
-NAMES = ("test", "watch", "solution", "variant")
+NAMES = ("test", "watch", "solution", "pieces", "variant")
 """The actions that only a challenge has."""
 
 
@@ -41,6 +41,8 @@ def apply_action(run: Run, lesson: Lesson, step: Step, name: str, n: int, check:
     elif name == "solution" and challenge.may_reveal(run, lesson):
         challenge.update(run, saw_solution=True)
         task_outcomes.record_reveal(run)
+    elif name == "pieces" and challenge.may_reveal(run, lesson):
+        challenge.update(run, used_pieces=True)
     elif name == "test" and job != job_queue.TEST:
         challenge.request_test(run)
     elif name == "watch" and job != job_queue.TEST and _needs_recording(run, attempt, check):

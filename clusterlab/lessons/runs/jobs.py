@@ -115,7 +115,7 @@ def _test(run: Run, lesson: Lesson, step: Step) -> Apply:
         if attempt.has_passed:
             notes.complete_attempt(run, step.id)
             outcome = task_outcomes.record_challenge(
-                run, step, attempt.saw_solution, attempt.hints > 0
+                run, step, attempt.saw_solution, attempt.hints > 0 or attempt.used_pieces
             )
             challenge.update(run, outcome=outcome)
 

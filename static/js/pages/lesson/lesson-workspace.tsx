@@ -14,7 +14,8 @@ import { timeActions } from "../../workspace/actions.ts";
 import { Inspector } from "../../workspace/inspector/inspector.tsx";
 import { ReplayBar } from "../../workspace/replay/replay-bar.tsx";
 import { Clients, TimeBar } from "../../workspace/time/time-bar.tsx";
-import { type ToolArea, Workspace } from "../../workspace/workspace.tsx";
+import { type Panel, type ToolArea, Workspace } from "../../workspace/workspace.tsx";
+import { builderPanels } from "./builder/builder.tsx";
 import { ChallengeButtons } from "./challenge/challenge.tsx";
 import { ControlPanel } from "./controls/control-panel.tsx";
 import { FileCopies } from "./file-copies.tsx";
@@ -99,11 +100,11 @@ function toolArea(player: Player): ToolArea {
   return {
     ...area,
     shown,
-    panels: area.panels.map((panel) => ({
+    panels: area.panels.map((panel): Panel => ({
       ...panel,
       content: <>{panel.id === "terminal" && player.hasSwitch && chips(player, INCIDENT_COMMANDS)}{panel.content}</>,
       isUnlisted: !(shown || player.challenge) || !(panel.id === "inspector" ? details : dock.introduced.has(panel.id)),
-    })),
+    })).concat(builderPanels(player)),
     buttons: shown === "terminal" && !player.isPhone && (
       <>
         {!hasServers(lab.store) && <Button look="plain" data-connect aria-haspopup="dialog">{t("Connect kubectl")}</Button>}

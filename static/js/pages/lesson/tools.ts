@@ -110,7 +110,7 @@ export class LessonTools extends Tools {
   /** Whether the step's own terminal or file is open. */
   get showsWanted(): boolean {
     const { id, file } = this.wanted;
-    return !id || (this.shown === id && (!file || !this.file || this.editor.name === file));
+    return !id || this.shown === "builder" || (this.shown === id && (!file || !this.file || this.editor.name === file));
   }
 
   get #mayChangeLab(): boolean {
