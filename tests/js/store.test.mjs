@@ -34,9 +34,9 @@ test("a tick reaches only the readers of the clock", (context) => {
 
   advance(750);
   store.update({ at: 750, pace: { ...RUNNING } });
-  advance(250);
+  advance(1_250);
 
-  assert.deepEqual([times, others.length], [[0, 500, 1_000], 1]);
+  assert.deepEqual([times, others.length], [[0, 1_000, 2_000], 1]);
 });
 
 test("a frame reaches only the readers of the tables that it changes", (context) => {
@@ -115,8 +115,8 @@ test("a change of the automatic speed waits for the next tick, and doesn't reach
 
   for (const speed of [2, 3]) store.update({ at: speed, pace: { ...RUNNING, running_at: speed } });
   assert.deepEqual(speeds, [1]);
-  advance(500);
-  store.update({ at: 500, pace: PAUSED });
+  advance(1_000);
+  store.update({ at: 1_000, pace: PAUSED });
 
   assert.deepEqual([speeds, playing], [[1, 3, 1], [true, false]]);
 });

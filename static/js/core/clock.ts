@@ -2,7 +2,7 @@
 
 import { Revision } from "./signals.ts";
 
-const TICK_MS = 500;
+const TICK_MS = 1_000;
 
 const deadlines = new Map<number, Revision>();
 const wallClock = new Revision();
