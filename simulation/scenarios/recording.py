@@ -53,4 +53,5 @@ class Recorder:
     def finish(self) -> Recording:
         """Take the last frame, and return the recording."""
         self.take_frame()
-        return self._recording
+        # The lab may run on, for instance to explain a failure.
+        return Recording(list(self._recording.frames), list(self._recording.commands))

@@ -54,9 +54,16 @@ class Grade(Record):
 
 
 def grade(
-    task: Task, start: Snapshot, final: Snapshot, progress: Callable[[], None] = lambda: None
+    task: Task,
+    start: Snapshot,
+    final: Snapshot,
+    progress: Callable[[], None] = lambda: None,
+    recordings: dict[str, Recording] | None = None,
 ) -> Grade:
-    """Grade the learner's lab. `start` is the lab as the task opened. `progress` is called before each check."""
+    """Grade the learner's lab. `start` is the lab as the task opened. `progress` is called before each check.
+
+    `recordings` receives what happened during each check, up to the first one that fails.
+    """
     sandbox = open_sandbox(final, task.files)
     if final.genesis.engine < SHUTDOWN_RACE_ENGINE:
         sandbox.lab.world.traffic.state.skips_shutdown_race = True
@@ -66,7 +73,8 @@ def grade(
     survival = Survival(rules_of(task.definition), final)
     for name, check in checks.items():
         progress()
-        result = _run_check(task, check, start, settled, diagnosis)
+        kept = recordings if all(each.passed for each in results.values()) else None
+        result = _run_check(task, name, start, settled, diagnosis, kept)
         if check.budget:
             cost = measure_cost(survival.prepared[0], check.budget.unit)
             passed = result.passed and cost <= check.budget.limit
@@ -74,6 +82,8 @@ def grade(
         if check.survives and result.passed and (defeat := survival.find_defeat(check)):
             failure = defeat.played[0].id if defeat.played else UNSET
             result = replace(result, passed=False, defeat=defeat.reasons, failure=failure)
+            if kept is not None and defeat.played:
+                kept[name] = record_failure(survival.prepared[0], *defeat.played, TOPICS)
         results[name] = result
     is_valid = all(results[name].passed for name, check in checks.items() if not check.points)
     points = sum(check.points for name, check in checks.items() if results[name].passed)
@@ -111,11 +121,20 @@ def _open_for_check(task: Task, check: Check, settled: Snapshot) -> Runner:
 
 
 def _run_check(
-    task: Task, check: Check, start: Snapshot, settled: Snapshot, diagnosis: Diagnosis
+    task: Task,
+    name: str,
+    start: Snapshot,
+    settled: Snapshot,
+    diagnosis: Diagnosis,
+    recordings: dict[str, Recording] | None,
 ) -> CheckResult:
+    check = task.definition.checks[name]
     before = _guarded(open_sandbox(start, {}), check) if check.unchanged else []
     sandbox = _open_for_check(task, check, settled)
+    recorder = None if recordings is None else sandbox.record(TOPICS)
     passed = before == _guarded(sandbox, check) and _behaves(sandbox, check)
+    if recorder and recordings is not None:
+        recordings[name] = recorder.finish()
     near = (name for name, when in check.near.items() if _read(sandbox, when) is True)
     found = FOUND if passed else next(near, FOUND)
     values = {name: _format(_read(sandbox, source)) for name, source in check.values.items()}

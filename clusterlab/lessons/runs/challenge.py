@@ -109,6 +109,23 @@ def request_test(run: Run) -> None:
     job_queue.request(run, job_queue.TEST, run_labs.pin_now(run, TEST_PIN_PREFIX))
 
 
-def recording_name(run: Run, check: str) -> str:
-    """Return the name under which the recording of a check in the latest test is cached."""
-    return "/".join((*get_attempt(run).tested, check))
+def played_checks(task: Task, grade: Grade) -> list[str]:
+    """Return the checks that the page plays after a test: those that make something happen, up to the first failure.
+
+    A pass without any shows its first check, which is the lab once it has settled.
+    """
+    played = []
+    for name, check in task.definition.checks.items():
+        result = grade.checks.get(name)
+        if result is None:
+            return []
+        if check.do or result.failure:
+            played.append(name)
+        if not result.passed:
+            return played
+    return played or list(grade.checks)[:1]
+
+
+def recording_name(tested: tuple[str, str], check: str) -> str:
+    """Return the name under which the recording of a check is cached. `tested` is as in `Attempt`."""
+    return "/".join((*tested, check))

@@ -45,13 +45,13 @@ def apply_action(run: Run, lesson: Lesson, step: Step, name: str, n: int, check:
         challenge.update(run, used_pieces=True)
     elif name == "test" and job != job_queue.TEST:
         challenge.request_test(run)
-    elif name == "watch" and job != job_queue.TEST and _needs_recording(run, attempt, check):
+    elif name == "watch" and job != job_queue.TEST and _needs_recording(attempt, check):
         job_queue.request(run, job_queue.RECORD, check)
 
 
-def _needs_recording(run: Run, attempt: challenge.Attempt, check: str) -> bool:
+def _needs_recording(attempt: challenge.Attempt, check: str) -> bool:
     is_graded = attempt.grade is not None and check in attempt.grade.checks
-    return is_graded and recordings.load(challenge.recording_name(run, check)) is None
+    return is_graded and recordings.load(challenge.recording_name(attempt.tested, check)) is None
 
 
 def _leave(run: Run, lesson: Lesson, step: Step, has_passed: bool) -> None:

@@ -30,6 +30,7 @@ from clusterlab.lessons.runs import (
     task_outcomes,
 )
 from clusterlab.runtime.labs import forks, recordings
+from simulation.scenarios.recording import Recording
 from simulation.scenarios.runner import TooMuchWork
 
 log = logging.getLogger(__name__)
@@ -96,7 +97,10 @@ def _test(run: Run, lesson: Lesson, step: Step) -> Apply:
     tested = run.link.lab_id, run.job["subject"]
     final = forks.retry_until_pinned(lambda: forks.load_pin(*tested))
     start = forks.load_pin(run.pins[step.id], step.id)
-    result = grade(challenge.get_task(run, lesson), start, final)
+    recorded: dict[str, Recording] = {}
+    result = grade(challenge.get_task(run, lesson), start, final, recordings=recorded)
+    for check, recording in recorded.items():
+        recordings.save(challenge.recording_name(tested, check), recording)
     given, files = (each.thaw().world.outside.files for each in (start, final))
     written = {name: text for name, text in files.items() if text != given.get(name)}
     lab, pin = challenge.get_attempt(run).tested
@@ -123,9 +127,9 @@ def _test(run: Run, lesson: Lesson, step: Step) -> Apply:
 
 
 def _record(run: Run, lesson: Lesson, step: Step) -> Apply:
-    check, final = run.job["subject"], forks.load_pin(*challenge.get_attempt(run).tested)
-    recording = record_check(challenge.get_task(run, lesson), check, final)
-    recordings.save(challenge.recording_name(run, check), recording)
+    check, tested = run.job["subject"], challenge.get_attempt(run).tested
+    recording = record_check(challenge.get_task(run, lesson), check, forks.load_pin(*tested))
+    recordings.save(challenge.recording_name(tested, check), recording)
     return lambda run: None
 
 

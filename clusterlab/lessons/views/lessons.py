@@ -272,9 +272,10 @@ def _go_to_task(request: HttpRequest, run: Run, lesson: Lesson) -> bool:
 
 @require_safe
 def recording(request: HttpRequest, name: str, check: str) -> HttpResponse:
-    """Return what happened during a check of the learner's latest test. The action `watch` records it."""
+    """Return what happened during a check of the learner's latest test. The action `watch` records it again."""
     run = _run_of(request, _lesson(name))
-    content = run and recordings.load(challenge.recording_name(run, check))
+    tested = run and challenge.get_attempt(run).tested
+    content = tested and recordings.load(challenge.recording_name(tested, check))
     if not content:
         raise Http404
     headers = {"Content-Encoding": "gzip", "Content-Type": "application/json"}
