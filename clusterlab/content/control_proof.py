@@ -22,14 +22,14 @@ class ControlCheck:
     def __init__(self, lesson: Lesson) -> None:
         self.lesson = lesson
         self.problems: list[Problem] = []
-        self._tried: set[str] = set()
+        self._tried: list[tuple[str, Control]] = []
 
     def visit(self, lab: Lab, step: Step, phase: str) -> None:
         """Check the controls that are new in a phase."""
         for name, control in controls.controls_at(self.lesson.structure, step, phase).items():
-            if name in self._tried:
+            if (name, control) in self._tried:
                 continue
-            self._tried.add(name)
+            self._tried.append((name, control))
             task = step.challenge and challenges.load_challenge(self.lesson, challenges.SAMPLE_SEED)
             try:
                 text = _try_options(

@@ -70,7 +70,12 @@ class CoursePlayer(Learner):
     def _solve(self, at: str, task: dict) -> None:
         if task["prints"]:
             expect(self.page.locator(".run.main:visible")).to_have_count(0)
-            for button in (".hint-button", ".next-hint", ".next-hint", ".doit"):
+            for button in (
+                "[data-help=open]",
+                "[data-help=next]",
+                "[data-help=next]",
+                "[data-help=solve]",
+            ):
                 self.page.locator(button).click()
                 self.wait_for_server()
         elif task["terminal"]:
@@ -89,4 +94,11 @@ class CoursePlayer(Learner):
         self.visitor.wait_for_redraw()
 
     def _wait_to_leave(self, at: str) -> None:
-        self.visitor.wait_until(lambda: self.position != at, lambda: f"stuck at {at}")
+        """A solved task waits for Continue if its output would otherwise go by unread."""
+        solved = self.column.locator("[data-reading]")
+        self.visitor.wait_until(
+            lambda: self.position != at or solved.count(), lambda: f"stuck at {at}"
+        )
+        if self.position == at:
+            self._continue()
+            self.visitor.wait_until(lambda: self.position != at, lambda: f"stuck at {at}")

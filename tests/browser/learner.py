@@ -43,7 +43,7 @@ class Learner:
     def wait_for_task(self) -> None:
         """Wait for a task and the button that performs it, which is the next stop for Tab."""
         self.wait_for_phase("do")
-        expect(self.page.locator("#control .main, #dock .main").first).to_be_visible()
+        expect(self.page.locator("#diagram .lit [data-power], #dock .main").first).to_be_visible()
 
     def wait_for_server(self) -> None:
         """Wait until the server has responded to everything that the learner did."""

@@ -4,13 +4,13 @@ import re
 
 from playwright.sync_api import Page, expect
 
-from tests.browser.visitor import Visit, axe_violations, replace_text
+from tests.browser.visitor import Visit, Visitor, axe_violations, replace_text
 
 SLIDER_STOP_BY_DEADLINE = {"160": "2", "220": "3", "280": "4"}
 
 
 def test_a_challenge_is_failed_watched_and_passed(visit: Visit) -> None:
-    visitor = visit(bypass_csp=True)
+    visitor = visit(bypass_csp=True, animated=True)
     page = visitor.page
     page.goto(visitor.site.url)
     link = page.locator(".path li", has_text="A node dies").get_by_role("button")
@@ -20,25 +20,25 @@ def test_a_challenge_is_failed_watched_and_passed(visit: Visit) -> None:
         page.locator("[data-check=serving]"),
     )
 
-    test.click()
+    with visitor.expect_briefly("[data-check=serving][aria-current]", "Payments keep working"):
+        test.click()
     expect(serving).to_contain_text("The only pay pod died with its worker")
     expect(page.locator("#head li").nth(1)).to_have_attribute("data-done", "false")
-    serving.get_by_role("button", name="Watch").click()
-    page.locator("#replay input").press("End")
+    expect(page.locator("#replay")).to_contain_text("Test 1 of 4")
     expect(page.locator("[data-node=worker-3] [data-term=notready]")).to_have_text("NotReady")
     assert visitor.axe_violations() == []
-    page.get_by_role("button", name="Back to my lab").click()
-    expect(page.get_by_role("button", name="Power off worker-3")).to_be_visible()
 
     deadline = re.search(r"\d+", page.locator("[data-check=replaced]").inner_text())[0]
     page.get_by_role("slider", name="pay pods").fill("1")
     expect(page.locator("#terminal")).to_contain_text("deployment.apps/pay scaled")
+    expect(page.get_by_role("button", name="Power off worker-3")).to_be_visible()
     page.get_by_role("slider", name="Toleration").fill(SLIDER_STOP_BY_DEADLINE[deadline])
     expect(page.locator("#terminal")).to_contain_text("deployment.apps/pay patched")
     test.click()
     expect(page.locator("#column")).to_contain_text("Challenge passed")
+    expect(page.locator("#replay")).to_contain_text("Test 3 of 4")
     serving.get_by_role("button", name="Watch").click()
-    expect(page.locator("#replay")).to_be_visible()
+    expect(page.locator("#replay")).to_contain_text("Test 1 of 4")
     page.get_by_role("button", name="Continue").click()
     expect(page.locator("#replay")).to_have_count(0)
 
@@ -90,6 +90,7 @@ def test_reset_asks_first_and_restores_the_starter_file(visit: Visit) -> None:
     page.get_by_role("button", name="Take the challenge").click()
     page.get_by_role("tab", name="Editor").click()
     expect(editor).to_contain_text("apiVersion")
+    expect(page.locator("#goals")).to_be_in_viewport(ratio=1)
     editor.fill("# my mistake")
 
     page.get_by_role("button", name="Reset", exact=True).click()
@@ -100,21 +101,34 @@ def test_reset_asks_first_and_restores_the_starter_file(visit: Visit) -> None:
     expect(editor).to_contain_text("apiVersion")
 
 
-def test_a_hint_that_is_already_done_is_skipped(visit: Visit) -> None:
+def test_a_hint_that_is_already_done_is_skipped_and_the_command_is_noted(visit: Visit) -> None:
     visitor = visit()
     page = visitor.page
     page.goto(f"{visitor.site.url}/lesson/grant-permissions")
     page.get_by_role("button", name="Take the challenge").click()
     hint = page.get_by_role("button", name="Hint", exact=True)
     hint.click()
-    expect(page.locator(".clue")).to_contain_text("a binding has to go")
+    expect(page.locator("[data-hint]")).to_contain_text("a binding has to go")
 
     visitor.enter_command("kubectl delete clusterrolebinding quick-fix")
-    expect(page.locator(".clue")).to_contain_text("already done")
+    expect(page.locator("[data-hint]")).to_contain_text("already done")
     hint.click()
     hint.click()
 
-    expect(page.locator(".clue")).to_contain_text("kubectl create role")
+    expect(page.locator("[data-hint]")).to_contain_text("kubectl create role")
+    check_a_command_comes_back_from_the_notes(visitor)
+
+
+def check_a_command_comes_back_from_the_notes(visitor: Visitor) -> None:
+    page, notes = visitor.page, visitor.page.get_by_role("complementary", name="Your notes")
+    page.get_by_role("button", name="Your notes").click()
+    notes.get_by_role("searchbox").fill("QUICK delete")
+    notes.get_by_role("button", name="Use").click()
+    expect(page.locator("#terminal textarea")).to_have_value(
+        "kubectl delete clusterrolebinding quick-fix"
+    )
+    notes.get_by_role("searchbox").fill("rollout")
+    expect(notes).to_contain_text("Nothing in your notes matches.")
 
 
 def test_a_phone_has_keys_for_yaml(visit: Visit) -> None:

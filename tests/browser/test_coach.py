@@ -144,8 +144,8 @@ def test_feedback_follows_what_the_learner_does(learner: Learner) -> None:
     coach.get_by_role("button", name="What’s wrong?").click()
     expect(coach).to_contain_text("The Service selects app=payments")
     assert learner.visitor.axe_violations() == []
-    page.locator(".hint-button").click()
-    expect(column.locator(".clue")).to_contain_text("Check the selector.")
+    page.locator("[data-help=open]").click()
+    expect(column.locator("[data-hint]")).to_contain_text("Check the selector.")
 
     # The learner scaled `cart`, so the lesson's question and explanation no longer hold.
     replace_text(editor, SERVICE.replace("___", "pay"))

@@ -29,7 +29,7 @@ def test_a_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
     learner.wait_for_task()
     assert learner.focused_text() == "worker-3의 전원을 꺼 보세요."
     learner.press("Tab")
-    assert learner.focused_text() == "전원 끄기"
+    expect(learner.page.locator("[data-power=worker-3]")).to_be_focused()
     learner.press("Enter")
     learner.fast_forward("plug")
 
@@ -45,7 +45,7 @@ def test_a_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
     learner.visitor.enter_command("kubectl get po -o wide")
     learner.wait_for_phase("after")
     learner.page.locator("#fold").click()
-    learner.column.locator(".offer").click()
+    learner.column.locator("[data-offer]").click()
     learner.page.reload()
     expect(learner.page.locator("#terminal")).to_contain_text("STATUS")
     learner.press_continue("after")
@@ -53,10 +53,11 @@ def test_a_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
 
     learner.answer("predict", "b")
     learner.fast_forward("wait", "not-ready")
-    stopped = learner.column.locator(".big", has_text="전원이 꺼진 뒤 흐른 시간")
+    stopped = learner.column.locator("[data-time]", has_text="전원이 꺼진 뒤 흐른 시간")
     # The 50 seconds of grace count from the last heartbeat, up to 10 seconds before the outage.
     expect(stopped).to_contain_text(re.compile(r"0:[45]\d|1:0\d"))
-    with learner.visitor.expect_briefly("#column .big", "남음"):
+    expect(learner.page.locator("#timeline [data-period=failing]").first).to_be_visible()
+    with learner.visitor.expect_briefly("#column [data-time]", "남음"):
         learner.press_continue()
     learner.fast_forward("wait", "given-up")
     learner.press_continue()
@@ -82,7 +83,7 @@ def check_the_terminal_has_the_whole_lesson_but_no_patch(learner: Learner) -> No
     log = learner.page.get_by_role("log", include_hidden=True)
     expect(log).to_contain_text(re.compile("power-off worker-3.*get po -o wide.*10초", re.DOTALL))
     expect(log).not_to_contain_text("kubectl patch")
-    expect(log.locator("[data-label='시뮬레이터 전용']")).to_have_count(1)
+    expect(log.locator("[data-label='시뮬레이터 전용']")).to_have_count(2)
     assert log.locator("[data-label$=단계]").count() >= 3
 
 
@@ -110,7 +111,7 @@ def test_a_lesson_can_be_played_by_touch(visit: Visit) -> None:
     learner.tap_continue()
     learner.wait_for_phase("predict")
     learner.tap_answer("c")
-    page.get_by_role("switch", name="Cable").tap()
+    page.locator("#diagram").get_by_role("button", name="Cable").tap()
     learner.fast_forward("cable")
     learner.wait_for_phase("after")
 
@@ -147,14 +148,13 @@ def test_undo_back_and_free_play_leave_the_lesson_as_it_was(visit: Visit) -> Non
     learner.wait_for_phase("predict")
     worker = page.locator("#place [data-node=worker-3]")
     expect(worker).to_have_attribute("data-look", "off")
-    outage = page.locator("#timeline [data-period=failing]").first
+    expect(page.locator("#timeline")).to_have_count(0)
 
     page.get_by_role("button", name="Back", exact=True).click()
     expect(worker).not_to_have_attribute("data-look", "off")
     expect(learner.column.locator("input:checked")).to_have_value("d")
     page.get_by_role("navigation").get_by_text("Go to step 3").click()
     expect(worker).to_have_attribute("data-look", "off")
-    expect(outage).to_be_visible()
     page.get_by_role("button", name="Free play").click()
     page.wait_for_url("**/lab/**")
     learner.visitor.wait_for_lab().resize(360, 780)
@@ -216,7 +216,9 @@ def test_a_file_is_edited_kept_across_a_reload_and_built(visit: Visit) -> None:
     page.locator("#terminal textarea").focus()
     page.keyboard.press("Control+u")
     page.keyboard.type("ls\n")
-    expect(learner.column.locator("#coach")).to_contain_text("ls doesn’t show what this step asks for")
+    expect(learner.column.locator("#coach")).to_contain_text(
+        "ls doesn’t show what this step asks for"
+    )
     with learner.visitor.expect_briefly("#column .phase.do", "working through the Dockerfile"):
         page.locator("#dock .run").click()
 

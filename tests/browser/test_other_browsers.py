@@ -81,7 +81,7 @@ def start_a_lesson(driver: Driver) -> None:
     driver.type(" ", ".predict input[value=b]")
     driver.press("sure")
     driver.wait_for(".phase.do")
-    driver.press("Power off")
+    driver.type(" ", ".lit [data-power=worker-3]")
     driver.wait_for(".phase.predict")
 
 

@@ -45,8 +45,8 @@ def test_a_student_redoes_a_graded_step_on_a_phone(visit: Visit) -> None:
 
     expect(page.locator("#help")).to_contain_text("This step is graded.")
     assert player.position == "plug/do"
-    expect(page.locator(".solved")).to_have_count(0)
-    page.locator("#control .main:visible, #column .main:visible").first.click()
+    expect(page.locator("[data-solved]")).to_have_count(0)
+    page.get_by_role("button", name="Power off worker-3").click()
     expect(page.locator(".credit")).to_contain_text("This lesson counts toward “Reading”")
     follow(page, "Back to the assignment")
     expect(page.locator(".work-list")).to_contain_text("Completed")

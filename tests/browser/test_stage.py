@@ -146,9 +146,9 @@ def test_a_lesson_without_figures_has_its_control_on_the_stage(visit: Visit) -> 
     expect(scene.locator(".lit")).to_have_css("outline-style", "solid")
     expect(scene.locator("[data-node=worker-1]")).to_have_css("outline-style", "none")
     expect(scene.locator("[data-kind=Pod]").first).to_contain_text("10.244.")
-    expect(scene.locator("[data-kind=Ingress], [data-power]")).to_have_count(0)
+    expect(scene.locator("[data-kind=Ingress]")).to_have_count(0)
 
-    learner.page.locator("#control [data-do=power-off]").click()
+    scene.locator("[data-power]").click()
 
     expect(scene.locator("[data-node=worker-3]")).to_have_attribute("data-look", "off")
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Timeline } from "../../static/js/lesson/timeline.js";
+import { LessonHistory, usesTimeline } from "../../static/js/pages/lesson/picture/history.ts";
 import { History } from "../../static/js/state/history.js";
 
 function storeWith(samples, now) {
@@ -9,9 +9,15 @@ function storeWith(samples, now) {
 
 test("a fork's timeline has its parent's outages up to the fork", () => {
   const samples = [{ at: 10, errors: 5 }, { at: 20, errors: 0 }, { at: 30, errors: 5 }, { at: 50, errors: 0 }, { at: 60, errors: 5 }];
-  new Timeline({ lab: { id: "parent" }, fork: null }, storeWith(samples, 70)).save();
+  new LessonHistory({ lab: { id: "parent" }, fork: null }, storeWith(samples, 70)).save();
 
-  const fork = new Timeline({ lab: { id: "child" }, fork: { of: "parent", at: 40 } }, storeWith([{ at: 40, errors: 5 }], 45));
+  const fork = new LessonHistory({ lab: { id: "child" }, fork: { of: "parent", at: 40 } }, storeWith([{ at: 40, errors: 5 }], 45));
 
   assert.deepEqual(fork.read().outages, [[10, 20], [30, 40], [40, 45]]);
+});
+
+test("the timeline appears with the first step that times something, and stays", () => {
+  const lesson = { source: "course", steps: [{ id: "plug", run: {} }, { id: "wait", run: { from: "plug" } }, { id: "fix" }] };
+
+  assert.deepEqual(lesson.steps.map(({ id }) => usesTimeline({ lesson, told: { step: id } })), [false, true, true]);
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { Run } from "../../static/js/lesson/run.js";
+import { Run } from "../../static/js/pages/lesson/run.ts";
 
 const LESSON = {
   steps: [

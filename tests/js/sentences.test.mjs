@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { isShort, splitAt, valueOf } from "../../static/js/lesson/sentences.js";
+import { isShort, splitAt, valueOf } from "../../static/js/workspace/text/sentences.ts";
 
 const TEXT = [["text", "Nothing heard for 50.5 seconds: "], ["code", "pay"], ["text", " is lost. "], ["strong", "It has no twin."], ["text", " What now?"]];
 

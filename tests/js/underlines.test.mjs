@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { firstUsesOnly, withoutTerms } from "../../static/js/lesson/underlines.js";
+import { h } from "preact";
+import { firstUsesOnly, withoutTerms } from "../../static/js/workspace/text/underlines.ts";
 
-const term = (name) => ({ props: { class: "term", "data-term": name, tabindex: 0, children: name } });
-const paragraph = (...children) => ({ props: { children } });
+const term = (name) => h("span", { class: "term", "data-term": name, tabindex: 0 }, name);
+const paragraph = (...children) => h("p", null, children);
 const isUnderlined = ({ props }) => "data-term" in props;
 
 test("a term is underlined only at its first use", () => {

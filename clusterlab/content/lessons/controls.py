@@ -6,9 +6,10 @@ A control never remembers what the learner chose. It shows what its `value` read
 from collections.abc import Iterator
 from typing import Any
 
+from clusterlab.content.lessons import short_controls
 from clusterlab.content.lessons.schema import Control, Step, Structure
 from clusterlab.content.problems import Problem, suggest_name
-from clusterlab.content.texts import Section, to_plain_text
+from clusterlab.content.texts import Section, Text, to_plain_text
 from clusterlab.content.yaml_reader import YamlReader
 
 REQUIRED_KEYS = {
@@ -29,7 +30,12 @@ HEADING = "controls"
 
 def controls_at(structure: Structure, step: Step, phase: str) -> dict[str, Control]:
     """Return the controls that a phase shows, by name."""
-    return {name: structure.controls[name] for name in step.controls if phase in PHASES}
+    listed = {name: structure.controls[name] for name in step.controls if phase in PHASES}
+    return listed | {name: each.control for name, each in _short_at(step, phase).items()}
+
+
+def _short_at(step: Step, phase: str) -> dict[str, short_controls.ShortControl]:
+    return short_controls.convert(step.do.control) if phase == "do" and step.do else {}
 
 
 def expressions(controls: dict[str, Control]) -> dict[str, str]:
@@ -49,14 +55,26 @@ def commands_by_option(control: Control) -> dict[str, list[str]]:
     return control.runs or dict.fromkeys(control.options, control.run)
 
 
-def describe(name: str, control: Control, labels: Section) -> dict[str, Any]:
-    """Return what the page needs to draw and run a control."""
+def describe_all(
+    structure: Structure, step: Step, phase: str, labels: dict[str, Section]
+) -> list[dict[str, Any]]:
+    """Return what the page needs to draw and run a phase's controls."""
+    short = _short_at(step, phase)
+    return [
+        _describe(name, control, short[name].translate_label(), [])
+        if name in short
+        else _describe(name, control, to_plain_text(labels[name].text[0]), labels[name].items)
+        for name, control in controls_at(structure, step, phase).items()
+    ]
+
+
+def _describe(name: str, control: Control, label: str, options: list[Text]) -> dict[str, Any]:
     commands = commands_by_option(control)
-    texts = [to_plain_text(each) for each in labels.items] or list(commands)
+    texts = [to_plain_text(each) for each in options] or list(commands)
     return {
         "name": name,
         "kind": control.kind,
-        "label": to_plain_text(labels.text[0]),
+        "label": label,
         "has_items": bool(control.each),
         "run": control.run,
         "options": [

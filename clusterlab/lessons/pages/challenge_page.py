@@ -21,10 +21,8 @@ def describe_controls(run: Run, lesson: Lesson, language: str) -> list[dict[str,
     step = lesson.structure.step(run.step)
     if step is None:
         return []
-    described = [
-        controls.describe(name, control, lesson.words[language].controls[name])
-        for name, control in controls.controls_at(lesson.structure, step, run.phase).items()
-    ]
+    labels = lesson.words[language].controls
+    described = controls.describe_all(lesson.structure, step, run.phase, labels)
     return challenge.fill_variables(described, run, lesson) if step.challenge else described
 
 
@@ -55,6 +53,7 @@ def describe_challenge(run: Run, lesson: Lesson, language: str) -> dict[str, Any
         "is_open": run.job.get("kind") != job_queue.OPEN,
         "checks": describe_checks(task, attempt.grade, language),
         "staged": [name for name, check in task.definition.checks.items() if check.do],
+        "played": challenge.played_checks(task, attempt.grade) if attempt.grade else [],
         "tests": attempt.tests,
         "is_unchanged": attempt.is_unchanged,
         "passed": attempt.has_passed,

@@ -3,8 +3,7 @@
 
 import { h, render } from "preact";
 import { Live } from "../core/signals.ts";
-import { paragraphs } from "../lesson/parts.js";
-import { pressed } from "../lesson/texts.js";
+import { paragraphs, pressed } from "../workspace/text/prose.tsx";
 import { language, clock, lasting, many, number, t } from "../words.js";
 import { boardLayout, boardSize } from "./board-layout.js";
 import { follow } from "./following.js";
@@ -21,7 +20,7 @@ const TEXT_SIZES = [44, 40, 36, 33, 30, 28, 26, 24];
 
 /** Draw what a lesson or a cue sheet says, with the values of the class's own lab. */
 export function spoken(state, words, which = "first") {
-  return paragraphs({ run: { told: { values: state.values, step: state.cue.step } } }, said(words) ?? [], which);
+  return paragraphs(said(words) ?? [], { values: state.values, step: state.cue.step }, which);
 }
 
 export class Board {

@@ -4,7 +4,7 @@
 import { h, render } from "preact";
 import { keepDrawn } from "../core/draw.ts";
 import { newId } from "../core/socket.ts";
-import { paragraphs } from "../lesson/parts.js";
+import { paragraphs } from "../workspace/text/prose.tsx";
 import { t } from "../words.js";
 import { lookIn } from "./lookin.js";
 import { Room } from "./room.js";
@@ -46,7 +46,7 @@ const notice = (look, text) => h("p", { class: `notice ${look}`, role: "status" 
 
 /** What the learner reads: their task, and what went wrong with it. */
 function onTheirScreen({ screen, near, need, disrupted, error }) {
-  const words = (text, values, step) => paragraphs({ run: { told: { values, step } } }, text ?? []);
+  const words = (text, values, step) => paragraphs(text ?? [], { values, step });
   const wrong = near ? words(said(near.text), near.values, near.step) : need === "failed" && t("You can’t reach the goal from here. Try the step again.");
   const task = said(screen.text) ?? said(room.state.task);
   return [

@@ -1,7 +1,7 @@
 // The controls of the console's Class tab: the minute, the speaker notes, the blue button and the cues.
 
 import { h } from "preact";
-import { pressed } from "../lesson/texts.js";
+import { pressed } from "../workspace/text/prose.tsx";
 import { number, t } from "../words.js";
 import { isRevealed } from "./audience.js";
 import { spoken } from "./board.js";

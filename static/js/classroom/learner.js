@@ -2,9 +2,8 @@
 
 import { h, render } from "preact";
 import { keepDrawn } from "../core/draw.ts";
-import { sentence } from "../lesson/parts.js";
-import { pressed } from "../lesson/texts.js";
-import { verdictCard } from "../lesson/verdict.js";
+import { pressed, sentence } from "../workspace/text/prose.tsx";
+import { verdictCard } from "../workspace/text/verdict.tsx";
 import { startTooltips } from "../panels/tooltip.js";
 import { storage } from "../storage.js";
 import { language, lasting, many, number, t } from "../words.js";

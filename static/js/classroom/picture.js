@@ -3,10 +3,10 @@
 import { Lab } from "../core/lab-client.ts";
 import { isRunning } from "../core/lab.ts";
 import { onInk } from "../ink.js";
-import { ViewPicker } from "../lesson/picture.js";
 import { same } from "../state/fold.js";
 import { isMany } from "../tiles/size.js";
 import { WHOLE_LAB } from "../views/stage/view.ts";
+import { ViewPicker } from "../views/view-picker.tsx";
 import { t } from "../words.js";
 import { OverlayLayer } from "./overlay.tsx";
 import { Pointer, standIns } from "./pointer.js";

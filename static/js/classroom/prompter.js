@@ -1,7 +1,7 @@
 // The strip above the lab: the speaker notes, the current question or task, and the blue button.
 
 import { h } from "preact";
-import { pressed } from "../lesson/texts.js";
+import { pressed } from "../workspace/text/prose.tsx";
 import { t } from "../words.js";
 import { minute, nextButton, notes, onScreen } from "./lead.js";
 import { nextOf } from "./next.js";

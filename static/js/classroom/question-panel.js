@@ -1,7 +1,7 @@
 // The current question on the console: its vote count, its votes, and its outcome. Both tabs show it.
 
 import { h } from "preact";
-import { pressed } from "../lesson/texts.js";
+import { pressed } from "../workspace/text/prose.tsx";
 import { number, t } from "../words.js";
 import { isRevealed } from "./audience.js";
 import { answered } from "./board.js";

@@ -1,6 +1,6 @@
 // What the screens of a class show of its state. Pure: the state in, words and answers out.
 
-import { UNKNOWN } from "../lesson/sentences.js";
+import { UNKNOWN } from "../workspace/text/sentences.ts";
 import { because, language, t } from "../words.js";
 
 /** Return words in the reader's language, or in the one in which they were written. */

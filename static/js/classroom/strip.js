@@ -2,7 +2,7 @@
 
 import { h, render } from "preact";
 import { keepDrawn } from "../core/draw.ts";
-import { written } from "../lesson/texts.js";
+import { written } from "../workspace/text/prose.tsx";
 import { storage } from "../storage.js";
 import { t } from "../words.js";
 import { hand, notices } from "./notices.js";

@@ -1,7 +1,7 @@
 // The wall: who needs me? Raised hands by waiting time, then who is stuck, then everybody.
 
 import { h } from "preact";
-import { pressed, written } from "../lesson/texts.js";
+import { pressed, written } from "../workspace/text/prose.tsx";
 import { lasting, many, number, span, t } from "../words.js";
 import { lookIn } from "./lookin.js";
 import { palm } from "./notices.js";

@@ -60,6 +60,9 @@ export function describePod(pod: Pick<PodRow, "name" | "status" | "node">, statu
   return [pod.name, ...new Set([statusWord(status), pod.status]), pod.node].filter(Boolean).join(", ");
 }
 
+/** Leave out the part of a generated name that all replicas share. */
+export const shortName = (name: string): string => name.replace(/-\w{8,10}-(\w{5})$/, "-…-$1");
+
 /** Return the end of a pod's name, which tells it apart from the other replicas. */
 export function nameSuffix(name: string): string {
   return name.includes("-") ? name.slice(name.lastIndexOf("-") + 1).slice(-5) : "";

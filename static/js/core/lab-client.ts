@@ -26,7 +26,16 @@ const PROGRESS_POLL_MS = 500;
 const KUBECTL_VERBS = ["apply", "delete", "delete-pod", "kubectl", "scale"];
 
 /** What the lab reports about the goals of a lesson's step. */
-export type Watch = { readings?: Record<string, unknown>; holding?: string[] } | null;
+export type Watch = {
+  id?: string;
+  begun?: number;
+  /** The goals and stops that have been reached. */
+  came?: Record<string, { at: number }>;
+  /** The near misses that are true, each with its values. */
+  now?: Record<string, Record<string, unknown>>;
+  holding?: string[];
+  readings?: Record<string, unknown>;
+} | null;
 type Position = { epoch: number; seq: number };
 type Frame = Position & { at: number; pace?: Pace; watch?: Watch };
 type Snapshot = Frame & { t: "snapshot"; state: State };

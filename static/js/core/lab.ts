@@ -28,6 +28,8 @@ export interface Pace {
   running_at: number;
   paused: boolean;
   clients?: unknown[];
+  /** The timer that the automatic pace is waiting for. */
+  waiting?: { reason: Reason; since: number; due: number } | null;
 }
 
 /** Whether lab time is passing on screen. */

@@ -170,6 +170,9 @@ export interface AutoscalerRow {
 
 /** A workload in the Apps view. Its groups are its ReplicaSets, newest first. */
 export interface AppRow {
+  system: boolean;
+  /** The ConfigMaps, Secrets and claims that it depends on. */
+  uses: unknown[];
   ns: string;
   name: string;
   wanted: number;

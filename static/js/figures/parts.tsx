@@ -18,7 +18,12 @@ export interface FigureView {
   /** Null in a picture that isn't live. */
   lab: Lab | null;
   /** Null where nothing can be selected. */
-  actions: { select(kind: string, key: string, byKey: boolean): void; powerButton?(node: string): ComponentChildren } | null;
+  actions: {
+    select(kind: string, key: string, byKey: boolean): void;
+    powerButton?(node: string): ComponentChildren;
+    /** If a lesson lets the learner move an item out of a place, return the props and the buttons for its element. */
+    movable?(item: string, place: string): { props: object; buttons: ComponentChildren } | undefined;
+  } | null;
   /** Whether problems may be explained without giving an answer away. */
   explains: boolean;
   /** The names to highlight. */

@@ -62,7 +62,7 @@ function card(view, pod, options, call) {
     options.has("volumes") && volumes(view, pod),
   ];
   return pod.key
-    ? podCard(view, pod.key, { class: "capsule", name: `${t("Pod")} ${pod.app}`, detail: [nameSuffix(pod.name), pod.node].filter(Boolean).join(" · ") }, content)
+    ? podCard(view, pod.key, { class: "capsule", "data-place": pod.app, name: `${t("Pod")} ${pod.app}`, detail: [nameSuffix(pod.name), pod.node].filter(Boolean).join(" · ") }, content)
     : h(Pod, { key: pod.app, class: "capsule", size: "card", status: "gone", name: pod.app, detail: t("Pod template"), ...highlightProps(view, [`pod/${pod.app}`]) }, content);
 }
 
@@ -86,7 +86,8 @@ function container(view, pod, spec, options, isCalled) {
   const status = pod.containers?.find(({ name }) => name === spec.name) ?? pod;
   const [phase, words] = statusOf(view, pod, status);
   const restarts = status.restarts > 0 && state("warn", ["↻ ", many("{n} restart", "{n} restarts", status.restarts)]);
-  return named(view, [`container/${spec.name}`], { key: spec.name, class: `card unit is-${phase}` },
+  const movable = phase !== "gone" && view.actions?.movable?.(spec.name, pod.app);
+  return named(view, [`container/${spec.name}`], { key: spec.name, class: `card unit is-${phase}`, ...movable?.props },
     h("div", { class: "centered" }, h("span", { class: "kind", "data-term": "container" }, t("Container")), h("b", null, spec.name)),
     pod.key && !options.has("requests") && h("div", { class: "centered condition" },
       h(StatusIcon, { status: phase }), state(LEVELS[phase] ?? "", words)),
@@ -94,7 +95,8 @@ function container(view, pod, spec, options, isCalled) {
       status.started && h("span", null, t("Up for {span}", { span: span(between(status.started, view.now)) })), restarts),
     options.has("requests")
       ? h("span", { class: "num" }, t("Requests {n} CPU", { n: spec.cpu / 1000 }))
-      : spec.ports.map((port) => h("span", { class: `tag port ${isCalled ? "ok called" : "neutral"}` }, t("Port {port}", { port }))));
+      : spec.ports.map((port) => h("span", { class: `tag port ${isCalled ? "ok called" : "neutral"}` }, t("Port {port}", { port }))),
+    movable?.buttons);
 }
 
 /** Draw each volume below the containers, with a line to those that mount it. */

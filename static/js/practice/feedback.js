@@ -1,8 +1,7 @@
 // The hints and live checks of practice mode.
 
 import { h } from "preact";
-import { reveal } from "../lesson/parts.js";
-import { pressed } from "../lesson/texts.js";
+import { pressed, reveal } from "../workspace/text/prose.tsx";
 import { many, t } from "../words.js";
 import { copyable } from "./text.js";
 

@@ -1,7 +1,7 @@
 // A task's text, in which names and commands can be copied.
 
 import { h } from "preact";
-import { pressed } from "../lesson/texts.js";
+import { pressed } from "../workspace/text/prose.tsx";
 import { say } from "../panels/notice.js";
 import { copyText } from "../ui/clipboard.ts";
 import { isName, t } from "../words.js";

@@ -2,19 +2,20 @@
 
 import type { VNode } from "preact";
 import { invalidate } from "../../core/draw.ts";
-import { Run } from "../../lesson/run.js";
 import { startPage } from "../../workspace/page.tsx";
 import { LessonWorkspace } from "../lesson/lesson-workspace.tsx";
-import { type Lesson, type LessonRun, Player } from "../lesson/player.ts";
+import { Player } from "../lesson/player.ts";
+import { Run } from "../lesson/run.ts";
+import type { Lesson, RunState } from "../lesson/types.ts";
 import { type Frame, RecordedSocket } from "./recorded-socket.ts";
 
-const LOADING = "#place[aria-busy=true], #place [aria-busy=true]";
+const LOADING = "#place[aria-busy=true], #place [aria-busy=true], .review-stage [aria-busy=true]";
 const LOADING_POLL_MS = 50;
 const LOADING_MS_MAX = 60_000;
 
 interface Recording {
   lesson: Lesson;
-  screens: Record<string, Frame & { run: Run["told"] }>;
+  screens: Record<string, Frame & { run: RunState }>;
 }
 
 let player: Player | undefined;
@@ -42,18 +43,17 @@ export function freeze(): void {
   isFrozen = true;
 }
 
-function startPlayer(lesson: Lesson, state: Run["told"]): Player {
+function startPlayer(lesson: Lesson, state: RunState): Player {
   Object.assign(globalThis, { WebSocket: RecordedSocket });
   let page: VNode;
   startPage(() => player!.lab, () => {
     if (isFrozen) return page;
     player!.prepare();
-    document.body.classList.toggle("recalling", player!.run.told.phase === "recall");
     page = <LessonWorkspace player={player!} />;
     return page;
   });
   const run = new Run(lesson, state, { changed: invalidate, token: "", fetch: async () => new Response("{}") });
-  return new Player(run as LessonRun);
+  return new Player(run);
 }
 
 /** A lesson's ending hides the picture, and has no recording for the figures in it. */

@@ -3,9 +3,9 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { withCode } from "../../apps/problems.js";
-import { reveal } from "../../lesson/parts.js";
 import { Button } from "../../ui/button.tsx";
 import { t } from "../../words.js";
+import { reveal } from "../../workspace/text/prose.tsx";
 import { report } from "../../workspace/tools.tsx";
 import styles from "./lesson.module.css";
 import type { Player } from "./player.ts";

@@ -3,53 +3,65 @@
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { hasServers } from "../../core/lab.ts";
-import { INCIDENT_COMMANDS, chips } from "../../lesson/chips.js";
-import { column } from "../../lesson/column.js";
-import { helpBar } from "../../lesson/help.js";
-import { Stage } from "../../lesson/stage.js";
 import { speedWord } from "../../panels/time-parts.js";
 import { Button } from "../../ui/button.tsx";
+import { lazy } from "../../ui/lazy.tsx";
 import { t } from "../../words.js";
 import { timeActions } from "../../workspace/actions.ts";
 import { Inspector } from "../../workspace/inspector/inspector.tsx";
-import { ReplayBar } from "../../workspace/replay/replay-bar.tsx";
 import { Clients, TimeBar } from "../../workspace/time/time-bar.tsx";
 import { type Panel, type ToolArea, Workspace } from "../../workspace/workspace.tsx";
 import { builderPanels } from "./builder/builder.tsx";
-import { ChallengeButtons } from "./challenge/challenge.tsx";
+import { ChallengeHelp } from "./challenge/challenge.tsx";
+import { areGoalsAbovePicture, CheckBar, Goals } from "./challenge/goals.tsx";
+import { commandButtons, INCIDENT_COMMANDS } from "./commands.tsx";
 import { ControlPanel } from "./controls/control-panel.tsx";
 import { FileCopies } from "./file-copies.tsx";
+import { StepHelp } from "./help/hints.tsx";
 import { LessonBar } from "./lesson-bar.tsx";
 import styles from "./lesson.module.css";
+import { usesTimeline } from "./picture/history.ts";
+import { LessonPicture } from "./picture/picture.ts";
 import type { Player } from "./player.ts";
-import { runButton } from "./tool-buttons.tsx";
+import { ReviewPicture } from "./recap/still.tsx";
+import { Screen } from "./screens/screen.tsx";
+
+const Notes = lazy(() => import("./notes/notes.tsx").then((module) => module.Notes));
 
 export function LessonWorkspace({ player }: { player: Player }): VNode {
-  const { run, lab, lab: { store }, watching } = player;
+  const { run, run: { told }, lab, lab: { store }, playback: { replay } } = player;
+  const [place, cue] = [useRef<HTMLElement>(null), useRef<HTMLDivElement>(null)];
   useLayoutEffect(() => {
-    player.stage = new Stage(player);
+    player.picture = new LessonPicture(player, place.current!, cue.current!);
     player.changed();
   }, [player]);
   const time = { store, actions: timeActions(lab), mayPause: player.mayPause };
-  return (
+  const notes = player.hasNotesOpen && !told.done && <Notes player={player} />;
+  const workspace = (
     <Workspace
-      guide={{ panels: [{ id: "lesson", label: t("Instructions"), content: <Instructions player={player} /> }], shown: "lesson", isPinned: true, fits: run.told.done ? "page" : run.isQuestion ? "question" : "text" }}
+      guide={{ panels: [{ id: "lesson", label: t("Instructions"), content: <Instructions player={player} /> }], shown: "lesson", isPinned: true, fits: told.done ? "page" : run.isQuestion ? "question" : "text" }}
       tools={toolArea(player)}
       picture={{
         bar: <LessonBar player={player} />,
         content: (
           <>
-            <div class={styles.stage}>
-              <section id="place" class="place" data-fills aria-label={t("Cluster")} /><div id="more" class="more-cue" /><Clients {...time} />
-              {player.isPreparing && <p class={styles.preparing} role="status">{run.told.job && t("Setting up the lab…")}</p>}
+            {areGoalsAbovePicture(player) && <Goals player={player} />}
+            <div class={styles.stage} data-review={told.phase === "recall" || undefined}>
+              <section id="place" ref={place} class="place" data-fills aria-label={t("Cluster")} />
+              <div ref={cue} class={styles.more} />
+              {told.recall && <ReviewPicture review={told.recall} />}
+              <Clients {...time} />
+              {!player.isPhone && notes}
+              {player.isPreparing && <p class={styles.preparing} role="status">{told.job && t("Setting up the lab…")}</p>}
             </div>
-            {watching.replay ? <ReplayBar replay={watching.replay} onClose={() => watching.close()} /> : <ControlPanel player={player} />}
+            {replay && player.isPhone ? <CheckBar player={player} /> : <ControlPanel player={player} />}
           </>
         ),
-        footer: !player.isPhone && !watching.replay && <TimeBar {...time} status={() => paceStatus(player)} history={() => player.timeline.read()} />,
+        footer: !player.isPhone && (replay ? <CheckBar player={player} /> : <TimeBar {...time} status={() => paceStatus(player)} history={usesTimeline(run) && (() => player.history.read())} />),
       }}
     />
   );
+  return <>{workspace}{player.isPhone && notes}</>;
 }
 
 function Instructions({ player }: { player: Player }): VNode {
@@ -71,21 +83,21 @@ function Instructions({ player }: { player: Player }): VNode {
       announcement.current!.textContent = (isTyping && sentence?.textContent) || "";
       if (!isTyping) sentence?.focus();
     } else if (!focused?.isConnected && document.activeElement === document.body) {
-      (text.current!.querySelector<HTMLElement>(".clue button") ?? sentence)?.focus({ preventScroll: true });
+      (text.current!.querySelector<HTMLElement>("[data-hint] button") ?? sentence)?.focus({ preventScroll: true });
     }
   });
 
   return (
     <>
       <section
-        id="column" ref={text} class={`${styles.text} ${run.told.answered ? "answered" : ""}`} lang={run.lesson.only || undefined} tabIndex={0}
+        id="column" ref={text} class={styles.text} lang={run.lesson.only || undefined} tabIndex={0}
         aria-label={t("Instructions")} aria-busy={Boolean(run.asking || run.told.job)} data-at={run.told.at} data-scrolls
         data-types={(player.isDoing && !player.dock.offered) || undefined}
       >
         <FileCopies key={run.told.lab?.id} player={player} />
-        {column(player)}
+        <Screen player={player} />
       </section>
-      <div id="help" class="help" role="group" aria-label={t("Help")}>{player.challenge ? <ChallengeButtons player={player} challenge={player.challenge} /> : helpBar(player)}</div>
+      {player.challenge ? <ChallengeHelp player={player} /> : <StepHelp player={player} />}
       <p id="told" ref={announcement} class="unseen" aria-live="polite" />
     </>
   );
@@ -102,13 +114,13 @@ function toolArea(player: Player): ToolArea {
     shown,
     panels: area.panels.map((panel): Panel => ({
       ...panel,
-      content: <>{panel.id === "terminal" && player.hasSwitch && chips(player, INCIDENT_COMMANDS)}{panel.content}</>,
+      content: <>{panel.id === "terminal" && player.hasSwitch && commandButtons(player, INCIDENT_COMMANDS)}{panel.content}</>,
       isUnlisted: !(shown || player.challenge) || !(panel.id === "inspector" ? details : dock.introduced.has(panel.id)),
     })).concat(builderPanels(player)),
     buttons: shown === "terminal" && !player.isPhone && (
       <>
         {!hasServers(lab.store) && <Button look="plain" data-connect aria-haspopup="dialog">{t("Connect kubectl")}</Button>}
-        {player.isDoing && runButton(player)}
+        {player.isDoing && dock.line && runButton(player)}
       </>
     ),
     onShow(id, isPointer) {
@@ -117,6 +129,14 @@ function toolArea(player: Player): ToolArea {
       player.changed();
     },
   };
+}
+
+/** Draw the button that runs the prefilled command. */
+function runButton({ dock, run: { phase: { draft, commands } } }: Player): VNode {
+  // Finished commands beside a draft are the easier way, so its button steps back.
+  const [start, afterGap] = draft.split("___");
+  const isSecondary = draft && commands.some((each) => afterGap === undefined || each.startsWith(start));
+  return <button type="button" class={`main run ${isSecondary ? "secondary" : ""}`} data-run onClick={() => dock.submit()}>{t("Run")}</button>;
 }
 
 function paceStatus({ run, lab: { store: { pace } } }: Player): string {

@@ -4,15 +4,15 @@ import { drawNow, invalidate } from "../../core/draw.ts";
 import "./styles.ts";
 import { startConnect } from "../../connect/button.js";
 import { csrfToken, pageData } from "../../core/lab.ts";
-import { startKeys } from "../../lesson/keys.js";
-import { Run } from "../../lesson/run.js";
 import { startTooltips } from "../../panels/tooltip.js";
 import { because, t } from "../../words.js";
 import { Banner } from "../../workspace/banner.tsx";
 import { startPage } from "../../workspace/page.tsx";
+import { startKeys } from "./keys.ts";
 import { LessonWorkspace } from "./lesson-workspace.tsx";
-import { type LessonRun, Player } from "./player.ts";
+import { Player } from "./player.ts";
 import { startRecovery } from "./recovery.tsx";
+import { Run } from "./run.ts";
 
 function jobError(error: string): string {
   return error === "too-busy" ? t("Your lab is too busy to test. Use fewer pods, and try again.") : error && t("The server couldn’t finish that. Try again.");
@@ -20,8 +20,6 @@ function jobError(error: string): string {
 
 startPage(() => player.lab, () => {
   player.prepare();
-  // A review question is about another cluster than the one in the picture.
-  document.body.classList.toggle("recalling", run.told.phase === "recall");
   return (
     <>
       <Banner key={player.lab.address} lab={player.lab} message={run.isOut ? t("Connection lost. Reconnecting…") : run.refused ? because(run.refused) : jobError(run.told.job_error)} />
@@ -29,13 +27,13 @@ startPage(() => player.lab, () => {
     </>
   );
 });
-const run = new Run(pageData("lesson"), pageData("run"), { changed: invalidate, token: csrfToken() }) as LessonRun;
+const run = new Run(pageData("lesson"), pageData("run"), { changed: invalidate, token: csrfToken() });
 startRecovery(run);
 const player: Player = new Player(run);
 
 // A student who was waiting for the class continues with it (classroom/strip.js).
 document.addEventListener("class-went-on", () => run.told.waits && player.act("next"));
-addEventListener("pagehide", () => player.timeline.save());
+addEventListener("pagehide", () => player.history.save());
 startKeys(player);
 startConnect(() => player.lab);
 startTooltips();

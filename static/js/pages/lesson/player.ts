@@ -7,20 +7,20 @@ import { drawNow, invalidate } from "../../core/draw.ts";
 import { Lab, type Watch } from "../../core/lab-client.ts";
 import { hasServers } from "../../core/lab.ts";
 import { phone } from "../../core/screen.ts";
-import { commandsOf } from "../../lesson/chips.js";
-import { hintsSeen } from "../../lesson/help.js";
-import { reveal } from "../../lesson/parts.js";
-import type { Run } from "../../lesson/run.js";
-import type { Stage } from "../../lesson/stage.js";
-import { Timeline } from "../../lesson/timeline.js";
 import { same } from "../../state/fold.js";
 import { timeActions } from "../../workspace/actions.ts";
+import { reveal } from "../../workspace/text/prose.tsx";
 import type { Challenge } from "./challenge/challenge.tsx";
-import { Watching } from "./challenge/watching.ts";
+import { Playback } from "./challenge/playback.ts";
 import { Coach } from "./coach/coach.ts";
 import type { Result } from "./coach/command.ts";
 import { completes } from "./coach/completion.ts";
+import { commandsOf } from "./commands.tsx";
 import { Controls } from "./controls/controls.ts";
+import { hintsSeen } from "./help/hints.tsx";
+import { LessonHistory } from "./picture/history.ts";
+import type { LessonPicture } from "./picture/picture.ts";
+import type { Response, Run } from "./run.ts";
 import { LessonSelection } from "./selection.tsx";
 import { LessonTools } from "./tools.ts";
 
@@ -28,37 +28,20 @@ import { LessonTools } from "./tools.ts";
 const REPLAY_DELAY_MS = 1_000;
 const POLL_MS = { first: 200, max: 2_000, wait: 4_000 };
 
-export interface Lesson {
-  title: string;
-  source: string;
-  /** Only the lessons of the built-in courses have numbers. */
-  number: number | null;
-  of: number;
-  /** The lesson's language, if it has only one. */
-  only: string;
-  /** The glossary terms of the course so far, or null outside a course. */
-  taught: string[] | null;
-  steps: { id: string; do?: { control?: string }; rule?: { next: unknown[] } }[];
-}
-
-export type LessonRun = Run & { lesson: Lesson };
-
 export class Player {
   lab!: Lab;
-  timeline!: Timeline;
+  history!: LessonHistory;
   /** Null until the page has a place for the picture. */
-  stage: Stage | null = null;
+  picture: LessonPicture | null = null;
   readonly selection = new LessonSelection(this);
   readonly controls = new Controls(this);
-  readonly watching = new Watching(this);
+  readonly playback = new Playback(this);
   readonly coach = new Coach(this);
   readonly dock: LessonTools;
   /** The lab's latest report on what the lesson waits for. */
   watch: Watch = null;
   /** The answer that is chosen but not submitted. */
   chosen = "";
-  /** The terminal's latest line, if it failed. */
-  failed = "";
   /** The number of the hint that's open, or 0. */
   hint = 0;
   /** When the learner last asked the lesson to solve or skip something. */
@@ -67,19 +50,21 @@ export class Player {
   resetStep = "";
   /** Whether the task's file was saved without any change. */
   savedUnchanged = false;
-  /** Whether the learner ran another command than the one that the step waits for. */
-  ranOther = false;
   /** Whether Skip waits for its second tap. */
   isSkipArmed = false;
   /** Whether the lesson is running the step's command for the learner. */
   isGivingUp = false;
   isResetArmed = false;
+  hasNotesOpen = false;
+  /** The action that leaves a solved task, while the learner reads its output. */
+  #afterReading: "looked" | "next" | "" = "";
+  #hasRead = false;
   #wrongAnswers = 0;
   #labId = "";
   #begun = "";
   #polling: Promise<void> | null = null;
 
-  constructor(readonly run: LessonRun) {
+  constructor(readonly run: Run) {
     this.#connect();
     this.dock = new LessonTools(this);
     this.waitForJob();
@@ -105,7 +90,12 @@ export class Player {
   }
 
   get isDoing(): boolean {
-    return this.run.told.phase === "do" && !this.run.told.done;
+    return this.run.told.phase === "do" && !this.run.told.done && !this.isReading;
+  }
+
+  /** Whether the task is solved, and waits for the learner to read its output. */
+  get isReading(): boolean {
+    return this.#afterReading !== "";
   }
 
   /** The challenge that the learner is working on. */
@@ -150,11 +140,11 @@ export class Player {
   }
 
   /** Send an action to the server, and return the run's new state. */
-  async act(action: string, fields?: Record<string, unknown>): Promise<{ to?: string } | null> {
+  async act(action: string, fields?: Record<string, unknown>): Promise<Response> {
     const { run, dock } = this;
     if (action === "reset" || action === "back") this.resetStep = action === "reset" ? run.told.step : "";
     // Starting over or asking for the solution gives up the edits to the step's file.
-    const givenUp = ["reset", "skip"].includes(action) || (action === "hint" && fields?.n === run.phase.hints?.length) ? dock.file : null;
+    const givenUp = ["reset", "skip"].includes(action) || (action === "hint" && fields?.n === run.phase.hints.length) ? dock.file : null;
     const { step, challenge: wasInChallenge } = run.told;
     const response = run.act(action, fields);
     drawNow();
@@ -208,23 +198,33 @@ export class Player {
     if (state?.to) location.assign(state.to);
   }
 
+  toggleNotes(): void {
+    this.hasNotesOpen = !this.hasNotesOpen;
+    drawNow();
+  }
+
   /** Report a command to the server, because one that only reads leaves no trace in the lab. */
   ran(result: Result, isTyped: boolean): void {
     const { line, hasFailed } = result;
     const { run, dock } = this;
     // A table needs its headings. Other output ends with its result.
     if (/^kubectl (get|top) /.test(line)) dock.loadTerminal().then((terminal) => terminal?.screen?.showLatest());
-    this.failed = hasFailed ? line : "";
     this.changed();
     if (this.isDoing && run.phase.draft) dock.offerAgain(line, hasFailed);
     if (!hasFailed) this.act("ran", { text: line, is_typed: isTyped });
-    this.ranOther = this.isLooking && !completes(result, { model: dock.model, offered: commandsOf(run), prints: run.phase.prints });
-    if (!this.isLooking || this.ranOther) this.coach.note(result);
+    const isSolved = this.isLooking && completes(result, { model: dock.model, offered: commandsOf(run), prints: run.phase.prints });
+    if (isSolved) return void (this.#waitsForReader("looked") || this.act("looked"));
+    this.coach.note(result);
     if (!this.isLooking) return;
-    if (!this.ranOther) this.act("looked");
     // Skip has to get past a lab in which the author's command prints something else.
-    else if (this.isGivingUp && line === dock.model) this.act("skip");
+    if (this.isGivingUp && line === dock.model) this.act("skip");
     else if (dock.offered) dock.prefill(dock.offered);
+  }
+
+  /** Leave a solved task, once the learner has read its output. */
+  async finishReading(): Promise<void> {
+    this.#hasRead = true;
+    await (this.#afterReading === "looked" ? this.act("looked") : this.#continueIfReached());
   }
 
   /** Bring the tools and the picture up to date. The text has a button for whatever the picture can't show, so it's drawn afterward. */
@@ -233,10 +233,20 @@ export class Player {
     if (this.moment !== this.#begun) this.#begin();
     this.coach.update();
     store.isLocked = !this.mayChange;
-    if (this.watching.replay) this.stage?.drawReplay(this.watching.replay.store);
-    else this.stage?.draw(store);
+    this.picture?.draw();
     this.dock.files.followLab();
-    if (this.isPhone && this.stage?.isCramped && !store.selection && !document.body.dataset.typing) this.dock.makeRoom();
+    if (this.isPhone && this.picture?.isCramped && !store.selection && !document.body.dataset.typing) this.dock.makeRoom();
+  }
+
+  /** If a command has solved a task and the next screen is about something else, stay until the learner continues. */
+  #waitsForReader(action: "looked" | "next"): boolean {
+    const { step, told, phase } = this.run;
+    const isTyped = told.phase === "do" && (phase.terminal || phase.control === "terminal");
+    const isDiscussed = step.run || step.see || step.after;
+    if (!isTyped || isDiscussed || this.#hasRead || this.isGivingUp || told.solving || told.skipping) return false;
+    this.#afterReading = action;
+    this.changed();
+    return true;
   }
 
   /** Reset the page's own state at a new position in the lesson. */
@@ -245,13 +255,13 @@ export class Player {
     this.#begun = this.moment;
     // After going back, a question shows the learner's answer.
     this.chosen = told.wrong ? "" : told.answers[run.place]?.choice ?? "";
-    this.failed = "";
-    this.savedUnchanged = this.ranOther = this.isSkipArmed = this.isResetArmed = this.isGivingUp = false;
+    this.#afterReading = "";
+    this.savedUnchanged = this.#hasRead = this.isSkipArmed = this.isResetArmed = this.isGivingUp = false;
     this.hint = told.solved || told.stop ? 0 : hintsSeen(run);
     this.lab.store.selection = null;
-    const replayed = told.wrong ? told.marks?.[run.phase.replay] : undefined;
+    const replayed = told.wrong ? told.marks[run.phase.replay ?? ""] : undefined;
     timeActions(this.lab).look(replayed === undefined ? null : replayed + REPLAY_DELAY_MS);
-    this.watching.close();
+    this.playback.close();
     this.coach.begin();
     this.dock.follow();
   }
@@ -259,7 +269,7 @@ export class Player {
   /** A challenge has its own files, so edits are only kept within the steps, or across an Undo. */
   #connect(keepsEdits = true): void {
     const { told } = this.run;
-    this.timeline?.save();
+    this.history?.save();
     this.lab?.leave();
     this.watch = null;
     // If the lab was cleaned up, the server starts the step in a new one.
@@ -273,13 +283,14 @@ export class Player {
     if (this.#labId && this.#labId !== told.lab.id) this.dock.moveEdits(this.#labId, told.lab.id, keepsEdits);
     this.#labId = told.lab.id;
     invalidate();
-    this.timeline = new Timeline(told, this.lab.store);
+    this.history = new LessonHistory(told, this.lab.store);
   }
 
   /** Ask the server to continue once the lab reports a goal. The server checks that for itself. */
   async #continueIfReached(): Promise<void> {
     const { moment, watch, run } = this;
-    if (!run.hears(watch)) return;
+    const isReached = watch?.id === `${run.told.lesson}/${run.place}` && watch.came?.goal;
+    if ((isReached && this.#waitsForReader("next")) || !run.hears(watch)) return;
     await this.act("next");
     const delay = this.moment === moment ? run.again(watch) : null;
     if (delay !== null) setTimeout(() => this.#continueIfReached(), delay);

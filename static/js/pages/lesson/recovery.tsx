@@ -4,10 +4,10 @@
 
 import { render, type VNode } from "preact";
 import { useState } from "preact/hooks";
-import type { Run } from "../../lesson/run.js";
 import { Button } from "../../ui/button.tsx";
 import { because, t } from "../../words.js";
 import styles from "./recovery.module.css";
+import type { Run } from "./run.ts";
 
 const POLL_MS = 500;
 /** After this many polls, the lesson continues without the lab that a worker was setting up. */
@@ -36,7 +36,7 @@ async function escapeStep(run: Run): Promise<boolean> {
 
 function Recovery({ run, onClose }: { run: Run; onClose: () => void }): VNode {
   const [isSkipping, setIsSkipping] = useState(false);
-  const { done, waits } = run.told as { done?: boolean; waits?: boolean };
+  const { done, waits } = run.told;
 
   async function skip(): Promise<void> {
     setIsSkipping(true);

@@ -2,39 +2,31 @@
 
 import type { ComponentChildren } from "preact";
 import { drawNow } from "../../core/draw.ts";
-import type { Selection, Store } from "../../core/lab.ts";
+import { hasServers, type Selection, type Store } from "../../core/lab.ts";
 import { Live } from "../../core/signals.ts";
 import { SCALABLE_KINDS, scaler } from "../../inspect/scaler.js";
 import { inspector } from "../../panels/inspector.js";
+import { serversInspector } from "../../panels/servers.js";
 import { t } from "../../words.js";
 import { type ObjectActions, objectActions } from "../../workspace/actions.ts";
 import { SelectionFocus } from "../../workspace/inspector/inspector.tsx";
 import type { Player } from "./player.ts";
 
-/** These have no panel in the inspector. In a task, they get a menu of actions instead. */
-const MENU_KINDS = ["Cluster", "Container", "Group", "Machine"];
+/** Only a task that offers every control has panels for these, because they do little but change the lab. */
+const MACHINE_KINDS = ["Cluster", "Container", "Group", "Machine"];
 
 export class LessonSelection {
   /** Whether the inspector covers the other tools. */
   isInFront = false;
-  #hasMenu = false;
   readonly #focus = new SelectionFocus();
 
   constructor(private readonly player: Player) {}
 
-  /** Whether the selection gets a menu instead of the inspector. */
-  get hasMenu(): boolean {
-    return this.#hasMenu && Boolean(this.player.lab.store.selection);
-  }
-
   select = (kind: string | null, key = "", byKey = false): void => {
-    const { lab: { store }, free, hasSwitch, controls } = this.player;
+    const { lab: { store }, controls } = this.player;
     const name = key.split("/").at(-1)!;
     const control = controls.areEnabled && controls.find("tap", name);
     if (control) return void controls.choose(control, name);
-    // In a lesson's task, a node that is off only needs its power switch.
-    const isOff = kind === "Node" && store.table("machine")[key]?.power === "off";
-    this.#hasMenu = MENU_KINDS.includes(kind ?? "") || (isOff && free && !hasSwitch);
     this.isInFront = Boolean(kind);
     this.#focus.around(Boolean(kind), byKey, () => {
       store.select(kind, key);
@@ -44,17 +36,18 @@ export class LessonSelection {
 
   /** Return the inspector's content, or null if there's nothing to inspect. */
   details(): ComponentChildren {
-    const { lab: { store }, mayInspect } = this.player;
-    return store.selection && mayInspect && !this.hasMenu ? <Live draw={() => this.#drawInspector()} /> : null;
+    const { lab: { store: { selection } }, mayInspect, free } = this.player;
+    return selection && (free || (mayInspect && !MACHINE_KINDS.includes(selection.kind))) ? <Live draw={() => this.#drawInspector()} /> : null;
   }
 
   #drawInspector(): ComponentChildren {
     const { lab, lab: { store, store: { selection } }, run, dock, mayChange } = this.player;
     if (!selection) return null;
     const actions = objectActions(lab, dock, this.select);
+    if (hasServers(store)) return serversInspector(store, actions);
     // Whatever the step's own solutions use stays in view.
     const taught = run.lesson.taught && [...run.lesson.taught, ...run.phase.about ?? []];
-    const options = { taught, hasOverview: false, explains: run.explains, extra: mayChange && ownerScaler(store, selection, actions) };
+    const options = { taught, hasOverview: selection.kind === "Cluster", explains: run.explains, extra: mayChange && ownerScaler(store, selection, actions) };
     const content = inspector(store, actions, store.now(), options);
     // The object no longer exists.
     if (!content) queueMicrotask(() => store.selection === selection && this.select(null));

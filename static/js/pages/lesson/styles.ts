@@ -1,7 +1,5 @@
-// The styles of a lesson's text. Import them first, so that the inspector's styles override them.
+// The global styles of a lesson's page. Import them first, so that the other styles override them.
 
-import "../../../css/lesson.css";
-import "../../../css/lesson-text.css";
-import "../../../css/lesson-task.css";
+import "../../../css/prose.css";
 import "../../../css/verdict.css";
 import "./panels.css";

@@ -1,11 +1,11 @@
 // The terminal and the editor of a lesson. Each step opens the tool that it needs, with its command or its file.
 
 import { hasKeyboard } from "../../core/screen.ts";
-import { filled } from "../../lesson/sentences.js";
 import { storage } from "../../storage.js";
 import { t } from "../../words.js";
 import { commandKind } from "../../workspace/terminal/command-kind.ts";
 import type { Terminal } from "../../workspace/terminal/terminal.ts";
+import { filled } from "../../workspace/text/sentences.ts";
 import { Tools, report } from "../../workspace/tools.tsx";
 import type { Player } from "./player.ts";
 
@@ -120,7 +120,7 @@ export class LessonTools extends Tools {
 
   async #order(command: { do?: string }) {
     const { player } = this;
-    player.watching.close();
+    player.playback.close();
     player.coach.beforeChange();
     // An explanation's picture holds still until the learner tries something.
     if (player.isExperimenting && player.lab.store.pace?.paused) this.host.play();

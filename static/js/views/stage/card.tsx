@@ -20,6 +20,7 @@ export function CardView({ view, placed, parent, children }: { view: View; place
   const isChosen = Boolean(select) && isSelected(view, card);
   const opens = key === "plane" && has(view, "leaders") && select;
   if (key === MORE_APPS && controls) body.onSelect = () => controls.view?.("apps");
+  if (key === "cable" && view.toggleCable) body.onSelect = view.toggleCable;
   if (opens && isChosen) body.onSelect = () => select(null);
   return (
     <Box

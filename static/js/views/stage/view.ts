@@ -83,6 +83,8 @@ export interface View {
   powerButton?(node: string): ComponentChildren;
   /** A lesson's control for moving nodes between buildings. */
   dragControl?(): ComponentChildren;
+  /** Cuts or repairs the cable between two buildings. */
+  toggleCable?(): void;
   isProjected?: boolean;
 }
 

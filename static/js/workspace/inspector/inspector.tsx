@@ -39,10 +39,10 @@ export class SelectionFocus {
   /** `change` has to select the object and draw the page. */
   around(isSelected: boolean, byKey: boolean, change: () => void): void {
     const focused = document.activeElement as HTMLElement;
-    const isInside = Boolean(focused.closest("#inspector, #control"));
+    const isInside = Boolean(focused.closest("#inspector"));
     if (isSelected && !isInside) this.#origin = byKey ? focused : null;
     change();
-    if (isSelected && byKey) (document.querySelector<HTMLElement>("#inspector .close") ?? document.querySelector<HTMLElement>("#control button"))?.focus({ preventScroll: true });
+    if (isSelected && byKey) document.querySelector<HTMLElement>("#inspector .close")?.focus({ preventScroll: true });
     else if (!isSelected && (isInside || byKey)) this.#origin?.focus();
   }
 }

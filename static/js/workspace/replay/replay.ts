@@ -7,6 +7,8 @@ import { apply } from "../../state/fold.js";
 const FRAME_MS = 180;
 /** A command stays on screen for this long before its effect appears. */
 const COMMAND_MS = 1_200;
+/** A replay that has to hurry skips frames instead of drawing them faster than this. */
+const FRAME_MS_MIN = 150;
 
 export interface Recording {
   frames: [at: number, delta: Parameters<typeof apply>[1]][];
@@ -19,6 +21,7 @@ export class Replay {
   @tracked accessor index = 0;
   @tracked accessor isPlaying = false;
   #timer = 0;
+  #speed = 1;
   /** The time of every frame in any of the recordings, counted from that recording's start. */
   readonly #times: number[];
   readonly #frames: { at: number; tables: object }[][];
@@ -62,7 +65,7 @@ export class Replay {
 
   /** Show a frame, and stay there unless it `plays` on. */
   seek(index: number, plays = false): void {
-    const [now, next] = [this.#timeOf(index), this.#timeOf(index + 1)];
+    const now = this.#timeOf(index);
     clearTimeout(this.#timer);
     this.index = index;
     this.isPlaying = plays && index < this.lastIndex;
@@ -71,8 +74,17 @@ export class Replay {
       const { at, tables } = frames.filter((frame) => frame.at - frames[0].at <= now).at(-1)!;
       store.show(at, tables);
     });
-    const hasCommand = this.#commands.some(([at]) => now <= at && at < next);
-    if (this.isPlaying) this.#timer = window.setTimeout(() => this.seek(index + 1, true), hasCommand ? COMMAND_MS : FRAME_MS);
+    let [next, delay] = [index, 0];
+    while (next < this.lastIndex && delay < FRAME_MS_MIN) delay += this.#shownMs(next++) / this.#speed;
+    if (this.isPlaying) this.#timer = setTimeout(() => this.seek(next, true), delay);
+  }
+
+  /** Play from the start, fast enough to end within some time. Return how long it will take. */
+  playWithin(ms: number): number {
+    const usual = this.#times.slice(0, -1).reduce((sum, _, index) => sum + this.#shownMs(index), 0);
+    this.#speed = Math.max(1, usual / ms);
+    this.seek(0, true);
+    return usual / this.#speed;
   }
 
   toggle(): void {
@@ -81,6 +93,10 @@ export class Replay {
 
   close(): void {
     clearTimeout(this.#timer);
+  }
+
+  #shownMs(index: number): number {
+    return this.#commands.some(([at]) => this.#timeOf(index) <= at && at < this.#timeOf(index + 1)) ? COMMAND_MS : FRAME_MS;
   }
 
   #timeOf(index: number): number {

@@ -24,7 +24,8 @@ interface Props {
   mayPause: boolean;
   /** A lesson sets the speed itself. */
   hasSpeed?: boolean;
-  history?(): History;
+  /** False hides the timeline. */
+  history?: (() => History) | false;
   hasWhatIf?: boolean;
 }
 
@@ -37,7 +38,7 @@ export function TimeBar({ store, actions, status, mayPause, hasSpeed, history, h
         disabled={!mayPause} title={hasSpeed && !mayPause ? whyNot(store) : undefined} onClick={() => actions.pace({ paused: !isPaused })}
       />
       <span id="labclock" class={styles.clock} data-term="lab-time"><Live draw={() => clock(store.now())} /></span>
-      <Timeline store={store} actions={actions} history={history} />
+      {history !== false && <Timeline store={store} actions={actions} history={history} />}
       <p id="pace" class={styles.status} role={store.isPast ? "status" : undefined}><Live draw={() => explained(store.isPast ? pastSentence(store) : status())} /></p>
       {hasSpeed && (
         <div class={styles.steps}>

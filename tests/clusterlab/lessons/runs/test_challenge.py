@@ -77,9 +77,22 @@ def test_a_pass_after_the_solution_only_counts_with_a_new_variant(learner):
     assert learner.state["recap"]["challenge"] == "solved"
 
 
+def test_a_test_is_recorded_up_to_its_first_failure(learner):
+    learner.type("kubectl scale deployment pay --replicas=2")
+
+    learner.act("test")
+
+    checks = [each["id"] for each in learner.state["challenge"]["checks"]]
+    found = [learner.client.get(f"{learner.lesson}/recording/{id}").status_code for id in checks]
+    assert learner.state["challenge"]["played"] == ["serving", "replaced"]
+    assert found == [200, 200, 404, 404]
+
+
 def test_a_failed_check_is_replayed_without_storing_a_lab(learner):
     learner.act("test")
     labs, url = Lab.objects.count(), f"{learner.lesson}/recording/serving"
+    key = keys.recording(challenge.recording_name(Run.objects.get().challenge["tested"], "serving"))
+    keys.connection().delete(key)
     # The replay shows what was tested, and not what the learner did afterward.
     learner.type("kubectl scale deployment pay --replicas=3")
 
@@ -92,7 +105,6 @@ def test_a_failed_check_is_replayed_without_storing_a_lab(learner):
     assert tables["machine"]["worker-3"]["power"] == "off"
     assert [pod["node"] for pod in tables["pod"].values() if pod["app"] == "pay"] == ["worker-3"]
     assert Lab.objects.count() == labs
-    key = keys.recording(challenge.recording_name(Run.objects.get(), "serving"))
     assert 0 < keys.connection().ttl(key) <= runtime_limits.RECORDING_KEPT_S
     assert Learner().client.get(url).status_code == 404
 
@@ -110,11 +122,11 @@ def test_going_back_to_reread_a_step_keeps_the_work(learner):
 def test_two_workers_do_not_grade_the_same_test(learner, monkeypatch):
     grade, leases = jobs.grade, []
 
-    def grade_while_queued_again(*arguments):
+    def grade_while_queued_again(*arguments, **options):
         run = Run.objects.get()
         leases.append(keys.connection().ttl(keys.job_lease(run.job["id"])))
         jobs.work(run.pk, run.job["id"])
-        return grade(*arguments)
+        return grade(*arguments, **options)
 
     monkeypatch.setattr(jobs, "grade", grade_while_queued_again)
     learner.act("test")

@@ -3,10 +3,9 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { withCode } from "../../../apps/problems.js";
-import { reveal } from "../../../lesson/parts.js";
-import type { Text } from "../../../lesson/sentences.js";
-import { written } from "../../../lesson/texts.js";
 import { t } from "../../../words.js";
+import { reveal, written } from "../../../workspace/text/prose.tsx";
+import type { Text } from "../../../workspace/text/sentences.ts";
 import type { Player } from "../player.ts";
 import styles from "./coach-card.module.css";
 import type { Message } from "./message.ts";

@@ -1,8 +1,8 @@
 // Collects what the learner does on one screen of a lesson, and keeps the feedback on it up to date.
 
 import { loadChunk } from "../../../core/chunks.ts";
-import { commandsOf } from "../../../lesson/chips.js";
 import { t } from "../../../words.js";
+import { commandsOf } from "../commands.tsx";
 import type { Player } from "../player.ts";
 import { type Result, buttonLine, parse } from "./command.ts";
 import { isDone, stepWords } from "./hints.ts";

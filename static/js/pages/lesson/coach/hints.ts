@@ -1,6 +1,6 @@
 // Help that depends on how far the learner has come: which hints are left, and which words to offer.
 
-import type { Text } from "../../../lesson/sentences.js";
+import type { Text } from "../../../workspace/text/sentences.ts";
 import { parse, parseLine } from "./command.ts";
 import { differingFlag, subjectOf } from "./completion.ts";
 import { type Attempt, type Situation, codeWords } from "./situation.ts";

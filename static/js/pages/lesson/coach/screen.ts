@@ -1,6 +1,6 @@
 // One screen of a lesson, as the server and the lab describe it.
 
-import { type Text, filled } from "../../../lesson/sentences.js";
+import { type Text, filled } from "../../../workspace/text/sentences.ts";
 import type { Row, Situation } from "./situation.ts";
 
 type Values = Record<string, Record<string, unknown>>;

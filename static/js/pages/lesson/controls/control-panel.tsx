@@ -1,8 +1,8 @@
-// The panel at the bottom of the picture that holds a step's controls, and the power buttons on its nodes.
+// The panel at the bottom of the picture that holds a step's controls.
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { PowerButton } from "../../../cluster/node-card.tsx";
+import { shortName } from "../../../cluster/status.ts";
 import { Button } from "../../../ui/button.tsx";
 import { t } from "../../../words.js";
 import type { Player } from "../player.ts";
@@ -19,9 +19,6 @@ interface Props {
 
 /** A wider slider wouldn't fit beside its label on a phone. */
 const STOPS_IN_A_ROW_MAX = 8;
-
-/** Pod tiles show only the last part of a generated name. */
-const shortName = (item: string) => item.replace(/-\w{8,10}-(\w{5})$/, "-…-$1");
 
 export function ControlPanel({ player }: { player: Player }): VNode | null {
   const { controls, dock, isPhone } = player;
@@ -41,14 +38,16 @@ function Group({ controls, control }: Pick<Props, "controls" | "control">): VNod
   const items = controls.items(control).filter((item) => !isInPicture(kind, item));
   // Power buttons on the nodes explain themselves, so their label gives way to other controls.
   if (kind === "power" && !items.length && controls.all.length > 1) return null;
-  if (kind === "drag" && document.querySelector("#diagram [data-place]")) return null;
+  if (kind === "drag" && document.querySelector("#diagram [data-chip]")) return null;
+  const namesItem = label.includes("{item}");
   const isOnlyButton = hasItems && kind === "button" && items.length === 1;
-  const hasOwnLabel = isOnlyButton || (!hasItems && (kind === "button" || kind === "switch"));
+  const hasOwnLabel = namesItem || isOnlyButton || (kind === "power" && items.length === 1) || (!hasItems && (kind === "button" || kind === "switch"));
+  const labelOf = (name: string) => (namesItem ? label.replace("{item}", name) : isOnlyButton ? `${label}: ${name}` : name || label);
   return (
-    <div class={styles.group} role="group" aria-label={label} data-control={name} data-kind-of-control={kind}>
+    <div class={styles.group} role="group" aria-label={namesItem ? undefined : label} data-control={name} data-kind-of-control={kind}>
       {!hasOwnLabel && <span class={styles.label}>{label}</span>}
       {Input
-        ? items.map((item) => <Input key={item} controls={controls} control={control} item={item} label={isOnlyButton ? `${label}: ${shortName(item)}` : shortName(item) || label} />)
+        ? items.map((item) => <Input key={item} controls={controls} control={control} item={item} label={labelOf(shortName(item))} />)
         : <DragControl controls={controls} control={control} />}
     </div>
   );
@@ -61,26 +60,18 @@ function isInPicture(kind: Control["kind"], item: string): boolean {
   return Boolean(selector && document.getElementById("diagram")?.querySelector(selector));
 }
 
-/** Return the drag control, for a figure that draws its places, while it can be used. */
-export function dragControl(controls: Controls): VNode | undefined {
-  const control = controls.all.find(({ kind }) => kind === "drag");
-  return control && controls.areEnabled ? <DragControl controls={controls} control={control} /> : undefined;
-}
-
-/** Return a node's power button, if a control has one for it. */
-export function powerButton(controls: Controls, name: string): VNode | undefined {
-  const control = controls.find("power", name);
-  const isOn = control && controls.value(control, name) === "on";
-  return control && (
-    <PowerButton
-      name={name} power={isOn ? "on" : "off"} isDisabled={!controls.areEnabled} isWaiting={controls.requested(control, name) !== undefined}
-      onPress={() => controls.choose(control, name, isOn ? "off" : "on")}
-    />
-  );
-}
-
 function Push({ controls, control, item, label }: Props): VNode {
   return <Button class={styles.push} aria-busy={controls.requested(control, item) !== undefined} onClick={() => controls.choose(control, item)}>{label}</Button>;
+}
+
+/** For a machine that the picture doesn't draw. */
+function Power({ controls, control, item }: Props): VNode {
+  const isOn = controls.value(control, item) === "on";
+  return (
+    <Button class={styles.push} aria-busy={controls.requested(control, item) !== undefined} onClick={() => controls.choose(control, item, isOn ? "off" : "on")}>
+      {isOn ? t("Power off {name}", { name: item }) : t("Power on {name}", { name: item })}
+    </Button>
+  );
 }
 
 function Switch({ controls, control, item, label }: Props): VNode {
@@ -156,4 +147,4 @@ function TextField({ controls, control, item, label }: Props): VNode {
   );
 }
 
-const INPUTS = { button: Push, tap: Push, power: Switch, switch: Switch, choice: Choice, slider: Slider, text: TextField };
+const INPUTS = { button: Push, tap: Push, power: Power, switch: Switch, choice: Choice, slider: Slider, text: TextField };

@@ -13,7 +13,7 @@ const DRAG_MIN_PX = 6;
  * Keep an item's chip under the pointer until it's released, and then report the place there.
  * A redraw can move or replace the chip in the meantime, so the listeners are on the window.
  */
-function followPointer(item: string, down: PointerEvent, onDrop: (place?: string) => void): void {
+export function followPointer(item: string, down: PointerEvent, onDrop: (place?: string) => void): void {
   const listening = new AbortController();
   const listen = (type: `pointer${"down" | "move" | "up" | "cancel"}`, handle: (event: PointerEvent) => void) =>
     addEventListener(type, (event) => event.pointerId === down.pointerId && handle(event), { capture: true, signal: listening.signal });

@@ -1,0 +1,109 @@
+// The ways out of a task or a wait: hints, Undo, Reset step and Skip.
+
+import type { ComponentChildren, VNode } from "preact";
+import { isWithin } from "../../../core/clock.ts";
+import { Button } from "../../../ui/button.tsx";
+import { t } from "../../../words.js";
+import { pressed, reveal, written } from "../../../workspace/text/prose.tsx";
+import type { Player } from "../player.ts";
+import type { Run } from "../run.ts";
+import { assignment, needsSolving } from "./credit.tsx";
+import styles from "./help.module.css";
+
+/** How long the lesson gets to solve or skip something before the learner can try again. */
+const PATIENCE_MS = 10_000;
+
+/** Return the number of the hint to show when the learner returns to a task. The last hint has been used up. */
+export const hintsSeen = ({ told, place }: Run): number => Math.min(told.hints[place] ?? 0, 2);
+
+/** The row of buttons that stays in view below the text. `children` go on its left. */
+export function HelpRow({ children, end }: { children: ComponentChildren; end?: ComponentChildren }): VNode {
+  return <div id="help" class={styles.row} role="group" aria-label={t("Help")}>{children}<span />{end}</div>;
+}
+
+export function StepHelp({ player }: { player: Player }): VNode | null {
+  const { run, run: { told }, dock } = player;
+  if (!["do", "run"].includes(told.phase) || told.done || told.waits || player.isReading) return null;
+  // On a phone, this row would be where Continue usually is.
+  if (player.isPhone && told.stop && told.stop !== "late") return null;
+  // The second tap of a double tap on Continue can land on this row.
+  const once = (act: () => unknown) => (event: MouseEvent) => event.detail > 1 || act();
+  const isSkipping = told.skipping && isWithin(player.helpedAt, PATIENCE_MS);
+  const exits = (
+    <>
+      <Button look="plain" onClick={once(() => player.act("reset"))}>{t("Reset step")}</Button>
+      <Button look="plain" aria-disabled={isSkipping || undefined} onClick={once(() => isSkipping || confirmSkip(player))}>
+        {isSkipping ? t("Skipping…") : player.isSkipArmed ? t("Really skip?") : t("Skip")}
+      </Button>
+    </>
+  );
+  return (
+    <HelpRow end={exits}>
+      {player.isDoing && needsSolving(run) && <p>{assignment()!.warning}</p>}
+      <Button data-help="open" aria-expanded={player.hint > 0} onClick={once(() => player.showHint(player.hint ? 0 : Math.max(1, hintsSeen(run))))}>{t("Hint")}</Button>
+      {player.free && <Button look="plain" aria-pressed={dock.shown === "terminal"} onClick={once(() => dock.toggleTerminal())}>{t("Terminal")}</Button>}
+      {player.mayChange && !player.controls.all.length && <Button look="plain" onClick={once(() => player.act("undo"))}>{t("Undo")}</Button>}
+    </HelpRow>
+  );
+}
+
+/** On a phone, Skip appears where Continue just was, so skipping a task takes two taps. */
+function confirmSkip(player: Player): void {
+  player.isSkipArmed = player.isPhone && player.isDoing && !player.isSkipArmed;
+  if (player.isSkipArmed) player.changed();
+  else skip(player);
+}
+
+/** Do the task for the learner, or hurry through the wait. */
+function skip(player: Player): void {
+  const { run, dock } = player;
+  player.helpedAt = performance.now();
+  player.isGivingUp = true;
+  if (run.told.solved) player.act("pass");
+  // The next question may be about the command's output, so it runs in the terminal.
+  else if (player.isLooking && !dock.isRunning) dock.run(dock.model);
+  else player.act("skip");
+}
+
+function solve(player: Player): void {
+  if (!player.isDoing || player.isLooking) return skip(player);
+  player.helpedAt = performance.now();
+  player.act("hint", { n: player.run.phase.hints.length });
+}
+
+/** Draw a card of hints, which scrolls into view whenever its key changes. */
+export const hintBox = (key: string | number, content: ComponentChildren): VNode => <div key={key} ref={reveal} class={styles.hint} data-hint>{content}</div>;
+
+export const nextHintButton = (label: string, onClick: () => unknown): VNode => <button type="button" class={styles.next} data-help="next" onClick={onClick}>{label}</button>;
+
+/** Draw the hint that's open. Each hint offers the next, and the last one solves the task. */
+export function hintCard(player: Player): VNode | null {
+  const { run, run: { told, phase: { hints } }, hint } = player;
+  if (!hint) return null;
+  const title = hints.length ? t("Hint {n} of {of}", { n: hint, of: hints.length }) : t("Hint");
+  const card = (content: ComponentChildren, next?: VNode) => hintBox(title, <><div role="status"><b>{title}</b>{content}</div>{next}</>);
+  if (!hints.length) return card(<p>{generalHint(player)}</p>);
+  if (hint < hints.length) return card(<p>{written(hints[hint - 1], told.values, told.step)}</p>, nextHintButton(t("Next hint"), () => player.showHint(hint + 1)));
+  const isBusy = (told.solving || told.skipping || run.asking > 0) && isWithin(player.helpedAt, PATIENCE_MS);
+  return card(
+    <button type="button" class={styles.solve} data-help="solve" aria-disabled={isBusy || undefined} onClick={() => isBusy || solve(player)}>
+      {isBusy ? t("Working on it…") : pressed(hints.at(-1)!)}
+    </button>,
+  );
+}
+
+function generalHint({ run: { told, phase }, isDoing }: Player): string {
+  if (isDoing) return t("The command is already typed for you. Press Run, and then read its output.");
+  if (told.dead_end) return t("The lab didn’t get to where this step expects it. Reset the step to try again.");
+  if (told.stop) return t("The lab is paused so that you can look at the diagram. Continue when you’re ready.");
+  if (phase.asks && !told.asked) return t("Press the button above to start, and then watch the diagram.");
+  return t("There’s nothing to do here but watch. To get to the result faster, press Skip.");
+}
+
+/** After going back, offer the way past a task or a wait that the learner has already completed, unless they chose to redo it. */
+export function solvedCard(player: Player): VNode | false {
+  const { run, run: { told } } = player;
+  return told.solved && !told.stop && !needsSolving(run) && player.resetStep !== told.step && (
+    <div class={styles.solved} data-solved>{t("You’ve already done this step.")}<Button onClick={() => player.act("pass")}>{t("Continue")}</Button></div>
+  );
+}

@@ -1,0 +1,47 @@
+// The outages and events on a lesson's timeline. Going back forks the lab, and a fork doesn't know its parent's
+// history, so the page carries it over.
+
+import type { Mark, Store } from "../../../core/lab.ts";
+import { failures } from "../../../state/history.js";
+import { storage } from "../../../storage.js";
+import type { History } from "../../../workspace/time/timeline.tsx";
+import type { Run } from "../run.ts";
+import type { RunState } from "../types.ts";
+
+const keyOf = (lab: string) => `clusterlab.timeline.${lab}`;
+
+const cutAt = ({ outages, marks }: History, end: number): History => ({
+  outages: outages.filter(([from]) => from < end).map(([from, until]) => [from, Math.min(until, end)]),
+  marks: marks.filter(({ at }) => at <= end),
+});
+
+/** Return whether the lesson has come to a step that times something, or that looks back. An incident is all about its past. */
+export function usesTimeline({ lesson: { steps, source }, told }: Run): boolean {
+  const reached = steps.slice(0, steps.findIndex(({ id }) => id === told.step) + 1);
+  return source === "incident" || reached.some(({ run, see }) => run?.from || see?.replay);
+}
+
+export class LessonHistory {
+  readonly #key: string;
+  readonly #inherited: History;
+
+  constructor({ lab, fork }: Pick<RunState, "lab" | "fork">, private readonly store: Store) {
+    const parent = fork && storage.getItem(keyOf(fork.of));
+    this.#key = keyOf(lab.id);
+    this.#inherited = fork && parent ? cutAt(JSON.parse(parent), fork.at) : { outages: [], marks: [] };
+  }
+
+  read(): History {
+    const { history } = this.store;
+    const marks = (history.marks as Mark[]).filter(({ level }) => level !== "info");
+    return {
+      outages: [...this.#inherited.outages, ...failures(history.samples, this.store.liveNow())],
+      marks: [...this.#inherited.marks.filter(({ id }) => !history.seen.has(id)), ...marks].sort((a, b) => a.at - b.at),
+    };
+  }
+
+  /** Keep the history for the forks of this lab. */
+  save(): void {
+    if (this.store.loaded) storage.setItem(this.#key, JSON.stringify(this.read()));
+  }
+}

@@ -1,0 +1,93 @@
+// The lesson's picture: a step's figures or view, with its highlights and the controls that are part of it.
+
+import { storage } from "../../../storage.js";
+import { isMany } from "../../../tiles/size.js";
+import { type LessonActions, type Picture, ViewPicker } from "../../../views/view-picker.tsx";
+import { pictureControls } from "../controls/in-picture.tsx";
+import type { Player } from "../player.ts";
+import type { Run } from "../run.ts";
+import { Scrolling } from "./scrolling.tsx";
+
+/** The view that shows an incident's figures. */
+export const OVERVIEW = "overview";
+
+export class LessonPicture {
+  readonly #views: ViewPicker;
+  readonly #scrolling: Scrolling;
+  readonly #viewKey: string;
+  #chosenView: string | null;
+  /** A view can show an object twice, and this is the one that was clicked. */
+  #clicked: Element | null = null;
+
+  constructor(private readonly player: Player, private readonly place: HTMLElement, cue: HTMLElement) {
+    this.#views = new ViewPicker(place, player.changed);
+    this.#views.viewport.element.id = "diagram";
+    this.#scrolling = new Scrolling(this.#views.viewport, cue);
+    this.#viewKey = `clusterlab.view.${player.run.lesson.name}`;
+    this.#chosenView = player.hasSwitch ? storage.getItem(this.#viewKey) : null;
+    place.addEventListener("click", ({ target }) => (this.#clicked = (target as Element).closest(".pick") ?? this.#clicked), { capture: true });
+    place.addEventListener("click", ({ target }) => (target as Element).closest("button") || player.lab.store.select(null));
+  }
+
+  /** The view on screen. In an incident, the learner chooses it. */
+  get view(): string {
+    const { figures, view } = this.player.run.step;
+    const own = figures?.length ? OVERVIEW : view;
+    return this.#chosenView === OVERVIEW ? own : this.#chosenView ?? own;
+  }
+
+  /** Whether the picture is too short to show everything that's highlighted at once. */
+  get isCramped(): boolean {
+    const { moment, height } = this.#scrolling.measured;
+    return moment === this.player.moment && height > this.place.clientHeight;
+  }
+
+  chooseView(view: string): void {
+    this.#chosenView = view;
+    storage.setItem(this.#viewKey, view);
+    this.player.lab.store.select(null);
+    this.player.changed();
+  }
+
+  draw(): void {
+    const { player, player: { run, lab, lab: { store }, playback: { replay } }, view } = this;
+    // The test is over, so its replay may say why something failed.
+    if (replay) return this.#views.draw({ store: replay.store }, { ...run.step, explains: true, light: [] }, { isRunning: replay.isPlaying });
+    if (!store.loaded || !this.#views.viewport.size.width || player.isPreparing || run.told.done) return;
+    const light = store.isPast && !run.told.wrong ? [] : run.light;
+    const { select } = player.selection;
+    const mayAct = player.free || player.mayInspect || player.controls.all.length > 0;
+    const actions: LessonActions & { toggleSystem(): void } = { select, toggleSystem: () => (store.showSystem = !store.showSystem), ...pictureControls(player.controls) };
+    const chosen = view !== OVERVIEW && { view: view as Picture["view"], figures: [] };
+    this.place.dataset.light = light.join(" ");
+    this.#views.draw(
+      lab,
+      { ...run.step, ...chosen, explains: run.explains, light, actions: mayAct ? actions : null },
+      { id: "scene", spare: spareOf(run), isQuestionOpen: isQuestionOpen(run), ...(isMany(store) && { select }) },
+    );
+    // The next step's picture should appear together with its text.
+    this.#views.figures.load(run.lesson.steps[run.lesson.steps.indexOf(run.step) + 1]?.figures ?? []);
+    this.#scrolling.follow(this.#subjects(light), player.moment);
+  }
+
+  /** Return the elements to keep in view: the selected object, or else the highlighted ones. */
+  #subjects(light: string[]): Element[] {
+    const { viewport } = this.#views;
+    const { lab: { store: { selection } }, run } = this.player;
+    if (selection) {
+      const elements = viewport.find(selection);
+      return elements.includes(this.#clicked!) ? [this.#clicked!] : elements.slice(0, 1);
+    }
+    // Questions, tasks and waits can't highlight a worker, but they may name one.
+    const names = light.length || run.phase.light ? light : document.getElementById("column")!.textContent.match(/worker-\d+/g) ?? [];
+    return names.flatMap((name) => [...viewport.element.querySelectorAll(`[data-name~="${CSS.escape(name)}"]`)]);
+  }
+}
+
+/** A prediction stays open until the step has settled, even where a hint or the author shows the explanations. */
+const isQuestionOpen = ({ told, step, isQuestion }: Run) => isQuestion || (Boolean(step.predict || step.see) && !step.settled.includes(told.phase));
+
+/** Return the kind of machine that the step is about to add, for which the picture keeps a place free. */
+function spareOf({ told, step }: Run): string {
+  return (["predict", "do"].includes(told.phase) && { "add-worker": "worker", "add-control-plane": "member" }[step.do?.control ?? ""]) || "";
+}

@@ -1,0 +1,61 @@
+// The end of a lesson or an incident. It fills the page with the recap, and offers what comes next.
+
+import type { ComponentChildren, VNode } from "preact";
+import { t } from "../../../words.js";
+import { sentence, written } from "../../../workspace/text/prose.tsx";
+import { firstUsesOnly } from "../../../workspace/text/underlines.ts";
+import { mark } from "../../../workspace/text/verdict.tsx";
+import { Credit } from "../help/credit.tsx";
+import type { Player } from "../player.ts";
+import type { Run } from "../run.ts";
+import { verdicts } from "../screens/verdicts.tsx";
+import { PostButton } from "./post-button.tsx";
+import { scoreLine, sections, summary } from "./recap.tsx";
+
+const LAST_HINT = 3;
+
+export function Ending({ player }: { player: Player }): ComponentChildren {
+  const { run, run: { told, lesson, lesson: { optional, offer } } } = player;
+  const recap = told.recap!;
+  const isOpen = lesson.has_challenge && !["unaided", "solved"].includes(recap.challenge);
+  // Someone who finished the lesson before it had a challenge has still completed it.
+  const isIncomplete = isOpen && lesson.steps.some((step) => step.challenge);
+  const [title, subtitle = recap.title] = titles(run, isIncomplete);
+  return firstUsesOnly(
+    <div class="ending">
+      <header>{mark(isIncomplete ? "untested" : "correct", true)}<div>{sentence(title)}<p>{subtitle}</p></div>{scoreLine(recap)}</header>
+      <Credit />
+      {verdicts(told)}
+      {isOpen && card(t("Your turn"), t("Solve a new situation on your own to see whether the idea has stuck."), (
+        <PostButton url={`/lesson/${lesson.name}/start`} class="ending-other" name="challenge" value="1">{t("Take the challenge")}</PostButton>
+      ))}
+      {recap.rule.length > 0 && summary(recap, <h3>{t("The rule")}</h3>)}
+      {optional && card(t("Go further (optional)"), written(optional), <button type="button" class="ending-other" onClick={() => player.act("optional")}>{t("Explore")}</button>)}
+      {offer && card(offer.title, offer.text, <a class="ending-other" href={offer.href}>{offer.label}</a>)}
+      <div class="ending-sections">{sections(recap).map(([heading, content]) => <section><h3>{heading}</h3>{content}</section>)}</div>
+      <footer>{nextSteps(run)}</footer>
+    </div>,
+  );
+}
+
+const card = (title: string, text: ComponentChildren, action: VNode) => <section class="ending-offer"><div><h3>{title}</h3><p>{text}</p></div>{action}</section>;
+
+function titles({ lesson: { source, number }, told: { hints } }: Run, isIncomplete: boolean): [title: string, subtitle?: string] {
+  if (source !== "incident") return [isIncomplete ? t("The challenge is still open") : number ? t("Lesson {n} complete", { n: number }) : t("You did it!")];
+  // The last hint applies the fix, so using it doesn't count as finding the cause.
+  const hadHelp = Object.values(hints).some((n) => n >= LAST_HINT);
+  return hadHelp ? [t("Incident closed"), t("You had help with this one. See how far you get on your own next time.")] : [t("You found the cause and fixed it.")];
+}
+
+function nextSteps({ lesson: { next, source }, told: { keep } }: Run): VNode {
+  if (keep) return <><a class="ending-other" href={keep.download} download>{t("Download your files")}</a><a class="main" href={keep.lab}>{t("Open your lab")}</a></>;
+  if (!next) return <><a class="ending-other" href="/learned">{t("What you’ve learned")}</a><a class="main" href="/">{t("Go to the course")}</a></>;
+  if (source === "incident") return <><a class="ending-other" href="/">{t("Go to the course")}</a><a class="main" href={next.href}>{t("Try another incident")}</a></>;
+  // The footer says what the next lesson's cover would, so its button starts the lesson directly.
+  return (
+    <>
+      <p><small>{t("Up next · {m} min", { m: next.minutes })}</small>{next.sentence}</p>
+      <PostButton url={next.start} class="main" name="resume" value="1">{t("Next: {title}", { title: next.title })}</PostButton>
+    </>
+  );
+}

@@ -1,0 +1,161 @@
+// A learner's run through a lesson. The server decides where they are, and the page only asks to move on.
+
+import type { Watch } from "../../core/lab-client.ts";
+import type { Reason } from "../../core/lab.ts";
+import type { Text } from "../../workspace/text/sentences.ts";
+import type { Lesson, Phase, RunState, Step, Stop } from "./types.ts";
+
+/** Actions that only record the learner's work, so they still apply after the lesson has moved on. */
+const RECORDS = ["ran", "saved", "keep"];
+/** Browsers reject keepalive requests of more than 64 KiB. */
+const KEEPALIVE_MAX = 16_000;
+const RESEND_MS = [400, 1_000, 2_000, 4_000];
+const REPORT_AGAIN_MS = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000];
+
+/** A task highlights what its `control:` acts on. These are the prefixes of those objects' names. */
+const CONTROL_TARGETS: Record<string, string> = { power: "", cut: "", fill: "", scale: "deployment/", "delete-pod": "pod/", "kill-container": "pod/" };
+
+const EMPTY_PHASE: Phase = {
+  text: [], answers: [], hints: [], control: "", terminal: "", prints: "", draft: "", commands: [], line: "",
+  near: {}, slips: {}, files: {}, stops: {}, ways: {}, terms: [], next: [],
+};
+
+/** Most actions return the run's new state. One that leaves the lesson returns where to go. */
+export type Response = (Partial<RunState> & { to?: string }) | null;
+
+interface Options {
+  changed(): void;
+  token: string;
+  fetch?: typeof fetch;
+}
+
+export class Run {
+  /** How many actions the server hasn't responded to yet. */
+  asking = 0;
+  /** Whether the server can't be reached. */
+  isOut = false;
+  /** Why the latest action was refused. */
+  refused: Reason | null = null;
+  readonly token: string;
+  #queue: Promise<unknown> = Promise.resolve();
+  /** For each lab and phase, how many of its goals and stops were reported to the server, and how often that had no effect. */
+  readonly #reports = new Map<string, { count: number; misses: number }>();
+
+  constructor(public lesson: Lesson, public told: RunState, private readonly options: Options) {
+    this.token = options.token;
+  }
+
+  /** STEP/PHASE. */
+  get place(): string {
+    return `${this.told.step}/${this.told.phase}`;
+  }
+
+  /** The current step, or the last one with a picture once the lesson is done. */
+  get step(): Step {
+    const { steps } = this.lesson;
+    const step = steps.find(({ id }) => id === this.told.step) ?? steps.findLast(({ challenge }) => !challenge) ?? steps[0];
+    // A challenge's picture depends on its variant.
+    return this.told.challenge ? { ...step, ...this.told.challenge.view } : step;
+  }
+
+  get phase(): Phase {
+    const { phase } = this.told;
+    return { ...EMPTY_PHASE, ...(phase !== "debrief" && this.step[phase]) };
+  }
+
+  get stop(): Stop | undefined {
+    return this.phase.stops[this.told.stop];
+  }
+
+  /** The names to highlight in the picture. */
+  get light(): string[] {
+    const { replay, control, light = [] } = this.phase;
+    if (this.told.stop) return this.stop?.light ?? [];
+    if (replay) return (this.told.wrong && this.lesson.steps.map(({ run }) => run?.stops?.[replay]).find(Boolean)?.light) || [];
+    const [verb, name] = control.split(" ");
+    if (verb === "load") return ["users"];
+    return verb in CONTROL_TARGETS ? [CONTROL_TARGETS[verb] + name] : light;
+  }
+
+  /** Whether the picture may explain problems. By default it waits until that gives nothing away, or for a hint. */
+  get explains(): boolean {
+    const { told, step: { explanations, settled } } = this;
+    if (explanations !== "auto") return explanations === "always";
+    return told.done || settled.includes(told.phase) || told.hints[this.place] > 0 || Boolean(told.challenge?.hints.length);
+  }
+
+  get isQuestion(): boolean {
+    return ["recall", "predict", "see"].includes(this.told.phase);
+  }
+
+  /** The answer that the learner predicted in this step, unless it was "I don't know". */
+  get prediction(): Text | undefined {
+    const choice = this.told.answers[`${this.told.step}/predict`]?.choice;
+    return this.step.predict?.answers.find(([letter]) => letter === choice)?.[1];
+  }
+
+  /** Return the time between two marks, or null if one is missing. `watch` has those that the server doesn't know yet. */
+  since(from: string, name: string, watch: Watch = null): number | null {
+    const [start, end] = [from, name].map((mark): number | undefined => this.told.marks[mark] ?? watch?.came?.[mark]?.at);
+    return start === undefined || end === undefined ? null : end - start;
+  }
+
+  /** Return whether the lab has reached a goal or a stop that the server should hear about now. Each one is reported separately. */
+  hears(watch: Watch): boolean {
+    if (this.asking || this.told.stop || watch?.id !== `${this.told.lesson}/${this.place}`) return false;
+    const reports = this.#reportsOn(watch);
+    if (Object.keys(watch.came ?? {}).length <= reports.count) return false;
+    reports.count += 1;
+    return true;
+  }
+
+  /** A report has no effect until the host has saved that moment. Return how long to wait before repeating it, or null to give up. */
+  again(watch: Watch): number | null {
+    const reports = this.#reportsOn(watch);
+    if (reports.misses >= REPORT_AGAIN_MS.length) return null;
+    reports.count = Math.max(0, reports.count - 1);
+    return REPORT_AGAIN_MS[reports.misses++];
+  }
+
+  /** Send an action after the earlier ones. It's dropped if they have moved the lesson on, so a double click does no harm. */
+  act(action: string, fields: object = {}): Promise<Response> {
+    const { at } = this.told;
+    const response = this.#queue.then(() => (this.told.at === at || RECORDS.includes(action) ? this.#post(JSON.stringify({ at: this.told.at, do: action, ...fields })) : null));
+    this.#queue = response.catch(() => null);
+    this.asking += 1;
+    if (action !== "poll") this.refused = null;
+    this.options.changed();
+    return response.finally(() => {
+      this.asking -= 1;
+      this.isOut = false;
+      this.options.changed();
+    });
+  }
+
+  #reportsOn(watch: Watch) {
+    const key = `${this.told.lab?.id} ${watch?.id}`;
+    if (!this.#reports.has(key)) this.#reports.set(key, { count: 0, misses: 0 });
+    return this.#reports.get(key)!;
+  }
+
+  async #post(body: string): Promise<Response> {
+    const { fetch: send = fetch, changed } = this.options;
+    const headers = { "Content-Type": "application/json", "X-CSRFToken": this.token };
+    for (let tries = 0; ; tries += 1) {
+      // With keepalive, an answer counts even if the page closes right after it.
+      const response = await send(this.told.url, { method: "POST", body, headers, keepalive: body.length < KEEPALIVE_MAX }).catch(() => null);
+      if (response?.ok) {
+        const state = await response.json();
+        if (state.at !== undefined) this.told = state;
+        return state;
+      }
+      if (response && response.status < 500) {
+        this.refused = (await response.json().catch(() => null))?.refused ?? { key: "message-malformed", params: {} };
+        return null;
+      }
+      this.isOut = true;
+      changed();
+      await new Promise((resolve) => setTimeout(resolve, RESEND_MS[Math.min(tries, RESEND_MS.length - 1)]));
+    }
+  }
+}

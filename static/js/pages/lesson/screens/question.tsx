@@ -1,0 +1,108 @@
+// A prediction, an observation or a review question. "I don't know" is always one of the answers.
+
+import type { VNode } from "preact";
+import { classes } from "../../../cluster/box.tsx";
+import { shortName } from "../../../cluster/status.ts";
+import type { PodRow } from "../../../core/rows.ts";
+import { t } from "../../../words.js";
+import { mainButton, paragraphs, written } from "../../../workspace/text/prose.tsx";
+import { isShort, plainText, type Text, UNKNOWN } from "../../../workspace/text/sentences.ts";
+import { withoutTerms } from "../../../workspace/text/underlines.ts";
+import { verdictCard } from "../../../workspace/text/verdict.tsx";
+import type { Player } from "../player.ts";
+import type { Review } from "../types.ts";
+import { continueButton, reopenButton } from "./parts.tsx";
+import styles from "./screens.module.css";
+import { verdict } from "./verdicts.tsx";
+
+/** Answers of up to this many characters can share a row. */
+const SHORT_ANSWER = 14;
+
+export function question(player: Player): VNode {
+  const { told, phase, lesson } = player.run;
+  const review = told.phase === "recall" ? told.recall : null;
+  const { text, answers } = review ?? phase;
+  const source = review?.values ? review : told;
+  const kicker = told.phase === "recall" && <p class="kicker">{review?.context ? t("Try this question again") : review?.from?.skipped ? t("A warm-up question") : t("A quick review")}</p>;
+  if (review?.verdict) {
+    const opensLesson = lesson.source !== "incident" && told.number <= 1;
+    return <>{kicker}{verdict(review.verdict)}{paragraphs(review.after ?? [], source)}{continueButton(player, opensLesson ? t("Start the lesson") : undefined)}</>;
+  }
+  const areShort = answers.every(([, each]) => plainText(each).length <= SHORT_ANSWER);
+  return (
+    <>
+      {kicker}
+      {review && background(player, review)}
+      {told.wrong && lookAgain(player)}
+      {paragraphs(text, source, "last")}
+      {told.wrong && evidence(player)}
+      {reopenButton(player)}
+      <div class={`answers ${areShort ? "short" : ""} ${told.answered ? styles.answered : ""}`} role="radiogroup" aria-label={t("Answers")}>
+        {answers.map(([letter, each]) => answer(player, letter, each))}
+        {answer(player, UNKNOWN, [["text", t("I don’t know")]])}
+      </div>
+      {submitButton(player)}
+    </>
+  );
+}
+
+/** The text that introduced a missed prediction. It starts closed on a phone, and if the question is long enough to set the scene. */
+function background({ isPhone }: Player, { context = [], text: [first], values, step }: Review): VNode | false {
+  return context.length > 0 && (
+    <details class={styles.background} open={!isPhone && isShort(first)}>
+      <summary>{t("Background")}</summary>
+      {context.map((text) => <p>{withoutTerms(written(text, values, step))}</p>)}
+    </details>
+  );
+}
+
+/** After a wrong observation, say where to look. */
+function lookAgain({ run: { phase, told, place } }: Player): VNode {
+  const isUnsure = told.answers[place].choice === UNKNOWN;
+  const advice = phase.wrong?.length ? phase.wrong.map((text) => written(text, told.values, told.step)) : t("Take another look.");
+  return verdictCard(isUnsure ? "unsure" : "wrong", isUnsure ? t("No problem") : t("Not quite"), <p>{advice}</p>);
+}
+
+/** Put the names, IP addresses and nodes of the highlighted pods side by side. */
+function evidence({ run, lab }: Player): VNode | false {
+  const { pod = {} } = lab.store.live as { pod?: Record<string, PodRow> };
+  const pods = Object.values(pod).filter(({ app, system }) => !system && run.light.includes(`pod/${app}`)).sort((a, b) => a.created - b.created);
+  return pods.length > 1 && (
+    <table class={styles.evidence}>
+      <tbody>
+        {pods.map(({ name, ip, node }, i) => (
+          <tr key={name}><th scope="row">{i === pods.length - 1 ? t("new") : t("old")}</th><td>{shortName(name)}</td><td>{ip || "–"}</td><td>{node || "–"}</td></tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function answer(player: Player, letter: string, text: Text): VNode {
+  const { told, place } = player.run;
+  const isRejected = told.wrong && letter !== UNKNOWN && told.answers[place].choice === letter;
+  const isChosen = player.chosen === letter;
+  return (
+    <label class={classes("answer", letter === UNKNOWN && "unknown", isRejected && styles.rejected, isChosen && "on")}>
+      <input type="radio" name="answer" value={letter} checked={isChosen} onChange={() => player.choose(letter)} />
+      <kbd aria-hidden="true">{letter.toUpperCase()}</kbd>
+      {/* Pressing an answer chooses it, so its terms couldn't show their definitions. */}
+      <span>{withoutTerms(written(text))}</span>
+    </label>
+  );
+}
+
+/** A prediction's button has two halves, so saying how sure you are takes no extra click. */
+function submitButton(player: Player): VNode {
+  const { chosen, run: { told } } = player;
+  if (told.answered) return continueButton(player);
+  if (!chosen) return <button type="button" class="main off" aria-disabled="true">{t("Choose an answer")}</button>;
+  const submit = (sure: boolean | null) => () => player.act("answer", { choice: chosen, sure });
+  if (told.phase !== "predict" || chosen === UNKNOWN) return mainButton(told.phase === "predict" ? t("Continue") : t("Submit"), submit(null));
+  return (
+    <div class="main two" role="group" aria-label={t("How sure are you?")}>
+      <button type="button" onClick={submit(true)}>{t("I’m sure")}</button>
+      <button type="button" onClick={submit(false)}>{t("Just guessing")}</button>
+    </div>
+  );
+}

@@ -1,0 +1,54 @@
+// A phase in which the learner does something.
+
+import type { VNode } from "preact";
+import { t } from "../../../words.js";
+import { mainButton, paragraphs, reveal, written } from "../../../workspace/text/prose.tsx";
+import { verdictCard } from "../../../workspace/text/verdict.tsx";
+import { CoachCard } from "../coach/coach-card.tsx";
+import { commandButtons, commandsOf } from "../commands.tsx";
+import { hintCard, solvedCard } from "../help/hints.tsx";
+import type { Player } from "../player.ts";
+import { Feedback, reopenButton } from "./parts.tsx";
+
+export function task(player: Player): VNode {
+  const { run: { told, phase, step }, dock } = player;
+  // While a slow command runs, the wait that follows says what it's doing.
+  const meanwhile = phase.terminal && dock.isRunning && step.run?.waiting?.[0];
+  const text = paragraphs(phase.text, told);
+  if (player.isReading) {
+    return (
+      <>
+        {text}
+        <div class="more" ref={reveal} data-reading>{verdictCard("correct", t("That’s it"), <p>{t("Read the output, and continue when you’re ready.")}</p>)}</div>
+        {mainButton(t("Continue"), () => player.finishReading())}
+      </>
+    );
+  }
+  if (told.retry) {
+    return (
+      <>
+        {text}
+        {told.fault || !player.coach.message ? <p class="more" role="status">{told.fault || t("You can’t reach the goal from here. Try the step again.")}</p> : <CoachCard player={player} />}
+        {mainButton(t("Try again"), () => player.act("reset"))}
+        {hintCard(player)}
+      </>
+    );
+  }
+  return (
+    <>
+      {solvedCard(player)}
+      {text}
+      {meanwhile && <p class="more" role="status">{written(meanwhile)}</p>}
+      {player.free && <p class="more">{t("Select anything in the diagram to see what you can do with it.")}</p>}
+      {commandButtons(player, offeredCommands(player))}
+      {reopenButton(player)}
+      <Feedback player={player}>{[hintCard(player)]}</Feedback>
+    </>
+  );
+}
+
+/** A prefilled command comes first, except on a phone, where its Run button is right below. */
+function offeredCommands({ run, dock, isLooking, isPhone }: Player): string[] {
+  const others = commandsOf(run).filter((line) => !isLooking || line !== dock.model);
+  return isLooking && dock.offered && !isPhone ? [dock.offered, ...others] : others;
+}

@@ -1,0 +1,184 @@
+// What the server tells a lesson's page (clusterlab/lessons/pages/lesson_page.py).
+
+import type { Picture } from "../../views/view-picker.tsx";
+import type { Text, Values } from "../../workspace/text/sentences.ts";
+import type { Result } from "../../workspace/text/verdict.tsx";
+import type { Pieces } from "./builder/pieces.ts";
+import type { Challenge } from "./challenge/challenge.tsx";
+import type { Control } from "./controls/controls.ts";
+import type { Recap } from "./recap/recap.tsx";
+import type { StillPicture } from "./recap/still.tsx";
+
+export type PhaseName = "say" | "recall" | "predict" | "do" | "run" | "see" | "after" | "challenge" | "debrief" | "rule" | "simplified";
+
+export interface Question {
+  text: Text[];
+  answers: [letter: string, text: Text][];
+}
+
+export interface Stop {
+  text: Text[];
+  light: string[];
+}
+
+/** The fields of all kinds of phases. The server only sends those of a phase's own kind. */
+export interface Phase extends Question {
+  light?: string[];
+  hints: Text[];
+
+  // A task
+  control: string;
+  terminal: string;
+  prints: string;
+  draft: string;
+  commands: string[];
+  line: string;
+  solutions?: string[];
+  about?: string[];
+  near: Record<string, Text[]>;
+  /** The near misses that mean progress. */
+  progress?: string[];
+  slips: Record<string, string>;
+  files: Record<string, string>;
+  needs_edit?: boolean;
+
+  // A wait
+  for?: number | null;
+  limit?: number | null;
+  asks?: boolean;
+  /** The mark from which its stops are timed. */
+  from?: string;
+  stops: Record<string, Stop>;
+  ways: Record<string, Text[]>;
+  late?: Text[];
+  waiting?: Text[];
+  since?: Text | null;
+  button?: Text | null;
+
+  // An observation
+  wrong?: Text[];
+  /** The stop to look at again after a wrong answer. */
+  replay?: string;
+
+  // A rule
+  terms: Text[];
+  /** What the lesson's second part is about, if this rule ends the first. */
+  next: Text[];
+}
+
+export interface Step extends Picture, Partial<Record<Exclude<PhaseName, "debrief">, Partial<Phase>>> {
+  id: string;
+  /** 0 for a step that is only a review question. */
+  number: number;
+  explanations: "auto" | "always" | "never";
+  /** The phases that come after the step's last question or task. */
+  settled: PhaseName[];
+  /** The phase in which the lab is rewound. */
+  resets?: PhaseName;
+  predict?: Question & { times?: Record<string, number> };
+  run?: Partial<Phase> & { times: [mark: string, text: Text][] };
+}
+
+export interface Lesson {
+  name: string;
+  title: string;
+  source: string;
+  /** Only the lessons of the built-in courses have numbers. */
+  number: number;
+  of: number;
+  /** The lesson's language, if it has only one. */
+  only: string;
+  /** The glossary terms of the course so far, or null outside a course. */
+  taught: string[] | null;
+  steps: Step[];
+  has_challenge: boolean;
+  optional: Text | null;
+  offer: { title: string; text: string; label: string; href: string } | null;
+  next: { title: string; href: string; start: string; sentence: string; minutes: number } | null;
+}
+
+/** See clusterlab/lessons/runs/verdicts.py. */
+export interface Verdict {
+  step?: string;
+  phase: PhaseName;
+  result: Result;
+  question: Text;
+  mine: Text | null;
+  right: Text;
+  /** The author's reply to the learner's answer. */
+  said?: Text | null;
+}
+
+export interface Review extends Question {
+  verdict: Verdict | null;
+  after: Text[] | null;
+  /** The text that introduced a missed prediction. */
+  context?: Text[];
+  step?: string;
+  values?: Values;
+  from?: { number: number; title: string; skipped?: boolean };
+  picture?: StillPicture | null;
+}
+
+type Destination = { step: string; phase: string };
+
+/** Where a learner is in a lesson, and what they have done there. */
+export interface RunState {
+  /** Where actions are sent. */
+  url: string;
+  lesson: string;
+  /** STEP/PHASE, or STEP/PHASE/STOP. */
+  at: string;
+  step: string;
+  phase: PhaseName;
+  stop: string;
+  number: number;
+  of: number;
+  done: boolean;
+  lab: { id: string; ws: string };
+  fork: { of: string; at: number } | null;
+  /** By STEP/PHASE. */
+  answers: Record<string, { choice: string; sure: boolean | null }>;
+  hints: Record<string, number>;
+  values: Values;
+  /** Instants in lab time, by name. */
+  marks: Record<string, number>;
+  verdicts: Verdict[];
+  debrief: Verdict[];
+  recall: Review | null;
+  controls: Control[];
+  challenge: Challenge | null;
+  /** What a phone's builder offers. */
+  pieces?: Pieces[];
+  recap: Recap | null;
+  /** The links to a finished project. */
+  keep: { download: string; lab: string } | null;
+  files: Record<string, string>;
+  file_copies: Record<string, string>;
+
+  visited: string[];
+  steps_reached: number;
+  back: Destination | null;
+  forward: Destination | null;
+
+  /** Whether the learner has started a wait that waits for them. */
+  asked: boolean;
+  /** Whether an observation was answered wrongly. */
+  wrong: boolean;
+  answered: boolean;
+  solved: boolean;
+  solving: boolean;
+  skipping: boolean;
+  /** Whether the task's goal is out of reach. */
+  retry: boolean;
+  dead_end: boolean;
+  /** Whether the step ended in another way than its explanation describes. */
+  differed: boolean;
+  /** Whether the learner has caught up with their class. */
+  waits: boolean;
+  /** Says that an instructor injected a fault. */
+  fault: string;
+  job: string;
+  job_error: string;
+  forecasting: boolean;
+}

@@ -1,0 +1,53 @@
+// Draws the text of lessons, classes and tasks. static/css/prose.css has its styles.
+//
+// These are functions rather than components, so that underlines.ts can see the terms in what they return.
+
+import type { ComponentChildren, VNode } from "preact";
+import { command, explained } from "../../panels/terms.js";
+import { BEFORE_COUNTER } from "../../words.js";
+import { isShort, splitAt, type Text, type Values, valueOf } from "./sentences.ts";
+
+/** A Korean particle after a closing parenthesis belongs on the same line. */
+const BEFORE_PARTICLE = /(?<=\))(?=[가-힣])/g;
+
+/** Where a text's values come from. */
+export interface Source {
+  values?: Values;
+  step?: string;
+}
+
+/** Draw a paragraph's content, with its glossary terms underlined. */
+export function written(text: Text, values: Values = {}, step = "", termProps: object = { tabindex: 0 }): ComponentChildren[] {
+  return text.map(([kind, piece, detail]) => {
+    if (kind === "code") return command(piece, termProps);
+    if (kind === "link") return <a href={detail} target="_blank" rel="noopener">{piece}</a>;
+    if (kind === "value") {
+      const value = valueOf(values, piece, step);
+      return detail === "code" ? command(value, termProps) : <b class="num value">{explained(value, termProps)}</b>;
+    }
+    const words = explained(piece.replace(BEFORE_COUNTER, "\u00a0").replace(BEFORE_PARTICLE, "\u2060"), termProps);
+    return kind === "strong" ? <strong>{words}</strong> : words;
+  });
+}
+
+/** Draw text inside a button, where a term can't take the focus. */
+export const pressed = (text: Text): ComponentChildren[] => written(text, {}, "", {});
+
+/** Draw a screen's headline. It takes the focus when the screen opens, so that it's read aloud. */
+export const sentence = (content: ComponentChildren): VNode => <h2 class="sentence" tabIndex={-1}>{content}</h2>;
+
+/** Draw paragraphs, with the first or last sentence of the first one as their headline. */
+export function paragraphs([first, ...rest]: Text[], { values, step }: Source, headline: "first" | "last" = "first"): ComponentChildren {
+  if (!first) return null;
+  const more = (text: Text) => text.length > 0 && <p class="more">{written(text, values, step)}</p>;
+  const [head, tail] = isShort(first) ? [first, []] : splitAt(first, headline);
+  return headline === "last" && !isShort(first)
+    ? [more(head), sentence(written(tail, values, step)), rest.map(more)]
+    : [sentence(written(head, values, step)), more(tail), rest.map(more)];
+}
+
+/** Draw the button that moves a screen forward. A screen has at most one. */
+export const mainButton = (label: ComponentChildren, onClick: () => unknown): VNode => <button type="button" class="main" onClick={onClick}>{label}</button>;
+
+/** Scroll an element into view when it appears. Use it as a `ref`. */
+export const reveal = (element: Element | null): void => element?.scrollIntoView({ block: "nearest" });

@@ -1,0 +1,83 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { Playback } from "../../static/js/pages/lesson/challenge/playback.ts";
+import { fakeBrowser } from "./fake-browser.mjs";
+
+/** Ten minutes of a lab, which would play for half a minute at the usual speed. */
+const RECORDING = { frames: Array.from({ length: 150 }, (_, i) => [i * 4_000, []]), commands: [[0, "power-off worker-3"]] };
+const flushPromises = () => new Promise(setImmediate);
+
+/** Start a test of checks with some results. `played` names those in which something happens. */
+async function startTest(context, results, played, { isMotionReduced = false, recording = RECORDING } = {}) {
+  const { advance } = fakeBrowser(context);
+  Object.assign(globalThis, { matchMedia: () => ({ matches: isMotionReduced }), fetch: async () => ({ json: async () => recording }) });
+  const checks = Object.entries(results).map(([id, passed]) => ({ id, passed }));
+  const challenge = { tests: 0, checks, played };
+  const playback = new Playback({ challenge, run: { told: {} }, changed() {}, act: async () => (challenge.tests += 1), waitForJob: async () => {} });
+  playback.test();
+  await flushPromises();
+  const describe = () => `${playback.check}: ${checks.filter(({ id }) => !playback.pending.includes(id)).map(({ id }) => id).join(" ")}`;
+
+  /** Return what was on screen over some time: the check in the picture, and the checks with a result. */
+  async function watch(ms) {
+    const seen = new Set([describe()]);
+    for (let passed = 0; passed < ms; passed += 50) {
+      advance(50);
+      await flushPromises();
+      seen.add(describe());
+    }
+    return [...seen];
+  }
+
+  return { playback, watch };
+}
+
+test("each goal is ticked after its check has played, and a long test still ends within 15 seconds", async (context) => {
+  const { playback, watch } = await startTest(context, { a: true, b: true, c: true, d: true }, ["a", "b", "c", "d"]);
+
+  assert.deepEqual(await watch(14_500), ["a: ", "a: a", "b: a", "b: a b", "c: a b", "c: a b c", "d: a b c", "d: a b c d"]);
+  assert.deepEqual([playback.replay.index, playback.replay.isPlaying], [149, false]);
+});
+
+test("a test pauses on its first failure, and lists every result", async (context) => {
+  const { playback, watch } = await startTest(context, { a: true, b: false, c: true }, ["a", "b"]);
+
+  assert.deepEqual(await watch(14_500), ["a: ", "a: a", "b: a", "b: a b c"]);
+  assert.equal(playback.replay.index, 149);
+});
+
+test("skipping goes to the end of the check that failed", async (context) => {
+  const { playback, watch } = await startTest(context, { a: true, b: false }, ["a", "b"]);
+
+  playback.skip();
+
+  assert.deepEqual(await watch(14_500), ["b: a b"]);
+  assert.equal(playback.replay.index, 149);
+});
+
+test("a failure in which nothing happens is shown beside the learner's own lab", async (context) => {
+  const { watch } = await startTest(context, { a: true, budget: false }, ["a"]);
+
+  assert.deepEqual(await watch(14_500), ["a: ", "a: a", ": a budget"]);
+});
+
+test("changing the lab ends the test for good", async (context) => {
+  const { playback, watch } = await startTest(context, { a: true, b: true }, ["a", "b"]);
+
+  playback.close();
+
+  assert.deepEqual(await watch(14_500), [": a b"]);
+});
+
+test("with reduced motion, the test goes straight to its result", async (context) => {
+  const { watch } = await startTest(context, { a: true, b: false }, ["a", "b"], { isMotionReduced: true });
+
+  assert.deepEqual(await watch(100), ["b: a b"]);
+});
+
+test("the results appear even if a recording doesn't load", async (context) => {
+  const { watch } = await startTest(context, { a: false }, ["a"], { recording: null });
+
+  assert.deepEqual(await watch(100), [": a"]);
+});
