@@ -1,7 +1,7 @@
 """Pytest plugin that balances a parallel run, using the durations of an earlier one.
 
-The longest files start first, so the workers finish together. The durations only affect the order: a file
-that isn't listed, or whose time has changed, still runs.
+After a few quick checks, the longest files start first, so the workers finish together.
+The durations only affect the order: a file that isn't listed, or whose time has changed, still runs.
 
 Every parallel run saves its durations in `LAST_RUN`, and `make durations` updates `RECORDED` from them.
 """
@@ -22,6 +22,8 @@ LAST_RUN = Path("tests/durations.last.json")
 RECORDED_MIN_S = 5
 SPLIT_MIN_S = 60
 """A shorter file stays on one worker, where its cases share whatever they cache."""
+FIRST_TESTS = ("tests/tools/", "tests/js/")
+"""These are quick and catch the most common slips, so a run starts with them."""
 BROWSER_TESTS = "tests/browser/"
 BROWSER_WORKERS_MAX = 2
 """Each one runs its own site and browser."""
@@ -71,12 +73,18 @@ def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> Schedul
 
 
 @pytest.hookimpl(trylast=True)
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+def pytest_collection_modifyitems(
+    session: pytest.Session, config: pytest.Config, items: list[pytest.Item]
+) -> None:
     """In a worker, sort the files by duration, and group the cases that should stay together."""
     if not hasattr(config, "workerinput"):
         return
+    if session.testsfailed:
+        # As in a run without workers, a file that can't be imported ends the run right away.
+        items.clear()
     recorded_s = Counter(json.loads((config.rootpath / RECORDED).read_text("utf-8")))
     items.sort(key=lambda item: -recorded_s[file_of(item.nodeid)])
+    items.sort(key=lambda item: not item.nodeid.startswith(FIRST_TESTS))
     unsplittable = {file_of(item.nodeid) for item in items if has_module_fixture(item)}
     for item in items:
         file = file_of(item.nodeid)
@@ -86,6 +94,9 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 def pytest_runtest_logreport(report: pytest.TestReport) -> None:
     _durations_s[report.nodeid] += report.duration
+    if report.failed and hasattr(report, "node"):
+        # The summary is many minutes away.
+        print(f"\nFAILED {report.nodeid}", flush=True)
 
 
 def pytest_sessionfinish(session: pytest.Session) -> None:

@@ -1,6 +1,7 @@
 """Finds, reads and caches content files. Reading tolerates the encodings and line endings that editors produce."""
 
 import logging
+import os
 from collections.abc import Callable, Hashable
 from contextlib import suppress
 from functools import lru_cache
@@ -101,11 +102,13 @@ def read_manifests(definition: Path, problems: list[Problem]) -> dict[str, str]:
 def folder_version(folder: Path) -> Hashable:
     """Return a value that changes whenever one of a folder's files does."""
     found = set()
-    for path in folder.glob("*"):
-        # An editor's temporary file may already be gone.
-        with suppress(OSError):
-            stat = path.stat()
-            found.add((path.name, stat.st_mtime_ns, stat.st_size))
+    # This runs every second for every lesson, and pathlib would take several times as long.
+    with suppress(OSError), os.scandir(folder) as entries:
+        for entry in entries:
+            # An editor's temporary file may already be gone.
+            with suppress(OSError):
+                stat = entry.stat()
+                found.add((entry.name, stat.st_mtime_ns, stat.st_size))
     return frozenset(found)
 
 

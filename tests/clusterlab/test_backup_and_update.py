@@ -25,7 +25,9 @@ from tests.clusterlab.running import (
 )
 from tests.clusterlab.update_guide import commands
 
-PARTS = ("manage.py", "clusterlab", "simulation", "lessons", "static", "templates", "locale")
+LESSON = "lessons/07-a-node-dies"
+"""One is enough, and each new release parses all of its lessons again."""
+PARTS = ("manage.py", "clusterlab", "simulation", LESSON, "static", "templates", "locale")
 SETTINGS = Path("tests", "clusterlab", "settings.py")
 AS_ANYBODY = ("-c", "user.name=a", "-c", "user.email=a@example.org")
 CREATE_COURSE = """

@@ -4,11 +4,12 @@ from collections import Counter
 
 import pytest
 
+from tests.cases import soak_after
 from tests.fuzz import labs, races, swarm
 from tests.fuzz.rules import RULES
 
 RAFT_SEEDS = 200
-LAB_SEEDS = 10
+LAB_SEEDS = soak_after(3, range(10))
 RACE_SEEDS = (1, 3, 4, 6, 10, 19, 47)
 OLD_FAILURES_OF_RAFT: tuple[int, ...] = (86, 113, 626, 7870)
 """86, 113: nobody but the removed one knew that a removal was committed, and nobody could lead.
@@ -38,7 +39,7 @@ def test_storms_that_once_never_ended_end_in_agreement(seed: int):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(LAB_SEEDS))
+@pytest.mark.parametrize("seed", LAB_SEEDS)
 def test_a_lab_keeps_its_promises_under_faults_and_settles_when_they_end(seed: int):
     labs.live(seed)
 

@@ -12,6 +12,7 @@ from simulation.projection.frame import FrameFolder
 from simulation.projection.limits import TOLD_WHOLE_WORKERS_MAX
 from simulation.projection.topics import TOPICS
 from simulation.terminal import pipelines
+from tests.cases import soak_after
 from tests.simulation.projection.blog import blog_lab
 from tests.simulation.projection.test_frames import an_act
 
@@ -43,7 +44,7 @@ def optional(tables):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.parametrize("seed", soak_after(2, range(4)))
 def test_deltas_of_optional_tables_add_up_to_a_fresh_snapshot(seed, monkeypatch):
     # Odd seeds are read the way that a large lab is.
     workers_max = 0 if seed % 2 else TOLD_WHOLE_WORKERS_MAX

@@ -25,6 +25,15 @@ def server(): ...
 """
 
 
+def run_suite(folder, workers):
+    return subprocess.run(
+        [sys.executable, "-m", "pytest", "-p", "xdist.plugin", "-p", "tests.scheduler",
+         "-n", str(workers), "--dist=loadgroup", "--no-loadscope-reorder", "--rootdir", "."],
+        cwd=folder, env={"PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"},
+        capture_output=True, text=True,
+    )  # fmt: skip
+
+
 @pytest.mark.slow
 def test_every_case_runs_once_and_long_files_start_first(tmp_path):
     (tmp_path / "tests" / "browser").mkdir(parents=True)
@@ -35,15 +44,11 @@ def test_every_case_runs_once_and_long_files_start_first(tmp_path):
     durations = {f"tests/{name}.py": seconds for name, seconds in recorded.items()}
     (tmp_path / scheduler.RECORDED).write_text(json.dumps(durations))
 
-    result = subprocess.run(
-        [sys.executable, "-m", "pytest", "-p", "xdist.plugin", "-p", "tests.scheduler",
-         "-n", "3", "--dist=loadgroup", "--no-loadscope-reorder", "--rootdir", "."],
-        cwd=tmp_path, env={"PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"},
-        capture_output=True, text=True,
-    )  # fmt: skip
+    result = run_suite(tmp_path, workers=3)
 
     assert result.returncode == 1
     assert "1 failed, 31 passed" in result.stdout.splitlines()[-1], result.stdout
+    assert "FAILED tests/browser/test_pages.py::test_case[7]" in result.stdout.split("FAILURES")[0]
     log = [line.split() for line in (tmp_path / "log").read_text().splitlines()]
     timed = json.loads((tmp_path / scheduler.LAST_RUN).read_text())
     assert sorted(case for _, case in log) == sorted(timed)
@@ -51,6 +56,20 @@ def test_every_case_runs_once_and_long_files_start_first(tmp_path):
     assert sorted(first_files.values()) == ["test_long", "test_pages", "test_server"]
     for name, most in (("test_a", 1), ("test_server", 1), ("test_pages", 2)):
         assert len({worker for worker, case in log if name in case}) <= most
+
+
+@pytest.mark.slow
+def test_a_file_that_cannot_be_imported_ends_the_run(tmp_path):
+    (tmp_path / "tests").mkdir()
+    (tmp_path / "tests/test_good.py").write_text(CASES)
+    (tmp_path / "tests/test_broken.py").write_text("import no_such_module")
+    (tmp_path / scheduler.RECORDED).write_text("{}")
+
+    result = run_suite(tmp_path, workers=1)
+
+    assert result.returncode == 1
+    assert "no_such_module" in result.stdout
+    assert not (tmp_path / "log").exists()
 
 
 def test_recording_adds_up_each_file_and_leaves_out_the_short_ones(tmp_path, monkeypatch):

@@ -188,7 +188,8 @@ def test_attempts_can_be_regraded_with_corrected_checks():
 
 
 def test_a_copy_counts_as_public_until_its_solution_changes():
-    author, original = Author(), "move-settings-to-a-configmap"
+    # This task has no variables, so checking it takes a single variant.
+    author, original = Author(), "survive-a-release"
     author.client.post("/teach/tasks/copy", {"task": original})
     author.result()
     learner = Learner(items=[author.task.name], hides_solutions=True)

@@ -13,6 +13,7 @@ from simulation.projection.frame import FrameFolder
 from simulation.projection.limits import TOLD_WHOLE_WORKERS_MAX
 from simulation.projection.tiles import FREE_SLOT
 from simulation.terminal import pipelines
+from tests.cases import soak_after
 from tests.simulation.kube.api.test_lab_quota import lab
 
 WORKERS = ("worker-1", "worker-2", "worker-3", "worker-4")
@@ -90,7 +91,7 @@ def differing(whole: dict[str, Any], kept: dict[str, Any]) -> list[Any]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("whole_until", [TOLD_WHOLE_WORKERS_MAX, 4, 0])
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.parametrize("seed", soak_after(2, range(4)))
 def test_what_is_read_by_change_is_what_there_is(
     seed: int, whole_until: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:

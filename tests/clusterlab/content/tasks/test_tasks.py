@@ -54,7 +54,10 @@ def test_a_bundled_task_is_complete(folder):
 
 @each_task
 def test_a_task_grades_its_solutions_as_stated(folder):
-    assert proof.prove_task(folder, lambda line: None) == []
+    # Without cases, a second seed would only change the variables, which the next test covers.
+    seeds = 0 if len(read_definition(folder)[1].cases) > 1 else 1
+
+    assert proof.prove_task(folder, lambda line: None, seeds) == []
 
 
 @pytest.mark.soak

@@ -195,10 +195,10 @@ LOSSES = {
 
 @pytest.fixture
 def school(transactional_db, lms, monkeypatch):
-    monkeypatch.setattr(lab_limits, "LINK_CHECK_S", 0.05)
-    monkeypatch.setattr(api_limits, "KEY_CHECK_S", 0.05)
-    monkeypatch.setattr(class_limits, "STATE_PERIOD_S", 0.02)
-    monkeypatch.setattr(class_limits, "LOOK_PERIOD_S", 0.05)
+    # With shorter periods, the checks of a dozen sockets would take a whole core.
+    monkeypatch.setattr(lab_limits, "LINK_CHECK_S", 0.5)
+    monkeypatch.setattr(api_limits, "KEY_CHECK_S", 0.5)
+    monkeypatch.setattr(class_limits, "STATE_PERIOD_S", 0.1)
     return School(lms)
 
 

@@ -22,6 +22,7 @@ from django.test import override_settings
 from clusterlab.runtime.management.commands.up import _explain_bind_error, _host_workers
 from clusterlab.runtime.site import state_folder, supervisor
 from clusterlab.runtime.site.web import direct_url, public_url
+from tests.clusterlab.migrated_database import FILE_NAME, copy_migrated_database
 from tests.clusterlab.running import (
     PATIENCE_S,
     ROOT,
@@ -154,9 +155,17 @@ def test_it_prints_the_address_when_a_lab_ticks_and_ends_on_ctrl_c(
     assert key not in process.stdout.read() + (tmp_path / "log").read_text()
 
 
+@pytest.fixture
+def migrated(tmp_path: Path) -> Path:
+    """The state folder of `up`, as an earlier start left it."""
+    (tmp_path / "state").mkdir()
+    copy_migrated_database(tmp_path / "state" / FILE_NAME)
+    return tmp_path / "state"
+
+
 @pytest.mark.slow
 def test_children_get_more_open_files_and_die_when_it_is_killed(
-    up: tuple, short_tmp_path: Path
+    migrated: Path, up: tuple, short_tmp_path: Path
 ) -> None:
     process, _ = up
     wait_for_address(process)
@@ -198,9 +207,9 @@ def test_a_port_that_is_taken_is_said_plainly(tmp_path: Path) -> None:
 )
 @pytest.mark.slow
 def test_a_server_that_is_not_there_is_named(
-    name: str, url: str, said: str, tmp_path: Path
+    name: str, url: str, said: str, migrated: Path
 ) -> None:
-    environ = {name: url, "PORT": str(free_port()), "CLUSTERLAB_STATE": str(tmp_path)}
+    environ = {name: url, "PORT": str(free_port()), "CLUSTERLAB_STATE": str(migrated)}
 
     assert said in refused(**environ)
 
