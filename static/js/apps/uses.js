@@ -4,7 +4,7 @@ import { h } from "preact";
 import { many, t } from "../words.js";
 import { isSame, objectKey } from "./arrange.js";
 import { kindLabel, pickable, symptom, wire, worst, wrappable } from "./cards.js";
-import { withCode } from "./problems.js";
+import { withCode } from "../cluster/problems.js";
 
 const WAYS_MAX = 2;
 

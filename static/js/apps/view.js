@@ -6,7 +6,7 @@ import { h } from "preact";
 import { many, number, t } from "../words.js";
 import { arrange, isSame, isSpare, objectKey } from "./arrange.js";
 import { kindLabel, pickable, worst, wrappable } from "./cards.js";
-import { explanation } from "./problems.js";
+import { explanation } from "../cluster/problems.js";
 import { fronts } from "./traffic.js";
 import { useCard, uses } from "./uses.js";
 import { workload } from "./workload.js";

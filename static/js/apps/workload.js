@@ -7,7 +7,7 @@ import { isSame, objectKey } from "./arrange.js";
 import { calls } from "./calls.js";
 import { kindLabel, pickable, symptom, wrappable } from "./cards.js";
 import { podCount, pods } from "./pods.js";
-import { explanation } from "./problems.js";
+import { explanation } from "../cluster/problems.js";
 
 /** Draw a row's workload. A row that has none shows only why its Service leads to no pods. */
 export function workload(view, entry) {

@@ -1,7 +1,7 @@
 // The essentials of one object, short enough for the back row. They come from the lab's tables, which hold no Secret's values.
 
 import { h } from "preact";
-import { problemsOf, withCode } from "../apps/problems.js";
+import { problemsOf, withCode } from "../cluster/problems.js";
 import { linkWords, roleWord, noteOf, readyWord } from "../cluster/wording.ts";
 import { podStatus, statusWord } from "../cluster/status.ts";
 import { lookOfContainer, stateWord } from "../state/servers.js";

@@ -2,7 +2,7 @@
 
 import { h } from "preact";
 import { because, many, t } from "../words.js";
-import { withCode } from "../apps/problems.js";
+import { withCode } from "../cluster/problems.js";
 import { whyNot } from "../panels/act.js";
 import { autoscaler } from "../panels/autoscaler.js";
 import { explained } from "../panels/terms.js";

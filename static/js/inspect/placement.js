@@ -2,7 +2,7 @@
 
 import { h } from "preact";
 import { many, moment, number, t } from "../words.js";
-import { withCode } from "../apps/problems.js";
+import { withCode } from "../cluster/problems.js";
 import { rejections, verdicts, withPlacement } from "../panels/verdicts.js";
 import { whyNotScheduled } from "../state/scheduling.js";
 

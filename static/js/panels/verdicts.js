@@ -2,7 +2,7 @@
 
 import { h } from "preact";
 import { because, many, number, quantity, t } from "../words.js";
-import { withCode } from "../apps/problems.js";
+import { withCode } from "../cluster/problems.js";
 
 /** A group with more nodes than this shows a count instead of their names. */
 const NAMES_MAX = 4;

@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { withCode } from "../../apps/problems.js";
+import { withCode } from "../../cluster/problems.js";
 import { Button } from "../../ui/button.tsx";
 import { t } from "../../words.js";
 import { reveal } from "../../workspace/text/prose.tsx";

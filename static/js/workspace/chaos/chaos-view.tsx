@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { withCode } from "../../apps/problems.js";
+import { withCode } from "../../cluster/problems.js";
 import { Button } from "../../ui/button.tsx";
 import { clock, t } from "../../words.js";
 import styles from "./chaos.module.css";

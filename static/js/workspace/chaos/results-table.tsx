@@ -1,7 +1,7 @@
 // The table of failures against apps.
 
 import type { VNode } from "preact";
-import { withCode } from "../../apps/problems.js";
+import { withCode } from "../../cluster/problems.js";
 import { t } from "../../words.js";
 import { type Cell, type Explanation, type Failure, type Place, type Report, cellAt, compare, wasPlayed } from "./report.ts";
 import styles from "./results-table.module.css";

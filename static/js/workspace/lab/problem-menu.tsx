@@ -1,7 +1,7 @@
 // The count of problems above the picture, and the list that it opens.
 
 import type { VNode } from "preact";
-import { explanation, nameOf } from "../../apps/problems.js";
+import { explanation, nameOf } from "../../cluster/problems.js";
 import type { Reason, Store } from "../../core/lab.ts";
 import { Live } from "../../core/signals.ts";
 import { rates } from "../../state/history.js";

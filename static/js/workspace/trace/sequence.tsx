@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { withCode } from "../../apps/problems.js";
+import { withCode } from "../../cluster/problems.js";
 import { t } from "../../words.js";
 import styles from "./sequence.module.css";
 import { API, LANES, type Step, elapsed, laneName, laneRole, sentenceOf, titleOf } from "./steps.ts";

@@ -1,7 +1,7 @@
 // What one step's component saw, did and wrote.
 
 import type { VNode } from "preact";
-import { withCode } from "../../apps/problems.js";
+import { withCode } from "../../cluster/problems.js";
 import { Button } from "../../ui/button.tsx";
 import { because, t } from "../../words.js";
 import { type Step, sentenceOf, titleOf } from "./steps.ts";

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { withCode } from "../../../apps/problems.js";
+import { withCode } from "../../../cluster/problems.js";
 import { t } from "../../../words.js";
 import { reveal, written } from "../../../workspace/text/prose.tsx";
 import type { Text } from "../../../workspace/text/sentences.ts";

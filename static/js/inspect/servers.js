@@ -4,9 +4,9 @@
 import { h } from "preact";
 import { lookOfContainer, stateWord } from "../state/servers.js";
 import { clock, quantity, t } from "../words.js";
-import { act, outcome } from "./act.js";
-import { kv } from "../inspect/parts.js";
-import { power, powerWord } from "../inspect/power.js";
+import { act, outcome } from "../panels/act.js";
+import { kv } from "./parts.js";
+import { power, powerWord } from "./power.js";
 
 /** Draw what is chosen, or all machines. */
 export function serversInspector(store, actions) {

@@ -2,28 +2,28 @@
 
 import { h } from "preact";
 import { t } from "../words.js";
-import { selectionProblems } from "../apps/problems.js";
-import { manifest } from "../inspect/manifest.js";
-import { gateway, httpRoute, ingress, service, users } from "../inspect/network.js";
-import { newApp } from "../inspect/new-app.js";
-import { node } from "../inspect/node.js";
-import { object } from "../inspect/object.js";
-import { origin } from "../inspect/origin.js";
-import { overview } from "../inspect/overview.js";
-import { events, seeWithKubectl } from "../inspect/parts.js";
-import { subject } from "../inspect/permissions.js";
-import { pod } from "../inspect/pod.js";
-import { networkPolicy } from "../inspect/policy.js";
-import { queue } from "../inspect/queue.js";
-import { request } from "../inspect/request.js";
-import { foldUntaught, topic } from "../inspect/topics.tsx";
-import { why } from "../inspect/why.js";
-import { workload } from "../inspect/workload.js";
+import { selectionProblems } from "../cluster/problems.js";
+import { manifest } from "./manifest.js";
+import { gateway, httpRoute, ingress, service, users } from "./network.js";
+import { newApp } from "./new-app.js";
+import { node } from "./node.js";
+import { object } from "./object.js";
+import { origin } from "./origin.js";
+import { overview } from "./overview.js";
+import { events, seeWithKubectl } from "./parts.js";
+import { subject } from "./permissions.js";
+import { pod } from "./pod.js";
+import { networkPolicy } from "./policy.js";
+import { queue } from "./queue.js";
+import { request } from "./request.js";
+import { foldUntaught, topic } from "./topics.tsx";
+import { why } from "./why.js";
+import { workload } from "./workload.js";
 import { describeCommand } from "../state/commands.js";
 import { isApiObject } from "../core/detail.js";
-import { group } from "../tiles/group.js";
-import { cable } from "./cable.js";
-import { entry } from "./entry.js";
+import { group } from "./group.js";
+import { cable } from "../panels/cable.js";
+import { entry } from "../panels/entry.js";
 
 /** Each panel returns a list that starts with its header, or null if the object no longer exists. */
 const PANELS = {
