@@ -63,6 +63,7 @@ steps:
       near:
         not-created: '"kube-controller-manager" in machine("cp-1").stopped && deployment("web").replicas > size(pods("web"))'
         placed: 'size(pods("web")) > 2 && pods("web").all(p, p.node != "")'
+      progress: [not-created]
       solution: [*stop-scheduler, wait 2s, &three kubectl scale deployment web --replicas=3]
       also:
         - [*stop-controllers, *stop-scheduler, wait 2s, *three, *start-controllers, wait 30s]
@@ -125,11 +126,13 @@ steps:
       goal: '"kube-controller-manager" in machine("cp-1").stopped && size(pods("web")) < 2 && object("ReplicaSet", "web").spec.replicas == 2'
       near:
         replaced: '!("kube-controller-manager" in machine("cp-1").stopped) && pods("web").exists(p, p.age < seconds())'
+        scaled: 'object("ReplicaSet", "web").spec.replicas != 2'
       solution: [*stop-controllers, wait 2s, &delete-one "kubectl delete $(kubectl get pods -o name | head -1)"]
       also:
         - [*stop-controllers, wait 2s, "kubectl delete $(kubectl get pods -o name | tail -1)"]
       half:
         replaced: [wait 2s, *delete-one]
+        scaled: [kubectl scale replicaset web --replicas=1]
 
   - id: be-the-controller
     figures: [control-loop labels]

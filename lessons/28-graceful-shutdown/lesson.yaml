@@ -65,6 +65,7 @@ steps:
         && shutdowns("booking").size() >= 3
       near:
         scaled: deployment("booking").ready >= 3 && pods("booking").size() == deployment("booking").updated && shutdowns("booking").size() < 3
+        early: deployment("booking").replicas < 3 && deployment("booking").revision > 1
       progress: [scaled]
       values: {lost: failed("booking")}
       solution: [&three kubectl scale deployment booking --replicas=3, *status, *release]
@@ -72,6 +73,7 @@ steps:
         - [*three, *status, kubectl set env deployment booking RELEASE=2]
       half:
         scaled: [*three, *status]
+        early: [*release]
     after: {light: [timeline]}
 
   - id: hook

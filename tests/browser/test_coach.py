@@ -138,7 +138,7 @@ def test_feedback_follows_what_the_learner_does(learner: Learner) -> None:
     expect(coach).to_contain_text("aren’t in the cluster yet")
     page.get_by_role("tab", name="Editor").click()
     page.locator("#editor .apply").click()
-    expect(coach).to_contain_text("No endpoints")
+    expect(coach).to_contain_text("finds no pods to send requests to")
     expect(coach).not_to_contain_text("selects")
     coach.get_by_role("button", name="Where should I look?").click()
     coach.get_by_role("button", name="What’s wrong?").click()

@@ -10,11 +10,15 @@ from clusterlab.content.lessons.proof import Playthrough, without_alternatives
 from clusterlab.content.lessons.registry import Lesson, course_lessons
 from clusterlab.content.lessons.schema import Step
 from clusterlab.content.lessons.subjects import names_in
+from clusterlab.content.tasks.check_text import describe_checks
+from clusterlab.content.tasks.grader import grade
 from clusterlab.content.tasks.proof import open_task
+from clusterlab.content.variants import fill_all
 from clusterlab.lessons.pages.lesson_page import serialize_lesson
 from simulation.kernel.units import SECOND
 from simulation.lab import commands
-from simulation.scenarios.runner import Runner
+from simulation.lab.commands.files import file_version
+from simulation.scenarios.runner import Runner, Snapshot
 from tests.js.coaching import Call, read_tables, type_line
 
 CHALLENGE = "challenge"
@@ -36,13 +40,16 @@ def _played(number: int, until: str) -> Playthrough:
 class CoachedStep:
     """A step's task, or the lesson's challenge, in a lab of its own."""
 
-    def __init__(self, call: Call, number: int, id: str, until: str = "") -> None:
-        """Steps with the same `until` share one playthrough, which ends at that step."""
+    def __init__(
+        self, call: Call, number: int, id: str, until: str = "", seed: int = SAMPLE_SEED
+    ) -> None:
+        """Steps with the same `until` share one playthrough, which ends at that step. `seed` picks a challenge's variant."""
         self._call, self._lesson = call, find_lesson(number)
         self._screen: dict[str, Any] = {"phase": {}, "challenge": None, "step": id, "values": {}}
         self._attempts: list[dict[str, Any]] = []
-        self._speed, self._since = 1.0, ("", 0)
-        self.variables: dict[str, str] = {}
+        self._saved: dict[str, dict[str, Any]] = {}
+        self._speed, self._pending = 1.0, ("", 0.0, 0.0)
+        self._variables: dict[str, str] = {}
         self.shown: list[Message] = []
         """Every message that has been on the screen."""
         self.message: Message = {}
@@ -50,7 +57,7 @@ class CoachedStep:
         if step := self._lesson.structure.step(id):
             self._open_step(step, _played(number, until or id))
         else:
-            self._open_challenge()
+            self._open_challenge(seed)
         self._screen["known"] = read_tables(self.lab)["problem"]
 
     def _open_step(self, step: Step, playthrough: Playthrough) -> None:
@@ -62,19 +69,29 @@ class CoachedStep:
         )
         steps = serialize_lesson(self._lesson, "en")["steps"]
         phase = next(each["do"] for each in steps if each["id"] == step.id)
-        self._screen |= {"phase": phase, "values": playthrough.read}
+        self._screen |= {
+            "phase": phase,
+            "values": playthrough.read,
+            "hasControls": bool(step.controls),
+        }
         self.files: dict[str, str] = self._lesson.files | self.lab.world.outside.files
 
-    def _open_challenge(self) -> None:
-        task = load_challenge(self._lesson, SAMPLE_SEED)
-        self.lab, self.variables, self.files = open_task(task).thaw(), task.variables, task.files
+    def _open_challenge(self, seed: int) -> None:
+        task = load_challenge(self._lesson, seed)
+        self._task, self._start = task, open_task(task)
+        self.lab, self._variables, self.files = self._start.thaw(), task.variables, task.files
         self._observer = Runner(self.lab).observe(None)
         text, solutions = task.texts["en"].task, [task.definition.solution, *task.definition.also]
         about = names_in(chain(*solutions), task.files)
         self._screen["challenge"] = {"text": text.text, "requirements": text.items, "about": about}
 
+    def fill(self, text: str) -> str:
+        """Fill in the variables of a challenge's variant."""
+        return str(fill_all(text, self._variables))
+
     def run(self, line: str, **attempt: Any) -> None:
         """Type a command."""
+        attempt |= {"file": self._saved.get(line.removeprefix("kubectl apply -f "))}
         attempt |= type_line(self.lab, line, watch=self._observer)
         if lookup := self._call("lookupFor", attempt):
             attempt["lookup"] = type_line(self.lab, lookup)["stdout"]
@@ -85,16 +102,31 @@ class CoachedStep:
         """Use a control that runs a command."""
         self.run(line, isOffered=True)
 
-    def save(self, name: str, text: str) -> dict[str, Any]:
-        """Save a file, and return what the coach knows about it."""
-        self.lab.submit(commands.parse({"do": "save-file", "name": name, "text": text}), "", "test")
+    def save(self, name: str, text: str) -> None:
+        """Save a file from the editor."""
+        base = file_version(self.lab.world.outside.files.get(name, ""))
+        order = {"do": "save-file", "name": name, "text": text, "base": base}
+        self.lab.submit(commands.parse(order), "", "test")
         original = self.files.get(name, "").split("\n")
         written = [line for line in text.split("\n") if line.strip() and line not in original]
-        return {"text": text, "written": written}
+        self._saved[name] = {"text": text, "written": written}
 
     def apply(self, name: str, text: str) -> None:
         """Apply a file from the editor."""
-        self.run(f"kubectl apply -f {name}", file=self.save(name, text))
+        self.save(name, text)
+        self.run(f"kubectl apply -f {name}")
+
+    def leave_unapplied(self, name: str) -> None:
+        """Edit a file, and stop typing."""
+        self._screen["edits"] = {"name": name, "state": "unapplied", "isNewer": True}
+        self._look()
+
+    def test_solution(self) -> str:
+        """Test a challenge, and return what the failed goals say."""
+        result = grade(self._task, self._start, Snapshot.temporary(self.lab))
+        failed = [each for each in describe_checks(self._task, result, "en") if not each["passed"]]
+        pieces = [piece for each in failed for piece in each["found"]]
+        return "".join(f"`{text}`" if kind == "code" else text for kind, text, *_ in pieces)
 
     def wait(self, seconds: int) -> None:
         """Watch the screen for some seconds, or until the step is complete."""
@@ -116,9 +148,10 @@ class CoachedStep:
         screen = self._screen | {"now": watch.now, "goal": goal}
         found = self._call("chooseMessage", self._attempts, screen, read_tables(self.lab)) or {}
         key = found.get("name") or found.get("symptom", "")
-        if key != self._since[0]:
-            self._since = key, self.lab.now
-        is_due = (self.lab.now - self._since[1]) / self._speed >= found.get("delayMs", 0)
-        self.message = found if is_due else {}
+        delay, now = found.get("delayMs", 0) * self._speed, self.lab.now
+        old_key, old_delay, due = self._pending
+        if key != old_key or (delay != old_delay and now < due):
+            self._pending = key, delay, now + delay
+        self.message = found if now >= self._pending[2] else {}
         if self.message and self.message not in self.shown:
             self.shown.append(self.message)

@@ -10,8 +10,10 @@ from typing import Any
 import msgspec
 import pytest
 
+from clusterlab.labs.translations import catalog_key
 from simulation.kernel.units import SECOND
 from simulation.lab import commands, queries
+from simulation.lab.catalogs import REASONS
 from simulation.lab.conditions.observer import Observer
 from simulation.lab.lab import Lab, RefusedCommand
 from simulation.projection.frame import FrameFolder
@@ -30,6 +32,8 @@ def start_coach() -> Iterator[Call]:
         pytest.skip("no Node on this machine")
     argv = [folder / "node", "--import", FOLDER / "typescript.mjs", FOLDER / "coach-bridge.mjs"]
     with subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as node:
+        keys = b"".join(catalog_key(key).to_bytes(4) for key in REASONS)
+        node.stdin.write(msgspec.json.encode({"keys": keys, "texts": [*REASONS.values()]}) + b"\n")
 
         def call(*arguments: Any) -> Any:
             node.stdin.write(msgspec.json.encode(arguments) + b"\n")

@@ -120,9 +120,9 @@ def coach(
         ("kubectl get pods -n kube-sytem", "Did you mean `kube-system`?"),
         ("kubectl delete pods -l app=pya", "label `app=pya`"),
         ("kubectl set image deploy/pay shop.local/pay:2", "container’s name"),
-        ("kubectl set image deploy/pay pay=shop.local/pay:99", "problem image tag"),
-        ("kubectl set selector svc pay app=payments", "problem selector"),
-        (WRONG_PORT, "problem port"),
+        ("kubectl set image deploy/pay pay=shop.local/pay:99", "it has no tag `99`"),
+        ("kubectl set selector svc pay app=payments", "selects `app=payments`"),
+        (WRONG_PORT, "`targetPort` is `81`"),
         ("kubectl apply -f nope.yaml", "no file named `nope.yaml`"),
         ("kubectl exec deploy/web curl pay", "needs `--`"),
         ("kubectl exec deploy/web -- curl -sS http://pya", "Did you mean `pay`?"),
@@ -153,7 +153,7 @@ def test_a_wrong_command_is_explained(call: Call, lines: str, expected: str) -> 
         ("image:", "imgae:", "Did you mean `image`?"),
         ("apps/v1", "v1", "`apiVersion: apps/v1`"),
         ("Deployment", "deployment", "Did you mean `Deployment`?"),
-        ("nginx:1.27", "ngnix:1.27", "problem image"),
+        ("nginx:1.27", "ngnix:1.27", "no such repository"),
         ("name: shop", "name: shpo", "You wrote `shpo`"),
     ],
 )
@@ -221,12 +221,12 @@ def test_tainting_a_dead_node_is_not_mistaken_for_powering_it_off(call: Call) ->
 @pytest.mark.parametrize(("stage", "is_problem"), [("kept", True), ("upcoming", False)])
 def test_a_pending_pod_is_fine_while_a_node_is_on_its_way(call: Call, stage, is_problem) -> None:
     lab = new_lab()
-    attempt = type_line(lab, "kubectl set resources deploy pay --requests=cpu=60 --limits=cpu=60")
+    attempt = type_line(lab, "kubectl set resources deploy pay --requests=cpu=30 --limits=cpu=30")
     lab.advance(lab.now + 10 * SECOND)
     tables = read_tables(lab) | {"scaling": {"worker-5": {"stage": stage}}}
-    step = {"mode": "task", "text": "", "solutions": [attempt["line"]], "about": []}
+    step = {"mode": "task", "text": "", "solutions": [SCALE[1]], "about": []}
 
-    assert bool(call("advise", [attempt], step, tables, {})) == is_problem
+    assert ("Pending" in call("advise", [attempt], step, tables, {})["symptom"]) == is_problem
 
 
 def test_a_mount_without_its_volume_is_explained(call: Call) -> None:
@@ -258,7 +258,9 @@ def test_a_control_that_reaches_a_starting_api_server_is_explained(call: Call) -
     lab.advance(lab.now + SECOND)
     attempt = type_line(lab, SCALE[1]) | {"isOffered": True}
 
-    assert "still starting" in call("advise", [attempt], {"mode": "task"}, {}, {})["symptom"]
+    feedback = call("advise", [attempt], {"mode": "task"}, read_tables(lab), {})
+
+    assert "still starting" in feedback["symptom"]
 
 
 def test_a_pod_name_from_its_tile_is_completed(call: Call) -> None:
@@ -284,7 +286,7 @@ def test_the_problems_that_a_step_starts_with_are_not_given_away(call: Call) -> 
 
     assert coach(call, lab, "kubectl label svc pay team=a", mode="challenge") == ""
     uncovered = coach(call, lab, "kubectl set selector svc pay app=pay", mode="challenge")
-    assert "symptom refused" in uncovered
+    assert "Connection refused" in uncovered
     assert "81" not in uncovered
 
 

@@ -95,9 +95,6 @@ valid:
 
 # These are mistakes, and count as getting no feedback. Fixing one changes a goal, which takes a new edition.
 false-passes:
-  # The page reads a `-c` after the container's name as Docker's own flag.
-  container-or-virtual-machine/inside:
-    - docker exec web uname -r -c server-b
   # The goal doesn't check the published port, or that the container keeps running.
   build-once-run-anywhere/pack:
     - docker run --name shop -p 8080:8080 shop -d

@@ -4,6 +4,7 @@ Anything that would give away an answer stays on the server until the learner ma
 the conditions that the lab checks, and the feedback for each answer.
 """
 
+from functools import lru_cache
 from typing import Any
 
 import msgspec
@@ -15,7 +16,13 @@ from clusterlab.content.lessons import courses, registry
 from clusterlab.content.lessons.loader import INCIDENT, PROJECT, REAL_APPS
 from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import ASKED, LATE, RETRY
-from clusterlab.content.lessons.schema import NEW, Step, step_numbers
+from clusterlab.content.lessons.schema import NEW, Step, editor_file, step_numbers
+from clusterlab.content.lessons.solution_actions import (
+    Command,
+    edited_files,
+    starting_files,
+    step_actions,
+)
 from clusterlab.content.lessons.subjects import names_in
 from clusterlab.content.texts import Section, Text
 from clusterlab.lessons.models import Run
@@ -165,6 +172,7 @@ def _do(lesson: Lesson, step: Step, said: Section) -> dict[str, Any]:
     return {
         "text": said.text,
         "solutions": [line.partition("\n")[0] for line in solutions],
+        "solved": [] if is_secret else _solved_files(lesson, step.id),
         "about": names_in(subjects, lesson.files),
         "control": task.control,
         "terminal": task.terminal,
@@ -183,6 +191,21 @@ def _do(lesson: Lesson, step: Step, said: Section) -> dict[str, Any]:
             else {}
         ),
     }
+
+
+@lru_cache(maxsize=256)
+def _solved_files(lesson: Lesson, id: str) -> list[str]:
+    """Return the editor's file as each solution leaves it, for the page to compare with the learner's."""
+    step = lesson.structure.step(id)
+    assert step is not None and step.do is not None
+    file = editor_file(step)
+    texts = []
+    for way in [step.do.solution, *step.do.also] if file else []:
+        actions = step_actions(lesson, step, way)
+        is_applied = Command(f"kubectl apply -f {file}") in actions
+        unedited = starting_files(lesson)[id].get(file) if is_applied else None
+        texts.append(edited_files(actions).get(file, unedited))
+    return list(dict.fromkeys(filter(None, texts)))
 
 
 def _run(step: Step, said: Section) -> dict[str, Any]:

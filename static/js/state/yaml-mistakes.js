@@ -1,14 +1,18 @@
-// Finds the typing mistake behind a YAML error. The parser often only notices it on a later line.
+// Finds the typing mistake behind a YAML error. The parser often only notices it on another line.
 
 import { t } from "../words.js";
 
 const SYNTAX_ERROR = /\byaml: /;
+const REPEATED_KEY = /already set in map|already defined|duplicate field/;
+const WRONG_TYPE = /cannot unmarshal|unrecognized type|cannot restore|cannot convert/;
 const STRING_FOR_FIELDS = /cannot unmarshal string into Go struct field (?:\S+\.)?([^.\s]+) of type/;
-const INDENTATION_ERROR = /mapping values are not allowed|did not find expected (key|'-' indicator)/;
+const WANTS_STRING = /type:? string/;
 const ROW = /^(\s*)((?:- +)*)(.*)$/;
-const FIELD = /^(?:"[^"]*"|'[^']*'|[^\s"'{[]+):(?:\s+(.*))?$/;
+const FIELD = /^("[^"]*"|'[^']*'|[^\s"'{[]+):(?:\s+(.*))?$/;
 const NO_SPACE = /^[A-Za-z_][\w./-]*:(?!\/\/)[^\s:]/;
 const BLOCK_TEXT = /(?:^|:\s+)[|>][+\d-]*$/;
+const QUOTED = /"(?:[^"\\]|\\.)*"|'[^']*'/g;
+const NOT_A_STRING = /: +(true|false|yes|no|on|off|-?[\d.]+) *(?:$|[,}])/i;
 
 /**
  * Return the line to fix and a sentence about it, or null if the error has another cause.
@@ -17,67 +21,140 @@ const BLOCK_TEXT = /(?:^|:\s+)[|>][+\d-]*$/;
  * @param {string} text the file that was rejected
  */
 export function findYamlMistake(error, line, text) {
-  const rows = rowsOf(text);
-  const field = STRING_FOR_FIELDS.exec(error)?.[1];
-  // A lone "app:web" is valid YAML, but it's a string.
-  if (field) return missingSpace(rows.find((row, i) => rows[i - 1]?.body === `${field}:` && NO_SPACE.test(row.body)));
+  if (WRONG_TYPE.test(error)) return wrongType(error, line, rowsOf(text));
+  if (REPEATED_KEY.test(error)) return findRepeatedField(text);
   if (!SYNTAX_ERROR.test(error)) return null;
-  const nearby = rows.filter((row) => row.line <= line + 1).slice(-3);
-  const tabbed = /tab character|cannot start any token/.test(error) && nearby.find((row) => row.hasTab);
-  if (tabbed) return { line: tabbed.line, text: t("Line {line} contains a tab. Use spaces instead.", { line: tabbed.line }) };
-  return findLayoutMistake(line, text, INDENTATION_ERROR.test(error));
+  const tabbed = /tab character|cannot start any token/.test(error) && rowsOf(text).find((row) => row.hasTab);
+  return tabbed ? at(tabbed, t("Line {line} contains a tab. Use spaces instead.", tabbed)) : findLayoutMistake(text);
 }
 
-/** Return a missing space or a misaligned field near the line where a parser gave up, or null. */
-export function findLayoutMistake(line, text, mayBeIndentation = true) {
+/** Return the first line with wrong punctuation or indentation in a text that a parser rejected, or null. */
+export function findLayoutMistake(text) {
   const rows = rowsOf(text);
-  const read = rows.filter((row) => row.line <= line + 1);
-  const nearby = read.slice(-3);
-  // A list item such as "- nginx:1.14" is only a field if another field lines up below it.
-  const isField = (row) => row.depth === row.indent || rows[rows.indexOf(row) + 1]?.indent === row.depth;
-  const assignment = nearby.find((row) => /^[\w./-]+ ?=/.test(row.body) && isField(row));
-  if (assignment) return { line: assignment.line, text: t("Line {line} needs a colon and a space instead of the equals sign.", { line: assignment.line }) };
-  return missingSpace(nearby.find((row) => NO_SPACE.test(row.body) && !FIELD.test(row.body) && isField(row)))
-    ?? (mayBeIndentation ? misalignment(read, nearby) : null);
+  const found = [...rows.map((row, i) => punctuation(row, rows[i - 1], rows[i + 1])), misalignment(rows)];
+  return found.filter(Boolean).sort((a, b) => a.line - b.line)[0] ?? null;
 }
 
-const missingSpace = (row) => (row ? { line: row.line, text: t("Line {line} needs a space after the colon (:).", { line: row.line }) } : null);
-
-/** List the lines that aren't blank, comments or block text. `depth` is the column after any dashes. */
-function rowsOf(text) {
-  const rows = [];
-  for (const [i, written] of text.split(/\r?\n/).entries()) {
-    const code = written.replace(/(^|\s)#.*/, "").trimEnd();
-    const [, spaces = "", dashes = "", body = ""] = ROW.exec(code) ?? [];
-    const last = rows.at(-1);
-    if (!body || (last && BLOCK_TEXT.test(last.body) && spaces.length > (FIELD.test(last.body) ? last.depth : last.indent))) continue;
-    rows.push({ line: i + 1, indent: spaces.length, depth: spaces.length + dashes.length, body, hasTab: code.includes("\t") });
-  }
-  return rows;
-}
-
-/** Find the first of the `nearby` rows that fits none of the levels above it. */
-function misalignment(rows, nearby) {
+/** Return the first line that repeats a field because a dash or a `---` is missing before it, or null. */
+export function findRepeatedField(text) {
   let levels = [];
-  for (const [i, row] of rows.entries()) {
+  for (const row of rowsOf(text)) {
     if (row.body === "---") levels = [];
-    const isItem = row.depth > row.indent;
-    if (!isItem && !FIELD.test(row.body)) continue;
-    const closed = levels.find((each) => each.column > row.indent);
-    levels = levels.filter((each) => each.column <= row.indent);
+    levels = levels.filter(({ column }) => column <= row.indent);
+    if (levels.at(-1)?.column !== row.depth) levels.push({ column: row.depth, isItem: isItem(row), keys: [] });
     const level = levels.at(-1);
-    const isAligned = level?.column === row.indent;
-    const opensLevel = !closed && (!level || /:(\s+&\S+)?$|^-$/.test(rows[i - 1].body));
-    const fits = isAligned ? isItem || !level.isList : opensLevel;
-    if (!fits && nearby.includes(row)) return misaligned(row, closed?.row ?? rows[i - 1]);
-    if (!isAligned) levels.push({ column: row.indent, isList: isItem, row });
-    if (isItem) levels.push({ column: row.depth, row });
+    if (row.key && level.keys.includes(row.key)) {
+      if (level.isItem && level.keys.length > 1 && row.key === level.keys[0]) return missingDash(row);
+      const isHeader = !row.depth && /^(apiVersion|kind)$/.test(row.key);
+      return isHeader ? at(row, t("Line {line} starts another object. Add a line with three dashes (---) above it.", row)) : findEmptyBlock(text, row.line);
+    }
+    level.keys.push(row.key);
   }
   return null;
 }
 
-/** Manifests are indented in steps of two, so a row in an odd column is the likelier mistake. */
-function misaligned(row, above) {
-  const [wrong, other] = above.indent % 2 > row.indent % 2 ? [above, row] : [row, above];
-  return { line: wrong.line, text: t("Line {line} doesn’t line up with line {other}. Fields at the same level need the same indentation.", { line: wrong.line, other: other.line }) };
+/** Return the field just above a line if nothing is nested under it, because that's why the line is out of place. */
+export function findEmptyBlock(text, line) {
+  const rows = rowsOf(text);
+  const index = rows.findLastIndex((row, i) => row.line <= line && row.key && !row.value && rows[i + 1]?.key && rows[i + 1].depth <= row.depth);
+  const [row, next] = [rows[index], rows[index + 1]];
+  const isCause = row && next.depth === row.depth && rows.slice(index + 1).every((each) => each.line > line || each.indent >= row.depth);
+  return isCause ? at(row, t("Line {next} isn’t indented under “{key}” on line {line}. Check the indentation of both lines.", { ...row, next: next.line })) : null;
+}
+
+/** Return the sentence about `matchLabels` in a selector that only takes labels. */
+export const plainSelector = () => t("This selector doesn’t use matchLabels. Remove it, and put the labels directly under the selector.");
+
+const at = ({ line }, text) => ({ line, text });
+const isItem = (row) => row.depth > row.indent;
+const opensLevel = (row) => /:(\s+&\S+)?$|^-$/.test(row.body);
+const missingSpace = (row) => at(row, t("Line {line} needs a space after the colon (:).", row));
+const missingDash = (row) => at(row, t("Line {line} starts a list item, so it needs a dash (-) in front.", row));
+
+function wrongType(error, line, rows) {
+  const field = STRING_FOR_FIELDS.exec(error)?.[1];
+  // A lone "app:web" is valid YAML, but it's a string.
+  const joined = field && rows.find((row, i) => rows[i - 1]?.body === `${field}:` && NO_SPACE.test(row.body));
+  if (joined) return missingSpace(joined);
+  const index = rows.findIndex((each) => each.line === line);
+  const [row, next] = [rows[index], rows[index + 1]];
+  if (!row) return null;
+  if (/object into .* of type \[\]|restore slice from map/.test(error) && opensLevel(row) && next?.key && !isItem(next)) return missingDash(next);
+  if (!WANTS_STRING.test(error)) return null;
+  if (/\bmatchLabels:/.test(row.body)) return at(row, plainSelector());
+  const value = NOT_A_STRING.exec(row.body)?.[1];
+  return value ? at(row, t("Line {line} needs quotes: \"{value}\". Without them, YAML doesn’t read the value as text.", { line, value })) : null;
+}
+
+/** List the lines that aren't blank, comments, block text or the rest of a bracket. `depth` is the column after any dashes. */
+function rowsOf(text) {
+  const rows = [];
+  let brackets = 0;
+  for (const [i, written] of text.split(/\r?\n/).entries()) {
+    const code = written.replace(/(^|\s)#.*/, "").trimEnd();
+    const [, spaces = "", dashes = "", body = ""] = ROW.exec(code) ?? [];
+    const last = rows.at(-1);
+    if (!body || (last && BLOCK_TEXT.test(last.body) && spaces.length > (last.key ? last.depth : last.indent))) continue;
+    const [, key = "", value = ""] = FIELD.exec(body) ?? [];
+    if (brackets <= 0) rows.push({ line: i + 1, indent: spaces.length, depth: spaces.length + dashes.length, body, key, value, hasTab: code.includes("\t") });
+    if (brackets > 0 || /^[[{]/.test(value || body)) {
+      const bare = body.replace(QUOTED, "");
+      brackets = Math.max(0, brackets) + bare.split(/[[{]/).length - bare.split(/[\]}]/).length;
+    }
+  }
+  return rows;
+}
+
+function punctuation(row, above, below) {
+  if (row.key) {
+    const hasColon = /^[^"'[{&|>].*: /.test(row.value);
+    return hasColon ? at(row, t("Line {line} has a space after a colon inside its value, “{value}”. Remove the space, or put the value in quotes.", row)) : null;
+  }
+  // A list item such as "- nginx:1.14" is only a field if another field lines up below it.
+  const isBesideField = (below?.key && below.indent === row.depth) || (!isItem(row) && above?.key && above.depth === row.depth);
+  const isField = isBesideField || (!isItem(row) && below?.key && below.indent > row.depth);
+  if (!isField || row.body === "---") return null;
+  if (/^[\w./-]+ ?=/.test(row.body)) return at(row, t("Line {line} needs a colon and a space instead of the equals sign.", row));
+  if (NO_SPACE.test(row.body)) return missingSpace(row);
+  return /^\w[\w./-]*( |$)/.test(row.body) ? at(row, t("Line {line} needs a colon (:) after the field’s name.", row)) : null;
+}
+
+/** Find the first row that fits none of the levels above it. */
+function misalignment(rows) {
+  let levels = [];
+  for (const [i, row] of rows.entries()) {
+    if (row.body === "---") levels = [];
+    if (!isItem(row) && !row.key) continue;
+    const closed = levels.find((each) => each.column > row.indent);
+    levels = levels.filter((each) => each.column <= row.indent);
+    const level = levels.at(-1);
+    const isAligned = level?.column === row.indent;
+    // A list may line up with the field that holds it.
+    const fitsLevel = isAligned && (isItem(row) ? level.isList || opensLevel(level.row) : !level.isList);
+    if (isAligned ? !fitsLevel : closed || (level && !opensLevel(rows[i - 1]))) return misplaced(rows, i, closed?.row ?? rows[i - 1], level);
+    if (!isAligned) levels.push({ column: row.indent, isList: isItem(row), row });
+    else if (!isItem(row)) level.row = row;
+    if (isItem(row)) levels.push({ column: row.depth, row });
+  }
+  return null;
+}
+
+/** Decide whether the row at `index` is wrong, or the row above that it fails to line up with. */
+function misplaced(rows, index, above, level) {
+  const [row, before, after] = [rows[index], rows[index - 2], rows[index + 1]];
+  if (level?.isList && level.column === row.indent && level.row.key === row.key) return missingDash(row);
+  if (isItem(row) && !isItem(above) && above.indent === row.depth && above.key === row.key) return missingDash(above);
+  if (isItem(row) && above.key && above.indent <= row.indent && before?.depth > row.indent && rows.slice(0, index).some((each) => isItem(each) && each.indent === row.indent)) {
+    return misaligned(above, before);
+  }
+  if (isItem(row) && row.indent >= rows[index - 1].depth && rows.slice(0, index).some(isItem)) {
+    return at(row, t("Line {line} is indented too far. Its dash has to line up with the other dashes of its list.", row));
+  }
+  // One row is likelier to be wrong than two, and manifests are indented in steps of two.
+  const isOutdented = above === rows[index - 1] && above.depth < row.indent && before && (opensLevel(before) ? before.depth >= above.depth : before.depth === row.indent && after?.indent >= row.indent);
+  return isOutdented || above.indent % 2 > row.indent % 2 ? misaligned(above, row) : misaligned(row, above);
+}
+
+function misaligned(wrong, other) {
+  return at(wrong, t("Line {line} doesn’t line up with line {other}. Fields at the same level need the same indentation.", { line: wrong.line, other: other.line }));
 }

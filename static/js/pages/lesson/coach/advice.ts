@@ -1,17 +1,20 @@
-// Chooses the feedback on what a learner has done so far in a step.
+// Chooses the coach's own feedback on what a learner has done so far in a step.
 
-import { because, t } from "../../../words.js";
+import { t } from "../../../words.js";
 import { type Result, parse } from "./command.ts";
-import { SETTLE_MS, damage, isChange, isCleanup, noEffect, onlyLooked, unfinished, wrongChange, wrongObject, wrongOutput } from "./detours.ts";
-import { DOCKER_ERRORS } from "./docker-errors.ts";
-import { KUBECTL_ERRORS, NOT_FOUND, UNKNOWN_FIELD, apiServerDown, explainCommand } from "./kubectl-errors.ts";
-import { type Failure, lookAt } from "./rule.ts";
-import { type Attempt, type Feedback, type Row, type Situation, changesOf, lastPart, typedText, wordsOf } from "./situation.ts";
+import { compare, matchesSolution, nearlySolution, ranOutside } from "./comparison.ts";
+import { isChange, isCleanup, noEffect, onlyLooked, unfinished, wrongChange, wrongObject, wrongOutput } from "./detours.ts";
+import { DOCKER_ERRORS, flagAfterImage } from "./docker-errors.ts";
+import { damage, deletedOwner, sideEffect } from "./effects.ts";
+import { KUBECTL_ERRORS, NOT_FOUND, controlPlaneDown } from "./kubectl-errors.ts";
+import { UNKNOWN_FIELD, lineIn, listFields } from "./manifest-errors.ts";
+import { misreadPath, newProblem } from "./problems.ts";
+import type { Failure } from "./rule.ts";
+import { SETTLE_MS, patience } from "./settling.ts";
+import { type Attempt, type Feedback, type Row, type Situation, changesOf, typedText } from "./situation.ts";
 import { TERMINAL_ERRORS } from "./terminal-errors.ts";
 import { wrongUnit } from "./values.ts";
 
-/** These go away by themselves, or only repeat what the learner did on purpose. */
-const EXPECTED_PROBLEMS = /^problem-(endpoints-|create-retry|exit-killed|node)/;
 const ERROR_MAX = 200;
 
 /** Return a read-only command that lists the names which the learner could have meant, or "". */
@@ -20,8 +23,7 @@ export function lookupFor(result: Result): string {
   const { program, verb, kind } = parse(line);
   if (/unknown (shorthand )?flag/.test(stderr) && /^[a-z -]+$/.test(verb)) return `${program} ${verb} ${verb === "create" ? kind.replace(/\W/g, "") : ""} --help`;
   if (/a resource type|no (matches for )?kind/.test(stderr)) return "kubectl api-resources";
-  const field = stderr.match(UNKNOWN_FIELD);
-  if (field) return explainCommand(field[1], field[2]);
+  if (UNKNOWN_FIELD.test(stderr)) return listFields(stderr);
   const created = changesOf(result).find((each) => ["created", "exposed"].includes(each.verb));
   const listed = stderr.match(NOT_FOUND)?.[1] ?? (stderr.startsWith("No resources") ? kind.replace(/\W/g, "") : created?.kind);
   return listed ? `kubectl get ${listed} -A --no-headers -o custom-columns=NS:.metadata.namespace,NAME:.metadata.name` : "";
@@ -32,27 +34,60 @@ export function advise(attempts: Attempt[], situation: Situation, known: Record<
   const all = attempts.map((attempt) => ({ ...situation, ...parse(attempt.line), ...attempt }));
   const last = all.at(-1);
   if (!last) return undefined;
-  const outage = apiServerDown(last);
-  const error = !outage && !last.isOffered && explainError(last);
-  if (error) return { ...error, isError: true };
-  const immediate = outage ?? (last.isOffered ? undefined : noEffect(last));
-  if (immediate) return immediate;
+  const outage = controlPlaneDown(last);
+  if (outage) return outage;
+  // A control's command is the author's, but the file that it applies is the learner's.
+  const error = (!last.isOffered || (last.hasFailed && lineIn(last.stderr))) && (ranOutside(last) ?? flagAfterImage(last) ?? explainError(last));
+  if (error) return { ...withComparison(error, last), offersUndo: error.offersUndo, isError: true };
   if (situation.isLooking) return (isChange(last) ? wrongChange(last) : undefined) ?? wrongOutput(last, parse(situation.solutions[0]));
+  const nothing = !last.isOffered && !matchesSolution(last) && noEffect(last);
+  if (nothing) return withComparison(nothing, last);
+  const nearly = !last.isOffered && !isChange(last) && nearlySolution(last);
+  if (nearly) return { ...nearly, delayMs: patience(last) };
   // Feedback on a change stays while the learner investigates it.
   const changes = all.filter(isChange);
-  const change = changes.at(-1);
-  if (!change) return onlyLooked(last);
-  const problem = newProblem(changes, situation, known);
-  if ((!change.file && situation.solutions.includes(change.line)) || isCleanup(change, changes.slice(0, -1))) return problem;
-  const unit = wrongUnit(change);
-  if (unit) return { ...unit, offersUndo: true, delayMs: SETTLE_MS };
-  if (situation.mode === "experiment") return problem;
-  if (change.isOffered) {
-    const stray = situation.mode === "task" && wrongObject(change);
-    return stray ? { ...stray, offersUndo: true, delayMs: SETTLE_MS } : damage(change) ?? problem ?? unfinished(change);
+  return changes.length ? aboutChanges(changes, known) : onlyLooked(last);
+}
+
+function aboutChanges(changes: Failure[], known: Record<string, Row>): Feedback | undefined {
+  const change = changes[changes.length - 1];
+  const { mode, isOffered } = change;
+  const lasting = misreadPath(change, known) ?? deletedOwner(changes);
+  if (lasting) return lasting;
+  // In a task, whatever the solution or a control breaks is part of the lesson.
+  const own = changes.filter((each) => !matchesSolution(each) && !(each.isOffered && mode === "task"));
+  const problem = own.length ? newProblem(own, change, known) : undefined;
+  if (matchesSolution(change) || isCleanup(change, changes.slice(0, -1))) {
+    // An earlier mistake may still be in the way, but Undo would only take back this change.
+    const earlier = problem?.cause ? problem : own.filter((each) => !isRedone(each, changes)).map(compare).findLast(Boolean);
+    return earlier && { ...earlier, offersUndo: false, delayMs: patience(change) };
   }
-  const wrong = damage(change) ?? wrongChange(change);
-  return (problem?.cause && change.file ? problem : wrong) ?? problem ?? unfinished(change);
+  const certain = wrongUnit(change) ?? (mode === "experiment" ? undefined : damage(change) ?? sideEffect(change, changes));
+  if (certain) return { ...certain, isCertain: true, offersUndo: true, delayMs: SETTLE_MS };
+  if (mode === "experiment") return problem && { ...problem, offersUndo: problem.offersUndo && !isOffered };
+  if (isOffered) {
+    const stray = mode === "task" && wrongObject(change);
+    return stray ? { ...stray, offersUndo: true, delayMs: SETTLE_MS } : (problem && { ...problem, offersUndo: false }) ?? unfinished(change);
+  }
+  const wrong = wrongChange(change);
+  if (problem && (!wrong || (problem.cause && change.file))) return withComparison(problem, change);
+  const compared = wrong ? undefined : compare(change);
+  return wrong ?? (compared ? { ...compared, delayMs: patience(change) } : unfinished(change));
+}
+
+function isRedone(change: Failure, changes: Failure[]): boolean {
+  const later = changes.slice(changes.indexOf(change));
+  return later.some((each, i) => isCleanup(each, later.slice(0, i)) || (i > 0 && each.program === change.program && each.verb === change.verb && each.kind === change.kind));
+}
+
+/** Add the part that differs from the solution to feedback that doesn't name it. */
+function withComparison(feedback: Feedback, done: Failure): Feedback {
+  const { detail, cause, isCertain } = compare(done) ?? {};
+  if (!detail) return feedback;
+  const isNamed = feedback.symptom.includes(detail.typed ?? detail.text) && !feedback.isGeneric;
+  const named = isNamed ? {} : { symptom: `${feedback.symptom} ${detail.text}`, cause: feedback.cause ?? cause, isGeneric: false };
+  const isElsewhere = isCertain && "namespace" in done.flags && detail.text.includes(done.written.namespace);
+  return { ...feedback, detail: isCertain ? detail : feedback.detail ?? detail, isCertain, ...named, ...(isElsewhere ? { replacesNearMiss: true } : {}) };
 }
 
 function explainError(failure: Failure): Feedback | undefined {
@@ -74,33 +109,9 @@ function explainError(failure: Failure): Feedback | undefined {
     const feedback = found && explain(failure, ...found.slice(1));
     if (feedback) return feedback;
   }
+  if (stderr.includes("map[")) return { symptom: t("The API server rejected that change. The last line of the error says why."), isGeneric: true };
   // Trying out what another user may do is a test, and its refusal is the result.
   const error = !flags.as && (stderr.match(/^(?:docker: )?error(?: from server| response from daemon)?:? *(.+)/im)?.[1]
-    ?? (!failure.inner && program !== "curl" && !stderr.startsWith("No resources") && stderr.trim().split("\n")[0]));
+    ?? (!failure.inner && program !== "curl" && !stderr.startsWith("No resources") && stderr.replace(/^Warning: .*\n/gm, "").trim().split("\n")[0]));
   return error ? { symptom: t("The command failed: `{error}`", { error: error.replaceAll("`", "").slice(0, ERROR_MAX) }) } : undefined;
-}
-
-const valuesOf = ({ reason }: Row) => wordsOf(Object.values(reason.params).join(" "));
-const areRelated = (a: Row, b: Row) => a.object.key === b.object.key || (a.app && a.app === b.app) || (a.service && a.service === b.service);
-
-/** Report a problem that the learner caused. One that their fix only uncovered is still theirs to diagnose. */
-function newProblem(changes: Attempt[], { table }: Situation, known: Record<string, Row>): Feedback | undefined {
-  const touched = changes.flatMap(changesOf).map(({ name }) => name);
-  const typed = changes.flatMap((each) => wordsOf(typedText(each))).filter((word) => !touched.includes(word));
-  const isAddingNode = Object.values(table("scaling")).some(({ stage }) => stage === "upcoming");
-  const found = Object.entries(table("problem")).flatMap(([id, problem]) => {
-    const earlier = Object.values(known).filter((each) => areRelated(each, problem));
-    const hasTypedValue = valuesOf(problem).some((word) => typed.includes(word) && !earlier.flatMap(valuesOf).includes(word));
-    const isOld = id in known || earlier.some(({ reason }) => reason.key === problem.reason.key);
-    const waitsForNode = isAddingNode && because(problem.symptom).includes("Pending");
-    if (waitsForNode || EXPECTED_PROBLEMS.test(problem.reason.key) || (isOld && !hasTypedValue)) return [];
-    const names = [...[problem.object.key, problem.app, problem.service].map(lastPart), ...valuesOf(problem)];
-    const isOwn = hasTypedValue || (!earlier.length && names.some((name) => touched.includes(name)));
-    const object = `${problem.object.kind} \`${lastPart(problem.object.key)}\``;
-    return {
-      symptom: t("{object} now has a problem: {symptom}.", { object, symptom: because(problem.symptom) }),
-      look: lookAt(problem.command), cause: isOwn ? because(problem.reason) : undefined, offersUndo: isOwn, delayMs: SETTLE_MS,
-    };
-  });
-  return found.find(({ cause }) => cause) ?? found[0];
 }

@@ -23,7 +23,7 @@ function authored(name: string, { run: { phase, told }, watch }: Player): Compon
   return phase.near[name].flatMap((text: Text) => written(text, values, told.step));
 }
 
-function Card({ message: { tone, name, symptom, look, cause, offersUndo }, player }: { message: Message; player: Player }): VNode {
+function Card({ message: { tone, name, symptom, detail, look, cause, offersUndo }, player }: { message: Message; player: Player }): VNode {
   const [count, setCount] = useState(1);
   const card = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => void reveal(card.current), [count]);
@@ -38,7 +38,7 @@ function Card({ message: { tone, name, symptom, look, cause, offersUndo }, playe
 
   return (
     <div id="coach" ref={card} class={styles.card} data-tone={tone}>
-      {parts.slice(0, count).map((part, i) => <p key={i}>{name && !i ? authored(name, player) : withCode(part)}</p>)}
+      {parts.slice(0, count).map((part, i) => <p key={i}>{name && !i ? [authored(name, player), detail && withCode(` ${detail.text}`)] : withCode(part)}</p>)}
       {count < parts.length && <button type="button" onClick={showMore}>{parts[count] === look ? t("Where should I look?") : t("What’s wrong?")}</button>}
       {offersUndo && <button type="button" onClick={() => player.act("undo")}>{t("Undo my last change")}</button>}
     </div>

@@ -22,7 +22,7 @@ export class Coach {
   #known: Record<string, Row> | null = null;
   /** The open file as it was opened, as it was last applied, and as it is now. */
   #file = { opened: "", applied: "", text: "", dueAt: 0, isNewer: false };
-  #pending = { key: "", dueAt: 0 };
+  #pending = { key: "", delayMs: 0, dueAt: 0 };
   #timer = 0;
   readonly #seenButtons = new Set<string>();
 
@@ -54,7 +54,8 @@ export class Coach {
   /** Take a command that has ended. `sent` is the editor's text, if its button ran the command. */
   async note(result: Result, sent?: string): Promise<void> {
     const { attempts, player, player: { dock, run, lab } } = this;
-    if (!this.isActive) return;
+    // A change that completed the previous step can end after this screen has begun.
+    if (!this.isActive || (sent !== undefined && !this.#known)) return;
     const { verb, flags } = parse(result.line);
     const applies = sent !== undefined || /^(apply|replace)$/.test(verb) || (verb === "create" && "filename" in flags);
     const text = sent ?? (applies && flags.filename?.endsWith(dock.editor.name) ? dock.files.text : "");
@@ -95,7 +96,10 @@ export class Coach {
     if (!this.#rules && (screen.edits || screen.goal || Object.keys(screen.now).length)) this.#load().then(this.player.changed);
     const found = this.#rules?.chooseMessage(this.attempts, screen);
     const key = found?.name ?? found?.symptom ?? "";
-    if (key !== this.#pending.key) this.#pending = { key, dueAt: performance.now() + (found?.delayMs ?? 0) };
+    const { delayMs = 0 } = found ?? {};
+    const [pending, now] = [this.#pending, performance.now()];
+    // The wait starts again when the lab starts or stops settling.
+    if (key !== pending.key || (delayMs !== pending.delayMs && now < pending.dueAt)) this.#pending = { key, delayMs, dueAt: now + delayMs };
     if (this.#isDue(this.#pending.dueAt)) this.message = found;
   }
 
@@ -139,7 +143,7 @@ export class Coach {
     const { now = {}, came = {}, holding = [] } = (watch ?? {}) as { now?: Screen["now"]; came?: object; holding?: string[] };
     const isReached = this.player.isDoing && !phase.terminal && "goal" in came;
     return {
-      phase, challenge, step: told.step, values: told.values, now,
+      phase, challenge, hasControls: told.controls.length > 0, step: told.step, values: told.values, now,
       goal: told.retry ? "lost" : isReached ? "reached" : holding.includes("goal") ? "holding" : undefined,
       known: this.#known ?? this.#table("problem"),
       edits: this.#edits(),

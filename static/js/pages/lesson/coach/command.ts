@@ -17,7 +17,9 @@ export interface Command {
   args: string[];
   /** By long name. A flag without a value has "". */
   flags: Record<string, string>;
-  /** What follows `--`. */
+  /** Each flag with its value, as it was typed. */
+  written: Record<string, string>;
+  /** What follows `--`, or the image of `docker run`. */
   inner: string;
 }
 
@@ -30,9 +32,9 @@ const SHORT_FLAGS: Record<string, Record<string, string>> = {
   kubectl: { n: "namespace", l: "selector", o: "output", c: "container", f: "filename", k: "kustomize", p: "patch" },
   logs: { n: "namespace", l: "selector", c: "container", f: "follow", p: "previous" },
   docker: { c: "context", p: "publish", t: "tag", e: "env", v: "volume", m: "memory", d: "detach" },
-  curl: { H: "header", X: "request", m: "max-time", k: "insecure" },
+  curl: { d: "data", H: "header", X: "request", m: "max-time", k: "insecure" },
 };
-const TAKES_VALUE = /^(namespace|selector|output|container|filename|kustomize|patch|context|publish|tag|env|volume|memory|header|request|max-time|as|name|replicas|image|port|target-port|type|pull|restart|tail|raw)$/;
+const TAKES_VALUE = /^(namespace|selector|output|container|filename|kustomize|patch|context|publish|tag|env|volume|memory|data|header|request|max-time|as|name|replicas|image|port|target-port|type|pull|restart|tail|raw|network|workdir|w|user|u|cpus|entrypoint|hostname|label|role|clusterrole|verb|resource|from-literal|timeout|min|max)$/;
 const TWO_WORD_VERBS = /^(rollout|set|auth|config)$/;
 const IMPLIED_KINDS: Record<string, string> = { logs: "pod", exec: "pod", run: "pod", drain: "node", cordon: "node", uncordon: "node" };
 
@@ -57,13 +59,18 @@ export const parse = (line: string): Command => parseLine(line).at(-1) ?? parseW
 function parseWords([first = "", ...words]: string[]): Command {
   const program = first === "k" ? "kubectl" : first === "bash" ? "sh" : first;
   const inner = words.includes("--") ? words.splice(words.indexOf("--")).slice(1).join(" ") : "";
-  const command: Command = { program, verb: "", kind: "", args: [], flags: {}, inner };
-  const { args, flags } = command;
+  const command: Command = { program, verb: "", kind: "", args: [], flags: {}, written: {}, inner };
+  const { args, flags, written } = command;
   for (let at = 0; at < words.length; at++) {
     const [, long, short, value] = words[at].match(/^(?:--([\w-]+)|-(\w))=?(.*)/) ?? [];
     const name = long ?? SHORT_FLAGS[program === "kubectl" && args[0] === "logs" ? "logs" : program]?.[short] ?? short;
-    if (name) flags[name] = value || (TAKES_VALUE.test(name) ? words[++at] ?? "" : "");
-    else args.push(words[at]);
+    if (name) {
+      const [start, next] = [at, value || (TAKES_VALUE.test(name) ? words[++at] ?? "" : "")];
+      flags[name] = flags[name] && next ? `${flags[name]},${next}` : next;
+      written[name] = [written[name] ?? [], words.slice(start, at + 1)].flat().join(" ");
+    } else if (args.push(words[at]) === 2 && program === "docker" && /^(run|exec)$/.test(args[0])) {
+      command.inner = words.splice(at + 1).join(" ") || inner;
+    }
   }
   if (flags.namespace === "default") delete flags.namespace;
   if (program === "kubectl" || program === "docker") command.verb = args.splice(0, TWO_WORD_VERBS.test(args[0]) ? 2 : 1).join(" ");
@@ -72,6 +79,7 @@ function parseWords([first = "", ...words]: string[]): Command {
 }
 
 function takeKind({ verb, args }: Command): string {
+  if (verb === "apply") return "";
   if (verb === "auth can-i") return kindOf(args.splice(1, 1)[0] ?? "");
   if (!args[0]?.includes("/")) return IMPLIED_KINDS[verb] ?? kindOf(args.shift() ?? "");
   const [kind, name] = args[0].split("/");

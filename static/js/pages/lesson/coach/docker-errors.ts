@@ -1,6 +1,7 @@
 // Errors of Docker commands.
 
 import { t } from "../../../words.js";
+import { misplacedFlag } from "./comparison.ts";
 import { type Failure, type Rule, helpFor, lookAt, misspelled, tryThis } from "./rule.ts";
 import { type Feedback, codeWords } from "./situation.ts";
 
@@ -15,7 +16,7 @@ function notPulled(failure: Failure): Feedback {
   const known = [...imageNames(failure), ...codeWords(failure.text).filter((word) => word.includes("/"))];
   const look = t("Check each part of the name: `registry/repository:tag`.");
   const short = image.replace(/:latest$/, "");
-  if (lacksRegistry(image) && known.some((each) => each === image || each.includes(`/${short}`))) return { symptom, look, cause: registryCause(short) };
+  if (lacksRegistry(image) && known.some((each) => each === image || each.includes(`/${short}`))) return { symptom: registryCause(short) };
   if (imageNames(failure).includes(image)) return { symptom, cause: t("The image isn’t in the registry yet. Push it first.") };
   return misspelled(symptom, short, known, look);
 }
@@ -27,13 +28,21 @@ function noContainer(failure: Failure, name: string): Feedback {
   return { symptom: t("`{name}` is on a different server from the one that ran this command.", { name }), cause: tryThis(`docker -c ${server} ${failure.verb} …`) };
 }
 
+/** Docker accepts this, and the container may even start. */
+export function flagAfterImage(done: Failure): Feedback | undefined {
+  const flag = done.program === "docker" && done.verb === "run" && done.inner.match(/^(-[cdemvp]|--(name|restart|publish|env|volume|memory|detach))(?=[ =]|$)/)?.[0];
+  if (!flag) return undefined;
+  const symptom = flag === "-c" ? t("`-c` only chooses a server when it comes right after `docker`.") : misplacedFlag(done, flag);
+  return { symptom, offersUndo: !done.hasFailed, replacesNearMiss: true };
+}
+
 export const DOCKER_ERRORS: Rule[] = [
-  [/build' requires 1 argument/, (failure) => ({
-    symptom: t("`docker build` needs exactly one folder to build from."),
-    look: helpFor(failure),
-    cause: failure.args.length ? tryThis("docker build -t NAME .") : t("End the command with a space and a dot (`.`), which means the current folder."),
+  [/build' requires 1 argument/, (failure) => (failure.args.length
+    ? { symptom: t("`docker build` needs exactly one folder to build from."), look: helpFor(failure), cause: tryThis("docker build -t NAME .") }
+    : { symptom: t("End the command with a space and a dot (`.`), which means the current folder.") })],
+  [/for "-c, --cpu-shares"|unknown shorthand flag: 'c'|unknown flag: --context/, ({ verb, flags }) => ({
+    symptom: t("`-c` only chooses a server when it comes right after `docker`."), cause: tryThis(`docker -c ${flags.context} ${verb} …`),
   })],
-  [/"(.*?)" for "-c, --cpu-shares"/, ({ verb }, server) => ({ symptom: t("`-c` only chooses a server when it comes right after `docker`."), cause: tryThis(`docker -c ${server} ${verb} …`) })],
   [/invalid reference format/, () => ({ symptom: t("Docker couldn’t read the image’s name. Use lowercase letters, in the form `name:tag`.") })],
   [/does not exist locally|No such image|tag does not exist/, (failure) => misspelled(
     t("This machine has no image named `{image}`. Build or tag it first.", { image: failure.args[0] }), failure.args[0], imageNames(failure), lookWith(failure, "images"),

@@ -1,15 +1,13 @@
 // Errors about the objects that a kubectl command names, and about rejected manifests.
 
-import { plainly } from "../../../state/plain.js";
-import { findYamlMistake } from "../../../state/yaml-mistakes.js";
 import { t } from "../../../words.js";
 import { appOf, kindOf } from "./command.ts";
+import { UNKNOWN_FIELD, malformed, unknownField } from "./manifest-errors.ts";
 import { type Failure, type Rule, helpFor, lookAt, misspelled, tryThis } from "./rule.ts";
 import { type Feedback, listedObjects, namespacesOf, wordsOf } from "./situation.ts";
 import { invalid } from "./terminal-errors.ts";
 
 export const NOT_FOUND = /\b(?!label\b|taint\b)([a-z]+)[\w.]* "([^"]+)" not found/;
-export const UNKNOWN_FIELD = /handled as a (\w+).*?unknown field "(.*?)([^."]+)"/;
 
 const workloadNamed = ({ table }: Failure, name: string) => Object.values(table("workload")).find((each) => each.name === name);
 const inNamespace = (ns: string) => t("Look in the `{ns}` namespace: add `-n {ns}` to the command.", { ns });
@@ -56,21 +54,6 @@ function nothingListed(failure: Failure): Feedback | undefined {
   return other && { symptom: t("Nothing was found in the `{namespace}` namespace.", { namespace }), look: lookAt(`kubectl get ${kind} -A`), cause: inNamespace(other.ns) };
 }
 
-function malformed({ stderr, file }: Failure): Feedback | undefined {
-  const mistake = findYamlMistake(stderr, Number(stderr.match(/line (\d+)/)?.[1] ?? 0), file?.text ?? "");
-  const line = mistake?.line ?? stderr.match(/(?:line |Note: \S+?:)(\d+)/)?.[1];
-  const look = line && t("Look at line {line} and the line above it.", { line });
-  if (/\byaml: /.test(stderr) || mistake) {
-    return { symptom: t("kubectl couldn’t read the YAML because of its indentation or punctuation."), look, cause: mistake?.text };
-  }
-  const symptom = plainly(stderr.replace(/^Warning: .*\n/gm, ""));
-  const field = stderr.match(/unmarshal string into .*?(\w+) of type map/)?.[1];
-  const [, key, value] = (field && file?.text.match(new RegExp(`^ *${field}:\\s+["']?([\\w./-]+) *= *([\\w.-]+)`, "m"))) || [];
-  if (field && key) return { symptom: t("YAML uses a colon instead of `=`. Write `{key}: {value}` on its own line, indented under `{field}:`.", { key, value, field }) };
-  if (symptom && file?.written.some((each) => /^\s*(\w+: )?[\w./-]+=\S+$/.test(each))) return { symptom, look, cause: tryThis("key: value") };
-  return symptom ? { symptom, look } : undefined;
-}
-
 export const KUBECTL_ERRORS: Rule[] = [
   [/error/, ({ verb, args }) => verb === "set image" && !args.some((each) => each.includes("=")) && ({
     symptom: t("`kubectl set image` needs the container’s name as well as the image."), cause: tryThis("kubectl set image deployment/NAME CONTAINER=IMAGE"),
@@ -113,11 +96,10 @@ export const KUBECTL_ERRORS: Rule[] = [
     look: t("Compare `matchLabels` with the `labels` under `template`."),
     cause: t("The template needs every label in the selector, with the same value."),
   })],
-  [UNKNOWN_FIELD, ({ lookup = "" }, kind, path, field) => misspelled(
-    t("`{field}` isn’t a field of `{parent}`. Check its spelling and indentation.", { field, parent: path.slice(0, -1) || kind }),
-    field, lookup.match(/(?<=^ +)\w+(?=\s+<)/gm) ?? [], lookAt(explainCommand(kind, path)),
-  )],
-  [/unknown field "(.*?)\.?([^."]+)"/, ({ kind }, parent, field) => ({ symptom: t("`{field}` isn’t a field of `{parent}`. Check its spelling and indentation.", { field, parent: parent || kind }) })],
+  [UNKNOWN_FIELD, unknownField],
+  [/requests: Invalid value: "(.*?)": must be less than or equal to (\S+) limit of (\S+?)[,\]]?(?:\s|$)/, (_, request, resource, limit) => ({
+    symptom: t("The `{resource}` request, `{request}`, is above the limit, `{limit}`. A request can’t be higher than its limit.", { resource, request, limit }),
+  })],
   [/(\S+): Unsupported value: "(.*?)": supported values: (.*)/, (_, field, value, values) => misspelled(invalid(value, field), value, wordsOf(values))],
   [/volumeMounts\[\d+\]\.name: Not found: "(.*?)"/, (_, name) => ({ symptom: t("You mounted `{name}`, but nothing under `volumes` has that name.", { name }) })],
   [/error|invalid/i, malformed],
@@ -126,11 +108,13 @@ export const KUBECTL_ERRORS: Rule[] = [
 ];
 
 /** Even the right command fails this way, so it's explained for a lesson's own controls too. */
-export function apiServerDown({ stderr, isLooking }: Failure): Feedback | undefined {
-  if (isLooking || !/connection to the server \S+:6443 was refused/.test(stderr)) return undefined;
-  return { symptom: t("kubectl couldn’t reach a running API server. If a control plane node is still starting, wait a few seconds and try again.") };
-}
-
-export function explainCommand(kind: string, path: string): string {
-  return `kubectl explain ${`${kind.toLowerCase()}.${path}`.replace(/\[\d+\]|[^\w.]|\.$/g, "")}`;
+export function controlPlaneDown({ stderr, isLooking, table }: Failure): Feedback | undefined {
+  if (isLooking || !/connection to the server \S+:6443 was refused|etcdserver: /.test(stderr)) return undefined;
+  const voters = Object.entries(table("member")).filter(([, { votes }]) => votes).map(([name]) => table("machine")[name]?.power);
+  const [on, needed] = [voters.filter((power) => power === "on").length, Math.floor(voters.length / 2) + 1];
+  if (voters.filter((power) => power !== "off").length < needed && on) {
+    return { symptom: t("A change needs {needed} votes, but only {on} of the {all} control plane nodes can vote.", { needed, on, all: voters.length }) };
+  }
+  if (table("office").etcd?.writes && !voters.includes("booting")) return { symptom: t("The control plane didn’t accept that command. It’s running now, so try again.") };
+  return { symptom: voters.includes("booting") ? t("The control plane is still starting. Wait a few seconds, and try again.") : t("The control plane can’t accept changes right now.") };
 }

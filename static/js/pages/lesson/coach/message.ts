@@ -2,9 +2,9 @@
 
 import { t } from "../../../words.js";
 import { advise } from "./advice.ts";
-import { SETTLE_MS } from "./detours.ts";
 import { type Screen, plainText, situationOf } from "./screen.ts";
-import type { Attempt, Feedback } from "./situation.ts";
+import { SETTLE_MS } from "./settling.ts";
+import { type Attempt, type Feedback, wordsOf } from "./situation.ts";
 
 export { lookupFor } from "./advice.ts";
 
@@ -21,25 +21,41 @@ export interface Message extends Feedback {
 
 export function chooseMessage(attempts: Attempt[], screen: Screen): Message | undefined {
   if (screen.goal === "reached") return { tone: "success", symptom: t("That’s it. You’ve reached the goal."), delayMs: SUCCESS_MS };
-  const last = attempts.at(-1);
-  const slip = last?.hasFailed && Object.entries(screen.phase.slips ?? {}).find(([, pattern]) => new RegExp(`^(?:${pattern})`).test(last.line));
-  if (slip) return authored(slip[0], screen);
   const name = Object.keys(screen.phase.near ?? {}).find((each) => each in screen.now);
   const near = name === undefined ? undefined : authored(name, screen);
-  if (screen.goal) return near;
+  if (screen.goal === "holding") return near;
   const found = advise(attempts, situationOf(screen), screen.known);
-  const own: Message | undefined = found && { tone: "mistake", ...found };
-  const edits = editsMessage(screen);
+  const own: Message | undefined = found && { tone: found.isGeneric && !found.isError ? "progress" : "mistake", ...found };
+  if (screen.goal === "lost") return near && withDetail(near, own);
+  const [last, edits] = [attempts.at(-1), editsMessage(screen)];
   // A near miss describes the lab, so it says nothing about a command that the lab refused.
-  if (own?.isError && !(edits && screen.edits?.isNewer)) return own;
-  if (near) return near.tone === "mistake" && last && !last.isOffered ? { ...near, delayMs: SETTLE_MS } : near;
+  const error = refusal(last, own, screen);
+  if (error && !(edits && screen.edits?.isNewer)) return error;
+  if (error) return edits;
+  if (own?.replacesNearMiss || (own?.isCertain && near?.tone === "progress")) return own;
+  if (near) return { ...withDetail(near, own), delayMs: near.tone === "mistake" && last && !last.isOffered ? SETTLE_MS : 0 };
   return edits ?? own ?? (last && otherCommand(screen));
+}
+
+/** Return the message about a command that failed: the author's slip, or else the coach's explanation. */
+function refusal(last: Attempt | undefined, own: Message | undefined, screen: Screen): Message | undefined {
+  const error = own?.isError ? own : undefined;
+  const slip = last?.hasFailed && Object.entries(screen.phase.slips ?? {}).find(([, pattern]) => new RegExp(`^(?:${pattern})`).test(last.line));
+  return slip && !error?.replacesNearMiss ? withDetail(authored(slip[0], screen), error) : error;
 }
 
 function authored(name: string, screen: Screen): Message {
   const { phase, step, values, now } = screen;
   const symptom = plainText(phase.near?.[name] ?? [], { ...values, [step]: { ...values[step], ...now[name] } }, step);
   return { tone: phase.progress?.includes(name) ? "progress" : "mistake", name, symptom };
+}
+
+/** One near miss often has several causes. If the author's text doesn't name the learner's, the message adds it. */
+function withDetail(near: Message, own?: Message): Message {
+  const { detail, cause } = own ?? {};
+  const isNamed = detail?.typed && wordsOf(detail.typed).every((word) => wordsOf(near.symptom).includes(word));
+  if (!detail || isNamed || near.tone === "progress") return near;
+  return { ...near, symptom: `${near.symptom} ${detail.text}`, detail, cause: cause === detail.text ? undefined : cause };
 }
 
 function editsMessage({ edits }: Screen): Message | undefined {
@@ -55,5 +71,5 @@ function editsMessage({ edits }: Screen): Message | undefined {
 function otherCommand({ phase }: Screen): Message | undefined {
   if (!phase.terminal) return undefined;
   const symptom = phase.prints ? t("That output doesn’t show what this step asks for yet.") : t("This step needs a different command. It’s filled in for you, so run it to continue.");
-  return { tone: "mistake", symptom };
+  return { tone: "mistake", symptom, isGeneric: true };
 }

@@ -10,6 +10,7 @@ interface Task {
   text?: Text[];
   about?: string[];
   solutions?: string[];
+  solved?: string[];
   terminal?: string;
   prints?: string;
   near?: Record<string, Text[]>;
@@ -21,6 +22,7 @@ export interface Screen {
   /** During an explanation, this only has text. */
   phase: Task;
   challenge: { text: Text[]; requirements: Text[]; about?: string[] } | null;
+  hasControls?: boolean;
   step: string;
   values: Values;
   /** The near misses that are true, each with its values. */
@@ -42,14 +44,14 @@ export function plainText(paragraphs: Text[], values: Values, step: string): str
   }).join("")).join(" ");
 }
 
-export function situationOf({ phase, challenge, step, values, table }: Screen, goals: Text[] = []): Situation {
-  const { terminal, solutions } = phase;
+export function situationOf({ phase, challenge, hasControls, step, values, table }: Screen, goals: Text[] = []): Situation {
+  const { terminal, solutions, solved } = phase;
   return {
     mode: challenge ? "challenge" : solutions ? "task" : "experiment",
     text: plainText(challenge ? [...challenge.text, ...challenge.requirements, ...goals] : phase.text ?? [], values, step),
     about: (challenge ?? phase).about ?? [],
     solutions: terminal ? [filled(terminal, values, step)] : solutions ?? [],
     isLooking: Boolean(terminal),
-    table,
+    solved, hasControls, table,
   };
 }

@@ -13,6 +13,14 @@ export interface Feedback {
   offersUndo?: boolean;
   /** Whether this is about a command that the lab refused. */
   isError?: boolean;
+  /** A sentence that can follow another message, unless that already names what the learner `typed`. */
+  detail?: { text: string; typed?: string };
+  /** Whether this is a mistake even if the lab looks like progress. */
+  isCertain?: boolean;
+  /** Whether this explains more than an author's near miss or slip can, because those don't read the file or the flags. */
+  replacesNearMiss?: boolean;
+  /** Whether this only says that the goal isn't met, without knowing why. */
+  isGeneric?: boolean;
   /** The change may still turn out to be right, so the feedback waits this long. */
   delayMs?: number;
 }
@@ -35,6 +43,9 @@ export interface Situation {
   about: string[];
   /** The commands of a task's solutions. */
   solutions: string[];
+  /** The step's file, as each of the solutions leaves it. */
+  solved?: string[];
+  hasControls?: boolean;
   /** Whether the task is only to run a command. */
   isLooking: boolean;
   table(name: string): Record<string, Row>;

@@ -9,6 +9,8 @@ const OTHER_PROGRAMS = ["docker", "echo", "grep", "base64", "head", "tail", "nan
 
 const wordsAfter = (text: string, { table }: Failure): string[] => complete(text, { table, files: [], kinds: {} }).options;
 
+const withControls = (symptom: string, { hasControls }: Failure) => (hasControls ? `${symptom} ${t("Use this step’s controls instead.")}` : symptom);
+
 function unknownProgram(failure: Failure, word: string): Feedback {
   const symptom = t("There’s no command named `{word}`.", { word });
   if (word.endsWith(":")) return { symptom: t("That looks like YAML. Write it in the editor, and then apply the file.") };
@@ -62,6 +64,10 @@ export const TERMINAL_ERRORS: Rule[] = [
   }],
   [/./, ({ line, program, inner }) => program === "kubectl" && !inner && /^[^"'\n]*( =|= )/.test(line) && ({ symptom: t("Leave out the spaces around `=`.") })],
   [/(\S+): command not found/, unknownProgram],
+  [/is not simulated in ClusterLab when the lab has a cluster/, (failure) => ({
+    symptom: withControls(t("In a cluster, Kubernetes starts the containers, so you don’t run Docker on a node yourself."), failure),
+  })],
+  [/^(\S+) is not available in this terminal/, (failure, word) => ({ symptom: withControls(t("This terminal doesn’t have `{word}`.", { word }), failure), look: lookAt("help") })],
   [/whether this image has (\S+),/, (_, word) => misspelled(t("The container can’t run `{word}`.", { word }), word, ["curl", "wget", "cat", "ls", "env", "printenv", "nslookup", "sh", "echo"])],
   [/unknown command(?: "|: docker )([^\s"]+)/, unknownVerb],
   [/exec \[POD\] -- \[COMMAND\]|at least one command for the container/, () => ({

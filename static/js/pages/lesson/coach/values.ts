@@ -1,10 +1,9 @@
 // Values that a cluster may accept, but that aren't what the learner meant.
 
 import { t } from "../../../words.js";
+import { differs } from "./difference.ts";
 import type { Failure } from "./rule.ts";
 import { type Feedback, codeWords, typedText, wordsOf } from "./situation.ts";
-
-export const differs = (typed: string, wanted: string): Feedback => ({ symptom: t("You wrote `{typed}`, but the instructions say `{wanted}`.", { typed, wanted }) });
 
 export function wrongUnit(done: Failure): Feedback | undefined {
   const find = (pattern: RegExp) => typedText(done).match(pattern)?.slice(1) ?? [];

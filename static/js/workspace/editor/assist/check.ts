@@ -1,6 +1,7 @@
 // Checks manifests against their schemas. Anything that the API server might accept passes.
 
 import * as YAML from "yaml";
+import { plainSelector } from "../../../state/yaml-mistakes.js";
 import { t } from "../../../words.js";
 import { type Problem, type Scalar, keysOf, lineAround, parse, textOf } from "./documents.ts";
 import { type Field, type Schema, type Structs, elementType, fieldOf, isGap, isList, isMap, isScalar, schemaOf } from "./schema.ts";
@@ -101,7 +102,7 @@ function typeProblem(node: Scalar, given: JsonType, { type, name: field = "", va
     const isAmount = given === "number" || (given === "string" && QUANTITY.test(value.trim()));
     return isAmount ? null : [t("That isn’t a valid amount. Write memory and storage like 400Mi or 2Gi, without a B, and CPU like 500m or 2.")];
   }
-  if (given === "list" || given === "object") return [t("{field} must be a string", { field })];
+  if (given === "list" || given === "object") return [field === "matchLabels" ? plainSelector() : t("{field} must be a string", { field })];
   if (given === "boolean" || (given === "number" && type === "s")) return [t("{field} must be a string. Put the value in quotes", { field }), `"${value}"`];
   if (!values || !value || values.includes(value)) return null;
   return [t("{field} must be one of these: {values}.", { field, values: values.join(", ") }), closest(value, values)];

@@ -1,7 +1,7 @@
 // Turns the YAML parser's errors into one problem that a learner can act on.
 
 import type { Document, YAMLError } from "yaml";
-import { findLayoutMistake } from "../../../state/yaml-mistakes.js";
+import { findLayoutMistake, findRepeatedField } from "../../../state/yaml-mistakes.js";
 import { t } from "../../../words.js";
 import { type Problem, lineAround } from "./documents.ts";
 
@@ -29,7 +29,7 @@ export function syntaxProblem(document: Document.Parsed, text: string): Problem 
   const unclosed = text.slice(0, pos[0]).trimEnd().length;
   const line = count(text.slice(0, pos[0]), "\n") + 1;
   if (code === "TAB_AS_INDENT") return onLine(pos[0], t("Line {line} contains a tab. Use spaces instead.", { line }));
-  if (code === "DUPLICATE_KEY") return onLine(pos[0], t("This field is already set above. Remove one of the two."));
+  if (code === "DUPLICATE_KEY") return onLine(pos[0], findRepeatedField(text)?.text ?? t("This field is already set above. Remove one of the two."));
   const quote = /^Missing closing (.)quote/.exec(message)?.[1];
   if (quote) return onLine(text.lastIndexOf(quote, pos[0] - 1), t("The closing {character} is missing.", { character: quote }));
   const bracket = /^Flow .* end with a (.)/.exec(message)?.[1];
@@ -38,6 +38,6 @@ export function syntaxProblem(document: Document.Parsed, text: string): Problem 
   if (/^[\w./-]+( [^:]*)?$/.test(text.slice(problem.from, problem.to)) && text[problem.from] !== "-") {
     return { ...problem, message: t("A field name needs a colon (:) after it.") };
   }
-  const mistake = findLayoutMistake(line, text);
+  const mistake = findLayoutMistake(text);
   return mistake ? onLine(text.split("\n", mistake.line).join("\n").length, mistake.text) : problem;
 }

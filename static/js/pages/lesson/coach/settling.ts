@@ -1,0 +1,18 @@
+// How long feedback waits, because a change that's right needs time to reach the goal.
+
+import type { Row, Situation } from "./situation.ts";
+
+/** For a mistake that waiting won't fix. */
+export const SETTLE_MS = 1_200;
+const QUIET_MS = 3_000;
+const RECOVERY_MS = 12_000;
+const ROLLOUT_MS = 45_000;
+
+/** Return how long to wait before doubting a change that may be right. */
+export function patience({ table }: Situation): number {
+  const some = (name: string, test: (row: Row) => unknown) => Object.values(table(name)).some(test);
+  const isBusy = some("workload", ({ wanted, ready, updated, replicas }) => ready !== wanted || replicas !== wanted || updated < wanted)
+    || some("machine", ({ power }) => power === "booting") || some("scaling", ({ stage }) => stage === "upcoming");
+  if (!isBusy) return QUIET_MS;
+  return some("problem", () => true) ? RECOVERY_MS : ROLLOUT_MS;
+}

@@ -1,0 +1,210 @@
+"""The feedback on mistakes that learners have made in the built-in lessons."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+import pytest
+
+from tests.js.coached_step import CHALLENGE, CoachedStep
+from tests.js.coaching import Call, start_coach
+
+
+class Press(NamedTuple):
+    """A control's command."""
+
+    line: str
+
+
+class Edit(NamedTuple):
+    """A change in the editor, which is then applied. Without `old`, it's added at the end."""
+
+    file: str
+    old: str
+    new: str
+    start: str = ""
+    """The file whose text is changed, if the learner has first typed that into the editor."""
+    is_applied: bool = True
+
+
+Action = str | int | Press | Edit
+"""A string is a typed command, and a number is seconds to wait."""
+Case = tuple[int, str, list[Action], str]
+
+LAST_STEPS = {1: "beside", 9: "volume", 14: "crash", 22: "label", 27: "no-controller", 28: "hook"}
+"""Each of these lessons is played once, up to the last step that a case needs."""
+PRIZE = "kubectl create ingress prize --class=nginx --rule=shop.local'{}''*=page:80'"
+RULES = """kind: Ingress
+metadata:
+  name: store
+spec:
+  ingressClassName: nginx
+  rules:
+    - host: {host}
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend: {service: {name: site, port: {number: 80}}}
+          - path: /{path}
+            pathType: Prefix
+            backend: {service: {name: api, port: {number: {port}}}}
+"""
+POLICY = """kind: NetworkPolicy
+metadata:
+  name: to-web
+spec:
+  podSelector: {matchLabels: {app: web}}
+  ingress:
+    - from:
+        - namespaceSelector: {matchLabels: {name: ingress-nginx}}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: from-web}
+spec: {podSelector: {matchLabels: {app: {app}}}, ingress: [from: [podSelector: {matchLabels: {app: web}}]]}
+"""
+CLAIM = """kind: PersistentVolumeClaim
+metadata: {name: orders}
+spec: {storageClassName: zonal-disk, accessModes: [ReadWriteOnce], resources: {requests: {storage: {size}}}}
+"""
+MANIFESTS = "/etc/kubernetes/manifests"
+STOP = "ssh cp-1 mv " + MANIFESTS + "/kube-{}.yaml /root/"
+START = "ssh cp-1 mv /root/kube-{}.yaml " + MANIFESTS
+
+SELECTOR = Edit(
+    "page-service.yaml", "    app: page", "    matchLabels:\n      app: page", "page-right.yaml"
+)
+SCALE_WEB = "kubectl scale deployment web --replicas={}"
+BACKUP = "              - name: backup\n                image: ghcr.io/shop/backup:1.0\n"
+HOOK = "            lifecycle:\n              preStop: {sleep: {seconds: 5}}\n"
+RESTORE = [Press(f"power-on cp-{n}") for n in (1, 2)] + [Press("start-process worker-3 kubelet"), 6]
+
+MISTAKES: list[Case] = [
+    (1, "versions", ["pip install flask==3"], "doesn’t have `pip`. Use this step’s controls"),
+    (1, "beside", ["docker run -d --name chat team.local/chat"], "Pick the server with `-c`"),
+    (1, CHALLENGE, ["docker -c server-a run -d shop.local/catalog"], "ran out of memory, so its kernel killed"),
+    (2, "serve", ["docker -c server run -d --name shop -p 8080:8080 shop:1"], "`shop:1` names no registry"),
+    (2, "serve", ["docker -c server run -d --name shop shop.local/shop:1 -p 8080:8080"], "Put `-p` before the image’s name"),
+    (2, "serve", ["docker build -t shop.local/shop:1"], "a space and a dot"),
+    (3, "tidy", ["docker rm -f web -c server-a"], "when it comes right after `docker`"),
+    (4, "again", ["docker -c worker-4 run -d shop.local/web:1.4"], "Kubernetes starts the containers"),
+    (5, "restore", [Press("power-on cp-1"), 4, SCALE_WEB.format(8)], "can't accept changes alone"),
+    (5, "restore", [*RESTORE, SCALE_WEB.format(8)], "don't have room for every pod"),
+    (6, "revive", [Press(SCALE_WEB.format(7))], "needs 3 votes, but only 2 of the 4"),
+    (8, "template", [Edit("cart.yaml", "cart:1.4", "cart: 1.5")], "Line 11 has a space after a colon"),
+    (8, CHALLENGE, ["kubectl delete pod {app}-demo"], "is down until another pod is ready"),
+    (9, "by-address", ["kubectl exec deploy/web -- curl 10.244.11.2"], "The port is missing"),
+    (9, "by-address", ["kubectl exec deploy/web -- curl 10.244.11.2:8000"], "check the port, `8000`"),
+    (9, "volume", ["cat /shared/prize.txt"], "start the command with `kubectl exec`"),
+    (9, CHALLENGE, [Edit("app.yaml", "", BACKUP)], "Line 23 is indented too far"),
+    (10, "write", [SELECTOR], "Line 7: This selector doesn’t use matchLabels"),
+    (10, "write", ["kubectl expose deployment page --port=81", SELECTOR], "doesn’t use matchLabels"),
+    (11, "match", [Press(PRIZE.format("/cart/win/*"))], "`/cart/win/*`, `*` is an ordinary character"),
+    (11, CHALLENGE, [Edit("ingress.yaml", "", RULES.replace("- path: /{", "  path: /{"))], "Line 14 starts a list item"),
+    (11, CHALLENGE, [Edit("ingress.yaml", "", RULES.replace("- path: /{", "path: /{"))], "Line 14 starts a list item"),
+    (11, CHALLENGE, [Edit("ingress.yaml", "", RULES.replace("store", "shop").replace("{port}", "80")), Edit("ingress.yaml", "", RULES)], "Ingress `shop`"),
+    (12, "tune", [SCALE_WEB.format(5)], "An autoscaler sets the number of `web` pods"),
+    (13, "keep", [Edit("web.yaml", "  replicas: 2", "replicas: 4", is_applied=False), Press("kubectl apply -f web.yaml")], "Line 6 doesn’t line up"),
+    (14, "tag", ["kubectl set image deploy/pay pay=pay:2.1"], "`pay:2.1` names no registry"),
+    (14, "crash", ["kubectl set env deploy/pay port=8080", 10], "capital letters in `port=8080`"),
+    (17, "startup", [Edit("probes.yaml", "", "          initialDelaySeconds: 60\n")], "A fixed delay would also hide a freeze"),
+    (18, "faster", [Edit("cpu.yaml", "requests:\n            cpu: 400m", "requests:\n            cpu: 600m")], "`600m`, is above the limit, `400m`"),
+    (19, "back", ["kubectl delete pvc orders --wait=false"], "can delete its data too"),
+    (22, "admit", [Edit("pay.yaml", "value: pay", "value: pay\n          effect: NoSchedule", "toleration-right.yaml")], "`effect: NoSchedule`"),
+    (22, "label", ["kubectl label node worker-2 dedicated=pay"], "Only worker-3 should match"),
+    (22, CHALLENGE, [Edit("app.yaml", "", "      nodeSelector:\n        gpu: true\n")], 'Line 17 needs quotes: "true"'),
+    (24, "dns", [Edit("dns.yaml", "k8s-app: kube-dns", "app: coredns", "web-to-dns-right.yaml")], "No pod in `kube-system` has `app=coredns`"),
+    (24, CHALLENGE, [Edit("policies.yaml", "", POLICY.replace("---\n", ""))], "Line 10 starts another object"),
+    (27, "no-controller", ["kubectl scale replicaset web --replicas=1"], "Scale it back to two"),
+    (27, CHALLENGE, ["ssh cp-1 cp /root/{down}.yaml /etc/kubernetes/manifest"], "You wrote `etc/kubernetes/manifest`"),
+    (28, "more", [Press("kubectl rollout restart deployment booking")], "scale first"),
+    (28, "hook", [Edit("booking.yaml", "", HOOK)], "`lifecycle` isn’t a field of `readinessProbe`. It belongs directly under `containers`"),
+    (30, "busy", [SCALE_WEB.format(4)], "An autoscaler sets the number of `web` pods"),
+]  # fmt: skip
+
+FAILED_TESTS: list[Case] = [
+    (3, CHALLENGE, ["docker -c {spare} run -d -p 8080:8080 --restart always {image}"], "the container on {home} stayed stopped"),
+    (11, CHALLENGE, [Edit("ingress.yaml", "", RULES.replace("store", "shop"))], "apply `shop.yaml` again"),
+    (19, CHALLENGE, [Edit("claim.yaml", "", CLAIM), Edit("db.yaml", "emptyDir: {}", "persistentVolumeClaim: {claimName: orders}")], "`zonal-disk` stays attached"),
+    (24, CHALLENGE, [Edit("policies.yaml", "", POLICY)], "`kubernetes.io/metadata.name` label"),
+]  # fmt: skip
+
+CORRECT_CHANGES: list[tuple[int, str, list[Action]]] = [
+    (27, "relay", [Press(STOP.format("controller-manager")), 2, Press("kubectl scale deployment web --replicas=3"), 2, Press(STOP.format("scheduler")), 2, Press(START.format("controller-manager"))]),
+    (24, "dns", [40, Edit("dns.yaml", "", "", "web-to-dns-right.yaml")]),
+    (8, "template", ["k set image deploy/cart cart=shop.local/cart:1.5"]),
+    (28, "hook", [Edit("booking.yaml", "", HOOK.replace("            ", "          "))]),
+]  # fmt: skip
+
+
+@pytest.fixture(scope="module")
+def call() -> Iterator[Call]:
+    with start_coach() as function:
+        yield function
+
+
+def act(step: CoachedStep, action: Action) -> None:
+    if isinstance(action, Edit):
+        text, new = step.files[action.start or action.file], step.fill(action.new)
+        assert action.old in text
+        edited = text.replace(action.old, new) if action.old else text + new
+        (step.apply if action.is_applied else step.save)(action.file, edited)
+    elif isinstance(action, Press):
+        step.press(action.line)
+    elif isinstance(action, int):
+        step.wait(action)
+    else:
+        step.run(step.fill(action))
+
+
+def play(call: Call, lesson: int, id: str, actions: list[Action], seed: int = 1) -> CoachedStep:
+    step = CoachedStep(call, lesson, id, LAST_STEPS.get(lesson, ""), seed)
+    for action in actions:
+        act(step, action)
+    return step
+
+
+def name_case(value: object) -> str:
+    return str(value)[:20] if isinstance(value, int | str) else ""
+
+
+@pytest.mark.parametrize(("lesson", "id", "actions", "expected"), MISTAKES, ids=name_case)
+def test_a_mistake_gets_feedback_about_that_mistake(call, lesson, id, actions, expected) -> None:
+    step = play(call, lesson, id, actions)
+    step.wait(3)
+
+    assert expected in step.message["symptom"]
+
+
+@pytest.mark.parametrize(("lesson", "id", "actions", "expected"), FAILED_TESTS, ids=name_case)
+def test_a_failed_challenge_names_the_cause(call, lesson, id, actions, expected) -> None:
+    step = play(call, lesson, id, actions)
+
+    assert step.fill(expected) in step.test_solution()
+    assert not any("instructions" in message["symptom"] for message in step.shown)
+
+
+@pytest.mark.parametrize(("lesson", "id", "actions"), CORRECT_CHANGES, ids=name_case)
+def test_a_correct_change_gets_no_warning_while_it_settles(call, lesson, id, actions) -> None:
+    step = play(call, lesson, id, actions[:-1])
+    step.shown.clear()
+    act(step, actions[-1])
+    step.wait(60)
+
+    assert step.is_complete
+    assert [message for message in step.shown if message["tone"] == "mistake"] == []
+
+
+def test_a_fix_that_uncovers_the_next_fault_is_not_offered_for_undo(call) -> None:
+    step = play(call, 14, CHALLENGE, [Edit("web.yaml", "128Gi", "128Mi"), 20], seed=4)
+
+    assert "CrashLoopBackOff" in step.message["symptom"]
+    assert not any(each.get("offersUndo") or each.get("cause") for each in step.shown)
+
+
+def test_an_error_gives_way_to_a_reminder_once_the_file_is_edited(call) -> None:
+    step = play(call, 9, CHALLENGE, [Edit("app.yaml", "", BACKUP)])
+    step.leave_unapplied("app.yaml")
+
+    assert step.message["tone"] == "progress"
+    assert "aren’t in the cluster yet" in step.message["symptom"]
