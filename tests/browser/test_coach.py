@@ -128,6 +128,8 @@ def test_feedback_follows_what_the_learner_does(learner: Learner) -> None:
     expect(coach).to_have_attribute("data-tone", "progress")
     run("kubectl scale deploy pay --replicas=3")
     column.locator("label:has([value=a])").click()
+    # The command completed its step, and its output is still there to read.
+    expect(page.get_by_role("log")).to_contain_text("deployment.apps/pay scaled")
     column.locator(".main button, button.main").first.click()
 
     editor = page.locator("#editor .cm-content")

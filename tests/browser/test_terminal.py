@@ -372,3 +372,24 @@ def test_the_terminal_on_a_phone(visit: Visit) -> None:
     check_a_wide_table_scrolls_sideways_and_other_lines_are_folded(learner)
     clear(learner)
     check_on_a_phone_commands_are_tapped_together_and_output_is_swiped(learner)
+
+
+def test_a_phone_shows_a_hidden_commands_error_and_offers_a_first_file(visit: Visit) -> None:
+    learner = visit(**PHONE)
+    page = learner.page
+    page.goto(learner.site.url)
+    page.locator(".path li", has_text="A node dies").get_by_role("button").tap()
+    expect(page.get_by_role("button", name="Test my solution")).to_be_enabled()
+    page.get_by_role("tab", name="Terminal").tap()
+    learner.enter_command("kubectl delete deployment pay")
+    learner.wait_for_output("deleted")
+    page.locator("#fold").tap()
+
+    page.get_by_role("slider", name="Toleration").fill("1")
+
+    expect(page.get_by_role("log")).to_contain_text('"pay" not found')
+    expect(page.get_by_role("log")).not_to_contain_text("kubectl patch")
+    page.get_by_role("tab", name="Editor").tap()
+    page.get_by_role("button", name="New file").tap()
+    page.keyboard.type("pay\n")
+    expect(page.locator("#editor .head b")).to_have_text("pay.yaml")

@@ -50,6 +50,8 @@ export class LessonTools extends Tools {
       suggest: (line) => player.coach.completions(line),
       ran: (line, hasFailed, output, isTyped) => {
         this.#hasNewOutput = true;
+        // A control without a command to show has no other way to its error.
+        if (hasFailed && !this.shown && !this.controlLine && this.controlLines.includes(line)) this.show("terminal");
         player.ran({ line, hasFailed, ...output }, isTyped);
       },
       sent(line, text, { lines, status }) {
