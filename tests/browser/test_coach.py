@@ -111,6 +111,7 @@ def test_feedback_follows_what_the_learner_does(learner: Learner) -> None:
     run("k get no worker-1 -w")
     expect(page.locator("#terminal")).to_contain_text("Ready")
     page.keyboard.press("Control+c")
+    column.get_by_role("button", name="Continue").click()
     expect(column).to_contain_text("Scale pay")
 
     run("kubectl scale deploy web --replicas=7")
@@ -127,6 +128,7 @@ def test_feedback_follows_what_the_learner_does(learner: Learner) -> None:
     expect(coach).to_have_text("The carts are fine.")
     expect(coach).to_have_attribute("data-tone", "progress")
     run("kubectl scale deploy pay --replicas=3")
+    column.get_by_role("button", name="Continue").click()
     column.locator("label:has([value=a])").click()
     # The command completed its step, and its output is still there to read.
     expect(page.get_by_role("log")).to_contain_text("deployment.apps/pay scaled")

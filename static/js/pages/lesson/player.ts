@@ -289,7 +289,8 @@ export class Player {
   /** Ask the server to continue once the lab reports a goal. The server checks that for itself. */
   async #continueIfReached(): Promise<void> {
     const { moment, watch, run } = this;
-    const isReached = watch?.id === `${run.told.lesson}/${run.place}` && watch.came?.goal;
+    // A task that only asks for a command has no goal, which the lab reports as reached.
+    const isReached = !run.phase.terminal && watch?.id === `${run.told.lesson}/${run.place}` && watch.came?.goal;
     if ((isReached && this.#waitsForReader("next")) || !run.hears(watch)) return;
     await this.act("next");
     const delay = this.moment === moment ? run.again(watch) : null;
