@@ -35,7 +35,7 @@ export function LessonBar({ player }: { player: Player }): VNode {
           );
         })}
       </ol>
-      <small aria-hidden="true">{player.isPhone ? <Live draw={() => clock(player.lab.store.now())} /> : `${number} / ${of}`}</small>
+      <small aria-hidden="true">{player.isPhone ? <Live draw={() => clock((player.playback.replay ?? player.lab).store.now())} /> : `${number} / ${of}`}</small>
       {forward && <Button look="plain" data-go="forward" onClick={() => player.act("back", { ...forward })}>{goTo(steps.findIndex(({ id }) => id === forward.step))}</Button>}
       {!done && <Button look="plain" data-notes aria-pressed={player.hasNotesOpen} onClick={() => player.toggleNotes()}>{player.isPhone ? t("Notes") : t("Your notes")}</Button>}
       <Button look="plain" onClick={() => player.openFreePlay()}>{t("Free play")}</Button>

@@ -3,6 +3,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { span, t } from "../../words.js";
+import { commandKind } from "../terminal/command-kind.ts";
 import styles from "./replay-bar.module.css";
 import type { Replay } from "./replay.ts";
 
@@ -16,7 +17,9 @@ interface Props {
 }
 
 export function ReplayBar({ replay, title, onSeek, onClose, closeLabel = t("Back to my lab") }: Props): VNode {
-  const { isPlaying, commands } = replay;
+  const { isPlaying } = replay;
+  // With a title, the picture says what a simulator's command did, and more clearly.
+  const commands = replay.commands.filter((line) => !title || commandKind(line) === "real");
 
   function toggle(): void {
     replay.toggle();

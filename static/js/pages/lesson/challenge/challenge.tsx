@@ -55,7 +55,7 @@ export function ChallengeText({ player }: { player: Player }): VNode {
 function Outcome({ player }: { player: Player }): VNode {
   const challenge = player.challenge!;
   const { tests, solution, passed, outcome, checks } = challenge;
-  const wasUnchanged = challenge.is_unchanged && checks.some((check) => check.passed === false) && !player.run.told.job && !player.coach.attempts.length;
+  const wasUnchanged = challenge.is_unchanged && checks.some((check) => check.passed === false) && !player.run.told.job && !player.coach.message;
   return (
     <>
       {wasUnchanged && <p key={`unchanged ${tests}`} role="status" class={styles.caption}>{t("You didn’t change the lab before this test. Make a change, and then test again.")}</p>}
@@ -88,7 +88,7 @@ function hints(player: Player, { hints: texts, hint_count: count, solution, with
   const last = withheld ? <p>{withheld}</p> : !solution && nextHintButton(t("Show the solution (this try won’t count)"), () => player.act("solution"));
   return hintBox(texts.length, (
     <>
-      {texts.map((text, i) => <p role="status"><b>{t("Hint {n} of {of}", { n: i + 1, of: count })}</b>{neededHint(player, i + 1) > i + 1 ? t("You’ve already done this part.") : written(text)}</p>)}
+      {texts.map((text, i) => <p role="status"><b>{t("Hint {n} of {of}", { n: i + 1, of: count })}</b>{written(text)} {neededHint(player, i + 1) > i + 1 && <i>{t("You’ve already done this part.")}</i>}</p>)}
       {texts.length < count ? nextHintButton(t("Next hint"), () => player.act("hint", { n: neededHint(player, texts.length + 1) })) : last}
     </>
   ));

@@ -21,13 +21,12 @@ interface Props {
 const STOPS_IN_A_ROW_MAX = 8;
 
 export function ControlPanel({ player }: { player: Player }): VNode | null {
-  const { controls, dock, isPhone } = player;
+  const { controls, isPhone } = player;
   if (!controls.all.length) return null;
   return (
     <fieldset id="step-controls" class={styles.panel} disabled={!controls.areEnabled} aria-label={t("Controls")}>
       {controls.all.map((control) => <Group key={control.name} controls={controls} control={control} />)}
       {!player.challenge && !player.run.told.dead_end && <Button class={styles.undo} aria-label={t("Undo")} onClick={() => player.act("undo")}>↶{!isPhone && ` ${t("Undo")}`}</Button>}
-      {isPhone && !dock.shown && dock.controlLine && <button type="button" class={styles.ran} onClick={() => dock.show("terminal")}>$ {dock.controlLine}</button>}
     </fieldset>
   );
 }

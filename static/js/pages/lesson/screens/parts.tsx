@@ -19,5 +19,16 @@ export function reopenButton({ dock }: Player): VNode | false {
 
 /** The place for feedback, and for the hints in `children`. It has a fixed height, so nothing around it moves when a message appears. */
 export function Feedback({ player, children }: { player: Player; children?: ComponentChildren }): VNode {
-  return <div class={styles.feedback} data-fixed={Boolean(children) || undefined}><div><CoachCard player={player} />{children}</div></div>;
+  const { dock, coach, isPhone } = player;
+  // A phone keeps its terminal closed beside controls.
+  const ran = isPhone && !dock.shown && !coach.message && dock.controlLine;
+  return (
+    <div class={styles.feedback} data-fixed={Boolean(children) || undefined}>
+      <div>
+        {ran && <button type="button" class={styles.ran} onClick={() => dock.show("terminal")}>$ {ran}</button>}
+        <CoachCard player={player} />
+        {children}
+      </div>
+    </div>
+  );
 }
