@@ -20,6 +20,7 @@ def test_a_challenge_is_failed_watched_and_passed(visit: Visit) -> None:
         page.locator("[data-check=serving]"),
     )
 
+    expect(test).to_be_enabled()
     with visitor.expect_briefly("[data-check=serving][aria-current]", "Payments keep working"):
         test.click()
     expect(serving).to_contain_text("The only pay pod died with its worker")
