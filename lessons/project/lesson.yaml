@@ -19,7 +19,7 @@ steps:
       speed: 4
       hints_done:
         - 'pushed("shop.local/shop:1")'
-        - 'pods("shop").exists(p, p.reserved > 0)'
+        - 'pods("shop").exists(p, p.reserved > 0 && p.node != "")'
         - 'request("http://shop.local/").code == 200'
     rule: {about: route/after}
     simplified: {}

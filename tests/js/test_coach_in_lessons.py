@@ -5,6 +5,10 @@ from typing import NamedTuple
 
 import pytest
 
+from clusterlab.content.challenges.loader import load_challenge
+from clusterlab.content.lessons.registry import course_lessons
+from clusterlab.content.tasks.proof import open_task
+from simulation.scenarios.runner import Runner
 from tests.js.coached_step import CHALLENGE, CoachedStep
 from tests.js.coaching import Call, start_coach
 
@@ -30,7 +34,15 @@ Action = str | int | Press | Edit
 """A string is a typed command, and a number is seconds to wait."""
 Case = tuple[int, str, list[Action], str]
 
-LAST_STEPS = {1: "beside", 9: "volume", 14: "crash", 22: "label", 27: "no-controller", 28: "hook"}
+LAST_STEPS = {
+    1: "beside",
+    3: "tidy",
+    9: "volume",
+    14: "crash",
+    22: "label",
+    27: "be-the-controller",
+    28: "hook",
+}
 """Each of these lessons is played once, up to the last step that a case needs."""
 PRIZE = "kubectl create ingress prize --class=nginx --rule=shop.local'{}''*=page:80'"
 RULES = """kind: Ingress
@@ -115,6 +127,7 @@ MISTAKES: list[Case] = [
     (22, CHALLENGE, [Edit("app.yaml", "", "      nodeSelector:\n        gpu: true\n")], 'Line 17 needs quotes: "true"'),
     (24, "dns", [Edit("dns.yaml", "k8s-app: kube-dns", "app: coredns", "web-to-dns-right.yaml")], "No pod in `kube-system` has `app=coredns`"),
     (24, CHALLENGE, [Edit("policies.yaml", "", POLICY.replace("---\n", ""))], "Line 10 starts another object"),
+    (27, "be-the-controller", ["kubectl run spare --image=nginx:1.27 -n kube-system"], "`-n kube-system` picks a namespace"),
     (27, "no-controller", ["kubectl scale replicaset web --replicas=1"], "Scale it back to two"),
     (27, CHALLENGE, ["ssh cp-1 cp /root/{down}.yaml /etc/kubernetes/manifest"], "You wrote `etc/kubernetes/manifest`"),
     (28, "more", [Press("kubectl rollout restart deployment booking")], "scale first"),
@@ -132,6 +145,8 @@ FAILED_TESTS: list[Case] = [
 CORRECT_CHANGES: list[tuple[int, str, list[Action]]] = [
     (27, "relay", [Press(STOP.format("controller-manager")), 2, Press("kubectl scale deployment web --replicas=3"), 2, Press(STOP.format("scheduler")), 2, Press(START.format("controller-manager"))]),
     (24, "dns", [40, Edit("dns.yaml", "", "", "web-to-dns-right.yaml")]),
+    (3, "help", ["docker -c server-c run -d -p 8080:8080 --name shop --restart unless-stopped shop.local/web:1.4"]),
+    (18, "protect", ["kubectl set resources deploy/pay --limits=memory=200Mi,cpu=1"]),
     (8, "template", ["k set image deploy/cart cart=shop.local/cart:1.5"]),
     (28, "hook", [Edit("booking.yaml", "", HOOK.replace("            ", "          "))]),
 ]  # fmt: skip
@@ -208,3 +223,20 @@ def test_an_error_gives_way_to_a_reminder_once_the_file_is_edited(call) -> None:
 
     assert step.message["tone"] == "progress"
     assert "aren’t in the cluster yet" in step.message["symptom"]
+
+
+def test_a_name_of_the_learners_choice_is_not_called_wrong(call) -> None:
+    step = play(call, 27, "be-the-controller", ["kubectl run spare --image=nginx:1.27", 5])
+
+    assert step.message["name"] == "label"
+    assert "spare" not in step.message["symptom"]
+
+
+@pytest.mark.parametrize(("cpu", "is_done"), [("250", False), ("250m", True)])
+def test_the_projects_hint_about_cpu_stays_while_no_node_has_room(cpu: str, is_done: bool) -> None:
+    project = course_lessons()["project"]
+    runner = Runner(open_task(load_challenge(project, 1)).thaw())
+    create = "kubectl create deployment shop --image=nginx"
+    runner.run([create, f"kubectl set resources deployment shop --requests=cpu={cpu}", "wait 3s"])
+
+    assert runner.value(project.structure.challenge_step.challenge.hints_done[1]) is is_done

@@ -72,7 +72,7 @@ function aboutChanges(changes: Failure[], known: Record<string, Row>): Feedback 
   const wrong = wrongChange(change);
   if (problem && (!wrong || (problem.cause && change.file))) return withComparison(problem, change);
   const compared = wrong ? undefined : compare(change);
-  return wrong ?? (compared ? { ...compared, delayMs: patience(change) } : unfinished(change));
+  return wrong ?? (compared ? { ...compared, delayMs: compared.replacesNearMiss ? SETTLE_MS : patience(change) } : unfinished(change));
 }
 
 function isRedone(change: Failure, changes: Failure[]): boolean {
@@ -82,12 +82,11 @@ function isRedone(change: Failure, changes: Failure[]): boolean {
 
 /** Add the part that differs from the solution to feedback that doesn't name it. */
 function withComparison(feedback: Feedback, done: Failure): Feedback {
-  const { detail, cause, isCertain } = compare(done) ?? {};
+  const { detail, cause, isCertain, replacesNearMiss = feedback.replacesNearMiss } = compare(done) ?? {};
   if (!detail) return feedback;
   const isNamed = feedback.symptom.includes(detail.typed ?? detail.text) && !feedback.isGeneric;
   const named = isNamed ? {} : { symptom: `${feedback.symptom} ${detail.text}`, cause: feedback.cause ?? cause, isGeneric: false };
-  const isElsewhere = isCertain && "namespace" in done.flags && detail.text.includes(done.written.namespace);
-  return { ...feedback, detail: isCertain ? detail : feedback.detail ?? detail, isCertain, ...named, ...(isElsewhere ? { replacesNearMiss: true } : {}) };
+  return { ...feedback, detail: isCertain ? detail : feedback.detail ?? detail, isCertain, replacesNearMiss, ...named };
 }
 
 function explainError(failure: Failure): Feedback | undefined {

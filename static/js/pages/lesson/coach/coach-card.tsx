@@ -13,7 +13,7 @@ import type { Screen } from "./screen.ts";
 
 export function CoachCard({ player }: { player: Player }): VNode {
   const { message } = player.coach;
-  return <div class={styles.region} aria-live="polite">{message && <Card key={message.name ?? message.symptom} message={message} player={player} />}</div>;
+  return <div class={styles.region} aria-live="polite">{message && <Card key={message.name ? message.name + (message.cause ?? "") : message.symptom} message={message} player={player} />}</div>;
 }
 
 /** Draw the author's text with its bold words and its glossary terms. */

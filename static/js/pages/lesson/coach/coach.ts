@@ -139,8 +139,9 @@ export class Coach {
   #table = (name: string): Record<string, Row> => this.player.dock.host.table(name);
 
   #screen(): Screen {
-    const { challenge, watch, run: { phase, told } } = this.player;
-    const { now = {}, came = {}, holding = [] } = (watch ?? {}) as { now?: Screen["now"]; came?: object; holding?: string[] };
+    const { challenge, watch, run: { phase, told, place } } = this.player;
+    // The lab's last report may still be about the previous step.
+    const { now = {}, came = {}, holding = [] } = (watch?.id === `${told.lesson}/${place}` ? watch : {}) as { now?: Screen["now"]; came?: object; holding?: string[] };
     const isReached = this.player.isDoing && !phase.terminal && "goal" in came;
     return {
       phase, challenge, hasControls: told.controls.length > 0, step: told.step, values: told.values, now,

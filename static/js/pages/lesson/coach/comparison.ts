@@ -22,7 +22,7 @@ function flagDifferences(typed: Command, wanted: Command): Difference[] {
   return names.flatMap((name): Difference | [] => {
     const [value, needed] = [typed.flags[name], wanted.flags[name]];
     const texts = { typed: typed.written[name] ?? "", wanted: wanted.written[name] ?? "" };
-    if (needed === undefined) return { ...texts, note: name === "namespace" ? t("`{flag}` picks another namespace, but this step is in `default`.", { flag: texts.typed }) : undefined };
+    if (needed === undefined) return texts;
     if (value !== undefined) return sorted(value) === sorted(needed) ? [] : { ...texts, values: [value, needed], isFree: isAmount(name, needed) || isComputed(needed), isNewName: name === "name" };
     const flag = flagOf(texts.wanted);
     if (typed.inner.split(" ").map(flagOf).includes(flag)) return { ...texts, note: misplacedFlag(typed, flag) };
@@ -65,7 +65,7 @@ function differencesOf(done: Failure): Difference[][] {
   const { file, solved = [], solutions, program, verb, kind } = done;
   const isAlike = (each: Command) => each.program === program && each.verb === verb && (each.kind === kind || /^(logs|exec)$/.test(verb));
   const alike = solutions.flatMap(parseLine).filter(isAlike);
-  if (!file) return alike.map((wanted) => commandDifferences(done, wanted));
+  if (!file || !solutions.length) return alike.map((wanted) => commandDifferences(done, wanted));
   // A solution may apply a finished copy of the file, under another name.
   const { filename } = done.flags;
   const byCommand = (alike.length ? alike : [parse("kubectl apply")]).map((wanted) => commandDifferences(done, { ...wanted, flags: { ...wanted.flags, filename } }));
@@ -79,7 +79,14 @@ export function matchesSolution(done: Failure): boolean {
 }
 
 export function compare(done: Failure): Feedback | undefined {
-  return matchesSolution(done) ? undefined : describe(differencesOf(done), done.text);
+  if (matchesSolution(done)) return undefined;
+  const bySolution = differencesOf(done);
+  const { namespace } = done.flags;
+  const isElsewhere = namespace && !done.about.includes(namespace) && !done.text.includes(namespace) && bySolution.length > 0
+    && bySolution.every((all) => all.some(({ typed, wanted }) => typed === done.written.namespace && !wanted));
+  if (!isElsewhere) return describe(bySolution, done.text);
+  const symptom = t("`{flag}` picks a namespace that this step isn’t about.", { flag: done.written.namespace });
+  return { symptom, detail: { text: symptom }, isCertain: true, replacesNearMiss: true };
 }
 
 /** Compare a command that reports no change, such as `curl`. Only one that is almost a solution's isn't just exploring. */

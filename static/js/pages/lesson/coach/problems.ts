@@ -2,7 +2,7 @@
 
 import { because, t } from "../../../words.js";
 import { type Failure, lookAt } from "./rule.ts";
-import { SETTLE_MS } from "./settling.ts";
+import { SETTLE_MS, patience } from "./settling.ts";
 import { type Feedback, type Row, type Situation, changesOf, lastPart, typedText, wordsOf } from "./situation.ts";
 
 /** These go away by themselves, or only repeat what the learner did on purpose. */
@@ -20,7 +20,8 @@ function symptomOf({ object, symptom }: Row): string {
 }
 
 /** Report a problem that the learner caused. One that their fix only uncovered is still theirs to diagnose. */
-export function newProblem(changes: Failure[], { table, about, text }: Situation, known: Record<string, Row>): Feedback | undefined {
+export function newProblem(changes: Failure[], situation: Situation, known: Record<string, Row>): Feedback | undefined {
+  const { table, about, text } = situation;
   const touched = changes.flatMap(changesOf).map(({ name }) => name);
   // A word that the solution or the instructions have too isn't the learner's own idea.
   const given = [...touched, ...about, ...wordsOf(text)];
@@ -36,7 +37,8 @@ export function newProblem(changes: Failure[], { table, about, text }: Situation
     const names = [...[problem.object.key, problem.app, problem.service].map(lastPart), ...valuesOf(problem)];
     const cause = value || (!earlier.length && names.some((name) => touched.includes(name))) ? because(problem.reason) : undefined;
     return {
-      symptom: symptomOf(problem), look: lookAt(problem.command), cause, delayMs: SETTLE_MS,
+      // A problem that has none of the learner's values may be on its way out.
+      symptom: symptomOf(problem), look: lookAt(problem.command), cause, delayMs: value ? SETTLE_MS : patience(situation),
       ...(value && cause ? { detail: { text: cause, typed: value }, offersUndo: latest.includes(value) } : {}),
     };
   });

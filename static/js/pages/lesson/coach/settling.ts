@@ -4,7 +4,8 @@ import type { Row, Situation } from "./situation.ts";
 
 /** For a mistake that waiting won't fix. */
 export const SETTLE_MS = 1_200;
-const QUIET_MS = 3_000;
+/** A load balancer's health check takes a few seconds, and nothing in the tables shows that. */
+const QUIET_MS = 6_000;
 const RECOVERY_MS = 12_000;
 const ROLLOUT_MS = 45_000;
 
@@ -12,7 +13,7 @@ const ROLLOUT_MS = 45_000;
 export function patience({ table }: Situation): number {
   const some = (name: string, test: (row: Row) => unknown) => Object.values(table(name)).some(test);
   const isBusy = some("workload", ({ wanted, ready, updated, replicas }) => ready !== wanted || replicas !== wanted || updated < wanted)
-    || some("machine", ({ power }) => power === "booting") || some("scaling", ({ stage }) => stage === "upcoming");
+    || some("container", ({ alive, serves, ports }) => alive && !serves && ports.length) || some("machine", ({ power }) => power === "booting") || some("scaling", ({ stage }) => stage === "upcoming");
   if (!isBusy) return QUIET_MS;
   return some("problem", () => true) ? RECOVERY_MS : ROLLOUT_MS;
 }

@@ -1,0 +1,47 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { Coach } from "../../static/js/pages/lesson/coach/coach.ts";
+
+const APPLIED = { line: "kubectl apply -f claim.yaml", hasFailed: false, stdout: "", stderr: "" };
+
+/** A page in a task, with a file open in its editor. */
+function openTask() {
+  const player = {
+    isDoing: true, hint: 0, watch: null, changed() {},
+    run: { place: "mount/do", phase: { solutions: [], commands: [] }, told: { lesson: "volumes", step: "mount", values: {}, controls: [] } },
+    lab: { store: { commands: { all: new Map() } } },
+    dock: { editor: { name: "db.yaml", isFile: false }, files: {}, controlLines: [], host: { table: () => ({}) } },
+  };
+  const coach = new Coach(player);
+  coach.begin();
+  coach.noteFile("kind: Deployment", true);
+  return { coach, player };
+}
+
+async function messageOf(coach) {
+  await coach.note({ ...APPLIED, line: "help" });
+  coach.update();
+  return coach.message;
+}
+
+test("edits that aren't applied get a reminder", async () => {
+  const { coach } = openTask();
+  coach.noteFile("kind: Pod", false);
+  assert.match((await messageOf(coach)).symptom, /`db.yaml` aren’t in the cluster yet/);
+});
+
+test("the previous step's file, whose result arrives late, doesn't count as an edit", async () => {
+  const { coach } = openTask();
+  await coach.note(APPLIED, "kind: PersistentVolumeClaim");
+  assert.equal(await messageOf(coach), undefined);
+});
+
+test("the previous step's near miss isn't shown", async () => {
+  const { coach, player } = openTask();
+  Object.assign(player.run.phase, { near: { other: [[["text", "Keep going."]]] }, progress: ["other"] });
+  player.watch = { id: "volumes/claim/do", now: { other: {} } };
+  assert.equal(await messageOf(coach), undefined);
+  player.watch.id = "volumes/mount/do";
+  assert.equal((await messageOf(coach)).symptom, "Keep going.");
+});
