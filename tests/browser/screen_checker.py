@@ -3,7 +3,7 @@
 Playwright runs in its own thread, because Django refuses database calls in a thread that has started it.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 from itertools import product
@@ -23,8 +23,6 @@ SCREENS: dict[str, ViewportSize] = {
     "phone": {"width": 390, "height": 664},
     "laptop": {"width": 1366, "height": 650},
 }
-LAYOUT_PAIRS = (("phone ko", "laptop en"), ("phone en", "laptop ko"))
-"""Each pair has both screens and both languages."""
 OTHER_PICTURE = {"drawing": "<p>Another lesson's picture, which that lesson's test draws.</p>"}
 
 
@@ -51,9 +49,7 @@ class ScreenChecker:
             path("lesson/<str:name>/still/<path:position>", self._serve_still),
         ]
 
-    def check(
-        self, lesson: str, frames: dict[str, Any], learners: list[Any], layouts: Sequence[str]
-    ) -> list[str]:
+    def check(self, lesson: str, frames: dict[str, Any], learners: list[Any]) -> list[str]:
         """Draw the screens that some learners have recorded. Return the errors and the layout problems."""
         self.stills = {(lesson, position): frame for position, frame in frames.items()}
         names = {f"{lesson}-in-{each.content.name}": each for each in learners}
@@ -62,9 +58,7 @@ class ScreenChecker:
             for (name, learner), language in product(names.items(), LANGUAGES)
         }
         self.errors.clear()
-        found = []
-        for name in names:
-            found += self.thread.submit(self._draw, name, layouts).result()
+        found = [each for name in names for each in self.thread.submit(self._draw, name).result()]
         return [*self.errors, *found]
 
     def open_pages(self, stack: ExitStack, binary: str, url: str) -> None:
@@ -78,13 +72,12 @@ class ScreenChecker:
             self.pages[f"{screen} {language}"] = page
         assert not self.errors
 
-    def _draw(self, name: str, layouts: Sequence[str]) -> list[str]:
-        pages = {layout: self.pages[layout] for layout in layouts}
+    def _draw(self, name: str) -> list[str]:
         # A page mostly waits for animation frames, so they all run at once.
-        for page in pages.values():
+        for page in self.pages.values():
             page.evaluate("name => { window.checking = gallery.checkLesson(name) }", name)
         problems = []
-        for screen, page in pages.items():
+        for screen, page in self.pages.items():
             found = page.evaluate("checking")
             assert found.keys() == self.recordings["en", name]["screens"].keys()
             problems += [f"{screen}, {at}: {each}" for at in found for each in found[at]]

@@ -13,7 +13,7 @@ from clusterlab.courses.models import LessonRecord
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import challenge, missed_questions
 from clusterlab.lessons.runs.task_outcomes import SOLVED
-from tests.browser.screen_checker import LAYOUT_PAIRS, ScreenChecker, open_screen_checker
+from tests.browser.screen_checker import ScreenChecker, open_screen_checker
 from tests.clusterlab.courses.school import enroll, new_course
 from tests.clusterlab.lessons.model_student import ModelStudent, RecordingLearner
 from tools.machine import find_chromium, headless_shell
@@ -29,16 +29,8 @@ def player() -> Iterator[ScreenChecker | None]:
         yield binary and stack.enter_context(open_screen_checker(binary))
 
 
-def lessons_and_layouts():
-    """Lessons take turns with the pairs of layouts, and the soak draws each lesson in its other pair."""
-    for number, folder in enumerate(course_folders()):
-        usual, other = reversed(LAYOUT_PAIRS) if number % 2 else LAYOUT_PAIRS
-        yield pytest.param(folder, usual, id=folder.name)
-        yield pytest.param(folder, other, id=f"{folder.name}-other-layouts", marks=pytest.mark.soak)
-
-
-@pytest.mark.parametrize(("folder", "layouts"), list(lessons_and_layouts()))
-def test_a_new_visitor_can_finish_the_lesson(folder, layouts, player, monkeypatch):
+@pytest.mark.parametrize("folder", list(course_folders()), ids=lambda folder: folder.name)
+def test_a_new_visitor_can_finish_the_lesson(folder, player, monkeypatch):
     monkeypatch.setattr(challenge, "new_seed", lambda: SAMPLE_SEED)
     lesson = course_lessons()[load_folder(folder, try_labs=False).name]
     assert [*lint.lint_lesson(lesson), *hands_on.find_problems(lesson)] == []
@@ -53,7 +45,7 @@ def test_a_new_visitor_can_finish_the_lesson(folder, layouts, player, monkeypatc
     learners = [student, *take_reviews(student)]
     if player is None:
         pytest.skip("The lesson passed, but Chromium isn't installed to draw it")
-    problems = player.check(lesson.name, student.recorder.frames, learners, layouts)
+    problems = player.check(lesson.name, student.recorder.frames, learners)
     assert not problems, "\n".join(problems)
 
 

@@ -144,16 +144,7 @@ def other_dice(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(lab_cache, "cache_key", lambda genesis: f"other dice {name_of(genesis)}")
 
 
-@pytest.mark.parametrize(
-    ("sample", "name"),
-    [
-        pytest.param(
-            sample, name, id=f"{sample.folder.name} {name}", marks=pytest.mark.soak if n else ()
-        )
-        for sample in SAMPLES
-        for n, name in enumerate(sample.release.labs)
-    ],
-)
+@pytest.mark.parametrize(("sample", "name"), LABS)
 def test_the_past_is_what_the_earlier_release_showed_of_it(
     sample: Sample, name: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
