@@ -130,8 +130,9 @@ def test_feedback_follows_what_the_learner_does(learner: Learner) -> None:
     run("kubectl scale deploy pay --replicas=3")
     column.get_by_role("button", name="Continue").click()
     column.locator("label:has([value=a])").click()
-    # The command completed its step, and its output is still there to read.
-    expect(page.get_by_role("log")).to_contain_text("deployment.apps/pay scaled")
+    # The command completed its step and paused the lab. The terminal stays, and doesn't blame etcd.
+    expect(page.get_by_role("log")).to_contain_text("deploy pay --replicas=3")
+    expect(page.locator("#terminal")).not_to_contain_text("etcd")
     column.locator(".main button, button.main").first.click()
 
     editor = page.locator("#editor .cm-content")

@@ -32,7 +32,6 @@ export interface ToolOptions {
   autosaves?(): boolean;
   maySave?(): boolean;
   order?(command: object): Promise<string>;
-  isPaused?(): boolean;
   preload?(name: string): Promise<void>;
   /** Where to store the terminal's output, so that it survives a reload. */
   outputKey?: string;
@@ -48,8 +47,11 @@ export const report = (problem: unknown): void => say(explain(problem));
 
 /** `getLab` is a function because a lesson moves to another lab when the learner goes back. */
 function createHost(tools: Tools, getLab: () => Lab, options: ToolOptions) {
+  const isPaused = () => Boolean(getLab().store.pace?.paused);
   return {
-    isPaused: () => Boolean(getLab().store.pace?.paused),
+    isPaused,
+    /** Whether the tools offer to run the lab. A lesson runs its lab by itself. */
+    needsPlay: (): boolean => !options.isLesson && isPaused(),
     async preload(name: string): Promise<void> {
       if (name !== tools.files.target.name) await tools.files.open({ name }).catch(report);
     },

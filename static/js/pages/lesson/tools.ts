@@ -41,8 +41,7 @@ export class LessonTools extends Tools {
     super(player.run.told.lab.id, () => player.lab, {
       isLesson: true,
       outputKey: `clusterlab.output.${location.pathname}`,
-      // A lesson runs its lab by itself, and a command mustn't replace the step's file.
-      isPaused: () => false,
+      // A command mustn't replace the step's file.
       preload: async () => {},
       autosaves: () => Boolean(player.challenge),
       maySave: () => this.#mayChangeLab,

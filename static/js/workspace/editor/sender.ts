@@ -88,8 +88,8 @@ export class Sender {
       from = response.next;
       if (response.done) return { lines, problems: response.problems ?? [], status: response.exit_code ?? 0 };
       if (this.shown === sent) {
-        if (host.isPaused()) editor.note(t("The lab is paused. Press Play to continue."), "paused");
-        else editor.note(response.waiting ? because(response.waiting) : t("Sending…"));
+        if (host.needsPlay()) editor.note(t("The lab is paused. Press Play to continue."), "paused");
+        else editor.note(response.waiting && !host.isPaused() ? because(response.waiting) : t("Sending…"));
       }
       await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     }

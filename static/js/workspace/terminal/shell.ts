@@ -286,6 +286,6 @@ export class Shell {
     const duration = waiting?.key === "watching" ? "" : `, ${t("{n} s", { n: seconds })}`;
     // In a paused lab, a healthy etcd can't respond either.
     const isOnlyPaused = host.isPaused() && waiting?.key === "waiting-for-answer";
-    return { reason: waiting && !isOnlyPaused ? because(waiting) + duration : "", canResume: host.mayCommand && host.isPaused() };
+    return { reason: waiting && !isOnlyPaused ? because(waiting) + duration : "", canResume: host.mayCommand && host.needsPlay() };
   }
 }
