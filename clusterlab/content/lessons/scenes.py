@@ -115,7 +115,8 @@ def _task(step: Step, task: Task, reads: dict[str, str]) -> Scene:
         return Scene(watch=asked) if step.run is None else Scene(pace, asked)
     # If a run follows, don't pause at the goal, which is the moment that the learner needs to watch.
     pauses = step.run is None
-    holds = max(task.holds, COMMAND_FINISHES_WITHIN) if pauses and task.draft else task.holds
+    is_typed = task.control == "terminal"
+    holds = max(task.holds, COMMAND_FINISHES_WITHIN) if pauses and is_typed else task.holds
     goal = {"when": task.goal, "holds": holds, "mark": step.id, "pause": pauses}
     stops: dict[str, Any] = {GOAL: goal}
     if task.retry:
