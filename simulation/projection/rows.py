@@ -430,6 +430,8 @@ def totals_row(world: World) -> Row:
         "ok": sum(each.ok for each in state.routes.values()) // 1_000_000,
         "slow": sum(each.slow for each in state.routes.values()) // 1_000_000,
         "failed": {cause: amount // 1_000_000 for cause, amount in sorted(failed.items())},
+        # In millionths, so that the page can subtract a mark and round only once, as `failed()` does.
+        "failed_parts": sum(failed.values()),
     }
 
 

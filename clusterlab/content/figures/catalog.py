@@ -94,3 +94,9 @@ def shown_by(rows: Iterable[str], tables: Tables) -> set[str]:
 def topics_of(rows: Iterable[str]) -> set[str]:
     """Return the topics that `shown_by` needs for some rows of figures."""
     return {each for row in rows for name, _ in parse_row(row) for each in get_figure(name).topics}
+
+
+def has_failure_counter(rows: Iterable[str]) -> bool:
+    """Return whether some rows of figures count failed requests."""
+    names = (name for row in rows for name, _ in parse_row(row))
+    return any(name in NAMES and get_figure(name).counts_failures for name in names)

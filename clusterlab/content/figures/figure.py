@@ -20,6 +20,8 @@ class Figure:
     """Any other words may follow too. They name the objects to show."""
     topics: tuple[str, ...] = ()
     """The optional tables that `shows` reads."""
+    counts_failures: bool = False
+    """It has a counter of failed requests, which has to agree with a step's text."""
 
 
 def machine_names(tables: Tables, role: str) -> list[str]:

@@ -14,4 +14,4 @@ def _shows(tables: Tables, words: Sequence[str]) -> list[str]:
     return [*workers.FIGURE.shows(tables, ()), "cost", *(f"service/{name}" for name in words)]
 
 
-FIGURE = Figure(_shows, required=("SERVICE",), takes_names=True)
+FIGURE = Figure(_shows, required=("SERVICE",), takes_names=True, counts_failures=True)

@@ -16,4 +16,4 @@ def _shows(tables: Tables, words: Sequence[str]) -> list[str]:
     return ["timeline", f"pod/{words[0]}", f"service/{words[0]}"]
 
 
-FIGURE = Figure(_shows, required=("APP",), options=("grace",))
+FIGURE = Figure(_shows, required=("APP",), options=("grace",), counts_failures=True)

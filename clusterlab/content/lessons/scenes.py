@@ -5,10 +5,12 @@ the tested lesson is the one that learners get. A watch is plain data here, in i
 (simulation/lab/conditions/).
 """
 
+import re
 from typing import Any
 
 import msgspec
 
+from clusterlab.content.figures.catalog import has_failure_counter
 from clusterlab.content.lessons import controls
 from clusterlab.content.lessons.schema import RunPhase, Step, Structure, Task
 from simulation.kernel.units import SECOND, Duration
@@ -28,6 +30,7 @@ HURRIED_PACE = {"paused": False, "speed": 8.0}
 SKIP_SPEED = 100.0
 RETRY_AFTER: Duration = 15 * SECOND
 """A goal that is out of reach is given up after this: what went wrong has to be seen first."""
+FAILED_SINCE = re.compile(r'failed\("[^"]*",\s*"([^"]+)"\)')
 
 
 class Scene(msgspec.Struct):
@@ -47,7 +50,21 @@ def build_scene(structure: Structure, step: Step, phase: str) -> Scene:
         live |= {f"hint-{n}": when for n, when in enumerate(step.challenge.hints_done, 1)}
     if live:
         scene.watch = (scene.watch or {}) | {"live": live}
+    if step.challenge is None and has_failure_counter(structure.view_of(step).figures):
+        scene.watch = (scene.watch or {}) | _counted_period(step, phase)
     return scene
+
+
+def _counted_period(step: Step, phase: str) -> dict[str, str]:
+    """Make a picture count failures from the same instant as the step's values, or else from the start of its task."""
+    of_task, of_run = (
+        " ".join(each.values.values()) if each else "" for each in (step.do, step.run)
+    )
+    if named := FAILED_SINCE.search(of_task + of_run):
+        return {"counts_from": named[1]}
+    start = f"{step.id}-start"
+    counted_phase = "run" if "failed(" in of_run or step.do is None else "do"
+    return {"counts_from": start} | ({"start_mark": start} if phase == counted_phase else {})
 
 
 def _phase_scene(structure: Structure, step: Step, phase: str) -> Scene:

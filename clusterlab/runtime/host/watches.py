@@ -87,9 +87,12 @@ class WatchTracker:
         """Return what frames carry of a watch: what came true, as it was written down, and what is so now."""
         if not self.watch.id:
             return None
-        row = {"id": self.watch.id, "came": self._told, "now": self.watch.now}
+        row: dict[str, Any] = {"id": self.watch.id, "came": self._told, "now": self.watch.now}
         if holding := sorted(self.watch.since.keys() - self._told.keys()):
             row["holding"] = holding
+        if self.watch.counts_from:
+            mark = self.watch.marks.get(self.watch.counts_from) or self.watch.marks[""]
+            row["failed_before"] = sum(each.failed for each in mark.counts.values())
         if self.observer and self.watch.live:
             # A paused lab doesn't advance, but its controls still need their values.
             self.observer.see_near()

@@ -67,6 +67,10 @@ class Watch(State):
     """Expressions whose current values are always in `readings`."""
     readings: dict[str, Any] = {}
     begun: Instant = -1
+    start_mark: str = ""
+    """Another name for the watch's beginning, which later watches can still count from."""
+    counts_from: str = ""
+    """The mark from which pictures count failed requests. Until it's set, they count from the watch's beginning."""
     marks: dict[str, TotalsSnapshot] = {}
     """Instants to count from; the one without a name is the watch's beginning."""
     came: dict[str, Came] = {}
@@ -101,7 +105,7 @@ class Observer:
         self._is_near_timed = any(TIME in self._reads(source) for source in told)
         if watch.begun < 0:
             watch.begun = world.now
-            watch.marks[""] = create_mark(world, world.now)
+            watch.marks[""] = watch.marks[watch.start_mark] = create_mark(world, world.now)
             self.has_news = True
 
     def value(self, source: str) -> Any:

@@ -35,6 +35,7 @@ export type Watch = {
   now?: Record<string, Record<string, unknown>>;
   holding?: string[];
   readings?: Record<string, unknown>;
+  failed_before?: number;
 } | null;
 type Position = { epoch: number; seq: number };
 type Frame = Position & { at: number; pace?: Pace; watch?: Watch };

@@ -238,7 +238,7 @@ export interface Rows {
   shutdown: { pod: string; app: string; exit_code: number } & Record<`${"began" | "term" | "closes" | "exits" | "kill" | "removed"}_at`, number>;
   office: { holder: string; lost: boolean; writes?: boolean; change?: { voters: string[]; committed: boolean } | null };
   ingress: { rules: { host: string }[] };
-  route: { host: string; service: string };
+  route: { host: string; service: string; failed: Record<string, number> };
   problem: { at: string; level: string; app: string; service: string; symptom: Reason; reason: Reason; object: { kind: string; key: string } };
   server: { memory: number; system: number; free: number; disk: number };
   image: { server: string };
@@ -256,11 +256,15 @@ export interface Rows {
   /** A large lab has one letter for each of a worker's pods. */
   tile: { pods: string };
   namespace: object;
+  /** The requests up to `at`. `failed_parts` is in millionths of a request. */
+  totals: { at: number; failed: Record<string, number>; failed_parts: number };
 }
 
 /** A live store or a recorded frame. */
 export interface Tables {
   table<Name extends keyof Rows>(name: Name): Record<string, Rows[Name]>;
+  /** See `Store.failedBefore`. */
+  readonly failedBefore?: number;
 }
 
 /** All of a lab's tables. An empty one is left out. */

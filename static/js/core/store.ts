@@ -34,6 +34,8 @@ export interface Update {
   tables?: State;
   pace?: Pace;
   messages?: EtcdMessage[];
+  /** Left out if it hasn't changed. */
+  watch?: { failed_before?: number } | null;
 }
 
 /** A recorded lab never answers. */
@@ -54,6 +56,8 @@ export class Store {
   @tracked accessor pace: Pace | null = null;
   /** Whether the page forbids changes for now, as a lesson does between its tasks. */
   @tracked accessor isLocked = false;
+  /** The failed requests from before a lesson's step or test, in millionths. Pictures leave them out. */
+  @tracked accessor failedBefore: number | undefined = undefined;
 
   @tracked accessor selection: Selection | null = null;
   /** What frames don't carry about the selected object, such as its events. */
@@ -203,8 +207,9 @@ export class Store {
   }
 
   /** Take in a frame from the lab. */
-  update({ at, tables, pace, messages }: Update): void {
+  update({ at, tables, pace, messages, watch }: Update): void {
     batch(() => {
+      if (watch !== undefined) this.failedBefore = watch?.failed_before;
       if (pace) this.#latestPace = pace;
       const hasNewPace = pace && !same({ ...pace, running_at: 0 }, { ...this.pace, running_at: 0 });
       this.#playhead.thaw();

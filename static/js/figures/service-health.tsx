@@ -1,11 +1,11 @@
 // What customers experience, for the top of a figure: a Service's requests right now, and all the failures so far.
 
 import type { VNode } from "preact";
+import { countFailures } from "../cluster/failures.ts";
 import { demandOf, healthOf } from "../state/demand.js";
 import { serviceCard } from "./objects.tsx";
 import { type FigureView, state } from "./parts.tsx";
 import { number, t } from "../words.js";
-import { countRequests } from "./report-facts.js";
 
 export function serviceHealth(view: FigureView, name: string): VNode {
   const key = `default/${name}`;
@@ -14,7 +14,6 @@ export function serviceHealth(view: FigureView, name: string): VNode {
 }
 
 export function failedSoFar({ store, now }: FigureView): VNode {
-  // A new lab is unreachable until its ingress controllers have started, which is before anyone sees it.
-  const lost = countRequests(store, now).causes.reduce((sum, [cause, count]) => sum + (cause === "unreachable" ? 0 : count), 0);
+  const lost = countFailures(store, now);
   return <div class="card spread"><small>{t("Failed so far")}</small><b class="num">{state(lost ? "bad" : "", number(lost))}</b></div>;
 }

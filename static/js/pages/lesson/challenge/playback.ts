@@ -2,6 +2,7 @@
 //
 // The server has graded the whole test before it starts to play. Each result is held back until its check has been shown.
 
+import { failedParts } from "../../../cluster/failures.ts";
 import { say } from "../../../panels/notice.js";
 import { prefersReducedMotion } from "../../../views/stage/motion/dots.tsx";
 import { t } from "../../../words.js";
@@ -112,7 +113,10 @@ export class Playback {
     this.replay?.close();
     this.check = check;
     this.player.changed();
-    return (this.replay = new Replay(recording));
+    const { store } = (this.replay = new Replay(recording));
+    // A check doesn't count what failed while the learner was working.
+    store.failedBefore = failedParts(store, store.readAt);
+    return this.replay;
   }
 
   #fetch(check: string): Promise<Recording | null> {

@@ -1,9 +1,9 @@
 // The control plane's cards that each explain one thing in a lesson: a controller's decision, a timer, a rule or a budget.
 
+import { countFailures } from "../../../cluster/failures.ts";
 import { namesOf } from "../../../cluster/inventory.ts";
 import { nameSuffix, podStatus } from "../../../cluster/status.ts";
 import type { AppRow, DrainRow, PodRow, Tables } from "../../../core/rows.ts";
-import { countRequests } from "../../../figures/report-facts.js";
 import { between, lasting, many, number, span, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { latestDecision, rolloutActions } from "./deployment-history.ts";
@@ -155,11 +155,9 @@ function budgetCard({ store, explains }: View, budgets: Record<string, DrainRow 
 
 function costCards(store: Tables): Card[] {
   const { length: workers } = namesOf(store).workers;
-  // A new lab is unreachable until its ingress controllers have started, which is before anyone sees it.
-  const lost = (now: number): number => (countRequests(store, now).causes as [string, number][]).reduce((sum, [cause, count]) => sum + (cause === "unreachable" ? 0 : count), 0);
   const price = t("${n} a month", { n: number(workers * WORKER_DOLLARS_PER_MONTH) });
   return [
     { key: "cost", names: ["cost"], width: 14, lines: [[title(t("Node autoscaler"), "node-autoscaler")], [{ text: `${workers} × $${WORKER_DOLLARS_PER_MONTH} = ${price}` }]] },
-    { key: "lost", width: 8, lines: [[title(t("Failed so far"))], [{ text: (now) => number(lost(now)) }]] },
+    { key: "lost", width: 8, lines: [[title(t("Failed so far"))], [{ text: (now) => number(countFailures(store, now)) }]] },
   ];
 }
