@@ -16,6 +16,7 @@ from simulation.containers.runtime import SIGKILL_EXIT_CODE
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.api.printing.pods import pod_status
 from simulation.kube.controllers.deployment.revisions import INTEGER_PATTERN, REVISION
+from simulation.kube.kubelet.status import node_status
 from simulation.kube.network.metrics.server import current_cpu_usage
 from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
 from simulation.kube.objects.node import Node
@@ -87,11 +88,6 @@ def reaches(facts: Facts, a: str, b: str) -> bool:
 # --- belief
 
 
-def _is_ready(node: Node) -> bool:
-    found = rules.get_condition(node, "Ready")
-    return found is not None and found.status == "True"
-
-
 def _pods_on(facts: Facts, node: Node) -> int:
     pods = facts.world.store.by(PODS_BY_NODE, node.metadata.name)
     return sum(pod.metadata.namespace not in SYSTEM_NAMESPACES for _, pod in pods)
@@ -105,7 +101,7 @@ def _pressure(facts: Facts, node: Node) -> list[str]:
 NODE: dict[str, Field] = {
     "name": ("", lambda facts, node: node.metadata.name),
     "exists": (False, lambda facts, node: True),
-    "status": ("", lambda facts, node: "Ready" if _is_ready(node) else "NotReady"),
+    "status": ("", lambda facts, node: "Ready" if node_status.is_ready(node) else "NotReady"),
     "cordoned": (False, lambda facts, node: node.spec.unschedulable),
     "pods": (0, _pods_on),
     "pressure": ([], _pressure),

@@ -1,4 +1,4 @@
-"""Why a Service has no endpoints, and why its name doesn't resolve."""
+"""Why a request doesn't get through a Service: its name, its port or its endpoints."""
 
 from typing import NamedTuple
 
@@ -77,3 +77,9 @@ def find_meant_service(store: Store, host: str) -> Json | None:
         return None
     there = next((e.metadata.namespace for e in store.list(Service) if e.metadata.name == name), "")
     return {"host": host, "namespace": there, "name": f"{name}.{there}"} if there else None
+
+
+def match_ports(service: Service, port: str, protocol: str = "") -> list[ServicePort]:
+    """Return a Service's ports with a number or a name. An empty argument matches any port."""
+    ports = service.spec.ports
+    return [e for e in ports if port in ("", str(e.port), e.name) and protocol in ("", e.protocol)]

@@ -6,12 +6,14 @@ This module only picks where to start. The explanation itself is that entry's ch
 from collections.abc import Callable
 from typing import Any
 
+from simulation.kube.kubelet.status.node_status import is_ready
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.pods import get_condition, is_finished, ready_since
+from simulation.kube.rules.pods import is_finished, ready_since
 from simulation.kube.store.ledger import Entry
 from simulation.kube.world import World
+from simulation.lab.diagnosis.services import is_node_ready
 from simulation.lab.disk_waits import find_disk_holder
 from simulation.lab.limits import OWNER_DEPTH_MAX
 from simulation.lab.setup.initial_world import OPENS_AT
@@ -46,11 +48,6 @@ BOOKKEEPING = frozenset(
 """Writes that only follow up on an earlier change, which makes a better answer."""
 
 
-def _is_down(node: Node) -> bool:
-    ready = get_condition(node, "Ready")
-    return ready is None or ready.status != "True"
-
-
 def _is_unready(pod: Pod) -> bool:
     return ready_since(pod) is None and not is_finished(pod)
 
@@ -58,11 +55,6 @@ def _is_unready(pod: Pod) -> bool:
 def _is_pulling(pod: Pod) -> bool:
     statuses = (*pod.status.init_container_statuses, *pod.status.container_statuses)
     return _is_unready(pod) and any(not each.image_id for each in statuses)
-
-
-def _is_on_lost_node(world: World, pod: Pod) -> bool:
-    node = world.store.get(Node, pod.spec.node_name)
-    return node is None or _is_down(node)
 
 
 def _is_seen_by_autoscaler(world: World, pod: Pod) -> bool:
@@ -75,13 +67,15 @@ TROUBLES: dict[str, Callable[[World, Any], bool]] = {
     "disk-multi-attach": lambda world, pod: find_disk_holder(world, pod) is not None,
     "image-pull-failed": lambda world, pod: _is_pulling(pod),
     "lease-not-renewed": lambda world, node: not world.heartbeats.renewing(node.metadata.name),
-    "node-not-ready": lambda world, node: _is_down(node),
-    "node-reports-trouble": lambda world, node: _is_down(node),
-    "node-tainted": lambda world, node: node.spec.unschedulable and not _is_down(node),
+    "node-not-ready": lambda world, node: not is_ready(node),
+    "node-reports-trouble": lambda world, node: not is_ready(node),
+    "node-tainted": lambda world, node: node.spec.unschedulable and is_ready(node),
     "nodes-at-maximum": _is_seen_by_autoscaler,
     "nodes-awaited": _is_seen_by_autoscaler,
     "nodes-would-not-help": _is_seen_by_autoscaler,
-    "pod-not-ready-with-node": _is_on_lost_node,
+    "pod-not-ready-with-node": lambda world, pod: not is_node_ready(
+        world.store, pod.spec.node_name
+    ),
     "pod-unschedulable": lambda world, pod: not pod.spec.node_name
     and not _is_seen_by_autoscaler(world, pod),
 }

@@ -7,10 +7,10 @@ import msgspec
 from simulation.kernel.records import Json
 from simulation.kube.api.registry.binding import bound_by
 from simulation.kube.objects.pod import Pod
-from simulation.kube.scheduler.binding import other_scheduler
 from simulation.kube.scheduler.decisions import Decision
 from simulation.kube.scheduler.rejections import group_rejections
 from simulation.kube.world import World
+from simulation.lab.diagnosis.pods import diagnose_unscheduled
 from simulation.lab.inspect.causes import creation_entry, entries_about
 from simulation.lab.lab import Lab
 from simulation.lab.setup.initial_world import OPENS_AT
@@ -37,10 +37,9 @@ def explain_placement(lab: Lab, question: dict[str, Any]) -> Json:
 
 
 def _pending(world: World, pod: Pod) -> Json:
-    if pod.spec.scheduling_gates:
-        return {"state": "gated"}
-    if scheduler := other_scheduler(pod):
-        return {"state": "other-scheduler", "scheduler": scheduler}
+    cause, names = diagnose_unscheduled(pod)
+    if cause in ("gated", "other-scheduler"):
+        return {"state": cause} if cause == "gated" else {"state": cause, "scheduler": names[0]}
     nodes, rejected = world.scheduler.rejections(world, pod)
     return {
         "state": "pending",

@@ -6,13 +6,14 @@ with their source, and never leave this module.
 
 from simulation.kernel.budget import charge, charge_each
 from simulation.kernel.records import Json
-from simulation.kube.kubelet.environment import extract_config_data
 from simulation.kube.kubelet.pod_state import PodRun
+from simulation.kube.kubelet.volumes.references import check_reference
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.pod import Container, EnvVar, Pod
 from simulation.kube.rules.references import Reference, env_references, volume_references
 from simulation.kube.rules.unstructured import get_string
 from simulation.kube.rules.volumes import is_bound, requested_storage
+from simulation.kube.store.view import View
 from simulation.kube.world import World
 from simulation.lab.limits import VALUE_CHARACTERS_MAX, VARIABLES_SHOWN_MAX
 from simulation.lab.stale_config import StalenessChecker
@@ -31,34 +32,31 @@ def describe_env(world: World, pod: Pod, container: Container, changed: set[str]
 
     changed: the variables whose values have changed since the container started.
     """
+    view = View(world.store)
     groups: dict[tuple[str, str], Json] = {}
-    data: dict[tuple[str, str], dict[str, str]] = {}
     # A later definition of a name replaces an earlier one, and `env` comes after `envFrom`.
     variables: dict[str, tuple[tuple[str, str], Json]] = {}
 
     def read(reference: Reference) -> tuple[str, str]:
         source = _source(world, pod, reference)
         where = (reference.kind, source["key"])
-        if where not in groups:
-            groups[where] = {"source": source, "variables": []}
-            data[where] = extract_config_data(world.store.get(*where))
-        groups[where]["source"]["optional"] &= source["optional"]
+        group = groups.setdefault(where, {"source": source, "variables": []})
+        group["source"]["optional"] &= source["optional"]
         return where
-
-    def define(where: tuple[str, str], name: str, key: str, is_required: bool = False) -> None:
-        is_missing = is_required and key not in data[where] and groups[where]["source"]["exists"]
-        variables[name] = where, _variable(name, "", name in changed, key if is_missing else "")
 
     references = list(charge_each(env_references(container)))
     imports = [(read(each), each.prefix) for each in references if each.how == "env-from"]
     for where, prefix in imports:
-        for key in charge_each(data[where], 5):
-            define(where, prefix + key, key)
+        for key in charge_each(getattr(world.store.get(*where), "data", {}), 5):
+            variables[prefix + key] = where, _variable(prefix + key, "", prefix + key in changed)
     by_variable = {each.at: each for each in references if each.how == "env"}
     for variable in charge_each(container.env):
         reference = by_variable.get(variable.name) if variable.rest.get("valueFrom") else None
         if reference is not None:
-            define(read(reference), variable.name, reference.keys[0], not reference.optional)
+            where, name = read(reference), variable.name
+            is_needed = groups[where]["source"]["exists"] and not reference.optional
+            key = reference.keys[0] if is_needed and check_reference(view, pod, reference) else ""
+            variables[name] = where, _variable(name, "", name in changed, key)
         else:
             groups.setdefault(("", ""), {"source": None, "variables": []})
             variables[variable.name] = ("", ""), _variable(variable.name, _written_value(variable))

@@ -10,22 +10,15 @@ from simulation.kube.kubelet.prober.results import PASSED
 from simulation.kube.kubelet.status.pod_status import generate_pod_status
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import TERMINAL_PHASES
-from simulation.kube.scheduler.binding import other_scheduler
 from simulation.kube.world import World
+from simulation.lab.diagnosis.pods import IMAGE_ERRORS, diagnose_unscheduled
 from simulation.lab.disk_waits import find_disk_holder
 from simulation.lab.limits import PROBE_RESULTS_MAX
 
 STEPS = ("scheduled", "volumes", "init", "image", "started", "ready")
 """In the kubelet's order: it pulls an app container's image only after the init containers finish."""
 
-START_FAILURES = {
-    "ErrImagePull": "pull-failed",
-    "ImagePullBackOff": "pull-failed",
-    "ErrImageNeverPull": "never-pull",
-    "InvalidImageName": "invalid-image",
-    "CreateContainerConfigError": "config-error",
-}
-IMAGE_CAUSES = ("pulling", "pull-failed", "never-pull", "invalid-image")
+START_FAILURES = IMAGE_ERRORS | {"CreateContainerConfigError": "config-error"}
 TRANSIENT_CAUSES = (
     *("unscheduled", "unseen", "sandbox", "pulling", "starting", "stopping", "init-running"),
     *("awaits-startup", "awaits-readiness", "terminating", "finishing", "ready", "succeeded"),
@@ -80,13 +73,8 @@ def _setup_cause(world: World, pod: Pod, run: PodRun | None, containers: list[Js
     """Return the cause for a pod that lacks a working node, its volumes or its network."""
     node, step = pod.spec.node_name, _furthest_step(pod, run, containers)
     if not node:
-        if pod.spec.scheduling_gates:
-            gates = ", ".join(str(each.get("name")) for each in pod.spec.scheduling_gates)
-            return _cause(step, "gated", message=gates)
-        if other_scheduler(pod):
-            return _cause(step, "other-scheduler")
-        is_unfit = any(each.reason == "Unschedulable" for each in pod.status.conditions)
-        return _cause(step, "unschedulable" if is_unfit else "unscheduled")
+        cause, names = diagnose_unscheduled(pod)
+        return _cause(step, cause, message=", ".join(names) if cause == "gated" else "")
     machine = world.machines.get(node)
     if machine is None or not machine.is_on:
         cause = "no-machine" if machine is None else "machine-off"
@@ -129,7 +117,7 @@ def _container_cause(containers: list[Json]) -> Json | None:
             continue
         if each["role"] == "init" or (each["role"] == "sidecar" and not is_initialized):
             step = "init"
-        elif cause in IMAGE_CAUSES:
+        elif cause in ("pulling", *IMAGE_ERRORS.values()):
             step = "image"
         else:
             step = "ready" if each["state"] == "running" else "started"

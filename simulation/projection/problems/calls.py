@@ -25,7 +25,7 @@ from simulation.kube.rules.pods import is_active
 from simulation.kube.store.indexes import owner_uid
 from simulation.kube.world import World
 from simulation.lab.command_lines import kubectl
-from simulation.lab.diagnosis.services import find_meant_service
+from simulation.lab.diagnosis.services import find_meant_service, match_ports
 from simulation.projection.limits import PROBLEM_CANDIDATES_MAX
 from simulation.projection.problems.connections import Connection, check_policies, list_targets
 from simulation.projection.problems.problem import Problem, app_ref, join_names, sentence, symptom
@@ -104,7 +104,7 @@ def _check_link(scan: Scan, policies: list[Policy], pod: Pod, link: Link) -> Ite
 def _check_service(
     scan: Scan, policies: list[Policy], pod: Pod, link: Link, service: Service
 ) -> Iterator[Problem]:
-    ports = [each for each in service.spec.ports if (each.port, each.protocol) == (link.port, TCP)]
+    ports = match_ports(service, str(link.port), TCP)
     if service.spec.cluster_ip == "None":
         ports = [ServicePort(link.port)]
     if not ports:

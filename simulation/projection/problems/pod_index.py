@@ -14,10 +14,10 @@ from simulation.kube.store.events import FOREVER
 from simulation.kube.store.indexes import owner_uid
 from simulation.kube.store.pod_counts import Labels, labels_of
 from simulation.kube.store.store import Store
+from simulation.lab.diagnosis.pods import IMAGE_ERRORS
 from simulation.projection.dirty_set import DirtySet
 from simulation.projection.limits import CRASH_SHOWN_MAX, PROBLEM_SAMPLES_MAX
 
-IMAGE_ERRORS = ("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName")
 CRASH_MARGIN = 10 * SECOND
 """How much longer than its last run a container must run to count as recovered."""
 

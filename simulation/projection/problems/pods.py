@@ -9,6 +9,7 @@ from simulation.kube.kubelet.volumes.host_path import check_host_paths
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import get_condition
+from simulation.lab.diagnosis.services import is_node_ready
 from simulation.lab.disk_waits import find_disk_holder
 from simulation.projection.limits import PROBLEM_CANDIDATES_MAX
 from simulation.projection.problems import containers
@@ -58,7 +59,7 @@ def _diagnose(
         yield from claims
         if not claims:
             yield check_scheduling(scan, capacity, pod)
-    elif not scan.is_node_ready(pod.spec.node_name):
+    elif not is_node_ready(scan.store, pod.spec.node_name):
         # The pod's status is out of date, and the node has its own problem.
         return
     elif suspect.state == "starting":
@@ -82,7 +83,7 @@ def _problem(scan: Scan, pod: Pod, status: str, reason: Reason, level: str = BAD
 def _check_terminating(scan: Scan, pod: Pod) -> Problem | None:
     """Report a StatefulSet's pod whose deletion no kubelet confirms."""
     node = pod.spec.node_name
-    if scan.store.get(Node, node) is None or scan.is_node_ready(node):
+    if scan.store.get(Node, node) is None or is_node_ready(scan.store, node):
         return None
     reason = sentence("stuck-terminating", pod=pod.metadata.name, node=node)
     return replace(_problem(scan, pod, "Terminating", reason), fix=None)
@@ -102,7 +103,7 @@ def _check_disks(scan: Scan, pod: Pod) -> Problem | None:
     if held is None:
         return None
     disk, node = held
-    key = "disk-in-use" if scan.is_node_ready(node) else "disk-on-lost-node"
+    key = "disk-in-use" if is_node_ready(scan.store, node) else "disk-on-lost-node"
     if scan.store.get(Node, node) is None:
         key = "disk-on-deleted-node"
     reason = sentence(key, claim=disk.claim.partition("/")[2], node=node)

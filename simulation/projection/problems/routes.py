@@ -20,6 +20,7 @@ from simulation.kube.rules import gateways, ingress_class
 from simulation.kube.rules.unstructured import get_map, get_maps, get_string, get_strings
 from simulation.kube.store.view import View
 from simulation.lab.command_lines import kubectl
+from simulation.lab.diagnosis.services import match_ports
 from simulation.projection.limits import PROBLEM_CANDIDATES_MAX
 from simulation.projection.problems.problem import (
     WARN,
@@ -142,7 +143,7 @@ def _follow(view: View, routing: Routing, source: Ref, rule: str, backend: str) 
         reason = sentence(words, rule=rule, name=name, names=names, namespace=namespace)
         shown = symptom("no-service")
     else:
-        ports = [each for each in service.spec.ports if wanted in (str(each.port), each.name)]
+        ports = match_ports(service, wanted)
         if ports or service.spec.external_name:
             known = routing.ports.setdefault(key, [])
             known += [each for each in ports if each not in known]

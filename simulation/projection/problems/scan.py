@@ -7,7 +7,6 @@ from simulation.kube.objects.service import Service
 from simulation.kube.store.events import FOREVER
 from simulation.kube.store.view import View
 from simulation.kube.world import World
-from simulation.lab.diagnosis.services import is_node_ready
 from simulation.lab.workloads import row_key
 from simulation.projection.problems.pod_index import PodIndex
 
@@ -46,7 +45,3 @@ class Scan:
     def app_of(self, obj: AnyObject) -> str:
         """Return the top-level workload of a pod or a workload, as "namespace/Kind/name"."""
         return row_key(self.store, obj)
-
-    def is_node_ready(self, name: str) -> bool:
-        """Return whether the cluster believes that a node is Ready."""
-        return is_node_ready(self.store, name)

@@ -13,9 +13,8 @@ from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules import taints, volumes
-from simulation.kube.rules.pods import get_condition, is_active
+from simulation.kube.rules.pods import is_active
 from simulation.kube.rules.resource_list import add_amounts, format_amount
-from simulation.kube.scheduler.binding import other_scheduler
 from simulation.kube.scheduler.conversion import build_pod_info, requests_of, update_node_info
 from simulation.kube.scheduler.framework import NodeInfo, PodInfo
 from simulation.kube.scheduler.plugins import (
@@ -29,6 +28,7 @@ from simulation.kube.scheduler.plugins.taint_toleration import HARD_EFFECTS
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.store.store import Store
 from simulation.lab.command_lines import kubectl
+from simulation.lab.diagnosis.pods import diagnose_unscheduled
 from simulation.projection.dirty_set import DirtySet
 from simulation.projection.limits import PROBLEM_NODE_CHECKS_MAX
 from simulation.projection.pinned_volumes import pinned_node
@@ -87,12 +87,11 @@ class NodeCapacity:
 def check_scheduling(scan: Scan, capacity: NodeCapacity, pod: Pod) -> Problem | None:
     """Explain why a pod has no node, unless it's about to get one."""
     app, level, reason = scan.app_of(pod), BAD, None
-    scheduled = get_condition(pod, "PodScheduled")
-    if pod.spec.scheduling_gates:
-        gates = join_names(each.get("name") for each in pod.spec.scheduling_gates)
-        level, reason = WARN, sentence("schedule-gated", gates=gates)
-    elif scheduler := other_scheduler(pod):
-        level, reason = WARN, sentence("schedule-other-scheduler", name=scheduler)
+    cause, details = diagnose_unscheduled(pod)
+    if cause == "gated":
+        level, reason = WARN, sentence("schedule-gated", gates=join_names(details))
+    elif cause == "other-scheduler":
+        level, reason = WARN, sentence("schedule-other-scheduler", name=details[0])
     elif not scan.world.scheduler.state.holder:
         return Problem(
             f"scheduler/{app}",
@@ -103,12 +102,12 @@ def check_scheduling(scan: Scan, capacity: NodeCapacity, pod: Pod) -> Problem | 
             app=app,
             command=kubectl("kube-system", "get", "pods", "-l", "component=kube-scheduler"),
         )
-    elif scheduled and scheduled.reason == "Unschedulable" and not pod.status.nominated_node_name:
-        reason = sentence("schedule-other", message=scheduled.message.partition(". ")[0])
+    elif cause == "unschedulable" and not pod.status.nominated_node_name:
+        reason = sentence("schedule-other", message=details[0].partition(". ")[0])
         if scan.node_checks < PROBLEM_NODE_CHECKS_MAX:
             nodes = capacity.list_nodes(scan.store)
             scan.node_checks += len(nodes)
-            reason = _explain(scan.store, nodes, pod, scheduled.message)
+            reason = _explain(scan.store, nodes, pod, details[0])
     if reason is None:
         return None
     shown, ref = status_symptom("Pending"), ref_of(pod)

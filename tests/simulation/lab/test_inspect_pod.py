@@ -220,6 +220,19 @@ def test_variables_are_marked_as_old_and_never_reveal_a_secret() -> None:
     assert (app(lab)["state"], stale()) == ("running", set())
 
 
+@pytest.mark.parametrize("key", ["A", "logo", "typo"])
+def test_a_key_is_marked_as_missing_only_if_it_blocks_the_container(key: str) -> None:
+    variable = {"name": "V", "valueFrom": {"configMapKeyRef": {"name": "settings", "key": key}}}
+    settings = SETTINGS | {"binaryData": {"logo": "AAAA"}}
+
+    container = app(lab_with(20, NGINX | {"env": [variable]}, others=(settings,)))
+
+    (shown,) = container["env"][0]["variables"]
+    is_blocked = container["reason"] == "CreateContainerConfigError"
+    assert shown["missing_key"] == (key if is_blocked else "")
+    assert is_blocked or key != "typo"
+
+
 def test_a_secret_in_a_command_that_cannot_start_stays_hidden() -> None:
     lab = lab_with(30, shell("", env=[PASSWORD]) | {"command": ["$(PASS)"]}, others=(SECRET,))
 

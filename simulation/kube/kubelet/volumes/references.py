@@ -25,7 +25,7 @@ NO_KEY = {
 def check_volume_references(view: View, pod: Pod) -> str:
     """Return the error for a volume that can't be set up, or an empty string if all can."""
     for volume, needed in _of_volumes(pod):
-        trouble = _trouble(view, pod, needed)
+        trouble = check_reference(view, pod, needed)
         if trouble and needed.kind == "PersistentVolumeClaim":
             return (
                 f"Unable to attach or mount volumes: unmounted volumes=[{volume}], unattached "
@@ -38,7 +38,7 @@ def check_volume_references(view: View, pod: Pod) -> str:
 
 def check_env_references(view: View, pod: Pod, container: Container) -> str:
     """Return why a container's environment can't be built, or an empty string if it can."""
-    found = (_trouble(view, pod, needed) for needed in _of_environment(container))
+    found = (check_reference(view, pod, needed) for needed in _of_environment(container))
     return next((trouble for trouble in found if trouble), "")
 
 
@@ -50,7 +50,7 @@ def find_missing_config(view: View, pod: Pod) -> Iterator[tuple[str, str, str]]:
     variables = (each for one in pod.spec.every_container for each in _of_environment(one))
     for needed in (*(each for _, each in _of_volumes(pod)), *variables):
         for key in needed.keys or ("",) if needed.kind in NO_KEY else ():
-            if _trouble(view, pod, needed._replace(keys=(key,))):
+            if check_reference(view, pod, needed._replace(keys=(key,))):
                 yield needed.kind, needed.name, key
 
 
@@ -86,7 +86,8 @@ def _of_environment(container: Container) -> Iterator[Reference]:
     return (e for e in env_references(container) if not e.optional and (e.name or e.how == "env"))
 
 
-def _trouble(view: View, pod: Pod, needed: Reference) -> str:
+def check_reference(view: View, pod: Pod, needed: Reference) -> str:
+    """Return why a reference can't be resolved, or an empty string if it can."""
     where = f"{pod.metadata.namespace}/{needed.name}"
     found = view.get(needed.kind, where)
     if isinstance(found, PersistentVolumeClaim):

@@ -49,14 +49,14 @@ def _ingress_rules(world: World, ingress: Ingress) -> list[Json]:
 
 def describe_http_route(world: World, route: Unsimulated) -> Json:
     """Return an HTTPRoute's rules, and whether each of its Gateways accepts it."""
-    spec, namespace = get_map(route.rest, "spec"), route.metadata.namespace
+    spec = get_map(route.rest, "spec")
     places = list(list_places(View(world.store), route))
     # Plain HTTP comes last, so it wins when a host has both listeners.
     schemes = {each.host: each.scheme for each in sorted(places, key=lambda e: e.scheme == HTTP)}
     hosts = schemes or dict.fromkeys(get_strings(spec, "hostnames") or [""], HTTP)
     rules = []
     for rule in get_maps(spec, "rules"):
-        backends = _weighted_backends(world, namespace, get_maps(rule, "backendRefs"))
+        backends = _weighted_backends(world, route, get_maps(rule, "backendRefs"))
         for match in get_maps(rule, "matches") or [{}]:
             path = get_map(match, "path")
             value, path_type = (
@@ -72,7 +72,7 @@ def describe_http_route(world: World, route: Unsimulated) -> Json:
                 for host, scheme in charge_each(hosts.items(), 10)
             ]
     accepting = {each.gateway for each in places}
-    parents = dict.fromkeys(_reference(namespace, each) for each in get_maps(spec, "parentRefs"))
+    parents = dict.fromkeys(gateways.reference_key(route, e) for e in get_maps(spec, "parentRefs"))
     return {
         "rules": rules,
         "gateways": [
@@ -124,11 +124,11 @@ def _rule(scheme: str, host: str, path: str, path_type: str, backends: list[Json
     return {"host": host, "path": path, "path_type": path_type, "backends": backends, "url": url}
 
 
-def _weighted_backends(world: World, namespace: str, references: list[Json]) -> list[Json]:
+def _weighted_backends(world: World, route: Unsimulated, references: list[Json]) -> list[Json]:
     weights = [max(get_int(each, "weight", 1), 0) for each in references]
     total = max(sum(weights), 1)
     return [
-        _backend(world, f"{_reference(namespace, each)}:{get_int(each, 'port', 80)}")
+        _backend(world, f"{gateways.reference_key(route, each)}:{get_int(each, 'port', 80)}")
         | {"percent": round(weight * 100 / total) if len(references) > 1 else None}
         for each, weight in zip(references, weights, strict=True)
         if get_string(each, "name") and get_string(each, "kind", "Service") == "Service"
@@ -139,7 +139,3 @@ def _backend(world: World, backend: str) -> Json:
     key, _, port = backend.partition(":")
     exists = world.store.get(Service, key) is not None
     return {"key": key, "port": port, "exists": exists, "percent": None}
-
-
-def _reference(namespace: str, reference: Json) -> str:
-    return f"{get_string(reference, 'namespace', namespace)}/{get_string(reference, 'name')}"

@@ -12,7 +12,7 @@ from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.rules.pods import is_finished
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE, SLICES_BY_SERVICE
 from simulation.kube.world import World
-from simulation.lab.diagnosis.services import diagnose_pods, diagnose_selector
+from simulation.lab.diagnosis.services import diagnose_pods, diagnose_selector, match_ports
 from simulation.lab.inspect.network.routes import list_rules
 from simulation.lab.inspect.network.senders import can_send
 from simulation.lab.limits import NETWORK_ITEMS_MAX
@@ -50,8 +50,7 @@ def _first_endpoints(endpoints: list[Json]) -> Json:
 
 def find_port(service: Service, port: str) -> ServicePort | None:
     """Return a Service's TCP port by number or name, or its first one if `port` is empty."""
-    ports = (each for each in service.spec.ports if each.protocol == TCP)
-    return next((each for each in ports if port in ("", str(each.port), each.name)), None)
+    return next(iter(match_ports(service, port, TCP)), None)
 
 
 def explain_no_endpoints(world: World, service: Service, port: ServicePort | None) -> Json:

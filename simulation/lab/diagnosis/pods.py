@@ -1,0 +1,25 @@
+"""Why a pod has no node, or a container can't start."""
+
+from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.pods import get_condition
+from simulation.kube.scheduler.binding import other_scheduler
+
+IMAGE_ERRORS = {
+    "ErrImagePull": "pull-failed",
+    "ImagePullBackOff": "pull-failed",
+    "ErrImageNeverPull": "never-pull",
+    "InvalidImageName": "invalid-image",
+}
+"""The cause behind each reason that a container waits for its image."""
+
+
+def diagnose_unscheduled(pod: Pod) -> tuple[str, list[str]]:
+    """Return why a pod has no node, and the details: its gates, its scheduler's name, or the scheduler's message."""
+    if pod.spec.scheduling_gates:
+        return "gated", [str(each.get("name")) for each in pod.spec.scheduling_gates]
+    if scheduler := other_scheduler(pod):
+        return "other-scheduler", [scheduler]
+    found = get_condition(pod, "PodScheduled")
+    if found and found.reason == "Unschedulable":
+        return "unschedulable", [found.message]
+    return "unscheduled", []
