@@ -26,6 +26,15 @@ valid:
   # Running in the foreground also starts the container.
   build-once-run-anywhere/lose:
     - docker -c server run --name shop -p 8080:8080 shop.local/shop:1
+  # The task only asks for the shop to be back. This image ignores its arguments.
+  who-repairs-it-at-night/help:
+    - docker -c server-b run --name web -p 8080:8080 --restart always shop.local/web:1.4
+    - docker -c server-b run --name web -p 8080:8080 --restart always shop.local/web:1.4 -d
+    - docker -c server-b run -d -p 8080:8080 --restart always shop.local/web:1.4
+    - docker -c server-b run -d -p 8080:8080 --restart always shop.local/web:1.4 --name web
+    - docker -c server-b run -d --name web -p 8080:8080 shop.local/web:1.4
+    - docker -c server-b run -d --name web -p 8080:8080 shop.local/web:1.4 --restart always
+    - docker -c server-b run -d --name webs -p 8080:8080 --restart always shop.local/web:1.4
   # Either copy may go.
   who-repairs-it-at-night/tidy:
     - docker rm -f web

@@ -7,6 +7,7 @@ import msgspec
 
 from clusterlab.content.challenges.loader import solution_actions
 from clusterlab.content.lessons.checks import VALUE
+from clusterlab.content.lessons.command_parts import split_command, verb_of
 from clusterlab.content.lessons.loader import INCIDENT, Lesson
 from clusterlab.content.lessons.pieces import build_pieces
 from clusterlab.content.lessons.schema import Step, editor_file
@@ -31,6 +32,10 @@ def describe_pieces(run: Run, lesson: Lesson) -> list[dict[str, Any]]:
     return []
 
 
+def _verb(command: Command) -> str:
+    return verb_of(split_command(command))
+
+
 def _needs_typing(step: Step) -> bool:
     assert step.do is not None
     if step.do.terminal:
@@ -49,8 +54,13 @@ def _fill_values(line: str, run: Run) -> str:
 @lru_cache(maxsize=256)
 def _step_pieces(lesson: Lesson, id: str, lines: tuple[str, ...]) -> list[dict[str, Any]]:
     step = lesson.structure.step(id)
-    assert step is not None
+    assert step is not None and step.do is not None
     # The editor's own button applies its file.
     wanted = Edit if editor_file(step) else Command
     actions = [each for each in step_actions(lesson, step, lines) if isinstance(each, wanted)]
+    if step.do.draft.strip():
+        # The task is to fix the draft. The solution may also clean up after earlier attempts.
+        verb = _verb(Command(step.do.draft))
+        alike = [each for each in actions if isinstance(each, Command) and _verb(each) == verb]
+        actions = [*alike] or actions
     return list(msgspec.to_builtins(build_pieces(actions)))

@@ -46,6 +46,12 @@ def test_only_a_task_that_needs_typing_has_pieces():
     assert step_pieces(SERVICE, "name") == []
 
 
+def test_a_task_with_a_draft_leaves_out_the_solutions_cleanup():
+    [command] = step_pieces("who-repairs-it-at-night", "help")
+
+    assert "run" in command["pieces"]
+
+
 @pytest.fixture
 def learner(transactional_db) -> Learner:
     learner = Learner("who-decides-who-works")
