@@ -33,9 +33,8 @@ def report(verdicts: list[Verdict], shows_all: bool) -> None:
         print(f"\n{kind}: {sum(each.is_named() for each in alike)} of {len(alike)} named")
         for each in alike:
             if not each.has_passed and (shows_all or not each.is_named()):
-                print(
-                    f"  {'named' if each.is_named() else 'MISS '} {each.id}\n          {each.text or '(no message)'}"
-                )
+                print(" ", "named" if each.is_named() else "MISS ", each.id)
+                print(" " * 9, each.text or "(no message)")
     print("", *(each.problem for each in verdicts if each.problem), sep="\n")
     print(
         f"{len(verdicts)} variations, of which {len(verdicts) - len(mistakes)} are valid solutions"
@@ -43,9 +42,8 @@ def report(verdicts: list[Verdict], shows_all: bool) -> None:
     print(f"Known false passes: {sum(each.listed_as == FALSE for each in mistakes)}")
     print("Ways out:", dict(Counter(each.outcome.way_out or "none" for each in mistakes)))
     at_once = sum(each.is_named(each.message.get("symptom", "")) for each in mistakes)
-    print(
-        f"Named: {named_share(verdicts):.1%} of {len(mistakes)} mistakes, and {at_once / len(mistakes):.1%} without asking for the cause"
-    )
+    print(f"Named: {named_share(verdicts):.1%} of {len(mistakes)} mistakes")
+    print(f"Named before the learner asks for the cause: {at_once / len(mistakes):.1%}")
 
 
 def main() -> None:

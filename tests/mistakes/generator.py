@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from clusterlab.content.lessons.command_parts import Part, join_parts, split_command, verb_of
 from clusterlab.content.lessons.solution_actions import Action, Command, Edit
@@ -11,19 +12,27 @@ from clusterlab.content.lessons.yaml_fields import compare_fields
 
 OPTIONAL_FLAGS = {"-q", "-s", "-sS", "--timeout", "--wait"}
 """These only change what a command prints, or how long it waits."""
-LONG_FLAGS = {
-    "-a": ("all",),
-    "-c": ("container", "context", "which server"),
-    "-d": ("detach", "data"),
-    "-f": ("filename", "force"),
-    "-k": ("kustomize",),
-    "-l": ("selector",),
-    "-n": ("namespace",),
-    "-o": ("output",),
-    "-p": ("patch", "publish"),
-    "-t": ("tag",),
-    "-H": ("header",),
+FLAG_NAMES = {
+    "kubectl": {
+        "-c": ["container"],
+        "-f": ["--filename"],
+        "-k": ["--kustomize"],
+        "-l": ["selector"],
+        "-n": ["namespace"],
+        "-o": ["--output"],
+        "-p": ["--patch"],
+    },
+    "docker": {
+        "-a": ["--all"],
+        "-c": ["context", "which server"],
+        "-d": ["detach", "--detach"],
+        "-f": ["--force"],
+        "-p": ["publish", "--publish"],
+        "-t": ["tag"],
+    },
+    "curl": {"-d": ["--data"], "-H": ["header"]},
 }
+"""Other ways to name a short flag."""
 SUBJECT_WORDS = {
     "name": ("name", "named", "called"),
     "port": ("port", "targetPort"),
@@ -32,6 +41,9 @@ SUBJECT_WORDS = {
 }
 UNNAMESPACED = re.compile(
     r"kubectl (cordon|drain|taint|uncordon)|.* (nodes?|namespace|cluster\w+)\b"
+)
+REMOVES_PODS = re.compile(
+    r"kubectl (delete (pod|\$)|rollout (restart|undo)|scale .*=0)|kill-container"
 )
 KEY = re.compile(r"[ -]*([\w./-]+):")
 
@@ -48,44 +60,48 @@ class Mistake:
     """Feedback names the mistake if it has one of these words."""
 
 
+class Draft(Edit):
+    """An edit that stays in the editor."""
+
+
+class Variation(NamedTuple):
+    """A wrong version of one action. A command's own line describes its change."""
+
+    kind: str
+    action: Command | Edit
+    clues: tuple[str, ...]
+    change: str = ""
+
+
 def generate_mistakes(
     actions: list[Action], workloads: Mapping[str, str], has_editor: bool
 ) -> list[Mistake]:
-    """Return the mistakes for a solution. `workloads` has the kind of each one in the lab, by name.
-
-    Without an editor, a control makes the edits, so only the commands can go wrong. With one, its button
-    applies the edited file. A command that the solution repeats is only varied once.
-    """
-    mistakes, verbs = {}, set()
-    for place, action in enumerate(actions):
-        before, rest = actions[:place], actions[place + 1 :]
-        found: list[tuple[str, str, Action, tuple[str, ...]]] = []
-        if isinstance(action, Edit) and has_editor:
-            found = list(_edit_mistakes(action))
-            clues = ("apply", "applied", "save", "saved")
-            unapplied = Mistake(
-                "unapplied file", action.file, (*before, Draft(**vars(action))), place, clues
-            )
-            mistakes[unapplied.change] = unapplied
-        elif isinstance(action, Command) and not (
-            has_editor and before and isinstance(before[-1], Edit)
-        ):
-            parts = split_command(action)
-            if verb_of(parts) not in verbs and parts[0].text != "for":
-                verbs.add(verb_of(parts))
-                found = [
-                    (kind, wrong.line, wrong, clues)
-                    for kind, wrong, clues in _command_mistakes(parts, workloads)
-                ]
-        for kind, change, wrong, clues in found:
-            mistakes.setdefault(
-                change, Mistake(kind, change, (*before, wrong, *rest), place, clues)
-            )
+    """Return the mistakes for a solution. `workloads` has the kind of each one in the lab, by name."""
+    mistakes: dict[str, Mistake] = {}
+    for place, (kind, wrong, clues, change) in _variations(actions, workloads, has_editor):
+        rest = () if isinstance(wrong, Draft) else actions[place + 1 :]
+        change = change or wrong.line
+        mistakes.setdefault(
+            change, Mistake(kind, change, (*actions[:place], wrong, *rest), place, clues)
+        )
     return list(mistakes.values())
 
 
-class Draft(Edit):
-    """An edit that stays in the editor."""
+def _variations(
+    actions: list[Action], workloads: Mapping[str, str], has_editor: bool
+) -> Iterator[tuple[int, Variation]]:
+    """Without an editor, a control makes the edits. With one, its button applies the edited file."""
+    verbs = set()
+    for place, action in enumerate(actions):
+        is_button = has_editor and place > 0 and isinstance(actions[place - 1], Edit)
+        if isinstance(action, Edit) and has_editor:
+            yield from ((place, each) for each in _vary_edit(action))
+        elif isinstance(action, Command) and not is_button:
+            parts = split_command(action)
+            # A command that the solution repeats is only varied once, and a loop isn't one command.
+            if verb_of(parts) not in {*verbs, "for"}:
+                verbs.add(verb_of(parts))
+                yield from ((place, each) for each in _vary_command(parts, workloads))
 
 
 def _clues(value: WrongValue, *more: str) -> tuple[str, ...]:
@@ -94,39 +110,45 @@ def _clues(value: WrongValue, *more: str) -> tuple[str, ...]:
 
 # --- commands
 
-CommandMistake = tuple[str, Command, tuple[str, ...]]
 
-
-def _command_mistakes(parts: list[Part], workloads: Mapping[str, str]) -> Iterator[CommandMistake]:
-    def changed(index: int, *texts: str) -> Command:
-        return join_parts(
-            [*parts[:index], *(Part("argument", text) for text in texts), *parts[index + 1 :]]
-        )
-
-    for index, part in enumerate(parts):
-        if part.flag and part.flag not in OPTIONAL_FLAGS:
-            clues = (part.flag, *LONG_FLAGS.get(part.flag, (part.flag.removeprefix("--"),)))
-            # The usual slip with a file is to name it without its flag.
-            kept = part.text.split()[1:] if part.flag in ("-f", "-k") else []
-            yield "dropped flag", changed(index, *kept), clues
-            if _is_position_important(parts, part):
-                yield "misplaced flag", Command(f"{changed(index).line} {part.text}"), clues
-    for index, value in wrong_parts(parts):
-        yield f"wrong {value.subject}", changed(index, value.text), _clues(value)
-        others = sorted(
-            name for name, kind in workloads.items() if kind == workloads.get(value.right)
-        )
-        if (
-            value.subject == "name"
-            and len(others) > 1
-            and parts[0].text == "kubectl"
-            and _names_workload(parts, index)
-        ):
-            other = others[others.index(value.right) - 1]
-            yield "wrong name", changed(index, value.text.replace(value.wrong, other)), (other,)
+def _vary_command(parts: list[Part], workloads: Mapping[str, str]) -> Iterator[Variation]:
+    yield from _wrong_flags(parts)
+    yield from _wrong_values(parts, workloads)
     yield from _wrong_namespace(parts)
     yield from _missing_exec(parts)
     yield from _deleted_owner(parts, workloads)
+
+
+def _replace_part(parts: list[Part], index: int, *texts: str) -> Command:
+    new = [Part("argument", text) for text in texts]
+    return join_parts([*parts[:index], *new, *parts[index + 1 :]])
+
+
+def _wrong_flags(parts: list[Part]) -> Iterator[Variation]:
+    for index, part in enumerate(parts):
+        if not part.flag or part.flag in OPTIONAL_FLAGS:
+            continue
+        word = part.flag.lstrip("-").removesuffix("s")
+        # A short flag's name, such as "as", would match any sentence.
+        names = FLAG_NAMES.get(parts[0].text, {}).get(part.flag, [word] if len(word) > 3 else [])
+        clues = (part.flag, *names)
+        # The usual slip with a file is to name it without its flag.
+        kept = part.text.split()[1:] if part.flag in ("-f", "-k") else []
+        yield Variation("dropped flag", _replace_part(parts, index, *kept), clues)
+        if _is_position_important(parts, part):
+            moved = Command(f"{_replace_part(parts, index).line} {part.text}")
+            yield Variation("misplaced flag", moved, clues)
+
+
+def _wrong_values(parts: list[Part], workloads: Mapping[str, str]) -> Iterator[Variation]:
+    for index, value in wrong_parts(parts):
+        wrong = _replace_part(parts, index, value.text)
+        yield Variation(f"wrong {value.subject}", wrong, _clues(value))
+        alike = sorted(name for name in workloads if workloads[name] == workloads.get(value.right))
+        if value.subject == "name" and len(alike) > 1 and _names_workload(parts, index):
+            other = alike[alike.index(value.right) - 1]
+            wrong = _replace_part(parts, index, value.text.replace(value.wrong, other))
+            yield Variation("wrong name", wrong, (other,))
 
 
 def _is_position_important(parts: list[Part], flag: Part) -> bool:
@@ -139,13 +161,11 @@ def _is_position_important(parts: list[Part], flag: Part) -> bool:
 
 
 def _names_workload(parts: list[Part], index: int) -> bool:
-    return bool(
-        re.match(r"(deploy|statefulset)\w*(/|$)", parts[index].text)
-        or re.fullmatch(r"deploy\w*|statefulset", parts[index - 1].text)
-    )
+    kind = parts[index - 1].text if parts[index - 1].role == "kind" else parts[index].text
+    return kind.partition("/")[0] in ("deploy", "deployment", "statefulset")
 
 
-def _wrong_namespace(parts: list[Part]) -> Iterator[CommandMistake]:
+def _wrong_namespace(parts: list[Part]) -> Iterator[Variation]:
     line = join_parts(parts).line
     if (
         parts[0].text == "kubectl"
@@ -156,47 +176,41 @@ def _wrong_namespace(parts: list[Part]) -> Iterator[CommandMistake]:
             (n for n, part in enumerate(parts) if part.role in ("inner", "filter")), len(parts)
         )
         wrong = join_parts([*parts[:end], Part("flag", "-n kube-system"), *parts[end:]])
-        yield "wrong namespace", wrong, ("kube-system", "namespace")
+        yield Variation("wrong namespace", wrong, ("kube-system", "namespace"))
 
 
-def _missing_exec(parts: list[Part]) -> Iterator[CommandMistake]:
+def _missing_exec(parts: list[Part]) -> Iterator[Variation]:
     if inner := [part for part in parts if part.role == "inner" and part.text != "--"]:
-        yield "missing exec", join_parts(inner), (verb_of(parts).split()[-1],)
+        yield Variation("missing exec", join_parts(inner), (verb_of(parts).split()[-1],))
 
 
-def _deleted_owner(parts: list[Part], workloads: Mapping[str, str]) -> Iterator[CommandMistake]:
+def _deleted_owner(parts: list[Part], workloads: Mapping[str, str]) -> Iterator[Variation]:
     """Instead of replacing or removing a workload's pods, delete the workload."""
     line = join_parts(parts).line
-    if re.match(
-        r"kubectl (delete (pod|\$)|rollout (restart|undo)|scale .*=0)|kill-container", line
-    ):
+    if REMOVES_PODS.match(line):
         names = re.findall(r"[a-z]+(?:-[a-z]+)*", line)
         for name in [name for name in names if workloads.get(name, "Pod") != "Pod"][:1]:
             kind = workloads[name]
-            yield "deleted owner", Command(f"kubectl delete {kind.lower()} {name}"), (kind,)
+            wrong = Command(f"kubectl delete {kind.lower()} {name}")
+            yield Variation("deleted owner", wrong, (kind,))
 
 
 # --- files
 
-EditMistake = tuple[str, str, Edit, tuple[str, ...]]
 
-
-def _edit_mistakes(edit: Edit) -> Iterator[EditMistake]:
-    for change in edit.changes:
-        if change.new and (value := wrong_field(change.new)):
-            wrong = replace(edit, after=change.new.replace(edit.after, value.text))
-            path = ".".join(map(str, change.path[1:]))
-            yield (
-                f"wrong {value.subject}",
-                f"{path}: {value.text}",
-                wrong,
-                _clues(value, change.new.keys[-1]),
-            )
+def _vary_edit(edit: Edit) -> Iterator[Variation]:
+    clues = ("apply", "applied", "save", "saved")
+    yield Variation("unapplied file", Draft(edit.file, edit.before, edit.after), clues, edit.file)
+    for field in (change.new for change in edit.changes if change.new):
+        if value := wrong_field(field):
+            wrong = replace(edit, after=field.replace(edit.after, value.text))
+            change = f"{'.'.join(map(str, field.path[1:]))}: {value.text}"
+            yield Variation(f"wrong {value.subject}", wrong, _clues(value, field.keys[-1]), change)
     if edit.changes:
         yield from _broken_indentation(edit)
 
 
-def _broken_indentation(edit: Edit) -> Iterator[EditMistake]:
+def _broken_indentation(edit: Edit) -> Iterator[Variation]:
     """Shift the first and the last written line, and leave out the first dash."""
     lines = edit.after.split("\n")
     written = [n for n in edit.written_lines if KEY.match(lines[n])]
@@ -210,9 +224,5 @@ def _broken_indentation(edit: Edit) -> Iterator[EditMistake]:
         # YAML allows any depth for a parent's only line.
         if compare_fields(edit.after, text):
             clues = ("dash",) if problem == "has no dash" else (f"line {n + 1}", key)
-            yield (
-                "broken indentation",
-                f"line {n + 1} ({key}) {problem}",
-                replace(edit, after=text),
-                clues,
-            )
+            change = f"line {n + 1} ({key}) {problem}"
+            yield Variation("broken indentation", replace(edit, after=text), clues, change)

@@ -7,7 +7,7 @@ from functools import cached_property
 from typing import Any
 
 from clusterlab.content.lessons import scenes
-from clusterlab.content.lessons.checks import PATIENCE
+from clusterlab.content.lessons.checks import PATIENCE, LessonChecks
 from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.proof import Playthrough, without_alternatives
 from clusterlab.content.lessons.scenes import END, GOAL, RETRY
@@ -18,8 +18,10 @@ from clusterlab.runtime.labs.lifecycle import DEFAULT_SEED
 from simulation.kernel.units import SECOND, Duration
 from simulation.lab import commands
 from simulation.lab.commands.files import file_version
+from simulation.lab.conditions.observer import Observer
 from simulation.lab.lab import RefusedCommand
 from simulation.lab.workloads import list_workloads
+from simulation.scenarios.runner import Runner
 from simulation.scenarios.script import parse_script
 from tests.js.coaching import Call, read_tables, type_line
 from tests.mistakes.generator import Draft, Mistake, generate_mistakes
@@ -50,20 +52,22 @@ def play_lesson(lesson: Lesson, call: Call) -> list["StepPlayer"]:
     """Play a lesson's solutions, and return a player for each of its tasks."""
     playthrough = Playthrough(without_alternatives(lesson), DEFAULT_SEED)
     playthrough.play()
-    return [
-        StepPlayer(playthrough, step, call)
-        for step in playthrough.lesson.structure.steps
-        if step.do
-    ]
+    return step_players(playthrough, playthrough.kept, call)
+
+
+def step_players(played: LessonChecks, starts: dict[str, Runner], call: Call) -> list["StepPlayer"]:
+    """Return a player for each task of a lesson that has been played. `starts` has each task's lab."""
+    steps = played.lesson.structure.steps
+    return [StepPlayer(played, step, starts[step.id], call) for step in steps if step.do]
 
 
 class StepPlayer:
     """A task, with the lab that it starts in."""
 
-    def __init__(self, playthrough: Playthrough, step: Step, call: Call) -> None:
-        self.lesson, self.step, self.call = playthrough.lesson, step, call
-        self.start, self.values = playthrough.kept[step.id], playthrough.read
-        lines = step.do.solution or [playthrough.terminal_line(step)]
+    def __init__(self, played: LessonChecks, step: Step, start: Runner, call: Call) -> None:
+        self.lesson, self.step, self.start, self.call = played.lesson, step, start, call
+        self.values = played.read
+        lines = step.do.solution or [played.terminal_line(step)]
         self.solution = step_actions(self.lesson, step, lines)
 
     def mistakes(self) -> list[Mistake]:
@@ -120,7 +124,7 @@ class _Learner:
         if name in files:
             self._save(Edit(name, files[name], files[name]))
 
-    def _observe(self, phase: str):
+    def _observe(self, phase: str) -> Observer:
         scene = scenes.build_scene(self._player.lesson.structure, self._step, phase)
         return self._runner.observe(scene.watch)
 

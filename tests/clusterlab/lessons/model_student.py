@@ -75,6 +75,7 @@ class ModelStudent(RecordingLearner):
         self.checks = LessonChecks(lesson, DEFAULT_SEED)
         self.pictures, self.controls = PictureCheck(lesson), ControlCheck(lesson)
         self.recorder = FrameRecorder(lesson)
+        self.task_starts: dict[str, Runner] = {}
 
     @property
     def problems(self) -> list[str]:
@@ -154,11 +155,12 @@ class ModelStudent(RecordingLearner):
 
     def _do(self, step) -> None:
         task = step.do
+        start = self.task_starts[step.id] = self._copy_runner()
         if task.goal:
-            self.checks.check_alternatives(self._copy_runner(), step)
+            self.checks.check_alternatives(start, step)
             lines = scenes.solution_lines(task)
         else:
-            self.checks.check_output(self._copy_runner(), step)
+            self.checks.check_output(start.fork(), step)
             lines = [self.checks.terminal_line(step)]
         files = run_labs.build_lines_payload(self.content, lines)["files"]
         self._type(lines, files, scenes.solution_pace(task) if task.goal else {})

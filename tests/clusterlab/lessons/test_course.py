@@ -16,7 +16,10 @@ from clusterlab.lessons.runs.task_outcomes import SOLVED
 from tests.browser.screen_checker import ScreenChecker, open_screen_checker
 from tests.clusterlab.courses.school import enroll, new_course
 from tests.clusterlab.lessons.model_student import ModelStudent, RecordingLearner
+from tests.js.coaching import Call, start_coach
+from tests.mistakes.sample import check_sample
 from tools.machine import find_chromium, headless_shell
+from tools.vendor import find_node
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
@@ -29,8 +32,15 @@ def player() -> Iterator[ScreenChecker | None]:
         yield binary and stack.enter_context(open_screen_checker(binary))
 
 
+@pytest.fixture(scope="module")
+def coach() -> Iterator[Call | None]:
+    """The page's feedback rules, if Node is installed."""
+    with ExitStack() as stack:
+        yield find_node() and stack.enter_context(start_coach())
+
+
 @pytest.mark.parametrize("folder", list(course_folders()), ids=lambda folder: folder.name)
-def test_a_new_visitor_can_finish_the_lesson(folder, player, monkeypatch):
+def test_a_new_visitor_can_finish_the_lesson(folder, player, coach, monkeypatch):
     monkeypatch.setattr(challenge, "new_seed", lambda: SAMPLE_SEED)
     lesson = course_lessons()[load_folder(folder, try_labs=False).name]
     assert [*lint.lint_lesson(lesson), *hands_on.find_problems(lesson)] == []
@@ -42,6 +52,8 @@ def test_a_new_visitor_can_finish_the_lesson(folder, player, monkeypatch):
     assert student.problems == []
     check_every_phase_was_shown(student)
     check_credit(lesson)
+    if coach:
+        check_sample(student.checks, student.task_starts, coach)
     learners = [student, *take_reviews(student)]
     if player is None:
         pytest.skip("The lesson passed, but Chromium isn't installed to draw it")
