@@ -37,6 +37,13 @@ test("the previous step's file, whose result arrives late, doesn't count as an e
   assert.equal(await messageOf(coach), undefined);
 });
 
+test("a near miss that is a mistake isn't shown while the goal holds", async () => {
+  const { coach, player } = openTask();
+  player.run.phase.near = { other: [[["text", "Not that one."]]] };
+  player.watch = { id: "volumes/mount/do", now: { other: {} }, holding: ["goal"] };
+  assert.equal(await messageOf(coach), undefined);
+});
+
 test("the previous step's near miss isn't shown", async () => {
   const { coach, player } = openTask();
   Object.assign(player.run.phase, { near: { other: [[["text", "Keep going."]]] }, progress: ["other"] });

@@ -60,7 +60,7 @@ function aboutChanges(changes: Failure[], known: Record<string, Row>): Feedback 
   if (matchesSolution(change) || isCleanup(change, changes.slice(0, -1))) {
     // An earlier mistake may still be in the way, but Undo would only take back this change.
     const earlier = problem?.cause ? problem : own.filter((each) => !isRedone(each, changes)).map(compare).findLast(Boolean);
-    return earlier && { ...earlier, offersUndo: false, delayMs: patience(change) };
+    return earlier && { ...earlier, offersUndo: false, isCertain: false, delayMs: patience(change) };
   }
   const certain = wrongUnit(change) ?? (mode === "experiment" ? undefined : damage(change) ?? sideEffect(change, changes));
   if (certain) return { ...certain, isCertain: true, offersUndo: true, delayMs: SETTLE_MS };

@@ -8,22 +8,18 @@ import { type Attempt, type Feedback, wordsOf } from "./situation.ts";
 
 export { lookupFor } from "./advice.ts";
 
-/** Most steps move on sooner than this, and a message that only flashes is no use. */
-const SUCCESS_MS = 400;
-
-export type Tone = "progress" | "mistake" | "success";
-
 export interface Message extends Feedback {
-  tone: Tone;
+  /** Success has a card of its own. */
+  tone: "progress" | "mistake";
   /** The author's near miss or slip, if the message is one. */
   name?: string;
 }
 
 export function chooseMessage(attempts: Attempt[], screen: Screen): Message | undefined {
-  if (screen.goal === "reached") return { tone: "success", symptom: t("That’s it. You’ve reached the goal."), delayMs: SUCCESS_MS };
+  if (screen.goal === "reached") return undefined;
   const name = Object.keys(screen.phase.near ?? {}).find((each) => each in screen.now);
   const near = name === undefined ? undefined : authored(name, screen);
-  if (screen.goal === "holding") return near;
+  if (screen.goal === "holding") return near?.tone === "progress" ? near : undefined;
   const found = advise(attempts, situationOf(screen), screen.known);
   const own: Message | undefined = found && { tone: found.isGeneric && !found.isError ? "progress" : "mistake", ...found };
   if (screen.goal === "lost") return near && withDetail(near, own);
