@@ -19,7 +19,6 @@ steps:
       control: terminal
       goal: deployment("pay").replicas == 3
       near: {cart: 'deployment("cart").replicas == 5'}
-      progress: [cart]
       solution: [kubectl scale deployment pay --replicas=3]
   - id: expose
     predict:
@@ -50,7 +49,7 @@ Scale.
 ### do
 Scale `pay` to 3 pods.
 #### cart
-The carts are fine.
+Leave `cart` as it is.
 #### hints
 1. Use kubectl.
 2. Use scale.
@@ -125,8 +124,8 @@ def test_feedback_follows_what_the_learner_does(learner: Learner) -> None:
     expect(coach).to_contain_text("Deleting a pod")
     page.get_by_role("tab", name="Terminal").click()
     run("kubectl scale deploy cart --replicas=5")
-    expect(coach).to_have_text("The carts are fine.")
-    expect(coach).to_have_attribute("data-tone", "progress")
+    expect(coach).to_have_text("Leave cart as it is.")
+    expect(coach).to_have_attribute("data-tone", "mistake")
     run("kubectl scale deploy pay --replicas=3")
     column.get_by_role("button", name="Continue").click()
     column.locator("label:has([value=a])").click()
@@ -141,6 +140,7 @@ def test_feedback_follows_what_the_learner_does(learner: Learner) -> None:
     page.get_by_role("tab", name="Terminal").click()
     run("kubectl get services")
     expect(coach).to_contain_text("aren’t in the cluster yet")
+    expect(coach).to_have_attribute("data-tone", "progress")
     page.get_by_role("tab", name="Editor").click()
     page.locator("#editor .apply").click()
     expect(coach).to_contain_text("finds no pods to send requests to")
