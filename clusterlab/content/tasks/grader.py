@@ -69,7 +69,8 @@ def grade(
         sandbox.lab.world.traffic.state.skips_shutdown_race = True
     sandbox.settle()
     settled, checks = Snapshot.temporary(sandbox.lab), task.definition.checks
-    diagnosis, results = Diagnosis(task, start, sandbox), {}
+    diagnosis = Diagnosis(task, start, sandbox)
+    results: dict[str, CheckResult] = {}
     survival = Survival(rules_of(task.definition), final)
     for name, check in checks.items():
         progress()
