@@ -52,7 +52,7 @@ class Run(models.Model):
     commands = models.JSONField(default=list, db_default=[])
     """Every command that succeeded in the terminal, including those of controls. Instructors see these."""
     notes = models.JSONField(null=True)
-    """What the learner typed and wrote (runs/notes.py). If it's null, `commands` and `files` stand in for it."""
+    """What the learner typed and wrote (runs/notes.py). If it's null, the notes come from `commands` and `files`."""
     files = models.JSONField(default=dict, db_default={})
     """The files that the learner saved in the editor, by name."""
     file_copies = models.JSONField(default=list, db_default=[])

@@ -9,7 +9,7 @@ const APPLIED = { line: "kubectl apply -f claim.yaml", hasFailed: false, stdout:
 function openTask() {
   const player = {
     isDoing: true, hint: 0, watch: null, changed() {},
-    run: { place: "mount/do", phase: { solutions: [], commands: [] }, told: { lesson: "volumes", step: "mount", values: {}, controls: [] } },
+    run: { place: "mount/do", phase: { solutions: [], commands: [] }, state: { lesson: "volumes", step: "mount", values: {}, controls: [] } },
     lab: { store: { commands: { all: new Map() } } },
     dock: { editor: { name: "db.yaml", isFile: false }, files: {}, controlLines: [], host: { table: () => ({}) } },
   };

@@ -19,5 +19,5 @@ test("a fork's timeline has its parent's outages up to the fork", () => {
 test("the timeline appears with the first step that times something, and stays", () => {
   const lesson = { source: "course", steps: [{ id: "plug", run: {} }, { id: "wait", run: { from: "plug" } }, { id: "fix" }] };
 
-  assert.deepEqual(lesson.steps.map(({ id }) => usesTimeline({ lesson, told: { step: id } })), [false, true, true]);
+  assert.deepEqual(lesson.steps.map(({ id }) => usesTimeline({ lesson, state: { step: id } })), [false, true, true]);
 });

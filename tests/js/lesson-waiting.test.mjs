@@ -21,7 +21,7 @@ test("a wait whose lab stays paused offers to resume it", (context) => {
 });
 
 test("the hint for a wait that the learner has to start says so", () => {
-  const hint = (asked) => JSON.stringify(hintCard({ hint: 1, run: { told: { asked }, phase: { asks: true, hints: [] } } }));
+  const hint = (asked) => JSON.stringify(hintCard({ hint: 1, run: { state: { asked }, phase: { asks: true, hints: [] } } }));
 
   assert.match(hint(false), /Press the button/);
   assert.match(hint(true), /nothing to do here but watch/);

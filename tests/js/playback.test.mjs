@@ -14,7 +14,7 @@ async function startTest(context, results, played, { isMotionReduced = false, re
   Object.assign(globalThis, { matchMedia: () => ({ matches: isMotionReduced }), fetch: async () => ({ json: async () => recording }) });
   const checks = Object.entries(results).map(([id, passed]) => ({ id, passed }));
   const challenge = { tests: 0, checks, played };
-  const playback = new Playback({ challenge, run: { told: {} }, changed() {}, act: async () => (challenge.tests += 1), waitForJob: async () => {} });
+  const playback = new Playback({ challenge, run: { state: {} }, changed() {}, act: async () => (challenge.tests += 1), waitForJob: async () => {} });
   playback.test();
   await flushPromises();
   const describe = () => `${playback.check}: ${checks.filter(({ id }) => !playback.pending.includes(id)).map(({ id }) => id).join(" ")}`;

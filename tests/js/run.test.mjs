@@ -11,7 +11,7 @@ const LESSON = {
   ],
 };
 
-const told = (step, phase, more = {}) => ({ at: `${step}/${phase}`, step, phase, stop: "", answers: {}, marks: {}, ...more });
+const stateAt = (step, phase, more = {}) => ({ at: `${step}/${phase}`, step, phase, stop: "", answers: {}, marks: {}, ...more });
 
 function a_run(state, ...answers) {
   const sent = [];
@@ -28,7 +28,7 @@ function a_run(state, ...answers) {
 }
 
 test("an act names the place that it is about, and the page shows what the server says", async () => {
-  const [run, sent] = a_run(told("friday", "say"), told("plug", "predict"));
+  const [run, sent] = a_run(stateAt("friday", "say"), stateAt("plug", "predict"));
 
   await run.act("next");
 
@@ -37,7 +37,7 @@ test("an act names the place that it is about, and the page shows what the serve
 });
 
 test("a second press while one is on its way does nothing", async () => {
-  const [run, sent] = a_run(told("friday", "say"), told("plug", "predict"), told("wait", "predict"));
+  const [run, sent] = a_run(stateAt("friday", "say"), stateAt("plug", "predict"), stateAt("wait", "predict"));
 
   await Promise.all([run.act("next"), run.act("next")]);
 
@@ -45,7 +45,7 @@ test("a second press while one is on its way does nothing", async () => {
 });
 
 test("what is pressed while another act is on its way is done next, if it is still about this place", async () => {
-  const [run, sent] = a_run(told("plug", "do"), told("plug", "do"), told("wait", "predict"));
+  const [run, sent] = a_run(stateAt("plug", "do"), stateAt("plug", "do"), stateAt("wait", "predict"));
 
   await Promise.all([run.act("hint", { n: 1 }), run.act("next"), run.act("next")]);
 
@@ -54,7 +54,7 @@ test("what is pressed while another act is on its way is done next, if it is sti
 
 test("what is refused is told and not sent again", async () => {
   const refused = { key: "too-frequent", params: {} };
-  const [run, sent] = a_run(told("friday", "say"), { status: 429, body: { refused } });
+  const [run, sent] = a_run(stateAt("friday", "say"), { status: 429, body: { refused } });
 
   assert.equal(await run.act("back", { step: "friday" }), null);
 
@@ -63,7 +63,7 @@ test("what is refused is told and not sent again", async () => {
 });
 
 test("a server that cannot be reached is asked again", async () => {
-  const [run, sent] = a_run(told("friday", "say"), { status: 502 }, told("plug", "predict"));
+  const [run, sent] = a_run(stateAt("friday", "say"), { status: 502 }, stateAt("plug", "predict"));
 
   await run.act("next");
 
@@ -73,7 +73,7 @@ test("a server that cannot be reached is asked again", async () => {
 });
 
 test("lit is what is spoken of, what is to be used, or what the stop is about", () => {
-  const light = (...all) => a_run(told(...all))[0].light;
+  const light = (...all) => a_run(state(...all))[0].light;
 
   assert.deepEqual(light("friday", "say"), ["worker-3"]);
   assert.deepEqual(light("plug", "do"), ["worker-3"]);
@@ -83,7 +83,7 @@ test("lit is what is spoken of, what is to be used, or what the stop is about", 
 });
 
 test("what comes true while an act is on its way is heard after it, once", async () => {
-  const [run] = a_run(told("plug", "do", { lesson: "dark" }), told("plug", "do", { lesson: "dark" }));
+  const [run] = a_run(stateAt("plug", "do", { lesson: "dark" }), stateAt("plug", "do", { lesson: "dark" }));
   const watch = { id: "dark/plug/do", came: { goal: { at: 5 } } };
 
   const answered = run.act("hint", { n: 3 });
@@ -94,7 +94,7 @@ test("what comes true while an act is on its way is heard after it, once", async
 });
 
 test("of two things that came true at once each is heard", () => {
-  const [run] = a_run(told("wait", "run", { lesson: "dark" }));
+  const [run] = a_run(stateAt("wait", "run", { lesson: "dark" }));
   const watch = { id: "dark/wait/run", came: { "not-ready": { at: 5 }, end: { at: 5 } } };
 
   assert.deepEqual([run.hears(watch), run.hears(watch), run.hears(watch)], [true, true, false]);
@@ -103,7 +103,7 @@ test("of two things that came true at once each is heard", () => {
 test("what came true is told again where the server could not go on yet, and in another lab anew", async () => {
   const lab = (id) => ({ lesson: "dark", lab: { id } });
   const refused = { key: "moment-unknown", params: {} };
-  const [run] = a_run(told("plug", "do", lab("a")), { status: 409, body: { refused } });
+  const [run] = a_run(stateAt("plug", "do", lab("a")), { status: 409, body: { refused } });
   const watch = { id: "dark/plug/do", came: { goal: { at: 5 } } };
 
   assert.equal(run.hears(watch), true);
@@ -112,6 +112,6 @@ test("what came true is told again where the server could not go on yet, and in 
   const wait = run.again(watch);
 
   assert.deepEqual([isTold, wait, run.hears(watch), run.hears(watch)], [false, 1_000, true, false]);
-  run.told = told("plug", "do", lab("b"));
+  run.state = stateAt("plug", "do", lab("b"));
   assert.equal(run.hears(watch), true);
 });

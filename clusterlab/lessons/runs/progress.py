@@ -51,7 +51,7 @@ def is_at_opening_review(run: Run) -> bool:
 
 
 def story_step(run: Run, steps: list[Step]) -> Step | None:
-    """Return the step that a run has come to. During an opening review, that's the step which follows it."""
+    """Return the step that a run has reached. During an opening review, that's the step which follows it."""
     here = next((step for step in steps if step.id == run.step), None)
     if here and is_at_opening_review(run):
         return next(step for step in steps if step.optional == here.optional)

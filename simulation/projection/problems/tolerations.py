@@ -30,7 +30,7 @@ def format_taint(taint: Taint) -> str:
 
 
 def list_tolerating(workloads: list[Workload]) -> list[Workload]:
-    """Return the workloads that have tolerations of their own, except for the cluster's."""
+    """Return the workloads that declare tolerations, except for the cluster's."""
     return [
         each
         for each in workloads

@@ -32,7 +32,7 @@ export async function showScreen(name: string, position: string): Promise<void> 
   const { lesson, screens: { [position]: screen } } = await loadLesson(name);
   isFrozen = false;
   player ??= startPlayer(lesson, screen.run);
-  Object.assign(player.run, { lesson, told: screen.run });
+  Object.assign(player.run, { lesson, state: screen.run });
   player.lab.store.sentRequest = screen.request;
   RecordedSocket.latest.play(screen);
   await settle();

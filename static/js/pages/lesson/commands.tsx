@@ -15,7 +15,7 @@ export const INCIDENT_COMMANDS = [
 ];
 
 /** Return the task's commands, with the values of the learner's run filled in. */
-export const commandsOf = ({ phase, told }: Run): string[] => phase.commands.map((line) => filled(line, told.values, told.step));
+export const commandsOf = ({ phase, state }: Run): string[] => phase.commands.map((line) => filled(line, state.values, state.step));
 
 /** Draw a button for each command, which runs it in the terminal. */
 export function commandButtons({ dock }: Player, lines: string[]): VNode | false {

@@ -13,8 +13,8 @@ import type { Player } from "./player.ts";
 export function FileCopies({ player }: { player: Player }): VNode[] {
   const { run, dock } = player;
   const [handled, setHandled] = useState<string[]>([]);
-  const isOffered = ["do", "after", "challenge"].includes(run.told.phase) && !run.told.waits && !player.isPreparing;
-  const copies = Object.entries<string>(isOffered ? run.told.file_copies : {});
+  const isOffered = ["do", "after", "challenge"].includes(run.state.phase) && !run.state.waits && !player.isPreparing;
+  const copies = Object.entries<string>(isOffered ? run.state.file_copies : {});
 
   async function drop(name: string): Promise<void> {
     await player.act("drop-copy", { file: name });
@@ -22,7 +22,7 @@ export function FileCopies({ player }: { player: Player }): VNode[] {
   }
 
   async function restore(name: string, text: string): Promise<void> {
-    const { step } = run.told;
+    const { step } = run.state;
     const replaced = await dock.restoreFile(name, text);
     await drop(name);
     if (replaced) await player.act("keep", { step, files: { [name]: replaced } });

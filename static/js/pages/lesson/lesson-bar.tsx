@@ -10,7 +10,7 @@ import { type LessonPicture, OVERVIEW } from "./picture/picture.ts";
 import type { Player } from "./player.ts";
 
 export function LessonBar({ player }: { player: Player }): VNode {
-  const { lesson, told: { number, of, done, visited, steps_reached: stepsReached, back, forward } } = player.run;
+  const { lesson, state: { number, of, done, visited, steps_reached: stepsReached, back, forward } } = player.run;
   const steps = lesson.steps.filter((step) => step.number);
   const goTo = (index: number) => t("Go to step {n}", { n: index + 1 });
   const note = lesson.number ? t("Lesson {n} of {of}", { n: lesson.number, of: lesson.of }) : lesson.only !== language && { ko: t("Korean only"), en: t("English only") }[lesson.only];

@@ -29,30 +29,30 @@ import { Screen } from "./screens/screen.tsx";
 const Notes = lazy(() => import("./notes/notes.tsx").then((module) => module.Notes));
 
 export function LessonWorkspace({ player }: { player: Player }): VNode {
-  const { run, run: { told }, lab, lab: { store }, playback: { replay } } = player;
+  const { run, run: { state }, lab, lab: { store }, playback: { replay } } = player;
   const [place, cue] = [useRef<HTMLElement>(null), useRef<HTMLDivElement>(null)];
   useLayoutEffect(() => {
     player.picture = new LessonPicture(player, place.current!, cue.current!);
     player.changed();
   }, [player]);
   const time = { store, actions: timeActions(lab), mayPause: player.mayPause };
-  const notes = player.hasNotesOpen && !told.done && <Notes player={player} />;
+  const notes = player.hasNotesOpen && !state.done && <Notes player={player} />;
   const workspace = (
     <Workspace
-      guide={{ panels: [{ id: "lesson", label: t("Instructions"), content: <Instructions player={player} /> }], shown: "lesson", isPinned: true, fits: told.done ? "page" : run.isQuestion ? "question" : "text" }}
+      guide={{ panels: [{ id: "lesson", label: t("Instructions"), content: <Instructions player={player} /> }], shown: "lesson", isPinned: true, fits: state.done ? "page" : run.isQuestion ? "question" : "text" }}
       tools={toolArea(player)}
       picture={{
         bar: <LessonBar player={player} />,
         content: (
           <>
             {areGoalsAbovePicture(player) && <Goals player={player} />}
-            <div class={styles.stage} data-review={told.phase === "recall" || undefined}>
+            <div class={styles.stage} data-review={state.phase === "recall" || undefined}>
               <section id="place" ref={place} class="place" data-fills aria-label={t("Cluster")} />
               <div ref={cue} class={styles.more} />
-              {told.recall && <ReviewPicture review={told.recall} />}
+              {state.recall && <ReviewPicture review={state.recall} />}
               <Clients {...time} />
               {!player.isPhone && notes}
-              {player.isPreparing && <p class={styles.preparing} role="status">{told.job && t("Setting up the lab…")}</p>}
+              {player.isPreparing && <p class={styles.preparing} role="status">{state.job && t("Setting up the lab…")}</p>}
             </div>
             {replay && player.isPhone ? <CheckBar player={player} /> : <ControlPanel player={player} />}
           </>
@@ -91,10 +91,10 @@ function Instructions({ player }: { player: Player }): VNode {
     <>
       <section
         id="column" ref={text} class={styles.text} lang={run.lesson.only || undefined} tabIndex={0}
-        aria-label={t("Instructions")} aria-busy={Boolean(run.asking || run.told.job)} data-at={run.told.at} data-scrolls
+        aria-label={t("Instructions")} aria-busy={Boolean(run.asking || run.state.job)} data-at={run.state.at} data-scrolls
         data-types={(player.isDoing && !player.dock.offered) || undefined}
       >
-        <FileCopies key={run.told.lab?.id} player={player} />
+        <FileCopies key={run.state.lab?.id} player={player} />
         <Screen player={player} />
       </section>
       {player.challenge ? <ChallengeHelp player={player} /> : <StepHelp player={player} />}
@@ -141,7 +141,7 @@ function runButton({ dock, run: { phase: { draft, commands } } }: Player): VNode
 
 function paceStatus({ run, lab: { store: { pace } } }: Player): string {
   if (!pace) return "";
-  if (run.isQuestion && !run.told.recall?.after) return t("Paused until you answer");
-  if (pace.paused) return run.told.stop ? t("Paused here") : t("Paused");
+  if (run.isQuestion && !run.state.recall?.after) return t("Paused until you answer");
+  if (pace.paused) return run.state.stop ? t("Paused here") : t("Paused");
   return t("Lab speed {speed}", { speed: speedWord(pace.running_at || 1) });
 }

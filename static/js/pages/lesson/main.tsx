@@ -22,7 +22,7 @@ startPage(() => player.lab, () => {
   player.prepare();
   return (
     <>
-      <Banner key={player.lab.address} lab={player.lab} message={run.isOut ? t("Connection lost. Reconnecting…") : run.refused ? because(run.refused) : jobError(run.told.job_error)} />
+      <Banner key={player.lab.address} lab={player.lab} message={run.isOut ? t("Connection lost. Reconnecting…") : run.refused ? because(run.refused) : jobError(run.state.job_error)} />
       <LessonWorkspace player={player} />
     </>
   );
@@ -32,7 +32,7 @@ startRecovery(run);
 const player: Player = new Player(run);
 
 // A student who was waiting for the class continues with it (classroom/strip.js).
-document.addEventListener("class-went-on", () => run.told.waits && player.act("next"));
+document.addEventListener("class-went-on", () => run.state.waits && player.act("next"));
 addEventListener("pagehide", () => player.history.save());
 startKeys(player);
 startConnect(() => player.lab);

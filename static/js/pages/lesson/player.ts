@@ -85,12 +85,12 @@ export class Player {
 
   /** Names the screen that the learner is reading. */
   get moment(): string {
-    const { lab, stop, wrong, recall, done, waits } = this.run.told;
+    const { lab, stop, wrong, recall, done, waits } = this.run.state;
     return [lab?.id, this.run.place, stop, waits && "waits", wrong && `again ${this.#wrongAnswers}`, recall?.after && "after", done && "done"].filter(Boolean).join(" ");
   }
 
   get isDoing(): boolean {
-    return this.run.told.phase === "do" && !this.run.told.done && !this.isReading;
+    return this.run.state.phase === "do" && !this.run.state.done && !this.isReading;
   }
 
   /** Whether the task is solved, and waits for the learner to read its output. */
@@ -100,18 +100,18 @@ export class Player {
 
   /** The challenge that the learner is working on. */
   get challenge(): Challenge | null {
-    const { phase, waits, challenge } = this.run.told;
+    const { phase, waits, challenge } = this.run.state;
     return phase === "challenge" && !waits ? challenge : null;
   }
 
   /** Whether the step's controls still work during its explanation. Continuing discards what they changed. */
   get isExperimenting(): boolean {
-    return this.run.told.phase === "after" && this.controls.all.length > 0;
+    return this.run.state.phase === "after" && this.controls.all.length > 0;
   }
 
   /** Whether the lab on screen is about to be replaced. */
   get isPreparing(): boolean {
-    return this.run.told.job === "rebuild" || this.challenge?.is_open === false;
+    return this.run.state.job === "rebuild" || this.challenge?.is_open === false;
   }
 
   /** Whether the task lets the learner act on anything in the picture. */
@@ -127,7 +127,7 @@ export class Player {
   /** Whether the learner may change the lab. At any other time, that would break the steps that follow. */
   get mayChange(): boolean {
     const isActive = (this.isDoing && !this.isLooking) || this.isExperimenting || Boolean(this.challenge);
-    return isActive && !this.run.told.waits && !this.isPreparing;
+    return isActive && !this.run.state.waits && !this.isPreparing;
   }
 
   /** Whether selecting an object opens the inspector, which could give away an open question. */
@@ -136,16 +136,16 @@ export class Player {
   }
 
   get mayPause(): boolean {
-    return (this.isDoing && !this.isLooking) || Boolean(this.challenge) || (this.isExperimenting && !this.lab.store.pace?.paused) || (this.run.told.phase === "run" && !this.run.told.stop);
+    return (this.isDoing && !this.isLooking) || Boolean(this.challenge) || (this.isExperimenting && !this.lab.store.pace?.paused) || (this.run.state.phase === "run" && !this.run.state.stop);
   }
 
   /** Send an action to the server, and return the run's new state. */
   async act(action: string, fields?: Record<string, unknown>): Promise<Response> {
     const { run, dock } = this;
-    if (action === "reset" || action === "back") this.resetStep = action === "reset" ? run.told.step : "";
+    if (action === "reset" || action === "back") this.resetStep = action === "reset" ? run.state.step : "";
     // Starting over or asking for the solution gives up the edits to the step's file.
     const givenUp = ["reset", "skip"].includes(action) || (action === "hint" && fields?.n === run.phase.hints.length) ? dock.file : null;
-    const { step, challenge: wasInChallenge } = run.told;
+    const { step, challenge: wasInChallenge } = run.state;
     const response = run.act(action, fields);
     drawNow();
     const state = await response;
@@ -162,7 +162,7 @@ export class Player {
   }
 
   get #hasJob(): boolean {
-    return Boolean(this.run.told.job || this.run.told.forecasting);
+    return Boolean(this.run.state.job || this.run.state.forecasting);
   }
 
   /** Poll until the server has finished what a worker is doing for this run. */
@@ -178,7 +178,7 @@ export class Player {
   }
 
   choose(letter: string): void {
-    if (!this.run.told.answered) this.chosen = letter;
+    if (!this.run.state.answered) this.chosen = letter;
     // The next key may be for the button that this enables.
     drawNow();
     reveal(document.querySelector("#column .main"));
@@ -240,10 +240,10 @@ export class Player {
 
   /** If a command has solved a task and the next screen is about something else, stay until the learner continues. */
   #waitsForReader(action: "looked" | "next"): boolean {
-    const { step, told, phase } = this.run;
-    const isTyped = told.phase === "do" && (phase.terminal || phase.control === "terminal");
+    const { step, state, phase } = this.run;
+    const isTyped = state.phase === "do" && (phase.terminal || phase.control === "terminal");
     const isDiscussed = step.run || step.see || step.after;
-    if (!isTyped || isDiscussed || this.#hasRead || this.isGivingUp || told.solving || told.skipping) return false;
+    if (!isTyped || isDiscussed || this.#hasRead || this.isGivingUp || state.solving || state.skipping) return false;
     this.#afterReading = action;
     this.changed();
     return true;
@@ -251,15 +251,15 @@ export class Player {
 
   /** Reset the page's own state at a new position in the lesson. */
   #begin(): void {
-    const { run, run: { told } } = this;
+    const { run, run: { state } } = this;
     this.#begun = this.moment;
     // After going back, a question shows the learner's answer.
-    this.chosen = told.wrong ? "" : told.answers[run.place]?.choice ?? "";
+    this.chosen = state.wrong ? "" : state.answers[run.place]?.choice ?? "";
     this.#afterReading = "";
     this.savedUnchanged = this.#hasRead = this.isSkipArmed = this.isResetArmed = this.isGivingUp = false;
-    this.hint = told.solved || told.stop ? 0 : hintsSeen(run);
+    this.hint = state.solved || state.stop ? 0 : hintsSeen(run);
     this.lab.store.selection = null;
-    const replayed = told.wrong ? told.marks[run.phase.replay ?? ""] : undefined;
+    const replayed = state.wrong ? state.marks[run.phase.replay ?? ""] : undefined;
     timeActions(this.lab).look(replayed === undefined ? null : replayed + REPLAY_DELAY_MS);
     this.playback.close();
     this.coach.begin();
@@ -268,7 +268,7 @@ export class Player {
 
   /** A challenge has its own files, so edits are only kept within the steps, or across an Undo. */
   #connect(keepsEdits = true): void {
-    const { told } = this.run;
+    const { state } = this.run;
     this.history?.save();
     this.lab?.leave();
     this.watch = null;
@@ -279,18 +279,18 @@ export class Player {
       this.watch = watch;
       this.#continueIfReached();
     };
-    this.lab = new Lab(told.lab.ws, { watched, moved: reload, gone: reload });
-    if (this.#labId && this.#labId !== told.lab.id) this.dock.moveEdits(this.#labId, told.lab.id, keepsEdits);
-    this.#labId = told.lab.id;
+    this.lab = new Lab(state.lab.ws, { watched, moved: reload, gone: reload });
+    if (this.#labId && this.#labId !== state.lab.id) this.dock.moveEdits(this.#labId, state.lab.id, keepsEdits);
+    this.#labId = state.lab.id;
     invalidate();
-    this.history = new LessonHistory(told, this.lab.store);
+    this.history = new LessonHistory(state, this.lab.store);
   }
 
   /** Ask the server to continue once the lab reports a goal. The server checks that for itself. */
   async #continueIfReached(): Promise<void> {
     const { moment, watch, run } = this;
     // A task that only asks for a command has no goal, which the lab reports as reached.
-    const isReached = !run.phase.terminal && watch?.id === `${run.told.lesson}/${run.place}` && watch.came?.goal;
+    const isReached = !run.phase.terminal && watch?.id === `${run.state.lesson}/${run.place}` && watch.came?.goal;
     if ((isReached && this.#waitsForReader("next")) || !run.hears(watch)) return;
     await this.act("next");
     const delay = this.moment === moment ? run.again(watch) : null;

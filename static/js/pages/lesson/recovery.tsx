@@ -24,19 +24,19 @@ export function startRecovery(run: Run): void {
 
 /** Have the server move on to the next step, and return whether it agreed. */
 async function escapeStep(run: Run): Promise<boolean> {
-  const { step } = run.told;
+  const { step } = run.state;
   await run.act("escape");
-  for (let polls = 0; run.told.step === step && run.told.job && polls < POLLS_MAX && !run.refused; polls += 1) {
+  for (let polls = 0; run.state.step === step && run.state.job && polls < POLLS_MAX && !run.refused; polls += 1) {
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     await run.act("poll");
   }
-  if (run.told.step === step && !run.refused) await run.act("escape");
+  if (run.state.step === step && !run.refused) await run.act("escape");
   return !run.refused;
 }
 
 function Recovery({ run, onClose }: { run: Run; onClose: () => void }): VNode {
   const [isSkipping, setIsSkipping] = useState(false);
-  const { done, waits } = run.told;
+  const { done, waits } = run.state;
 
   async function skip(): Promise<void> {
     setIsSkipping(true);

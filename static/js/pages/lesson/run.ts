@@ -41,37 +41,37 @@ export class Run {
   /** For each lab and phase, how many of its goals and stops were reported to the server, and how often that had no effect. */
   readonly #reports = new Map<string, { count: number; misses: number }>();
 
-  constructor(public lesson: Lesson, public told: RunState, private readonly options: Options) {
+  constructor(public lesson: Lesson, public state: RunState, private readonly options: Options) {
     this.token = options.token;
   }
 
   /** STEP/PHASE. */
   get place(): string {
-    return `${this.told.step}/${this.told.phase}`;
+    return `${this.state.step}/${this.state.phase}`;
   }
 
   /** The current step, or the last one with a picture once the lesson is done. */
   get step(): Step {
     const { steps } = this.lesson;
-    const step = steps.find(({ id }) => id === this.told.step) ?? steps.findLast(({ challenge }) => !challenge) ?? steps[0];
+    const step = steps.find(({ id }) => id === this.state.step) ?? steps.findLast(({ challenge }) => !challenge) ?? steps[0];
     // A challenge's picture depends on its variant.
-    return this.told.challenge ? { ...step, ...this.told.challenge.view } : step;
+    return this.state.challenge ? { ...step, ...this.state.challenge.view } : step;
   }
 
   get phase(): Phase {
-    const { phase } = this.told;
+    const { phase } = this.state;
     return { ...EMPTY_PHASE, ...(phase !== "debrief" && this.step[phase]) };
   }
 
   get stop(): Stop | undefined {
-    return this.phase.stops[this.told.stop];
+    return this.phase.stops[this.state.stop];
   }
 
   /** The names to highlight in the picture. */
   get light(): string[] {
     const { replay, control, light = [] } = this.phase;
-    if (this.told.stop) return this.stop?.light ?? [];
-    if (replay) return (this.told.wrong && this.lesson.steps.map(({ run }) => run?.stops?.[replay]).find(Boolean)?.light) || [];
+    if (this.state.stop) return this.stop?.light ?? [];
+    if (replay) return (this.state.wrong && this.lesson.steps.map(({ run }) => run?.stops?.[replay]).find(Boolean)?.light) || [];
     const [verb, name] = control.split(" ");
     if (verb === "load") return ["users"];
     return verb in CONTROL_TARGETS ? [CONTROL_TARGETS[verb] + name] : light;
@@ -79,30 +79,30 @@ export class Run {
 
   /** Whether the picture may explain problems. By default it waits until that gives nothing away, or for a hint. */
   get explains(): boolean {
-    const { told, step: { explanations, settled } } = this;
+    const { state, step: { explanations, settled } } = this;
     if (explanations !== "auto") return explanations === "always";
-    return told.done || settled.includes(told.phase) || told.hints[this.place] > 0 || Boolean(told.challenge?.hints.length);
+    return state.done || settled.includes(state.phase) || state.hints[this.place] > 0 || Boolean(state.challenge?.hints.length);
   }
 
   get isQuestion(): boolean {
-    return ["recall", "predict", "see"].includes(this.told.phase);
+    return ["recall", "predict", "see"].includes(this.state.phase);
   }
 
   /** The answer that the learner predicted in this step, unless it was "I don't know". */
   get prediction(): Text | undefined {
-    const choice = this.told.answers[`${this.told.step}/predict`]?.choice;
+    const choice = this.state.answers[`${this.state.step}/predict`]?.choice;
     return this.step.predict?.answers.find(([letter]) => letter === choice)?.[1];
   }
 
   /** Return the time between two marks, or null if one is missing. `watch` has those that the server doesn't know yet. */
   since(from: string, name: string, watch: Watch = null): number | null {
-    const [start, end] = [from, name].map((mark): number | undefined => this.told.marks[mark] ?? watch?.came?.[mark]?.at);
+    const [start, end] = [from, name].map((mark): number | undefined => this.state.marks[mark] ?? watch?.came?.[mark]?.at);
     return start === undefined || end === undefined ? null : end - start;
   }
 
   /** Return whether the lab has reached a goal or a stop that the server should hear about now. Each one is reported separately. */
   hears(watch: Watch): boolean {
-    if (this.asking || this.told.stop || watch?.id !== `${this.told.lesson}/${this.place}`) return false;
+    if (this.asking || this.state.stop || watch?.id !== `${this.state.lesson}/${this.place}`) return false;
     const reports = this.#reportsOn(watch);
     if (Object.keys(watch.came ?? {}).length <= reports.count) return false;
     reports.count += 1;
@@ -119,8 +119,8 @@ export class Run {
 
   /** Send an action after the earlier ones. It's dropped if they have moved the lesson on, so a double click does no harm. */
   act(action: string, fields: object = {}): Promise<Response> {
-    const { at } = this.told;
-    const response = this.#queue.then(() => (this.told.at === at || RECORDS.includes(action) ? this.#post(JSON.stringify({ at: this.told.at, do: action, ...fields })) : null));
+    const { at } = this.state;
+    const response = this.#queue.then(() => (this.state.at === at || RECORDS.includes(action) ? this.#post(JSON.stringify({ at: this.state.at, do: action, ...fields })) : null));
     this.#queue = response.catch(() => null);
     this.asking += 1;
     if (action !== "poll") this.refused = null;
@@ -133,7 +133,7 @@ export class Run {
   }
 
   #reportsOn(watch: Watch) {
-    const key = `${this.told.lab?.id} ${watch?.id}`;
+    const key = `${this.state.lab?.id} ${watch?.id}`;
     if (!this.#reports.has(key)) this.#reports.set(key, { count: 0, misses: 0 });
     return this.#reports.get(key)!;
   }
@@ -143,10 +143,10 @@ export class Run {
     const headers = { "Content-Type": "application/json", "X-CSRFToken": this.token };
     for (let tries = 0; ; tries += 1) {
       // With keepalive, an answer counts even if the page closes right after it.
-      const response = await send(this.told.url, { method: "POST", body, headers, keepalive: body.length < KEEPALIVE_MAX }).catch(() => null);
+      const response = await send(this.state.url, { method: "POST", body, headers, keepalive: body.length < KEEPALIVE_MAX }).catch(() => null);
       if (response?.ok) {
         const state = await response.json();
-        if (state.at !== undefined) this.told = state;
+        if (state.at !== undefined) this.state = state;
         return state;
       }
       if (response && response.status < 500) {

@@ -38,7 +38,7 @@ export class LessonTools extends Tools {
   #feedback: Element | null = null;
 
   constructor(private readonly player: Player) {
-    super(player.run.told.lab.id, () => player.lab, {
+    super(player.run.state.lab.id, () => player.lab, {
       isLesson: true,
       outputKey: `clusterlab.output.${location.pathname}`,
       // A command mustn't replace the step's file.
@@ -89,15 +89,15 @@ export class LessonTools extends Tools {
 
   /** The author's command for the step, or "". */
   get model(): string {
-    const { phase, told } = this.player.run;
-    return filled(phase.terminal || phase.draft || "", told.values, told.step);
+    const { phase, state } = this.player.run;
+    return filled(phase.terminal || phase.draft || "", state.values, state.step);
   }
 
   /** The tool that the step opens by itself. */
   get wanted(): { id: string; file?: string } {
-    const { told, phase, step } = this.player.run;
+    const { state, phase, step } = this.player.run;
     const [control, file] = (phase.control ?? "").split(" ");
-    if (told.done) return { id: "" };
+    if (state.done) return { id: "" };
     if (phase.terminal || control === "terminal" || (!control && phase.commands?.length)) return { id: "terminal" };
     if (control === "editor") return { id: "editor", file };
     // The terminal shows what the controls run. A phone needs that room for the controls themselves.
@@ -105,7 +105,7 @@ export class LessonTools extends Tools {
     if (hasControls || this.player.challenge) return { id: this.player.isPhone ? "" : "terminal" };
     // The next question is about the command's output.
     const showsOutput = step.do?.terminal || (step.do?.draft && !step.run);
-    return { id: showsOutput && ["run", "see", "after"].includes(told.phase) ? "terminal" : "" };
+    return { id: showsOutput && ["run", "see", "after"].includes(state.phase) ? "terminal" : "" };
   }
 
   /** Whether the step's own terminal or file is open. */
@@ -115,8 +115,8 @@ export class LessonTools extends Tools {
   }
 
   get #mayChangeLab(): boolean {
-    const { isDoing, run: { told, step } } = this.player;
-    return isDoing || this.player.mayChange || (told.phase === "run" && Boolean(step.do?.terminal));
+    const { isDoing, run: { state, step } } = this.player;
+    return isDoing || this.player.mayChange || (state.phase === "run" && Boolean(step.do?.terminal));
   }
 
   async #order(command: { do?: string }) {
@@ -131,23 +131,23 @@ export class LessonTools extends Tools {
 
   /** Open or close the tools for the lesson's position. */
   follow(): void {
-    const { told } = this.player.run;
+    const { state } = this.player.run;
     const { id, file } = this.wanted;
-    const isNewLab = this.#labId !== told.lab.id;
+    const isNewLab = this.#labId !== state.lab.id;
     // A task or a wait ends by itself, so the learner may still be reading what its command printed.
     this.#hasNewOutput = ["do", "run"].includes(this.#phase) && (this.#hasNewOutput || this.isRunning);
     const keepsOutput = this.#hasNewOutput && this.shown === "terminal";
-    if (isNewLab || (id === "terminal" && this.#promptStep !== told.step)) {
+    if (isNewLab || (id === "terminal" && this.#promptStep !== state.step)) {
       this.terminal?.reset(isNewLab);
-      this.#promptStep = told.step;
+      this.#promptStep = state.step;
     }
-    this.#labId = told.lab.id;
-    this.#phase = told.phase;
+    this.#labId = state.lab.id;
+    this.#phase = state.phase;
     if (this.terminal) this.#startSection(this.terminal);
-    this.#mayYield = told.phase === "after" && !keepsOutput;
+    this.#mayYield = state.phase === "after" && !keepsOutput;
     this.file = null;
     this.isExpanded = false;
-    if (told.phase !== "run" && told.phase !== "after") this.controlLine = "";
+    if (state.phase !== "run" && state.phase !== "after") this.controlLine = "";
     if (this.player.challenge?.is_open) this.#offerEverything(this.player.challenge.files[0]);
     this.show(id || (keepsOutput ? "terminal" : ""));
     if (this.line || (id === "terminal" && this.offered)) this.prefill(this.offered);
@@ -171,7 +171,7 @@ export class LessonTools extends Tools {
   #startSection({ screen, running }: Terminal): void {
     // The command that completed the previous step may still print its result.
     if (running) return;
-    const { lab, step, number, phase } = this.player.run.told;
+    const { lab, step, number, phase } = this.player.run.state;
     screen.output.startSection(`${lab.id} ${step}`, phase === "challenge" ? t("Challenge") : t("Step {n}", { n: number }));
   }
 
@@ -264,16 +264,16 @@ export class LessonTools extends Tools {
 
   /** Open the step's file at the line in question. It's one of the lesson's manifests, or else a file in the lab. */
   async #openFile(name: string): Promise<void> {
-    const { editor, files, player: { run: { phase, told } } } = this;
+    const { editor, files, player: { run: { phase, state } } } = this;
     const manifest = phase.files[name];
     editor.onlySaves = manifest === undefined ? name : "";
     try {
-      await files.open({ name, starter: told.files[name] ?? manifest });
+      await files.open({ name, starter: state.files[name] ?? manifest });
     } catch (problem) {
       return report(problem);
     }
     // A page from an earlier release may have left a draft.
-    const draftKey = `clusterlab.draft.${told.lab.id}.${told.step}`;
+    const draftKey = `clusterlab.draft.${state.lab.id}.${state.step}`;
     const draft = storage.getItem(draftKey);
     if (draft) {
       files.edit(draft);

@@ -14,14 +14,14 @@ import type { Pieces } from "./pieces.ts";
 
 const ID = "builder";
 
-const partsOf = ({ run }: Player): Pieces[] => run.told.pieces ?? [];
+const partsOf = ({ run }: Player): Pieces[] => run.state.pieces ?? [];
 
 /** Return the builder's tab among the tools, if the screen has one. */
 export function builderPanels(player: Player): Panel[] {
-  const { challenge, dock, run: { told } } = player;
+  const { challenge, dock, run: { state } } = player;
   const isOffered = challenge ? challenge.is_open : player.isDoing && partsOf(player).length > 0;
   if (!isOffered || !(player.isPhone || dock.shown === ID)) return [];
-  return [{ id: ID, label: t("Tap to build"), content: <Builder key={told.at} player={player} />, isUnlisted: !dock.shown && !challenge }];
+  return [{ id: ID, label: t("Tap to build"), content: <Builder key={state.at} player={player} />, isUnlisted: !dock.shown && !challenge }];
 }
 
 function Builder({ player }: { player: Player }): VNode {
@@ -39,7 +39,7 @@ function Builder({ player }: { player: Player }): VNode {
   }
 
   async function putFile(name: string, text: string): Promise<void> {
-    const { step } = player.run.told;
+    const { step } = player.run.state;
     const previous = built.current.get(name);
     const replaced = await dock.restoreFile(name, text);
     built.current.set(name, text);

@@ -55,7 +55,7 @@ export function ChallengeText({ player }: { player: Player }): VNode {
 function Outcome({ player }: { player: Player }): VNode {
   const challenge = player.challenge!;
   const { tests, solution, passed, outcome, checks } = challenge;
-  const wasUnchanged = challenge.is_unchanged && checks.some((check) => check.passed === false) && !player.run.told.job && !player.coach.message;
+  const wasUnchanged = challenge.is_unchanged && checks.some((check) => check.passed === false) && !player.run.state.job && !player.coach.message;
   return (
     <>
       {wasUnchanged && <p key={`unchanged ${tests}`} role="status" class={styles.caption}>{t("You didn’t change the lab before this test. Make a change, and then test again.")}</p>}
@@ -95,7 +95,7 @@ function hints(player: Player, { hints: texts, hint_count: count, solution, with
 }
 
 export function ChallengeHelp({ player }: { player: Player }): VNode {
-  const { playback, dock, run: { told: { job } } } = player;
+  const { playback, dock, run: { state: { job } } } = player;
   const { passed, is_open: isOpen } = player.challenge!;
 
   async function test(): Promise<void> {

@@ -120,6 +120,6 @@ export class Playback {
   }
 
   #fetch(check: string): Promise<Recording | null> {
-    return fetch(`/lesson/${this.player.run.told.lesson}/recording/${encodeURIComponent(check)}`).then((response) => response.json()).catch(() => null);
+    return fetch(`/lesson/${this.player.run.state.lesson}/recording/${encodeURIComponent(check)}`).then((response) => response.json()).catch(() => null);
   }
 }

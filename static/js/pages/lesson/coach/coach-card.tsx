@@ -17,10 +17,10 @@ export function CoachCard({ player }: { player: Player }): VNode {
 }
 
 /** Draw the author's text with its bold words and its glossary terms. */
-function authored(name: string, { run: { phase, told }, watch }: Player): ComponentChildren {
+function authored(name: string, { run: { phase, state }, watch }: Player): ComponentChildren {
   const now = (watch as Pick<Screen, "now"> | null)?.now?.[name];
-  const values = { ...told.values, [told.step]: { ...told.values[told.step], ...now } };
-  return phase.near[name].flatMap((text: Text) => written(text, values, told.step));
+  const values = { ...state.values, [state.step]: { ...state.values[state.step], ...now } };
+  return phase.near[name].flatMap((text: Text) => written(text, values, state.step));
 }
 
 function Card({ message: { tone, name, symptom, detail, look, cause, offersUndo }, player }: { message: Message; player: Player }): VNode {

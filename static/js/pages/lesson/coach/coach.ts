@@ -86,12 +86,12 @@ export class Coach {
 
   /** Call this before each draw. */
   update(): void {
-    const { told } = this.player.run;
+    const { state } = this.player.run;
     this.message = undefined;
     clearTimeout(this.#timer);
-    if (!this.isActive || told.solving || told.skipping || told.challenge?.passed) return;
+    if (!this.isActive || state.solving || state.skipping || state.challenge?.passed) return;
     this.#noteButtons();
-    if (told.job === "test") this.#file.dueAt = 0;
+    if (state.job === "test") this.#file.dueAt = 0;
     const screen = this.#screen();
     if (!this.#rules && (screen.edits || screen.goal || Object.keys(screen.now).length)) this.#load().then(this.player.changed);
     const found = this.#rules?.chooseMessage(this.attempts, screen);
@@ -125,27 +125,27 @@ export class Coach {
   }
 
   #noteButtons(): void {
-    for (const [id, { command, state, place, stdout, stderr }] of this.player.lab.store.commands.all) {
+    for (const [id, { command, state, stdout, stderr }] of this.player.lab.store.commands.all) {
       if (this.#seenButtons.has(id)) continue;
       this.beforeChange();
       const line = buttonLine(command);
       // kubectl's output arrives after the lab has accepted the command.
       if (!["applied", "failed"].includes(state) || (line.startsWith("kubectl") && stderr === undefined)) continue;
       this.#seenButtons.add(id);
-      if (place !== "control" || this.player.free || command.do === "scale") this.note({ line, hasFailed: state === "failed", stdout: stdout ?? "", stderr: stderr ?? "" });
+      this.note({ line, hasFailed: state === "failed", stdout: stdout ?? "", stderr: stderr ?? "" });
     }
   }
 
   #table = (name: string): Record<string, Row> => this.player.dock.host.table(name);
 
   #screen(): Screen {
-    const { challenge, watch, run: { phase, told, place } } = this.player;
+    const { challenge, watch, run: { phase, state, place } } = this.player;
     // The lab's last report may still be about the previous step.
-    const { now = {}, came = {}, holding = [] } = (watch?.id === `${told.lesson}/${place}` ? watch : {}) as { now?: Screen["now"]; came?: object; holding?: string[] };
+    const { now = {}, came = {}, holding = [] } = (watch?.id === `${state.lesson}/${place}` ? watch : {}) as { now?: Screen["now"]; came?: object; holding?: string[] };
     const isReached = this.player.isDoing && !phase.terminal && "goal" in came;
     return {
-      phase, challenge, hasControls: told.controls.length > 0, step: told.step, values: told.values, now,
-      goal: told.retry ? "lost" : isReached ? "reached" : holding.includes("goal") ? "holding" : undefined,
+      phase, challenge, hasControls: state.controls.length > 0, step: state.step, values: state.values, now,
+      goal: state.retry ? "lost" : isReached ? "reached" : holding.includes("goal") ? "holding" : undefined,
       known: this.#known ?? this.#table("problem"),
       edits: this.#edits(),
       table: this.#table,

@@ -26,7 +26,7 @@ export function ControlPanel({ player }: { player: Player }): VNode | null {
   return (
     <fieldset id="step-controls" class={styles.panel} disabled={!controls.areEnabled} aria-label={t("Controls")}>
       {controls.all.map((control) => <Group key={control.name} controls={controls} control={control} />)}
-      {!player.challenge && !player.run.told.dead_end && <Button class={styles.undo} aria-label={t("Undo")} onClick={() => player.act("undo")}>↶{!isPhone && ` ${t("Undo")}`}</Button>}
+      {!player.challenge && !player.run.state.dead_end && <Button class={styles.undo} aria-label={t("Undo")} onClick={() => player.act("undo")}>↶{!isPhone && ` ${t("Undo")}`}</Button>}
     </fieldset>
   );
 }

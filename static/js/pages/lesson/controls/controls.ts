@@ -27,7 +27,7 @@ export class Controls {
   constructor(private readonly player: Player) {}
 
   get all(): Control[] {
-    return this.player.run.told.controls;
+    return this.player.run.state.controls;
   }
 
   get areEnabled(): boolean {

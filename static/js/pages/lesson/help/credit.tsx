@@ -19,7 +19,7 @@ interface Notice {
 export const assignment = (): DOMStringMap | undefined => document.getElementById("assigned")?.dataset;
 
 /** Return whether this is a graded step that the student hasn't solved alone yet. */
-export const needsSolving = ({ told }: Run): boolean => Boolean(assignment()?.steps!.split(" ").includes(told.step));
+export const needsSolving = ({ state }: Run): boolean => Boolean(assignment()?.steps!.split(" ").includes(state.step));
 
 export function Credit(): ComponentChildren {
   const [notices, setNotices] = useState<Notice[]>([]);
@@ -45,7 +45,7 @@ export function Credit(): ComponentChildren {
 /** Check the credit after a graded task. The notice stays through the next step, because a task may end its own. */
 export function TaskCredit({ player: { run, isDoing, isReading } }: { player: Player }): ComponentChildren {
   const latest = useRef(NaN);
-  const { number, done } = run.told;
+  const { number, done } = run.state;
   const isSolving = (isDoing || isReading) && needsSolving(run);
   if (isSolving) latest.current = number;
   return !isSolving && !done && [latest.current, latest.current + 1].includes(number) && <Credit />;

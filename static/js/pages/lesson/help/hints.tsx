@@ -14,7 +14,7 @@ import styles from "./help.module.css";
 const PATIENCE_MS = 10_000;
 
 /** Return the number of the hint to show when the learner returns to a task. The last hint has been used up. */
-export const hintsSeen = ({ told, place }: Run): number => Math.min(told.hints[place] ?? 0, 2);
+export const hintsSeen = ({ state, place }: Run): number => Math.min(state.hints[place] ?? 0, 2);
 
 /** The row of buttons that stays in view below the text. `children` go on its left. */
 export function HelpRow({ children, end }: { children: ComponentChildren; end?: ComponentChildren }): VNode {
@@ -22,13 +22,13 @@ export function HelpRow({ children, end }: { children: ComponentChildren; end?: 
 }
 
 export function StepHelp({ player }: { player: Player }): VNode | null {
-  const { run, run: { told }, dock } = player;
-  if (!["do", "run"].includes(told.phase) || told.done || told.waits || player.isReading) return null;
+  const { run, run: { state }, dock } = player;
+  if (!["do", "run"].includes(state.phase) || state.done || state.waits || player.isReading) return null;
   // On a phone, this row would be where Continue usually is.
-  if (player.isPhone && told.stop && told.stop !== "late") return null;
+  if (player.isPhone && state.stop && state.stop !== "late") return null;
   // The second tap of a double tap on Continue can land on this row.
   const once = (act: () => unknown) => (event: MouseEvent) => event.detail > 1 || act();
-  const isSkipping = told.skipping && isWithin(player.helpedAt, PATIENCE_MS);
+  const isSkipping = state.skipping && isWithin(player.helpedAt, PATIENCE_MS);
   const exits = (
     <>
       <Button look="plain" onClick={once(() => player.act("reset"))}>{t("Reset step")}</Button>
@@ -59,7 +59,7 @@ function skip(player: Player): void {
   const { run, dock } = player;
   player.helpedAt = performance.now();
   player.isGivingUp = true;
-  if (run.told.solved) player.act("pass");
+  if (run.state.solved) player.act("pass");
   // The next question may be about the command's output, so it runs in the terminal.
   else if (player.isLooking && !dock.isRunning) dock.run(dock.model);
   else player.act("skip");
@@ -78,13 +78,13 @@ export const nextHintButton = (label: string, onClick: () => unknown): VNode => 
 
 /** Draw the hint that's open. Each hint offers the next, and the last one solves the task. */
 export function hintCard(player: Player): VNode | null {
-  const { run, run: { told, phase: { hints } }, hint } = player;
+  const { run, run: { state, phase: { hints } }, hint } = player;
   if (!hint) return null;
   const title = hints.length ? t("Hint {n} of {of}", { n: hint, of: hints.length }) : t("Hint");
   const card = (content: ComponentChildren, next?: VNode) => hintBox(title, <><div role="status"><b>{title}</b>{content}</div>{next}</>);
   if (!hints.length) return card(<p>{generalHint(player)}</p>);
-  if (hint < hints.length) return card(<p>{written(hints[hint - 1], told.values, told.step)}</p>, nextHintButton(t("Next hint"), () => player.showHint(hint + 1)));
-  const isBusy = (told.solving || told.skipping || run.asking > 0) && isWithin(player.helpedAt, PATIENCE_MS);
+  if (hint < hints.length) return card(<p>{written(hints[hint - 1], state.values, state.step)}</p>, nextHintButton(t("Next hint"), () => player.showHint(hint + 1)));
+  const isBusy = (state.solving || state.skipping || run.asking > 0) && isWithin(player.helpedAt, PATIENCE_MS);
   return card(
     <button type="button" class={styles.solve} data-help="solve" aria-disabled={isBusy || undefined} onClick={() => isBusy || solve(player)}>
       {isBusy ? t("Working on it…") : pressed(hints.at(-1)!)}
@@ -92,18 +92,18 @@ export function hintCard(player: Player): VNode | null {
   );
 }
 
-function generalHint({ run: { told, phase }, isDoing }: Player): string {
+function generalHint({ run: { state, phase }, isDoing }: Player): string {
   if (isDoing) return t("The command is already typed for you. Press Run, and then read its output.");
-  if (told.dead_end) return t("The lab didn’t get to where this step expects it. Reset the step to try again.");
-  if (told.stop) return t("The lab is paused so that you can look at the diagram. Continue when you’re ready.");
-  if (phase.asks && !told.asked) return t("Press the button above to start, and then watch the diagram.");
+  if (state.dead_end) return t("The lab didn’t get to where this step expects it. Reset the step to try again.");
+  if (state.stop) return t("The lab is paused so that you can look at the diagram. Continue when you’re ready.");
+  if (phase.asks && !state.asked) return t("Press the button above to start, and then watch the diagram.");
   return t("There’s nothing to do here but watch. To get to the result faster, press Skip.");
 }
 
 /** After going back, offer the way past a task or a wait that the learner has already completed, unless they chose to redo it. */
 export function solvedCard(player: Player): VNode | false {
-  const { run, run: { told } } = player;
-  return told.solved && !told.stop && !needsSolving(run) && player.resetStep !== told.step && (
+  const { run, run: { state } } = player;
+  return state.solved && !state.stop && !needsSolving(run) && player.resetStep !== state.step && (
     <div class={styles.solved} data-solved>{t("You’ve already done this step.")}<Button onClick={() => player.act("pass")}>{t("Continue")}</Button></div>
   );
 }

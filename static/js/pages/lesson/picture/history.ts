@@ -16,8 +16,8 @@ const cutAt = ({ outages, marks }: History, end: number): History => ({
 });
 
 /** Return whether the lesson has come to a step that times something, or that looks back. An incident is all about its past. */
-export function usesTimeline({ lesson: { steps, source }, told }: Run): boolean {
-  const reached = steps.slice(0, steps.findIndex(({ id }) => id === told.step) + 1);
+export function usesTimeline({ lesson: { steps, source }, state }: Run): boolean {
+  const reached = steps.slice(0, steps.findIndex(({ id }) => id === state.step) + 1);
   return source === "incident" || reached.some(({ run, see }) => run?.from || see?.replay);
 }
 

@@ -53,8 +53,8 @@ export class LessonPicture {
     const { player, player: { run, lab, lab: { store }, playback: { replay } }, view } = this;
     // The test is over, so its replay may say why something failed.
     if (replay) return this.#views.draw({ store: replay.store }, { ...run.step, explains: true, light: [] }, { isRunning: replay.isPlaying });
-    if (!store.loaded || !this.#views.viewport.size.width || player.isPreparing || run.told.done) return;
-    const light = store.isPast && !run.told.wrong ? [] : run.light;
+    if (!store.loaded || !this.#views.viewport.size.width || player.isPreparing || run.state.done) return;
+    const light = store.isPast && !run.state.wrong ? [] : run.light;
     const { select } = player.selection;
     const mayAct = player.free || player.mayInspect || player.controls.all.length > 0;
     const actions: LessonActions & { toggleSystem(): void } = { select, toggleSystem: () => (store.showSystem = !store.showSystem), ...pictureControls(player.controls) };
@@ -85,9 +85,9 @@ export class LessonPicture {
 }
 
 /** A prediction stays open until the step has settled, even where a hint or the author shows the explanations. */
-const isQuestionOpen = ({ told, step, isQuestion }: Run) => isQuestion || (Boolean(step.predict || step.see) && !step.settled.includes(told.phase));
+const isQuestionOpen = ({ state, step, isQuestion }: Run) => isQuestion || (Boolean(step.predict || step.see) && !step.settled.includes(state.phase));
 
 /** Return the kind of machine that the step is about to add, for which the picture keeps a place free. */
-function spareOf({ told, step }: Run): string {
-  return (["predict", "do"].includes(told.phase) && { "add-worker": "worker", "add-control-plane": "member" }[step.do?.control ?? ""]) || "";
+function spareOf({ state, step }: Run): string {
+  return (["predict", "do"].includes(state.phase) && { "add-worker": "worker", "add-control-plane": "member" }[step.do?.control ?? ""]) || "";
 }

@@ -15,8 +15,8 @@ import { scoreLine, sections, summary } from "./recap.tsx";
 const LAST_HINT = 3;
 
 export function Ending({ player }: { player: Player }): ComponentChildren {
-  const { run, run: { told, lesson, lesson: { optional, offer } } } = player;
-  const recap = told.recap!;
+  const { run, run: { state, lesson, lesson: { optional, offer } } } = player;
+  const recap = state.recap!;
   const isOpen = lesson.has_challenge && !["unaided", "solved"].includes(recap.challenge);
   // Someone who finished the lesson before it had a challenge has still completed it.
   const isIncomplete = isOpen && lesson.steps.some((step) => step.challenge);
@@ -25,7 +25,7 @@ export function Ending({ player }: { player: Player }): ComponentChildren {
     <div class="ending">
       <header>{mark(isIncomplete ? "untested" : "correct", true)}<div>{sentence(title)}<p>{subtitle}</p></div>{scoreLine(recap)}</header>
       <Credit />
-      {verdicts(told)}
+      {verdicts(state)}
       {isOpen && card(t("Your turn"), t("Solve a new situation on your own to see whether the idea has stuck."), (
         <PostButton url={`/lesson/${lesson.name}/start`} class="ending-other" name="challenge" value="1">{t("Take the challenge")}</PostButton>
       ))}
@@ -40,14 +40,14 @@ export function Ending({ player }: { player: Player }): ComponentChildren {
 
 const card = (title: string, text: ComponentChildren, action: VNode) => <section class="ending-offer"><div><h3>{title}</h3><p>{text}</p></div>{action}</section>;
 
-function titles({ lesson: { source, number }, told: { hints } }: Run, isIncomplete: boolean): [title: string, subtitle?: string] {
+function titles({ lesson: { source, number }, state: { hints } }: Run, isIncomplete: boolean): [title: string, subtitle?: string] {
   if (source !== "incident") return [isIncomplete ? t("The challenge is still open") : number ? t("Lesson {n} complete", { n: number }) : t("You did it!")];
   // The last hint applies the fix, so using it doesn't count as finding the cause.
   const hadHelp = Object.values(hints).some((n) => n >= LAST_HINT);
   return hadHelp ? [t("Incident closed"), t("You had help with this one. See how far you get on your own next time.")] : [t("You found the cause and fixed it.")];
 }
 
-function nextSteps({ lesson: { next, source }, told: { keep } }: Run): VNode {
+function nextSteps({ lesson: { next, source }, state: { keep } }: Run): VNode {
   if (keep) return <><a class="ending-other" href={keep.download} download>{t("Download your files")}</a><a class="main" href={keep.lab}>{t("Open your lab")}</a></>;
   if (!next) return <><a class="ending-other" href="/learned">{t("What you’ve learned")}</a><a class="main" href="/">{t("Go to the course")}</a></>;
   if (source === "incident") return <><a class="ending-other" href="/">{t("Go to the course")}</a><a class="main" href={next.href}>{t("Try another incident")}</a></>;

@@ -15,7 +15,7 @@ const BAR_WIDTH = 308;
 
 /** Draw each prediction as its question and the right answer. One that has only just been decided also gets its feedback. */
 export function debrief(player: Player): VNode {
-  const { debrief: predictions, verdicts, values } = player.run.told;
+  const { debrief: predictions, verdicts, values } = player.run.state;
   return (
     <>
       {sentence(t("Your predictions and what happened"))}
@@ -48,7 +48,7 @@ function timeBar(run: Run, id: string): VNode | null {
   const total = edges.at(-1)!;
   const x = (ms: number) => (Math.min(ms, total) / total) * BAR_WIDTH;
   const color = (i: number) => `var(--${COLORS[i % COLORS.length]})`;
-  const mine = step.predict?.times?.[run.told.answers[`${id}/predict`]?.choice];
+  const mine = step.predict?.times?.[run.state.answers[`${id}/predict`]?.choice];
   return (
     <figure class={styles.times}>
       <svg viewBox={`-4 0 ${BAR_WIDTH + 8} 62`} aria-hidden="true">

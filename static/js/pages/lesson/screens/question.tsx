@@ -19,13 +19,13 @@ import { verdict } from "./verdicts.tsx";
 const SHORT_ANSWER = 14;
 
 export function question(player: Player): VNode {
-  const { told, phase, lesson } = player.run;
-  const review = told.phase === "recall" ? told.recall : null;
+  const { state, phase, lesson } = player.run;
+  const review = state.phase === "recall" ? state.recall : null;
   const { text, answers } = review ?? phase;
-  const source = review?.values ? review : told;
-  const kicker = told.phase === "recall" && <p class="kicker">{review?.context ? t("Try this question again") : review?.from?.skipped ? t("A warm-up question") : t("A quick review")}</p>;
+  const source = review?.values ? review : state;
+  const kicker = state.phase === "recall" && <p class="kicker">{review?.context ? t("Try this question again") : review?.from?.skipped ? t("A warm-up question") : t("A quick review")}</p>;
   if (review?.verdict) {
-    const opensLesson = lesson.source !== "incident" && told.number <= 1;
+    const opensLesson = lesson.source !== "incident" && state.number <= 1;
     return <>{kicker}{verdict(review.verdict)}{paragraphs(review.after ?? [], source)}{continueButton(player, opensLesson ? t("Start the lesson") : undefined)}</>;
   }
   const areShort = answers.every(([, each]) => plainText(each).length <= SHORT_ANSWER);
@@ -33,11 +33,11 @@ export function question(player: Player): VNode {
     <>
       {kicker}
       {review && background(player, review)}
-      {told.wrong && lookAgain(player)}
+      {state.wrong && lookAgain(player)}
       {paragraphs(text, source, "last")}
-      {told.wrong && evidence(player)}
+      {state.wrong && evidence(player)}
       {reopenButton(player)}
-      <div class={`answers ${areShort ? "short" : ""} ${told.answered ? styles.answered : ""}`} role="radiogroup" aria-label={t("Answers")}>
+      <div class={`answers ${areShort ? "short" : ""} ${state.answered ? styles.answered : ""}`} role="radiogroup" aria-label={t("Answers")}>
         {answers.map(([letter, each]) => answer(player, letter, each))}
         {answer(player, UNKNOWN, [["text", t("I don’t know")]])}
       </div>
@@ -57,9 +57,9 @@ function background({ isPhone }: Player, { context = [], text: [first], values, 
 }
 
 /** After a wrong observation, say where to look. */
-function lookAgain({ run: { phase, told, place } }: Player): VNode {
-  const isUnsure = told.answers[place].choice === UNKNOWN;
-  const advice = phase.wrong?.length ? phase.wrong.map((text) => written(text, told.values, told.step)) : t("Take another look.");
+function lookAgain({ run: { phase, state, place } }: Player): VNode {
+  const isUnsure = state.answers[place].choice === UNKNOWN;
+  const advice = phase.wrong?.length ? phase.wrong.map((text) => written(text, state.values, state.step)) : t("Take another look.");
   return verdictCard(isUnsure ? "unsure" : "wrong", isUnsure ? t("No problem") : t("Not quite"), <p>{advice}</p>);
 }
 
@@ -79,8 +79,8 @@ function evidence({ run, lab }: Player): VNode | false {
 }
 
 function answer(player: Player, letter: string, text: Text): VNode {
-  const { told, place } = player.run;
-  const isRejected = told.wrong && letter !== UNKNOWN && told.answers[place].choice === letter;
+  const { state, place } = player.run;
+  const isRejected = state.wrong && letter !== UNKNOWN && state.answers[place].choice === letter;
   const isChosen = player.chosen === letter;
   return (
     <label class={classes("answer", letter === UNKNOWN && "unknown", isRejected && styles.rejected, isChosen && "on")}>
@@ -94,11 +94,11 @@ function answer(player: Player, letter: string, text: Text): VNode {
 
 /** A prediction's button has two halves, so saying how sure you are takes no extra click. */
 function submitButton(player: Player): VNode {
-  const { chosen, run: { told } } = player;
-  if (told.answered) return continueButton(player);
+  const { chosen, run: { state } } = player;
+  if (state.answered) return continueButton(player);
   if (!chosen) return <button type="button" class="main off" aria-disabled="true">{t("Choose an answer")}</button>;
   const submit = (sure: boolean | null) => () => player.act("answer", { choice: chosen, sure });
-  if (told.phase !== "predict" || chosen === UNKNOWN) return mainButton(told.phase === "predict" ? t("Continue") : t("Submit"), submit(null));
+  if (state.phase !== "predict" || chosen === UNKNOWN) return mainButton(state.phase === "predict" ? t("Continue") : t("Submit"), submit(null));
   return (
     <div class="main two" role="group" aria-label={t("How sure are you?")}>
       <button type="button" onClick={submit(true)}>{t("I’m sure")}</button>

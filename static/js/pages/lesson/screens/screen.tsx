@@ -23,18 +23,18 @@ const PHASES: Record<PhaseName, (player: Player) => ComponentChildren> = {
 };
 
 export function Screen({ player }: { player: Player }): VNode {
-  const { told, step } = player.run;
+  const { state, step } = player.run;
   // The learner's changes disappear in a rewind. A summary only needs its picture back.
-  const wasRewound = step.resets === told.phase && !["debrief", "rule"].includes(told.phase);
+  const wasRewound = step.resets === state.phase && !["debrief", "rule"].includes(state.phase);
   return (
     <>
       <TaskCredit player={player} />
-      <div key={player.moment} class={`phase ${told.phase}`}>
-        {told.done ? <Ending player={player} /> : (
+      <div key={player.moment} class={`phase ${state.phase}`}>
+        {state.done ? <Ending player={player} /> : (
           <>
-            {verdicts(told)}
+            {verdicts(state)}
             {wasRewound && <p class="kicker">↺ {t("The lab was rewound for this step.")}</p>}
-            {firstUsesOnly(told.waits ? caughtUp() : PHASES[told.phase](player))}
+            {firstUsesOnly(state.waits ? caughtUp() : PHASES[state.phase](player))}
           </>
         )}
       </div>
@@ -53,10 +53,10 @@ function caughtUp(): VNode {
 }
 
 function narration(player: Player): VNode {
-  const { told, phase } = player.run;
+  const { state, phase } = player.run;
   return (
     <>
-      {told.phase === "after" && told.differed ? usualOutcome(player) : paragraphs(phase.text, told)}
+      {state.phase === "after" && state.differed ? usualOutcome(player) : paragraphs(phase.text, state)}
       {player.isExperimenting ? <Feedback player={player} /> : reopenButton(player)}
       {continueButton(player)}
     </>
@@ -65,20 +65,20 @@ function narration(player: Player): VNode {
 
 /** The explanation describes a run that the learner didn't have, so it's folded away. */
 function usualOutcome(player: Player): VNode {
-  const { told, phase } = player.run;
+  const { state, phase } = player.run;
   return (
     <>
       {sentence(t("Try this step again to see what usually happens."))}
-      <details class="more"><summary>{t("Read about the usual result")}</summary>{phase.text.map((text) => <p>{written(text, told.values, told.step)}</p>)}</details>
-      {offer(t("Try again"), () => player.act("back", { step: told.step }))}
+      <details class="more"><summary>{t("Read about the usual result")}</summary>{phase.text.map((text) => <p>{written(text, state.values, state.step)}</p>)}</details>
+      {offer(t("Try again"), () => player.act("back", { step: state.step }))}
     </>
   );
 }
 
 /** The lesson's rule, with its terms. In a lesson with two parts, it ends the first one, and the terms wait for the ending. */
 function rule(player: Player): VNode {
-  const { phase: { text, terms, next: [next] }, told } = player.run;
-  const stepsLeft = told.of - told.number;
+  const { phase: { text, terms, next: [next] }, state } = player.run;
+  const stepsLeft = state.of - state.number;
   return (
     <>
       <h2 class="kicker">{next ? t("The rule from part 1") : t("The rule")}</h2>

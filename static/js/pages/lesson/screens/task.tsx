@@ -11,10 +11,10 @@ import type { Player } from "../player.ts";
 import { Feedback, reopenButton } from "./parts.tsx";
 
 export function task(player: Player): VNode {
-  const { run: { told, phase, step }, dock } = player;
+  const { run: { state, phase, step }, dock } = player;
   // While a slow command runs, the wait that follows says what it's doing.
   const meanwhile = phase.terminal && dock.isRunning && step.run?.waiting?.[0];
-  const text = paragraphs(phase.text, told);
+  const text = paragraphs(phase.text, state);
   if (player.isReading) {
     return (
       <>
@@ -24,11 +24,11 @@ export function task(player: Player): VNode {
       </>
     );
   }
-  if (told.retry) {
+  if (state.retry) {
     return (
       <>
         {text}
-        {told.fault || !player.coach.message ? <p class="more" role="status">{told.fault || t("You can’t reach the goal from here. Try the step again.")}</p> : <CoachCard player={player} />}
+        {state.fault || !player.coach.message ? <p class="more" role="status">{state.fault || t("You can’t reach the goal from here. Try the step again.")}</p> : <CoachCard player={player} />}
         {mainButton(t("Try again"), () => player.act("reset"))}
         {hintCard(player)}
       </>

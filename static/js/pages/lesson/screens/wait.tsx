@@ -21,23 +21,23 @@ const STALLED_MS = 3_000;
 export const wait = (player: Player): VNode => <>{solvedCard(player)}{progress(player)}{hintCard(player)}</>;
 
 function progress(player: Player): ComponentChildren {
-  const { run, run: { told, phase } } = player;
-  if (told.stop === "late" || told.dead_end) return deadEnd(player);
-  const prediction = run.prediction && !told.verdicts.length && <p class={styles.prediction}>{t("You predicted")}<b>{written(run.prediction)}</b></p>;
+  const { run, run: { state, phase } } = player;
+  if (state.stop === "late" || state.dead_end) return deadEnd(player);
+  const prediction = run.prediction && !state.verdicts.length && <p class={styles.prediction}>{t("You predicted")}<b>{written(run.prediction)}</b></p>;
   // A stop in `ways` is another ending than the lesson intends.
-  if (told.stop) return <>{prediction}{stopped(player)}{told.stop in phase.ways && offer(t("Try again"), () => player.act("reset"))}{continueButton(player)}</>;
-  if (phase.asks && !told.asked && !run.asking) return <>{prediction}{continueButton(player, phase.button ? <span>{pressed(phase.button)}</span> : t("Run it"))}</>;
+  if (state.stop) return <>{prediction}{stopped(player)}{state.stop in phase.ways && offer(t("Try again"), () => player.act("reset"))}{continueButton(player)}</>;
+  if (phase.asks && !state.asked && !run.asking) return <>{prediction}{continueButton(player, phase.button ? <span>{pressed(phase.button)}</span> : t("Run it"))}</>;
   return <>{prediction}<Countdown player={player} />{resumeButton(player)}{earlierStops(player)}</>;
 }
 
 /** The server decides that the outcome can't happen (clusterlab/lessons/runs/forecast.py), or the wait has timed out. */
 function deadEnd(player: Player): VNode {
-  const { told, phase } = player.run;
-  const reason = told.stop === "late" && paragraphs(phase.late ?? [], told);
+  const { state, phase } = player.run;
+  const reason = state.stop === "late" && paragraphs(phase.late ?? [], state);
   return (
     <div role="alert">
       {reason || sentence(t("What this step is waiting for can’t happen anymore."))}
-      <p class="more">{told.fault || (!reason && t("A change to the lab has ruled it out."))} {t("Undo takes you back to the start of this step. Your file edits are kept.")}</p>
+      <p class="more">{state.fault || (!reason && t("A change to the lab has ruled it out."))} {t("Undo takes you back to the start of this step. Your file edits are kept.")}</p>
       {mainButton(t("Undo"), () => player.act("undo"))}
     </div>
   );
@@ -53,12 +53,12 @@ export function resumeButton(player: Player): VNode | false {
   return isPaused && !isWithin(pause.since, STALLED_MS) && offer(t("The lab is paused. Resume"), () => player.lab.order({ pace: { paused: false } }).catch(player.changed));
 }
 
-function stopped({ run, run: { told, phase }, watch }: Player): VNode {
-  const elapsed = phase.from && run.since(phase.from, told.stop, watch);
+function stopped({ run, run: { state, phase }, watch }: Player): VNode {
+  const elapsed = phase.from && run.since(phase.from, state.stop, watch);
   return (
     <>
       {elapsed ? <p class={styles.time} data-time>{stopwatch(elapsed)} {phase.since && <small>{written(phase.since)}</small>}</p> : null}
-      {paragraphs(run.stop?.text ?? phase.ways[told.stop], told)}
+      {paragraphs(run.stop?.text ?? phase.ways[state.stop], state)}
     </>
   );
 }
@@ -83,13 +83,13 @@ function whatToWatch({ run }: Player): string {
 }
 
 function Countdown({ player }: { player: Player }): VNode {
-  const { run, run: { told, phase }, lab: { store } } = player;
+  const { run, run: { state, phase }, lab: { store } } = player;
   const now = store.now();
   const { waiting, running_at: speed = 1 } = store.pace ?? {};
   // Unless the phase times them, heartbeats aren't worth mentioning, and neither is anything else while a prediction is open.
   const isDistraction = !phase.from && (waiting?.reason?.key === "waiting-for-lease" || run.prediction);
   const reason = waiting?.reason && !isDistraction && describeWait(waiting.reason);
-  const begun = told.marks[told.step] ?? player.watch?.begun;
+  const begun = state.marks[state.step] ?? player.watch?.begun;
   // Only what ends the phase gets a countdown: its own duration, or else a timer in the cluster.
   const isFixed = Boolean(phase.for) && begun !== undefined;
   const period = isFixed ? { since: begun, due: begun + phase.for! } : phase.from && reason && waiting;
