@@ -112,12 +112,14 @@ steps:
       goal: 'pods("pay").exists(p, p.ready) && answers("shop.local/")'
       holds: 2s
       near:
+        starved: 'pods("pay").exists(p, p.ready && p.reserved < 100) && !answers("shop.local/")'
         same: 'pods("pay").exists(p, p.age <= seconds() && p.restarts > 0)'
       slips: {rejected: kubectl set env}
       solution: [kubectl set env deploy/pay PORT=8080]
       also:
         - [kubectl set env deploy/pay PORT-]
       half:
+        starved: [kubectl set resources deploy/pay --requests=cpu=0.7m, kubectl set env deploy/pay PORT=8080]
         same: [kubectl delete pod -l app=pay]
         rejected: [kubectl set env deploy/pay PORT]
 

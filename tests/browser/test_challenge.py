@@ -26,6 +26,7 @@ def test_a_challenge_is_failed_watched_and_passed(visit: Visit) -> None:
     expect(serving).to_contain_text("The only pay pod died with its worker")
     expect(page.locator("#head li").nth(1)).to_have_attribute("data-done", "false")
     expect(page.locator("#replay")).to_contain_text("Test 1 of 4")
+    expect(page.locator("#step-controls button")).to_have_count(0)
     expect(page.locator("[data-node=worker-3] [data-term=notready]")).to_have_text("NotReady")
     assert visitor.axe_violations() == []
 

@@ -23,7 +23,7 @@ def test_a_page_that_throws_offers_a_way_past_the_step(visit: Visit) -> None:
 
     def break_first_task(route: Route) -> None:
         response = route.fetch()
-        body = response.text().replace('"do": {"text":', '"do": {"lost":', 1)
+        body = response.text().replace('"do": {"text":', '"do": {"text": null, "lost":', 1)
         route.fulfill(response=response, body=body)
 
     page.route("**/lesson/who-decides-who-works", break_first_task)

@@ -73,7 +73,7 @@ test("a server that cannot be reached is asked again", async () => {
 });
 
 test("lit is what is spoken of, what is to be used, or what the stop is about", () => {
-  const light = (...all) => a_run(state(...all))[0].light;
+  const light = (...all) => a_run(stateAt(...all))[0].light;
 
   assert.deepEqual(light("friday", "say"), ["worker-3"]);
   assert.deepEqual(light("plug", "do"), ["worker-3"]);

@@ -86,6 +86,7 @@ START = "ssh cp-1 mv /root/kube-{}.yaml " + MANIFESTS
 SELECTOR = Edit(
     "page-service.yaml", "    app: page", "    matchLabels:\n      app: page", "page-right.yaml"
 )
+RESOURCES = "kubectl set resources deploy/{} --requests={}"
 SCALE_WEB = "kubectl scale deployment web --replicas={}"
 BACKUP = "              - name: backup\n                image: ghcr.io/shop/backup:1.0\n"
 HOOK = "            lifecycle:\n              preStop: {sleep: {seconds: 5}}\n"
@@ -118,6 +119,7 @@ MISTAKES: list[Case] = [
     (12, "tune", [SCALE_WEB.format(5)], "An autoscaler sets the number of `web` pods"),
     (13, "keep", [Edit("web.yaml", "  replicas: 2", "replicas: 4", is_applied=False), Press("kubectl apply -f web.yaml")], "Line 6 doesn’t line up"),
     (14, "tag", ["kubectl set image deploy/pay pay=pay:2.1"], "`pay:2.1` names no registry"),
+    (14, "crash", [RESOURCES.format("pay", "cpu=0.7m"), "kubectl set env deploy/pay PORT=8080", 20], "so little CPU"),
     (14, "crash", ["kubectl set env deploy/pay port=8080", 10], "capital letters in `port=8080`"),
     (17, "startup", [Edit("probes.yaml", "", "          initialDelaySeconds: 60\n")], "A fixed delay would also hide a freeze"),
     (18, "faster", [Edit("cpu.yaml", "requests:\n            cpu: 400m", "requests:\n            cpu: 600m")], "`600m`, is above the limit, `400m`"),
@@ -210,8 +212,16 @@ def test_a_correct_change_gets_no_warning_while_it_settles(call, lesson, id, act
     assert [message for message in step.shown if message["tone"] == "mistake"] == []
 
 
-def test_a_fix_that_uncovers_the_next_fault_is_not_offered_for_undo(call) -> None:
-    step = play(call, 14, CHALLENGE, [Edit("web.yaml", "128Gi", "128Mi"), 20], seed=4)
+@pytest.mark.parametrize(
+    "fix",
+    [
+        Edit("web.yaml", "128Gi", "128Mi"),
+        RESOURCES.format("web", "memory=128Mi --limits=memory=128Mi"),
+    ],
+    ids=["file", "command"],
+)
+def test_a_fix_that_uncovers_the_next_fault_is_not_offered_for_undo(call, fix) -> None:
+    step = play(call, 14, CHALLENGE, [fix, 20], seed=4)
 
     assert "CrashLoopBackOff" in step.message["symptom"]
     assert not any(each.get("offersUndo") or each.get("cause") for each in step.shown)

@@ -24,7 +24,8 @@ export function newProblem(changes: Failure[], situation: Situation, known: Reco
   const { table, about, text } = situation;
   const touched = changes.flatMap(changesOf).map(({ name }) => name);
   // A word that the solution or the instructions have too isn't the learner's own idea.
-  const given = [...touched, ...about, ...wordsOf(text)];
+  // Neither is a command's name, although a log may say that something isn't "set".
+  const given = [...touched, ...about, ...wordsOf(text), ...changes.flatMap(({ verb }) => wordsOf(verb))];
   const typed = changes.flatMap((each) => wordsOf(typedText(each))).filter((word) => !given.includes(word));
   const latest = changes.slice(-1).flatMap((each) => wordsOf(typedText(each)));
   const isAddingNode = Object.values(table("scaling")).some(({ stage }) => stage === "upcoming");

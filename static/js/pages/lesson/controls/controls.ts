@@ -31,7 +31,8 @@ export class Controls {
   }
 
   get areEnabled(): boolean {
-    return this.player.mayChange;
+    // The message about a failed try quotes the settings that it was made with.
+    return this.player.mayChange && !this.player.run.state.retry;
   }
 
   /** Return the names of a control's items. A control without items has one, with an empty name. */
