@@ -47,3 +47,6 @@ CHECK_OPTIONS_MAX = 30
 
 SANDBOX_EVENTS_MAX = 300_000
 """Simulation events in a task's setup, or in one of its checks. A lab that needs more isn't graded."""
+
+WRONG_PIECES_MAX = 4
+"""Wrong pieces that a phone's builder mixes into a solution. With more, a long command doesn't fit on the screen."""

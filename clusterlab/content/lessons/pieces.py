@@ -9,12 +9,11 @@ from itertools import islice
 
 import msgspec
 
+from clusterlab.content import limits
 from clusterlab.content.lessons.command_parts import split_command
 from clusterlab.content.lessons.solution_actions import Action, Command, Edit
 from clusterlab.content.lessons.wrong_values import wrong_field, wrong_parts
 
-WRONG_PIECES_MAX = 4
-"""With more, the pieces of a long command don't fit on a phone."""
 MIXED_UP = {
     **{"apply": "create", "create": "get", "delete": "describe", "describe": "get", "get": "logs"},
     **{"exec": "run", "logs": "describe", "restart": "undo", "run": "exec", "undo": "restart"},
@@ -64,7 +63,8 @@ def build_pieces(actions: Iterable[Action]) -> list[Pieces]:
 def _mix(right: list[str], wrong: Iterable[str]) -> list[str]:
     new = (piece for piece in dict.fromkeys(wrong) if piece not in right)
     return sorted(
-        {*right, *islice(new, WRONG_PIECES_MAX)}, key=lambda piece: (piece.startswith("-"), piece)
+        {*right, *islice(new, limits.WRONG_PIECES_MAX)},
+        key=lambda piece: (piece.startswith("-"), piece),
     )
 
 
