@@ -39,7 +39,7 @@ WITHOUT_FIGURES = """{
   const parse = JSON.parse;
   const shows = ["users", "services", "members", "resources", "addresses"];
   const plain = (step) => ({ ...step, figures: [], shows, do: step.do && { ...step.do, control: "power worker-3" } });
-  JSON.parse = (text) => parse(text, (key, value) => key === "controls" && Array.isArray(value) ? [] : value?.figures ? plain(value) : value);
+  JSON.parse = (text) => parse(text, (key, value) => value?.figures ? plain(value) : value);
 }"""
 
 
@@ -148,7 +148,7 @@ def test_a_lesson_without_figures_has_its_control_on_the_stage(visit: Visit) -> 
     expect(scene.locator("[data-kind=Pod]").first).to_contain_text("10.244.")
     expect(scene.locator("[data-kind=Ingress]")).to_have_count(0)
 
-    scene.locator("[data-power]").click()
+    scene.locator(".lit [data-power]").click()
 
     expect(scene.locator("[data-node=worker-3]")).to_have_attribute("data-look", "off")
 
