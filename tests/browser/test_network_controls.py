@@ -19,8 +19,10 @@ def test_localhost_only_reaches_a_container_in_the_same_pod(visit: Visit) -> Non
     call.click()
     expect(page.locator("#place .call")).to_contain_text("Connection refused")
 
-    page.get_by_role("button", name="tickets", exact=True).click()
-    page.get_by_role("button", name="Move here").click()
+    tickets = page.locator("#diagram [data-chip=tickets]")
+    expect(tickets.get_by_role("button", name="Move to web pod")).to_be_visible()
+    expect(page.locator("#diagram button button")).to_have_count(0)
+    tickets.get_by_text("tickets").drag_to(page.locator("#diagram [data-place=web]"))
     expect(player.column).to_contain_text("share a pod now")
     call.click()
 
