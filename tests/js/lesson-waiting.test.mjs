@@ -26,3 +26,12 @@ test("the hint for a wait that the learner has to start says so", () => {
   assert.match(hint(false), /Press the button/);
   assert.match(hint(true), /nothing to do here but watch/);
 });
+
+test("asking for one step's solution doesn't block the next step's", (context) => {
+  context.mock.timers.enable({ apis: ["setTimeout"] });
+  const run = { asking: 1, state: {}, phase: { hints: [[["text", "Do it"]]] } };
+  const card = (isGivingUp) => JSON.stringify(hintCard({ hint: 1, helpedAt: performance.now(), isGivingUp, run }));
+
+  assert.match(card(true), /Working on it/);
+  assert.doesNotMatch(card(false), /Working on it/);
+});

@@ -52,7 +52,7 @@ export class Player {
   savedUnchanged = false;
   /** Whether Skip waits for its second tap. */
   isSkipArmed = false;
-  /** Whether the lesson is running the step's command for the learner. */
+  /** Whether the learner has asked the lesson to solve or skip this screen. */
   isGivingUp = false;
   isResetArmed = false;
   hasNotesOpen = false;

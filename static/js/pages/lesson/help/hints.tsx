@@ -68,6 +68,7 @@ function skip(player: Player): void {
 function solve(player: Player): void {
   if (!player.isDoing || player.isLooking) return skip(player);
   player.helpedAt = performance.now();
+  player.isGivingUp = true;
   player.act("hint", { n: player.run.phase.hints.length });
 }
 
@@ -84,7 +85,7 @@ export function hintCard(player: Player): VNode | null {
   const card = (content: ComponentChildren, next?: VNode) => hintBox(title, <><div role="status"><b>{title}</b>{content}</div>{next}</>);
   if (!hints.length) return card(<p>{generalHint(player)}</p>);
   if (hint < hints.length) return card(<p>{written(hints[hint - 1], state.values, state.step)}</p>, nextHintButton(t("Next hint"), () => player.showHint(hint + 1)));
-  const isBusy = (state.solving || state.skipping || run.asking > 0) && isWithin(player.helpedAt, PATIENCE_MS);
+  const isBusy = (state.solving || state.skipping || (player.isGivingUp && run.asking > 0)) && isWithin(player.helpedAt, PATIENCE_MS);
   return card(
     <button type="button" class={styles.solve} data-help="solve" aria-disabled={isBusy || undefined} onClick={() => isBusy || solve(player)}>
       {isBusy ? t("Working on it…") : pressed(hints.at(-1)!)}
