@@ -38,7 +38,7 @@ def _played(number: int, until: str) -> Playthrough:
 
 
 class CoachedStep:
-    """A step's task, or the lesson's challenge, in a lab of its own."""
+    """A step's task, or the lesson's challenge, in a separate lab."""
 
     def __init__(
         self, call: Call, number: int, id: str, until: str = "", seed: int = SAMPLE_SEED

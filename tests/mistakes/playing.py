@@ -31,7 +31,7 @@ READS_FEEDBACK_AFTER = 30 * SECOND
 """By then, a change has settled, and feedback that waits for it has appeared."""
 
 SOLUTION, RESET, WAIT_ENDS, WAIT_SAYS_SO = "solution", "reset", "wait ends", "wait says so"
-"""The ways in which a step can go on after a mistake."""
+"""How a step can continue after a mistake."""
 
 
 @dataclass

@@ -9,7 +9,7 @@ import { type Attempt, type Feedback, wordsOf } from "./situation.ts";
 export { lookupFor } from "./advice.ts";
 
 export interface Message extends Feedback {
-  /** Success has a card of its own. */
+  /** Success has a separate card. */
   tone: "progress" | "mistake";
   /** The author's near miss or slip, if the message is one. */
   name?: string;
