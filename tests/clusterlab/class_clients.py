@@ -313,7 +313,7 @@ async def back_after_kills(
         await each.until(lambda each=each: each.at >= 0)
     await console.until(lambda: console.state)
     await console.say(do="ask", text="What comes next?", answers=["This", "That"])
-    for each in screens:
+    for each in (console, *screens):
         await each.until(lambda each=each: each.state and each.state["question"])
     asked = console.state["question"]
     vote = {"do": "vote", "question": asked["id"], "round": asked["round"]}
