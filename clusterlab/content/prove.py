@@ -11,11 +11,12 @@ from pathlib import Path
 import msgspec
 
 from clusterlab.content import incidents
+from clusterlab.content.challenges import practice
 from clusterlab.content.challenges.proof import prove_challenge, solve_challenge, visit_challenge
 from clusterlab.content.control_proof import ControlCheck
 from clusterlab.content.files import INCIDENT_FILE, LESSON_FILE, TASK_FILE, find_folders
 from clusterlab.content.lessons import archive, hands_on, lint, proof, registry, visibility
-from clusterlab.content.lessons.loader import COURSE, Lesson
+from clusterlab.content.lessons.loader import BASICS, COURSE, Lesson
 from clusterlab.content.lessons.schema import Step
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks.proof import prove_task
@@ -79,12 +80,18 @@ def _play(lesson: Lesson, say: Say) -> list[Problem]:
     say(
         f"  hands on     the learner decides or writes on {active} of {total} screens ({active / max(total, 1):.0%})"
     )
+    warnings: list[Problem] = []
     # A school's lesson that passed on an earlier release has to keep passing.
     if lesson.source == COURSE:
         problems += [*pictures.problems, *hands_on.find_problems(lesson)]
+        if lesson.course == BASICS:
+            problems += practice.find_problems(lesson)
+        else:
+            warnings += practice.find_problems(lesson)
     else:
-        for problem in pictures.problems:
-            say(f"  warning      {problem}")
+        warnings += pictures.problems
+    for problem in warnings:
+        say(f"  warning      {problem}")
     if not pictures.problems:
         say("  pictures     show everything that the text names or highlights")
     return problems

@@ -382,3 +382,12 @@ def editor_file(step: Step) -> str:
     """Return the name of the file that a step opens in the editor, or ""."""
     control, _, name = (step.do.control if step.do else "").partition(" ")
     return name.strip() if control == "editor" else ""
+
+
+def needs_typing(step: Step) -> bool:
+    """Return whether a step's task has the learner write a command or a file."""
+    if step.do is None:
+        return False
+    if step.do.terminal:
+        return bool(step.do.prints)
+    return bool(editor_file(step) or step.do.draft or step.do.control == "terminal")

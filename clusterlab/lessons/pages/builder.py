@@ -10,7 +10,7 @@ from clusterlab.content.lessons.checks import VALUE
 from clusterlab.content.lessons.command_parts import split_command, verb_of
 from clusterlab.content.lessons.loader import INCIDENT, Lesson
 from clusterlab.content.lessons.pieces import build_pieces
-from clusterlab.content.lessons.schema import Step, editor_file
+from clusterlab.content.lessons.schema import editor_file, needs_typing
 from clusterlab.content.lessons.solution_actions import Command, Edit, step_actions
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import challenge
@@ -22,7 +22,7 @@ def describe_pieces(run: Run, lesson: Lesson) -> list[dict[str, Any]]:
     # In an incident, finding the object at fault is the exercise.
     if step is None or lesson.source == INCIDENT:
         return []
-    if run.phase == "do" and step.do and _needs_typing(step):
+    if run.phase == "do" and step.do and needs_typing(step):
         lines = step.do.solution or [_fill_values(step.do.terminal, run)]
         return _step_pieces(lesson, step.id, tuple(lines))
     is_requested = run.phase == "challenge" and challenge.get_attempt(run).used_pieces
@@ -34,13 +34,6 @@ def describe_pieces(run: Run, lesson: Lesson) -> list[dict[str, Any]]:
 
 def _verb(command: Command) -> str:
     return verb_of(split_command(command))
-
-
-def _needs_typing(step: Step) -> bool:
-    assert step.do is not None
-    if step.do.terminal:
-        return bool(step.do.prints)
-    return bool(editor_file(step) or step.do.draft or step.do.control == "terminal")
 
 
 def _fill_values(line: str, run: Run) -> str:
