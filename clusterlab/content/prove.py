@@ -80,21 +80,23 @@ def _play(lesson: Lesson, say: Say) -> list[Problem]:
     say(
         f"  hands on     the learner decides or writes on {active} of {total} screens ({active / max(total, 1):.0%})"
     )
-    warnings: list[Problem] = []
-    # A school's lesson that passed on an earlier release has to keep passing.
-    if lesson.source == COURSE:
-        problems += [*pictures.problems, *hands_on.find_problems(lesson)]
-        if lesson.course == BASICS:
-            problems += practice.find_problems(lesson)
-        else:
-            warnings += practice.find_problems(lesson)
-    else:
-        warnings += pictures.problems
+    errors, warnings = _check_course_rules(lesson, pictures.problems)
     for problem in warnings:
         say(f"  warning      {problem}")
     if not pictures.problems:
         say("  pictures     show everything that the text names or highlights")
-    return problems
+    return problems + errors
+
+
+def _check_course_rules(
+    lesson: Lesson, unseen: list[Problem]
+) -> tuple[list[Problem], list[Problem]]:
+    """Return the errors and the warnings. `unseen` has what the lesson's pictures leave out."""
+    # A school's lesson that passed on an earlier release has to keep passing.
+    if lesson.source != COURSE:
+        return [], unseen
+    errors, gaps = [*unseen, *hands_on.find_problems(lesson)], list(practice.find_problems(lesson))
+    return (errors + gaps, []) if lesson.course == BASICS else (errors, gaps)
 
 
 def _play_main_path(edition: Lesson) -> list[Problem]:
