@@ -90,9 +90,14 @@ def test_reset_asks_first_and_restores_the_starter_file(visit: Visit) -> None:
     page, editor = visitor.page, visitor.page.locator("#editor .cm-content")
     page.goto(f"{visitor.site.url}/lesson/change-a-configmap")
     page.get_by_role("button", name="Take the challenge").click()
+    test = page.get_by_role("button", name="Test my solution")
+    expect(page.locator("#picture #goals")).to_be_visible()
+    expect(page.get_by_role("tab", name="Terminal")).to_have_attribute("aria-selected", "true")
+    place = test.bounding_box()
     page.get_by_role("tab", name="Editor").click()
     expect(editor).to_contain_text("apiVersion")
     expect(page.locator("#goals")).to_be_in_viewport(ratio=1)
+    assert test.bounding_box() == place
     editor.fill("# my mistake")
 
     page.get_by_role("button", name="Reset", exact=True).click()

@@ -62,6 +62,10 @@ def test_a_lessons_gap_must_be_filled_and_takes_what_the_learner_types(visit: Vi
     player.page.keyboard.type("Always")
 
     expect(line).to_have_text("restartPolicy: Always")
+    expect(editor.locator(".said.bad")).to_have_count(0)
+    editor.get_by_role("button", name="Apply").click()
+    expect(player.column).to_have_attribute("data-at", "sidecar/after")
+    expect(line).to_be_visible()
 
 
 def check_a_tap_in_a_gap_selects_all_of_it(learner: Visitor) -> None:

@@ -101,6 +101,7 @@ def coach(
         ("get pods", "`kubectl get pods`"),
         ("kubectl get pods —all-namespaces", "two hyphens"),
         ("show pods", "`kubectl get pods`"),
+        ("kubectl list pods", "Did you mean `get`?"),
         ("kubectl gte pods", "Did you mean `get`?"),
         ("kubectl rollout und deploy/pay", "Did you mean `undo`?"),
         ("kubectl get pdos", "Did you mean `pods`?"),

@@ -224,6 +224,7 @@ def test_a_fix_that_uncovers_the_next_fault_is_not_offered_for_undo(call, fix) -
     step = play(call, 14, CHALLENGE, [fix, 20], seed=4)
 
     assert "CrashLoopBackOff" in step.message["symptom"]
+    assert step.message["tone"] == "progress"
     assert not any(each.get("offersUndo") or each.get("cause") for each in step.shown)
 
 

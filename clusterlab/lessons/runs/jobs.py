@@ -118,6 +118,9 @@ def _test(run: Run, lesson: Lesson, step: Step) -> Apply:
         notes.add_files(run, lesson, step.id, written)
         if attempt.has_passed:
             notes.complete_attempt(run, step.id)
+            # A class's dashboard counts a learner as finished once they have left the challenge.
+            if not run.until:
+                progress.mark_done(run)
             outcome = task_outcomes.record_challenge(
                 run, step, attempt.saw_solution, attempt.hints > 0 or attempt.used_pieces
             )

@@ -161,6 +161,11 @@ def advance(run: Run, lesson: Lesson, step: Step, past: tuple[str, ...] = ()) ->
     if step.challenge:
         run_labs.send_scene(run, lesson, scenes.Scene())
     run.step = run.phase = run.stop = ""
+    mark_done(run)
+
+
+def mark_done(run: Run) -> None:
+    """Record that a learner has completed a lesson, unless they had already."""
     run.done_at = run.done_at or datetime.fromtimestamp(clock.time(), UTC)
 
 

@@ -1,6 +1,7 @@
 // The scrolling box that shows one view of a cluster at a time. When the view changes, pods fly to their new places.
 
 import { type ComponentChild, render } from "preact";
+import { prefersReducedMotion } from "../core/screen.ts";
 import { t } from "../words.js";
 import { moveFocus } from "./arrow-keys.ts";
 import "./viewport.css";
@@ -52,7 +53,7 @@ export class Viewport {
     else element.tabIndex = 0;
     if (!departures) return;
     element.scrollTo(0, 0);
-    if (!matchMedia("(prefers-reduced-motion: reduce)").matches) this.#fly(departures);
+    if (!prefersReducedMotion()) this.#fly(departures);
   }
 
   /** Ask for a redraw once everything that's gliding has arrived. Whatever floats over the picture needs this. */

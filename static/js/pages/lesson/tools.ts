@@ -134,6 +134,8 @@ export class LessonTools extends Tools {
     const { state } = this.player.run;
     const { id, file } = this.wanted;
     const isNewLab = this.#labId !== state.lab.id;
+    // The wait and the explanation are about what the learner has just written.
+    const keepsFile = this.shown === "editor" && !isNewLab && !this.player.isPhone && ["run", "after"].includes(state.phase) && this.#isStepFile(this.editor.name);
     // A task or a wait ends by itself, so the learner may still be reading what its command printed.
     this.#hasNewOutput = ["do", "run"].includes(this.#phase) && (this.#hasNewOutput || this.isRunning);
     const keepsOutput = this.#hasNewOutput && this.shown === "terminal";
@@ -149,7 +151,7 @@ export class LessonTools extends Tools {
     this.isExpanded = false;
     if (state.phase !== "run" && state.phase !== "after") this.controlLine = "";
     if (this.player.challenge?.is_open) this.#offerEverything(this.player.challenge.files[0]);
-    this.show(id || (keepsOutput ? "terminal" : ""));
+    this.show(keepsFile ? "editor" : id || (keepsOutput ? "terminal" : ""));
     if (this.line || (id === "terminal" && this.offered)) this.prefill(this.offered);
     if (file) this.#openFile(file);
   }

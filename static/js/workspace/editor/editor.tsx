@@ -263,7 +263,11 @@ export class Editor {
       // A learner who got used to saving with Ctrl+Enter would apply the challenge's file too early.
       onSubmit: () => (host.isLesson && this.isFile ? this.note(t("To save this file, press Ctrl+S.")) : this.send()),
       onChange: (isEdit) => {
-        if (isEdit && this.read() !== files.text) files.edit(this.read());
+        if (isEdit && this.read() !== files.text) {
+          files.edit(this.read());
+          // The learner may still need to read the error, but it no longer describes the text.
+          if (this.report.tone === "bad") this.note(this.report.problems.length ? t("Edited since this error") : "", "outdated");
+        }
         host.listener?.edited();
       },
     });

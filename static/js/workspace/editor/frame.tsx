@@ -55,7 +55,7 @@ export function Frame({ editor }: { editor: Editor }): VNode {
       />
       <ul class="problems" aria-live="assertive">
         {problems.map(({ text, explanation, mark, showsPosition, isNote }) => (
-          <li class={isNote ? "noted" : ""}>
+          <li class={isNote || tone === "outdated" ? "noted" : ""}>
             {explanation && <><b>{explanation}</b>{" "}</>}
             {mark ? (
               <button type="button" class="link" onClick={() => editor.view?.jump(mark.line, mark.column)}>

@@ -28,7 +28,7 @@ export interface Problem {
 
 export interface Report {
   message: string;
-  tone?: "good" | "bad" | "paused";
+  tone?: "good" | "bad" | "paused" | "outdated";
   problems: Problem[];
   /** Whether the only errors are about fields that can't change. */
   isImmutable?: boolean;

@@ -62,6 +62,15 @@ def test_only_a_passed_challenge_leads_to_the_ending_and_the_optional_part(learn
     assert Run.objects.get().done_at is not None
 
 
+def test_a_pass_completes_the_lesson_without_another_click(learner):
+    learner.act("test")
+    assert Run.objects.get().done_at is None
+
+    solve(learner)
+
+    assert Run.objects.get().done_at is not None
+
+
 def test_a_pass_after_the_solution_only_counts_with_a_new_variant(learner):
     learner.act("solution")
     revealed = learner.state["challenge"]["solution"]

@@ -17,8 +17,10 @@ export interface Check {
   found: Text | null;
 }
 
-/** Beside an open editor, the text has no room for the goals, so they move above the picture. */
-export const areGoalsAbovePicture = ({ challenge, isPhone, dock }: Player): boolean => Boolean(challenge) && !isPhone && dock.shown === "editor";
+/** Beside an open editor, the text has no room for the goals. If a challenge comes with files, they're above the picture from the start. */
+export function areGoalsAbovePicture({ challenge, isPhone, dock }: Player): boolean {
+  return challenge !== null && !isPhone && (challenge.files.length > 0 || dock.shown === "editor");
+}
 
 export function Goals({ player }: { player: Player }): VNode {
   const { requirements, checks, tests } = player.challenge!;

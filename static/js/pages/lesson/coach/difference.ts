@@ -54,7 +54,7 @@ function noteOn({ values: [typed, wanted] = ["", ""], note }: Difference): strin
 
 function pointTo({ typed, name = "", line, note }: Difference): string {
   if (note) return note;
-  if (!typed) return t("Check whether you need `{name}`.", { name });
+  if (!typed) return t("You haven’t used `{name}`.", { name });
   return line ? t("Check `{typed}` on line {line}.", { typed, line }) : t("Check `{typed}` in your command.", { typed });
 }
 

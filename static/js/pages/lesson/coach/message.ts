@@ -2,7 +2,7 @@
 
 import { t } from "../../../words.js";
 import { advise } from "./advice.ts";
-import { type Screen, plainText, situationOf } from "./screen.ts";
+import { type Screen, filledText, situationOf } from "./screen.ts";
 import { SETTLE_MS } from "./settling.ts";
 import { type Attempt, type Feedback, wordsOf } from "./situation.ts";
 
@@ -42,7 +42,7 @@ function refusal(last: Attempt | undefined, own: Message | undefined, screen: Sc
 
 function authored(name: string, screen: Screen): Message {
   const { phase, step, values, now } = screen;
-  const symptom = plainText(phase.near?.[name] ?? [], { ...values, [step]: { ...values[step], ...now[name] } }, step);
+  const symptom = filledText(phase.near?.[name] ?? [], { ...values, [step]: { ...values[step], ...now[name] } }, step);
   return { tone: phase.progress?.includes(name) ? "progress" : "mistake", name, symptom };
 }
 

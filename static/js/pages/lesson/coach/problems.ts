@@ -38,6 +38,8 @@ export function newProblem(changes: Failure[], situation: Situation, known: Reco
     const names = [...[problem.object.key, problem.app, problem.service].map(lastPart), ...valuesOf(problem)];
     const cause = value || (!earlier.length && names.some((name) => touched.includes(name))) ? because(problem.reason) : undefined;
     return {
+      // Getting as far as the next fault is progress.
+      isGeneric: earlier.length > 0 && !cause,
       // A problem that has none of the learner's values may be on its way out.
       symptom: symptomOf(problem), look: lookAt(problem.command), cause, delayMs: value ? SETTLE_MS : patience(situation),
       ...(value && cause ? { detail: { text: cause, typed: value }, offersUndo: latest.includes(value) } : {}),

@@ -25,9 +25,17 @@ function unknownProgram(failure: Failure, word: string): Feedback {
   return misspelled(symptom, word, [...programs, ...OTHER_PROGRAMS, ...failure.solutions.map((line) => line.split(" ")[0])], lookAt("help"));
 }
 
+/** What a command is called in other tools. */
+const OTHER_NAMES = new Map(Object.entries({
+  "kubectl list": "get", "kubectl ls": "get", "kubectl ps": "get pods", "kubectl show": "describe", "kubectl rm": "delete", "kubectl remove": "delete",
+  "kubectl restart": "rollout restart", "docker list": "ps", "docker ls": "ps", "docker delete": "rm", "docker remove": "rm",
+}));
+
 function unknownVerb(failure: Failure, word: string): Feedback {
   const program = `${failure.program} ${failure.verb.split(" ")[0]}`.replace(` ${word}`, "");
   const symptom = t("`{program}` has no command named `{word}`.", { program, word });
+  const name = OTHER_NAMES.get(`${program} ${word}`);
+  if (name) return { symptom: `${symptom} ${t("Did you mean `{name}`?", { name })}` };
   return misspelled(symptom, word, wordsAfter(`${program} `, failure), lookAt(`${program} --help`));
 }
 

@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { loadChunk } from "../../../core/chunks.ts";
+import { prefersReducedMotion } from "../../../core/screen.ts";
 import { ink, onInk } from "../../../ink.js";
 import type { Layout } from "../layout/layout.ts";
 import type { Wires } from "../layout/wires.ts";
@@ -10,8 +11,6 @@ import styles from "../stage.module.css";
 import type { PictureStore } from "../view.ts";
 import type { Leg, Message } from "./painter.ts";
 import { heartbeatStreams, requestStreams, voteMessages } from "./streams.ts";
-
-export const prefersReducedMotion = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 /** A canvas doesn't know `var(--token)`. */
 const resolved = <Each extends { legs: Leg[] }>(each: Each): Each => ({ ...each, legs: each.legs.map((leg) => ({ ...leg, color: ink(leg.color.slice("var(--".length, -1)) })) });
