@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 4
-minutes: 13
+minutes: 18
 picture: who-decides
 lab: {scenario: default, adds: ./search.yaml}
 figures: [capacity]
@@ -34,16 +34,91 @@ controls:
     run: [add-worker]
 
 steps:
+  - id: launch
+    start: new
+    lab: {scenario: default, adds: ./own-shop.yaml}
+    figures: [&workers stage workers addresses customers shop, &page "browser http://shop.local/ compact plain"]
+    do:
+      control: terminal
+      draft: kubectl run shop --image=___
+      speed: 2
+      goal: 'pod("shop").image == "shop.local/shop:1" && answers("shop")'
+      near:
+        other-image: 'pod("shop").exists && pod("shop").image != "shop.local/shop:1"'
+        other-name: &other-name '!pod("shop").exists && objects("Pod").size() > 0'
+      values: {node: 'pod("shop").node', image: 'pod("shop").image'}
+      solution: [&first kubectl run shop --image=shop.local/shop:1]
+      also:
+        - [kubectl run shop --image shop.local/shop:1 --port=8080]
+      half:
+        other-image: [kubectl run shop --image=shop:1]
+        other-name: [kubectl run store --image=shop.local/shop:1]
+    after: {light: [pod/shop]}
+
+  - id: cluster
+    figures: [&cluster stage workers addresses customers control-plane members shop]
+    say: {light: [control-plane, worker-1, worker-2, worker-3]}
+    do: {terminal: kubectl get nodes}
+
+  - id: find
+    figures: [*cluster]
+    do: {terminal: kubectl get pods -o wide, prints: '^(default +)?shop .* worker-\d'}
+    after: {light: [pod/shop]}
+
+  - id: gone
+    figures: [*cluster]
+    predict:
+      right: c
+      outcomes:
+        a: 'pod("shop").running && pod("shop").restarts > 0'
+        b: 'pod("shop").running && pod("shop").restarts == 0'
+        c: '!pod("shop").exists'
+    do:
+      control: terminal
+      speed: 2
+      goal: '!pod("shop").exists && service("shop").exists && ingress("shop").exists'
+      near:
+        restarted: 'pod("shop").restarts > 0'
+      solution: [kubectl delete pod shop]
+      also:
+        - [kubectl delete pods --all]
+      half:
+        restarted: [kill-container shop, wait 15s]
+    run: {for: 10m, speed: 100}
+
+  - id: hats
+    figures: [*workers, *page]
+    do:
+      control: terminal
+      speed: 2
+      goal: 'pod("shop").image == "shop.local/shop:2" && answers("shop")'
+      near:
+        other-image: 'pod("shop").exists && pod("shop").image != "shop.local/shop:2"'
+        other-name: *other-name
+      values: {image: 'pod("shop").image'}
+      solution: [&second kubectl run shop --image=shop.local/shop:2]
+      also:
+        - [*first, wait 10s, kubectl delete pod shop, *second]
+      half:
+        other-image: [*first]
+        other-name: [kubectl run hats --image=shop.local/shop:2]
+    after: {light: [pod/shop]}
+
+  - id: wrapped
+    figures: [*cluster]
+    rule: {}
+
   - id: fit
     start: new
     lab: {scenario: default, adds: ./resizable.yaml}
-    figures: [capacity search]
+    # The caption would name the biggest gap, which is the answer.
+    figures: [&gaps stage workers requests queue search]
     explanations: always
     controls: [request]
     do:
       speed: 4
-      goal: 'pods("search").exists(p, p.running && p.reserved >= 1500)'
-      holds: 4s
+      goal: 'pods("search").exists(p, p.ready && p.reserved >= 1500) && answers("search")'
+      holds: 2s
       near:
         too-big: 'pods("search").exists(p, p.node == "" && p.reserved > 1500)'
         small: 'deployment("search").revision > 1 && pods("search").exists(p, p.status == "Running" && p.reserved < 1500)'
@@ -87,16 +162,10 @@ steps:
       values: {pod: 'pods("search")[0].name'}
     after: {light: [pod/search]}
 
-  - id: cluster
-    figures: [capacity search, control-plane small]
-    say: {light: [control-plane, worker-1, worker-2, worker-3]}
-    do: {terminal: kubectl get nodes}
-    after: {}
-
   - id: why
     figures: [capacity scheduler search, control-plane small]
     # describe only prints events for a full name.
-    do: {terminal: "kubectl describe pod {too-big.pod} | tail -n 3"}
+    do: {terminal: "kubectl describe pod {too-big.pod}", prints: Insufficient cpu}
     after: {light: [scheduler]}
 
   - id: fourth
@@ -134,8 +203,11 @@ steps:
     figures: [stage workers requests caption control-plane members deployments scheduler web search]
     do:
       speed: 2
-      goal: 'pods("web").exists(p, p.node == "worker-4" && p.ready)'
+      goal: >-
+        !pods("web").exists(p, !has(object("Pod", p.name).metadata.ownerReferences))
+        && pods("web").exists(p, p.node == "worker-4" && p.ready)
       near:
+        by-hand: 'objects("Pod").exists(p, !has(p.metadata.ownerReferences) && p.metadata.name != "report")'
         restarted: 'pods("web").exists(p, p.restarts > 0)'
         fewer: 'deployment("web").replicas < 6'
         closed: 'node("worker-1").cordoned'
@@ -147,6 +219,7 @@ steps:
         - [kubectl delete pod -l app=web]
         - [kubectl rollout restart deployment web]
       half:
+        by-hand: [kubectl run web --image=shop.local/web:1.4, wait 30s]
         restarted: [kill-container web, wait 15s]
         fewer: [kubectl scale deployment web --replicas=4]
         closed: [kubectl cordon worker-1]
@@ -157,7 +230,7 @@ steps:
     rule: {about: why/after}
 
   - id: your-turn
-    figures: [capacity search]
+    figures: [*gaps]
     explanations: always
     controls: [request, search]
     challenge:

@@ -31,7 +31,7 @@ def test_a_page_that_throws_offers_a_way_past_the_step(visit: Visit) -> None:
     expect(message).to_contain_text("Something went wrong")
     message.get_by_role("button", name="Skip this step").click()
 
-    expect(learner.column).to_have_attribute("data-at", "too-big/predict")
+    expect(learner.column).to_have_attribute("data-at", "cluster/say")
     expect(message).to_have_count(0)
     learner.visitor.errors.clear()
 

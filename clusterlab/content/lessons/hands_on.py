@@ -52,7 +52,8 @@ def find_problems(lesson: Lesson) -> Iterator[Problem]:
         return
     opening = list(_screens(lesson))[:2]
     if not any(
-        phase == "challenge" or (phase == "do" and step.controls) for step, phase in opening
+        phase == "challenge" or (phase == "do" and step.do and (step.controls or step.do.draft))
+        for step, phase in opening
     ):
         yield lesson.problem("Give the learner a control by the second screen.", "steps")
     taught: dict[str, str] = {}

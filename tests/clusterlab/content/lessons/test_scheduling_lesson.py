@@ -1,4 +1,4 @@
-"""Lesson 4's supplied command prints what its text goes on to explain."""
+"""Lesson 4's `kubectl describe` prints what its text goes on to explain."""
 
 import pytest
 

@@ -69,7 +69,7 @@ def test_a_review_without_its_own_question_only_asks_a_missed_one(is_missed: boo
 
     learner.start()
 
-    assert learner.state["at"] == ("search/recall" if is_missed else "fit/do")
+    assert learner.state["at"] == ("search/recall" if is_missed else "launch/do")
 
 
 def test_a_stored_run_at_a_review_continues_from_there() -> None:

@@ -1,0 +1,190 @@
+# The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
+number: 4
+minutes: 13
+picture: who-decides
+lab: {scenario: default, adds: ./search.yaml}
+figures: [capacity]
+earned: [cluster, node, container, image, pod, worker, control-plane, deployment, queue, phase-pend]
+links:
+  - concepts/overview/components
+  - concepts/architecture/nodes
+  - concepts/scheduling-eviction/kube-scheduler
+controls:
+  request:
+    kind: slider
+    options: [600m, 800m, 1, 1200m, 1500m, 1800m, 2400m, 3600m]
+    value: object("Deployment", "search").spec.template.spec.containers[0].resources.requests.cpu
+    run: ["kubectl set resources deployment search --requests=cpu={value}"]
+  search:
+    kind: slider
+    options: [1, 2, 3, 4, 5, 6]
+    value: deployment("search").replicas
+    run: ["kubectl scale deployment search --replicas={value}"]
+  web:
+    kind: slider
+    options: [4, 5, 6, 7, 8]
+    value: deployment("web").replicas
+    run: ["kubectl scale deployment web --replicas={value}"]
+  delete:
+    kind: tap
+    each: pods("web").filter(p, p.status != "Terminating").map(p, p.name)
+    run: ["kubectl delete pod {item}"]
+  add:
+    kind: button
+    run: [add-worker]
+
+steps:
+  - id: fit
+    start: new
+    lab: {scenario: default, adds: ./resizable.yaml}
+    figures: [capacity search]
+    explanations: always
+    controls: [request]
+    do:
+      speed: 4
+      goal: 'pods("search").exists(p, p.running && p.reserved >= 1500)'
+      holds: 4s
+      near:
+        too-big: 'pods("search").exists(p, p.node == "" && p.reserved > 1500)'
+        small: 'deployment("search").revision > 1 && pods("search").exists(p, p.status == "Running" && p.reserved < 1500)'
+      progress: [small]
+      values: {node: '(pods("search").map(p, p.node) + [""])[0]'}
+      solution: [kubectl set resources deployment search --requests=cpu=1500m]
+      also:
+        - [kubectl set resources deployment search --requests=cpu=3, wait 10s, kubectl set resources deployment search --requests=cpu=1.5]
+      half:
+        too-big: [kubectl set resources deployment search --requests=cpu=3]
+        small: [kubectl set resources deployment search --requests=cpu=1]
+    after: {}
+
+  - id: search
+    figures: [traffic plain]
+    recall: {first: true}
+
+  - id: too-big
+    figures: [capacity search]
+    controls: [request]
+    predict:
+      right: c
+      outcomes:
+        a: 'pods("search").exists(p, p.running && p.reserved == 1800)'
+        b: 'pods("search").exists(p, p.running && p.reserved < 1800)'
+        c: '!pods("search").exists(p, p.running)'
+      beliefs: {a: [13], b: [12]}
+    do:
+      speed: 4
+      goal: 'pods("search").size() == 1 && pods("search").all(p, p.reserved == 1800)'
+      near:
+        other-size: 'pods("search").exists(p, p.reserved != 1500 && p.reserved != 1800)'
+      solution: [kubectl set resources deployment search --requests=cpu=1800m]
+      also:
+        - [kubectl set resources deployment search --requests=cpu=1.8]
+      half:
+        other-size: [kubectl set resources deployment search --requests=cpu=3]
+    run:
+      for: 2m
+      speed: 30
+      values: {pod: 'pods("search")[0].name'}
+    after: {light: [pod/search]}
+
+  - id: cluster
+    figures: [capacity search, control-plane small]
+    say: {light: [control-plane, worker-1, worker-2, worker-3]}
+    do: {terminal: kubectl get nodes}
+    after: {}
+
+  - id: why
+    figures: [capacity scheduler search, control-plane small]
+    # describe only prints events for a full name.
+    do: {terminal: "kubectl describe pod {too-big.pod} | tail -n 3"}
+    after: {light: [scheduler]}
+
+  - id: fourth
+    controls: [add]
+    figures: [capacity scheduler search worker-4, control-plane small]
+    predict:
+      right: b
+      decided: later
+      outcomes:
+        a: 'node("worker-4").pods > 1 && node("worker-1").pods == 4'
+        b: 'node("worker-4").pods == 1 && pods("search").exists(p, p.node == "worker-4")'
+        c: 'node("worker-4").pods > 1 && node("worker-1").pods < 4'
+        d: 'node("worker-4").pods == 0'
+      beliefs: {a: [13], c: [13], d: [11]}
+    do:
+      goal: 'machines("worker").size() == 4'
+      near:
+        decider: 'machines("control-plane").size() > 3'
+      solution: [add-worker]
+      also:
+        - [kubectl cordon worker-1, add-worker]
+      half:
+        decider: [add-control-plane]
+    run:
+      until: 'answers("search")'
+      limit: 5m
+      speed: auto
+      values: {took: 'seconds("fourth")'}
+
+  - id: later
+    run: {for: 10m, speed: 60}
+
+  - id: again
+    controls: [delete, web]
+    figures: [stage workers requests caption control-plane members deployments scheduler web search]
+    do:
+      speed: 2
+      goal: 'pods("web").exists(p, p.node == "worker-4" && p.ready)'
+      near:
+        restarted: 'pods("web").exists(p, p.restarts > 0)'
+        fewer: 'deployment("web").replicas < 6'
+        closed: 'node("worker-1").cordoned'
+        other-program: 'deployment("cart").replicas != 4'
+      values:
+        left: 'deployment("web").replicas'
+      solution: [kubectl scale deployment web --replicas=7]
+      also:
+        - [kubectl delete pod -l app=web]
+        - [kubectl rollout restart deployment web]
+      half:
+        restarted: [kill-container web, wait 15s]
+        fewer: [kubectl scale deployment web --replicas=4]
+        closed: [kubectl cordon worker-1]
+        other-program: [kubectl scale deployment cart --replicas=5]
+    after: {light: [worker-4]}
+
+  - id: placed
+    rule: {about: why/after}
+
+  - id: your-turn
+    figures: [capacity search]
+    explanations: always
+    controls: [request, search]
+    challenge:
+      speed: 4
+      hints_done:
+        - 'pods("search").filter(p, p.ready).size() > 1'
+
+  - id: wrapper
+    optional: true
+    start: new
+    figures: [pod pay]
+    say: {light: [container/pay]}
+
+  - id: film
+    optional: true
+    figures: [capacity memory film]
+    predict:
+      right: b
+      outcomes:
+        a: 'pods("film").filter(p, p.running).size() == 1'
+        b: '!pods("film").exists(p, p.running)'
+        c: 'pods("film").filter(p, p.running).size() == 2'
+      beliefs: {a: [12], c: [12]}
+    run:
+      acts: [kubectl scale deployment film --replicas=1, add-worker, add-worker]
+      for: 2m
+      speed: 12
+      asks: true
+    after: {light: [queue]}
+    simplified: {}
