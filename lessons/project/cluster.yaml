@@ -10,8 +10,8 @@ files:
   Dockerfile: |
     FROM python:3.13-slim
     WORKDIR /app
-    RUN pip install flask
-    COPY shop.py .
+    RUN ___
+    COPY ___ .
     CMD ["python", "shop.py"]
   shop.py: |
     from flask import Flask

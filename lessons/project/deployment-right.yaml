@@ -4,15 +4,17 @@ metadata:
   name: shop
 spec:
   replicas: 2
-  selector: {matchLabels: {app: shop}}
+  selector:
+    matchLabels:
+      app: shop
   template:
-    metadata: {labels: {app: shop}}
+    metadata:
+      labels:
+        app: shop
     spec:
       containers:
         - name: shop
           image: shop.local/shop:1
-          ports:
-            - containerPort: 8080
           resources:
             requests:
               cpu: 250m

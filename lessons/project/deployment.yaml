@@ -4,15 +4,17 @@ metadata:
   name: shop
 spec:
   replicas: ___
-  selector: {matchLabels: {app: shop}}
+  selector:
+    matchLabels:
+      app: shop
   template:
-    metadata: {labels: {app: ___}}
+    metadata:
+      labels:
+        ___
     spec:
       containers:
         - name: shop
           image: ___
-          ports:
-            - containerPort: 8080
           resources:
             requests:
-              cpu: 250m
+              ___

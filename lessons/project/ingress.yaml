@@ -8,7 +8,7 @@ spec:
     - host: ___
       http:
         paths:
-          - path: /
+          - path: ___
             pathType: Prefix
             backend:
               service:

@@ -4,7 +4,7 @@ metadata:
   name: shop
 spec:
   selector:
-    app: ___
+    ___
   ports:
     - port: 80
-      targetPort: ___
+      ___

@@ -63,5 +63,8 @@ SUBJECT_PARTS_MAX = 16
 SUBJECT_CHARACTERS_MAX = 120
 """Characters of a value or a message in such a row."""
 
+SUBJECT_FILE_CHARACTERS_MAX = 20_000
+"""Characters of a source file or Dockerfile that a figure shows. More wouldn't fit on a screen."""
+
 MANIFESTS_WORK_MAX = 100_000
 """Work for parsing the terminal's manifests for a figure, which happens each time that one of them changes."""

@@ -32,26 +32,39 @@ LIBRARIES = "/libraries"
 
 def server_tables(world: World, files: Rows) -> dict[str, Rows]:
     """Return the tables that only such a lab has. `files` has each file's version."""
-    stores = [
-        (world.machines[name], engine.engine_of(world.machines[name])) for name in world.servers()
-    ]
-    found: dict[str, Rows] = {
-        "server": {machine.name: _server(world, machine, store) for machine, store in stores},
+    stores = {name: engine.engine_of(world.machines[name]) for name in world.servers()}
+    found = image_tables(world, stores, world.outside.files)
+    return {
+        "server": {
+            name: _server(world, world.machines[name], store) for name, store in stores.items()
+        },
         "vm": _virtual(world),
-        "container": {},
+        "container": {
+            f"{name}/{each.spec.name}": _container(world, world.machines[name], each)
+            for name, store in stores.items()
+            for each in store.containers.values()
+        },
+        **found,
+        "file": {
+            name: row | {"version": files[name]["version"]} for name, row in found["file"].items()
+        },
+    }
+
+
+def image_tables(
+    world: World, stores: dict[str, EngineState], texts: dict[str, str]
+) -> dict[str, Rows]:
+    """Return the tables that follow an image from its files to the registry. `stores` is by machine."""
+    builds = [store.works["build"] for store in stores.values() if "build" in store.works]
+    built = max(builds, key=lambda work: work.since, default=None)
+    found: dict[str, Rows] = {
         "image": {},
         "layer": {},
         "work": {},
         "registry": {name: _pushed(name, each) for name, each in world.outside.pushed.items()},
-        "file": {
-            name: _file(world, name, text) | {"version": files[name]["version"]}
-            for name, text in world.outside.files.items()
-        },
+        "file": {name: _file(name, text, built) for name, text in texts.items()},
     }
-    for machine, store in stores:
-        name = machine.name
-        for each in store.containers.values():
-            found["container"][f"{name}/{each.spec.name}"] = _container(world, machine, each)
+    for name, store in stores.items():
         for image in store.images.values():
             found["image"][f"{name}/{image.id[:SHORT_ID_LENGTH]}"] = _image(name, store, image)
         for layer in disk.stored_layers(store).values():
@@ -213,10 +226,9 @@ def _work(work: ImageOperation) -> Row:
     }
 
 
-def _file(world: World, name: str, text: str) -> Row:
+def _file(name: str, text: str, built: ImageOperation | None) -> Row:
     if name.rpartition("/")[2] != "Dockerfile":
         return {"text": text}
-    built = _latest_build(world)
     made = (
         {each.line: each.layer.id[:SHORT_ID_LENGTH] for each in built.layers}
         if built is not None
@@ -228,9 +240,3 @@ def _file(world: World, name: str, text: str) -> Row:
         return {"text": text, "lines": []}
     lines = [{"line": e.line, "text": e.text, "layer": made.get(e.line, "")} for e in read]
     return {"text": text, "lines": lines}
-
-
-def _latest_build(world: World) -> ImageOperation | None:
-    stores = [engine.engine_of(world.machines[name]) for name in world.servers()]
-    works = [store.works["build"] for store in stores if "build" in store.works]
-    return max(works, key=lambda work: work.since, default=None)

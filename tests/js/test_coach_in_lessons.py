@@ -5,10 +5,6 @@ from typing import NamedTuple
 
 import pytest
 
-from clusterlab.content.challenges.loader import load_challenge
-from clusterlab.content.lessons.registry import course_lessons
-from clusterlab.content.tasks.proof import open_task
-from simulation.scenarios.runner import Runner
 from tests.js.coached_step import CHALLENGE, CoachedStep
 from tests.js.coaching import Call, start_coach
 
@@ -149,6 +145,7 @@ CORRECT_CHANGES: list[tuple[int, str, list[Action]]] = [
     (24, "dns", [40, Edit("dns.yaml", "", "", "web-to-dns-right.yaml")]),
     (3, "help", ["docker -c server-c run -d -p 8080:8080 --name shop --restart unless-stopped shop.local/web:1.4"]),
     (18, "protect", ["kubectl set resources deploy/pay --limits=memory=200Mi,cpu=1"]),
+    (0, "outage", ["kubectl scale deployment shop --replicas=3", 30, "power-off worker-3"]),
     (8, "template", ["k set image deploy/cart cart=shop.local/cart:1.5"]),
     (28, "hook", [Edit("booking.yaml", "", HOOK.replace("            ", "          "))]),
 ]  # fmt: skip
@@ -241,13 +238,3 @@ def test_a_name_of_the_learners_choice_is_not_called_wrong(call) -> None:
 
     assert step.message["name"] == "label"
     assert "spare" not in step.message["symptom"]
-
-
-@pytest.mark.parametrize(("cpu", "is_done"), [("250", False), ("250m", True)])
-def test_the_projects_hint_about_cpu_stays_while_no_node_has_room(cpu: str, is_done: bool) -> None:
-    project = course_lessons()["project"]
-    runner = Runner(open_task(load_challenge(project, 1)).thaw())
-    create = "kubectl create deployment shop --image=nginx"
-    runner.run([create, f"kubectl set resources deployment shop --requests=cpu={cpu}", "wait 3s"])
-
-    assert runner.value(project.structure.challenge_step.challenge.hints_done[1]) is is_done

@@ -51,7 +51,7 @@ def find_problems(lesson: Lesson) -> Iterator[Problem]:
     if lesson.structure.challenge_step is None:
         return
     opening = list(_screens(lesson))[:2]
-    if not any(
+    if not lesson.structure.keeps_work and not any(
         phase == "challenge" or (phase == "do" and step.do and (step.controls or step.do.draft))
         for step, phase in opening
     ):

@@ -219,6 +219,8 @@ class Challenge(Record):
     speed: str = "2"
     hints_done: list[Condition] = []
     """A condition for each hint but the last, in order. A hint is skipped while its condition is true."""
+    slowdown: Annotated[int, msgspec.Meta(ge=1, le=3)] = 1
+    """The test may play for this many times longer than usual."""
 
 
 class Control(Record):
@@ -327,6 +329,8 @@ class Structure(Record):
     links: list[str] = []
     """Pages of the documentation: see documentation.py."""
     controls: dict[str, Control] = {}
+    keeps_work: bool = False
+    """The learner's own files and objects carry from step to step, and into the challenge."""
     former: list[str] = []
     """The steps in the order that they had before the lesson was rewritten."""
 

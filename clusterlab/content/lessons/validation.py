@@ -119,6 +119,10 @@ def _ending(written: YamlReader, structure: Structure) -> None:
         if step.start or step.phases()[0] != "challenge":
             text = "A challenge opens its own lab. Move start and the phases before it to another step."
             written.wrong(text, *path, "challenge")
+        before = structure.steps[place - 1]
+        if structure.keeps_work and not (place and (before.do or before.run)):
+            text = "With keeps_work, the challenge continues a lab. Add do or run to the step before it."
+            written.wrong(text, *path, "challenge")
         if not _is_speed(step.challenge.speed):
             written.wrong(f"Set speed to a number {RANGE}.", *path, "challenge", "speed")
 

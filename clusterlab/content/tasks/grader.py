@@ -5,6 +5,7 @@ An exception means that the lab couldn't be graded. It never means that a check 
 """
 
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Any
 
 from msgspec import UNSET, UnsetType
@@ -118,6 +119,8 @@ def _open_for_check(task: Task, check: Check, settled: Snapshot) -> Runner:
     named = {name for name in task.files if any(name in line for line in check.do)}
     for name in named - set(task.definition.files):
         sandbox.lab.world.outside.files[name] = task.files[name]
+    with suppress(ScriptError):
+        sandbox.run(check.before)
     return sandbox
 
 

@@ -65,6 +65,8 @@ class Check(Record):
     survives: list[str] = []
     """Kinds of failure in the chaos test, which runs if the rest of the check passes."""
     budget: Budget | None = None
+    before: list[str] = []
+    """Commands that run first, and that the check's replay leaves out."""
 
 
 class ChaosSetup(Record):

@@ -95,6 +95,7 @@ def _check(reader: YamlReader, name: str, check: Check) -> None:
             reader.wrong("Set best to a cost from 1 up to the limit.", "checks", name, "budget")
     if not 0 <= check.points <= limits.CHECK_POINTS_MAX:
         reader.wrong(f"Use 0 to {limits.CHECK_POINTS_MAX} points.", "checks", name, "points")
+    reader.check_script(check.before, "checks", name, "before")
     reader.check_script(check.do, "checks", name, "do")
 
 

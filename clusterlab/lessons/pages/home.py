@@ -130,7 +130,7 @@ def column_count(count: int) -> int:
 
 def lesson_card(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any]:
     """Return the summary of a lesson that the home page and its cover page show."""
-    has_challenge = lesson.structure.challenge_step is not None
+    has_challenge = bool(lesson.structure.challenge_step) and not lesson.structure.keeps_work
     lesson = progress.edition_of(run, lesson) if run else lesson
     structure, words = lesson.structure, lesson.words[language]
     number, count = progress.step_count(run, structure.steps)

@@ -54,6 +54,7 @@ def serialize_lesson(lesson: Lesson, language: str) -> dict[str, Any]:
         "taught": courses.taught_terms(lesson),
         "title": words.title,
         "minutes": structure.minutes,
+        "keeps_work": structure.keeps_work,
         "next": _next(lesson, language),
         "offer": _offer(lesson),
         "has_challenge": bool(
@@ -135,8 +136,8 @@ def _offer(lesson: Lesson) -> dict[str, str] | None:
 def _phase(lesson: Lesson, step: Step, phase: str, said: Section | None) -> Any:
     if phase == "debrief":
         return step.debrief
-    if phase == "challenge":
-        return {}
+    if phase == "challenge" and step.challenge is not None:
+        return {"slowdown": step.challenge.slowdown}
     said = said or Section(0)
     if phase == "do":
         return _do(lesson, step, said)

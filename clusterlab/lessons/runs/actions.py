@@ -286,7 +286,7 @@ def _reset(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
 
 
 def _restart_in_working_lab(run: Run, lesson: Lesson, step: Step) -> None:
-    if _may_have_started_broken(lesson, step):
+    if not lesson.structure.keeps_work and _may_have_started_broken(lesson, step):
         job_queue.request(run, job_queue.REBUILD)
     else:
         restart_step(run, lesson, step)

@@ -72,13 +72,16 @@ def _leave(run: Run, lesson: Lesson, step: Step, has_passed: bool) -> None:
 def jump_to_challenge(run: Run, lesson: Lesson) -> None:
     """Take a run straight to its challenge, unless it's there or its class hasn't come that far.
 
-    If the run's edition has no challenge, the run moves to the current one.
+    If the run's edition has no challenge, the run moves to the current one. A challenge that continues the
+    learner's work has to be reached through the lesson first.
     """
     edition = progress.edition_of(run, lesson)
     if edition.structure.challenge_step or run.until:
         lesson = edition
     step = lesson.structure.challenge_step
     if step is None or run.phase == "challenge":
+        return
+    if lesson.structure.keeps_work and not (run.done_at or step.id in run.pins):
         return
     if progress.may_enter(run, lesson, step):
         if lesson is not edition:

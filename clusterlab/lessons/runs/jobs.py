@@ -30,6 +30,7 @@ from clusterlab.lessons.runs import (
     task_outcomes,
 )
 from clusterlab.runtime.labs import forks, recordings
+from simulation.lab.lab import Lab
 from simulation.scenarios.recording import Recording
 from simulation.scenarios.runner import TooMuchWork
 
@@ -81,15 +82,25 @@ def _work(run_id: int, job_id: str) -> None:
 
 
 def _open(run: Run, lesson: Lesson, step: Step) -> Apply:
-    task = challenge.get_task(run, lesson)
-    scenario = project.with_learner_files(run, lesson, task.scenario)
-    lab = open_fresh_lab(msgspec.structs.replace(task, scenario=scenario))
+    lab = _open_challenge_lab(run, lesson)
 
     def apply(run: Run) -> None:
         run_labs.switch_lab(run, forks.adopt_lab(lab))
         progress.begin_phase(run, lesson, step, "challenge", pin=step.id)
 
     return apply
+
+
+def _open_challenge_lab(run: Run, lesson: Lesson) -> Lab:
+    task = challenge.get_task(run, lesson)
+    if not lesson.structure.keeps_work:
+        scenario = project.with_learner_files(run, lesson, task.scenario)
+        return open_fresh_lab(msgspec.structs.replace(task, scenario=scenario))
+    # Without the learner's finished work, the task's setup stands in for it.
+    pin = run_labs.solved_pin(lesson.structure.main_steps[-2])
+    if pin not in run_labs.available_pins(run):
+        return open_fresh_lab(task)
+    return forks.retry_until_pinned(lambda: forks.load_pin(run.pins[pin], pin)).thaw()
 
 
 def _test(run: Run, lesson: Lesson, step: Step) -> Apply:

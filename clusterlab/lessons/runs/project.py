@@ -17,6 +17,11 @@ from simulation.scenarios.player import CREATED_AT
 SOURCE_LESSON, SOURCE_FILE = "build-once-run-anywhere", "shop.py"
 KEPT = f"{PROJECT}/kept"
 """`OwnedLab.lesson` of a finished project's lab. No lesson has this name, so the lab opens as a free lab."""
+TRIAL_DOCKERFILE = """FROM python:3.13-slim
+RUN pip install flask
+COPY shop.py .
+CMD ["python", "shop.py"]
+"""
 TRIAL_SERVER = {
     "servers": [{"name": "laptop"}],
     "balancer": {"shop.local/": 8080},
@@ -32,13 +37,14 @@ def with_learner_files(run: Run, lesson: Lesson, content: str) -> str:
     earlier = Run.objects.filter(person=run.person, lesson=SOURCE_LESSON).first()
     if earlier is None or SOURCE_FILE not in earlier.files:
         return content
-    scenario = yaml.safe_load(content)
-    scenario["files"][SOURCE_FILE] = earlier.files[SOURCE_FILE]
-    return str(yaml.safe_dump(scenario, sort_keys=False)) if _works(scenario["files"]) else content
+    scenario, source = yaml.safe_load(content), earlier.files[SOURCE_FILE]
+    scenario["files"][SOURCE_FILE] = source
+    return str(yaml.safe_dump(scenario, sort_keys=False)) if _works(source) else content
 
 
-def _works(files: dict[str, str]) -> bool:
+def _works(source: str) -> bool:
     """Return whether the app responds on port 8080. Otherwise, no hint could get the learner past the Deployment."""
+    files = {"Dockerfile": TRIAL_DOCKERFILE, SOURCE_FILE: source}
     content = yaml.safe_dump({**TRIAL_SERVER, "files": files})
     lab = Lab.create(Genesis(0, PROJECT, content, CREATED_AT))
     return Observer(lab.world, Watch()).value('answers("shop.local/")') is True

@@ -1,4 +1,4 @@
-# An empty cluster, and the starter files for a learner who has none of their own.
+# The project's cluster, with a finished Dockerfile.
 # The ingress controllers run on the control plane, so that losing a worker only affects the learner's pods.
 empty: true
 title: Your shop

@@ -149,7 +149,12 @@ def home_page(facts: Facts, name: str, port: int) -> str:
     """Return the page that a Flask app in a terminal file would serve at `/` on a public port, or else ""."""
     source = facts.world.outside.files.get(name, "")
     files = {f"/{name}": source, packages.python_package_path("flask"): ""}
-    program = analyze(("python", name), Context(files, {}, "/", "", knows_files=True), Program())
+    return page_of(("python", name), Context(files, {}, "/", "", knows_files=True), port)
+
+
+def page_of(command: tuple[str, ...], context: Context, port: int) -> str:
+    """Return the page that a command would serve at `/` on a public port, or else ""."""
+    program = analyze(command, context, Program())
     if program is None or not program.listens or (program.host, program.port) != ("0.0.0.0", port):
         return ""
     response = next((route.respond() for route in program.routes if route.path == "/"), None)

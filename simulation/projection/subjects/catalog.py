@@ -28,6 +28,7 @@ from simulation.projection.subjects import (
     statefulset,
     usage,
     volumes,
+    workstation,
 )
 
 SUBJECTS: dict[str, Callable[[World], Rows]] = {
@@ -49,6 +50,7 @@ SUBJECTS: dict[str, Callable[[World], Rows]] = {
     "statefulset": statefulset.read,
     "usage": usage.read,
     "volumes": volumes.read,
+    "workstation": workstation.read,
 }
 
 

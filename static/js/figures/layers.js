@@ -14,16 +14,25 @@ const DEFAULT_PARTS = ["dockerfile", "image", "registry", "server"];
 const COLORS = ["l-2", "l-4", "l-0", "l-3", "l-1", "l-5"];
 const REGISTRY_NAMES_MAX = 3;
 const ID_LENGTH = 4;
+const WORKSTATION = "workstation";
 const LOCAL_PARTS = { code, page, dockerfile, image };
 
 const colorAt = (height) => `--tone:var(--${COLORS[height % COLORS.length]})`;
 const megabytes = (bytes) => (bytes < MB ? t("under 1 MB") : t("{n} MB", { n: number(bytes / MB) }));
 
-export function draw(view, ...words) {
-  const servers = view.store.table("server");
+export const topics = ["workstation"];
+
+/** In a lab with a cluster, the learner's own computer builds the images. */
+function workstationView(view) {
+  const tables = view.store.table("workstation");
+  return { ...view, isWorkstation: true, store: { table: (name) => tables[name] ?? {}, settings: view.store.settings } };
+}
+
+export function draw(labView, ...words) {
+  const servers = labView.store.table("server");
   const names = Object.keys(servers).sort();
-  if (!names.length) return null;
-  const builder = names.find((name) => servers[name].context) ?? names[0];
+  const view = names.length ? labView : workstationView(labView);
+  const builder = names.find((name) => servers[name].context) ?? names[0] ?? WORKSTATION;
   const target = names.find((name) => name !== builder) ?? builder;
   const parts = words.length ? words : DEFAULT_PARTS;
   const local = parts.filter((part) => part in LOCAL_PARTS);
@@ -33,7 +42,7 @@ export function draw(view, ...words) {
     local.length > 0 && hasRegistry && arrow(view, t("push"), `${builder}/push`),
     hasRegistry && registryCard(view),
     hasRegistry && hasServer && arrow(view, t("pull"), `${target}/pull`),
-    hasServer && targetCard(view, target, words.includes("writable")));
+    hasServer && !view.isWorkstation && targetCard(view, target, words.includes("writable")));
 }
 
 const layersOf = (store, server, ids) => shownLayers(ids.map((id) => store.table("layer")[`${server}/${id}`]).filter(Boolean));
@@ -49,7 +58,8 @@ function builderCard(view, server, parts, waitsForBuild) {
   const built = work && !work.done
     ? { name: t("building…"), layers: transferred(work, ["done", "cached", "exists"]) }
     : latest && { name: latest.names[0], layers: layersOf(store, server, latest.layers) };
-  return serverCard(view, server, "", h("div", { class: "local" }, parts.map((part) => LOCAL_PARTS[part](view, built, waitsForBuild && !work))));
+  const content = h("div", { class: "local" }, parts.map((part) => LOCAL_PARTS[part](view, built, waitsForBuild && !work)));
+  return view.isWorkstation ? h("div", { class: "card server" }, h("span", { class: "kind" }, t("Your computer")), content) : serverCard(view, server, "", content);
 }
 
 const sourceFile = (store) => Object.entries(store.table("file")).find(([, row]) => !row.lines) ?? [];

@@ -151,6 +151,7 @@ export class LessonTools extends Tools {
     this.isExpanded = false;
     if (state.phase !== "run" && state.phase !== "after") this.controlLine = "";
     if (this.player.challenge?.is_open) this.#offerEverything(this.player.challenge.files[0]);
+    else if (this.player.run.lesson.keeps_work) this.introduced.add("terminal").add("editor");
     this.show(keepsFile ? "editor" : id || (keepsOutput ? "terminal" : ""));
     if (this.line || (id === "terminal" && this.offered)) this.prefill(this.offered);
     if (file) this.#openFile(file);
@@ -247,8 +248,9 @@ export class LessonTools extends Tools {
 
   /** Bring the learner's edits to the lesson's next lab. Earlier steps expect a step's file as it was, so its edits wait until it opens. */
   moveEdits(fromId: string, toId: string, keepsEdits: boolean): void {
-    this.files.move(fromId, toId, (name, { isOutdated }) => {
-      if (!keepsEdits) return null;
+    this.files.move(fromId, toId, (name, { isOutdated, state }) => {
+      const isInLab = this.player.run.lesson.keeps_work && state === "saved" && name !== this.wanted.file;
+      if (!keepsEdits || isInLab) return null;
       return this.#isStepFile(name) ? "held" : isOutdated ? null : "unsaved";
     });
   }

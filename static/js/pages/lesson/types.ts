@@ -42,6 +42,9 @@ export interface Phase extends Question {
   files: Record<string, string>;
   needs_edit?: boolean;
 
+  // A challenge
+  slowdown?: number;
+
   // A wait
   for?: number | null;
   limit?: number | null;
@@ -92,6 +95,8 @@ export interface Lesson {
   taught: string[] | null;
   steps: Step[];
   has_challenge: boolean;
+  /** The learner builds one thing throughout, so every task has both tools. */
+  keeps_work: boolean;
   optional: Text | null;
   offer: { title: string; text: string; label: string; href: string } | null;
   next: { title: string; href: string; start: string; sentence: string; minutes: number } | null;

@@ -6,8 +6,11 @@ from zipfile import ZipFile
 import pytest
 from django.utils import timezone
 
+from clusterlab.content.challenges.loader import load_challenge
 from clusterlab.content.lessons import courses, registry
 from clusterlab.content.lessons.loader import BASICS, lesson_scenario
+from clusterlab.content.tasks.grader import record_check
+from clusterlab.content.tasks.proof import open_task
 from clusterlab.labs import limits
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages.lesson_page import serialize_lesson
@@ -15,11 +18,13 @@ from clusterlab.lessons.runs import project
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.scenarios.player import CREATED_AT, Player
+from simulation.scenarios.runner import Runner
 from simulation.scenarios.script import parse_script
 from tests.clusterlab.learner import Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
+TURNS_MAX = 200
 BAKERY = """from flask import Flask
 app = Flask(__name__)
 @app.route("/")
@@ -37,13 +42,26 @@ def start_project(source: str = "", language: str = "en") -> Learner:
         person = Run.objects.get().person
         Run.objects.create(person=person, lesson=project.SOURCE_LESSON, files={"shop.py": source})
         learner.begin()
-    learner.act("next")
     return learner
 
 
 def finish(learner: Learner) -> None:
-    for action in ("skip", "next", "next"):
-        learner.act(action)
+    """Go to the ending without doing any of the work."""
+    Run.objects.filter(link__lab=learner.state["lab"]["id"]).update(
+        step="your-turn", phase="simplified"
+    )
+    learner.act("next", at="your-turn/simplified")
+
+
+def solve_until(learner: Learner, position: str) -> None:
+    for _ in range(TURNS_MAX):
+        if learner.state["at"] == position:
+            return
+        if learner.state["phase"] == "do" and not learner.state["skipping"]:
+            learner.act("skip")
+        learner.serve(seconds=1.9)
+        learner.act("next")
+    raise AssertionError(f"{learner.state['at']} never ends")
 
 
 def test_the_project_follows_lesson_12_without_being_a_lesson() -> None:
@@ -77,7 +95,37 @@ def test_it_starts_from_the_learners_shop_if_that_works(source: str, expected: s
     files = start_project(source).hosted.universe.world.outside.files
 
     assert expected in files["shop.py"]
-    assert "COPY shop.py" in files["Dockerfile"]
+
+
+def test_a_visitor_cannot_jump_past_the_milestones() -> None:
+    learner = Learner("project")
+    assert "Take the challenge" not in learner.client.get("/lesson/project").text
+
+    for _ in ("a new run", "an existing run"):
+        learner.begin(challenge="1")
+        assert learner.state["at"] == "offer/do"
+
+
+def test_the_learners_own_work_survives_a_reset_and_carries_into_the_challenge() -> None:
+    learner = start_project(BAKERY)
+    solve_until(learner, "name/after")
+    learner.type("kubectl label deployment shop owner=mina")
+    solve_until(learner, "outage/do")
+    learner.act("reset")
+    solve_until(learner, "your-turn/challenge")
+
+    runner = Runner(learner.hosted.universe)
+    assert runner.value('object("Deployment", "shop").metadata.labels.owner') == "mina"
+    assert "Café & bakery" in runner.value('request("http://shop.local/").body')
+    assert learner.state["file_copies"] == {}
+
+
+def test_opening_night_is_replayed_from_the_outage_on() -> None:
+    task = load_challenge(registry.all_lessons()["project"], 1)
+
+    recording = record_check(task, "night", open_task(task))
+
+    assert recording.commands[0] == (recording.frames[0][0], "power-off pod/shop")
 
 
 def test_the_finished_lab_is_listed_even_after_starting_over() -> None:

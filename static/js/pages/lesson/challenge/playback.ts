@@ -51,7 +51,7 @@ export class Playback {
     if (!played.length || recordings.includes(null)) return this.close();
     this.#last = { check: played.at(-1)!, recording: recordings.at(-1)! };
     const pauseMs = Math.min(PAUSE_MS, TEST_MS / 3 / checks.length);
-    const checkMs = Math.min(CHECK_MS_MAX, (TEST_MS - pauseMs * checks.length) / played.length);
+    const checkMs = (player.run.phase.slowdown ?? 1) * Math.min(CHECK_MS_MAX, (TEST_MS - pauseMs * checks.length) / played.length);
     for (const { id, passed } of prefersReducedMotion() ? [] : player.challenge!.checks) {
       const recording = recordings[played.indexOf(id)];
       if (recording) await sleep(this.#show(id, recording).playWithin(checkMs));

@@ -52,7 +52,8 @@ function commandDifferences(typed: Command, wanted: Command): Difference[] {
   const bare = (word: string) => word.replace(/^http:\/\/|^\.\/|\/$/g, "");
   const only = (words: string[], others: string[]) => words.filter((word) => !others.map(bare).includes(bare(word)));
   const [extra, missing] = [only(typed.args, wanted.args), only(wanted.args, typed.args)];
-  const args = isSameSubject || wanted.args.some(isComputed) ? [] : Array.from({ length: Math.max(extra.length, missing.length) }, (_, i) => argumentDifference(extra[i] ?? "", missing[i] ?? "", typed));
+  const isAnyNode = wanted.program === "power-off" && wanted.args.some((word) => word.startsWith("pod/"));
+  const args = isSameSubject || isAnyNode || wanted.args.some(isComputed) ? [] : Array.from({ length: Math.max(extra.length, missing.length) }, (_, i) => argumentDifference(extra[i] ?? "", missing[i] ?? "", typed));
   const flags = flagDifferences(typed, wanted).filter((each) => !isSameSubject || !/^(-l|--selector)/.test(each.typed || each.wanted));
   if (!wanted.inner || flags.some(({ note }) => note)) return [...args, ...flags];
   const [inner, wantedInner] = [parse(typed.inner), parse(wanted.inner)];

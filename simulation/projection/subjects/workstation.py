@@ -1,0 +1,21 @@
+"""The `workstation` table: the source, images and pushes of the learner's computer, in a lab with a cluster.
+
+Each row stands for the table of the same name in a lab of servers, so that one figure can draw both.
+"""
+
+from simulation.kube.world import World
+from simulation.projection import servers
+from simulation.projection.deltas import Rows
+from simulation.projection.limits import SUBJECT_FILE_CHARACTERS_MAX, SUBJECT_OBJECTS_MAX
+
+
+def read(world: World) -> Rows:
+    """Return the tables of a computer that has a Dockerfile, unless there is too much to draw."""
+    files, machine = world.outside.files, world.outside.workstation
+    store = machine.docker if machine else None
+    images = [*world.outside.pushed.values(), *(store.images.values() if store else ())]
+    if "Dockerfile" not in files or sum(len(each.layers) for each in images) > SUBJECT_OBJECTS_MAX:
+        return {}
+    source = next((name for name in files if name.endswith(".py")), "Dockerfile")
+    texts = {name: files[name][:SUBJECT_FILE_CHARACTERS_MAX] for name in (source, "Dockerfile")}
+    return servers.image_tables(world, {machine.name: store} if machine and store else {}, texts)
