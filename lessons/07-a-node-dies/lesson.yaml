@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 7
-minutes: 11
+minutes: 14
 picture: node-dies
 lab: {scenario: default}
 figures: [workers, traffic plain]
@@ -23,11 +23,6 @@ controls:
       - >-
         kubectl patch deployment pay -p '{"spec":{"template":{"spec":{"tolerations":[
         {"key":"node.kubernetes.io/unreachable","operator":"Exists","effect":"NoExecute","tolerationSeconds":{value}}]}}}}'
-  replicas:
-    kind: slider
-    options: [1, 2, 3, 4, 5]
-    value: deployment("pay").replicas
-    run: ["kubectl scale deployment pay --replicas={value}"]
 
 steps:
   - id: weak-spot
@@ -183,9 +178,49 @@ steps:
         prepared: [*shorten, wait 1m]
     after: {}
 
+  - id: reboot
+    start: new
+    lab: {scenario: default, adds: ./with-file.yaml}
+    figures: [workers pay, traffic plain, heartbeats pay follow]
+    predict:
+      right: b
+      stop: back
+      outcomes:
+        a: 'pods("pay").exists(p, p.age < seconds("reboot"))'
+        b: 'pods("pay").all(p, p.age >= seconds("reboot"))'
+    do:
+      control: editor pay.yaml
+      line: tolerationSeconds
+      speed: 8
+      goal: >-
+        answers("pay") && pods("pay").all(p, p.ready && object("Pod", p.name).spec.tolerations.exists(t,
+        t.key == "node.kubernetes.io/unreachable" && t.tolerationSeconds == 90))
+      near:
+        other-number: 'object("Deployment", "pay").spec.template.spec.tolerations[0].tolerationSeconds != 90'
+        worker-off: 'machines("worker").exists(m, !m.on && !m.booting)'
+        restarting: 'pods("pay").size() > 1 && deployment("pay").revision > 1'
+      progress: [restarting]
+      values: {seconds: *toleration}
+      solution: [&fill "sed -i 's/___/90/' pay.yaml", &apply kubectl apply -f pay.yaml]
+      also:
+        - [kubectl scale deployment pay --replicas=2, *fill, *apply]
+      half:
+        other-number: ["sed -i 's/___/120/' pay.yaml", *apply]
+        worker-off: [power-off worker-3]
+        restarting: [*fill, *apply]
+    run:
+      acts: [power-off pod/pay, wait 90s, power-on pool/shop]
+      for: 150s
+      speed: 8
+      asks: true
+      stops:
+        - id: back
+          when: 'pods("pay").exists(p, p.restarts > 0) && machines("worker").all(m, m.on && node(m.name).status == "Ready")'
+    after: {light: [pod/pay]}
+
   - id: your-turn
     figures: [workers pay, traffic plain, heartbeats pay follow]
-    controls: [replicas, toleration, power]
+    controls: [power]
     challenge:
       speed: 4
       hints_done:

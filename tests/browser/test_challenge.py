@@ -6,7 +6,14 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.visitor import Visit, Visitor, axe_violations, replace_text
 
-SLIDER_STOP_BY_DEADLINE = {"160": "2", "220": "3", "280": "4"}
+
+def prepare_payments(visitor: Visitor) -> None:
+    """Solve the challenge of "A node dies" in the terminal."""
+    reboot = re.search(r"\d{3}", visitor.page.locator("[data-check=patient]").inner_text())[0]
+    visitor.enter_command("kubectl scale deployment pay --replicas=2")
+    visitor.wait_for_output("deployment.apps/pay scaled")
+    visitor.enter_command(f"sed s/300/{int(reboot) - 30}/ pay.yaml | kubectl apply -f -")
+    visitor.wait_for_output("deployment.apps/pay configured")
 
 
 def test_a_challenge_is_failed_watched_and_passed(visit: Visit) -> None:
@@ -21,7 +28,7 @@ def test_a_challenge_is_failed_watched_and_passed(visit: Visit) -> None:
     )
 
     expect(test).to_be_enabled()
-    with visitor.expect_briefly("[data-check=serving][aria-current]", "Payments keep working"):
+    with visitor.expect_briefly("[data-check=serving][aria-current]", "payments work again"):
         test.click()
     expect(serving).to_contain_text("The only pay pod died with its worker")
     expect(page.locator("#head li").nth(1)).to_have_attribute("data-done", "false")
@@ -30,12 +37,8 @@ def test_a_challenge_is_failed_watched_and_passed(visit: Visit) -> None:
     expect(page.locator("[data-node=worker-3] [data-term=notready]")).to_have_text("NotReady")
     assert visitor.axe_violations() == []
 
-    deadline = re.search(r"\d+", page.locator("[data-check=replaced]").inner_text())[0]
-    page.get_by_role("slider", name="pay pods").fill("1")
-    expect(page.locator("#terminal")).to_contain_text("deployment.apps/pay scaled")
+    prepare_payments(visitor)
     expect(page.get_by_role("button", name="Power off worker-3")).to_be_visible()
-    page.get_by_role("slider", name="Toleration").fill(SLIDER_STOP_BY_DEADLINE[deadline])
-    expect(page.locator("#terminal")).to_contain_text("deployment.apps/pay patched")
     test.click()
     expect(page.locator("#column")).to_contain_text("Challenge passed")
     expect(page.locator("#replay")).to_contain_text("Test 3 of 4")

@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import Page, Route, expect
 
 from clusterlab.accounts.visitors import HANGUL_TO_LATIN
-from tests.browser.test_challenge import SLIDER_STOP_BY_DEADLINE
+from tests.browser.test_challenge import prepare_payments
 from tests.browser.visitor import Visit, Visitor
 from tests.clusterlab.running import Site
 
@@ -215,21 +215,17 @@ def test_the_instructor_can_inject_faults_help_learners_and_export_results(room:
     expect(tern.page.locator("#column")).to_contain_text("The class has ended")
 
 
-def pass_challenge(page: Page) -> None:
-    """Solve the challenge of "A node dies" with its sliders, and continue to the lesson's ending."""
-    test = page.get_by_role("button", name="Test my solution")
+def pass_challenge(visitor: Visitor) -> None:
+    """Solve the challenge of "A node dies", and continue to the lesson's ending."""
+    test = visitor.page.get_by_role("button", name="Test my solution")
     expect(test).to_be_enabled()
-    deadline = re.search(r"\d{3}", page.locator("[data-check=replaced]").inner_text())[0]
-    page.get_by_role("slider", name="pay pods").fill("1")
-    expect(page.locator("#terminal")).to_contain_text("deployment.apps/pay scaled")
-    page.get_by_role("slider", name="Toleration").fill(SLIDER_STOP_BY_DEADLINE[deadline])
-    expect(page.locator("#terminal")).to_contain_text("deployment.apps/pay patched")
+    prepare_payments(visitor)
     test.click()
-    page.get_by_role("button", name="Continue").click()
+    visitor.page.get_by_role("button", name="Continue").click()
 
 
 def test_the_dashboard_follows_a_student_through_the_challenge(visit: Visit, site: Site) -> None:
-    sheet = "# lesson: a-node-dies\ncue\nown your-turn\n"
+    sheet = "# lesson: a-node-dies\n# edition: v2\ncue\nown your-turn\n"
     room = Classroom(visit, site, sheet=sheet, start="[data-teach]")
     projector, tern = room.project("en"), room.join("gold tern", "en")
     room.next("Start class")
@@ -237,7 +233,7 @@ def test_the_dashboard_follows_a_student_through_the_challenge(visit: Visit, sit
 
     tern.page.get_by_role("button", name="Test my solution").click()
     expect(room.page.locator("#wall")).to_contain_text("Test 1: 2 of 4 checks passed")
-    pass_challenge(tern.page)
+    pass_challenge(tern)
 
     expect(room.page.locator("#wall")).to_contain_text("1 of 1 passed the challenge")
 

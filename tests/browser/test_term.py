@@ -187,7 +187,7 @@ def test_a_term_from_the_roster_to_the_exported_grades(visit: Visit) -> None:
     expect(laptop.page.locator(".work-list")).to_contain_text("pass the challenge yourself")
     laptop.page.get_by_role("link", name="Start").click()
     press(laptop.page, "Take the challenge")
-    pass_challenge(laptop.page)
+    pass_challenge(laptop)
     expect(laptop.page.locator(".credit")).to_contain_text("This lesson counts toward “Reading”")
     open_assignment(laptop, "Homework")
     check_on_a_phone(laptop)

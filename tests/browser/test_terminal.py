@@ -4,6 +4,8 @@ import re
 
 from playwright.sync_api import Locator, Page, expect
 
+from tests.browser.learner import Learner
+from tests.browser.test_redo_step import update_latest
 from tests.browser.visitor import PHONE, Visit, Visitor
 
 
@@ -377,6 +379,9 @@ def test_the_terminal_on_a_phone(visit: Visit) -> None:
 def test_a_phone_shows_a_hidden_commands_error_and_offers_a_first_file(visit: Visit) -> None:
     learner = visit(**PHONE)
     page = learner.page
+    # This edition's challenge has a slider with a hidden command, and no files.
+    Learner(learner)
+    update_latest(learner.site, "lessons_run", "edition = 1")
     page.goto(learner.site.url)
     page.locator(".path li", has_text="A node dies").get_by_role("button").tap()
     expect(page.get_by_role("button", name="Test my solution")).to_be_enabled()

@@ -3,24 +3,22 @@ level: easy
 kind: build
 minutes: 4
 lab: {scenario: default, control_plane: 1}
-# Detection takes about 50 seconds, and a new pod needs about 30 more. So one stop of the slider suits each case.
+files: [pay.yaml]
+# Detection takes about 50 seconds, and a new pod needs about 30 more.
 cases:
-  - {glitch: "90", deadline: "160", toleration: "60"}
-  - {glitch: "140", deadline: "220", toleration: "120"}
-  - {glitch: "200", deadline: "280", toleration: "180"}
-choices:
-  before:
-    - >-
-      kubectl patch deployment pay -p '{"spec":{"template":{"spec":{"tolerations":[
-      {"key":"node.kubernetes.io/unreachable","operator":"Exists","effect":"NoExecute","tolerationSeconds":
-  after: ["}]}}}}'"]
+  - {glitch: "180", deadline: "250", toleration: "150"}
+  - {glitch: "220", deadline: "290", toleration: "190"}
+  - {glitch: "260", deadline: "330", toleration: "230"}
+# Without this, the learner's `kubectl apply` would print a long warning.
+setup: [kubectl apply set-last-applied -f pay.yaml --create-annotation]
 checks:
   serving:
     points: 1
     # This powers off the worker with the most pay pods, which is the worst case.
     do: [power-off pod/pay, wait 60s]
     # Losing an ingress controller costs up to two seconds of requests, whatever the app does.
-    expect: answers("pay") && failed("pay") < 100
+    # The shop gets 42 payments per second.
+    expect: answers("pay") && failed("pay") <= 42 * 3
     within: 1s
     near:
       alone: deployment("pay").replicas == 1
@@ -44,20 +42,24 @@ checks:
     within: 1s
     values: {count: 'deployment("pay").replicas'}
 solution:
-  - "{before}{toleration}{after}"
-  - kubectl scale deployment pay --replicas=2
+  - &edit "sed -i 's/Seconds: 300/Seconds: {toleration}/' pay.yaml"
+  - &apply kubectl apply -f pay.yaml
+  - &scale kubectl scale deployment pay --replicas=2
 also:
-  - [kubectl scale deployment pay --replicas=3, wait 1m, "{before}{toleration}{after}"]
+  - [kubectl scale deployment pay --replicas=3, wait 1m, *edit, *apply]
 partial:
   only-a-shorter-wait:
     earns: [replaced]
-    do: ["{before}{toleration}{after}"]
+    do: [*edit, *apply]
     says: {serving: alone}
   only-more-pods:
     earns: [serving]
-    do: [kubectl scale deployment pay --replicas=2]
+    do: [*scale]
     says: {replaced: waiting}
   the-shortest-wait:
     earns: []
-    do: ["{before}10{after}", kubectl scale deployment pay --replicas=2]
+    do: ["sed -i 's/Seconds: 300/Seconds: 10/' pay.yaml", *apply, *scale]
     says: {patient: evicted}
+  as-long-as-the-reboot:
+    earns: [serving]
+    do: ["sed -i 's/Seconds: 300/Seconds: {glitch}/' pay.yaml", *apply, *scale]

@@ -40,8 +40,8 @@ def test_home_shows_where_one_was_in_a_sentence_about_the_present_state() -> Non
     home = learner.client.get("/").context
 
     assert home["here"]["name"] == "a-node-dies"
-    assert (home["here"]["step"], home["here"]["steps"]) == (2, 8)
-    assert home["here"]["minutes_left"] == 10
+    assert (home["here"]["step"], home["here"]["steps"]) == (2, 9)
+    assert home["here"]["minutes_left"] == 13
     words = all_lessons()["a-node-dies"].words["ko"].steps[Run.objects.get().step]
     assert home["here"]["sentence"] == to_plain_text(words.text[0])
 

@@ -18,7 +18,7 @@ from tests.clusterlab.classroom.test_classroom import taught
 from tests.clusterlab.learner import LESSON, Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-SHEET = f"# lesson: {LESSON}\n# edition: current\ncue\nquote told/rule\ncue\nown your-turn\n"
+SHEET = f"# lesson: {LESSON}\n# edition: v2\ncue\nquote told/rule\ncue\nown your-turn\n"
 
 
 @pytest.fixture

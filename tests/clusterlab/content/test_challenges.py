@@ -66,7 +66,8 @@ def test_pressing_every_offered_button_passes_no_challenge(name):
 
 @pytest.fixture
 def folder(tmp_path):
-    return shutil.copytree(registry.COURSE_DIR / "07-a-node-dies", tmp_path / "ours")
+    """Copy an archived edition, whose controls never change."""
+    return shutil.copytree(registry.COURSE_DIR / "archive" / "07-a-node-dies-v1", tmp_path / "ours")
 
 
 @pytest.mark.parametrize(

@@ -214,12 +214,12 @@ def test_an_unfinished_task_stays_closed_until_the_exam_is_over() -> None:
 def test_no_challenge_opens_during_an_exam() -> None:
     learner = Learner()
     learner.begin()
-    Run.objects.update(step="faster", phase="after")
+    Run.objects.update(step="reboot", phase="after")
     start_attempt(learner.client)
 
     assert learner.client.post(f"{learner.lesson}/start", {"challenge": "1"}).status_code == 409
-    assert learner.act("next", at="faster/after").json()["refused"]["key"] == "exam-running"
-    assert (Run.objects.get().step, Run.objects.get().job) == ("faster", {})
+    assert learner.act("next", at="reboot/after").json()["refused"]["key"] == "exam-running"
+    assert (Run.objects.get().step, Run.objects.get().job) == ("reboot", {})
     assert learner.client.get(learner.lesson).status_code == 200
 
 

@@ -115,11 +115,10 @@ def test_editing_keeps_an_assignments_rule_and_copying_renews_it():
 
 
 def test_reaching_the_end_is_not_enough_when_every_old_goal_was_cut(monkeypatch):
-    lesson = all_lessons()[LESSON]
-    former = find_edition(lesson, 0)
+    former, lesson = (find_edition(all_lessons()[LESSON], number) for number in (0, 1))
     steps = [step for step in lesson.structure.steps if step.id != "plug"]
     lesson = replace(lesson, structure=replace(lesson.structure, steps=steps))
-    monkeypatch.setitem(all_lessons(), LESSON, lesson)
+    monkeypatch.setattr(lesson_rules, "find_edition", lambda _, number: (former, lesson)[number])
 
     assert lesson_rules.graded_steps(lesson, lesson) is None
     assert list(lesson_rules.graded_steps(lesson, former)) == [2, 7, 10]

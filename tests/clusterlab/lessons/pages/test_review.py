@@ -109,7 +109,7 @@ def test_a_missed_prediction_is_reviewed_with_its_own_picture() -> None:
     asked = learner.state["recall"]
     assert asked["from"] == {"number": 7, "title": "A node dies"}
     assert (asked["picture"]["url"], asked["verdict"]) == (
-        "/lesson/a-node-dies/still/ask/predict?edition=1",
+        "/lesson/a-node-dies/still/ask/predict?edition=2",
         None,
     )
 
@@ -117,4 +117,4 @@ def test_a_missed_prediction_is_reviewed_with_its_own_picture() -> None:
 
     answered = learner.state["recall"]
     assert answered["verdict"]["result"] == "wrong"
-    assert answered["picture"]["url"] == "/lesson/a-node-dies/still/ask/after?edition=1"
+    assert answered["picture"]["url"] == "/lesson/a-node-dies/still/ask/after?edition=2"

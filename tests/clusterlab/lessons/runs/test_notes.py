@@ -139,7 +139,7 @@ def test_a_challenges_files_are_drafts_until_it_is_passed() -> None:
 
     learner.act("test")
 
-    assert noted(learner)[0]["files"] == [
+    assert [each for each in noted(learner)[0]["files"] if each["name"] != "pay.yaml"] == [
         {"name": "first.yaml", "text": "a: 1\n", "is_challenge": True, "is_draft": True},
         {"name": "second.yaml", "text": "b: 2\n", "is_challenge": True, "is_draft": False},
     ]

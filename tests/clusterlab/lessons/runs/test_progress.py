@@ -167,7 +167,7 @@ def test_free_play_goes_off_from_here_and_shows_the_way_back() -> None:
 
     page = learner.client.get(address)
     assert page.status_code == 200
-    assert page.context["lesson"] == {"href": "/lesson/a-node-dies", "number": 2, "of": 8}
+    assert page.context["lesson"] == {"href": "/lesson/a-node-dies", "number": 2, "of": 9}
     learner.look()
     assert learner.state["at"] == "plug/do"
 
