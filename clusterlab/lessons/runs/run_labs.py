@@ -4,6 +4,7 @@ Messages are sent after the transaction that caused them commits.
 """
 
 import logging
+import re
 import secrets
 from typing import Any
 
@@ -24,6 +25,7 @@ from clusterlab.runtime.models import JournalEntry, Lab, Link, Pin
 from simulation.kernel.reasons import Refused
 
 log = logging.getLogger(__name__)
+WRITTEN_FILE = re.compile(r" > *(\S+)")
 
 
 def prepare_lab(run: Run, lesson: Lesson, step: Step) -> None:
@@ -141,6 +143,8 @@ def run_lines(run: Run, lesson: Lesson, lines: list[str], pace: dict[str, Any]) 
 def build_lines_payload(lesson: Lesson, lines: list[str]) -> dict[str, Any]:
     """Return the part of a scene that holds commands and the lesson files that they refer to."""
     words = {word for line in lines for word in line.split()}
+    # A file that comes with a line would hide the one that an earlier line wrote.
+    words -= {name for line in lines for name in WRITTEN_FILE.findall(line)}
     files = {name: text for name, text in lesson.files.items() if name in words}
     return {"lines": lines, "files": files} if lines else {}
 
