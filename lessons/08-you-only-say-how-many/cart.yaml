@@ -1,12 +1,17 @@
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: cart}
+metadata:
+  name: cart
 spec:
   replicas: 3
-  selector: {matchLabels: {app: cart}}
+  selector:
+    matchLabels:
+      app: cart
   template:
-    metadata: {labels: {app: cart}}
+    metadata:
+      labels:
+        app: cart
     spec:
       containers:
-        - image: shop.local/cart:1.4
-          name: cart
+        - name: cart
+          image: shop.local/cart:1.4

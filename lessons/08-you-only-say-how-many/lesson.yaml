@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 8
-minutes: 15
+minutes: 24
 picture: how-many
 lab: {scenario: default, adds: ./monday.yaml}
 earned: [pod, service, worker, control-plane, deployment, controller, replicas, rollout]
@@ -13,11 +13,20 @@ controls:
     kind: tap
     each: pods("cart").filter(p, p.status != "Terminating").map(p, p.name)
     run: ["kubectl delete pod {item} --wait=false"]
-  replicas:
+  web-surge:
     kind: slider
-    options: [0, 1, 2, 3, 4, 5, 6]
-    value: deployment("cart").replicas
-    run: ["kubectl scale deployment cart --replicas={value}"]
+    options: [1, 2, 3]
+    value: object("Deployment", "web").spec.strategy.rollingUpdate.maxSurge
+    run:
+      - >-
+        kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":{value}}}}}'
+  web-unavailable:
+    kind: slider
+    options: [1, 2, 3, 4, 5, 6]
+    value: object("Deployment", "web").spec.strategy.rollingUpdate.maxUnavailable
+    run:
+      - >-
+        kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":{value}}}}}'
   surge:
     kind: slider
     options: [1, 2, 3]
@@ -44,9 +53,13 @@ steps:
     controls: [delete]
     do:
       speed: 2
-      goal: 'deployment("cart").replicas == 4 && pods("cart").filter(p, p.age <= seconds() && p.status != "Terminating").size() >= 3'
+      goal: >-
+        deployment("cart").replicas == 4 && pods("cart").filter(p, p.age <= seconds() && p.status != "Terminating").size() >= 3
+        && (pods("web") + pods("pay")).all(p, p.age > seconds())
+      retry: &others '(pods("web") + pods("pay")).exists(p, p.age <= seconds())'
       holds: 6s
       near:
+        others: *others
         scaled: 'deployment("cart").replicas != 4'
         replaced: 'pods("cart").exists(p, p.age <= seconds())'
       progress: [replaced]
@@ -54,29 +67,27 @@ steps:
       also:
         - [kubectl delete pod -l app=cart]
       half:
+        others: [kubectl delete pod --field-selector spec.nodeName!=worker-1]
         scaled: [kubectl scale deployment cart --replicas=1]
         replaced: [kubectl delete pod -l app=cart --field-selector spec.nodeName=worker-1]
     after: {light: [deployment/cart]}
 
   - id: number
-    controls: [delete, replicas]
-    figures: [deployment cart loop]
+    figures: [deployment cart loop customers]
     explanations: always
     do:
-      goal: 'deployment("cart").replicas == 3'
+      control: editor deployment.yaml
+      goal: 'deployment("cart").replicas == 3 && deployment("cart").image == "shop.local/cart:1.4"'
       near:
-        again: 'deployment("cart").replicas == 4 && pods("cart").exists(p, p.age <= seconds())'
-        other-number: 'deployment("cart").replicas < 3 || deployment("cart").replicas > 4'
-      progress: [again]
+        other-number: 'deployment("cart").exists && !(deployment("cart").replicas in [3, 4])'
       values: {wanted: 'deployment("cart").replicas'}
-      solution: [kubectl scale deployment cart --replicas=3]
+      solution: ["kubectl patch deployment cart -p '{\"spec\":{\"replicas\":3}}'"]
       also:
-        - ["kubectl patch deployment cart -p '{\"spec\":{\"replicas\":3}}'"]
+        - [kubectl scale deployment cart --replicas=3]
       half:
-        again: [kubectl delete pod -l app=cart]
         other-number: [kubectl scale deployment cart --replicas=2]
     run:
-      until: 'pods("cart").size() == 3'
+      until: 'pods("cart").size() == 3 && deployment("cart").ready == 3'
       limit: 2m
       speed: 1
     after: {light: [controller]}
@@ -85,7 +96,149 @@ steps:
     figures: [deployment cart customers]
     recall: {first: true, right: b, about: a-node-dies/ask/predict}
 
+  - id: nest
+    figures: [stage workers control-plane preview]
+    do:
+      control: editor preview.yaml
+      line: "name: preview"
+      speed: 4
+      goal: 'pod("preview").ready && object("Pod", "preview").metadata.labels == {"app": "preview"}'
+      near:
+        unlabeled: 'pod("preview").exists && objects("Pod", "app=preview").size() == 0'
+      solution:
+        - |
+          cat > preview.yaml <<EOF
+          apiVersion: v1
+          kind: Pod
+          metadata:
+            name: preview
+            labels:
+              app: preview
+          spec:
+            containers:
+              - name: catalog
+                image: shop.local/catalog:1.0
+          EOF
+        - kubectl apply -f preview.yaml
+      also:
+        - ["kubectl run preview --image=shop.local/catalog:1.0 --labels=app=preview"]
+      half:
+        unlabeled: ["sed -i '/^labels:/d; /^app:/d; s/^name:/  name:/' preview.yaml", kubectl apply -f preview.yaml]
+    after: {light: [pod/preview]}
+
+  - id: list
+    figures: [deployment search]
+    do:
+      control: editor search.yaml
+      line: ___
+      speed: 4
+      goal: 'deployment("search").images == ["shop.local/search:1.0"] && deployment("search").ready == 2'
+      near:
+        other-image: 'deployment("search").exists && deployment("search").images != ["shop.local/search:1.0"]'
+      values: {image: 'deployment("search").images'}
+      solution:
+        - |
+          cat > search.yaml <<EOF
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata:
+            name: search
+          spec:
+            replicas: 2
+            selector:
+              matchLabels:
+                app: search
+            template:
+              metadata:
+                labels:
+                  app: search
+              spec:
+                containers:
+                  - name: search
+                    image: shop.local/search:1.0
+          EOF
+        - kubectl apply -f search.yaml
+      also:
+        - - "sed -i 's|___|- {image: shop.local/search:1.0, name: app}|' search.yaml"
+          - kubectl apply -f search.yaml
+      half:
+        other-image: [kubectl create deployment search --image=search:1.0]
+    after: {light: [deployment/search]}
+
+  - id: write
+    figures: [deployment catalog]
+    do:
+      control: editor catalog.yaml
+      line: ___
+      speed: 4
+      goal: >-
+        deployment("catalog").replicas == 2 && deployment("catalog").image == "shop.local/catalog:1.0"
+        && deployment("catalog").ready == 2 && objects("Pod", "app=catalog").size() == 2
+        && file("catalog.yaml").contains("shop.local/catalog:1.0")
+      near:
+        overwritten: 'deployment("cart").image.contains("catalog") || deployment("search").image.contains("catalog")'
+        label: >-
+          deployment("catalog").exists
+          && !object("Deployment", "catalog").spec.template.metadata.labels.exists(k,
+          k == "app" && object("Deployment", "catalog").spec.template.metadata.labels[k] == "catalog")
+        other-image: 'deployment("catalog").exists && deployment("catalog").image != "shop.local/catalog:1.0"'
+        count: 'deployment("catalog").exists && deployment("catalog").replicas != 2'
+        shortcut: 'deployment("catalog").exists && !file("catalog.yaml").contains("shop.local/catalog:1.0")'
+      values:
+        image: 'deployment("catalog").image'
+        wanted: 'deployment("catalog").replicas'
+      solution:
+        - &catalog |
+          cat > catalog.yaml <<EOF
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata:
+            name: catalog
+          spec:
+            replicas: 2
+            selector:
+              matchLabels:
+                app: catalog
+            template:
+              metadata:
+                labels:
+                  app: catalog
+              spec:
+                containers:
+                  - name: catalog
+                    image: shop.local/catalog:1.0
+          EOF
+        - &apply kubectl apply -f catalog.yaml
+      also:
+        - [kubectl create deployment catalog --image=shop.local/catalog:1.0 --replicas=2 --dry-run=client -o yaml > catalog.yaml, *apply]
+      half:
+        overwritten: [kubectl set image deployment/search search=shop.local/catalog:1.0]
+        label: [*catalog, "sed -i 's/app: catalog/app: search/' catalog.yaml", *apply]
+        other-image: [*catalog, "sed -i 's|shop.local/||' catalog.yaml", *apply]
+        count: [*catalog, "sed -i '/replicas/d' catalog.yaml", *apply]
+        shortcut: [kubectl create deployment catalog --image=shop.local/catalog:1.0 --replicas=2]
+    after: {light: [deployment/catalog]}
+
+  - id: again
+    figures: [deployment catalog]
+    predict:
+      right: b
+      outcomes:
+        a: 'pods("catalog").size() == 4'
+        b: 'pods("catalog").size() == 2 && pods("catalog").all(p, p.age >= seconds("write"))'
+        c: 'pods("catalog").size() == 2 && pods("catalog").exists(p, p.age < seconds("write"))'
+    do:
+      terminal: *apply
+      prints: 'catalog (unchanged|configured)$'
+    after: {light: [deployment/catalog]}
+
+  - id: desired
+    figures: [deployment catalog loop]
+    rule: {about: number/after}
+
   - id: template
+    start: new
+    lab: &three-carts {scenario: default, adds: ./three-carts.yaml}
     figures: [deployment cart versions rollout customers]
     predict:
       right: d
@@ -104,16 +257,15 @@ steps:
     do:
       control: editor cart.yaml
       line: "image:"
-      goal: 'deployment("cart").image.endsWith(":1.5")'
+      goal: 'deployment("cart").image == "shop.local/cart:1.5"'
       near:
-        no-such: >-
-          !deployment("cart").image.endsWith(":1.4") && !deployment("cart").image.endsWith(":1.5")
+        no-such: '!(deployment("cart").image in ["shop.local/cart:1.4", "shop.local/cart:1.5"])'
       values: {image: 'deployment("cart").image'}
       solution: [kubectl set image deployment/cart cart=shop.local/cart:1.5]
       also:
         - [kubectl apply -f cart.yaml, kubectl set image deployment/cart cart=shop.local/cart:1.5]
       half:
-        no-such: [kubectl set image deployment/cart cart=shop.local/cart:15]
+        no-such: [kubectl set image deployment/cart cart=shop.local/carts:1.5]
     run:
       until: >-
         pods("cart").size() == 3 && pods("cart").all(p, p.ready && p.image.endsWith(":1.5"))
@@ -134,7 +286,7 @@ steps:
     do:
       control: terminal
       draft: kubectl set image deployment/web web=___
-      # Correcting a mistyped image isn't enough, because the rollback would return to it.
+      # Correcting a mistyped image isn't enough, because its pods and its ReplicaSet would change the numbers.
       goal: >-
         deployment("web").image == "shop.local/v2/web:2.0" && objects("ReplicaSet", "app=web").all(r,
         r.spec.template.spec.containers[0].image in ["shop.local/web:1.4", "shop.local/v2/web:2.0"])
@@ -161,29 +313,98 @@ steps:
       values:
         served: 'answered("web")'
         old: 'pods("web").filter(p, p.ready).size()'
-        pod: '(pods("web").filter(p, p.restarts > 0) + pods("web"))[0].name'
     after: {light: [replicasets]}
 
+  - id: limits
+    figures: [deployment web replicasets customers]
+    controls: [web-surge, web-unavailable]
+    say: {light: [replicasets]}
+    predict:
+      right: c
+      outcomes:
+        a: 'deployment("web").ready == 6'
+        b: 'deployment("web").ready > 0 && deployment("web").ready < 6'
+        c: 'deployment("web").ready == 0'
+    do:
+      speed: 2
+      goal: 'deployment("web").updated == 6 && deployment("web").ready == 0'
+      holds: 4s
+      near:
+        more: 'deployment("web").updated > 3 && deployment("web").ready > 0'
+      progress: [more]
+      values: {old: 'deployment("web").ready', new: 'deployment("web").updated'}
+      solution:
+        - >-
+          kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":6}}}}'
+      also:
+        - - >-
+            kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":"100%"}}}}'
+      half:
+        more:
+          - >-
+            kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":3}}}}'
+    after: {light: [replicasets]}
+
+  - id: repair
+    figures: [deployment web replicasets customers]
+    do:
+      control: terminal
+      goal: &works 'deployment("web").image in ["shop.local/web:1.4", "shop.local/web:1.5"]'
+      near:
+        other-image: &unknown >-
+          deployment("web").exists && !(deployment("web").image
+          in ["shop.local/web:1.4", "shop.local/web:1.5", "shop.local/v2/web:2.0"])
+      values: {image: 'deployment("web").image'}
+      solution: [kubectl set image deployment/web web=shop.local/web:1.4]
+      also:
+        - [kubectl rollout undo deployment/web]
+      half:
+        other-image: [kubectl set image deployment/web web=shop.local/v2/web:1.4]
+    run:
+      until: &recovered >-
+        pods("web").size() == deployment("web").replicas
+        && deployment("web").available == deployment("web").replicas
+      limit: 5m
+      speed: 2
+    after: {light: [replicasets]}
+
+  - id: your-turn
+    figures: ["traffic plain small {app}", workers small, "deployment {app} versions"]
+    challenge:
+      hints_done:
+        - 'deployment("{app}").exists && !pod("{app}-demo").exists'
+
+  - id: relapse
+    optional: true
+    start: new
+    lab: *three-carts
+    figures: [deployment web replicasets]
+    say: {}
+    run:
+      acts: [kubectl set image deployment/web web=shop.local/v2/web:2.0]
+      for: 1m
+      speed: 15
+      values: {pod: '(pods("web").filter(p, p.restarts > 0) + pods("web"))[0].name'}
+
   - id: read-log
+    optional: true
     figures: [deployment web replicasets]
     do:
-      terminal: kubectl logs {crash.pod}
+      terminal: kubectl logs {relapse.pod}
     after: {}
 
   - id: undo
+    optional: true
     figures: [deployment web replicasets]
     do:
       control: terminal
       commands: [kubectl rollout undo deployment/web]
-      goal: 'deployment("web").image in ["shop.local/web:1.4", "shop.local/web:1.5"]'
+      goal: *works
       near:
         deleted: >-
           deployment("web").image == "shop.local/v2/web:2.0"
           && pods("web").exists(p, p.age < seconds())
-        other-image: >-
-          !(deployment("web").image
-          in ["shop.local/web:1.4", "shop.local/web:1.5", "shop.local/v2/web:2.0"])
-        other-app: '!deployment("cart").image.endsWith(":1.5")'
+        other-image: *unknown
       values: {image: 'deployment("web").image'}
       solution: [kubectl rollout undo deployment/web]
       also:
@@ -191,63 +412,20 @@ steps:
       half:
         deleted: [wait 2s, kubectl delete pod -l app=web, wait 5s]
         other-image: [kubectl set image deployment/web web=shop.local/v2/web:2.1]
-        other-app: [kubectl rollout undo deployment/cart]
-    run:
-      until: >-
-        pods("web").size() == deployment("web").replicas
-        && deployment("web").available == deployment("web").replicas
-      limit: 5m
-      speed: 1
-
-  - id: write
-    figures: [deployment catalog stored, workers small catalog]
-    explanations: always
-    do:
-      control: editor new-app.yaml
-      speed: 2
-      goal: >-
-        deployment("catalog").replicas == 2 && deployment("catalog").image == "shop.local/catalog:1.0"
-        && deployment("catalog").ready == 2 && object("Deployment", "catalog").spec.template.metadata.labels != {"app": "cart"}
-      near:
-        overwritten: 'deployment("cart").image.contains("catalog")'
-        label: 'deployment("catalog").exists && object("Deployment", "catalog").spec.template.metadata.labels == {"app": "cart"}'
-        other-image: 'deployment("catalog").exists && deployment("catalog").image != "shop.local/catalog:1.0"'
-        count: 'deployment("catalog").exists && deployment("catalog").replicas != 2'
-      values:
-        image: 'deployment("catalog").image'
-        wanted: 'deployment("catalog").replicas'
-      solution: [kubectl apply -f new-app-right.yaml]
-      also:
-        - [kubectl create deployment catalog --image=shop.local/catalog:1.0 --replicas=2]
-      half:
-        overwritten: [kubectl set image deployment/cart cart=shop.local/catalog:1.0]
-        label: ["kubectl create deployment catalog --image=shop.local/catalog:1.0 --replicas=2 --dry-run=client -o yaml | sed 's/app: catalog/app: cart/' | kubectl apply -f -"]
-        other-image: [kubectl create deployment catalog --image=catalog:1.0]
-        count: [kubectl create deployment catalog --image=shop.local/catalog:1.0]
-    after: {light: [deployment/catalog]}
-
-  - id: desired
-    figures: [deployment catalog stored loop, workers small catalog]
-    rule: {about: number/after}
-
-  - id: your-turn
-    figures: ["traffic plain small {app}", workers small, "deployment {app} stored"]
-    challenge:
-      hints_done:
-        - 'deployment("{app}").exists && !pod("{app}-demo").exists'
+    run: {until: *recovered, limit: 5m, speed: 1}
 
   - id: pace
     optional: true
-    start: new
-    lab: {scenario: default, adds: ./three-carts.yaml}
     figures: [deployment cart versions customers]
     controls: [surge, unavailable, version]
     do:
       goal: >-
-        pods("cart").filter(p, p.ready && p.status == "Running" && p.image != deployment("cart").image).size() == 3
+        deployment("cart").image.startsWith("shop.local/cart:")
+        && pods("cart").filter(p, p.ready && p.status == "Running" && p.image != deployment("cart").image).size() == 3
         && pods("cart").filter(p, !p.ready && p.status != "Terminating" && p.image == deployment("cart").image).size() == 3
       holds: 1s
       near:
+        other-image: '!deployment("cart").image.startsWith("shop.local/cart:")'
         short: 'deployment("cart").ready < 3'
         again: 'deployment("cart").revision > 1 && pods("cart").size() < 6'
       solution:
@@ -257,6 +435,7 @@ steps:
       also:
         - [*surge, kubectl set image deployment/cart cart=shop.local/cart:1.3]
       half:
+        other-image: [*surge, kubectl set image deployment/cart cart=shop.local/carts:1.5]
         short:
           - >-
             kubectl patch deployment cart -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":3}}}}'

@@ -3,29 +3,50 @@ load:
   shop.local/: 120
   shop.local/cart: 45
   shop.local/pay: 12
-# The lesson applies cart.yaml and web.yaml. Without these annotations, kubectl apply would print a long warning.
+images:
+  - {name: shop.local/search, base: alpine, ports: 8080}
+files:
+  preview.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+    name: preview
+    labels:
+    app: preview
+    spec:
+      containers:
+        - name: catalog
+          image: shop.local/catalog:1.0
+  search.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: search
+    spec:
+      replicas: 2
+      selector:
+        matchLabels:
+          app: search
+      template:
+        metadata:
+          labels:
+            app: search
+        spec:
+          containers:
+            ___
+  catalog.yaml: |
+    apiVersion: ___
+    kind: ___
+    metadata:
+      ___
+    spec:
+      replicas: ___
+      selector:
+        ___
+      template:
+        ___
+# Without the annotation, kubectl apply would print a long warning.
 manifests: |
-  apiVersion: apps/v1
-  kind: Deployment
-  metadata:
-    name: web
-    labels: {app: web}
-    annotations:
-      kubectl.kubernetes.io/last-applied-configuration: |
-        {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"annotations":{},"name":"web","namespace":"default"},"spec":{"replicas":6,"selector":{"matchLabels":{"app":"web"}},"template":{"metadata":{"labels":{"app":"web"}},"spec":{"containers":[{"image":"shop.local/web:1.4","name":"web"}]}}}}
-  spec:
-    replicas: 6
-    selector: {matchLabels: {app: web}}
-    template:
-      metadata: {labels: {app: web}}
-      spec:
-        containers:
-          - name: web
-            image: shop.local/web:1.4
-            resources: {requests: {cpu: 400m, memory: 256Mi}}
-            ports: [{containerPort: 8080}]
-            readinessProbe: {httpGet: {path: /ready, port: 8080}, periodSeconds: 5}
-  ---
   apiVersion: apps/v1
   kind: Deployment
   metadata:
@@ -33,7 +54,7 @@ manifests: |
     labels: {app: cart}
     annotations:
       kubectl.kubernetes.io/last-applied-configuration: |
-        {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"annotations":{},"name":"cart","namespace":"default"},"spec":{"replicas":3,"selector":{"matchLabels":{"app":"cart"}},"template":{"metadata":{"labels":{"app":"cart"}},"spec":{"containers":[{"image":"shop.local/cart:1.4","name":"cart"}]}}}}
+        {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"annotations":{},"name":"cart","namespace":"default"},"spec":{"replicas":4,"selector":{"matchLabels":{"app":"cart"}},"template":{"metadata":{"labels":{"app":"cart"}},"spec":{"containers":[{"image":"shop.local/cart:1.4","name":"cart"}]}}}}
   spec:
     replicas: 4
     selector: {matchLabels: {app: cart}}

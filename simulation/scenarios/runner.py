@@ -113,7 +113,7 @@ class Runner:
         """`find_files` returns the files that a name in a command refers to, if the terminal lacks them."""
         self.lab, self._find_files = lab, find_files
         self.marks: dict[str, Any] = {}
-        """Named moments in the lab's past, which the conditions in `observe` can refer to."""
+        """Named moments in the lab's past, which conditions can refer to."""
         self._start = Observer(lab.world, Watch()).watch
         self._recorder: Recorder | None = None
 
@@ -178,7 +178,7 @@ class Runner:
         return self._observe_from_start({}).value(expression)
 
     def _observe_from_start(self, stops: dict[str, Stop]) -> Observer:
-        watch = Watch(stops=stops, begun=self._start.begun, marks=dict(self._start.marks))
+        watch = Watch(stops=stops, begun=self._start.begun, marks=self.marks | self._start.marks)
         return Observer(self.lab.world, watch)
 
     def settle(self) -> None:

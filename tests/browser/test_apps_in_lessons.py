@@ -8,6 +8,7 @@ from tests.browser.test_classroom import Classroom
 from tests.browser.visitor import PHONE, Visit
 from tests.clusterlab.running import Site
 
+SCALE = "kubectl scale deployment cart --replicas=3"
 SMALLEST_TEXT_PX = """apps => Math.min(...[...apps.querySelectorAll("*")]
   .filter((each) => [...each.childNodes].some((node) => node.data?.trim()))
   .map((each) => parseFloat(getComputedStyle(each).fontSize) * (each.getScreenCTM?.().a ?? 1)))"""
@@ -32,7 +33,8 @@ def test_a_lesson_step_shows_a_deployment_with_a_working_control(
     controller = figure.locator("[data-card=controller]")
     expect(controller).to_be_hidden()
     learner.continue_button.click()
-    learner.page.locator("[data-control=replicas] input").fill("3")
+    learner.wait_for_phase("do")
+    learner.visitor.control("order", {"do": "kubectl", "argv": SCALE.split(), "files": {}})
     learner.wait_for_phase("after")
     expect(controller).to_contain_text("wants 3")
     expect(controller).to_contain_text("deleted")

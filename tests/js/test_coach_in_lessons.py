@@ -100,7 +100,7 @@ MISTAKES: list[Case] = [
     (5, "restore", [Press("power-on cp-1"), 4, SCALE_WEB.format(8)], "can't accept changes alone"),
     (5, "restore", [*RESTORE, SCALE_WEB.format(8)], "don't have room for every pod"),
     (6, "revive", [Press(SCALE_WEB.format(7))], "needs 3 votes, but only 2 of the 4"),
-    (8, "template", [Edit("cart.yaml", "cart:1.4", "cart: 1.5")], "Line 11 has a space after a colon"),
+    (8, "template", [Edit("cart.yaml", "cart:1.4", "cart: 1.5")], "Line 17 has a space after a colon"),
     (8, CHALLENGE, ["kubectl delete pod {app}-demo"], "is down until another pod is ready"),
     (9, "by-address", ["kubectl exec deploy/web -- curl 10.244.11.2"], "The port is missing"),
     (9, "by-address", ["kubectl exec deploy/web -- curl 10.244.11.2:8000"], "check the port, `8000`"),

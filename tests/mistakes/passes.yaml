@@ -125,15 +125,6 @@ false-passes:
     - docker -c server run -d --name shop shop.local/shop:1
     - docker -c server run -d --name shop shop.local/shop:1 -p 8080:8080
     - docker -c server run -d --name shop -p 8080:80 shop.local/shop:1
-  # The goal also accepts deleting other apps' pods.
-  you-only-say-how-many/whack:
-    - kubectl delete pod --field-selector spec.nodeName!=worker-1
-  # The goal only checks the image's tag.
-  you-only-say-how-many/template:
-    - 'spec.template.spec.containers.0.image: shop.local/carts:1.5'
-  # The goal doesn't check the new image.
-  you-only-say-how-many/pace:
-    - kubectl set image deployment/cart cart=shop.local/carts:1.5
   # The output is accepted from any pod.
   two-programs-one-address/by-address:
     - kubectl exec deploy/raffle -- curl 10.244.11.2:9000

@@ -21,12 +21,15 @@ from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
 from simulation.kube.network.stale_endpoints import REMOVAL_DELAY
 from simulation.lab.conditions.expressions import ExpressionError
+from simulation.lab.conditions.totals import TotalsSnapshot
 from simulation.projection.topics import TOPICS
 from simulation.scenarios.recording import Recording
 from simulation.scenarios.runner import Runner, Snapshot
 from simulation.scenarios.script import ScriptError
 
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
+OPENED = "opened"
+"""The mark from which a check can count every request in the learner's lab."""
 SHUTDOWN_RACE_ENGINE = 10
 """Work from earlier engines isn't graded on failures that its author couldn't have seen."""
 
@@ -115,6 +118,7 @@ def record_check(task: Task, name: str, final: Snapshot) -> Recording:
 
 def _open_for_check(task: Task, check: Check, settled: Snapshot) -> Runner:
     sandbox = open_sandbox(settled, {})
+    sandbox.marks[OPENED] = TotalsSnapshot(at=0)
     # A learner's file must not replace one that the check uses.
     named = {name for name in task.files if any(name in line for line in check.do)}
     for name in named - set(task.definition.files):

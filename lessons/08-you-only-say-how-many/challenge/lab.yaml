@@ -1,6 +1,5 @@
 # One pod without a Deployment serves all the customers.
 empty: true
-load: {shop.local/: 20}
 manifests: |
   apiVersion: v1
   kind: Pod

@@ -7,8 +7,15 @@ choices:
   app: [report, web]
   tag: ["1.2", "1.3", "1.5"]
   replicas: ["2", "4", "5"]
-files: [app.yaml]
+# The traffic starts once the app is up, so that only the learner can make a request fail.
+setup: [load 20/s http://shop.local/, wait 5s]
+files: [app.yaml, example.yaml]
 checks:
+  open:
+    # These pods have no readiness probe, so each one fails a few requests while its app starts.
+    expect: failed("{app}", "opened") < 40
+    within: 1s
+    values: {lost: 'failed("{app}", "opened")'}
   version:
     points: 1
     expect: answers("{app}") && pods("{app}").all(p, p.image == "shop.local/{app}:{tag}")
@@ -44,26 +51,32 @@ solution:
     kubectl apply -f - <<EOF
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: {app}}
+    metadata:
+      name: {app}
     spec:
       replicas: {replicas}
-      selector: {matchLabels: {app: {app}}}
+      selector:
+        matchLabels:
+          app: {app}
       template:
-        metadata: {labels: {app: {app}}}
+        metadata:
+          labels:
+            app: {app}
         spec:
           containers:
-            - image: shop.local/{app}:{tag}
-              name: {app}
+            - name: {app}
+              image: shop.local/{app}:{tag}
     EOF
   - kubectl rollout status deployment/{app}
   - kubectl delete pod {app}-demo
 also:
-  - - kubectl create deployment {app} --image=shop.local/{app}:1.0 --replicas={replicas}
+  - - kubectl create deployment {app} --image=shop.local/{app}:{tag} --replicas={replicas}
+    - wait 20s
+    - kubectl label pod {app}-demo app-
     - kubectl delete pod {app}-demo
-    - kubectl set image deployment/{app} {app}=shop.local/{app}:{tag}
 partial:
   edited-the-pod:
-    earns: [version]
+    earns: []
     do: ["kubectl set image pod/{app}-demo {app}=shop.local/{app}:{tag}"]
     says: {heals: gone}
   kept-the-pod:
@@ -74,3 +87,8 @@ partial:
     earns: []
     do: ["kubectl delete pod {app}-demo"]
     says: {version: no-pods}
+  deleted-the-pod-first:
+    earns: []
+    do:
+      - kubectl delete pod {app}-demo
+      - kubectl create deployment {app} --image=shop.local/{app}:{tag} --replicas={replicas}

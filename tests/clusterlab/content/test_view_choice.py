@@ -108,7 +108,7 @@ def test_a_lesson_taught_as_a_class_follows_its_steps_and_keeps_its_secrets() ->
 
     shown = dict(zip(places, views(text), strict=True))
 
-    assert list(shown["undo", "do"]["figures"]) == ["deployment web replicasets"]
+    assert list(shown["crash", "do"]["figures"]) == ["deployment web replicasets customers"]
     explained = [("whack", "do"), ("whack", "after"), ("number", "do")]
     assert [shown[place]["explains"] for place in explained] == [False, True, True]
 

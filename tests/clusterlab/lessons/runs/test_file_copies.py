@@ -13,7 +13,7 @@ from tests.clusterlab.lessons.runs.test_dead_ends import at_task
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
-LESSON, STEP, FILE = "you-only-say-how-many", "template", "cart.yaml"
+LESSON, STEP, FILE = "you-only-say-how-many", "number", "deployment.yaml"
 
 
 def save(learner: Learner, text: str) -> None:

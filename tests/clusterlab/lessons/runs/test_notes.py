@@ -88,7 +88,8 @@ def test_older_runs_are_listed_in_course_order_without_duplicates() -> None:
     assert noted(learner) == []
     learner.begin()
     lessons = all_lessons()
-    files = {"cart.yaml": "mine", "catalog.yaml": lessons[DEPLOYMENTS].files["catalog.yaml"]}
+    unedited = lessons[DEPLOYMENTS].files["deployment.yaml"]
+    files = {"cart.yaml": "mine", "deployment.yaml": unedited}
     Run.objects.update(commands=["ls", "docker ps", "kubectl get rs"], files=files, notes=None)
     Run.objects.create(person=Run.objects.get().person, lesson=IMAGES, commands=["docker ps"])
 
