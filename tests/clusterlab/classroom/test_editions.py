@@ -42,7 +42,10 @@ def test_a_typo_is_the_only_error_in_a_sheet_for_either_edition():
 def test_an_unknown_edition_is_reported_with_the_known_ones():
     (problem,) = checker.quick_check(f"{FORMER}# edition: v9\ncue\nask plug", {})
 
-    assert (problem.line, problem.text) == (2, 'Unknown edition "v9". Use one of these: v0, v1, v2.')
+    assert (problem.line, problem.text) == (
+        2,
+        'Unknown edition "v9". Use one of these: v0, v1, v2.',
+    )
 
 
 def test_a_released_sheet_plays_to_its_end():
