@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 12
-minutes: 15
+minutes: 20
 picture: scales-itself
 lab: {scenario: default, adds: ./sale.yaml}
 figures: [scaling web]
@@ -29,6 +29,9 @@ controls:
     runs:
       "on": [load 300/s http://shop.local/]
       "off": [load 160/s http://shop.local/]
+  viral:
+    kind: button
+    run: [load 600/s http://shop.local/]
   traffic:
     kind: slider
     options: [40, 160, 240, 300, 360, 600]
@@ -63,19 +66,21 @@ steps:
   - id: wish
     start: first
     do:
-      control: editor autoscaler.yaml
-      line: averageUtilization
-      goal: 'autoscaler("web").exists && autoscaler("web").max >= 8'
+      control: terminal
+      draft: kubectl autoscale deployment web --cpu=___% --min=___ --max=___
+      goal: 'autoscaler("web").goal == 50 && autoscaler("web").min == 4 && autoscaler("web").max == 10'
       near:
         other: 'autoscaler("cart").exists || autoscaler("pay").exists'
-        low: 'autoscaler("web").exists && autoscaler("web").max < 8'
-      values: {max: 'autoscaler("web").max'}
-      solution: [kubectl apply -f autoscaler.yaml]
+        range: 'autoscaler("web").exists && (autoscaler("web").min != 4 || autoscaler("web").max != 10)'
+        target: 'autoscaler("web").exists && autoscaler("web").goal != 50'
+      values: {min: 'autoscaler("web").min', max: 'autoscaler("web").max'}
+      solution: [&autoscale kubectl autoscale deployment web --cpu=50% --min=4 --max=10]
       also:
-        - [kubectl autoscale deployment web --cpu=50% --min=4 --max=10]
+        - [kubectl autoscale deploy/web --min 4 --max 10 --cpu 50%]
       half:
         other: [kubectl autoscale deployment cart --cpu=50% --min=4 --max=10]
-        low: [kubectl autoscale deployment web --cpu=50% --min=4 --max=5]
+        range: [kubectl autoscale deployment web --cpu=50% --min=4 --max=5]
+        target: [kubectl autoscale deployment web --min=4 --max=10]
     after: {light: [formula]}
 
   - id: rush
@@ -103,7 +108,7 @@ steps:
         few: [load 240/s http://shop.local/]
         many: [load 380/s http://shop.local/]
     run:
-      # The next step reads the autoscaler's status, which lags behind the pods.
+      # The formula reads the pods' measured usage, which lags behind their start.
       until: >-
         deployment("web").replicas > 4
         && pods("web").all(p, p.ready && p.age > 45 && p.used > 35 && p.used < 56)
@@ -113,35 +118,7 @@ steps:
         count: 'deployment("web").replicas'
     after: {}
 
-  - id: status
-    do:
-      terminal: kubectl get hpa
-      prints: 'Deployment/web'
-    after: {}
-
-  - id: tune
-    controls: [target]
-    do:
-      goal: 'asked("shop.local/") >= 290 && autoscaler("web").needed in [1, 2, 3, 4, 5]'
-      holds: 2s
-      near:
-        lower: 'autoscaler("web").goal > 0 && autoscaler("web").goal < 50'
-        higher: 'autoscaler("web").goal > 50 && autoscaler("web").needed > 5'
-      progress: [higher]
-      values: {target: 'autoscaler("web").goal', needed: 'autoscaler("web").needed'}
-      solution:
-        - >-
-          kubectl patch hpa web --type=json
-          -p '[{"op":"replace","path":"/spec/metrics/0/resource/target/averageUtilization","value":90}]'
-      also:
-        - [kubectl delete hpa web, kubectl autoscale deployment web --cpu=80% --min=4 --max=10]
-      half:
-        lower: [kubectl delete hpa web, kubectl autoscale deployment web --cpu=30% --min=4 --max=10]
-        higher: [kubectl delete hpa web, kubectl autoscale deployment web --cpu=60% --min=4 --max=10]
-    after: {light: [formula]}
-
   - id: quiet
-    start: tune
     controls: [show]
     predict:
       right: b
@@ -165,6 +142,136 @@ steps:
       limit: 10m
       speed: 20
       values: {took: 'seconds("quiet")'}
+    after: {}
+
+  - id: tune
+    start: quiet
+    controls: [target]
+    do:
+      goal: 'asked("shop.local/") >= 290 && autoscaler("web").needed in [1, 2, 3, 4, 5]'
+      holds: 2s
+      near:
+        lower: 'autoscaler("web").goal > 0 && autoscaler("web").goal < 50'
+        higher: 'autoscaler("web").goal > 50 && autoscaler("web").needed > 5'
+      progress: [higher]
+      values: {target: 'autoscaler("web").goal', needed: 'autoscaler("web").needed'}
+      solution:
+        - >-
+          kubectl patch hpa web --type=json
+          -p '[{"op":"replace","path":"/spec/metrics/0/resource/target/averageUtilization","value":90}]'
+      also:
+        - [kubectl delete hpa web, kubectl autoscale deployment web --cpu=80% --min=4 --max=10]
+      half:
+        lower: [kubectl delete hpa web, kubectl autoscale deployment web --cpu=30% --min=4 --max=10]
+        higher: [kubectl delete hpa web, kubectl autoscale deployment web --cpu=60% --min=4 --max=10]
+    run:
+      until: 'deployment("web").replicas <= 5 && pods("web").size() == deployment("web").replicas'
+      limit: 10m
+      speed: 60
+    after: {light: [formula]}
+
+  - id: surge
+    controls: [viral]
+    predict:
+      right: b
+      outcomes:
+        a: 'failed("shop.local/", "surge") == 0'
+        b: 'failed("shop.local/", "surge") > 0 && answers("shop.local/")'
+        c: 'failed("shop.local/", "surge") > 0 && !answers("shop.local/")'
+    do:
+      goal: 'asked("shop.local/") >= 600'
+      near:
+        few: 'asked("shop.local/") > 340 && asked("shop.local/") < 600'
+      progress: [few]
+      solution: [&surge load 600/s http://shop.local/]
+      also:
+        - [load 620/s http://shop.local/]
+      half:
+        few: [load 400/s http://shop.local/]
+    run:
+      until: 'deployment("web").ready > 5 && answers("shop.local/")'
+      limit: 4m
+      speed: 3
+      values: {lost: 'failed("shop.local/", "surge")', took: 'seconds("surge")'}
+    after: {}
+
+  - id: prepare
+    start: surge
+    do:
+      control: terminal
+      speed: 4
+      goal: 'autoscaler("web").min >= 6 && deployment("web").ready >= 6'
+      near:
+        gone: 'objects("hpa").size() == 0'
+        low: 'autoscaler("web").min in [1, 2, 3, 5]'
+      progress: [gone]
+      values: {min: 'autoscaler("web").min'}
+      solution: [&delete kubectl delete hpa web, kubectl autoscale deployment web --cpu=80% --min=6 --max=10]
+      also:
+        - ["kubectl patch hpa web -p '{\"spec\":{\"minReplicas\":8}}'"]
+      half:
+        gone: [*delete]
+        low: [*delete, kubectl autoscale deployment web --cpu=80% --min=5 --max=10]
+    run:
+      acts: [*surge]
+      for: 80s
+      speed: 8
+      values: {lost: 'failed("shop.local/", "prepare")'}
+    after: {}
+
+  - id: bare
+    start: first
+    figures: [scaling gift]
+    predict:
+      right: b
+      outcomes:
+        a: 'deployment("gift").replicas > 2 && deployment("gift").replicas < 6'
+        b: 'deployment("gift").replicas == 2 && deployment("gift").ready == 2'
+        c: 'deployment("gift").replicas == 6'
+      beliefs: {a: [55]}
+    run:
+      acts:
+        - kubectl autoscale deployment gift --cpu=50% --min=2 --max=6
+        - load 45/s http://shop.local/gift
+      for: 70s
+      speed: 8
+    after: {}
+
+  - id: status
+    figures: [scaling gift]
+    do:
+      terminal: kubectl get hpa
+      prints: 'Deployment/gift'
+    after: {}
+
+  - id: mend
+    figures: [scaling gift]
+    do:
+      control: terminal
+      draft: kubectl set resources deployment ___ --requests=cpu=___
+      # If the request is more than twice a pod's usage, the autoscaler never adds a third pod.
+      goal: 'pods("gift").exists(p, p.reserved > 0 && p.reserved <= 150)'
+      near:
+        cores: 'pods("gift").exists(p, p.reserved >= 2000)'
+        much: 'pods("gift").exists(p, p.reserved > 150 && p.reserved < 2000)'
+        by-hand: 'deployment("gift").replicas != 2 && !pods("gift").exists(p, p.reserved > 0)'
+      solution: [kubectl set resources deployment gift --requests=cpu=100m]
+      also:
+        - [kubectl set resources deployment gift --requests=cpu=150m]
+        - ["kubectl patch deployment gift -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"gift\",\"resources\":{\"requests\":{\"cpu\":\"100m\"}}}]}}}}'"]
+      half:
+        by-hand: [kubectl scale deployment gift --replicas=4]
+        cores: [kubectl set resources deployment gift --requests=cpu=100]
+        much: [kubectl set resources deployment gift --requests=cpu=500m]
+    run:
+      until: >-
+        deployment("gift").replicas > 2 && pods("gift").size() == deployment("gift").replicas
+        && pods("gift").all(p, p.ready && p.used > 25)
+        && (autoscaler("gift").needed <= pods("gift").size()
+            || pods("gift").size() == autoscaler("gift").max)
+      limit: 5m
+      speed: 4
+      values: {count: 'deployment("gift").replicas'}
     after: {}
 
   - id: told
@@ -193,9 +300,9 @@ steps:
         changed: 'autoscaler("web").exists && autoscaler("web").goal != 40000'
       solution: [kubectl apply -f requests.yaml]
       also:
-        - [kubectl apply -f autoscaler.yaml, kubectl apply -f requests.yaml]
+        - [*autoscale, kubectl apply -f requests.yaml]
       half:
-        changed: [kubectl apply -f autoscaler.yaml]
+        changed: [*autoscale]
 
   - id: count
     optional: true
@@ -210,61 +317,6 @@ steps:
       for: 50s
       speed: 6
     after: {light: [formula]}
-
-  - id: bare
-    optional: true
-    figures: [scaling gift]
-    say: {}
-    predict:
-      right: b
-      outcomes:
-        a: 'deployment("gift").replicas > 2 && deployment("gift").replicas < 6'
-        b: 'deployment("gift").replicas == 2 && deployment("gift").ready == 2'
-        c: 'deployment("gift").replicas == 6'
-      beliefs: {a: [55]}
-    run:
-      acts:
-        - kubectl autoscale deployment gift --cpu=50% --min=2 --max=6
-        - load 45/s http://shop.local/gift
-      for: 70s
-      speed: 8
-    after: {}
-
-  - id: mend
-    optional: true
-    figures: [scaling gift]
-    do:
-      control: editor gift.yaml
-      line: requests
-      # If the request is more than twice a pod's usage, the autoscaler never adds a third pod.
-      goal: 'pods("gift").exists(p, p.reserved > 0 && p.reserved <= 150)'
-      near:
-        cores: 'pods("gift").exists(p, p.reserved >= 2000)'
-        much: 'pods("gift").exists(p, p.reserved > 150 && p.reserved < 2000)'
-        by-hand: 'deployment("gift").replicas != 2 && !pods("gift").exists(p, p.reserved > 0)'
-        nothing: >-
-          deployment("gift").replicas == 2
-          && pods("gift").exists(p, p.reserved == 0 && p.age <= seconds())
-      solution: [kubectl apply -f gift-right.yaml]
-      also:
-        - [kubectl set resources deployment gift --requests=cpu=100m]
-        - [kubectl set resources deployment gift --requests=cpu=150m]
-        - ["kubectl patch deployment gift -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"gift\",\"resources\":{\"requests\":{\"cpu\":\"100m\"}}}]}}}}'"]
-      half:
-        by-hand: [kubectl scale deployment gift --replicas=4]
-        nothing: [kubectl apply -f gift.yaml, wait 5s]
-        cores: [kubectl set resources deployment gift --requests=cpu=100]
-        much: [kubectl set resources deployment gift --requests=cpu=500m]
-    run:
-      until: >-
-        deployment("gift").replicas > 2 && pods("gift").size() == deployment("gift").replicas
-        && pods("gift").all(p, p.ready && p.used > 25)
-        && (autoscaler("gift").needed <= pods("gift").size()
-            || pods("gift").size() == autoscaler("gift").max)
-      limit: 5m
-      speed: 4
-      values: {count: 'deployment("gift").replicas'}
-    after: {}
 
   - id: memory
     optional: true

@@ -22,11 +22,7 @@ manifests: |
   ---
   apiVersion: apps/v1
   kind: Deployment
-  metadata:
-    name: gift
-    labels: {app: gift}
-    # Without this, kubectl prints a long warning when the learner applies gift.yaml.
-    annotations: {kubectl.kubernetes.io/last-applied-configuration: "{}"}
+  metadata: {name: gift, labels: {app: gift}}
   spec:
     replicas: 2
     selector: {matchLabels: {app: gift}}

@@ -9,10 +9,16 @@ const storeOf = (tables) => ({ table: (name) => tables[name] ?? {} });
 const cpu = { metric: "cpu", type: "Resource", percent: true, target: 50, replicas: 5 };
 
 test("the autoscaler only claims to hold back while fewer pods would do", () => {
-  const scaling = { autoscaler: { held_until: 60_000, max: 6, next_at: null }, pods: Array(5).fill(["", { cpu: 100 }]) };
+  const scaling = { autoscaler: { held_until: 60_000, min: 1, max: 6, next_at: null }, pods: Array(5).fill(["", { cpu: 100 }]) };
 
   assert.match(statusOf(scaling, { ...cpu, replicas: 3 }, 0)[0], /won’t scale down/);
   assert.doesNotMatch(statusOf(scaling, cpu, 0).join(" "), /won’t scale down/);
+});
+
+test("an autoscaler at its minimum doesn't count down", () => {
+  const scaling = { autoscaler: { held_until: 60_000, min: 4, max: 6, next_at: null }, pods: Array(4).fill(["", { cpu: 100 }]) };
+
+  assert.deepEqual(statusOf(scaling, { ...cpu, replicas: 2 }, 0), ["The minimum is 4 pods."]);
 });
 
 test("the bars follow the metric that asks for the most pods", () => {

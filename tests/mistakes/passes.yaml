@@ -61,6 +61,9 @@ valid:
   the-way-in-from-outside/match:
     - kubectl create ingress prize "--rule=shop.local/cart/win*=page:80"
     - kubectl create ingress pirze --class=nginx "--rule=shop.local/cart/win*=page:80"
+  # The default target is 80%.
+  it-scales-itself/prepare:
+    - kubectl autoscale deployment web --min=6 --max=10
   # Any value that isn't a port breaks the app.
   debug-a-pod/sabotage:
     - kubectl set env deploy/cart PORT=abcs

@@ -37,7 +37,7 @@ export function metricOf({ autoscaler, rate }) {
 export function statusOf({ autoscaler, pods }, sum, now) {
   if (!autoscaler) return [many("The Deployment asks for {n} pod.", "The Deployment asks for {n} pods.", pods.length)];
   // The hold dates from the last check, and usage may have risen since.
-  if (autoscaler.held_until > now && sum && !sum.trouble && sum.replicas < pods.length) {
+  if (autoscaler.held_until > now && sum && !sum.trouble && Math.max(sum.replicas, autoscaler.min) < pods.length) {
     return [t("It won’t scale down for another {span}.", { span: lasting(autoscaler.held_until - now) })];
   }
   const next = autoscaler.next_at === null ? "" : t("Next check in {n} s.", { n: Math.max(0, Math.ceil((autoscaler.next_at - now) / 1000)) });

@@ -1,0 +1,334 @@
+# The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
+number: 12
+minutes: 15
+picture: scales-itself
+lab: {scenario: default, adds: ./sale.yaml}
+figures: [scaling web]
+earned: [pod, service, worker, deployment, autoscaler]
+links:
+  - concepts/workloads/autoscaling/horizontal-pod-autoscale
+  - tasks/run-application/horizontal-pod-autoscale-walkthrough
+  - concepts/configuration/manage-resources-containers
+controls:
+  replicas:
+    kind: slider
+    options: [2, 3, 4, 5, 6, 7, 8, 9, 10]
+    value: deployment("web").replicas
+    run: ["kubectl scale deployment web --replicas={value}"]
+  target:
+    kind: slider
+    options: [30, 40, 50, 60, 70, 80, 90]
+    value: object("hpa", "web").spec.metrics[0].resource.target.averageUtilization
+    run:
+      - >-
+        kubectl patch hpa web --type=json
+        -p '[{"op":"replace","path":"/spec/metrics/0/resource/target/averageUtilization","value":{value}}]'
+  show:
+    kind: switch
+    value: asked("shop.local/") > 160
+    runs:
+      "on": [load 300/s http://shop.local/]
+      "off": [load 160/s http://shop.local/]
+  traffic:
+    kind: slider
+    options: [40, 160, 240, 300, 360, 600]
+    value: asked("shop.local/")
+    run: ["load {value}/s http://shop.local/"]
+
+steps:
+  - id: by-hand
+    controls: [show, replicas]
+    do:
+      speed: 4
+      goal: 'asked("shop.local/") >= 290 && deployment("web").ready > 0 && pods("web").all(p, p.ready && p.used >= 45 && p.used <= 55)'
+      holds: 4s
+      near:
+        early: 'asked("shop.local/") < 290 && deployment("web").replicas != 4'
+        busy: 'pods("web").all(p, p.ready && p.used > 55)'
+        idle: 'pods("web").all(p, p.ready && p.used < 45)'
+      values: {count: 'deployment("web").replicas', rate: 'asked("shop.local/")'}
+      solution: [&rush load 300/s http://shop.local/, kubectl scale deployment web --replicas=8]
+      also:
+        - [kubectl scale deployment web --replicas=7, *rush]
+      half:
+        early: [kubectl scale deployment web --replicas=8]
+        busy: [*rush]
+        idle: [*rush, kubectl scale deployment web --replicas=10, wait 30s]
+    after: {}
+
+  - id: evening
+    start: first
+    recall: {first: true, right: b, about: who-decides-who-works/fit/do}
+
+  - id: wish
+    start: first
+    do:
+      control: editor autoscaler.yaml
+      line: averageUtilization
+      goal: 'autoscaler("web").exists && autoscaler("web").max >= 8'
+      near:
+        other: 'autoscaler("cart").exists || autoscaler("pay").exists'
+        low: 'autoscaler("web").exists && autoscaler("web").max < 8'
+      values: {max: 'autoscaler("web").max'}
+      solution: [kubectl apply -f autoscaler.yaml]
+      also:
+        - [kubectl autoscale deployment web --cpu=50% --min=4 --max=10]
+      half:
+        other: [kubectl autoscale deployment cart --cpu=50% --min=4 --max=10]
+        low: [kubectl autoscale deployment web --cpu=50% --min=4 --max=5]
+    after: {light: [formula]}
+
+  - id: rush
+    predict:
+      right: b
+      outcomes:
+        a: 'deployment("web").replicas < 7'
+        b: 'deployment("web").replicas >= 7 && deployment("web").replicas < 10'
+        c: 'deployment("web").replicas >= 10'
+    do:
+      control: load shop.local/
+      goal: 'asked("shop.local/") >= 290 && asked("shop.local/") <= 340'
+      # At normal speed, the autoscaler would react while the learner is still raising the traffic.
+      speed: 0.2
+      holds: 200ms
+      near:
+        few: 'asked("shop.local/") > 160 && asked("shop.local/") < 290'
+        many: 'asked("shop.local/") > 340'
+      progress: [few, many]
+      values: {needed: 'autoscaler("web").needed'}
+      solution: [load 300/s http://shop.local/]
+      also:
+        - [load 310/s http://shop.local/ --ramp=5s]
+      half:
+        few: [load 240/s http://shop.local/]
+        many: [load 380/s http://shop.local/]
+    run:
+      # The next step reads the autoscaler's status, which lags behind the pods.
+      until: >-
+        deployment("web").replicas > 4
+        && pods("web").all(p, p.ready && p.age > 45 && p.used > 35 && p.used < 56)
+      limit: 4m
+      speed: 4
+      values:
+        count: 'deployment("web").replicas'
+    after: {}
+
+  - id: status
+    do:
+      terminal: kubectl get hpa
+      prints: 'Deployment/web'
+    after: {}
+
+  - id: tune
+    controls: [target]
+    do:
+      goal: 'asked("shop.local/") >= 290 && autoscaler("web").needed in [1, 2, 3, 4, 5]'
+      holds: 2s
+      near:
+        lower: 'autoscaler("web").goal > 0 && autoscaler("web").goal < 50'
+        higher: 'autoscaler("web").goal > 50 && autoscaler("web").needed > 5'
+      progress: [higher]
+      values: {target: 'autoscaler("web").goal', needed: 'autoscaler("web").needed'}
+      solution:
+        - >-
+          kubectl patch hpa web --type=json
+          -p '[{"op":"replace","path":"/spec/metrics/0/resource/target/averageUtilization","value":90}]'
+      also:
+        - [kubectl delete hpa web, kubectl autoscale deployment web --cpu=80% --min=4 --max=10]
+      half:
+        lower: [kubectl delete hpa web, kubectl autoscale deployment web --cpu=30% --min=4 --max=10]
+        higher: [kubectl delete hpa web, kubectl autoscale deployment web --cpu=60% --min=4 --max=10]
+    after: {light: [formula]}
+
+  - id: quiet
+    start: tune
+    controls: [show]
+    predict:
+      right: b
+      outcomes:
+        a: 'seconds("quiet") < 60'
+        b: 'seconds("quiet") >= 60 && deployment("web").replicas < 8'
+        c: 'deployment("web").replicas >= 8'
+      beliefs: {a: [56]}
+    do:
+      goal: 'asked("shop.local/") <= 160'
+      near:
+        busy: 'asked("shop.local/") > 160 && asked("shop.local/") < 290'
+      progress: [busy]
+      solution: [load 160/s http://shop.local/]
+      also:
+        - [load 100/s http://shop.local/]
+      half:
+        busy: [load 240/s http://shop.local/]
+    run:
+      until: 'deployment("web").replicas <= 5 && pods("web").size() == deployment("web").replicas'
+      limit: 10m
+      speed: 20
+      values: {took: 'seconds("quiet")'}
+    after: {}
+
+  - id: told
+    rule: {about: rush/after}
+
+  - id: your-turn
+    controls: [traffic]
+    challenge:
+      speed: 8
+      hints_done:
+        - 'pods("web").exists(p, p.reserved == 400)'
+        - 'objects("hpa").exists(a, a.spec.metrics.exists(m, m.resource.target.averageUtilization < 90 && m.resource.target.averageUtilization * int("{budget}") * 4 >= int("{sale}") * 5))'
+
+  - id: custom
+    optional: true
+    start: first
+    say: {}
+
+  - id: per-pod
+    optional: true
+    do:
+      control: editor requests.yaml
+      line: averageValue
+      goal: 'autoscaler("web").goal == 40000'
+      near:
+        changed: 'autoscaler("web").exists && autoscaler("web").goal != 40000'
+      solution: [kubectl apply -f requests.yaml]
+      also:
+        - [kubectl apply -f autoscaler.yaml, kubectl apply -f requests.yaml]
+      half:
+        changed: [kubectl apply -f autoscaler.yaml]
+
+  - id: count
+    optional: true
+    predict:
+      right: b
+      outcomes:
+        a: 'deployment("web").replicas < 7'
+        b: 'deployment("web").replicas == 7'
+        c: 'deployment("web").replicas > 7'
+    run:
+      acts: [load 280/s http://shop.local/]
+      for: 50s
+      speed: 6
+    after: {light: [formula]}
+
+  - id: bare
+    optional: true
+    figures: [scaling gift]
+    say: {}
+    predict:
+      right: b
+      outcomes:
+        a: 'deployment("gift").replicas > 2 && deployment("gift").replicas < 6'
+        b: 'deployment("gift").replicas == 2 && deployment("gift").ready == 2'
+        c: 'deployment("gift").replicas == 6'
+      beliefs: {a: [55]}
+    run:
+      acts:
+        - kubectl autoscale deployment gift --cpu=50% --min=2 --max=6
+        - load 45/s http://shop.local/gift
+      for: 70s
+      speed: 8
+    after: {}
+
+  - id: mend
+    optional: true
+    figures: [scaling gift]
+    do:
+      control: editor gift.yaml
+      line: requests
+      # If the request is more than twice a pod's usage, the autoscaler never adds a third pod.
+      goal: 'pods("gift").exists(p, p.reserved > 0 && p.reserved <= 150)'
+      near:
+        cores: 'pods("gift").exists(p, p.reserved >= 2000)'
+        much: 'pods("gift").exists(p, p.reserved > 150 && p.reserved < 2000)'
+        by-hand: 'deployment("gift").replicas != 2 && !pods("gift").exists(p, p.reserved > 0)'
+        nothing: >-
+          deployment("gift").replicas == 2
+          && pods("gift").exists(p, p.reserved == 0 && p.age <= seconds())
+      solution: [kubectl apply -f gift-right.yaml]
+      also:
+        - [kubectl set resources deployment gift --requests=cpu=100m]
+        - [kubectl set resources deployment gift --requests=cpu=150m]
+        - ["kubectl patch deployment gift -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"gift\",\"resources\":{\"requests\":{\"cpu\":\"100m\"}}}]}}}}'"]
+      half:
+        by-hand: [kubectl scale deployment gift --replicas=4]
+        nothing: [kubectl apply -f gift.yaml, wait 5s]
+        cores: [kubectl set resources deployment gift --requests=cpu=100]
+        much: [kubectl set resources deployment gift --requests=cpu=500m]
+    run:
+      until: >-
+        deployment("gift").replicas > 2 && pods("gift").size() == deployment("gift").replicas
+        && pods("gift").all(p, p.ready && p.used > 25)
+        && (autoscaler("gift").needed <= pods("gift").size()
+            || pods("gift").size() == autoscaler("gift").max)
+      limit: 5m
+      speed: 4
+      values: {count: 'deployment("gift").replicas'}
+    after: {}
+
+  - id: memory
+    optional: true
+    start: new
+    lab: {scenario: default, adds: ./cart-memory.yaml}
+    figures: [scaling cart]
+    say: {light: [formula]}
+    predict:
+      right: b
+      outcomes:
+        a: 'deployment("cart").replicas == 2'
+        b: 'deployment("cart").replicas > 2 && autoscaler("cart").used > 50'
+        c: 'deployment("cart").replicas > 2 && autoscaler("cart").used <= 50'
+    run:
+      acts: [leak cart 192Mi]
+      for: 80s
+      speed: 8
+    after: {}
+
+  - id: room
+    optional: true
+    start: first
+    figures: [capacity web]
+    predict:
+      right: b
+      outcomes:
+        a: 'machines("worker").size() > 4'
+        b: 'machines("worker").size() == 4 && pods("web").exists(p, p.status == "Pending")'
+        c: 'machines("worker").size() == 4 && !pods("web").exists(p, p.status == "Pending")'
+      beliefs: {a: [54], c: [12]}
+    run:
+      acts:
+        - kubectl autoscale deployment web --cpu=50% --min=4 --max=20
+        - load 600/s http://shop.local/
+      for: 3m
+      speed: 15
+      values:
+        wanted: 'deployment("web").replicas'
+        placed: 'pods("web").filter(p, p.ready).size()'
+    after: {light: [queue]}
+
+  - id: chat
+    optional: true
+    start: first
+    say: {}
+    run:
+      acts: [load 300/s http://shop.local/ --keep]
+      for: 2s
+      speed: 1
+
+  - id: kept
+    optional: true
+    predict:
+      right: c
+      outcomes:
+        a: 'pods("web").all(p, p.used > 35 && p.used < 65)'
+        b: 'pods("web").all(p, p.used < 35)'
+        c: 'pods("web").filter(p, p.used > 80).size() == 4'
+      beliefs: {a: [57]}
+    run:
+      acts:
+        - load 300/s http://shop.local/ --keep
+        - kubectl scale deployment web --replicas=8
+      for: 60s
+      speed: 6
+    after: {}
+    simplified: {}
