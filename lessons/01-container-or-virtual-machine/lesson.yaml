@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 1
-minutes: 12
+minutes: 13
 picture: container-or-vm
 lab: {scenario: ./two-servers.yaml}
 figures: [servers memory]
@@ -24,6 +24,12 @@ controls:
     kind: button
     each: machines("vm").map(m, m.name)
     run: ["remove-vm {item}"]
+  attack-vm:
+    kind: button
+    run: [&attack-vm power-off vm-1]
+  attack-container:
+    kind: button
+    run: [&attack-container power-off server-b]
 
 steps:
   - id: versions
@@ -52,6 +58,7 @@ steps:
       until: 'container("server-b/blog").running'
       limit: 30s
       speed: 1
+    after: {light: [server-b]}
 
   - id: beside
     figures: [servers libraries]
@@ -133,7 +140,33 @@ steps:
     figures: [servers kernel]
     do:
       terminal: docker -c server-b exec web uname -r
-    after: {light: [system]}
+    after: {light: [server-b]}
+
+  - id: attack
+    figures: [servers kernel]
+    controls: [attack-vm, attack-container]
+    predict:
+      right: b
+      outcomes:
+        a: 'machine("vm-2").on && container("server-b/pay").running'
+        b: 'machine("vm-2").on && !container("server-b/pay").running'
+        c: '!machine("vm-2").on'
+    do:
+      goal: '!machine("vm-1").on && !machine("server-b").on && machine("vm-2").on'
+      holds: 1s
+      near:
+        victim: '!machine("vm-2").on'
+        vm-only: '!machine("vm-1").on && machine("server-b").on'
+        container-only: 'machine("vm-1").on && !machine("server-b").on'
+      progress: [vm-only, container-only]
+      solution: [*attack-vm, *attack-container]
+      also:
+        - [*attack-container, *attack-vm]
+      half:
+        victim: [power-off server-a]
+        vm-only: [*attack-vm]
+        container-only: [*attack-container]
+    after: {light: [server-a, server-b]}
 
   - id: told
     figures: [servers kernel]

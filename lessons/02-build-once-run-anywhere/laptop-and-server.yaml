@@ -7,7 +7,8 @@ files:
   Dockerfile: |
     FROM python:3.13-slim
     WORKDIR /app
-    RUN pip install flask
+    # Install Flask on the next line.
+
     COPY shop.py .
     CMD ["python", "shop.py"]
   shop.py: |

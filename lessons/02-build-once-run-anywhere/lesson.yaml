@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 2
-minutes: 15
+minutes: 17
 picture: build-once
 lab: {scenario: ./laptop-and-server.yaml}
 figures: [layers registry server]
@@ -29,15 +29,11 @@ controls:
   replace:
     kind: button
     run:
-      - &pull docker -c server pull shop.local/shop:1
       - &remove docker -c server rm -f shop
-      - &run docker -c server run -d --name shop -p 8080:8080 shop.local/shop:1
-  push:
-    kind: button
-    run: [&push docker push shop.local/shop:1]
+      - &run-new docker -c server run -d --name shop -p 8080:8080 shop.local/shop:2
   build:
     kind: button
-    run: [&build docker build -t shop.local/shop:1 .]
+    run: [&build docker build -t shop.local/shop:2 .]
   restart:
     kind: button
     run: [&restart docker -c server restart -t 0 shop]
@@ -50,7 +46,7 @@ steps:
     controls: [flask, python, try]
     do:
       speed: 4
-      goal: 'containers("").exists(c, c.serves)'
+      goal: 'request("http://laptop:8080/").code == 200'
       holds: 2s
       near:
         no-installer: 'file("Dockerfile").contains("flask") && !file("Dockerfile").contains("FROM python")'
@@ -87,8 +83,30 @@ steps:
         broken: [sed -i 's/PAGE = """/PAGE = /' shop.py]
     after: {light: [page]}
 
+  - id: recipe
+    figures: [layers dockerfile]
+    do:
+      control: editor Dockerfile
+      line: Install Flask
+      goal: 'file("Dockerfile").matches("(?ims)^ *FROM python.*^ *RUN (python3? -m )?pip3? install (--no-cache-dir )?flask *$.*^ *CMD ") && file("Dockerfile").contains("COPY shop.py .")'
+      near:
+        incomplete: '["FROM python", "COPY shop.py .", "CMD "].exists(line, !file("Dockerfile").contains(line))'
+        misplaced: 'file("Dockerfile").matches("(?im)^ *RUN pip install flask *$")'
+        no-run: 'file("Dockerfile").matches("(?im)^[ #]*pip3? install")'
+        comment: 'file("Dockerfile").matches("(?im)#.*RUN ")'
+        other-command: 'file("Dockerfile").matches("(?im)^ *RUN")'
+      solution: ["sed -i '4s/.*/RUN pip install flask/' Dockerfile"]
+      also:
+        - ["sed -i '1a RUN pip3 install Flask' Dockerfile"]
+      half:
+        incomplete: [sed -i '/COPY/d' Dockerfile]
+        misplaced: ["sed -i '1i RUN pip install flask' Dockerfile"]
+        no-run: ["sed -i '4s/.*/pip install flask/' Dockerfile"]
+        comment: ["sed -i '4s/.*/# RUN pip install flask/' Dockerfile"]
+        other-command: ["sed -i '4s/.*/RUN install flask/' Dockerfile"]
+
   - id: build
-    figures: [layers dockerfile image later]
+    figures: [layers dockerfile image]
     do:
       terminal: docker build -t shop.local/shop:1 .
     run:
@@ -106,6 +124,7 @@ steps:
       until: 'work("laptop/push").done'
       limit: 1m
       speed: 1
+    after: {light: [registry]}
 
   - id: serve
     figures: ["browser http://server:8080/ later", layers registry server]
@@ -118,14 +137,14 @@ steps:
       beliefs: {a: [2]}
     do:
       control: terminal
-      goal: 'container("server/shop").serves && 8080 in container("server/shop").ports'
+      goal: 'container("server/shop").serves && request("http://server:8080/").code == 200'
       near:
-        no-port: 'container("server/shop").running && !(8080 in container("server/shop").ports)'
+        no-port: &no-port 'container("server/shop").serves && request("http://server:8080/").code != 200'
         no-name: 'containers("server").exists(c, c.name != "shop")'
         on-laptop: 'containers("laptop").size() > 0 && containers("server").size() == 0'
-      solution: [*run]
+      solution: [&run docker -c server run -d --name shop -p 8080:8080 shop.local/shop:1]
       also:
-        - [*pull, *run]
+        - [docker -c server pull shop.local/shop:1, *run]
       half:
         no-port: [docker -c server run -d --name shop shop.local/shop:1]
         no-name: [docker -c server run -d -p 8080:8080 shop.local/shop:1]
@@ -133,7 +152,7 @@ steps:
     after: {light: [browser]}
 
   - id: hours
-    figures: &live ["browser http://server:8080/", layers registry server]
+    figures: [layers code]
     run:
       acts:
         - sed -i 's|return |return "<mark>Open until 9</mark>" + |' shop.py
@@ -141,8 +160,28 @@ steps:
       speed: 1
 
   - id: ship
-    figures: *live
-    controls: [replace, push, build]
+    figures: [layers image registry]
+    do:
+      control: terminal
+      goal: 'pushed("shop.local/shop:2") && image("laptop/shop.local/shop:2").id != image("server/shop.local/shop:1").id'
+      near:
+        renamed: 'image("laptop/shop.local/shop:2").id == image("server/shop.local/shop:1").id'
+        built: 'image("laptop/shop.local/shop:2").exists'
+        same-tag: 'image("laptop/shop.local/shop:1").id != image("server/shop.local/shop:1").id'
+      progress: [built]
+      slips:
+        not-built: 'docker push shop\.local/shop:2$'
+      solution: [*build, &push docker push shop.local/shop:2]
+      also:
+        - [docker build -t shop ., docker tag shop shop.local/shop:2, *push]
+      half:
+        renamed: [docker tag shop.local/shop:1 shop.local/shop:2, *push]
+        built: [*build]
+        same-tag: [docker build -t shop.local/shop:1 .]
+        not-built: [*push]
+
+  - id: swap
+    figures: ["browser http://server:8080/", layers registry server]
     predict:
       right: b
       outcomes:
@@ -150,22 +189,22 @@ steps:
         b: 'work("server/pull").layers <= 1'
         c: 'work("server/pull").layers == 2'
     do:
-      goal: 'container("server/shop").serves && container("server/shop").answer.contains("until 9")'
+      control: terminal
+      goal: 'container("server/shop").serves && request("http://server:8080/").body.contains("until 9")'
       near:
-        pushed: >-
-          work("laptop/build").age <= seconds() && work("laptop/push").done
-          && work("laptop/push").age <= seconds() && work("laptop/push").layers == 1
-          && container("server/shop").serves
-        built: 'image("laptop/shop.local/shop:1").id != image("server/shop.local/shop:1").id'
-        unchanged: 'work("server/pull").layers == 0 || work("laptop/push").layers == 0'
-      progress: [pushed, built]
-      solution: [*build, *push, *pull, *remove, *run]
+        no-port: *no-port
+        no-name: 'containers("server").exists(c, c.name != "shop")'
+        old-image: 'container("server/shop").age <= seconds() && container("server/shop").image.endsWith(":1")'
+        removed: 'containers("server").size() == 0'
+      progress: [removed]
+      solution: [*remove, *run-new]
       also:
-        - [*push, *remove, *run, *build, *push, *remove, *pull, *run]
+        - [docker -c server pull shop.local/shop:2, docker -c server stop shop, docker -c server rm shop, *run-new]
       half:
-        pushed: [*build, *push]
-        built: [*build]
-        unchanged: [*pull, *remove, *run]
+        no-port: [*remove, docker -c server run -d --name shop shop.local/shop:2]
+        no-name: [*remove, docker -c server run -d -p 8080:8080 shop.local/shop:2]
+        old-image: [*remove, *run]
+        removed: [*remove]
     after: {light: [browser]}
 
   - id: sale
@@ -179,10 +218,10 @@ steps:
     figures: [layers server writable]
     controls: [restart, build, replace]
     do:
-      goal: 'container("server/shop").serves && container("server/shop").files.size() == 0'
-      solution: [*remove, *run]
+      goal: 'container("server/shop").serves && container("server/shop").files.size() == 0 && request("http://server:8080/").code == 200'
+      solution: [*remove, *run-new]
       also:
-        - [*restart, *pull, *remove, *run]
+        - [*restart, *build, *remove, *run-new]
       half:
         restarted: [*restart]
     after: {light: [pod/shop]}
@@ -191,6 +230,7 @@ steps:
     rule: {about: told/rule}
 
   - id: your-turn
+    figures: ["browser http://server:8080/", layers image registry server]
     challenge:
       hints_done:
         - 'file("Dockerfile").contains("{library}")'

@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 3
-minutes: 13
+minutes: 14
 picture: who-repairs
 lab: {scenario: ./three-servers.yaml}
 figures: [servers users]
@@ -14,6 +14,14 @@ controls:
   power:
     kind: power
     each: machines("server").map(m, m.name)
+  copies:
+    kind: choice
+    options: [1, 2]
+    value: deployment("web").replicas
+    run: ["kubectl scale deployment web --replicas={value}"]
+  first-worker:
+    kind: power
+    each: '["worker-1"]'
 
 steps:
   - id: sabotage
@@ -148,6 +156,35 @@ steps:
           when: 'node("worker-1").status == "NotReady"'
           light: [worker-1]
       values: {took: 'seconds("kubernetes")'}
+    after: {light: [new-pods]}
+
+  - id: spare
+    start: kubernetes
+    figures: [servers users web]
+    controls: [copies, first-worker]
+    do:
+      speed: 4
+      goal: '!machine("worker-1").on && answers("web") && failed("web") == 0'
+      holds: 10s
+      retry: 'failed("web") > 0'
+      near:
+        other: '!machine("worker-2").on || !machine("worker-3").on'
+        too-soon: 'failed("web") > 0 && deployment("web").replicas > 1'
+        alone: 'failed("web") > 0'
+        ready: 'machine("worker-1").on && deployment("web").ready > 1'
+      progress: [ready]
+      solution: [&two kubectl scale deployment web --replicas=2, wait 20s, power-off worker-1]
+      also:
+        - [kubectl scale deployment web --replicas=3, wait 20s, power-off worker-1]
+      half:
+        other: [power-off worker-2]
+        too-soon: [*two, power-off worker-1, wait 10s]
+        alone: [power-off worker-1, wait 10s]
+        ready: [*two, wait 20s]
+    run:
+      until: 'pods("web").filter(p, p.ready && p.node != "worker-1").size() >= 2'
+      limit: 15m
+      speed: 80
     after: {light: [new-pods]}
 
   - id: told

@@ -1,5 +1,6 @@
 # The shop from three-servers.yaml on a cluster: one copy of `web`, alone on the first of three workers.
 workers: [{zone: a}, {zone: b}, {zone: a}]
+worker: {cpu: "3"}
 load: {shop.local/: 120, shop.local/cart: 0, shop.local/pay: 0}
 placement:
   default/web: [worker-1]
@@ -19,6 +20,6 @@ manifests: |
         containers:
           - name: web
             image: shop.local/web:1.4
-            resources: {requests: {cpu: 800m, memory: 256Mi}}
+            resources: {requests: {cpu: 800m, memory: 768Mi}}
             ports: [{containerPort: 8080}]
             readinessProbe: {httpGet: {path: /ready, port: 8080}, periodSeconds: 5}

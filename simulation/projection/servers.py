@@ -150,6 +150,7 @@ def _container(world: World, machine: Machine, each: Container) -> Row:
         "exit_code": each.exit_code,
         "oom": each.out_of_memory,
         "restarts": each.restarts,
+        "restart_policy": each.spec.restart,
         "own": sorted(path for path, text in each.files.items() if text is not None),
         "libraries": _libraries(world, machine, each),
     }

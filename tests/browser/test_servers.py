@@ -3,7 +3,7 @@
 from playwright.sync_api import expect
 
 from tests.browser.learner import Learner
-from tests.browser.visitor import Visit
+from tests.browser.visitor import PHONE, Visit
 
 
 def test_apps_that_conflict_on_one_server_run_side_by_side_in_containers(visit: Visit) -> None:
@@ -16,6 +16,7 @@ def test_apps_that_conflict_on_one_server_run_side_by_side_in_containers(visit: 
 
     learner.wait_for_task()
     learner.page.locator("[data-run]:visible").first.click()
+    learner.press_continue("after")
     learner.answer("predict", "a")
     learner.wait_for_phase("do")
     learner.page.locator("#terminal textarea").focus()
@@ -25,6 +26,36 @@ def test_apps_that_conflict_on_one_server_run_side_by_side_in_containers(visit: 
     expect(isolated.locator(".library")).to_have_text(["Flask 2", "Flask 3"])
     expect(isolated.locator(".state")).to_have_text(["running", "running"])
     assert learner.visitor.axe_violations() == []
+
+
+def test_undo_on_a_phone_shows_no_false_time_and_keeps_the_docker_keys(visit: Visit) -> None:
+    visitor, held, is_holding = visit(**PHONE), [], False
+    page = visitor.page
+    page.route_web_socket(
+        "**/ws/**", lambda socket: held.append(socket) if is_holding else socket.connect_to_server()
+    )
+    learner = Learner(visitor, "container-or-virtual-machine")
+    page.get_by_role("button", name="Flask 3", exact=True).click()
+    learner.wait_for_phase("after")
+    learner.tap_continue()
+    page.locator("[data-run]:visible").first.click()
+    learner.wait_for_phase("after")
+    learner.tap_continue()
+    learner.tap_answer("a")
+    learner.wait_for_phase("do")
+    page.locator("#terminal textarea").fill("docker -c server-b run -d --name chat team.local/blog")
+    page.keyboard.press("Enter")
+    expect(page.locator("#coach")).to_contain_text("blog")
+    is_holding = True
+
+    page.locator("#help").get_by_role("button", name="Undo").click()
+
+    expect(page.get_by_text("--:--:--")).to_be_visible()
+    is_holding = False
+    for socket in held:
+        socket.close()
+    expect(page.get_by_text("--:--:--")).to_be_hidden()
+    expect(page.locator("#terminal").get_by_role("button", name="docker")).to_be_visible()
 
 
 def test_a_failed_command_is_explained_and_offered_again_for_editing(visit: Visit) -> None:

@@ -94,6 +94,8 @@ MISTAKES: list[Case] = [
     (1, CHALLENGE, ["docker -c server-a run -d shop.local/catalog"], "ran out of memory, so its kernel killed"),
     (2, "serve", ["docker -c server run -d --name shop -p 8080:8080 shop:1"], "`shop:1` names no registry"),
     (2, "serve", ["docker -c server run -d --name shop shop.local/shop:1 -p 8080:8080"], "Put `-p` before the image’s name"),
+    (2, "serve", ["docker -c server run -d -p 8080:8080 shop.local/shop:1 --name shop"], "Put `--name` before the image’s name"),
+    (2, "serve", ["docker -c server run -d --name shop -p 8080:80 shop.local/shop:1", 5], "listens on the container's port 8080"),
     (2, "serve", ["docker build -t shop.local/shop:1"], "a space and a dot"),
     (3, "tidy", ["docker rm -f web -c server-a"], "when it comes right after `docker`"),
     (4, "again", ["docker -c worker-4 run -d shop.local/web:1.4"], "Kubernetes starts the containers"),
@@ -231,6 +233,12 @@ def test_an_error_gives_way_to_a_reminder_once_the_file_is_edited(call) -> None:
 
     assert step.message["tone"] == "progress"
     assert "aren’t in the cluster yet" in step.message["symptom"]
+
+
+def test_a_slip_that_names_the_missing_flag_is_not_followed_by_the_same_advice(call) -> None:
+    step = play(call, 1, "beside", ["docker run -d --name chat team.local/chat"])
+
+    assert step.message["symptom"].endswith("the command goes to server-a.")
 
 
 def test_a_name_of_the_learners_choice_is_not_called_wrong(call) -> None:

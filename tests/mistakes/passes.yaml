@@ -21,11 +21,11 @@ valid:
   build-once-run-anywhere/serve:
     - docker -c server run --name shop -p 8080:8080 shop.local/shop:1
   # Running in the foreground also starts the container.
-  build-once-run-anywhere/ship:
-    - docker -c server run --name shop -p 8080:8080 shop.local/shop:1
+  build-once-run-anywhere/swap:
+    - docker -c server run --name shop -p 8080:8080 shop.local/shop:2
   # Running in the foreground also starts the container.
   build-once-run-anywhere/lose:
-    - docker -c server run --name shop -p 8080:8080 shop.local/shop:1
+    - docker -c server run --name shop -p 8080:8080 shop.local/shop:2
   # The task only asks for the shop to be back. This image ignores its arguments.
   who-repairs-it-at-night/help:
     - docker -c server-b run --name web -p 8080:8080 --restart always shop.local/web:1.4
@@ -107,27 +107,6 @@ valid:
 
 # These are mistakes, and count as getting no feedback. Fixing one changes a goal, which takes a new edition.
 false-passes:
-  # The goal doesn't check the published port, or that the container keeps running.
-  build-once-run-anywhere/pack:
-    - docker run --name shop -p 8080:8080 shop -d
-    - docker run -d -p 8080:8080 shop --name shop
-    - docker run -d --name shop shop
-    - docker run -d --name shop shop -p 8080:8080
-    - docker run -d --name shop -p 8080:80 shop
-  # The goal doesn't check the container's port, or that the container keeps running.
-  build-once-run-anywhere/serve:
-    - docker -c server run --name shop -p 8080:8080 shop.local/shop:1 -d
-    - docker -c server run -d --name shop -p 8080:80 shop.local/shop:1
-  # The goal doesn't check that customers can reach the page.
-  build-once-run-anywhere/ship:
-    - docker -c server run -d --name shop shop.local/shop:1
-    - docker -c server run -d --name shop -p 8080:80 shop.local/shop:1
-  # The goal doesn't check that customers can reach the page, or that the container keeps running.
-  build-once-run-anywhere/lose:
-    - docker -c server run --name shop -p 8080:8080 shop.local/shop:1 -d
-    - docker -c server run -d --name shop shop.local/shop:1
-    - docker -c server run -d --name shop shop.local/shop:1 -p 8080:8080
-    - docker -c server run -d --name shop -p 8080:80 shop.local/shop:1
   # The output is accepted from any pod.
   two-programs-one-address/by-address:
     - kubectl exec deploy/raffle -- curl 10.244.11.2:9000

@@ -217,6 +217,8 @@ export interface ContainerRow {
   exit_code: number;
   oom: boolean;
   restarts: number;
+  /** Frames that an earlier release stored don't have this. */
+  restart_policy?: string;
   created: number;
   ports: number[][];
   /** The memory that it uses, or used before its server lost power. */

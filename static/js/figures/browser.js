@@ -29,7 +29,7 @@ export function browser(view, url, options, below = null) {
   const isWaiting = options.includes("later") && !view.explains && !wasRequested(view.store, url);
   if (view.lab && !isWaiting) return h(LiveBrowser, { key: view.lab.address, view, url, isCompact, isPlain: options.includes("plain"), below });
   const content = isWaiting ? notice("", t("Not opened yet")) : stillNotice(view.store, url);
-  return [windowOf(view, isCompact || !isWaiting, {}, h("div", { class: "window-bar" }, h("code", null, url)), h("div", { class: "window-page" }, content)),
+  return [windowOf(view, isCompact || !isWaiting, { "data-waiting": isWaiting || null }, h("div", { class: "window-bar" }, h("code", null, url)), h("div", { class: "window-page" }, content)),
     below?.(isWaiting ? "" : url, null)];
 }
 

@@ -36,6 +36,15 @@ def test_a_container_lives_as_long_as_its_main_process(person: Person):
     assert person.types("docker rm hi") == "Error response from daemon: No such container: hi\n"
 
 
+def test_a_flag_after_the_image_replaces_its_command():
+    person = Person()
+    person.types("""printf 'FROM python:3.13-slim\\nCMD ["python", "-V"]\\n' > Dockerfile""")
+    person.types("docker build -q -t mine .")
+
+    assert 'exec: "-d": executable file not found' in person.types("docker run mine -d")
+    assert person.status == 127
+
+
 def test_a_published_port_belongs_to_one_container(person: Person):
     person.types("docker run -q -d --name proxy -p 80:80 nginx")
     person.waits(1)

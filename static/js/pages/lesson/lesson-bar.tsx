@@ -4,7 +4,8 @@ import type { VNode } from "preact";
 import { Live } from "../../core/signals.ts";
 import { Button } from "../../ui/button.tsx";
 import { Tabs } from "../../ui/tabs.tsx";
-import { clock, language, t } from "../../words.js";
+import { language, t } from "../../words.js";
+import { labClock } from "../../workspace/time/time-bar.tsx";
 import styles from "./lesson.module.css";
 import { type LessonPicture, OVERVIEW } from "./picture/picture.ts";
 import type { Player } from "./player.ts";
@@ -35,7 +36,7 @@ export function LessonBar({ player }: { player: Player }): VNode {
           );
         })}
       </ol>
-      <small aria-hidden="true">{player.isPhone ? <Live draw={() => clock((player.playback.replay ?? player.lab).store.now())} /> : `${number} / ${of}`}</small>
+      <small aria-hidden="true">{player.isPhone ? <Live draw={() => labClock((player.playback.replay ?? player.lab).store)} /> : `${number} / ${of}`}</small>
       {forward && <Button look="plain" data-go="forward" onClick={() => player.act("back", { ...forward })}>{goTo(steps.findIndex(({ id }) => id === forward.step))}</Button>}
       {!done && <Button look="plain" data-notes aria-pressed={player.hasNotesOpen} onClick={() => player.toggleNotes()}>{player.isPhone ? t("Notes") : t("Your notes")}</Button>}
       <Button look="plain" onClick={() => player.openFreePlay()}>{t("Free play")}</Button>

@@ -61,6 +61,7 @@ export class Player {
   #hasRead = false;
   #wrongAnswers = 0;
   #labId = "";
+  #loadedLab: Lab | null = null;
   #begun = "";
   #polling: Promise<void> | null = null;
 
@@ -235,6 +236,10 @@ export class Player {
     store.isLocked = !this.mayChange;
     this.picture?.draw();
     this.dock.files.followLab();
+    if (store.loaded && this.#loadedLab !== this.lab) {
+      this.#loadedLab = this.lab;
+      this.dock.terminal?.refresh();
+    }
     if (this.isPhone && this.picture?.isCramped && !store.selection && !document.body.dataset.typing) this.dock.makeRoom();
   }
 

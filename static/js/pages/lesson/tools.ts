@@ -131,14 +131,15 @@ export class LessonTools extends Tools {
 
   /** Open or close the tools for the lesson's position. */
   follow(): void {
-    const { state } = this.player.run;
+    const { state, step } = this.player.run;
     const { id, file } = this.wanted;
     const isNewLab = this.#labId !== state.lab.id;
     // The wait and the explanation are about what the learner has just written.
     const keepsFile = this.shown === "editor" && !isNewLab && !this.player.isPhone && ["run", "after"].includes(state.phase) && this.#isStepFile(this.editor.name);
     // A task or a wait ends by itself, so the learner may still be reading what its command printed.
     this.#hasNewOutput = ["do", "run"].includes(this.#phase) && (this.#hasNewOutput || this.isRunning);
-    const keepsOutput = this.#hasNewOutput && this.shown === "terminal";
+    // On a phone, a new prediction needs the room for its picture.
+    const keepsOutput = this.#hasNewOutput && this.shown === "terminal" && !(this.player.isPhone && state.phase === "predict");
     if (isNewLab || (id === "terminal" && this.#promptStep !== state.step)) {
       this.terminal?.reset(isNewLab);
       this.#promptStep = state.step;
@@ -146,7 +147,7 @@ export class LessonTools extends Tools {
     this.#labId = state.lab.id;
     this.#phase = state.phase;
     if (this.terminal) this.#startSection(this.terminal);
-    this.#mayYield = state.phase === "after" && !keepsOutput;
+    this.#mayYield = state.phase === "after" && !(keepsOutput && step.do?.terminal && !step.run);
     this.file = null;
     this.isExpanded = false;
     if (state.phase !== "run" && state.phase !== "after") this.controlLine = "";

@@ -50,6 +50,11 @@ export class Terminal {
     this.#draw();
   }
 
+  /** Update the suggested words, which depend on the lab. */
+  refresh(): void {
+    this.#draw();
+  }
+
   /** Run a line and return true, unless the prefilled command's gap is still empty. */
   submit(typed: string): boolean {
     if (hasGap(this.line, this.#prefilled)) {

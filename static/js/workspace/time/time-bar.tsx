@@ -29,6 +29,9 @@ interface Props {
   hasWhatIf?: boolean;
 }
 
+/** A lab has no time until its first frame arrives. */
+export const labClock = (store: Store): string => (store.loaded ? clock(store.now()) : "--:--:--");
+
 export function TimeBar({ store, actions, status, mayPause, hasSpeed, history, hasWhatIf }: Props): VNode {
   const isPaused = store.pace?.paused ?? true;
   return (
@@ -37,7 +40,7 @@ export function TimeBar({ store, actions, status, mayPause, hasSpeed, history, h
         id="play" look="outlined" icon={isPaused ? "play" : "pause"} label={isPaused ? t("Play") : t("Pause")} data-term="pause"
         disabled={!mayPause} title={hasSpeed && !mayPause ? whyNot(store) : undefined} onClick={() => actions.pace({ paused: !isPaused })}
       />
-      <span id="labclock" class={styles.clock} data-term="lab-time"><Live draw={() => clock(store.now())} /></span>
+      <span id="labclock" class={styles.clock} data-term="lab-time"><Live draw={() => labClock(store)} /></span>
       {history !== false && <Timeline store={store} actions={actions} history={history} />}
       <p id="pace" class={styles.status} role={store.isPast ? "status" : undefined}><Live draw={() => explained(store.isPast ? pastSentence(store) : status())} /></p>
       {hasSpeed && (

@@ -94,13 +94,19 @@ export class Coach {
     if (state.job === "test") this.#file.dueAt = 0;
     const screen = this.#screen();
     if (!this.#rules && (screen.edits || screen.goal || Object.keys(screen.now).length)) this.#load().then(this.player.changed);
-    const found = this.#rules?.chooseMessage(this.attempts, screen);
+    const found = this.#rules?.chooseMessage(this.#isRetrying ? [] : this.attempts, screen);
     const key = found?.name ?? found?.symptom ?? "";
     const { delayMs = 0 } = found ?? {};
     const [pending, now] = [this.#pending, performance.now()];
     // The wait starts again when the lab starts or stops settling.
     if (key !== pending.key || (delayMs !== pending.delayMs && now < pending.dueAt)) this.#pending = { key, delayMs, dueAt: now + delayMs };
     if (this.#isDue(this.#pending.dueAt)) this.message = found;
+  }
+
+  /** Whether a failed command is running again, which outdates the message about it. */
+  get #isRetrying(): boolean {
+    const [last, running] = [this.attempts.at(-1), this.player.dock.terminal?.running];
+    return Boolean(last?.hasFailed && running && parse(running.line).verb === parse(last.line).verb);
   }
 
   async #load(): Promise<typeof Rules> {

@@ -71,7 +71,7 @@ export function describe(bySolution: Difference[][], instructions: string): Feed
   const wanted = [...new Set(found.map((each) => each.wanted))].filter(Boolean).join("`, `");
   return {
     symptom: note ? text : `${t("The goal isn’t met yet.")} ${text}`,
-    detail: { text, typed: note ? undefined : values?.[0] ?? (typed || name) },
+    detail: { text, typed: note && typed ? undefined : values?.[0] ?? (typed || name) },
     isCertain: Boolean(note),
     cause: wanted ? t("The lesson’s solution has `{wanted}`.", { wanted }) : t("The lesson’s solution works without that."),
   };

@@ -39,6 +39,8 @@ function serverRow(view: View, name: string): Row {
     free: real ? undefined : { texts: room },
     tags: present<Tag>(
       { key: "count", look: "plain", text: count || t("no containers") },
+      ...containers.filter(([, row]) => has(view, "customers") && row.restart_policy)
+        .map(([key, row]): Tag => ({ key: `${key} policy`, look: "plain", text: `${row.name}: --restart ${row.restart_policy}` })),
       ...containers.filter(([, row]) => row.restarts > 0).map(([key, row]): Tag => ({ key, text: `${row.name}: ${many("{n} restart", "{n} restarts", row.restarts)}` })),
       has(view, "usage") && { key: "images", look: "plain", text: `${many("{n} image", "{n} images", images)}, ${number(disk / 1e6)} MB` },
     ),
@@ -76,7 +78,7 @@ function virtualMachines({ store }: View, server: string): Block[] {
         status: serves ? "ok" : "start",
         size: memory,
         guest: 1 - program / memory,
-        details: power === "on" ? [t("VM with its own OS"), t("own OS"), t("VM")] : [booting, t("booting"), t("VM")],
+        details: power === "on" ? [`${key}, ${t("own OS")}`, key] : [booting, t("booting"), t("VM")],
         marks: [],
       };
     });

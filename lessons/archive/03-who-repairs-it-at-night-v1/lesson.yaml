@@ -1,0 +1,223 @@
+# The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
+number: 3
+minutes: 13
+picture: who-repairs
+lab: {scenario: ./three-servers.yaml}
+figures: [servers users]
+links:
+  - docker/engine/containers/start-containers-automatically
+  - concepts/overview
+controls:
+  crash:
+    kind: button
+    run: [kill-container web]
+  power:
+    kind: power
+    each: machines("server").map(m, m.name)
+
+steps:
+  - id: sabotage
+    controls: [crash, power]
+    do:
+      goal: '!machine("server-a").on && !machine("server-a").booting && machine("server-b").on && machine("server-c").on'
+      holds: 4s
+      near:
+        idle: '!machine("server-b").on || !machine("server-c").on'
+        restarted: 'container("server-a/web").running && container("server-a/web").restarts > 0'
+        by-hand: 'machine("server-a").on && container("server-a/web").status in ["exited", ""]'
+      solution: [power-off server-a]
+      also:
+        - [kill-container web, wait 5s, power-off server-a]
+      half:
+        idle: [power-off server-b]
+        restarted: [kill-container web]
+        by-hand: [docker stop web]
+
+  - id: asleep
+    predict:
+      right: c
+      outcomes:
+        a: 'answers("shop.local/") && container("server-a/web").running'
+        b: 'answers("shop.local/") && !container("server-a/web").running'
+        c: '!answers("shop.local/")'
+      beliefs: {a: [7], b: [7]}
+    run:
+      for: 30m
+      speed: 100
+      values: {lost: 'failed("shop.local/", "sabotage")'}
+    after: {light: [server-b, server-c]}
+
+  - id: evening
+    recall: {first: true, right: c, about: build-once-run-anywhere/lose/do}
+
+  - id: help
+    do:
+      control: terminal
+      draft: docker -c server-a run -d --name web -p 8080:8080 --restart always shop.local/web:1.4
+      goal: 'answers("shop.local/") && !machine("server-a").on'
+      near:
+        back: 'machine("server-a").on || machine("server-a").booting'
+        no-port: >-
+          (containers("server-b") + containers("server-c"))
+          .exists(c, c.running && !c.ports.exists(p, p == 8080))
+      slips:
+        no-power: 'docker (?!.*server-[bc])'
+        no-image: 'docker .*\brun\b(?!.*shop\.local/web:1\.4)'
+      values:
+        remove: >-
+          (containers("server-b") + containers("server-c"))
+          .filter(c, c.running && !c.ports.exists(p, p == 8080))
+          .map(c, "docker -c " + c.server + " rm -f " + c.name)
+      solution:
+        # An earlier attempt may have taken the container name.
+        - >-
+          docker -c server-b rm -f web $(docker -c server-b ps -aq);
+          docker -c server-b run -d --name web -p 8080:8080 --restart always shop.local/web:1.4
+      also:
+        - [docker -c server-c run -d -p 8080:8080 shop.local/web:1.4]
+        # The third hint must work after an attempt that took the name.
+        - - docker -c server-b run -d --name web shop.local/web:1.4
+          - docker -c server-b rm -f web $(docker -c server-b ps -aq)
+          - docker -c server-b run -d --name web -p 8080:8080 --restart always shop.local/web:1.4
+      half:
+        no-port: [docker -c server-b run -d --name web shop.local/web:1.4]
+        no-power: [docker -c server-a run -d --name web -p 8080:8080 --restart always shop.local/web:1.4]
+        no-image: [docker -c server-b run web]
+        back: [power-on server-a]
+    after: {light: [serving]}
+
+  - id: morning
+    predict:
+      right: c
+      outcomes:
+        a: 'containers("").filter(c, c.running).size() == 1 && !container("server-a/web").running'
+        b: 'containers("").filter(c, c.running).size() == 1 && container("server-a/web").running'
+        c: 'containers("").filter(c, c.running).size() > 1'
+      beliefs: {a: [29]}
+    run:
+      acts: [power-on server-a]
+      # Traffic reaches the container shortly after it starts responding.
+      until: 'container("server-a/web").requests > 0'
+      limit: 2m
+      speed: 8
+    after: {light: [serving]}
+
+  - id: tidy
+    do:
+      control: terminal
+      goal: >-
+        containers("").filter(c, c.running).size() == 1 && answers("shop.local/")
+        && machines("server").all(m, m.on)
+      near:
+        powered-off: 'machines("server").exists(m, !m.on)'
+        none: '!containers("").exists(c, c.running)'
+      solution: [docker -c server-a rm -f web]
+      also:
+        - [docker -c server-a stop web]
+      half:
+        powered-off: [power-off server-a]
+        none: [docker -c server-a rm -f web, docker -c server-b rm -f web]
+
+  - id: kubernetes
+    start: new
+    lab: {adds: ./same-night.yaml}
+    figures: [servers users web]
+    say: {light: [control-plane]}
+    predict:
+      right: b
+      outcomes:
+        a: 'answers("web") && seconds("kubernetes") < 10'
+        b: 'answers("web") && seconds("kubernetes") >= 10'
+        c: '!answers("web")'
+    do:
+      control: power worker-1
+      goal: '!machine("worker-1").on'
+      near:
+        other: '!machine("worker-2").on || !machine("worker-3").on'
+      solution: [power-off worker-1]
+      also:
+        - [shut-down worker-1, wait 60s]
+      half:
+        other: [power-off worker-2]
+    run:
+      until: 'answers("web") && pods("web").exists(p, p.ready && p.node != "worker-1")'
+      limit: 15m
+      speed: 40
+      stops:
+        - id: noticed
+          when: 'node("worker-1").status == "NotReady"'
+          light: [worker-1]
+      values: {took: 'seconds("kubernetes")'}
+    after: {light: [new-pods]}
+
+  - id: told
+    figures: [servers users web]
+    rule: {about: kubernetes/after}
+
+  - id: your-turn
+    controls: [power]
+    challenge:
+      speed: 4
+      hints_done:
+        - 'containers("{spare}").exists(c, c.running)'
+
+  - id: grown
+    optional: true
+    start: new
+    lab: {scenario: ./deploy-script.yaml}
+    figures: [servers]
+    do: {terminal: cat deploy.sh}
+    after: {}
+
+  - id: script
+    optional: true
+    figures: [servers]
+    do:
+      terminal: sh deploy.sh
+    run:
+      until: 'containers("").filter(c, c.serves).size() == 6'
+      limit: 1m
+      speed: 4
+    after: {}
+
+  - id: weeks
+    optional: true
+    figures: [servers]
+    predict:
+      right: c
+      outcomes:
+        a: 'containers("").size() > 6'
+        b: 'containers("").size() == 6 && containers("").all(c, c.running)'
+        c: 'containers("").filter(c, c.running).size() == 4'
+    run:
+      acts: [power-off server-b]
+      for: 10m
+      speed: 100
+    after: {light: [server-b]}
+
+  - id: room
+    optional: true
+    start: new
+    figures: [servers memory]
+    predict:
+      right: c
+      outcomes:
+        a: 'containers("server-b").size() > 0 || containers("server-c").size() > 0'
+        b: 'containers("server-a").exists(c, c.status == "created")'
+        c: >-
+          containers("server-a").exists(c, c.oom)
+          && containers("server-b").size() + containers("server-c").size() == 0
+      beliefs: {a: [12]}
+    run:
+      acts:
+        - docker run -q -d --name catalog-1 shop.local/catalog
+        - docker run -q -d --name catalog-2 shop.local/catalog
+        - docker run -q -d --name catalog-3 shop.local/catalog
+        - docker run -q -d --name catalog-4 shop.local/catalog
+      until: >-
+        containers("server-a").filter(c, c.oom).size() == 2
+        && containers("server-a").all(c, c.oom || c.serves)
+      limit: 30s
+      speed: 0.25
+    after: {light: [server-a]}
+    simplified: {}
