@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 5
-minutes: 13
+minutes: 14
 picture: nobody-decides
 lab: {scenario: default}
 figures: [control-plane paths api kubelets web pay]
@@ -115,6 +115,7 @@ steps:
       goal: 'machines("worker").filter(m, !m.on).map(m, m.name) == ["worker-2"]'
       near:
         another: 'machines("worker").exists(m, !m.on && m.name != "worker-2")'
+      values: {off: 'machines("worker").filter(m, !m.on && m.name != "worker-2").map(m, m.name)'}
       solution: [power-off worker-2]
       also:
         - [shut-down worker-2, wait 60s]
@@ -124,38 +125,59 @@ steps:
     after: {light: [worker-2]}
 
   - id: restore
+    # The caption would only count the requests that worker-2 lost, and leave out the failed payments.
+    figures: [&repair stage workers customers services control-plane members api deployments heartbeats kubelets symptoms web pay]
     explanations: always
     controls: [power, kubelet]
     do:
       speed: 8
-      goal: 'deployment("web").replicas == 8 && pods("web").filter(p, p.running && p.ready).size() == 8 && answers("pay")'
+      goal: >-
+        writes() && machines("worker").all(m, m.on && !("kubelet" in m.stopped)) && answers("pay")
+        && pods("web").filter(p, p.running && p.ready).size() >= 6
       near:
         starting: '!writes() && machines("control-plane").filter(m, m.on || m.booting).size() > 1'
         alone: 'members().filter(m, m.up).size() == 1'
+        no-orders: '!writes() && !("kubelet" in machine("worker-3").stopped) && !answers("pay")'
         no-kubelet: 'writes() && "kubelet" in machine("worker-3").stopped'
-        forgotten: 'writes() && deployment("web").replicas != 8'
         dark-worker: 'writes() && machines("worker").exists(m, !m.on && !m.booting)'
-      progress: [starting, alone, no-kubelet, dark-worker]
-      values: {wanted: 'deployment("web").replicas'}
+      progress: [starting, alone, no-orders, no-kubelet, dark-worker]
       solution:
         - power-on cp-1
         - power-on cp-2
         - power-on cp-3
         - power-on worker-2
         - &start start-process worker-3 kubelet
-        - wait 40s
-        - &scale kubectl scale deployment web --replicas=8
       also:
-        - [power-on cp-2, power-on cp-3, reboot worker-3, power-on worker-2, wait 40s, *scale]
+        - [power-on cp-2, power-on cp-3, reboot worker-3, power-on worker-2]
       half:
         starting: [power-on cp-1, power-on cp-2]
         alone: [power-on cp-1, wait 30s]
+        no-orders: [*start]
         no-kubelet: [power-on cp-1, power-on cp-2, wait 30s]
-        forgotten: [power-on cp-1, power-on cp-2, *start, wait 30s]
-        dark-worker: [power-on cp-1, power-on cp-2, *start, wait 30s, *scale]
+        dark-worker: [power-on cp-1, power-on cp-2, *start, wait 30s]
+    after: {light: [deployment/web]}
+
+  - id: ask-again
+    figures: [*repair]
+    explanations: always
+    do:
+      control: terminal
+      speed: 4
+      goal: 'deployment("web").replicas == 8 && pods("web").filter(p, p.running && p.ready).size() == 8 && answers("pay")'
+      near:
+        other-number: 'deployment("web").replicas != 6 && deployment("web").replicas != 8'
+        other-app: 'deployment("pay").replicas != 1 || deployment("cart").replicas != 4'
+      values: {wanted: 'deployment("web").replicas'}
+      solution: [kubectl scale deployment web --replicas=8]
+      also:
+        - [kubectl scale deploy/web --replicas 8]
+      half:
+        other-number: [kubectl scale deployment web --replicas=2]
+        other-app: [kubectl scale deployment pay --replicas=8]
     after: {}
 
   - id: two-paths
+    figures: [*repair]
     rule: {about: blackout/after}
 
   - id: your-turn

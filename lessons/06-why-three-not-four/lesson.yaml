@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 6
-minutes: 12
+minutes: 13
 picture: three-not-four
 lab: {scenario: default, control_plane: 4}
 figures: [control-plane count]
@@ -27,6 +27,12 @@ controls:
     runs:
       "off": [cut cp-1 cp-3, cut cp-1 cp-4, cut cp-1 cp-5, cut cp-2 cp-3, cut cp-2 cp-4, cut cp-2 cp-5]
       "on": [heal]
+  ask-a:
+    kind: button
+    run: [&ask-a "kubectl --server=cp-1:6443 scale deployment web --replicas=3"]
+  ask-b:
+    kind: button
+    run: [&ask-b "kubectl --server=cp-3:6443 scale deployment web --replicas=7"]
   add:
     kind: button
     run: [add-control-plane]
@@ -92,7 +98,6 @@ steps:
 
   - id: cable
     figures: [control-plane buildings]
-    explanations: always
     controls: [cable]
     predict:
       right: c
@@ -148,7 +153,6 @@ steps:
     start: new
     lab: {control_plane: 5}
     figures: [control-plane buildings]
-    explanations: always
     controls: [cable-of-five]
     predict:
       right: b
@@ -168,6 +172,27 @@ steps:
       half:
         power: [power-off cp-3]
     run: {for: 6s, speed: 1}
+    after: {}
+
+  - id: rivals
+    figures: [stage control-plane members buildings votes deployments web]
+    explanations: always
+    controls: [ask-a, ask-b]
+    do:
+      speed: 4
+      goal: 'deployment("web").replicas == 7 && !reaches("cp-1", "cp-3")'
+      holds: 6s
+      slips:
+        minority: 'kubectl --server[= ](https://)?cp-[12]\b.* scale '
+      near:
+        repaired: 'reaches("cp-1", "cp-3")'
+      progress: [minority]
+      solution: [*ask-b]
+      also:
+        - [kubectl scale deployment web --replicas=7]
+      half:
+        minority: [*ask-a]
+        repaired: [heal]
     after: {}
 
   - id: one-more

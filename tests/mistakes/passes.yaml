@@ -45,6 +45,10 @@ valid:
   # Any two nodes will do.
   why-three-not-four/grow:
     - power-off cp-2
+  # The shared address leads to building B too, and the simulator ignores the server's port.
+  why-three-not-four/rivals:
+    - kubectl scale deployment web --replicas=7
+    - kubectl --server=cp-3:8080 scale deployment web --replicas=7
   # Deleting all four pods includes three of them.
   you-only-say-how-many/whack:
     - kubectl delete pod -l app=cart

@@ -266,7 +266,7 @@ def _task(written: YamlReader, task: Task, files: dict[str, str], path: Place) -
         written.wrong(text, *path)
     _slips(written, task, path)
     for name in task.progress:
-        if name not in task.near:
+        if name not in task.near and name not in task.slips:
             text = f'There is no near miss "{name}". {suggest_name(name, list(task.near))}'
             written.wrong(text, *path, "progress")
     if task.prints and (problem := _prints_problem(task)):
