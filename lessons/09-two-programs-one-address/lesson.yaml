@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 9
-minutes: 13
+minutes: 15
 picture: one-address
 lab: {scenario: default, adds: ./raffle.yaml}
 earned: [pod, worker, deployment]
@@ -32,6 +32,10 @@ controls:
     options: [1, 2, 3]
     value: deployment("raffle").replicas
     run: ["kubectl scale deployment raffle --replicas={value}"]
+  ticket:
+    kind: tap
+    each: pods("raffle").filter(p, p.ready && p.status == "Running").map(p, p.name)
+    run: ["kubectl exec {item} -c page -- curl -s localhost:9000"]
 
 steps:
   - id: move
@@ -42,7 +46,7 @@ steps:
       # The next number is 1 until the learner has taken a ticket.
       goal: >-
         request("http://localhost:9000/", "web").code == 200
-        && !request("http://localhost:9000/", "web").body.contains("number 1.")
+        && !request("http://localhost:9000/", "web").body.contains("number 1,")
       near:
         moving: 'pods("web").size() > 1'
         moved: 'request("http://localhost:9000/", "web").code == 200'
@@ -69,15 +73,54 @@ steps:
     figures: [pod web raffle calls]
     do:
       terminal: 'kubectl exec deploy/web -- curl 10.244.11.2:9000'
-      prints: 'ticket number \d+'
+      # Only the web pod has an address on this node.
+      prints: 'ticket number \d+, for 10\.244\.12\.'
     after: {light: [address]}
 
   - id: volume
     start: new
     figures: [pod raffle volumes]
     do:
-      terminal: 'kubectl exec deploy/raffle -c page -- cat /shared/prize.txt'
+      terminal: 'kubectl exec deploy/raffle -c tickets -- cat /shared/prize.txt'
       prints: 'wins a bicycle'
+      slips:
+        page: 'kubectl exec (?!.*tickets).*raffle.* -- cat /shared/prize\.txt\s*$'
+    after: {light: [volumes]}
+
+  - id: mount
+    figures: [pod raffle volumes]
+    do:
+      control: editor deployment.yaml
+      line: "# Mount"
+      speed: 4
+      goal: >-
+        pods("raffle").size() == 1 && deployment("raffle").ready == 1
+        && file("raffle", "/prizes/prize.txt", "page").contains("bicycle")
+      near:
+        moved: >-
+          !object("Deployment", "raffle").spec.template.spec.containers.exists(c,
+          c.name == "tickets" && has(c.volumeMounts) && c.volumeMounts.exists(m, m.mountPath == "/shared"))
+        path: >-
+          object("Deployment", "raffle").spec.template.spec.containers.exists(c,
+          c.name == "page" && has(c.volumeMounts) && !c.volumeMounts.exists(m, m.mountPath in ["/prizes", "/prizes/"]))
+      values:
+        path: >-
+          object("Deployment", "raffle").spec.template.spec.containers
+          .filter(c, c.name == "page" && has(c.volumeMounts)).map(c, c.volumeMounts[0].mountPath)
+      solution: [kubectl apply -f deployment-right.yaml]
+      also:
+        - - >-
+            kubectl patch deployment raffle -p '{"spec":{"template":{"spec":{"containers":[
+            {"name":"page","volumeMounts":[{"name":"shared","mountPath":"/prizes/"}]}]}}}}'
+      half:
+        moved:
+          - >-
+            kubectl patch deployment raffle --type=json
+            -p '[{"op":"replace","path":"/spec/template/spec/containers/1/volumeMounts/0/mountPath","value":"/prizes"}]'
+        path:
+          - >-
+            kubectl patch deployment raffle -p '{"spec":{"template":{"spec":{"containers":[
+            {"name":"page","volumeMounts":[{"name":"shared","mountPath":"/shared"}]}]}}}}'
     after: {light: [volumes]}
 
   - id: crash
@@ -86,16 +129,16 @@ steps:
     predict:
       right: c
       outcomes:
-        a: 'pods("raffle").exists(p, p.age < 60)'
-        b: 'pods("raffle").exists(p, p.age >= 60 && p.restarts == 2)'
-        c: 'pods("raffle").exists(p, p.age >= 60 && p.restarts == 1)'
+        a: &replaced 'pods("raffle").exists(p, p.age <= seconds("mount"))'
+        b: 'pods("raffle").exists(p, p.age > seconds("mount") && p.restarts == 2)'
+        c: 'pods("raffle").exists(p, p.age > seconds("mount") && p.restarts == 1)'
       beliefs: {a: [41], b: [39]}
     do:
       # At normal speed, the container is back before the learner has seen it stop.
       speed: 0.3
       goal: 'pods("raffle").exists(p, p.restarts > 0)'
       near:
-        deleted: 'pods("raffle").exists(p, p.age < 60)'
+        deleted: *replaced
       solution: [kill-container raffle tickets]
       also:
         - [kill-container raffle page]
@@ -105,8 +148,8 @@ steps:
     after: {light: [address, container/tickets]}
 
   - id: copies
-    figures: [pod raffle small]
-    controls: [replicas]
+    figures: [pod raffle small raffle-tickets]
+    controls: [replicas, ticket]
     predict:
       right: c
       outcomes:
@@ -116,19 +159,33 @@ steps:
       beliefs: {a: [40], b: [40]}
     do:
       speed: 4
-      goal: 'deployment("raffle").replicas == 3 && deployment("raffle").ready == 3'
+      goal: >-
+        deployment("raffle").replicas == 3
+        && pods("raffle").filter(p, log(p.name, "tickets").contains("ticket 3")).size() == 3
       near:
-        other: '!(deployment("raffle").replicas in [1, 3])'
+        other: 'deployment("raffle").replicas == 0 || deployment("raffle").replicas > 3'
+        second: 'pods("raffle").filter(p, log(p.name, "tickets").contains("ticket 3")).size() == 2'
+        first: 'pods("raffle").exists(p, log(p.name, "tickets").contains("ticket 3"))'
+        scaled: 'deployment("raffle").ready == 3'
+      progress: [second, first, scaled]
       values: {count: 'deployment("raffle").replicas'}
-      solution: [kubectl scale deployment raffle --replicas=3]
+      solution:
+        - &three kubectl scale deployment raffle --replicas=3
+        - wait 40s
+        - &hand-out >-
+          for pod in $(kubectl get pods -l app=raffle -o name);
+          do kubectl exec $pod -c page -- curl -s "localhost:9000/?n=[1-3]"; done
       also:
-        - [kubectl scale deployment raffle --replicas=2, kubectl scale deployment raffle --replicas=3]
+        - [*hand-out, *three, wait 40s, *hand-out]
       half:
-        other: [kubectl scale deployment raffle --replicas=2]
+        other: [kubectl scale deployment raffle --replicas=4]
+        second: [kubectl scale deployment raffle --replicas=2, wait 40s, *hand-out]
+        first: [*hand-out]
+        scaled: [*three, wait 40s]
     after: {light: [container/tickets]}
 
   - id: told
-    figures: [pod raffle small]
+    figures: [pod raffle small raffle-tickets]
     rule: {about: crash/after}
 
   - id: your-turn
@@ -156,13 +213,17 @@ steps:
       beliefs: {a: [27, 43], b: [43]}
     do:
       control: delete-pod raffle
-      goal: 'pods("raffle").exists(p, p.status == "Terminating" || p.age <= seconds())'
+      goal: >-
+        deployment("raffle").replicas == 1
+        && pods("raffle").exists(p, p.status == "Terminating" || p.age <= seconds())
       near:
+        owner: '!deployment("raffle").exists || deployment("raffle").replicas != 1'
         crashed: 'pods("raffle").exists(p, p.restarts > 0)'
       solution: [kubectl delete pod -l app=raffle]
       also:
         - [kubectl rollout restart deployment raffle]
       half:
+        owner: [kubectl delete deployment raffle]
         crashed: [kill-container raffle page]
     run:
       until: 'pods("raffle").size() == 1 && pods("raffle").all(p, p.ready && p.age <= seconds("settings"))'
@@ -176,7 +237,7 @@ steps:
     figures: [pod web raffle small calls]
     do:
       terminal: 'kubectl exec deploy/web -- curl 10.244.11.2:9000'
-      prints: 'curl: \((7|28)\)'
+      prints: 'terminated with exit code 28'
     after: {}
 
   - id: apart

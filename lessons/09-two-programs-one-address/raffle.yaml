@@ -15,18 +15,25 @@ images:
     ports: 9000
     log: tickets is listening on port ${port}
     creates:
-      /shared/prize.txt: "Ticket number 100 wins a bicycle.\n"
+      /shared/prize.txt: "Ticket number 3 wins a bicycle.\n"
+    request_log: gave out ticket ${requests}
     pages:
-      /: {body: "${hostname}: ticket number ${requests}.\n"}
+      /: {body: "${hostname}: ticket number ${requests}, for ${client}\n"}
 placement:
   default/raffle: [worker-1]
   default/web: [worker-2]
   default/cart: [worker-4]
   ingress-nginx/ingress-nginx-controller: [worker-2, worker-4]
+# Without the annotation, kubectl apply would print a long warning.
 manifests: |
   apiVersion: apps/v1
   kind: Deployment
-  metadata: {name: raffle, labels: {app: raffle}}
+  metadata:
+    name: raffle
+    labels: {app: raffle}
+    annotations:
+      kubectl.kubernetes.io/last-applied-configuration: |
+        {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"annotations":{},"name":"raffle","namespace":"default"},"spec":{"selector":{"matchLabels":{"app":"raffle"}},"template":{"metadata":{"labels":{"app":"raffle"}},"spec":{"containers":[{"image":"ghcr.io/shop/page:1.0","name":"page"},{"image":"ghcr.io/shop/tickets:1.0","name":"tickets","volumeMounts":[{"mountPath":"/shared","name":"shared"}]}],"volumes":[{"emptyDir":{},"name":"shared"}]}}}}
   spec:
     replicas: 1
     selector: {matchLabels: {app: raffle}}
@@ -39,7 +46,6 @@ manifests: |
             ports: [{containerPort: 8080}]
             resources: {requests: {cpu: 100m, memory: 64Mi}}
             readinessProbe: {httpGet: {path: /ready, port: 8080}, periodSeconds: 5}
-            volumeMounts: [{name: shared, mountPath: /shared}]
           - name: tickets
             image: ghcr.io/shop/tickets:1.0
             ports: [{containerPort: 9000}]

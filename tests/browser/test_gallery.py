@@ -106,6 +106,20 @@ def test_the_service_figure_shows_each_outcome(open_gallery: OpenGallery) -> Non
             assert Axe().run(page).response["violations"] == []
 
 
+def test_the_pod_figure_shows_mount_paths_and_each_pods_tickets(open_gallery: OpenGallery) -> None:
+    page = open_gallery("laptop", "en")
+    paths, bicycles = page.locator("#place .mounts code"), page.get_by_role("img", name="Bicycle")
+
+    show(page, "two-programs-one-address", "mount/do")
+    expect(paths).to_have_text(["/shared"])
+    show(page, "two-programs-one-address", "mount/after")
+    expect(paths).to_have_text(["/prizes", "/shared"])
+    show(page, "two-programs-one-address", "copies/do")
+    expect(bicycles).to_have_count(0)
+    show(page, "two-programs-one-address", "copies/after")
+    expect(bicycles).to_have_count(3)
+
+
 def test_a_worker_that_the_text_names_is_in_view(open_gallery: OpenGallery) -> None:
     page = open_gallery("phone", "ko")
     for lesson, position in [

@@ -3,6 +3,7 @@
 from playwright.sync_api import expect
 
 from tests.browser.course_player import CoursePlayer
+from tests.browser.test_redo_step import update_latest
 from tests.browser.visitor import Visit
 
 
@@ -27,6 +28,21 @@ def test_localhost_only_reaches_a_container_in_the_same_pod(visit: Visit) -> Non
     call.click()
 
     expect(player.column).to_have_attribute("data-at", "move/after")
+
+
+def test_selecting_a_raffle_pod_three_times_wins_its_bicycle(visit: Visit) -> None:
+    player = open_lesson(visit, "two-programs-one-address")
+    page = player.page
+    update_latest(player.visitor.site, "lessons_run", "step = 'copies', phase = 'do'")
+    page.reload()
+    expect(page.get_by_text("Select a pod to take a ticket")).to_be_visible()
+
+    for count in (1, 2, 3):
+        page.locator("#diagram [data-place=raffle]").click()
+        expect(page.locator("#place .tickets b")).to_have_count(count)
+
+    expect(page.get_by_role("img", name="Bicycle")).to_be_visible()
+    expect(player.column).to_contain_text("Does another pod know that?")
 
 
 def test_requests_stop_until_a_label_matches_the_selector(visit: Visit) -> None:

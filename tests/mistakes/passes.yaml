@@ -58,9 +58,10 @@ valid:
   # The pod's first container is the default.
   two-programs-one-address/move:
     - kubectl exec deploy/web -- curl localhost:9000
-  # The pod's first container is the default.
-  two-programs-one-address/volume:
-    - kubectl exec deploy/raffle -- cat /shared/prize.txt
+  # The task allows any pod, and names no port.
+  two-programs-one-address/stale:
+    - kubectl exec deploy/raffle -- curl 10.244.11.2:9000
+    - kubectl exec deploy/web -- curl 10.244.11.2:8080
   # The task doesn't name the Ingress, and nginx is the default class.
   the-way-in-from-outside/match:
     - kubectl create ingress prize "--rule=shop.local/cart/win*=page:80"
@@ -111,20 +112,6 @@ valid:
 
 # These are mistakes, and count as getting no feedback. Fixing one changes a goal, which takes a new edition.
 false-passes:
-  # The output is accepted from any pod.
-  two-programs-one-address/by-address:
-    - kubectl exec deploy/raffle -- curl 10.244.11.2:9000
-  # The output is accepted although `cat` gets the flag.
-  two-programs-one-address/volume:
-    - kubectl exec deploy/raffle -- cat /shared/prize.txt -c page
-  # The goal also accepts deleting the pods' owner.
-  two-programs-one-address/settings:
-    - kubectl delete deployment raffle
-  # Any failed connection is accepted.
-  two-programs-one-address/stale:
-    - kubectl exec deploy/raffle -- curl 10.244.11.2:9000
-    - kubectl exec deploy/web -- curl 10.244.11.2:8080
-    - curl 10.244.11.2:9000
   # The goal also accepts deleting the pods' owner.
   one-name-for-many/replaced:
     - kubectl delete deployment tickets

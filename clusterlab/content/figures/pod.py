@@ -3,8 +3,9 @@
 - `calls` draws the learner's latest request in the terminal, if it came from the first workload.
 - `outside` adds the learner's computer, outside the cluster, and the latest request from there.
 - `uptime` adds how long each container has been running, and how often it has restarted.
-- `volumes` adds the volumes that the containers mount, and the first file in each emptyDir.
+- `volumes` adds the volumes that the containers mount, and each emptyDir's mount paths and first file.
 - `requests` shows each container's CPU request instead of its ports.
+- `raffle-tickets` draws the requests that a pod has counted as tickets. The third one wins a bicycle.
 - `small` draws each container as one line, so that several pods fit.
 """
 
@@ -13,7 +14,7 @@ from collections.abc import Sequence
 from clusterlab.content.figures.figure import Figure
 from simulation.projection.deltas import Tables
 
-OPTIONS = ("calls", "outside", "requests", "small", "uptime", "volumes")
+OPTIONS = ("calls", "outside", "raffle-tickets", "requests", "small", "uptime", "volumes")
 
 
 def _shows(tables: Tables, words: Sequence[str]) -> list[str]:

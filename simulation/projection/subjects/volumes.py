@@ -73,9 +73,20 @@ def _pod(world: World, pod: Pod) -> Row:
             for name in first_few(volumes.claim_names(pod))
         ],
         "empty_dirs": [
-            _contents(run.written if run else {}, f"/{name}") | {"name": shorten(name)}
+            _contents(run.written if run else {}, f"/{name}")
+            | {"name": shorten(name), "mounts": _mount_paths(pod, name)}
             for name in first_few(names)
         ],
+    }
+
+
+def _mount_paths(pod: Pod, volume: str) -> dict[str, str]:
+    """Return the path at which each container mounts a volume."""
+    return {
+        container.name: shorten(str(mount.get("mountPath", "")))
+        for container in first_few(pod.spec.containers)
+        for mount in container.rest.get("volumeMounts") or ()
+        if mount.get("name") == volume
     }
 
 

@@ -7,13 +7,15 @@ import { podCard } from "./objects.tsx";
 import { highlightProps, link, named, podsOf, state } from "./parts.tsx";
 import { between, many, span, t } from "../words.js";
 import { arrow, computer, latestCall, summary } from "./pod-call.js";
+import { tickets } from "./pod-tickets.tsx";
 import "../../css/figures/pod.css";
 
-export const topics = ["volumes"];
+export const topics = ["counters", "volumes"];
 
-const OPTIONS = ["calls", "outside", "requests", "small", "uptime", "volumes"];
+const OPTIONS = ["calls", "outside", "raffle-tickets", "requests", "small", "uptime", "volumes"];
 /** More pods than this wrap, so no arrow can be drawn between them. */
 const IN_ONE_ROW_MAX = 3;
+const WINNING_TICKET = 3;
 const LEVELS = { ok: "ok", bad: "bad", pend: "warn", unready: "warn" };
 
 export function draw(view, ...words) {
@@ -60,6 +62,7 @@ function card(view, pod, options, call) {
     h("div", { class: "even containers" }, pod.specs.map((spec, i) => container(view, pod, spec, options, i === to))),
     from >= 0 && call.isLocal && arrow(call, pod.specs.map(() => 1), from, to),
     options.has("volumes") && volumes(view, pod),
+    options.has("raffle-tickets") && tickets(Math.max(0, ...Object.values(view.store.table("counters")[pod.key] ?? {})), WINNING_TICKET),
   ];
   // A pod whose container has its own button can't be a button too.
   const asGroup = pod.specs.some(({ name }) => view.actions?.movable?.(name, pod.app)) && { onSelect: undefined, role: "group" };
@@ -104,10 +107,18 @@ function container(view, pod, spec, options, isCalled) {
 /** Draw each volume below the containers, with a line to those that mount it. */
 function volumes(view, { key, specs }) {
   const folders = view.store.table("volumes")[`Pod/${key}`]?.empty_dirs ?? [];
-  return [...new Set(specs.flatMap((spec) => spec.volumes))].map((name) => h("div", { key: name },
-    h("div", { class: "even containers" }, specs.map((spec) => (spec.volumes.includes(name) ? link("idle") : h("div")))),
-    named(view, ["volumes"], { class: "card centered volume" }, h("span", { class: "kind", "data-term": "volume" }, t("Volume")), h("b", null, name),
-      contents(folders.find((folder) => folder.name === name)))));
+  return [...new Set(specs.flatMap((spec) => spec.volumes))].map((name) => {
+    const folder = folders.find((each) => each.name === name);
+    return h("div", { key: name },
+      h("div", { class: "even containers mounts label-on-wire" }, specs.map((spec) => mount(spec, name, folder))),
+      named(view, ["volumes"], { class: "card centered volume" }, h("span", { class: "kind", "data-term": "volume" }, t("Volume")), h("b", null, name), contents(folder)));
+  });
+}
+
+/** A pod's own mounts come first, because its workload's template may have changed since. */
+function mount(spec, volume, folder) {
+  const path = folder?.mounts?.[spec.name];
+  return (folder?.mounts ? path : spec.volumes.includes(volume)) ? link("idle", path && h("code", null, path)) : h("div");
 }
 
 const contents = (folder) => folder && [

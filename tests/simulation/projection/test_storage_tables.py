@@ -82,6 +82,7 @@ def test_a_pod_shows_its_claims_and_the_files_in_its_empty_dir():
     assert [(each["name"], each["first_file"]) for each in pod["empty_dirs"]] == [
         ("scratch", "note")
     ]
+    assert pod["empty_dirs"][0]["mounts"] == {"postgres": "/scratch"}
     assert rows["PersistentVolumeClaim/default/orders"]["status"] == "Terminating"
 
 

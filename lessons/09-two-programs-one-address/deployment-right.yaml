@@ -1,0 +1,27 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: raffle
+spec:
+  selector:
+    matchLabels:
+      app: raffle
+  template:
+    metadata:
+      labels:
+        app: raffle
+    spec:
+      volumes:
+        - name: shared
+          emptyDir: {}
+      containers:
+        - name: page
+          image: ghcr.io/shop/page:1.0
+          volumeMounts:
+            - name: shared
+              mountPath: /prizes
+        - name: tickets
+          image: ghcr.io/shop/tickets:1.0
+          volumeMounts:
+            - name: shared
+              mountPath: /shared

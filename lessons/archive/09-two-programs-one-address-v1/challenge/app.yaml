@@ -1,0 +1,22 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: {app}
+spec:
+  selector:
+    matchLabels:
+      app: {app}
+  template:
+    metadata:
+      labels:
+        app: {app}
+    spec:
+      volumes:
+        - name: files
+          emptyDir: {}
+      containers:
+        - name: {app}
+          image: ghcr.io/shop/{app}:1.0
+          volumeMounts:
+            - name: files
+              mountPath: /data

@@ -1,0 +1,86 @@
+topic: workloads
+level: easy
+kind: build
+minutes: 4
+lab: {scenario: default, adds: ./images.yaml, control_plane: 1}
+choices:
+  app: [orders, reviews, refunds]
+  folder: [/inbox, /source, /input]
+setup: [kubectl apply -f app.yaml]
+files: [app.yaml]
+checks:
+  called:
+    points: 1
+    do: [wait 5s]
+    expect: request("http://localhost:9100/", "{app}").body.startsWith("backup")
+    within: 5s
+    near:
+      apart: >-
+        deployment("{app}").images.size() == 1
+        && objects("Pod").exists(p, p.spec.containers.size() == 1 && p.spec.containers[0].image.contains("backup"))
+  shared:
+    points: 1
+    do: ["kubectl delete pod -l app={app}", wait 30s]
+    expect: >-
+      object("Deployment", "{app}").spec.template.spec.containers.exists(c,
+      c.image.contains("backup") && file("{app}", "{folder}/today.txt", c.name).contains("42 {app}"))
+    within: 10s
+    near:
+      absent: '!deployment("{app}").images.exists(i, i.contains("backup"))'
+      unmounted: object("Deployment", "{app}").spec.template.spec.containers.exists(c, !has(c.volumeMounts))
+  serving:
+    expect: request("http://localhost:8080/", "{app}").body.startsWith("{app}")
+    within: 5s
+solution:
+  - |-
+    kubectl apply -f - <<EOF
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: {app}
+    spec:
+      selector:
+        matchLabels:
+          app: {app}
+      template:
+        metadata:
+          labels:
+            app: {app}
+        spec:
+          volumes:
+            - name: files
+              emptyDir: {}
+          containers:
+            - name: {app}
+              image: ghcr.io/shop/{app}:1.0
+              volumeMounts:
+                - name: files
+                  mountPath: /data
+            - name: backup
+              image: ghcr.io/shop/backup:1.0
+              volumeMounts:
+                - name: files
+                  mountPath: {folder}
+    EOF
+also:
+  - - >-
+        kubectl patch deployment {app} -p '{"spec":{"template":{"spec":{"containers":[
+        {"name":"helper","image":"ghcr.io/shop/backup:1.0","volumeMounts":[{"name":"files","mountPath":"{folder}"}]}]}}}}'
+partial:
+  a-second-pod:
+    earns: []
+    do: ["kubectl create deployment backup --image=ghcr.io/shop/backup:1.0"]
+    says: {called: apart, shared: absent}
+  no-mount:
+    earns: [called]
+    do:
+      - >-
+        kubectl patch deployment {app} -p '{"spec":{"template":{"spec":{"containers":[
+        {"name":"helper","image":"ghcr.io/shop/backup:1.0"}]}}}}'
+    says: {shared: unmounted}
+  the-apps-path:
+    earns: [called]
+    do:
+      - >-
+        kubectl patch deployment {app} -p '{"spec":{"template":{"spec":{"containers":[
+        {"name":"helper","image":"ghcr.io/shop/backup:1.0","volumeMounts":[{"name":"files","mountPath":"/data"}]}]}}}}'
