@@ -211,6 +211,10 @@ def test_a_file_is_edited_kept_across_a_reload_and_built(visit: Visit) -> None:
     expect(line).to_contain_text(", Mina</h1>")
     page.keyboard.press("Control+s")
     learner.press_continue("after")
+    expect(line).to_contain_text("# Install Flask")
+    page.locator("#editor .cm-content").press("ArrowDown")
+    page.keyboard.type("RUN pip install flask")
+    page.keyboard.press("Control+s")
     learner.wait_for_task()
 
     page.locator("#terminal textarea").focus()
