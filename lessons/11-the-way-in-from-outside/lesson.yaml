@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 11
-minutes: 14
+minutes: 16
 picture: way-in
 lab: {scenario: default, adds: ./page.yaml}
 earned: [pod, service, deployment, ingress]
@@ -58,16 +58,20 @@ steps:
     figures: ["ingress http://shop.local/raffle plain web cart pay page"]
     do:
       control: editor raffle.yaml
-      line: "path: "
+      line: ___
       goal: 'curl("", "-H Connection:close http://shop.local/raffle/[1-8]").all(n, n.startsWith("page-"))'
       holds: 2s
       near:
-        port: 'ingress("raffle").exists && curl("", "http://shop.local/raffle") == [""]'
-      solution: [kubectl apply -f raffle.yaml]
+        class: 'object("Ingress", "raffle").spec.ingressClassName != "nginx"'
+        backend: 'ingress("raffle").exists && request("http://shop.local/raffle").code >= 500'
+        unmatched: 'ingress("raffle").exists && request("http://shop.local/raffle").pod.startsWith("web-")'
+      solution: [kubectl apply -f raffle-right.yaml]
       also:
         - [kubectl create ingress prize --class=nginx "--rule=shop.local/raffle*=page:80"]
       half:
-        port: [kubectl create ingress raffle --class=nginx "--rule=shop.local/raffle*=page:8080"]
+        class: [kubectl create ingress raffle --class=traefik "--rule=shop.local/raffle*=page:80"]
+        backend: [kubectl create ingress raffle --class=nginx "--rule=shop.local/raffle*=raffle:80"]
+        unmatched: [kubectl create ingress raffle --class=nginx "--rule=raffle.local/raffle*=page:80"]
     after: {light: [service/page]}
 
   - id: own
@@ -87,6 +91,28 @@ steps:
         path: [kubectl apply -f own.yaml]
         port: [kubectl create ingress own --class=nginx "--rule=raffle.local/*=page:8080"]
     after: {light: [service/page]}
+
+  - id: second
+    figures: ["ingress http://raffle.local/pay/42 ports plain pay page"]
+    do:
+      control: editor paths.yaml
+      line: ___
+      goal: >-
+        ["", "/42", "/43"].all(p, request("http://raffle.local/pay" + p).pod.startsWith("pay-"))
+        && request("http://raffle.local/").pod.startsWith("page-")
+      holds: 2s
+      near:
+        replaced: '!request("http://raffle.local/").pod.startsWith("page-")'
+        backend: 'request("http://raffle.local/pay").code >= 500'
+        exact: 'request("http://raffle.local/pay").pod.startsWith("pay-") && request("http://raffle.local/pay/42").pod.startsWith("page-")'
+      solution: [kubectl apply -f paths-right.yaml]
+      also:
+        - [&pay kubectl create ingress pay --class=nginx "--rule=raffle.local/pay*=pay:80"]
+      half:
+        replaced: [kubectl delete ingress own, *pay]
+        backend: [kubectl create ingress pay --class=nginx "--rule=raffle.local/pay*=pay:8080"]
+        exact: [kubectl create ingress pay --class=nginx --rule=raffle.local/pay=pay:80]
+    after: {light: [service/pay]}
 
   - id: stop
     figures: ["ingress http://shop.local/cart cart from=web"]
@@ -186,8 +212,8 @@ steps:
     optional: true
     figures: ["ingress https://raffle.local/ page"]
     do:
-      terminal: 'curl https://raffle.local/'
-      prints: 'self-signed certificate'
+      terminal: 'curl -v https://raffle.local/'
+      prints: 'raffle-cert does not exist'
     after: {light: [browser]}
 
   - id: authority

@@ -3,14 +3,14 @@ kind: Ingress
 metadata:
   name: raffle
 spec:
-  ingressClassName: nginx
+  ingressClassName: ___
   rules:
-    - host: shop.local
+    - host: ___
       http:
         paths:
-          - path: /raffle
+          - path: ___
             pathType: Prefix
             backend:
               service:
-                name: page
+                name: ___
                 port: {number: 80}

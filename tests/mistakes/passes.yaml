@@ -66,6 +66,9 @@ valid:
   the-way-in-from-outside/match:
     - kubectl create ingress prize "--rule=shop.local/cart/win*=page:80"
     - kubectl create ingress pirze --class=nginx "--rule=shop.local/cart/win*=page:80"
+  # A second Ingress for the same host works too.
+  the-way-in-from-outside/second:
+    - 'metadata.name: owns'
   # The default target is 80%.
   it-scales-itself/prepare:
     - kubectl autoscale deployment web --min=6 --max=10
@@ -121,9 +124,6 @@ false-passes:
   # The output is accepted from any pod.
   one-name-for-many/kept:
     - kubectl exec deploy/pay -- curl -s "http://cart/[1-8]"
-  # Any host gets the same default certificate.
-  the-way-in-from-outside/warned:
-    - curl https://rfafle.local/
   # The goal doesn't check that the file is valid.
   apply-a-manifest/overlay:
     - line 6 (newTag) is indented too far

@@ -1,0 +1,22 @@
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: own
+spec:
+  ingressClassName: nginx
+  rules:
+    - host: raffle.local
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service:
+                name: page
+                port: {number: 80}
+          - path: /pay
+            pathType: Prefix
+            backend:
+              service:
+                name: pay
+                port: {number: 80}

@@ -1,0 +1,228 @@
+# The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
+number: 11
+minutes: 14
+picture: way-in
+lab: {scenario: default, adds: ./page.yaml}
+earned: [pod, service, deployment, ingress]
+links:
+  - concepts/services-networking/ingress
+  - concepts/configuration/secret
+  - concepts/services-networking/ingress-controllers
+controls:
+  path:
+    kind: text
+    options: [/win]
+    run:
+      - kubectl delete ingress prize --ignore-not-found
+      - kubectl create ingress prize --class=nginx --rule=shop.local{value}'*=page:80'
+  controller:
+    kind: switch
+    value: deployment("ingress-nginx/ingress-nginx-controller").replicas > 0
+    runs:
+      "on": [kubectl scale deployment ingress-nginx-controller -n ingress-nginx --replicas=2]
+      "off": [&stop kubectl scale deployment ingress-nginx-controller -n ingress-nginx --replicas=0]
+  service:
+    kind: switch
+    value: service("cart").exists
+    runs:
+      "on": [kubectl expose deployment cart --port=80 --target-port=8080]
+      "off": [kubectl delete service cart]
+
+steps:
+  - id: match
+    figures: ["ingress http://shop.local/cart/win/bike plain web cart page"]
+    controls: [path]
+    do:
+      goal: >-
+        ["bike", "hat"].all(p, request("http://shop.local/cart/win/" + p).pod.startsWith("page-"))
+        && request("http://shop.local/cart").pod.startsWith("cart-")
+      holds: 2s
+      near:
+        narrow: '["bike", "hat"].filter(p, request("http://shop.local/cart/win/" + p).pod.startsWith("page-")).size() == 1'
+        missed: 'ingress("prize").exists && !request("http://shop.local/cart/win/bike").pod.startsWith("page-")'
+      progress: [narrow]
+      solution: [kubectl create ingress prize --class=nginx "--rule=shop.local/cart/win*=page:80"]
+      also:
+        - [kubectl create ingress prize --class=nginx --rule=shop.local/cart/win/bike=page:80 --rule=shop.local/cart/win/hat=page:80]
+      half:
+        narrow: [kubectl create ingress prize --class=nginx "--rule=shop.local/cart/win/bike*=page:80"]
+        missed: [kubectl create ingress prize --class=nginx "--rule=shop.local/win*=page:80"]
+    after: {light: [ingress]}
+
+  - id: home
+    start: first
+    figures: ["ingress http://shop.local/cart plain web cart pay page"]
+    recall: {first: true, right: b, about: one-name-for-many/replaced/predict}
+
+  - id: rule
+    figures: ["ingress http://shop.local/raffle plain web cart pay page"]
+    do:
+      control: editor raffle.yaml
+      line: "path: "
+      goal: 'curl("", "-H Connection:close http://shop.local/raffle/[1-8]").all(n, n.startsWith("page-"))'
+      holds: 2s
+      near:
+        port: 'ingress("raffle").exists && curl("", "http://shop.local/raffle") == [""]'
+      solution: [kubectl apply -f raffle.yaml]
+      also:
+        - [kubectl create ingress prize --class=nginx "--rule=shop.local/raffle*=page:80"]
+      half:
+        port: [kubectl create ingress raffle --class=nginx "--rule=shop.local/raffle*=page:8080"]
+    after: {light: [service/page]}
+
+  - id: own
+    figures: ["ingress http://raffle.local/ ports plain web cart pay page"]
+    do:
+      control: editor own.yaml
+      line: "path: "
+      goal: 'curl("", "http://raffle.local/")[0].startsWith("page-")'
+      holds: 2s
+      near:
+        path: 'ingress("own").exists && !("raffle.local/" in ingress("own").paths)'
+        port: '"raffle.local/" in ingress("own").paths && curl("", "http://raffle.local/") == [""]'
+      solution: [kubectl apply -f own-right.yaml]
+      also:
+        - [kubectl create ingress prize --class=nginx "--rule=raffle.local/*=page:80"]
+      half:
+        path: [kubectl apply -f own.yaml]
+        port: [kubectl create ingress own --class=nginx "--rule=raffle.local/*=page:8080"]
+    after: {light: [service/page]}
+
+  - id: stop
+    figures: ["ingress http://shop.local/cart cart from=web"]
+    controls: [controller]
+    predict:
+      right: b
+      outcomes:
+        a: 'answers("cart")'
+        b: '!answers("cart") && curl("web", "http://cart/")[0].startsWith("cart-")'
+        c: '!answers("cart") && curl("web", "http://cart/") == [""]'
+      beliefs: {a: [51], c: [53]}
+    do:
+      speed: 4
+      goal: 'deployment("ingress-nginx/ingress-nginx-controller").replicas == 0 && !answers("cart")'
+      holds: 4s
+      near:
+        one-left: 'deployment("ingress-nginx/ingress-nginx-controller").replicas == 1'
+      progress: [one-left]
+      solution: [*stop]
+      also:
+        - [kubectl delete deployment ingress-nginx-controller -n ingress-nginx]
+      half:
+        one-left: [kubectl scale deployment ingress-nginx-controller -n ingress-nginx --replicas=1]
+    after: {light: [controller]}
+
+  - id: unlisted
+    start: stop
+    figures: ["ingress http://shop.local/cart plain web cart pay"]
+    controls: [service]
+    predict:
+      right: b
+      outcomes:
+        a: 'curl("", "http://shop.local/cart")[0].startsWith("cart-")'
+        b: 'curl("", "http://shop.local/cart") == [""] && pods("cart").all(p, p.ready)'
+        c: 'curl("", "http://shop.local/cart")[0].startsWith("web-")'
+      beliefs: {a: [52]}
+    do:
+      speed: 2
+      goal: '!service("cart").exists'
+      holds: 4s
+      near:
+        other: '!service("web").exists || !service("pay").exists'
+      solution: [kubectl delete service cart]
+      also:
+        - [kubectl delete service -l app=cart]
+      half:
+        other: [kubectl delete service pay]
+    after: {light: [service/cart]}
+
+  - id: summary
+    start: stop
+    figures: ["ingress http://shop.local/raffle web cart pay page"]
+    rule: {about: summary/rule}
+
+  - id: your-turn
+    figures: ["ingress http://{host}/{path}/42 plain ports web site api"]
+    challenge:
+      hints_done:
+        - 'objects("Ingress").size() > 1 && objects("Ingress").exists(i, i.spec.rules.exists(r, r.host == "{host}" && r.http.paths.size() > 1))'
+    simplified: {}
+
+  - id: https
+    optional: true
+    start: first
+    figures: ["ingress https://raffle.local/ later page"]
+    say: {}
+
+  - id: lock
+    optional: true
+    figures: ["ingress https://raffle.local/ later page"]
+    predict:
+      right: b
+      outcomes:
+        a: 'curl("", "https://raffle.local/")[0].startsWith("page-")'
+        b: >-
+          curl("", "https://raffle.local/") == [""]
+          && curl("", "--insecure https://raffle.local/")[0].startsWith("page-")
+        c: 'curl("", "--insecure https://raffle.local/") == [""]'
+    do:
+      control: editor secure.yaml
+      line: "tls:"
+      # Once HTTPS is on, the controller redirects plain HTTP to it.
+      goal: >-
+        curl("", "http://raffle.local/") == [""]
+        && curl("", "--insecure https://raffle.local/")[0].startsWith("page-")
+      near:
+        changed: 'ingress("own").exists && curl("", "--insecure https://raffle.local/") == [""]'
+      solution: [kubectl apply -f secure.yaml]
+      also:
+        - [kubectl apply -f own-right.yaml, "kubectl patch ingress own -p '{\"spec\":{\"tls\":[{\"hosts\":[\"raffle.local\"],\"secretName\":\"raffle-cert\"}]}}'"]
+      half:
+        changed: [kubectl apply -f own.yaml]
+    run: {for: 2s, speed: 1}
+    after: {light: [browser]}
+
+  - id: warned
+    optional: true
+    figures: ["ingress https://raffle.local/ page"]
+    do:
+      terminal: 'curl https://raffle.local/'
+      prints: 'self-signed certificate'
+    after: {light: [browser]}
+
+  - id: authority
+    optional: true
+    figures: ["ingress https://raffle.local/ page tls=raffle"]
+    run:
+      # The lab's browser trusts certificates from this issuer.
+      acts:
+        - openssl req -x509 -newkey rsa:2048 -nodes -subj "/CN=ClusterLab CA" -keyout ca.key -out ca.crt
+        - openssl req -newkey rsa:2048 -nodes -subj /CN=raffle.local -keyout raffle.key -out raffle.csr
+        - openssl x509 -req -in raffle.csr -CA ca.crt -CAkey ca.key -out raffle.crt
+      for: 3s
+      speed: 1
+    after: {light: [files]}
+
+  - id: secret
+    optional: true
+    figures: ["ingress https://raffle.local/ page tls=raffle"]
+    say: {light: [secret]}
+    do:
+      control: terminal
+      draft: kubectl create secret tls raffle-cert --cert=raffle.crt --key=raffle.key
+      goal: 'curl("", "https://raffle.local/")[0].startsWith("page-")'
+      holds: 2s
+      slips:
+        rejected: 'kubectl create secret .*'
+      solution:
+        - kubectl create secret tls raffle-cert --cert=raffle.crt --key=raffle.key
+      also:
+        - [kubectl create secret generic raffle-cert --from-file=tls.crt=raffle.crt --from-file=tls.key=raffle.key]
+      half:
+        rejected: [kubectl create secret tls raffle-cert --cert=raffle.key --key=raffle.crt]
+    after: {light: [browser]}
+
+  - id: nginx
+    optional: true
+    figures: ["ingress nginx"]
+    after: {light: [nginx]}

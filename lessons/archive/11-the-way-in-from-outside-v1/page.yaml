@@ -1,0 +1,31 @@
+# Adds the raffle to the shop, with a Service that is only reachable inside the cluster.
+images:
+  - name: ghcr.io/shop/page
+    base: alpine
+    programs: curl
+    ports: 8080
+    log: page is listening on port ${port}
+    pages:
+      /ready: {body: ok, is_health_check: true}
+      "/*": {title: "Raffle: win a bicycle!", body: "<p>Every order earns you a ticket.</p>"}
+manifests: |
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: page, labels: {app: page}}
+  spec:
+    replicas: 3
+    selector: {matchLabels: {app: page}}
+    template:
+      metadata: {labels: {app: page}}
+      spec:
+        containers:
+          - name: page
+            image: ghcr.io/shop/page:1.0
+            ports: [{containerPort: 8080}]
+            resources: {requests: {cpu: 50m, memory: 64Mi}}
+            readinessProbe: {httpGet: {path: /ready, port: 8080}, periodSeconds: 5}
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata: {name: page, labels: {app: page}}
+  spec: {selector: {app: page}, ports: [{port: 80, targetPort: 8080}]}
