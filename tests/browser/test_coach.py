@@ -13,6 +13,9 @@ from tests.clusterlab.running import NO_BACKGROUND_WORKERS, TEST_SETTINGS, Site
 STEPS = """minutes: 3
 steps:
   - id: look
+    predict:
+      right: a
+      outcomes: {a: 'machine("worker-1").on', b: '!machine("worker-1").on'}
     do: {terminal: kubectl get nodes, prints: 'worker-1 +Ready'}
   - id: scale
     do:
@@ -37,6 +40,10 @@ pods
 
 ## look
 Look.
+### predict
+Is worker-1 on?
+- a. It is on
+- b. It is off
 ### do
 List the nodes.
 #### hints
@@ -102,6 +109,8 @@ def test_feedback_follows_what_the_learner_does(learner: Learner) -> None:
     page, column, run = learner.page, learner.column, learner.visitor.enter_command
     coach = page.locator("#coach")
 
+    learner.answer("predict", "a")
+    learner.wait_for_phase("do")
     run("kubctl get nodes")
     expect(coach).to_contain_text("Did you mean kubectl?")
     run("kubectl get ndoes")
@@ -112,9 +121,11 @@ def test_feedback_follows_what_the_learner_does(learner: Learner) -> None:
     page.keyboard.press("Control+c")
     column.get_by_role("button", name="Continue").click()
     expect(column).to_contain_text("Scale pay")
+    expect(column).to_contain_text("Your earlier prediction")
 
     run("kubectl scale deploy web --replicas=7")
     expect(coach).to_contain_text("You changed web")
+    expect(column).not_to_contain_text("Your earlier prediction")
     coach.get_by_role("button", name="Undo").click()
     expect(coach).to_be_hidden()
     learner.wait_for_lab()

@@ -56,6 +56,7 @@ def test_undo_on_a_phone_shows_no_false_time_and_keeps_the_docker_keys(visit: Vi
         socket.close()
     expect(page.get_by_text("--:--:--")).to_be_hidden()
     expect(page.locator("#terminal").get_by_role("button", name="docker")).to_be_visible()
+    assert "Step 3 · ↶ Undo" in page.get_by_role("log").aria_snapshot()
 
 
 def test_a_failed_command_is_explained_and_offered_again_for_editing(visit: Visit) -> None:

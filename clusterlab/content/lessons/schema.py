@@ -299,6 +299,12 @@ class Step(Record):
         """Whether the step has nothing left once its review has been asked, before the lesson's opening."""
         return self.phases() == ["recall"]
 
+    @property
+    def has_number(self) -> bool:
+        """A review gets no number, and neither does a wait that passes without anything to read or decide."""
+        passes = self.phases() == ["run"] and self.run and not (self.run.stops or self.run.asks)
+        return not (self.is_only_review or passes)
+
     def is_settled(self, phase: str) -> bool:
         """Return whether a phase comes after the step's prediction, task and observation."""
         if phase == "challenge":
@@ -373,12 +379,12 @@ class Structure(Record):
 
 
 def step_numbers(steps: list[Step]) -> dict[str, int]:
-    """Return the number that people see for each step. A step that is only a review shares the next one's."""
-    total = max(1, sum(not step.is_only_review for step in steps))
+    """Return the number that people see for each step. A step without its own shares the next one's."""
+    total = max(1, sum(step.has_number for step in steps))
     numbers, number = {}, 1
     for step in steps:
         numbers[step.id] = min(number, total)
-        number += not step.is_only_review
+        number += step.has_number
     return numbers
 
 

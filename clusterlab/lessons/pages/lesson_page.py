@@ -66,7 +66,7 @@ def serialize_lesson(lesson: Lesson, language: str) -> dict[str, Any]:
         "steps": [
             {
                 "id": step.id,
-                "number": 0 if step.is_only_review else numbers[step.id],
+                "number": numbers[step.id] if step.has_number else 0,
                 "shows": structure.shows if step.shows is None else step.shows,
                 "names": step.names,
                 **({"resets": resets[step.id]} if step.id in resets else {}),

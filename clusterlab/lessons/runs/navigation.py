@@ -20,7 +20,7 @@ def serialize_navigation(run: Run, lesson: Lesson) -> dict[str, Any]:
     steps, here = lesson.structure.steps, progress.story_step(run, lesson.structure.steps)
     pins = run_labs.available_pins(run)
     allowed = [step for step in steps if step.id in pins and progress.may_enter(run, lesson, step)]
-    visited = [step for step in allowed if not step.is_only_review]
+    visited = [step for step in allowed if step.has_number]
     place = steps.index(here) if here else len(steps)
     earlier = [step for step in visited if steps.index(step) < place]
     later = [step for step in visited if steps.index(step) > place]

@@ -48,6 +48,8 @@ export class Player {
   helpedAt = -Infinity;
   /** The step that the learner has chosen to do again. */
   resetStep = "";
+  /** The lab that the latest Undo opened, and its step. */
+  undoneIn = "";
   /** Whether the task's file was saved without any change. */
   savedUnchanged = false;
   /** Whether Skip waits for its second tap. */
@@ -151,6 +153,7 @@ export class Player {
     drawNow();
     const state = await response;
     if (action === "answer" && state?.wrong) this.#wrongAnswers += 1;
+    if (action === "undo" && state?.lab && state.lab.id !== this.#labId) this.undoneIn = `${state.lab.id} ${step}`;
     const { drafts } = dock.files;
     if (state && givenUp) dock.files.discard(givenUp.name);
     if (state?.lab && state.lab.ws !== this.lab.address) this.#connect(action === "undo" || !(wasInChallenge || state.challenge));

@@ -176,7 +176,8 @@ export class LessonTools extends Tools {
     // The command that completed the previous step may still print its result.
     if (running) return;
     const { lab, step, number, phase } = this.player.run.state;
-    screen.output.startSection(`${lab.id} ${step}`, phase === "challenge" ? t("Challenge") : t("Step {n}", { n: number }));
+    const title = phase === "challenge" ? t("Challenge") : t("Step {n}", { n: number });
+    screen.output.startSection(`${lab.id} ${step}`, this.player.undoneIn === `${lab.id} ${step}` ? `${title} · ↶ ${t("Undo")}` : title);
   }
 
   /**

@@ -37,6 +37,14 @@ def test_a_review_comes_first_and_leaves_no_gap_in_the_story() -> None:
     assert list(learner.state["answers"]) == ["friday/recall"]
 
 
+def test_a_wait_that_passes_by_itself_leaves_no_gap_in_the_numbers() -> None:
+    lesson = registry.all_lessons()["build-once-run-anywhere"]
+
+    numbers = {step["id"]: step["number"] for step in serialize_lesson(lesson, "en")["steps"]}
+
+    assert (numbers["hours"], numbers["ship"]) == (0, numbers["serve"] + 1)
+
+
 def test_the_step_after_a_review_says_that_the_lab_was_rewound() -> None:
     _, review, following, *_ = serialize_lesson(registry.all_lessons()["a-node-dies"], "en")[
         "steps"

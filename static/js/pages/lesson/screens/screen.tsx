@@ -26,13 +26,15 @@ export function Screen({ player }: { player: Player }): VNode {
   const { state, step } = player.run;
   // The learner's changes disappear in a rewind. A summary only needs its picture back.
   const wasRewound = step.resets === state.phase && !["debrief", "rule"].includes(state.phase);
+  // Feedback on this task matters more than the verdict on an earlier answer.
+  const needsRoom = player.isDoing && player.coach.message?.tone === "mistake";
   return (
     <>
       <TaskCredit player={player} />
       <div key={player.moment} class={`phase ${state.phase}`}>
         {state.done ? <Ending player={player} /> : (
           <>
-            {verdicts(state)}
+            {!needsRoom && verdicts(state)}
             {wasRewound && <p class="kicker">↺ {t("The lab was rewound for this step.")}</p>}
             {firstUsesOnly(state.waits ? caughtUp() : PHASES[state.phase](player))}
           </>
