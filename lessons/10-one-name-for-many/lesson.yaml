@@ -66,18 +66,26 @@ steps:
   - id: name
     figures: ["service tickets labels ports addresses from=page"]
     do:
-      control: editor tickets.yaml
-      goal: 'curl("page", "http://tickets/") != [""]'
+      control: terminal
+      goal: >-
+        service("tickets").type == "ClusterIP" && object("Service", "tickets").spec.ports.size() == 1
+        && curl("page", "http://tickets/")[0].startsWith("tickets-")
       near:
-        label: 'service("tickets").exists && service("tickets").endpoints == 0'
-        port: 'service("tickets").endpoints > 0 && curl("page", "http://tickets/") == [""]'
-      solution: [kubectl apply -f tickets.yaml]
+        label: 'service("tickets").exists && service("tickets").selector != {"app": "tickets"}'
+        port: '!object("Service", "tickets").spec.ports.exists(p, p.port == 80)'
+        target: 'service("tickets").endpoints > 0 && curl("page", "http://tickets/") == [""]'
+        open: 'object("Service", "tickets").spec.type != "ClusterIP" || object("Service", "tickets").spec.ports.size() > 1'
+        name: '!service("tickets").exists && service("page").exists'
+      values: {target: 'object("Service", "tickets").spec.ports[0].targetPort'}
+      solution: [kubectl expose deployment tickets --port=80 --target-port=9000]
       also:
-        - [kubectl expose deployment tickets --port=80 --target-port=9000]
+        - ["kubectl create service clusterip tickets --tcp=80:9000"]
       half:
-        label: [kubectl expose deployment tickets --port=80 --selector=app=ticket]
-        port: [kubectl expose deployment tickets --port=80 --target-port=80]
-        another-name: [kubectl expose deployment tickets --name=ticket --port=80 --target-port=9000]
+        label: [kubectl expose deployment page --name=tickets --port=80 --target-port=8080]
+        port: [kubectl expose deployment tickets --port=9000 --target-port=80]
+        target: [kubectl expose deployment tickets --port=80]
+        open: [kubectl expose deployment tickets --port=80 --target-port=9000 --type=NodePort]
+        name: [kubectl expose deployment page --port=80 --target-port=9000]
     after: {light: [service/tickets]}
 
   - id: replaced
@@ -91,15 +99,20 @@ steps:
         c: 'curl("page", "http://tickets/") != [""]'
       beliefs: {a: [43], b: [45]}
     do:
-      goal: 'pods("tickets").exists(p, p.status == "Terminating" || p.age <= seconds())'
+      goal: >-
+        service("tickets").exists && deployment("tickets").replicas == 1
+        && deployment("tickets").image == "ghcr.io/shop/tickets:1.0"
+        && pods("tickets").exists(p, p.status == "Terminating" || p.age <= seconds())
       near:
+        owner: '!deployment("tickets").exists || deployment("tickets").replicas != 1'
         service: '!service("tickets").exists'
       values: {old: 'pods("tickets")[0].ip'}
       solution: [kubectl delete pod -l app=tickets]
       also:
         - [kubectl rollout restart deployment tickets]
       half:
-        service: [kubectl delete service tickets]
+        owner: [kubectl delete deployment tickets]
+        service: [kubectl delete service tickets, kubectl delete pod -l app=tickets]
     run:
       until: >-
         pods("tickets").size() == 1 && pods("tickets").all(p, p.ready && p.age >= 12 && p.age <= seconds("replaced"))
@@ -140,7 +153,11 @@ steps:
     figures: ["service page labels ports from=web"]
     do:
       control: editor page-service.yaml
-      goal: 'curl("web", "http://page/")[0].startsWith("page-")'
+      # kubectl expose copies the Deployment's labels, and leaves no annotation.
+      goal: >-
+        service("page").type == "ClusterIP" && object("Service", "page").spec.ports.size() == 1
+        && (has(object("Service", "page").metadata.annotations) || !has(object("Service", "page").metadata.labels))
+        && curl("web", "http://page/")[0].startsWith("page-")
       holds: 2s
       near:
         label: 'service("page").exists && service("page").endpoints == 0'
@@ -148,15 +165,20 @@ steps:
         port: '!object("Service", "page").spec.ports.exists(p, p.port == 80)'
         target: 'service("page").endpoints > 0 && curl("web", "http://page/") == [""]'
         name: '!service("page").exists && objects("Service").exists(s, has(s.spec.selector) && s.spec.selector["app"] == "page")'
+        open: &open 'object("Service", "page").spec.type != "ClusterIP" || object("Service", "page").spec.ports.size() > 1'
+        shortcut: 'has(object("Service", "page").metadata.labels) && !has(object("Service", "page").metadata.annotations)'
       solution: [kubectl apply -f page-right.yaml]
       also:
-        - [kubectl expose deployment page --port=80 --target-port=8080]
+        - [kubectl create -f page-right.yaml]
+        - [&expose kubectl expose deployment page --port=80 --target-port=8080, kubectl apply -f page-right.yaml]
       half:
         label: [kubectl apply -f page.yaml]
         other-pods: [kubectl expose deployment web --name=page --port=80 --target-port=8080]
         port: [kubectl expose deployment page --port=8080]
         target: [kubectl expose deployment page --port=80 --target-port=9000]
         name: [kubectl expose deployment page --name=pages --port=80 --target-port=8080]
+        open: [kubectl apply -f node-port.yaml]
+        shortcut: [*expose]
     after: {light: [service/page]}
 
   - id: told
@@ -192,7 +214,8 @@ steps:
       beliefs: {a: [49], b: [49]}
     do:
       terminal: 'kubectl exec deploy/tickets -- curl -s -H "Connection: close" "http://cart/[1-8]"'
-      prints: '(cart-.*\n){7}cart-'
+      # Eight replies, and not all from the same pod.
+      prints: '^(?=(cart-.*\n){7}cart-)(cart-\S+ ).*\n(\2.*\n)*(?!\2)cart-'
     after: {light: [service/cart]}
 
   - id: kept
@@ -207,7 +230,7 @@ steps:
       beliefs: {a: [49], b: [49, 57]}
     do:
       terminal: 'kubectl exec deploy/tickets -- curl -s "http://cart/[1-8]"'
-      prints: '(cart-.*\n){7}cart-'
+      prints: '^(cart-\S+ ).*\n(\1.*\n){6}\1'
     after: {}
 
   - id: mend
@@ -216,17 +239,23 @@ steps:
     do:
       control: editor page.yaml
       line: "app:"
-      goal: 'curl("web", "http://page/") != [""]'
+      goal: >-
+        service("page").type == "ClusterIP" && object("Service", "page").spec.ports.size() == 1
+        && curl("web", "http://page/")[0].startsWith("page-")
       near:
+        open: *open
         label: 'service("page").exists && service("page").endpoints == 0'
+        other-pods: 'service("page").selector["app"] != "page"'
         port: 'service("page").endpoints > 0 && curl("web", "http://page/") == [""]'
       values:
         label: 'service("page").selector["app"]'
         count: 'service("page").endpoints'
       solution: [kubectl apply -f page-right.yaml]
       also:
-        - [kubectl expose deployment page --port=80 --target-port=8080]
+        - [*expose]
       half:
+        open: [kubectl expose deployment page --port=80 --target-port=8080 --type=NodePort]
+        other-pods: [kubectl expose deployment web --name=page --port=80 --target-port=8080]
         label: [kubectl apply -f page.yaml]
         port: [kubectl expose deployment page --port=80 --target-port=80]
     after: {light: [service/page]}

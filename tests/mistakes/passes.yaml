@@ -62,6 +62,12 @@ valid:
   two-programs-one-address/stale:
     - kubectl exec deploy/raffle -- curl 10.244.11.2:9000
     - kubectl exec deploy/web -- curl 10.244.11.2:8080
+  # The task allows any pod.
+  one-name-for-many/eight:
+    - 'kubectl exec deploy/pay -- curl -s -H "Connection: close" "http://cart/[1-8]"'
+  # The task allows any pod.
+  one-name-for-many/kept:
+    - kubectl exec deploy/pay -- curl -s "http://cart/[1-8]"
   # The task doesn't name the Ingress, and nginx is the default class.
   the-way-in-from-outside/match:
     - kubectl create ingress prize "--rule=shop.local/cart/win*=page:80"
@@ -115,15 +121,6 @@ valid:
 
 # These are mistakes, and count as getting no feedback. Fixing one changes a goal, which takes a new edition.
 false-passes:
-  # The goal also accepts deleting the pods' owner.
-  one-name-for-many/replaced:
-    - kubectl delete deployment tickets
-  # The output is accepted from any pod.
-  one-name-for-many/eight:
-    - 'kubectl exec deploy/pay -- curl -s -H "Connection: close" "http://cart/[1-8]"'
-  # The output is accepted from any pod.
-  one-name-for-many/kept:
-    - kubectl exec deploy/pay -- curl -s "http://cart/[1-8]"
   # The goal doesn't check that the file is valid.
   apply-a-manifest/overlay:
     - line 6 (newTag) is indented too far

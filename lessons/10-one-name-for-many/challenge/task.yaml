@@ -7,7 +7,7 @@ choices:
   app: [gift, deal, news]
   env: [live, prod]
   port: ["3000", "5000", "7000"]
-files: [service.yaml]
+files: [service.yaml, example.yaml]
 checks:
   reachable:
     points: 1
@@ -32,6 +32,12 @@ checks:
         objects("EndpointSlice", "kubernetes.io/service-name={app}").exists(s, s.endpoints.exists(e, e.targetRef.name == "{app}-test"))
       caller: >-
         objects("EndpointSlice", "kubernetes.io/service-name={app}").exists(s, s.endpoints.exists(e, e.targetRef.name.startsWith("web-")))
+  private:
+    expect: >-
+      objects("Service").all(s, s.spec.type == "ClusterIP" && s.spec.ports.size() == 1)
+    within: 1s
+    near:
+      outside: objects("Service").exists(s, s.spec.type in ["NodePort", "LoadBalancer"])
   untouched:
     expect: objects("Pod", "app={app},env=test").exists(p, p.metadata.name == "{app}-test")
     within: 1s
@@ -54,7 +60,7 @@ solution:
     EOF
 also:
   - - &expose kubectl expose deployment {app} --port=80 --target-port={port}
-    - kubectl set selector service {app} app={app},env={env}
+    - &select kubectl set selector service {app} app={app},env={env}
 partial:
   only-the-app-label:
     earns: [reachable]
@@ -64,6 +70,14 @@ partial:
     earns: []
     do: ["kubectl expose deployment {app} --port={port} --selector=env={env}"]
     says: {reachable: port, selected: caller}
+  node-port:
+    earns: []
+    do: ["kubectl expose deployment {app} --port=80 --target-port={port} --type=NodePort", *select]
+    says: {private: outside}
+  extra-port:
+    earns: []
+    do: ["kubectl create service clusterip {app} --tcp=80:{port},{port}:{port}", *select]
+    says: {private: found}
   no-test-pod:
     earns: []
     do: [*expose, "kubectl delete pod {app}-test"]

@@ -43,7 +43,7 @@ def test_only_a_task_that_needs_typing_has_pieces():
     assert [each["kind"] for each in step_pieces(SERVICE, "home")] == ["command"]
     assert step_pieces(SERVICE, "home", "predict") == []
     assert step_pieces(SERVICE, "ready") == []
-    assert step_pieces(SERVICE, "name") == []
+    assert step_pieces(SERVICE, "node-port") == []
 
 
 def test_a_task_with_a_draft_leaves_out_the_solutions_cleanup():

@@ -14,6 +14,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 SERVICES = "one-name-for-many"
 DELETE_POD = "kubectl delete pod -l app=tickets --wait=false"
+CORDON_ALL = "kubectl cordon worker-1 worker-2 worker-3 worker-4"
 SWAP_CONFIG_MAP = "sed 's/{name: shop}/{name: sale}/' web-env.yaml | kubectl apply -f -"
 
 
@@ -46,7 +47,7 @@ def start_wait(learner: Learner, *lines: str) -> None:
 @pytest.mark.parametrize(
     ("lesson", "step", "mistake", "solution"),
     [
-        (SERVICES, "replaced", ["kubectl delete deployment tickets"], DELETE_POD),
+        (SERVICES, "replaced", [CORDON_ALL, DELETE_POD], DELETE_POD),
         (
             "change-a-configmap",
             "connect",
@@ -97,7 +98,7 @@ def test_a_command_during_a_wait_can_make_it_impossible() -> None:
 def test_a_wait_without_a_forecast_still_offers_undo_at_its_limit(monkeypatch) -> None:
     learner = at_task(SERVICES, "replaced")
     monkeypatch.setattr(limits, "JOBS_PER_HOUR", 0)
-    start_wait(learner, "kubectl delete deployment tickets")
+    start_wait(learner, CORDON_ALL, DELETE_POD)
     assert not learner.state["dead_end"]
 
     learner.wait()

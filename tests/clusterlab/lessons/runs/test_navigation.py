@@ -121,13 +121,13 @@ def test_commands_and_files_are_kept_within_limits(monkeypatch: pytest.MonkeyPat
 
     for line in ("ls", "kubectl get pods", "kubectl get svc", "kubectl get pods", "x" * 301, "\0"):
         learner.act("ran", at="elsewhere/do", text=line)
-    learner.act("saved", file="tickets.yaml", text="kind: Service")
-    bad = [("other.yaml", ""), ("tickets.yaml", "\0"), ("tickets.yaml", "x" * 20_001)]
+    learner.act("saved", file="page.yaml", text="kind: Service")
+    bad = [("other.yaml", ""), ("page.yaml", "\0"), ("page.yaml", "x" * 20_001)]
     statuses = {learner.act("saved", file=name, text=text).status_code for name, text in bad}
     learner.look()
 
     assert Run.objects.get().commands == ["kubectl get pods", "kubectl get svc"]
-    assert (learner.state["files"], statuses) == ({"tickets.yaml": "kind: Service"}, {409})
+    assert (learner.state["files"], statuses) == ({"page.yaml": "kind: Service"}, {409})
 
 
 def test_work_saved_under_a_steps_former_file_name_opens_until_there_is_newer_work() -> None:

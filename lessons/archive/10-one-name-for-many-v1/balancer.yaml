@@ -1,0 +1,12 @@
+apiVersion: v1
+kind: Service
+metadata:
+  name: page
+spec:
+  type: LoadBalancer
+  selector:
+    app: page
+  ports:
+    - port: 80
+      targetPort: 8080
+      nodePort: 30080

@@ -1,0 +1,70 @@
+topic: networking
+level: easy
+kind: build
+minutes: 4
+lab: {scenario: default, adds: ./apps.yaml, control_plane: 1}
+choices:
+  app: [gift, deal, news]
+  env: [live, prod]
+  port: ["3000", "5000", "7000"]
+files: [service.yaml]
+checks:
+  reachable:
+    points: 1
+    do: [wait 5s]
+    expect: request("http://{app}/", "web").pod.startsWith("{app}-") && request("http://{app}/", "web").code == 200
+    within: 1s
+    near:
+      missing: &missing '!service("{app}").exists'
+      empty: service("{app}").endpoints == 0
+      port: '!object("Service", "{app}").spec.ports.exists(p, p.port == 80)'
+  selected:
+    points: 1
+    do: ["kubectl rollout restart deployment {app}", wait 40s]
+    expect: >-
+      service("{app}").endpoints > 0 && service("{app}").endpoints == deployment("{app}").replicas
+      && objects("EndpointSlice", "kubernetes.io/service-name={app}").all(s,
+      s.endpoints.all(e, e.targetRef.name.startsWith("{app}-") && e.targetRef.name != "{app}-test"))
+    within: 10s
+    near:
+      missing: *missing
+      test-pod: >-
+        objects("EndpointSlice", "kubernetes.io/service-name={app}").exists(s, s.endpoints.exists(e, e.targetRef.name == "{app}-test"))
+      caller: >-
+        objects("EndpointSlice", "kubernetes.io/service-name={app}").exists(s, s.endpoints.exists(e, e.targetRef.name.startsWith("web-")))
+  untouched:
+    expect: objects("Pod", "app={app},env=test").exists(p, p.metadata.name == "{app}-test")
+    within: 1s
+    near:
+      deleted: '!pod("{app}-test").exists'
+solution:
+  - |-
+    kubectl apply -f - <<EOF
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: {app}
+    spec:
+      selector:
+        app: {app}
+        env: {env}
+      ports:
+        - port: 80
+          targetPort: {port}
+    EOF
+also:
+  - - &expose kubectl expose deployment {app} --port=80 --target-port={port}
+    - kubectl set selector service {app} app={app},env={env}
+partial:
+  only-the-app-label:
+    earns: [reachable]
+    do: [*expose]
+    says: {selected: test-pod}
+  only-the-env-label:
+    earns: []
+    do: ["kubectl expose deployment {app} --port={port} --selector=env={env}"]
+    says: {reachable: port, selected: caller}
+  no-test-pod:
+    earns: []
+    do: [*expose, "kubectl delete pod {app}-test"]
+    says: {untouched: deleted}

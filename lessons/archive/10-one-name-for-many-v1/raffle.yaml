@@ -1,0 +1,42 @@
+# Adds the raffle to the shop, with separate Deployments for page and tickets.
+images:
+  - name: ghcr.io/shop/page
+    base: alpine
+    programs: curl
+    ports: 8080
+    log: page is listening on port ${port}
+    pages:
+      /ready: {body: ok, is_health_check: true}
+      "/*": {title: "Raffle: win a bicycle!", body: "<p>Every order earns you a ticket.</p>"}
+manifests: |
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: page, labels: {app: page}}
+  spec:
+    replicas: 3
+    selector: {matchLabels: {app: page}}
+    template:
+      metadata: {labels: {app: page}}
+      spec:
+        containers:
+          - name: page
+            image: ghcr.io/shop/page:1.0
+            ports: [{containerPort: 8080}]
+            resources: {requests: {cpu: 50m, memory: 64Mi}}
+            readinessProbe: {httpGet: {path: /ready, port: 8080}, periodSeconds: 5}
+  ---
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: tickets, labels: {app: tickets}}
+  spec:
+    replicas: 1
+    selector: {matchLabels: {app: tickets}}
+    template:
+      metadata: {labels: {app: tickets}}
+      spec:
+        containers:
+          - name: tickets
+            image: ghcr.io/shop/tickets:1.0
+            ports: [{containerPort: 9000}]
+            resources: {requests: {cpu: 50m, memory: 64Mi}}
+            readinessProbe: {httpGet: {path: /ready, port: 9000}, periodSeconds: 5}
