@@ -1,20 +1,23 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { Playback } from "../../static/js/pages/lesson/challenge/playback.ts";
 import { fakeBrowser } from "./fake-browser.mjs";
+
+// core/screen.ts calls this as it loads.
+globalThis.matchMedia = () => ({ matches: false });
+const { Playback } = await import("../../static/js/pages/lesson/challenge/playback.ts");
 
 /** Ten minutes of a lab, which would play for half a minute at the usual speed. */
 const RECORDING = { frames: Array.from({ length: 150 }, (_, i) => [i * 4_000, []]), commands: [[0, "power-off worker-3"]] };
 const flushPromises = () => new Promise(setImmediate);
 
 /** Start a test of checks with some results. `played` names those in which something happens. */
-async function startTest(context, results, played, { isMotionReduced = false, recording = RECORDING } = {}) {
+async function startTest(context, results, played, { isMotionReduced = false, recording = RECORDING, slowdown = 1 } = {}) {
   const { advance } = fakeBrowser(context);
   Object.assign(globalThis, { matchMedia: () => ({ matches: isMotionReduced }), fetch: async () => ({ json: async () => recording }) });
   const checks = Object.entries(results).map(([id, passed]) => ({ id, passed }));
   const challenge = { tests: 0, checks, played };
-  const playback = new Playback({ challenge, run: { state: {} }, changed() {}, act: async () => (challenge.tests += 1), waitForJob: async () => {} });
+  const playback = new Playback({ challenge, run: { state: {}, phase: { slowdown } }, changed() {}, act: async () => (challenge.tests += 1), waitForJob: async () => {} });
   playback.test();
   await flushPromises();
   const describe = () => `${playback.check}: ${checks.filter(({ id }) => !playback.pending.includes(id)).map(({ id }) => id).join(" ")}`;
@@ -38,6 +41,13 @@ test("each goal is ticked after its check has played, and a long test still ends
 
   assert.deepEqual(await watch(14_500), ["a: ", "a: a", "b: a", "b: a b", "c: a b", "c: a b c", "d: a b c", "d: a b c d"]);
   assert.deepEqual([playback.replay.index, playback.replay.isPlaying], [149, false]);
+});
+
+test("a challenge's slowdown gives its check more time", async (context) => {
+  const { watch } = await startTest(context, { a: true }, ["a"], { slowdown: 2 });
+
+  assert.deepEqual(await watch(11_000), ["a: "]);
+  assert.deepEqual(await watch(2_000), ["a: ", "a: a"]);
 });
 
 test("a test pauses on its first failure, and lists every result", async (context) => {

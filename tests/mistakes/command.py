@@ -48,7 +48,9 @@ def report(verdicts: list[Verdict], shows_all: bool) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="python -m tests.mistakes", description=__doc__)
-    parser.add_argument("lessons", nargs="*", type=int, help="lesson numbers; all by default")
+    parser.add_argument(
+        "lessons", nargs="*", type=int, help="lesson numbers (0 is the project); all by default"
+    )
     parser.add_argument(
         "--saved",
         type=Path,
@@ -60,7 +62,7 @@ def main() -> None:
     lessons = [
         each
         for each in course_lessons().values()
-        if each.number and each.number in (options.lessons or [each.number])
+        if each.number in (options.lessons or [each.number])
     ]
     if not lessons:
         parser.error("no built-in lesson has that number")
