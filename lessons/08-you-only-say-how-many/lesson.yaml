@@ -100,6 +100,7 @@ steps:
     figures: [stage workers control-plane preview]
     do:
       control: editor preview.yaml
+      applies: true
       line: "name: preview"
       speed: 4
       goal: 'pod("preview").ready && object("Pod", "preview").metadata.labels == {"app": "preview"}'
@@ -130,6 +131,7 @@ steps:
     figures: [deployment search]
     do:
       control: editor search.yaml
+      applies: true
       line: ___
       speed: 4
       goal: 'deployment("search").images == ["shop.local/search:1.0"] && deployment("search").ready == 2'
@@ -169,6 +171,7 @@ steps:
     figures: [deployment catalog]
     do:
       control: editor catalog.yaml
+      applies: true
       line: ___
       speed: 4
       goal: >-

@@ -147,6 +147,8 @@ class Task(Record):
     control: str = ""
     speed: str = "1"
     """The lab's speed during the task. At normal speed, a command's effect may be too quick to see."""
+    applies: bool = False
+    """The editor's button applies one of the lab's files, instead of only saving it."""
     former_file: str = ""
     """The file that the editor used to open here. Learners who saved that file get their text back."""
     draft: str = ""

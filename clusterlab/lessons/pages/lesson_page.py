@@ -166,6 +166,8 @@ def _do(lesson: Lesson, step: Step, said: Section) -> dict[str, Any]:
     files = {}
     if control == EDITOR and file in lesson.files:
         files = {file: lesson.files[file]}
+    elif control == EDITOR and task.applies:
+        files = {file: starting_files(lesson)[step.id].get(file, "")}
     # In an incident, finding the object at fault is the exercise.
     is_secret = lesson.source == INCIDENT
     solutions = [] if is_secret else [line for way in (task.solution, *task.also) for line in way]

@@ -1,0 +1,24 @@
+"""The steps in which a learner writes manifests that later steps use."""
+
+from playwright.sync_api import expect
+
+from tests.browser.learner import Learner
+from tests.browser.test_redo_step import update_latest
+from tests.browser.visitor import Visit
+
+
+def test_a_step_can_apply_one_of_the_labs_files_from_the_editor(visit: Visit) -> None:
+    learner = Learner(visit(), "you-only-say-how-many")
+    page = learner.page
+    update_latest(learner.visitor.site, "lessons_run", "step = 'list', phase = 'do'")
+    page.reload()
+    expect(page.locator("#editor .cm-content")).to_contain_text("___")
+
+    page.locator("#editor .cm-line", has_text="___").click()
+    page.keyboard.press("End")
+    for _ in "___":
+        page.keyboard.press("Backspace")
+    page.keyboard.insert_text("- {name: search, image: shop.local/search:1.0}")
+    page.locator("#editor").get_by_role("button", name="Apply").click()
+
+    expect(learner.column).to_have_attribute("data-at", "list/after")
