@@ -115,3 +115,9 @@ test("what came true is told again where the server could not go on yet, and in 
   run.state = stateAt("plug", "do", lab("b"));
   assert.equal(run.hears(watch), true);
 });
+
+test("the time between two marks is rounded down, like the durations in a lesson's text", () => {
+  const [run] = a_run(stateAt("wait", "run", { marks: { plug: 300, "wait-end": 379_100 } }));
+
+  assert.equal(run.since("plug", "wait-end"), 378_000);
+});

@@ -11,6 +11,9 @@ let wallTimer = 0;
 /** Set a timer for the next tick. All clocks share one rhythm, so their seconds are even and they change together. */
 export const atNextTick = (callback: () => void): number => setTimeout(callback, Math.ceil(TICK_MS - (performance.now() % TICK_MS)));
 
+/** Round a duration down to whole seconds, as `seconds()` does in a lesson's text. */
+export const wholeSeconds = (ms: number): number => ms - (ms % 1_000);
+
 /** Whether less than `ms` have passed since a reading of `performance.now()`. The caller is redrawn when the time is up. */
 export function isWithin(since: number, ms: number): boolean {
   const deadline = since + ms;

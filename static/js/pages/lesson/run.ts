@@ -1,5 +1,6 @@
 // A learner's run through a lesson. The server decides where they are, and the page only asks to move on.
 
+import { wholeSeconds } from "../../core/clock.ts";
 import type { Watch } from "../../core/lab-client.ts";
 import type { Reason } from "../../core/lab.ts";
 import type { Text } from "../../workspace/text/sentences.ts";
@@ -97,7 +98,7 @@ export class Run {
   /** Return the time between two marks, or null if one is missing. `watch` has those that the server doesn't know yet. */
   since(from: string, name: string, watch: Watch = null): number | null {
     const [start, end] = [from, name].map((mark): number | undefined => this.state.marks[mark] ?? watch?.came?.[mark]?.at);
-    return start === undefined || end === undefined ? null : end - start;
+    return start === undefined || end === undefined ? null : wholeSeconds(end - start);
   }
 
   /** Return whether the lab has reached a goal or a stop that the server should hear about now. Each one is reported separately. */

@@ -41,10 +41,9 @@ export function debrief(player: Player): VNode {
 function timeBar(run: Run, id: string): VNode | null {
   const step = run.lesson.steps.find((each) => each.id === id)!;
   const { from = "", times = [] } = step.run ?? {};
-  const exact = times.map(([name]) => run.since(from, name));
-  if (!exact.length || exact.includes(null)) return null;
-  // In whole seconds, the parts add up to the total.
-  const edges = [0, ...exact.map((ms) => Math.round(ms! / 1000) * 1000)];
+  const ends = times.map(([name]) => run.since(from, name));
+  if (!ends.length || ends.includes(null)) return null;
+  const edges = [0, ...ends.map((ms) => ms!)];
   const total = edges.at(-1)!;
   const x = (ms: number) => (Math.min(ms, total) / total) * BAR_WIDTH;
   const color = (i: number) => `var(--${COLORS[i % COLORS.length]})`;

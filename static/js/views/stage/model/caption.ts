@@ -2,6 +2,7 @@
 
 import { namesOf, queuedPods } from "../../../cluster/inventory.ts";
 import { nodeStatus, podStatus } from "../../../cluster/status.ts";
+import { wholeSeconds } from "../../../core/clock.ts";
 import type { PodRow, Tables, WorkloadRow } from "../../../core/rows.ts";
 import { causeWord } from "../../../state/causes.js";
 import { quorumOf } from "../../../state/quorum.js";
@@ -178,7 +179,7 @@ function recovery(store: Tables, now: number): Finding | undefined {
   if (!fault || fault.over_at === null || (!silent.includes(fault.machine) && now - fault.over_at > NEWS_MS)) {
     return silent.length ? { level: "warn", happened: whatFailed(store, silent) } : undefined;
   }
-  const params = { name: fault.machine, span: span(between(fault.fault_at, fault.over_at)) };
+  const params = { name: fault.machine, span: span(wholeSeconds(fault.over_at - fault.fault_at)) };
   const { failed } = fault.users;
   return {
     level: "ok",
