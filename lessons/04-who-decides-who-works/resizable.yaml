@@ -11,6 +11,8 @@ placement:
   default/search: [worker-1]
 images:
   - {name: shop.local/search, extends: shop.local/catalog, tags: "1.0"}
+  # The images from part 1, for learners who try `kubectl run` again.
+  - {name: shop.local/shop, extends: shop.local/catalog, tags: 1 2}
 load:
   shop.local/search: 30
 manifests: |
