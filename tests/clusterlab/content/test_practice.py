@@ -5,7 +5,8 @@ import shutil
 import pytest
 
 from clusterlab.content.challenges import practice
-from clusterlab.content.lessons import registry
+from clusterlab.content.lessons import courses, registry
+from clusterlab.content.lessons.loader import BASICS
 from clusterlab.content.lessons.solution_actions import read_actions
 from tests.clusterlab.lesson_copies import change
 
@@ -17,6 +18,11 @@ spec:
         spec:
           restartPolicy: Never
 """
+
+
+@pytest.mark.parametrize("lesson", courses.lessons_of(BASICS), ids=lambda lesson: lesson.name)
+def test_the_first_course_practices_what_its_challenges_need(lesson):
+    assert list(practice.find_problems(lesson)) == []
 
 
 @pytest.mark.parametrize(
