@@ -6,7 +6,6 @@ import { fileRows, terminalRows, yamlTokens } from "../../static/js/classroom/co
 import { follow } from "../../static/js/classroom/following.js";
 import { Typed } from "../../static/js/classroom/typed.js";
 
-globalThis.matchMedia = () => ({ matches: false });
 const { poster } = await import("../../static/js/classroom/board.js");
 const { essentials } = await import("../../static/js/classroom/object-card.js");
 const { standIns } = await import("../../static/js/classroom/pointer.js");

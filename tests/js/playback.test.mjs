@@ -1,11 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { Playback } from "../../static/js/pages/lesson/challenge/playback.ts";
 import { fakeBrowser } from "./fake-browser.mjs";
-
-// core/screen.ts calls this as it loads.
-globalThis.matchMedia = () => ({ matches: false });
-const { Playback } = await import("../../static/js/pages/lesson/challenge/playback.ts");
 
 /** Ten minutes of a lab, which would play for half a minute at the usual speed. */
 const RECORDING = { frames: Array.from({ length: 150 }, (_, i) => [i * 4_000, []]), commands: [[0, "power-off worker-3"]] };

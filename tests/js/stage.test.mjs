@@ -8,13 +8,10 @@ import { layOut } from "../../static/js/views/stage/layout/layout.ts";
 import { routeWires } from "../../static/js/views/stage/layout/wires.ts";
 import { buildScene, naturalResource } from "../../static/js/views/stage/model/build.ts";
 import { textAt } from "../../static/js/views/stage/model/scene.ts";
+import { planFlights } from "../../static/js/views/stage/motion/flights.ts";
 import { requestStreams } from "../../static/js/views/stage/motion/streams.ts";
 import { setupOfFigures } from "../../static/js/views/stage/presets.ts";
 import { WHOLE_LAB } from "../../static/js/views/stage/view.ts";
-
-// This module asks about the screen as soon as it loads.
-globalThis.matchMedia = () => ({ matches: false });
-const { planFlights } = await import("../../static/js/views/stage/motion/flights.ts");
 
 const GIB = 2 ** 30;
 const NOW = 100_000;

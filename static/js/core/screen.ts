@@ -12,8 +12,6 @@ export const phone = matchMedia("(max-width: 700px)");
 /** Whether a field can take the focus without opening a keyboard over the picture. */
 export const hasKeyboard = (): boolean => matchMedia("(hover: hover)").matches;
 
-export const prefersReducedMotion = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
-
 /** Return whether a phone's keyboard is open, and fit the page into the space above it. The body's `data-typing` says where the field is. */
 export function useIsTyping(): boolean {
   const [isTyping, setIsTyping] = useState(false);

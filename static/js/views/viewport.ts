@@ -1,7 +1,7 @@
 // The scrolling box that shows one view of a cluster at a time. When the view changes, pods fly to their new places.
 
 import { type ComponentChild, render } from "preact";
-import { prefersReducedMotion } from "../core/screen.ts";
+import { prefersReducedMotion } from "../core/reduced-motion.ts";
 import { t } from "../words.js";
 import { moveFocus } from "./arrow-keys.ts";
 import "./viewport.css";

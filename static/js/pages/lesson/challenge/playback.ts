@@ -3,7 +3,7 @@
 // The server has graded the whole test before it starts to play. Each result is held back until its check has been shown.
 
 import { failedParts } from "../../../cluster/failures.ts";
-import { prefersReducedMotion } from "../../../core/screen.ts";
+import { prefersReducedMotion } from "../../../core/reduced-motion.ts";
 import { say } from "../../../panels/notice.js";
 import { t } from "../../../words.js";
 import { type Recording, Replay } from "../../../workspace/replay/replay.ts";

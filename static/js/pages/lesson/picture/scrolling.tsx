@@ -1,7 +1,7 @@
 // Keeps the subject of a step in view when the picture is taller than its room, and shows that there's more.
 
 import { render } from "preact";
-import { prefersReducedMotion } from "../../../core/screen.ts";
+import { prefersReducedMotion } from "../../../core/reduced-motion.ts";
 import type { Viewport } from "../../../views/viewport.ts";
 import { t } from "../../../words.js";
 

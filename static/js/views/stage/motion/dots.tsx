@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { loadChunk } from "../../../core/chunks.ts";
-import { prefersReducedMotion } from "../../../core/screen.ts";
+import { prefersReducedMotion } from "../../../core/reduced-motion.ts";
 import { ink, onInk } from "../../../ink.js";
 import type { Layout } from "../layout/layout.ts";
 import type { Wires } from "../layout/wires.ts";

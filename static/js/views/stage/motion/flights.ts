@@ -1,7 +1,7 @@
 // A new pod leaves its Deployment, stops at the scheduler, and flies to its worker. The browser runs each flight by itself.
 
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { prefersReducedMotion } from "../../../core/screen.ts";
+import { prefersReducedMotion } from "../../../core/reduced-motion.ts";
 import type { PlacedBlock } from "../layout/blocks.ts";
 import { bottom, midX, midY, type Point } from "../layout/geometry.ts";
 import type { Layout } from "../layout/layout.ts";
