@@ -10,7 +10,7 @@ import { containerBox, containerState, containersOn, serverCard } from "./server
 export function kernelCard(view, server) {
   const machines = Object.entries(view.store.table("vm")).filter(([, each]) => each.host === server).map(([key, { app, serves, state }]) => {
     const [status, word] = state === "off" ? ["ghost", t("down")] : serves ? ["ok", t("running")] : ["start", t("starting")];
-    return h("div", { key, class: "isolated" }, h("small", null, t("VM")),
+    return h("div", { key, class: "isolated", "data-look": state === "off" ? "off" : null }, h("small", null, t("VM")),
       h(Pod, { size: "card", name: app, color: nameColor(app), status, ...objectProps(view, "Machine", key) }, h("small", null, word)),
       h("div", { class: "tag neutral base own-kernel" }, t("its own kernel")));
   });
