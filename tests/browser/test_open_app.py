@@ -11,6 +11,13 @@ from tests.browser.visitor import PHONE, Visit, Visitor
 FORM = """<h1>Guest list</h1><p>안녕</p><a href="/other.html">Next</a>
 <form action="/other.html"><input name="action" aria-label="Name"><button name="go" value="1">Join</button></form>"""
 
+HAS_GLYPHS = """(element) => {
+  const range = document.createRange();
+  range.selectNodeContents(element);
+  return range.getBoundingClientRect().width > 1.6 * parseFloat(getComputedStyle(element).fontSize);
+}"""
+"""Two Korean syllables are almost square, and the boxes that stand for missing ones are narrow."""
+
 IGNORE_FRAME_LISTENERS = """
 const { get } = Object.getOwnPropertyDescriptor(HTMLIFrameElement.prototype, "contentDocument");
 Object.defineProperty(HTMLIFrameElement.prototype, "contentDocument", {
@@ -92,8 +99,7 @@ def test_without_listeners_in_the_frame_a_form_has_one_button_and_it_works(visit
     page.get_by_label("Name").fill("Ada")
     expect(page.get_by_text("Join")).to_be_hidden()
     expect(page.get_by_text("Next")).to_have_css("text-decoration-line", "none")
-    has_font = "() => [...document.fonts].some((font) => font.status === 'loaded')"
-    learner.wait_until(lambda: page.locator("p").evaluate(has_font), lambda: "No Korean font")
+    learner.wait_until(lambda: page.locator("p").evaluate(HAS_GLYPHS), lambda: "No Korean font")
     panel.get_by_role("button", name="Join").tap()
     expect(panel.get_by_role("textbox", name="Address")).to_have_value(
         "http://site.local/other.html?action=Ada&go=1"

@@ -9,11 +9,12 @@ import { t } from "../words.js";
 import { addFallbackFont, lendFont } from "./fonts.js";
 import { FIELD_PREFIX, sanitize } from "./sanitizer.js";
 
+// Without the letter spacing, Chromium reuses the boxes that it drew for a short text before the Korean font arrived.
 const EMPTY_PAGE = `<!doctype html><html lang="en"><title>Page</title>
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; img-src data:; form-action 'none'; base-uri 'none'">
 <meta http-equiv="x-dns-prefetch-control" content="off">
 <style>
-:where(html) { font: 14px/1.45 system-ui, sans-serif; overflow-wrap: break-word }
+:where(html) { font: 14px/1.45 system-ui, sans-serif; overflow-wrap: break-word; letter-spacing: 0.01px }
 :where(body) { margin: 12px }
 :where(h1) { font-size: 1.5em }
 :where(a[role=link]) { color: #0b57d0; text-decoration: underline; cursor: pointer }
