@@ -98,6 +98,7 @@ MISTAKES: list[Case] = [
     (2, "serve", ["docker -c server run -d --name shop -p 8080:80 shop.local/shop:1", 5], "listens on the container's port 8080"),
     (2, "serve", ["docker build -t shop.local/shop:1"], "a space and a dot"),
     (3, "tidy", ["docker rm -f web -c server-a"], "when it comes right after `docker`"),
+    (4, "gone", ["kubectl delete shop"], "needs the kind of object before the name `shop`"),
     (4, "again", ["docker -c worker-4 run -d shop.local/web:1.4"], "Kubernetes starts the containers"),
     (5, "restore", [Press("power-on cp-1"), 4, SCALE_WEB.format(8)], "can't accept changes alone"),
     (5, "restore", [*RESTORE, SCALE_WEB.format(8)], "A worker is still off"),

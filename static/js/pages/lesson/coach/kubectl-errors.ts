@@ -30,7 +30,8 @@ function notFound(failure: Failure, plural: string, name: string): Feedback {
 }
 
 function wrongKind(failure: Failure, word: string): Feedback {
-  const kind = workloadNamed(failure, word)?.kind.toLowerCase() ?? (word in failure.table("node") ? "node" : workloadNamed(failure, appOf(word)) && "pod");
+  const isPod = `${failure.flags.namespace ?? "default"}/${word}` in failure.table("pod") || workloadNamed(failure, appOf(word));
+  const kind = workloadNamed(failure, word)?.kind.toLowerCase() ?? (word in failure.table("node") ? "node" : isPod && "pod");
   if (kind) return { symptom: t("kubectl needs the kind of object before the name `{word}`.", { word }), cause: tryThis(`kubectl ${failure.verb} ${kind} ${word}`) };
   return misspelled(unknownKind(word), word, wordsOf(failure.lookup?.toLowerCase() ?? ""), lookAt("kubectl api-resources"));
 }
