@@ -182,8 +182,13 @@ def test_a_tick_of_the_clock_redraws_neither_the_page_nor_the_stage(visit, place
     page.wait_for_load_state("networkidle")
     page.evaluate("document.fonts.ready")
     page.clock.pause_at(page.evaluate("Date.now() / 1000 + 5"))
+    paused_at = learner.lab_seconds()
     learner.control("order", {"pace": {"mode": "manual", "speed": 4, "paused": False}})
     learner.sync()
+    learner.wait_until(
+        lambda: page.clock.run_for(100) or learner.lab_seconds() > paused_at,
+        lambda: "The page's clock never started",
+    )
     page.evaluate("labControl.lab.socket.onmessage = null")
     page.clock.run_for(100)
     seconds, nodes = learner.lab_seconds(), page.evaluate_handle(VIRTUAL_NODES)
