@@ -80,8 +80,9 @@ def process_model_of(room: Room, machine: Machine, container: Container) -> Proc
         return _own_program(room, machine, container, spec.command, {})
     # Without an entrypoint, a flag after the image's name replaces the image's command.
     is_flag = typed[0].startswith("-") and not (is_default or profile.is_assumed)
-    context = exec_context_of(room, machine, container)
-    if is_flag or (not is_guess and find_program(context, typed[0]) is False):
+    if is_flag or (
+        not is_guess and find_program(exec_context_of(room, machine, container), typed[0]) is False
+    ):
         return _start_error(describe_missing_executable(typed[0]))
     built = profile_of(room, machine, container)
     program = (built, spec.workdir or built.workdir, typed[0])
