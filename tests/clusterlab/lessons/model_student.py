@@ -153,6 +153,9 @@ class ModelStudent(RecordingLearner):
         wrong = next(each for each in step.predict.outcomes if each != step.predict.right)
         self.press("answer", choice=wrong, sure=True)
 
+    def _see(self, step) -> None:
+        self.press("answer", choice=step.see.right)
+
     def _do(self, step) -> None:
         task = step.do
         start = self.task_starts[step.id] = self._copy_runner()
