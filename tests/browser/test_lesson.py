@@ -228,3 +228,29 @@ def test_a_file_is_edited_kept_across_a_reload_and_built(visit: Visit) -> None:
 
     learner.fast_forward("build")
     learner.wait_for_phase("after")
+
+
+def test_an_explanation_points_to_the_output_that_it_is_about(visit: Visit) -> None:
+    learner = Learner(visit(**PHONE), "who-decides-who-works")
+    visitor, page = learner.visitor, learner.page
+    learner.wait_for_phase("do")
+    page.locator("#terminal textarea").fill("kubectl run shop --image=shop.local/shop:1")
+    page.keyboard.press("Enter")
+    for phase in ("after", "say"):
+        learner.wait_for_phase(phase)
+        learner.tap_continue()
+    page.locator("[data-run]:visible").first.click()
+    learner.tap_continue()
+    learner.wait_for_phase("do")
+
+    visitor.enter_command("kubectl get pods -o wide")
+    learner.wait_for_phase("after")
+
+    read = """() => {
+      const [range] = CSS.highlights.get("evidence");
+      return [range.toString(), range.getBoundingClientRect().right <= innerWidth];
+    }"""
+    text, is_in_view = page.evaluate(read)
+    assert re.fullmatch(r"shop .* worker-\d", text)
+    assert is_in_view
+    expect(page.get_by_role("log").get_by_text("shop", exact=True).last).to_be_in_viewport(ratio=1)

@@ -2,6 +2,7 @@
 
 import { storage } from "../../storage.js";
 import { t } from "../../words.js";
+import { findAfter } from "./find.ts";
 import { printable } from "./line.ts";
 import styles from "./terminal.module.css";
 import { isTableHeading, isTableRow } from "./wrapping.ts";
@@ -19,6 +20,9 @@ const SCROLLBACK_CHARS = 200_000;
 const KEPT_CHARS = 60_000;
 /** A character's width in JetBrains Mono at 12px. */
 const COLUMN_PX = 7.2;
+const FIRST_COLUMN = /^.*? +(?= \S)/;
+const EVIDENCE = "evidence";
+const EVIDENCE_MARGIN_PX = 16;
 const TONES: Record<string, string> = { muted: styles.muted, error: styles.bad, success: styles.ok, warning: styles.warn };
 /** Statuses get the colors that their pods and nodes have in the picture. */
 const STATUSES = new Map(Object.entries({
@@ -56,6 +60,8 @@ export class Output {
   #command: HTMLElement | null = null;
   /** The entry to keep at the top, or null to show the end. */
   #anchor: HTMLElement | null = null;
+  /** The highlighted text, which stays in view until the next entry. */
+  #evidence: Range | null = null;
   #isFollowing = true;
   #isScrollPending = false;
   #scrolledTo = 0;
@@ -66,6 +72,7 @@ export class Output {
     log.setAttribute("role", "log");
     log.setAttribute("aria-label", t("Terminal output"));
     log.addEventListener("scroll", () => {
+      log.toggleAttribute("data-shifted", log.scrollLeft > 0);
       if (Math.abs(log.scrollTop - this.#scrolledTo) < 2) return;
       this.#scrolledTo = log.scrollTop;
       this.#anchor = null;
@@ -82,6 +89,7 @@ export class Output {
   /** With `showsStart`, output that arrives together and doesn't fit opens at its first line. */
   add(entry: Entry, showsStart = false): void {
     const added = this.#format(entry);
+    this.#evidence = null;
     if (entry.kind === "command" || entry.kind === "note") {
       this.#command = added;
       this.#anchor = null;
@@ -119,11 +127,22 @@ export class Output {
     this.#scroll();
   }
 
+  /** Highlight the last match in the latest command's output, and scroll to its end. Null removes the highlight. */
+  point(pattern: RegExp | null): void {
+    CSS.highlights?.delete(EVIDENCE);
+    const range = pattern && this.#command && findAfter(this.#command, pattern);
+    if (!range) return;
+    CSS.highlights?.set(EVIDENCE, new Highlight(range));
+    this.#evidence = range;
+    this.#isFollowing = true;
+    this.#scroll();
+  }
+
   clear(): void {
     this.log.replaceChildren();
     this.#entries = [];
     this.#length = 0;
-    this.#anchor = this.#command = null;
+    this.#anchor = this.#command = this.#evidence = null;
     this.#isFollowing = true;
   }
 
@@ -141,13 +160,14 @@ export class Output {
     return element("div", tone ? TONES[tone === "error" && text.startsWith("Warning: ") ? "warning" : tone] : "", lines);
   }
 
-  /** A table scrolls sideways instead of wrapping. The rows of a watch arrive long after their heading. */
+  /** A table scrolls sideways instead of wrapping, and its first column stays. The rows of a watch arrive long after their heading. */
   #formatLine(line: string): (Node | string)[] {
     const isHeading = isTableHeading(line);
     this.#isInTable = isHeading || (this.#isInTable && Boolean(line.trim()));
-    if (isHeading) return [element("span", `${styles.unbroken} ${styles.muted}`, [line])];
-    const words = markWords(line, true);
-    return this.#isInTable && isTableRow(line) ? [element("span", styles.unbroken, words)] : words;
+    if (!this.#isInTable || !(isHeading || isTableRow(line))) return markWords(line, true);
+    const name = FIRST_COLUMN.exec(line)?.[0] ?? "";
+    const rest = line.slice(name.length);
+    return [element("span", `${styles.row} ${isHeading ? styles.muted : ""}`, [element("span", styles.name, [name]), ...(isHeading ? [rest] : markWords(rest, true))])];
   }
 
   #remove(index: number): void {
@@ -170,6 +190,11 @@ export class Output {
     this.#isScrollPending = false;
     if (!this.#isFollowing) return;
     this.log.scrollTop = this.#anchor?.offsetTop ?? this.log.scrollHeight;
+    if (this.#evidence) {
+      const [match, log] = [this.#evidence.getBoundingClientRect(), this.log.getBoundingClientRect()];
+      const below = match.bottom + EVIDENCE_MARGIN_PX - log.bottom;
+      this.log.scrollBy(Math.max(0, match.right + EVIDENCE_MARGIN_PX - log.right), Math.min(Math.max(0, below), match.top - log.top));
+    }
     this.#scrolledTo = this.log.scrollTop;
   }
 }
