@@ -11,7 +11,7 @@ import { lineCount, shorten, SMALL } from "./layout/text.ts";
 import { legendOf } from "./model/build.ts";
 import { type Caption, type Resource, type Scene, textAt } from "./model/scene.ts";
 import { say } from "./parts.tsx";
-import type { View } from "./view.ts";
+import { has, type View } from "./view.ts";
 
 const ADD_NODE = "add node";
 const PADDING = 2.2;
@@ -35,7 +35,7 @@ export function CaptionView({ view, scene, layout }: { view: View; scene: Scene;
           {/* A countdown would be read aloud every second. */}
           <span role="status"><b title={scene.caption!.happened}>{caption.happened}</b> <span data-hurt>{caption.hurt}</span></span> {say(view, caption.next)}
         </p>
-      ) : <p>{legendOf(scene.resource)}</p>}
+      ) : has(view, "requests") && <p>{legendOf(scene.resource)}</p>}
     </div>
   );
 }

@@ -72,13 +72,13 @@ function virtualMachines({ store }: View, server: string): Block[] {
         key,
         target: { kind: "Machine", key },
         names: [key, `pod/${app}`],
-        name: app,
+        name: `${t("OS")} + ${app}`,
         label: [key, app, power === "on" ? t("own OS") : t("booting")].join(", "),
         color: nameColor(app),
         status: serves ? "ok" : "start",
         size: memory,
         guest: 1 - program / memory,
-        details: power === "on" ? [`${key}, ${t("own OS")}`, key] : [booting, t("booting"), t("VM")],
+        details: power === "on" ? [key] : [booting, t("booting"), t("VM")],
         marks: [],
       };
     });
