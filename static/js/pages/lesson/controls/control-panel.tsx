@@ -21,14 +21,13 @@ interface Props {
 const STOPS_IN_A_ROW_MAX = 8;
 
 export function ControlPanel({ player }: { player: Player }): VNode | null {
-  const { controls, isPhone } = player;
+  const { controls } = player;
   // A replay's picture has no controls, and they shouldn't move here for that long.
   const shown = controls.all.filter(({ kind }) => !(player.playback.replay && ["power", "tap", "drag"].includes(kind)));
   if (!shown.length) return null;
   return (
     <fieldset id="step-controls" class={styles.panel} disabled={!controls.areEnabled} aria-label={t("Controls")}>
       {shown.map((control) => <Group key={control.name} controls={controls} control={control} />)}
-      {!player.challenge && !player.run.state.dead_end && <Button class={styles.undo} aria-label={t("Undo")} onClick={() => player.act("undo")}>↶{!isPhone && ` ${t("Undo")}`}</Button>}
     </fieldset>
   );
 }

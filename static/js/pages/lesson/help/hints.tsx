@@ -42,7 +42,7 @@ export function StepHelp({ player }: { player: Player }): VNode | null {
       {player.isDoing && needsSolving(run) && <p>{assignment()!.warning}</p>}
       <Button data-help="open" aria-expanded={player.hint > 0} onClick={once(() => player.showHint(player.hint ? 0 : Math.max(1, hintsSeen(run))))}>{t("Hint")}</Button>
       {player.free && <Button look="plain" aria-pressed={dock.shown === "terminal"} onClick={once(() => dock.toggleTerminal())}>{t("Terminal")}</Button>}
-      {player.mayChange && !player.controls.all.length && <Button look="plain" onClick={once(() => player.act("undo"))}>{t("Undo")}</Button>}
+      {player.mayChange && <Button look="plain" onClick={once(() => player.act("undo"))}>{t("Undo")}</Button>}
     </HelpRow>
   );
 }

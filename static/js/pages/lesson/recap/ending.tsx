@@ -25,7 +25,7 @@ export function Ending({ player }: { player: Player }): ComponentChildren {
     <div class="ending">
       <header>{mark(isIncomplete ? "untested" : "correct", true)}<div>{sentence(title)}<p>{subtitle}</p></div>{scoreLine(recap)}</header>
       <Credit />
-      {verdicts(state)}
+      {verdicts(player.run)}
       {isOpen && card(t("Your turn"), t("Solve a new situation on your own to see whether the idea has stuck."), (
         <PostButton url={`/lesson/${lesson.name}/start`} class="ending-other" name="challenge" value="1">{t("Take the challenge")}</PostButton>
       ))}

@@ -34,7 +34,7 @@ export function Screen({ player }: { player: Player }): VNode {
       <div key={player.moment} class={`phase ${state.phase}`}>
         {state.done ? <Ending player={player} /> : (
           <>
-            {!needsRoom && verdicts(state)}
+            {!needsRoom && verdicts(player.run)}
             {wasRewound && <p class="kicker">↺ {t("The lab was rewound for this step.")}</p>}
             {firstUsesOnly(state.waits ? caughtUp() : PHASES[state.phase](player))}
           </>
