@@ -49,11 +49,11 @@ steps:
   - id: boxed
     figures: [servers libraries]
     do:
-      terminal: docker -c server-b run -d --name blog team.local/blog
+      terminal: docker run -d --name blog team.local/blog
       slips:
         typo: 'docker .*\brun\b(?!.*team\.local/blog\s*$)'
       half:
-        typo: [docker -c server-b run -d --name blog team.local/blgo]
+        typo: [docker run -d --name blog team.local/blgo]
     run:
       until: 'container("server-b/blog").running'
       limit: 30s
@@ -75,15 +75,12 @@ steps:
       near:
         same-app: 'containers("server-b").filter(c, c.image.contains("blog")).size() > 1'
         other-server: 'containers("server-a").size() > 2'
-      slips:
-        no-server: 'docker run\b'
-      solution: [docker -c server-b run -d --name chat team.local/chat]
+      solution: [docker run -d --name chat team.local/chat]
       also:
         - [docker -c server-b run -d team.local/chat]
       half:
-        same-app: [docker -c server-b run -d --name chat team.local/blog]
-        other-server: [docker run -d team.local/chat]
-        no-server: [docker run -d --name chat team.local/chat]
+        same-app: [docker run -d --name chat team.local/blog]
+        other-server: [docker -c server-a run -d team.local/chat]
     after: {light: [server-b]}
 
   - id: race

@@ -1,5 +1,5 @@
 # Two apps that need different versions of Flask. On server-a, a volume stands in for the server's own library
-# folder, so both apps find the same version. server-b has no containers.
+# folder, so both apps find the same version. The terminal's Docker commands go to server-b, which starts empty.
 title: Two apps and one library
 servers: [{name: server-a}, {name: server-b}]
 server: {cpu: "4", memory: 8Gi}
@@ -26,3 +26,4 @@ runs:
   - docker run -d --name chat -v libraries:/libraries team.local/chat
   - docker -c server-b pull team.local/blog
   - docker -c server-b pull team.local/chat
+  - docker context use server-b

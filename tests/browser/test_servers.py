@@ -20,7 +20,7 @@ def test_apps_that_conflict_on_one_server_run_side_by_side_in_containers(visit: 
     learner.answer("predict", "a")
     learner.wait_for_phase("do")
     learner.page.locator("#terminal textarea").focus()
-    learner.page.keyboard.type("docker -c server-b run -d --name chat team.local/chat\n")
+    learner.page.keyboard.type("docker run -d --name chat team.local/chat\n")
     learner.wait_for_phase("after")
 
     expect(isolated.locator(".library")).to_have_text(["Flask 2", "Flask 3"])
@@ -43,7 +43,7 @@ def test_undo_on_a_phone_shows_no_false_time_and_keeps_the_docker_keys(visit: Vi
     learner.tap_continue()
     learner.tap_answer("a")
     learner.wait_for_phase("do")
-    page.locator("#terminal textarea").fill("docker -c server-b run -d --name chat team.local/blog")
+    page.locator("#terminal textarea").fill("docker run -d --name chat team.local/blog")
     page.keyboard.press("Enter")
     expect(page.locator("#coach")).to_contain_text("blog")
     is_holding = True

@@ -90,7 +90,6 @@ RESTORE = [Press(f"power-on cp-{n}") for n in (1, 2)] + [Press("start-process wo
 
 MISTAKES: list[Case] = [
     (1, "versions", ["pip install flask==3"], "doesn’t have `pip`. Use this step’s controls"),
-    (1, "beside", ["docker run -d --name chat team.local/chat"], "Pick the server with `-c`"),
     (1, CHALLENGE, ["docker -c server-a run -d shop.local/catalog"], "ran out of memory, so its kernel killed"),
     (2, "serve", ["docker -c server run -d --name shop -p 8080:8080 shop:1"], "`shop:1` names no registry"),
     (2, "serve", ["docker -c server run -d --name shop shop.local/shop:1 -p 8080:8080"], "Put `-p` before the image’s name"),
@@ -240,9 +239,9 @@ def test_an_error_gives_way_to_a_reminder_once_the_file_is_edited(call) -> None:
 
 
 def test_a_slip_that_names_the_missing_flag_is_not_followed_by_the_same_advice(call) -> None:
-    step = play(call, 1, "beside", ["docker run -d --name chat team.local/chat"])
+    step = play(call, 3, "help", ["docker run -d --name web -p 8080:8080 --restart always shop.local/web:1.4"])
 
-    assert step.message["symptom"].endswith("the command goes to server-a.")
+    assert step.message["symptom"].endswith("to run it on server-b.")
 
 
 def test_a_name_of_the_learners_choice_is_not_called_wrong(call) -> None:

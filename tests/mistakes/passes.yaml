@@ -4,9 +4,9 @@
 valid:
   # The task asks for neither a name nor a background container.
   container-or-virtual-machine/beside:
-    - docker -c server-b run --name chat team.local/chat
-    - docker -c server-b run -d team.local/chat
-    - docker -c server-b run -d --name chats team.local/chat
+    - docker run --name chat team.local/chat
+    - docker run -d team.local/chat
+    - docker run -d --name chats team.local/chat
   # Either one adds a container that serves. This image ignores its arguments.
   container-or-virtual-machine/race:
     - docker -c server-b run shop.local/catalog

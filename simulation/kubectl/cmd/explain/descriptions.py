@@ -240,7 +240,7 @@ Toleration
 effect: The taint effect to tolerate. If unset, all effects are tolerated.
 key: The taint key to tolerate. If unset, all taints are tolerated.
 operator: Whether the taint's value must match, or the key only has to exist.
-tolerationSeconds: How long to tolerate a NoExecute taint. If unset, the pod tolerates it forever.
+tolerationSeconds: How long the pod stays on a node with this NoExecute taint, such as an unreachable node, before it's evicted. If unset, it stays forever.
 value: The taint value to tolerate.
 RuntimeClass
 handler: The name of the container runtime configuration on the node. Can't be changed.
