@@ -1,10 +1,10 @@
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata:
-  name: orders
-spec:
-  storageClassName: standard
-  accessModes: [ReadWriteOnce]
-  resources:
-    requests:
-      storage: 1Gi
+# apiVersion: v1
+# kind: PersistentVolumeClaim
+# metadata:
+#   name: photos
+# spec:
+#   storageClassName: nfs-csi
+#   accessModes: [ReadWriteMany]
+#   resources:
+#     requests:
+#       storage: 20Gi

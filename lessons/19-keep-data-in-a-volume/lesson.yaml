@@ -56,20 +56,35 @@ steps:
     recall: {right: b, about: probe-a-container/revive/do}
 
   - id: claim
-    figures: [volumes db]
+    figures: [volumes db classes]
     say: {}
     do:
       control: editor claim.yaml
-      line: storageClassName
-      goal: 'objects("pvc").exists(c, c.metadata.name == "orders" && c.spec.storageClassName == "standard")'
-      retry: &other-claim 'objects("pvc").exists(c, c.metadata.name != "orders" || c.spec.storageClassName != "standard")'
+      goal: >-
+        objects("pvc").size() == 1 && object("pvc", "orders").spec.storageClassName == "standard"
+        && object("pvc", "orders").spec.accessModes == ["ReadWriteOnce"]
+        && quantity(object("pvc", "orders").spec.resources.requests.storage) == quantity("1Gi")
+      # The next step reads the claim's first event.
+      holds: 2s
       near:
-        changed: *other-claim
-      solution: [kubectl apply -f claim.yaml]
+        name: 'objects("pvc").exists(c, c.metadata.name != "orders")'
+        class: 'object("pvc", "orders").spec.storageClassName != "standard"'
+        mode: 'object("pvc", "orders").spec.accessModes != ["ReadWriteOnce"]'
+        size: 'quantity(object("pvc", "orders").spec.resources.requests.storage) != quantity("1Gi")'
+      solution: [kubectl apply -f claim-right.yaml]
       also:
-        - [kubectl create -f claim.yaml]
+        - ["sed /storageClassName/d claim-right.yaml | kubectl apply -f -"]
       half:
-        changed: [kubectl apply -f claim-nfs.yaml]
+        name: ["sed s/orders/photos/ claim-right.yaml | kubectl apply -f -"]
+        class: ["sed s/standard/nfs-csi/ claim-right.yaml | kubectl apply -f -"]
+        mode: ["sed s/Once/Many/ claim-right.yaml | kubectl apply -f -"]
+        size: ["sed s/1Gi/1G/ claim-right.yaml | kubectl apply -f -"]
+
+  - id: pending
+    figures: [volumes db]
+    do: {terminal: kubectl describe pvc orders, prints: waiting for first consumer}
+    see: {right: c}
+    after: {light: [claims]}
 
   - id: mount
     figures: [volumes db]
@@ -105,12 +120,20 @@ steps:
   - id: kept
     controls: [delete]
     do:
-      goal: 'pods("db").exists(p, p.status == "Terminating" || p.age < seconds())'
+      goal: >-
+        deployment("db").replicas == 1 && !has(object("pvc", "orders").metadata.deletionTimestamp)
+        && pods("db").exists(p, p.status == "Terminating" || p.age < seconds())
+      near:
+        owner: '!deployment("db").exists || deployment("db").replicas != 1'
+        claim: 'has(object("pvc", "orders").metadata.deletionTimestamp)'
+        same-pod: 'pods("db").exists(p, p.restarts > 0)'
       solution: [kubectl delete pod -l app=db]
       also:
         - [kubectl rollout restart deployment db]
       half:
-        same-pod: [kill-container db]
+        owner: [kubectl delete deployment db]
+        claim: [kubectl delete pvc orders --wait=false]
+        same-pod: [kill-container db, wait 10s]
     run: {until: *back, limit: 2m, speed: 1.5}
     after: {light: [volumes]}
 
@@ -163,7 +186,7 @@ steps:
     optional: true
     start: first
     run:
-      acts: [kubectl apply -f claim.yaml, kubectl apply -f db-right.yaml]
+      acts: [kubectl apply -f claim-right.yaml, kubectl apply -f db-right.yaml]
       until: 'seconds() >= 10 && pods("db").size() == 1 && answers("shop.local/orders")'
       limit: 2m
       speed: 4

@@ -138,9 +138,6 @@ false-passes:
   who-can-read-a-secret/sandbox:
     - kubectl apply -f peek.yaml -n sandbox
   # The goal also accepts deleting the pods' owner.
-  keep-data-in-a-volume/kept:
-    - kubectl delete deployment db
-  # The goal also accepts deleting the pods' owner.
   run-a-statefulset/replace:
     - kubectl delete statefulset db
   # The goal also accepts deleting the pods' owner.

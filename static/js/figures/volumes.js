@@ -38,7 +38,7 @@ export function draw(view, app, ...options) {
       node && awaited && awaited.volume.node !== node && cell(column, POD_ROW, "tag bad dashed out-of-reach", state("bad", `✕ ${t("Can’t reach the volume")}`)),
     ]),
     claims.map((claim) => claimWithVolume(view, claim, layout)),
-    fileServer(view, layout));
+    remoteStorage(view, layout));
 }
 
 /** Draw a single worker and the inside of its pod, without claims. */
@@ -104,14 +104,19 @@ function claimWithVolume(view, claim, { places, middle }) {
 
 const persistentVolume = (view, volume) => disk(view, t("PersistentVolume"), "persistent-volume", volume);
 
-function fileServer(view, { claims, classes, middle, lastRow }) {
-  const disks = [
-    ...claims.filter(({ volume }) => volume?.is_remote).map(({ volume }) => persistentVolume(view, volume)),
-    ...classes.filter(([, row]) => !row.is_local).map(([key]) => disk(view, h("code", null, key), "storageclass", null)),
-  ];
-  return disks.length > 0 && [
-    claims.length > 0 && wire(middle, middle, lastRow + 1, ""),
-    named(view, ["file-server"], { key: "file-server", class: "card file-server", style: `grid-row:${lastRow + 2}` },
-      h("div", null, h("b", null, t("File server")), h("small", null, t("Outside the cluster"))), h("div", { class: "disks" }, disks)),
+/** Draw the storage outside the cluster. The line comes from the last claim, so its kind of storage is on top. */
+function remoteStorage(view, { claims, classes, middle, lastRow }) {
+  const volumes = claims.map(({ volume }) => volume).filter((volume) => volume?.is_remote);
+  const drawn = (isZonal) => volumes.filter(({ zone }) => Boolean(zone) === isZonal).map((volume) => persistentVolume(view, volume));
+  const offered = classes.filter(([, row]) => !row.is_local).map(([key]) => disk(view, h("code", null, key), "storageclass", null));
+  const places = [
+    { key: "file-server", title: t("File server"), detail: t("Outside the cluster"), disks: [...drawn(false), ...offered] },
+    { key: "cloud-disk", title: t("Cloud disk"), detail: t("One node at a time"), disks: drawn(true) },
+  ].filter(({ disks }) => disks.length);
+  if (volumes.at(-1)?.zone) places.reverse();
+  return [
+    volumes.length > 0 && wire(middle, middle, lastRow + 1, ""),
+    places.map(({ key, title, detail, disks }, i) => named(view, [key], { key, class: "card file-server", style: `grid-row:${lastRow + 2 + i}` },
+      h("div", null, h("b", null, title), h("small", null, detail)), h("div", { class: "disks" }, disks))),
   ];
 }

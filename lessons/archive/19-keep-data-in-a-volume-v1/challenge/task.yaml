@@ -1,0 +1,58 @@
+topic: workloads
+level: medium
+kind: build
+minutes: 5
+lab: {scenario: shop-v2, adds: ./shop.yaml}
+choices:
+  size: [2Gi, 3Gi, 5Gi]
+files: [claim.yaml, db.yaml]
+setup:
+  - kubectl apply -f db.yaml
+checks:
+  claim:
+    points: 1
+    expect: objects("pvc").exists(c, c.status.phase == "Bound" && quantity(c.spec.resources.requests.storage) == quantity("{size}"))
+    within: 5s
+    near:
+      missing: objects("pvc").size() == 0
+      pending: objects("pvc").exists(c, c.status.phase == "Pending")
+  pod:
+    points: 1
+    do: [wait 5s, &order curl -d item=mug shop.local/orders, wait 3s, kubectl delete pod -l app=db, wait 10s]
+    expect: &kept answers("shop.local/orders") && request("http://shop.local/orders").body.contains("#")
+    within: 20s
+    near:
+      lost: &lost request("http://shop.local/orders").body.contains("No orders")
+  node:
+    points: 1
+    do: [wait 5s, *order, wait 3s, power-off pod/db, wait 6m]
+    expect: *kept
+    within: 1m
+    near:
+      lost: *lost
+solution:
+  - &claim |-
+    cat > claim.yaml <<EOF
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: orders
+    spec:
+      storageClassName: nfs-csi
+      accessModes: [ReadWriteOnce]
+      resources:
+        requests:
+          storage: {size}
+    EOF
+  - &mount "sed -i 's/emptyDir.*/persistentVolumeClaim: {claimName: orders}/' db.yaml"
+  - &apply kubectl apply -f claim.yaml -f db.yaml
+also:
+  - [*claim, sed -i s/Once/Many/ claim.yaml, *mount, *apply]
+partial:
+  local-disk:
+    earns: [claim, pod]
+    do: [*claim, sed -i s/nfs-csi/standard/ claim.yaml, *mount, *apply]
+  unused-claim:
+    earns: [claim]
+    do: [*claim, *apply]
+    says: {pod: lost}
