@@ -1,4 +1,5 @@
-# Jun may edit every namespace, and also has the view role in default.
+# Jun may edit every namespace, and also has the view role in default. Mina may edit test.
+# The binding for the bot names a ServiceAccount in the wrong namespace.
 load: {shop.local/: 20}
 manifests: |
   apiVersion: v1
@@ -20,3 +21,20 @@ manifests: |
   apiVersion: v1
   kind: ServiceAccount
   metadata: {name: deployer}
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: Role
+  metadata: {name: release, namespace: test}
+  rules: [{apiGroups: [apps], resources: [deployments], verbs: [get, patch]}]
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  metadata: {name: bot, namespace: test}
+  subjects: [{kind: ServiceAccount, name: deployer, namespace: test}]
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: release}
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  metadata: {name: mina-edit, namespace: test}
+  subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: mina}]
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}

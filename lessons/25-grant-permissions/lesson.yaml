@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 25
-minutes: 14
+minutes: 15
 picture: grant-permissions
 lab: {scenario: shop-v2, adds: ./lab.yaml, control_plane: 1}
 figures: [permissions jun default test]
@@ -37,9 +37,6 @@ controls:
     runs:
       on: [&view kubectl create rolebinding jun-view --clusterrole=view --user=jun]
       off: [kubectl delete rolebinding jun-view]
-  delete:
-    kind: button
-    run: [&delete kubectl delete deployment pay --as jun]
 
 steps:
   - id: grant
@@ -67,7 +64,7 @@ steps:
     recall: {first: true, right: b, about: restrict-network-traffic/namespaces/do}
     do:
       control: editor role.yaml
-      line: "verbs:"
+      line: "namespace:"
       goal: >-
         [["", "pods"], ["apps", "deployments"]].all(k, ["get", "list"].all(v,
         object("Role", "pod-reader").rules.exists(r, k[0] in r.apiGroups && k[1] in r.resources && v in r.verbs)))
@@ -75,12 +72,14 @@ steps:
       near:
         group: 'object("Role", "pod-reader").rules.exists(r, "deployments" in r.resources && !("apps" in r.apiGroups))'
         incomplete: 'objects("Role").size() > 0'
+        elsewhere: 'objects("Role", "", "test").size() > 0'
       solution: [kubectl apply -f role-right.yaml]
       also:
         - ["kubectl create role pod-reader --verb=get,list --resource=pods,deployments"]
       half:
-        group: ["sed s/pods/pods,deployments/ role.yaml | kubectl apply -f -"]
-        incomplete: [kubectl apply -f role.yaml]
+        group: ["sed 's/___/default/; s/pods/pods,deployments/' role.yaml | kubectl apply -f -"]
+        incomplete: ["sed s/___/default/ role.yaml | kubectl apply -f -"]
+        elsewhere: ["sed s/___/test/ role.yaml | kubectl apply -f -"]
 
   - id: bind
     do:
@@ -121,7 +120,7 @@ steps:
   - id: accident
     start: first
     figures: [permissions jun default test, browser http://shop.local/ compact]
-    controls: [edit, view, delete]
+    controls: [edit, view]
     predict:
       right: a
       outcomes:
@@ -129,16 +128,20 @@ steps:
         b: 'deployment("pay").exists && can("jun", "list", "pods")'
         c: 'deployment("pay").exists && !can("jun", "list", "pods")'
     do:
-      goal: '!deployment("pay").exists && can("jun", "delete", "deployments") && objects("RoleBinding").exists(b, b.roleRef.name == "view")'
-      holds: 2s
-      retry: &early '!deployment("pay").exists && !(can("jun", "delete", "deployments") && objects("RoleBinding").exists(b, b.roleRef.name == "view"))'
+      goal: 'deployment("pay").exists && can("jun", "delete", "deployments") && objects("RoleBinding").exists(b, b.roleRef.name == "view")'
+      retry: &early '!deployment("pay").exists'
       near:
         early: *early
-      solution: [*edit, *view, *delete]
+      solution: [*edit, *view]
       also:
-        - [*view, *edit, *delete]
+        - [*view, *edit]
       half:
-        early: [*edit, *delete]
+        early: [kubectl delete deployment pay, *edit, *view]
+    run:
+      asks: true
+      acts: [kubectl delete deployment pay --as jun]
+      for: 4s
+      speed: 1
     after: {light: [namespace/default]}
 
   - id: revoke
@@ -151,7 +154,7 @@ steps:
         && !can("jun", "delete", "deployments") && !can("jun", "patch", "deployments")
       retry: '!object("RoleBinding", "jun-view").exists && !can("jun", "list", "pods")'
       near:
-        still: 'can("jun", "delete", "deployments") && objects("RoleBinding").size() + objects("RoleBinding", "", "test").size() > 1'
+        still: 'can("jun", "delete", "deployments") && objects("RoleBinding", "", "").filter(b, b.subjects.exists(s, s.name == "jun")).size() > 1'
         no-test: '!can("jun", "patch", "deployments", "test") && can("jun", "list", "pods") && !can("jun", "delete", "deployments")'
         no-view: '!can("jun", "list", "pods")'
       slips: {rejected: kubectl create rolebinding}
@@ -169,7 +172,7 @@ steps:
     after: {light: [namespace/default]}
 
   - id: account
-    figures: ["permissions default:deployer default test later"]
+    figures: ["permissions default:deployer default later"]
     say: {light: [subject]}
     predict:
       right: b
@@ -180,6 +183,39 @@ steps:
           can("system:serviceaccount:default:deployer", "patch", "deployments")
           && !can("system:serviceaccount:default:deployer", "patch", "deployments", "test")
     do: {terminal: "kubectl auth can-i patch deployments --as system:serviceaccount:default:deployer"}
+
+  - id: forbidden
+    figures: ["permissions default:deployer default test later"]
+    do:
+      terminal: kubectl describe rolebinding bot -n test
+      prints: 'ServiceAccount +deployer +test|test/deployer|name: deployer\s+namespace: test'
+    see: {right: b}
+
+  - id: rebind
+    figures: ["permissions default:deployer default test"]
+    do:
+      control: terminal
+      goal: >-
+        can("system:serviceaccount:default:deployer", "patch", "deployments", "test")
+        && !can("system:serviceaccount:default:deployer", "get", "pods", "test")
+        && !can("system:serviceaccount:default:deployer", "get", "deployments")
+      near:
+        too-much: >-
+          can("system:serviceaccount:default:deployer", "get", "pods", "test")
+          || can("system:serviceaccount:default:deployer", "get", "deployments")
+        user: 'objects("RoleBinding", "", "test").exists(b, b.subjects.exists(s, s.kind == "User" && s.name.endsWith("deployer")))'
+        elsewhere: 'objects("RoleBinding").exists(b, b.roleRef.name == "release")'
+      slips: {taken: 'kubectl .*create rolebinding bot (?=.*--serviceaccount[= ]default:deployer)'}
+      solution: [kubectl create rolebinding deployer --role=release --serviceaccount=default:deployer -n test]
+      also:
+        - - kubectl delete rolebinding bot -n test
+          - kubectl create rolebinding bot --role=release --user=system:serviceaccount:default:deployer -n test
+      half:
+        too-much: [kubectl create rolebinding deployer --clusterrole=edit --serviceaccount=default:deployer -n test]
+        user: [kubectl create rolebinding deployer --role=release --user=deployer -n test]
+        elsewhere: [kubectl create rolebinding deployer --role=release --serviceaccount=default:deployer]
+        taken: [kubectl create rolebinding bot --role=release --serviceaccount=default:deployer -n test]
+    after: {light: [namespace/test]}
 
   - id: in-short
     rule: {about: accident/after}
@@ -194,8 +230,9 @@ steps:
     optional: true
     start: new
     lab: {scenario: shop-v2, adds: ./lab-too-much.yaml, control_plane: 1}
+    figures: [permissions mina default test later]
     do:
-      terminal: kubectl auth can-i --list --as jun
+      terminal: kubectl auth can-i --list --as mina -n test
       prints: '^secrets .*\[.*get'
     after: {}
     simplified: {}

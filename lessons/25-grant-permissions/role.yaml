@@ -2,7 +2,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: pod-reader
-  namespace: default
+  namespace: ___
 rules:
 - apiGroups: [""]  # The core API group.
   resources: [pods]

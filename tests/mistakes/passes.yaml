@@ -105,6 +105,9 @@ valid:
   # The task doesn't name the binding.
   grant-permissions/revoke:
     - kubectl create rolebinding jnu-edit --clusterrole=edit --user=jun -n test
+  # The task doesn't name the binding.
+  grant-permissions/rebind:
+    - kubectl create rolebinding dpeloyer --role=release --serviceaccount=default:deployer -n test
   # kubectl accepts the singular.
   grant-permissions/account:
     - kubectl auth can-i patch deployment --as system:serviceaccount:default:deployer
@@ -149,12 +152,6 @@ false-passes:
   # The goal doesn't check the TCP port.
   restrict-network-traffic/dns:
     - 'spec.egress.0.ports.1.port: 8080'
-  # The goal doesn't check who acts.
-  grant-permissions/accident:
-    - kubectl delete deployment pay
-  # The output is accepted from any namespace.
-  grant-permissions/audit:
-    - kubectl auth can-i --list --as jun -n kube-system
   # The goal also accepts deleting the pods' owner.
   release-a-canary/abandon:
     - kubectl delete deployment canary

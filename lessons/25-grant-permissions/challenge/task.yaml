@@ -5,6 +5,7 @@ minutes: 5
 choices:
   bot: [shipper, courier]
   ns: [staging, preview, demo]
+files: [release.yaml]
 setup:
   - kubectl create namespace {ns}
   - kubectl create serviceaccount {bot}
