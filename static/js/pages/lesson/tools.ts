@@ -152,7 +152,7 @@ export class LessonTools extends Tools {
     this.isExpanded = false;
     if (state.phase !== "run" && state.phase !== "after") this.controlLine = "";
     if (this.player.challenge?.is_open) this.#offerEverything(this.player.challenge.files[0]);
-    else if (this.player.run.lesson.keeps_work) this.introduced.add("terminal").add("editor");
+    else if (file || this.player.run.lesson.keeps_work) this.introduced.add("terminal").add("editor");
     this.show(keepsFile ? "editor" : id || (keepsOutput ? "terminal" : ""));
     if (this.line || (id === "terminal" && this.offered)) this.prefill(this.offered);
     if (file) this.#openFile(file);
