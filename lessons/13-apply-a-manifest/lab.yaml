@@ -8,7 +8,7 @@ files:
     metadata:
       name: web
     spec:
-      # Add the number of pods below.
+      replicas: 1
       selector:
         matchLabels: {app: web}
       template:
@@ -18,6 +18,9 @@ files:
           containers:
             - name: web
               image: shop.local/v2/web:2.0
+              resources:
+                requests:
+                  memory: 128Mi
               readinessProbe:
                 httpGet: {path: /ready, port: 8080}
                 periodSeconds: 5

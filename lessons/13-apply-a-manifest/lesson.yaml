@@ -13,7 +13,7 @@ controls:
     kind: slider
     options: [1, 2, 3, 4]
     value: '(["2", "3", "4"].filter(n, file("web.yaml").contains("replicas: " + n)) + ["1"])[0]'
-    run: ["sed -i -E 's/# Add.*|replicas:.*/replicas: {value}/' web.yaml"]
+    run: ["sed -i 's/replicas:.*/replicas: {value}/' web.yaml"]
   apply:
     kind: button
     run: [kubectl apply -f web.yaml]
@@ -38,7 +38,7 @@ steps:
         saved: 'file("web.yaml").matches("replicas: +2") && deployment("web").replicas != 2'
         other: 'deployment("web").exists && !file("web.yaml").matches("replicas: +2")'
       progress: [saved]
-      solution: [&two "sed -i 's/# Add.*/replicas: 2/' web.yaml", &apply kubectl apply -f web.yaml]
+      solution: [&two "sed -i 's/replicas: 1/replicas: 2/' web.yaml", &apply kubectl apply -f web.yaml]
       also:
         - [*apply, *two, *apply]
       half:
@@ -104,7 +104,7 @@ steps:
       holds: 4s
       near:
         not-saved: 'deployment("web").replicas == 4 && !file("web.yaml").matches("replicas: +4")'
-        not-applied: 'deployment("web").replicas != 4 && file("web.yaml").matches("replicas: +4")'
+        not-applied: 'deployment("web").replicas != 4 && file("web.yaml").matches("(?m)^  replicas: +4 *(#.*)?$")'
         other: '!file("web.yaml").matches("(?m)^  replicas: +[24] *(#.*)?$")'
       progress: [not-applied]
       solution:
@@ -116,6 +116,34 @@ steps:
         not-saved: [kubectl scale deployment web --replicas=4]
         not-applied: ["sed -i 's/replicas: .*/replicas: 4/' web.yaml"]
         other: ["sed -i 's/replicas: .*/replicas: 3/' web.yaml"]
+    run:
+      acts: [kubectl set resources deployment web --requests=memory=192Mi]
+      for: 40s
+      speed: 8
+
+  - id: compare
+    # The manifest figure doesn't compare the field that the teammate changed.
+    figures: [workers web, traffic plain web]
+    do:
+      control: editor web.yaml
+      goal: >-
+        file("web.yaml").matches("(?m)^            requests:(\\s*\\n {13,}| *[{] *)memory: +[\"']?192Mi[\"']?[ }]*(#.*)?$")
+        && file("web.yaml").matches("(?m)^  replicas: +4 *(#.*)?$") && deployment("web").replicas == 4
+        && object("Deployment", "web").spec.template.spec.containers[0].resources.requests.memory == "192Mi"
+      near:
+        undone: object("Deployment", "web").spec.template.spec.containers[0].resources.requests.memory != "192Mi"
+        other: '!file("web.yaml").contains("192Mi") && !file("web.yaml").contains("memory: 128Mi")'
+      solution:
+        - kubectl diff -f web.yaml
+        - &memory sed -i 's/128Mi/192Mi/' web.yaml
+        - *apply
+      also:
+        - [*memory]
+        - [*apply, *memory, *apply]
+      half:
+        undone: [*apply]
+        other: [sed -i 's/128Mi/256Mi/' web.yaml]
+    after: {}
 
   - id: remove
     figures: [manifest web.yaml, browser http://shop.local/ compact]
@@ -136,7 +164,7 @@ steps:
     rule: {about: drift/after}
 
   - id: your-turn
-    figures: [manifest app.yaml]
+    figures: [manifest app.yaml covered]
     challenge:
       hints_done:
         - 'file("app.yaml").contains(":2.1")'
@@ -165,14 +193,16 @@ steps:
     do:
       control: editor staging/kustomization.yaml
       line: ___
-      goal: 'file("staging/kustomization.yaml").matches("newTag: +[\"'']2[.]1[\"'']")'
+      goal: 'file("staging/kustomization.yaml").matches("- name: shop.local/v2/web\\s*\\n    newTag: +[\"'']2[.]1[\"'']")'
       near:
+        indent: '!file("staging/kustomization.yaml").matches("(?m)^    newTag:")'
         quotes: 'file("staging/kustomization.yaml").matches("newTag: +2[.]1")'
         other: '!file("staging/kustomization.yaml").contains("___")'
       solution: [sed -i 's/___/2.1/' staging/kustomization.yaml]
       also:
         - [sed -i "s/\"___\"/'2.1'/" staging/kustomization.yaml]
       half:
+        indent: ["sed -i 's/  newTag: .*/newTag: \"2.1\"/' staging/kustomization.yaml"]
         quotes: [sed -i 's/"___"/2.1/' staging/kustomization.yaml]
         other: [sed -i 's/___/2.0/' staging/kustomization.yaml]
     after: {light: [staging]}

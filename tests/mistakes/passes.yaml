@@ -127,10 +127,6 @@ valid:
 
 # These are mistakes, and count as getting no feedback. Fixing one changes a goal, which takes a new edition.
 false-passes:
-  # The goal doesn't check that the file is valid.
-  apply-a-manifest/overlay:
-    - line 6 (newTag) is indented too far
-    - line 6 (newTag) isn't indented enough
   # The goal doesn't check who acts.
   who-can-read-a-secret/audit:
     - kubectl apply -f peek.yaml

@@ -9,6 +9,7 @@ import "../../css/figures/manifest.css";
 export const topics = ["manifest"];
 
 const PODS_SHOWN = 4;
+const UNKNOWN = "?";
 const FIELDS = ["replicas", "image"];
 const ICONS = {
   file: "M3.5 1.8h5.5l3.5 3.5v9h-9zM9 1.8v3.5h3.5",
@@ -16,7 +17,10 @@ const ICONS = {
   cluster: "M8 1.5l5.6 3.2v6.6L8 14.5l-5.6-3.2V4.7z",
 };
 
-export const draw = (view, path, ...overlays) => (overlays.length ? overlayTree(view, path, overlays) : comparison(view, path));
+export function draw(view, path, ...words) {
+  if (words[0] === "covered") return comparison(view, path, !view.explains);
+  return words.length ? overlayTree(view, path, words) : comparison(view, path, false);
+}
 
 /** Return a row's objects: null if its file has an error, and none before the table arrives. */
 function objectsOf({ store }, key) {
@@ -30,7 +34,7 @@ function liveOf({ store }, { kind, ns, name }) {
   return row ? { kind, ns, name, replicas: String(row.wanted), image: row.images?.[0], endpoints: row.endpoints?.length ?? row.listed } : null;
 }
 
-const differences = (wanted, live) => FIELDS.filter((name) => wanted?.[name] && live && wanted[name] !== live[name]);
+const differences = (wanted, live) => FIELDS.filter((name) => wanted?.[name] && live && ![wanted[name], UNKNOWN].includes(live[name]));
 const heading = (symbol, text) => h("b", { class: "title" }, icon(ICONS[symbol]), text);
 const fileError = () => state("bad", t("The file has an error"));
 
@@ -39,16 +43,18 @@ function field(name, value, look = "") {
   return h("code", { class: `field ${value ? look : "withheld"}` }, h("span", null, `${name}: `), h("b", null, text));
 }
 
-function comparison(view, path) {
+function comparison(view, path, isCovered) {
   const inFile = objectsOf(view, `File/${path}`);
   const isInFile = (object) => inFile?.some((each) => each.kind === object.kind && each.name === object.name);
   const leftOver = objectsOf(view, "Applied").filter((each) => each.ns === "default" && !isInFile(each));
   const pairs = [...(inFile ?? []).map((each) => [each, liveOf(view, each)]), ...leftOver.map((each) => [null, liveOf(view, each)])];
+  if (isCovered) for (const [, live] of pairs) if (live?.kind === "Deployment") live.image = UNKNOWN;
   return h("div", { class: "roomy comparison", style: `--rows:${pairs.length + 1}` },
     named(view, ["file"], { class: "card tinted paper" }, heading("file", path),
       pairs.map(([wanted, live]) => (wanted ? fileEntry(wanted, differences(wanted, live)) : h("div", { class: "entry vacant" }, inFile ? t("Not in the file") : fileError())))),
     h("div", { class: "signs", "aria-hidden": true }, h("i"), pairs.map(([wanted, live]) => {
       const isSame = wanted && live && !differences(wanted, live).length;
+      if (isSame && live.image === UNKNOWN) return h("b", { class: "state" }, UNKNOWN);
       return h("b", { class: isSame ? "state ok" : "state warn" }, isSame ? "=" : "≠");
     })),
     h("div", { class: "card tinted neutral" }, heading("cluster", t("In the cluster")), pairs.map(([wanted, live]) => liveCard(view, wanted, live))));
