@@ -57,7 +57,7 @@ steps:
         deployment("cart").replicas == 4 && pods("cart").filter(p, p.age <= seconds() && p.status != "Terminating").size() >= 3
         && (pods("web") + pods("pay")).all(p, p.age > seconds())
       retry: &others '(pods("web") + pods("pay")).exists(p, p.age <= seconds())'
-      holds: 6s
+      holds: 2s
       near:
         others: *others
         scaled: 'deployment("cart").replicas != 4'
@@ -70,6 +70,10 @@ steps:
         others: [kubectl delete pod --field-selector spec.nodeName!=worker-1]
         scaled: [kubectl scale deployment cart --replicas=1]
         replaced: [kubectl delete pod -l app=cart --field-selector spec.nodeName=worker-1]
+    run:
+      until: 'pods("cart").size() == 4 && deployment("cart").ready == 4'
+      limit: 2m
+      speed: 4
     after: {light: [deployment/cart]}
 
   - id: number

@@ -47,6 +47,12 @@ files:
         ___
 # Without the annotation, kubectl apply would print a long warning.
 manifests: |
+  # The picture draws a pod as wide as its request, and the learner's manifests set none.
+  apiVersion: v1
+  kind: LimitRange
+  metadata: {name: defaults}
+  spec: {limits: [{type: Container, defaultRequest: {cpu: 300m}}]}
+  ---
   apiVersion: apps/v1
   kind: Deployment
   metadata:

@@ -50,11 +50,14 @@ steps:
       near:
         moving: 'pods("web").size() > 1'
         moved: 'request("http://localhost:9000/", "web").code == 200'
-      progress: [moving, moved]
+      slips:
+        refused: 'kubectl exec deploy/web .*localhost:9000'
+      progress: [moving, moved, refused]
       solution: [*remove, *add, wait 1m, *call]
       also:
         - [*add, wait 1m, *call]
       half:
+        refused: [*call]
         moving: [*add]
         moved: [*add, wait 1m]
     after: {light: [address]}
@@ -66,7 +69,7 @@ steps:
 
   - id: inside
     figures: [pod raffle calls]
-    do: {terminal: 'kubectl exec deploy/raffle -c page -- curl localhost:9000'}
+    do: {terminal: 'kubectl exec deploy/raffle -c tickets -- curl localhost:8080'}
     after: {light: [address]}
 
   - id: by-address
@@ -75,6 +78,8 @@ steps:
       terminal: 'kubectl exec deploy/web -- curl 10.244.11.2:9000'
       # Only the web pod has an address on this node.
       prints: 'ticket number \d+, for 10\.244\.12\.'
+      slips:
+        by-name: 'kubectl exec .*curl .*(tickets|raffle)(:\d+)?/?\s*$'
     after: {light: [address]}
 
   - id: volume
@@ -189,11 +194,11 @@ steps:
     rule: {about: crash/after}
 
   - id: your-turn
-    figures: ["pod {app} backup volumes"]
+    figures: ["pod {app} backup tickets volumes"]
     challenge:
       speed: 4
       hints_done:
-        - 'deployment("{app}").images.size() > 1'
+        - 'deployment("{app}").images.size() == 2'
 
   - id: settings
     optional: true

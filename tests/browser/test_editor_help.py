@@ -33,6 +33,21 @@ def check_the_editor_completes_explains_and_fixes_a_field(learner: Visitor) -> N
     expect(bar.get_by_text("입력하면 자동 완성이 나오고")).to_be_visible()
 
 
+def check_enter_indents_even_while_the_manifest_is_invalid(learner: Visitor) -> None:
+    area = learner.open_editor()
+    replace_text(area, "a:\n  - name: x\n    # Here.\n  - name: y")
+    area.press("ArrowUp")
+    area.press("End")
+
+    for line in ("b:", "- c: 1", "d:", "- e", "- f"):
+        area.press("Enter")
+        learner.page.keyboard.insert_text(line)
+        area.press("Escape")
+
+    typed = area.locator(".cm-line").all_text_contents()[3:8]
+    assert [len(line) - len(line.lstrip()) for line in typed] == [4, 6, 8, 10, 10]
+
+
 def check_the_cursor_stays_visible_when_the_editor_shrinks(learner: Visitor) -> None:
     area = learner.open_editor()
     replace_text(area, "# comment\n" * 30 + "name: ___")
@@ -105,4 +120,5 @@ def test_the_editor_helps_with_a_manifest(visit: Visit) -> None:
     learner = visit("ko", has_touch=True).open_lab()
     check_the_editor_completes_explains_and_fixes_a_field(learner)
     check_a_tap_in_a_gap_selects_all_of_it(learner)
+    check_enter_indents_even_while_the_manifest_is_invalid(learner)
     check_the_cursor_stays_visible_when_the_editor_shrinks(learner)

@@ -7,7 +7,7 @@ from tests.browser.test_redo_step import update_latest
 from tests.browser.visitor import Visit
 
 
-def test_a_step_can_apply_one_of_the_labs_files_from_the_editor(visit: Visit) -> None:
+def test_a_labs_file_is_applied_from_the_editor_and_not_offered_back_later(visit: Visit) -> None:
     learner = Learner(visit(), "you-only-say-how-many")
     page = learner.page
     update_latest(learner.visitor.site, "lessons_run", "step = 'list', phase = 'do'")
@@ -22,3 +22,16 @@ def test_a_step_can_apply_one_of_the_labs_files_from_the_editor(visit: Visit) ->
     page.locator("#editor").get_by_role("button", name="Apply").click()
 
     expect(learner.column).to_have_attribute("data-at", "list/after")
+
+    update_latest(learner.visitor.site, "lessons_run", "step = 'desired', phase = 'rule'")
+    page.reload()
+    learner.press_continue("rule")
+    learner.wait_for_phase("predict")
+    update_latest(learner.visitor.site, "lessons_run", "step = 'repair', phase = 'after'")
+    page.reload()
+    learner.press_continue("after")
+
+    expect(page.get_by_role("button", name="Undo")).to_be_enabled()
+    learner.wait_for_server()
+    expect(learner.column).to_contain_text("Take over an app")
+    expect(learner.column).not_to_contain_text("We kept a copy")

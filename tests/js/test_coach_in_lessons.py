@@ -104,13 +104,14 @@ MISTAKES: list[Case] = [
     (6, "revive", [Press(SCALE_WEB.format(7))], "needs 3 votes, but only 2 of the 4"),
     (6, "rivals", [Press("kubectl --server=cp-1:6443 scale deployment web --replicas=3")], "Building A couldn't save"),
     (8, "template", [Edit("cart.yaml", "cart:1.4", "cart: 1.5")], "Line 17 has a space after a colon"),
+    (8, "template", [Edit("cart.yaml", "  image:", "- image:")], "The dash on line 17 starts another"),
     (8, CHALLENGE, ["kubectl delete pod {app}-demo"], "is down until another pod is ready"),
     (9, "by-address", ["kubectl exec deploy/web -- curl 10.244.11.2"], "The port is missing"),
     (9, "by-address", ["kubectl exec deploy/web -- curl 10.244.11.2:8000"], "check the port, `8000`"),
     (9, "volume", ["cat /shared/prize.txt"], "start the command with `kubectl exec`"),
     (9, "volume", ["kubectl exec deploy/raffle -- cat /shared/prize.txt"], "That ran in `page`"),
     (9, "by-address", ["kubectl exec deploy/raffle -- curl 10.244.11.2:9000"], "Check `raffle`"),
-    (9, CHALLENGE, [Edit("app.yaml", "", BACKUP)], "Line 23 is indented too far"),
+    (9, CHALLENGE, [Edit("app.yaml", "", BACKUP)], "Line 24 is indented too far"),
     (10, "write", [SELECTOR], "Line 7: This selector doesn’t use matchLabels"),
     (10, "write", ["kubectl expose deployment page --port=81", SELECTOR], "doesn’t use matchLabels"),
     (11, "match", [Press(PRIZE.format("/cart/win/*"))], "`/cart/win/*`, `*` is an ordinary character"),
@@ -242,6 +243,12 @@ def test_a_slip_that_names_the_missing_flag_is_not_followed_by_the_same_advice(c
     step = play(call, 3, "help", ["docker run -d --name web -p 8080:8080 --restart always shop.local/web:1.4"])
 
     assert step.message["symptom"].endswith("to run it on server-b.")
+
+
+def test_naming_the_default_container_is_not_blamed_for_another_mistake(call) -> None:
+    step = play(call, 9, "by-address", ["kubectl exec deploy/web -c web -- curl 10.244.11.2"])
+
+    assert step.message["symptom"] == "The port is missing. Without one, `curl` uses port 80."
 
 
 def test_a_name_of_the_learners_choice_is_not_called_wrong(call) -> None:

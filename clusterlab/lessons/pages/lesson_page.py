@@ -343,7 +343,7 @@ def _recall(run: Run, lesson: Lesson, language: str) -> dict[str, Any] | None:
         if decider is step or not line:
             after += _part(words.steps[step.id], "after").text
         # Once the question is answered, its picture shows the outcome.
-        position = f"{decider.id}/after" if choice and decider.after else f"{step.id}/predict"
+        position = (choice and verdicts.outcome_position(earlier, decider)) or f"{step.id}/predict"
         context = {
             **_origin(earlier, position, language),
             "context": _part(words.steps[step.id], "say").text,

@@ -103,6 +103,16 @@ def deciding_step(lesson: Lesson, step: Step) -> Step:
     return lesson.structure.step(step.predict.decided) or step
 
 
+def outcome_position(lesson: Lesson, step: Step) -> str:
+    """Return the first STEP/PHASE that shows how a step's experiment ended, or "" if the lab is replaced first."""
+    for each, phase in _positions_after(lesson, step):
+        if each is not step and (each.start or each.challenge):
+            break
+        if phase != "recall":
+            return f"{each.id}/{phase}"
+    return ""
+
+
 def _positions_after(lesson: Lesson, step: Step) -> Iterator[tuple[Step, str]]:
     """Yield the positions that follow a step's experiment."""
     steps = lesson.structure.steps

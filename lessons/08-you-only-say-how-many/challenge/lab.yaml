@@ -1,6 +1,12 @@
 # One pod without a Deployment serves all the customers.
 empty: true
 manifests: |
+  # The picture draws a pod as wide as its request, and the learner's manifests set none.
+  apiVersion: v1
+  kind: LimitRange
+  metadata: {name: defaults}
+  spec: {limits: [{type: Container, defaultRequest: {cpu: 400m}}]}
+  ---
   apiVersion: v1
   kind: Pod
   metadata: {name: {app}-demo, labels: {app: {app}}}

@@ -3,6 +3,7 @@ kind: Deployment
 metadata:
   name: {app}
 spec:
+  replicas: 2
   selector:
     matchLabels:
       app: {app}

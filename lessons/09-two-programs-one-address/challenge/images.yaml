@@ -14,3 +14,8 @@ images:
     ports: 9100
     pages:
       /: {body: "backup is watching {folder}\n"}
+  - name: ghcr.io/shop/tickets
+    base: alpine
+    ports: 9000
+    pages:
+      /: {body: "ticket number ${requests}\n"}

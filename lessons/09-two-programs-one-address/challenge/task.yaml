@@ -28,8 +28,16 @@ checks:
     near:
       absent: '!deployment("{app}").images.exists(i, i.contains("backup"))'
       unmounted: object("Deployment", "{app}").spec.template.spec.containers.exists(c, !has(c.volumeMounts))
+  single:
+    points: 1
+    do: [wait 15s]
+    expect: >-
+      objects("Pod").filter(p, pod(p.metadata.name).ready && p.spec.containers.exists(c, c.image.contains("tickets"))).size() == 1
+    within: 10s
+    near:
+      inside: deployment("{app}").images.exists(i, i.contains("tickets"))
   serving:
-    expect: request("http://localhost:8080/", "{app}").body.startsWith("{app}")
+    expect: deployment("{app}").replicas == 2 && request("http://localhost:8080/", "{app}").body.startsWith("{app}")
     within: 5s
 solution:
   - |-
@@ -39,6 +47,7 @@ solution:
     metadata:
       name: {app}
     spec:
+      replicas: 2
       selector:
         matchLabels:
           app: {app}
@@ -62,15 +71,25 @@ solution:
                 - name: files
                   mountPath: {folder}
     EOF
+  - kubectl run tickets --image=ghcr.io/shop/tickets:1.0
 also:
   - - >-
         kubectl patch deployment {app} -p '{"spec":{"template":{"spec":{"containers":[
         {"name":"helper","image":"ghcr.io/shop/backup:1.0","volumeMounts":[{"name":"files","mountPath":"{folder}"}]}]}}}}'
+    - kubectl create deployment numbers --image=ghcr.io/shop/tickets:1.0
 partial:
   a-second-pod:
     earns: []
     do: ["kubectl create deployment backup --image=ghcr.io/shop/backup:1.0"]
     says: {called: apart, shared: absent}
+  everything-in-one-pod:
+    earns: [called, shared]
+    do:
+      - >-
+        kubectl patch deployment {app} -p '{"spec":{"template":{"spec":{"containers":[
+        {"name":"helper","image":"ghcr.io/shop/backup:1.0","volumeMounts":[{"name":"files","mountPath":"{folder}"}]},
+        {"name":"tickets","image":"ghcr.io/shop/tickets:1.0"}]}}}}'
+    says: {single: inside}
   no-mount:
     earns: [called]
     do:

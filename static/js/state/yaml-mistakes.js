@@ -62,6 +62,12 @@ export function findEmptyBlock(text, line) {
   return isCause ? at(row, t("Line {next} isn’t indented under “{key}” on line {line}. Check the indentation of both lines.", { ...row, next: next.line })) : null;
 }
 
+/** Return the line whose dash has moved a field out of the list item above it, or null. */
+export function findExtraDash(text) {
+  const row = rowsOf(text).find((each, i, rows) => each.key && isItem(each) && rows[i - 1]?.key === "name" && isItem(rows[i - 1]) && rows[i - 1].depth === each.depth && each.key !== "name");
+  return row ? at(row, t("The dash on line {line} starts another list item. Replace it with a space.", row)) : null;
+}
+
 /** Return the sentence about `matchLabels` in a selector that only takes labels. */
 export const plainSelector = () => t("This selector doesn’t use matchLabels. Remove it, and put the labels directly under the selector.");
 

@@ -158,7 +158,7 @@ export class Player {
     if (state && givenUp) dock.files.discard(givenUp.name);
     if (state?.lab && state.lab.ws !== this.lab.address) this.#connect(action === "undo" || !(wasInChallenge || state.challenge));
     // The server keeps a copy of what was saved, but only this page has the drafts.
-    const lost = Object.entries(drafts).filter(([name]) => dock.files.edited(name) === undefined);
+    const lost = Object.entries(drafts).filter(([name, text]) => dock.files.edited(name) === undefined && text !== run.state.files[name]);
     if (lost.length) this.act("keep", { step, files: Object.fromEntries(lost) });
     this.#continueIfReached();
     this.waitForJob();

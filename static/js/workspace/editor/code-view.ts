@@ -9,6 +9,7 @@ import { EditorView, drawSelection, highlightActiveLine, keymap, lineNumbers } f
 import { tags } from "@lezer/highlight";
 import { t } from "../../words.js";
 import { gapsOn, selectWholeGaps } from "./gaps.ts";
+import { indentFromLineAbove } from "./indentation.ts";
 import { keyRow } from "./key-row.tsx";
 
 /** The lines above a marked line show where it is. */
@@ -87,7 +88,7 @@ export function createCodeView(parent: HTMLElement, { wraps, onSubmit, onChange,
     write(doc: string, isYaml: boolean, name = ""): void {
       if (shownName) states.set(shownName, view.state.update({ effects: keys.reconfigure([]) }).state);
       const kept = states.get(shownName = name);
-      view.setState(kept?.doc.toString() === doc ? kept : EditorState.create({ doc, extensions: [extensions, isYaml ? [yaml(), yamlExtensions] : []] }));
+      view.setState(kept?.doc.toString() === doc ? kept : EditorState.create({ doc, extensions: [extensions, isYaml ? [yaml(), indentFromLineAbove, yamlExtensions] : []] }));
     },
     /** Show text that changed elsewhere. Undo brings the earlier text back. */
     replace: (insert: string) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert }, userEvent: "reload" }),

@@ -7,7 +7,9 @@ from typing import Any
 import pytest
 from django.test import Client
 
+from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.lessons.models import Run
+from clusterlab.lessons.runs.verdicts import outcome_position
 from tests.clusterlab.learner import Learner
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -118,3 +120,9 @@ def test_a_missed_prediction_is_reviewed_with_its_own_picture() -> None:
     answered = learner.state["recall"]
     assert answered["verdict"]["result"] == "wrong"
     assert answered["picture"]["url"] == "/lesson/a-node-dies/still/ask/after?edition=2"
+
+
+def test_the_next_step_shows_an_outcome_that_has_no_explanation() -> None:
+    lesson = all_lessons()["who-decides-who-works"]
+
+    assert outcome_position(lesson, lesson.structure.step("gone")) == "hats/do"

@@ -58,7 +58,9 @@ function commandDifferences(typed: Command, wanted: Command): Difference[] {
   if (!wanted.inner || flags.some(({ note }) => note)) return [...args, ...flags];
   const [inner, wantedInner] = [parse(typed.inner), parse(wanted.inner)];
   const inside = inner.program === wantedInner.program ? commandDifferences(inner, wantedInner) : [{ typed: typed.inner, wanted: wanted.inner, name: "--" }];
-  return [...args, ...flags, ...inside];
+  // Naming the default container is harmless, and can't be told from naming another.
+  const others = inside.length ? flags.filter((each) => each.wanted || each.typed !== typed.written.container) : flags;
+  return [...args, ...others, ...inside];
 }
 
 /** Return the differences from each solution that uses the same command, or the same file. */

@@ -139,6 +139,6 @@ export function wrongOutput(done: Failure, wanted: Command): Feedback | undefine
   });
   if (done.program !== wanted.program || done.verb !== wanted.verb) return notShown(`${done.program} ${done.verb}`.trim(), `${wanted.program} ${wanted.verb}`.trim());
   if (done.kind !== wanted.kind && !/^(logs|exec)$/.test(done.verb)) return notShown(`${done.verb} ${done.kind}`, `${wanted.verb} ${wanted.kind}`);
-  const { detail, cause } = compare(done) ?? {};
-  return detail && { symptom: `${t("That output doesn’t show what this step asks for yet.")} ${detail.text}`, cause };
+  const { detail, cause, isCertain } = compare(done) ?? {};
+  return detail && { symptom: isCertain ? detail.text : `${t("That output doesn’t show what this step asks for yet.")} ${detail.text}`, cause };
 }

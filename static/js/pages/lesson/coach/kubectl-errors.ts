@@ -2,7 +2,7 @@
 
 import { t } from "../../../words.js";
 import { appOf, kindOf } from "./command.ts";
-import { UNKNOWN_FIELD, malformed, unknownField } from "./manifest-errors.ts";
+import { UNKNOWN_FIELD, extraDash, malformed, unknownField } from "./manifest-errors.ts";
 import { type Failure, type Rule, helpFor, lookAt, misspelled, tryThis } from "./rule.ts";
 import { type Feedback, listedObjects, namespacesOf, wordsOf } from "./situation.ts";
 import { invalid } from "./terminal-errors.ts";
@@ -103,6 +103,7 @@ export const KUBECTL_ERRORS: Rule[] = [
   })],
   [/(\S+): Unsupported value: "(.*?)": supported values: (.*)/, (_, field, value, values) => misspelled(invalid(value, field), value, wordsOf(values))],
   [/volumeMounts\[\d+\]\.name: Not found: "(.*?)"/, (_, name) => ({ symptom: t("You mounted `{name}`, but nothing under `volumes` has that name.", { name }) })],
+  [/Required value|declared merge key/, extraDash],
   [/error|invalid/i, malformed],
   [/(\w\S*)(?:: Required value| not set)/, (_, field) => ({ symptom: t("The object was rejected because `{field}` is missing.", { field }) })],
   [/(\S+): (?:Invalid value|Not found): "?([^"\n]*?)"?(?:: ([^(\n]*)|$)/m, (_, field, value, why) => ({ symptom: invalid(value, field), cause: why && `\`${why.replaceAll("`", "").trim()}\`` })],

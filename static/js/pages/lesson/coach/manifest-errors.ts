@@ -1,7 +1,7 @@
 // Errors about a manifest that kubectl couldn't read, or whose fields don't fit its kind.
 
 import { plainly } from "../../../state/plain.js";
-import { findEmptyBlock, findYamlMistake } from "../../../state/yaml-mistakes.js";
+import { findEmptyBlock, findExtraDash, findYamlMistake } from "../../../state/yaml-mistakes.js";
 import { t } from "../../../words.js";
 import { type Failure, lookAt, misspelled, tryThis } from "./rule.ts";
 import type { Feedback } from "./situation.ts";
@@ -54,6 +54,11 @@ function misplacedField({ stderr, lookup = "", kind }: Failure, path: string, fi
   const siblings = paths.filter((each) => !distance(each.slice(0, -1), parents)).map((each) => each[each.length - 1]);
   const look = root ? lookAt(`kubectl explain ${[root.toLowerCase(), ...parents].join(".")}`) : undefined;
   return misspelled(`${symptom} ${t("Check its spelling and indentation.")}`, field, siblings, look);
+}
+
+export function extraDash({ file }: Failure): Feedback | undefined {
+  const dash = findExtraDash(file?.text ?? "");
+  return dash ? { symptom: dash.text, replacesNearMiss: true } : undefined;
 }
 
 export function malformed({ stderr, file }: Failure): Feedback | undefined {

@@ -43,7 +43,8 @@ function showStill(element: HTMLElement, picture: StillPicture, fills: boolean):
       fallback?.remove();
       return draw();
     }
-    if (drawing) fallback ??= element.appendChild(drawingElement(drawing));
+    // Beside a question, the lesson's drawing could be mistaken for the situation.
+    if (drawing && !(fills && response!.status === PENDING)) fallback ??= element.appendChild(drawingElement(drawing));
     if (!response || response.status === PENDING) setTimeout(() => element.isConnected && load(), RETRY_MS);
     else element.ariaBusy = "false";
   }

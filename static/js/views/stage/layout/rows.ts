@@ -94,7 +94,7 @@ function keyTag(blocks: Block[], now: number): Tag {
 /** Pods that reserve nothing have their names if they fit on two shelves. Otherwise they're dots, after their app's name. */
 function shelved(blocks: Block[], room: number, now: number): Item[] {
   const isIdle = blocks.every(({ status }) => status === "done" || status === "bad") || blocks.some((block) => block.target?.kind !== "Pod");
-  const note = isIdle ? [] : [fitTag({ key: "unreserved", look: "plain", term: "resource-request", text: t("No request:") }, room, now)];
+  const note = isIdle ? [] : [fitTag({ key: "unreserved", look: "plain", term: "resource-request", text: t("Nothing reserved:") }, room, now)];
   const chips = blocks.map((block) => ({ block, w: Math.min(room, chipWidth(block, now)) }));
   if (sum(chips.map(({ w }) => w + TAG_GAP)) <= 1.5 * room) return [...note, ...chips];
   return [...note, ...byName(blocks).flatMap((group): Item[] => [
