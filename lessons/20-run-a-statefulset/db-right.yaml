@@ -3,14 +3,8 @@ kind: StatefulSet
 metadata:
   name: db
 spec:
-  replicas: 3
-  volumeClaimTemplates:
-    - metadata: {name: data}
-      spec:
-        accessModes: [ReadWriteOnce]
-        resources:
-          requests: {storage: 1Gi}
-  serviceName: db
+  replicas: 1
+  serviceName: db-pods
   selector:
     matchLabels: {app: db}
   template:
@@ -27,10 +21,18 @@ spec:
             initialDelaySeconds: 5
             periodSeconds: 5
           volumeMounts:
-            - name: data
-              mountPath: /var/lib/postgresql
             - name: schema
               mountPath: /docker-entrypoint-initdb.d
+            - name: data
+              mountPath: /var/lib/postgresql
       volumes:
         - name: schema
           configMap: {name: schema}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests:
+            storage: 1Gi

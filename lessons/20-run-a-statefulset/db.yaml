@@ -4,13 +4,7 @@ metadata:
   name: db
 spec:
   replicas: 1
-  volumeClaimTemplates:
-    - metadata: {name: data}
-      spec:
-        accessModes: [ReadWriteOnce]
-        resources:
-          requests: {storage: 1Gi}
-  serviceName: db
+  serviceName: db-pods
   selector:
     matchLabels: {app: db}
   template:
@@ -27,10 +21,18 @@ spec:
             initialDelaySeconds: 5
             periodSeconds: 5
           volumeMounts:
-            - name: data
-              mountPath: /var/lib/postgresql
             - name: schema
               mountPath: /docker-entrypoint-initdb.d
+            - name: data
+              mountPath: /var/lib/postgresql
       volumes:
         - name: schema
           configMap: {name: schema}
+  volumeClaimTemplates:
+    - metadata:
+        name: ___
+      spec:
+        accessModes: [___]
+        resources:
+          requests:
+            storage: ___

@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 20
-minutes: 13
+minutes: 15
 picture: run-a-statefulset
 lab: {scenario: shop-v2, adds: ./shop.yaml}
 figures: [statefulset db]
@@ -38,8 +38,37 @@ steps:
         two: [kubectl scale statefulset db --replicas=2, wait 10s]
     after: {light: [claims]}
 
-  - id: order
+  - id: clear
     start: first
+    run:
+      acts: [kubectl delete statefulset db, kubectl delete pvc data-db-0 --wait=false]
+      until: 'pods("db").size() == 0 && objects("pv").size() == 0'
+      limit: 2m
+      speed: 2
+
+  - id: template
+    figures: ["statefulset db | browser http://shop.local/orders compact"]
+    do:
+      control: editor db.yaml
+      line: ___
+      speed: 4
+      goal: >-
+        pods("db").size() == 1 && pod("db-0").ready && objects("pvc").size() == 1
+        && quantity(object("pvc", "data-db-0").spec.resources.requests.storage) == quantity("1Gi")
+        && object("pvc", "data-db-0").spec.accessModes == ["ReadWriteOnce"]
+        && object("statefulset", "db").spec.serviceName == "db-pods" && answers("shop.local/orders")
+      near:
+        mode: 'object("statefulset", "db").spec.volumeClaimTemplates[0].spec.accessModes != ["ReadWriteOnce"]'
+        size: 'quantity(object("statefulset", "db").spec.volumeClaimTemplates[0].spec.resources.requests.storage) != quantity("1Gi")'
+      solution: [kubectl apply -f db-right.yaml]
+      also:
+        - ["sed s/1Gi/1024Mi/ db-right.yaml | kubectl apply -f -"]
+      half:
+        mode: ["sed s/Once/Many/ db-right.yaml | kubectl apply -f -"]
+        size: ["sed s/1Gi/1G/ db-right.yaml | kubectl apply -f -"]
+    after: {light: [claims]}
+
+  - id: order
     figures: ["statefulset db | browser http://shop.local/ plain"]
     recall: {first: true, right: b, about: keep-data-in-a-volume/kept/do}
     do:
@@ -61,11 +90,16 @@ steps:
         b: '!pod("db-0").exists && !pod("db-1").exists'
         c: 'pod("db-0").exists && request("http://shop.local/orders").body.contains("#")'
     do:
-      goal: 'pods("db").exists(p, p.status == "Terminating" || p.age < seconds())'
+      goal: >-
+        object("statefulset", "db").spec.replicas == 1 && !has(object("pvc", "data-db-0").metadata.deletionTimestamp)
+        && pods("db").exists(p, p.status == "Terminating" || p.age < seconds())
+      near:
+        owner: '!object("statefulset", "db").exists || object("statefulset", "db").spec.replicas != 1'
       solution: [kubectl delete pod db-0]
       also:
         - [kubectl rollout restart statefulset db]
       half:
+        owner: [kubectl delete statefulset db]
         same-pod: [kill-container db-0]
     run:
       until: 'seconds() >= 4 && pod("db-0").ready && answers("shop.local/orders")'
@@ -81,12 +115,12 @@ steps:
         b: 'file("db-1", "/var/lib/postgresql/18/docker/base/data.json").contains("\"last_id\":0")'
         c: 'objects("pvc").size() == 1'
     do:
-      control: editor db.yaml
-      line: replicas
+      control: terminal
+      draft: kubectl scale statefulset db ___
       goal: 'object("statefulset", "db").spec.replicas == 3'
       near:
         count: '!(object("statefulset", "db").spec.replicas in [1, 3])'
-      solution: [kubectl apply -f db-right.yaml]
+      solution: [*up]
       also:
         - [kubectl scale sts/db --replicas 3]
       half:
@@ -102,49 +136,52 @@ steps:
     say: {light: [service/db]}
     do:
       control: terminal
+      draft: kubectl set env deploy/web DB_HOST=___
       speed: 3
-      goal: 'pods("web").size() == 1 && env("web", "DB_HOST").startsWith("db-0.db") && answers("shop.local/orders")'
-      near:
-        other-pod: 'env("web", "DB_HOST").matches("^db-[12][.]db")'
-        unknown: 'env("web", "DB_HOST") != "db" && failing("shop.local/orders") > 0'
-      values: {host: 'env("web", "DB_HOST")'}
-      solution: [kubectl set env deploy/web DB_HOST=db-0.db]
-      also:
-        - [kubectl set env deploy/web DB_HOST=db-0.db.default.svc.cluster.local]
-        - [kubectl set env deploy/web DB_HOST=db-0, wait 20s, kubectl set env deploy/web DB_HOST=db-0.db]
-      half:
-        other-pod: [kubectl set env deploy/web DB_HOST=db-2.db, wait 20s]
-        unknown: [kubectl set env deploy/web DB_HOST=db-0, wait 20s]
-    after: {light: [deployment/web]}
-
-  - id: cleanup
-    controls: [replicas, delete]
-    figures: ["statefulset db | browser http://shop.local/orders compact"]
-    do:
-      control: terminal
       goal: >-
-        pods("db").size() == 1 && object("statefulset", "db").spec.replicas == 1 && objects("pvc").size() == 1
-        && !has(object("pvc", "data-db-0").metadata.deletionTimestamp) && request("http://shop.local/orders").body.contains("#")
-      retry: >-
-        !object("statefulset", "db").exists || !object("pvc", "data-db-0").exists
-        || has(object("pvc", "data-db-0").metadata.deletionTimestamp)
+        pods("web").size() == 1 && env("web", "DB_HOST").matches("^db-0[.]db-pods([.]default([.]svc([.]cluster[.]local[.]?)?)?)?$")
+        && log("web").contains("no such host")
       near:
-        no-set: '!object("statefulset", "db").exists'
-        own-claim: '!object("pvc", "data-db-0").exists || has(object("pvc", "data-db-0").metadata.deletionTimestamp)'
-        in-use: 'object("statefulset", "db").spec.replicas > 1 && objects("pvc").exists(c, has(c.metadata.deletionTimestamp))'
-        replaced: 'object("statefulset", "db").spec.replicas == 3 && pods("db").exists(p, p.age < seconds())'
-        claims-left: 'pods("db").size() == 1 && objects("pvc").filter(c, !has(c.metadata.deletionTimestamp)).size() > 1'
-      progress: [in-use, claims-left]
-      solution: [kubectl scale statefulset db --replicas=1, kubectl delete pvc data-db-1 data-db-2]
+        other-pod: 'env("web", "DB_HOST").matches("^db-[12][.]db-pods")'
+        unknown: 'env("web", "DB_HOST") != "db" && !env("web", "DB_HOST").matches("^db-0[.]db-pods($|[.]default)")'
+        early: 'service("db-pods").exists'
+      values: {host: 'env("web", "DB_HOST")'}
+      solution: [kubectl set env deploy/web DB_HOST=db-0.db-pods]
       also:
-        - [kubectl delete pvc data-db-1 data-db-2 --wait=false, kubectl scale statefulset db --replicas=1]
+        - [kubectl set env deploy/web DB_HOST=db-0.db-pods.default.svc.cluster.local]
+        - [kubectl set env deploy/web DB_HOST=db-0, wait 20s, kubectl set env deploy/web DB_HOST=db-0.db-pods]
       half:
-        no-set: [kubectl delete statefulset db]
-        own-claim: [kubectl delete pvc --all --wait=false]
-        in-use: [kubectl delete pvc data-db-1 data-db-2 --wait=false]
-        replaced: [kubectl delete pod db-1 db-2, wait 10s]
-        claims-left: [kubectl scale statefulset db --replicas=1, wait 10s]
-    after: {light: [volumes]}
+        other-pod: [kubectl set env deploy/web DB_HOST=db-2.db-pods, wait 20s]
+        unknown: [kubectl set env deploy/web DB_HOST=db-0, wait 20s]
+        early: [kubectl apply -f service-right.yaml]
+
+  - id: why
+    figures: ["statefulset db | browser http://shop.local/orders compact"]
+    do: {terminal: kubectl logs deploy/web, prints: 'lookup db-0\.db-pods\S* no such host'}
+    see: {right: a}
+    after: {}
+
+  - id: headless
+    figures: ["statefulset db from=web names | browser http://shop.local/orders compact"]
+    do:
+      control: editor service.yaml
+      line: ___
+      speed: 3
+      goal: >-
+        object("Service", "db-pods").spec.clusterIP == "None" && object("Service", "db-pods").spec.selector == {"app": "db"}
+        && env("web", "DB_HOST").startsWith("db-0.db-pods") && answers("shop.local/orders")
+      near:
+        address: 'object("Service", "db-pods").spec.clusterIP != "None"'
+        label: 'object("Service", "db-pods").spec.selector != {"app": "db"}'
+        name: '!service("db-pods").exists && objects("Service").exists(s, s.spec.clusterIP == "None")'
+      solution: [kubectl apply -f service-right.yaml]
+      also:
+        - [kubectl create service clusterip db-pods --clusterip=None, kubectl set selector service db-pods app=db]
+      half:
+        address: ["sed /clusterIP/d service-right.yaml | kubectl apply -f -"]
+        label: ["sed 's/app: db/app: web/' service-right.yaml | kubectl apply -f -"]
+        name: ["sed s/db-pods/db-0/ service-right.yaml | kubectl apply -f -"]
+    after: {light: [deployment/web]}
 
   - id: told
     rule: {about: grow/after}
@@ -165,7 +202,7 @@ steps:
       goal: *three
       solution: [*up]
       also:
-        - [kubectl apply -f db-right.yaml]
+        - [kubectl scale sts/db --replicas 3]
       half:
         two: [kubectl scale statefulset db --replicas=2]
 
@@ -199,6 +236,35 @@ steps:
           holds: 2s
           light: [pod/db-0]
     after: {}
+
+  - id: cleanup
+    optional: true
+    controls: [replicas, delete]
+    do:
+      control: terminal
+      goal: >-
+        pods("db").size() == 1 && object("statefulset", "db").spec.replicas == 1 && objects("pvc").size() == 1
+        && !has(object("pvc", "data-db-0").metadata.deletionTimestamp)
+      retry: >-
+        !object("statefulset", "db").exists || !object("pvc", "data-db-0").exists
+        || has(object("pvc", "data-db-0").metadata.deletionTimestamp)
+      near:
+        no-set: '!object("statefulset", "db").exists'
+        own-claim: '!object("pvc", "data-db-0").exists || has(object("pvc", "data-db-0").metadata.deletionTimestamp)'
+        in-use: 'object("statefulset", "db").spec.replicas > 1 && objects("pvc").exists(c, has(c.metadata.deletionTimestamp))'
+        replaced: 'object("statefulset", "db").spec.replicas == 3 && pods("db").exists(p, p.age < seconds())'
+        claims-left: 'pods("db").size() == 1 && objects("pvc").filter(c, !has(c.metadata.deletionTimestamp)).size() > 1'
+      progress: [in-use, claims-left]
+      solution: [kubectl scale statefulset db --replicas=1, kubectl delete pvc data-db-1 data-db-2]
+      also:
+        - [kubectl delete pvc data-db-1 data-db-2 --wait=false, kubectl scale statefulset db --replicas=1]
+      half:
+        no-set: [kubectl delete statefulset db]
+        own-claim: [kubectl delete pvc --all --wait=false]
+        in-use: [kubectl delete pvc data-db-1 data-db-2 --wait=false]
+        replaced: [kubectl delete pod db-1 db-2, wait 10s]
+        claims-left: [kubectl scale statefulset db --replicas=1, wait 10s]
+    after: {light: [volumes]}
 
   - id: differences
     optional: true

@@ -1,4 +1,4 @@
-# The shop, with a headless Service for its database. web stays ready without a database, so that it can show an error.
+# The shop, with a StatefulSet whose headless Service doesn't exist yet. web stays ready without a database, so that it can show an error.
 controlPlane: [{zone: a}]
 manifests: |
   apiVersion: v1
@@ -15,16 +15,13 @@ manifests: |
   apiVersion: v1
   kind: Service
   metadata: {name: db, labels: {app: db}}
-  spec: {clusterIP: None, selector: {app: db}, ports: [{port: 5432}]}
+  spec: {selector: {app: db}, ports: [{port: 5432}]}
   ---
   apiVersion: apps/v1
   kind: StatefulSet
-  metadata:
-    name: db
-    # Without this annotation, kubectl apply prints a long warning.
-    annotations: {kubectl.kubernetes.io/last-applied-configuration: "{}"}
+  metadata: {name: db}
   spec:
-    serviceName: db
+    serviceName: db-pods
     replicas: 1
     selector: {matchLabels: {app: db}}
     template:

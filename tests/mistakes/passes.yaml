@@ -137,9 +137,6 @@ false-passes:
   who-can-read-a-secret/sandbox:
     - kubectl apply -f peek.yaml -n sandbox
   # The goal also accepts deleting the pods' owner.
-  run-a-statefulset/replace:
-    - kubectl delete statefulset db
-  # The goal also accepts deleting the pods' owner.
   run-a-job/mail-off:
     - kubectl delete deployment mail
   # The goal doesn't check that the rule still admits the auditor.

@@ -24,7 +24,7 @@ export function draw(view, name, ...options) {
   const columns = places.slice(0, Math.max(COLUMNS.least, places.findLastIndex(({ pod, claim }) => pod || claim) + 1));
   const client = options.find((word) => word.startsWith("from="))?.slice("from=".length);
   return h("div", { class: "ordinals", style: `--columns:${columns.length}` },
-    set?.hosts[client] !== undefined && caller(view, client, set, columns),
+    set?.hosts[client] !== undefined && caller(view, client, name, set, columns),
     set && named(view, [`statefulset/${name}`], { key: "frame", class: "card frame" },
       thing(view, "StatefulSet", `default/${name}`, { class: "title", names: [] }, kindLabel("StatefulSet", t("StatefulSet")), h("b", null, name),
         h("small", null, many("{n} replica", "{n} replicas", set.replicas)))),
@@ -32,11 +32,14 @@ export function draw(view, name, ...options) {
 }
 
 /** Draw a Deployment's setting and the Service, with a line to each pod that the host name resolves to. */
-function caller(view, name, { hosts, service, variable }, columns) {
+function caller(view, name, app, { hosts, service: podService, variable, resolves }, columns) {
   const labels = hosts[name].split(":")[0].split(".");
-  const isCalled = (pod) => pod?.ready && pod.deleting === null && (labels[0] === service || (labels[0] === pod.name && labels[1] === service));
-  const isBroken = !columns.some(({ pod }) => isCalled(pod));
+  // The StatefulSet's own Service leads to any pod, and so does one that's named after it.
+  const service = labels[0] === app ? app : podService;
   const found = view.store.table("service")[`default/${service}`];
+  const isNamed = (pod) => labels[0] === pod.name && labels[1] === service && resolves.includes(pod.name);
+  const isCalled = (pod) => found && pod?.ready && pod.deleting === null && (labels[0] === service || isNamed(pod));
+  const isBroken = !columns.some(({ pod }) => isCalled(pod));
   return [
     h("div", { key: "caller", class: "caller" },
       thing(view, "Deployment", `default/${name}`, { class: `card ${isBroken ? "bad" : ""}` },
