@@ -33,12 +33,6 @@ controls:
     value: object("CronJob", "renew").spec.schedule
     run:
       - kubectl patch cronjob renew -p '{"spec":{"schedule":"{value}"}}'
-  policy:
-    kind: choice
-    options: [Allow, Forbid, Replace]
-    value: object("CronJob", "renew").spec.concurrencyPolicy
-    run:
-      - kubectl patch cronjob renew -p '{"spec":{"concurrencyPolicy":"{value}"}}'
 
 steps:
   - id: parcels
@@ -63,6 +57,22 @@ steps:
         rounds: [*six]
     after: {light: [attempts]}
 
+  - id: dump
+    start: new
+    lab: {scenario: shop-v2, control_plane: 1}
+    figures: [job dump]
+    run:
+      acts: [kubectl apply -f dump.yaml]
+      until: 'object("Job", "dump").status.conditions.exists(c, c.type == "Failed")'
+      limit: 2m
+      speed: 4
+
+  - id: why
+    figures: [job dump]
+    do: {terminal: kubectl logs job/dump, prints: password authentication failed}
+    see: {right: b}
+    after: {light: [attempts]}
+
   - id: mail-off
     start: new
     lab: {scenario: shop-v2, adds: ./mail.yaml, control_plane: 1}
@@ -79,18 +89,20 @@ steps:
       line: Email the receipt
       speed: 2
       goal: >-
-        deployment("mail").replicas == 0 && pods("mug").exists(p, p.status == "Error")
+        deployment("mail").exists && deployment("mail").replicas == 0 && pods("mug").exists(p, p.status == "Error")
         && object("Job", "mug").spec.backoffLimit == 6 && object("Job", "mug").spec.template.spec.restartPolicy == "Never"
       retry: >-
         has(object("Job", "mug").status.completionTime) || object("Job", "mug").spec.backoffLimit != 6
         || object("Job", "mug").spec.template.spec.restartPolicy != "Never"
       near:
+        deleted: '!deployment("mail").exists'
         succeeded: 'has(object("Job", "mug").status.completionTime)'
         edited: 'object("Job", "mug").spec.backoffLimit != 6 || object("Job", "mug").spec.template.spec.restartPolicy != "Never"'
       solution: [*mail-off, wait 5s, kubectl apply -f mug.yaml]
       also:
         - [*mail-off, kubectl create -f mug.yaml]
       half:
+        deleted: [kubectl delete deployment mail, kubectl apply -f mug.yaml, wait 15s]
         succeeded: [kubectl apply -f mug.yaml, wait 15s]
         edited: [*mail-off, kubectl apply -f once-right.yaml]
     run:
@@ -131,28 +143,41 @@ steps:
 
   - id: schedule
     start: new
-    lab: {scenario: shop-v2, adds: ./monthly.yaml, control_plane: 1}
-    figures: [job renew cron]
+    lab: {scenario: default, adds: ./packing.yaml, control_plane: 1}
+    figures: [job pack cron]
     say: {light: [schedule]}
     do:
       control: editor schedule.yaml
-      former_file: daily.yaml
       line: "schedule:"
-      goal: 'object("CronJob", "renew").spec.schedule.matches("(?i)^ *30 +0?3 +([*?]|1-31)(/1)? +([*?]|1-12|jan-dec)(/1)? +([*?]|0-6|sun-sat)(/1)? *$")'
-      # A Job that has already started would order Mina's mug before the next experiment.
-      retry: 'objects("Job").size() > 0'
+      goal: >-
+        object("CronJob", "pack").spec.jobTemplate.spec.completions == 6
+        && object("CronJob", "pack").spec.jobTemplate.spec.parallelism == 3
+        && object("CronJob", "pack").spec.schedule.matches("(?i)^ *30 +0?3 +([*?]|1-31)(/1)? +([*?]|1-12|jan-dec)(/1)? +([*?]|0-6|sun-sat)(/1)? *$")
       near:
         other-time: >-
-          object("CronJob", "renew").spec.schedule != "0 9 1 * *"
-          && !object("CronJob", "renew").spec.schedule.matches("(?i)^ *30 +0?3 +([*?]|1-31)(/1)? +([*?]|1-12|jan-dec)(/1)? +([*?]|0-6|sun-sat)(/1)? *$")
-      slips: {rejected: kubectl (apply|patch)}
-      solution:
-        - "kubectl patch cronjob renew -p '{\"spec\":{\"schedule\":\"30 3 * * *\"}}'"
+          object("CronJob", "pack").spec.schedule != "0 9 1 * *"
+          && !object("CronJob", "pack").spec.schedule.matches("(?i)^ *30 +0?3 +([*?]|1-31)(/1)? +([*?]|1-12|jan-dec)(/1)? +([*?]|0-6|sun-sat)(/1)? *$")
+        counts: >-
+          object("CronJob", "pack").spec.jobTemplate.spec.completions != 6
+          || object("CronJob", "pack").spec.jobTemplate.spec.parallelism != 3
+        one-parcel: >-
+          object("CronJob", "pack").spec.schedule != "0 9 1 * *"
+          && !(has(object("CronJob", "pack").spec.jobTemplate.spec.completions)
+          && has(object("CronJob", "pack").spec.jobTemplate.spec.parallelism))
+      progress: [one-parcel]
+      solution: [kubectl apply -f schedule-right.yaml]
       also:
-        - ["kubectl patch cronjob renew -p '{\"spec\":{\"schedule\":\"30 03 * * 0-6\"}}'"]
+        - ["sed 's/30 3 . . ./30 03 * * 0-6/' schedule-right.yaml | kubectl apply -f -"]
       half:
-        other-time: ["kubectl patch cronjob renew -p '{\"spec\":{\"schedule\":\"30 15 * * *\"}}'"]
-        rejected: ["kubectl patch cronjob renew -p '{\"spec\":{\"schedule\":\"3 30 * * *\"}}'"]
+        other-time: ["sed 's/30 3/30 15/' schedule-right.yaml | kubectl apply -f -"]
+        counts: ["sed 's/parallelism: 3/parallelism: 2/' schedule-right.yaml | kubectl apply -f -"]
+        one-parcel: ["sed /parallelism/d schedule-right.yaml | kubectl apply -f -"]
+    run:
+      acts: [kubectl create job pack-now --from=cronjob/pack]
+      until: 'has(object("Job", "pack-now").status.completionTime)'
+      limit: 3m
+      speed: 6
+    after: {light: [attempts]}
 
   - id: collide
     start: new
@@ -181,8 +206,9 @@ steps:
   - id: one-mug
     start: collide
     figures: [job renew cron | browser http://shop.local/orders plain]
-    controls: [policy, schedule]
     do:
+      control: editor renew.yaml
+      line: "schedule:"
       speed: 20
       goal: >-
         object("CronJob", "renew").spec.concurrencyPolicy == "Forbid"
@@ -192,15 +218,14 @@ steps:
       near:
         overlap: *overlap
         replace: 'object("CronJob", "renew").spec.concurrencyPolicy == "Replace" && objects("Job").size() > 0'
-      solution:
-        - kubectl patch cronjob renew -p '{"spec":{"concurrencyPolicy":"Forbid"}}'
-        - *every-minute
-        - wait 2m
+      solution: [kubectl apply -f renew-right.yaml, wait 2m]
       also:
-        - ["sed s/Allow/Forbid/ renew.yaml | kubectl apply -f -", wait 2m]
+        - - kubectl patch cronjob renew -p '{"spec":{"concurrencyPolicy":"Forbid"}}'
+          - *every-minute
+          - wait 2m
       half:
-        overlap: [*every-minute, wait 2m]
-        replace: ["sed s/Allow/Replace/ renew.yaml | kubectl apply -f -", wait 1m]
+        overlap: [kubectl apply -f renew.yaml, wait 2m]
+        replace: ["sed s/Forbid/Replace/ renew-right.yaml | kubectl apply -f -", wait 1m]
     after: {light: [attempts]}
 
   - id: summary

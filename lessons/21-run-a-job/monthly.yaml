@@ -4,7 +4,7 @@ manifests: |
   kind: CronJob
   metadata:
     name: renew
-    # Without this, kubectl prints a long warning when the learner applies daily.yaml.
+    # Without this, kubectl prints a long warning when the learner applies renew.yaml.
     annotations: {kubectl.kubernetes.io/last-applied-configuration: "{}"}
   spec:
     schedule: "0 9 1 * *"

@@ -4,8 +4,6 @@ metadata:
   name: renew
 spec:
   schedule: "* * * * *"
-  concurrencyPolicy: Allow
-  successfulJobsHistoryLimit: 5
   jobTemplate:
     spec:
       template:

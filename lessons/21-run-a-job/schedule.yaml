@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: CronJob
 metadata:
-  name: renew
+  name: pack
 spec:
   schedule: "0 9 1 * *"
   jobTemplate:
@@ -10,11 +10,6 @@ spec:
         spec:
           restartPolicy: Never
           containers:
-          - name: order
-            image: curlimages/curl
-            command: [sh, -ec]
-            args:
-            - |
-              curl -sS web/orders | grep Mina && exit
-              sleep 150
-              curl -sS web/orders -d name=Mina
+            - name: pack
+              image: busybox
+              command: [sleep, "10"]

@@ -136,9 +136,6 @@ false-passes:
   # The goal doesn't check who acts.
   who-can-read-a-secret/sandbox:
     - kubectl apply -f peek.yaml -n sandbox
-  # The goal also accepts deleting the pods' owner.
-  run-a-job/mail-off:
-    - kubectl delete deployment mail
   # The goal doesn't check that the rule still admits the auditor.
   restrict-network-traffic/dash:
     - 'spec.ingress.0.from.1.podSelector.matchLabels.app: aduitor'

@@ -131,13 +131,13 @@ def test_commands_and_files_are_kept_within_limits(monkeypatch: pytest.MonkeyPat
 
 
 def test_work_saved_under_a_steps_former_file_name_opens_until_there_is_newer_work() -> None:
-    learner = Learner("run-a-job")
+    learner = Learner("keep-data-in-a-volume")
     learner.begin()
 
-    for name, text in (("daily.yaml", "old work"), ("schedule.yaml", "new work")):
+    for name, text in (("db.yaml", "old work"), ("database.yaml", "new work")):
         learner.act("saved", file=name, text=text)
         learner.look()
-        assert learner.state["files"]["schedule.yaml"] == text
+        assert learner.state["files"]["database.yaml"] == text
 
 
 def test_the_next_lesson_button_keeps_progress_in_that_lesson() -> None:

@@ -1,0 +1,19 @@
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: mug
+spec:
+  template:
+    spec:
+      restartPolicy: Never
+      containers:
+      - name: order
+        image: curlimages/curl
+        command: [sh, -ec]
+        args:
+        - |
+          # 1. Order the mug, unless Mina has one.
+          curl -sS web/orders | grep Mina ||
+            curl -sS web/orders -d name=Mina
+          # 2. Email the receipt.
+          curl -sS mail/send -d to=Mina

@@ -1,0 +1,20 @@
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: renew
+spec:
+  schedule: "0 9 1 * *"
+  jobTemplate:
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+          - name: order
+            image: curlimages/curl
+            command: [sh, -ec]
+            args:
+            - |
+              curl -sS web/orders | grep Mina && exit
+              sleep 150
+              curl -sS web/orders -d name=Mina
