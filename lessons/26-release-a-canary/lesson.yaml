@@ -25,14 +25,6 @@ controls:
       - &release >-
         kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"web",
         "image":"shop.local/v2/web:2.1","env":[{"name":"PAY_URL","value":"http://payments"}]}]}}}}'
-  weight:
-    kind: slider
-    options: [0, 1, 3, 6, 10]
-    value: object("HTTPRoute", "shop").spec.rules[0].backendRefs[1].weight
-    run:
-      - >-
-        kubectl patch httproute shop --type=json
-        -p '[{"op":"replace","path":"/spec/rules/0/backendRefs/1/weight","value":{value}}]'
 
 steps:
   - id: share
@@ -51,6 +43,13 @@ steps:
       half:
         other: [*one, wait 20s]
     after: {light: [service/web]}
+
+  - id: why
+    do:
+      terminal: kubectl logs deployment/canary
+      prints: 'lookup payments: no such host'
+    see: {right: c}
+    after: {}
 
   - id: everyone
     start: first
@@ -76,24 +75,37 @@ steps:
   - id: dial
     start: new
     lab: &gateway {scenario: shop-v2, adds: ./shop-with-gateway.yaml, control_plane: 1}
-    controls: [weight, canary]
     say: {light: [gateway, httproute]}
     do:
-      speed: 3
-      goal: 'failing("shop.local/") == 10 && deployment("canary").ready == 3'
+      control: editor split.yaml
+      line: ___
+      goal: >-
+        failing("shop.local/") == 10 && deployment("canary").ready > 0
+        && object("HTTPRoute", "shop").spec.rules[0].backendRefs.all(b, b.name in ["web-stable", "web-canary"] && b.port == 80)
       holds: 2s
       near:
-        more: 'failing("shop.local/") > 10'
-        pods: 'failing("shop.local/") == 10 && deployment("canary").replicas != 3'
-        none: 'failing("shop.local/") == 0 && deployment("canary").replicas > 1'
-      progress: [pods, none]
-      solution: [kubectl apply -f route.yaml, &three kubectl scale deployment canary --replicas=3]
+        name: '!object("HTTPRoute", "shop").spec.rules[0].backendRefs.all(b, b.name in ["web-stable", "web-canary"])'
+        port: 'object("HTTPRoute", "shop").spec.rules[0].backendRefs.exists(b, b.port != 80)'
+        share: 'object("HTTPRoute", "shop").spec.rules[0].backendRefs.size() > 1 && failing("shop.local/") != 10'
+      solution: [kubectl apply -f route.yaml]
       also:
-        - [*three, "sed 's/___/10/; s/weight: 9/weight: 90/' split.yaml | kubectl apply -f -"]
+        - ["sed 's/weight: 1/weight: 10/; s/weight: 9/weight: 90/' route.yaml | kubectl apply -f -"]
       half:
-        more: ["sed s/___/10/ split.yaml | kubectl apply -f -"]
-        pods: [kubectl apply -f route.yaml]
-        none: [*three]
+        name: ["sed s/web-canary/canary/ route.yaml | kubectl apply -f -"]
+        port: ["sed '/web-canary/,$s/80/8080/' route.yaml | kubectl apply -f -"]
+        share: ["sed 's/weight: 1/weight: 10/' route.yaml | kubectl apply -f -"]
+
+  - id: more-pods
+    controls: [canary]
+    do:
+      speed: 3
+      goal: 'failing("shop.local/") == 10 && deployment("canary").ready >= 3'
+      holds: 2s
+      solution: [kubectl scale deployment canary --replicas=3]
+      also:
+        - [kubectl scale deployment canary --replicas=4]
+      half:
+        two: [kubectl scale deployment canary --replicas=2]
     after: {light: [users]}
 
   - id: abandon
@@ -106,20 +118,26 @@ steps:
         c: 'failing("shop.local/") == asked("shop.local/")'
     do:
       speed: 3
-      goal: 'deployment("canary").replicas == 0 && pods("canary").size() == 0 && failing("shop.local/") == 10'
+      goal: 'deployment("canary").exists && deployment("canary").replicas == 0 && pods("canary").size() == 0 && failing("shop.local/") == 10'
       holds: 3s
+      retry: &deleted '!deployment("canary").exists'
+      near:
+        deleted: *deleted
       solution: [kubectl scale deployment canary --replicas=0]
       also:
         - [*one, kubectl scale deploy/canary --replicas 0]
       half:
         fewer: [*one]
+        deleted: [kubectl delete deployment canary]
     after: {light: [service/web-canary]}
 
   - id: roll-back
     do:
       control: editor route.yaml
       line: "backendRefs"
-      goal: 'answers("shop.local/")'
+      goal: >-
+        answers("shop.local/") && object("HTTPRoute", "shop").spec.rules.all(r,
+        r.backendRefs.all(b, b.name == "web-stable" || (has(b.weight) && b.weight == 0)))
       holds: 2s
       near:
         more: 'failing("shop.local/") > 10'
@@ -128,10 +146,11 @@ steps:
         - [kubectl apply -f gateway.yaml]
       half:
         more: [kubectl apply -f released.yaml]
+        repairs-the-canary: ["kubectl set env deployment/canary PAY_URL=http://pay", *one, wait 30s]
     after: {light: [users]}
 
   - id: in-short
-    rule: {about: dial/after}
+    rule: {about: more-pods/after}
 
   - id: your-turn
     figures: [gateway shop.local/ web rc1 rc2]

@@ -1,4 +1,4 @@
-# The lab of shop.yaml after the move to a Gateway. The broken canary has a weight of 0.
+# The lab of shop.yaml after the move to a Gateway. The route doesn't list the broken canary yet.
 load: {shop.local/: 100, shop.local/orders: 0, shop.local/cart: 0, shop.local/pay: 0}
 manifests: |
   apiVersion: apps/v1
@@ -81,9 +81,6 @@ manifests: |
       - name: web-stable
         port: 80
         weight: 9
-      - name: web-canary
-        port: 80
-        weight: 0
   ---
   apiVersion: v1
   kind: Service

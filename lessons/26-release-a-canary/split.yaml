@@ -11,6 +11,4 @@ spec:
     - name: web-stable
       port: 80
       weight: 9
-    - name: web-canary
-      port: 80
-      weight: ___
+    - name: ___

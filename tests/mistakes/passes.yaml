@@ -143,9 +143,6 @@ false-passes:
   restrict-network-traffic/dns:
     - 'spec.egress.0.ports.1.port: 8080'
   # The goal also accepts deleting the pods' owner.
-  release-a-canary/abandon:
-    - kubectl delete deployment canary
-  # The goal also accepts deleting the pods' owner.
   graceful-shutdown/deadline:
     - kubectl delete deployment booking
   # The goal also accepts deleting the pods' owner.

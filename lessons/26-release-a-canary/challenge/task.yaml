@@ -6,11 +6,11 @@ lab: {scenario: shop-v2, adds: ./lab.yaml, control_plane: 1}
 cases:
   - {good: rc1, bad: rc2, percent: "5", rest: "95", ratio: "19"}
   - {good: rc2, bad: rc1, percent: "4", rest: "96", ratio: "24"}
-files: [route.yaml]
+files: [shop-route.yaml]
 setup:
   - sed 's/NAME/{good}/; s/HOST/pay/' candidate.yaml | kubectl apply -f -
   - sed 's/NAME/{bad}/; s/HOST/payments/' candidate.yaml | kubectl apply -f -
-  - kubectl apply -f route.yaml
+  - kubectl apply -f shop-route.yaml
   - kubectl delete ingress shop
 checks:
   share:

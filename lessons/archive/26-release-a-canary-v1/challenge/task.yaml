@@ -1,0 +1,68 @@
+topic: deployment
+level: easy
+kind: build
+minutes: 4
+lab: {scenario: shop-v2, adds: ./lab.yaml, control_plane: 1}
+cases:
+  - {good: rc1, bad: rc2, percent: "5", rest: "95", ratio: "19"}
+  - {good: rc2, bad: rc1, percent: "4", rest: "96", ratio: "24"}
+files: [route.yaml]
+setup:
+  - sed 's/NAME/{good}/; s/HOST/pay/' candidate.yaml | kubectl apply -f -
+  - sed 's/NAME/{bad}/; s/HOST/payments/' candidate.yaml | kubectl apply -f -
+  - kubectl apply -f route.yaml
+  - kubectl delete ingress shop
+checks:
+  share:
+    points: 4
+    # Of 100 requests per second, the ones that fail without the candidates are their share.
+    do: [wait 3s, kubectl scale deployment rc1 rc2 --replicas=0, wait 10s]
+    expect: failing("shop.local/") * 100 == {percent} * asked("shop.local/")
+    within: 1s
+    near:
+      none: answers("shop.local/")
+    values: {share: 'failing("shop.local/") * 100 / asked("shop.local/")'}
+  healthy:
+    do: [wait 5s]
+    expect: answers("shop.local/")
+    within: 1s
+    near:
+      empty: object("HTTPRoute", "shop").spec.rules.exists(r, r.backendRefs.exists(b, service(b.name).endpoints == 0))
+  stable:
+    expect: deployment("web").ready > 0 && deployment("web").image.endsWith(":2.0")
+    within: 1s
+solution:
+  - |
+    kubectl apply -f - <<EOF
+    apiVersion: gateway.networking.k8s.io/v1
+    kind: HTTPRoute
+    metadata:
+      name: shop
+    spec:
+      parentRefs:
+      - name: public
+      hostnames: [shop.local]
+      rules:
+      - backendRefs:
+        - name: web
+          port: 80
+          weight: {rest}
+        - name: {good}
+          port: 80
+          weight: {percent}
+    EOF
+also:
+  - - >-
+      kubectl patch httproute shop --type=merge -p '{"spec":{"rules":[{"backendRefs":[
+      {"name":"web","port":80,"weight":{ratio}},{"name":"{good}","port":80},{"name":"{bad}","port":80,"weight":0}]}]}}'
+partial:
+  broken-candidate:
+    earns: []
+    do:
+      - >-
+        kubectl patch httproute shop --type=merge -p '{"spec":{"rules":[{"backendRefs":[
+        {"name":"web","port":80,"weight":{ratio}},{"name":"{bad}","port":80}]}]}}'
+  only-scaled:
+    earns: []
+    says: {share: none}
+    do: ["kubectl scale deployment {good} --replicas=2"]
