@@ -34,12 +34,6 @@ controls:
     run:
       - &find pod=$(kubectl get pods --field-selector spec.nodeName= -o jsonpath='{.items[0].metadata.name}')
       - sed "s/POD/$pod/; s/NODE/{item}/" binding.yaml | kubectl create -f -
-  kubelet:
-    kind: switch
-    value: '!("kubelet" in machine("worker-2").stopped)'
-    runs:
-      on: [ssh worker-2 systemctl start kubelet]
-      off: [&stop-kubelet ssh worker-2 systemctl stop kubelet]
   delete:
     kind: tap
     each: pods("web").filter(p, p.status != "Terminating").map(p, p.name)
@@ -97,24 +91,37 @@ steps:
         restarted: [*start-scheduler]
     after: {light: [kubelet]}
 
-  - id: last-leg
+  - id: incident
     start: first
-    controls: [kubelet, scheduler, replicas]
-    do:
+    figures: &summary [stage control-plane deployments web]
+    run:
+      acts: [ssh worker-2 systemctl stop kubelet, kubectl scale deployment web --replicas=4]
+      for: 4s
       speed: 1
-      goal: 'pods("web").exists(p, p.node != "" && p.status == "Pending" && "kubelet" in machine(p.node).stopped)'
-      holds: 2s
+      values: {pod: 'pods("web").filter(p, !p.ready)[0].name'}
+
+  - id: last-leg
+    figures: *summary
+    do:
+      terminal: kubectl describe pod {incident.pod} | tail -5
+      # Only the stuck pod's events end with Scheduled. A list of all events counts too.
+      prints: 'assigned \S+ to worker-2\n?(?![\s\S])|from 2 to 4[\s\S]*assigned \S+ to worker-2'
+      speed: 0.25
+    see: {right: c}
+
+  - id: wake
+    do:
+      control: terminal
+      draft: ssh ___ systemctl start kubelet
+      goal: 'size(machine("worker-2").stopped) == 0 && deployment("web").ready == 4'
       near:
-        unplaced: '"kube-scheduler" in machine("cp-1").stopped && pods("web").exists(p, p.node == "")'
-        noticed: '"kubelet" in machine("worker-2").stopped && size(object("Node", "worker-2").spec.taints) > 0'
-        started: 'size(pods("web")) > 2 && pods("web").all(p, p.ready)'
-      solution: [*stop-kubelet, &four kubectl scale deployment web --replicas=4]
+        stopped: '"kubelet" in machine("worker-1").stopped'
+      solution: [ssh worker-2 systemctl start kubelet]
       also:
-        - [ssh worker-1 systemctl stop kubelet, *four]
+        - [ssh worker-2 systemctl restart kubelet]
       half:
-        unplaced: [*stop-scheduler, wait 2s, *three]
-        noticed: [*stop-kubelet, wait 70s]
-        started: [*three]
+        stopped: [ssh worker-1 systemctl stop kubelet]
+        other-worker: [ssh worker-1 systemctl start kubelet]
     after: {light: [worker-2]}
 
   - id: no-controller
@@ -158,7 +165,6 @@ steps:
 
   - id: comeback
     figures: [control-loop labels]
-    controls: [controllers]
     predict:
       right: c
       outcomes:
@@ -166,6 +172,8 @@ steps:
         b: 'size(objects("Pod", "app=web")) <= 2 && objects("Pod", "app=web").all(p, has(p.metadata.generateName))'
         c: 'size(objects("Pod", "app=web")) <= 2 && objects("Pod", "app=web").exists(p, !has(p.metadata.generateName))'
     do:
+      control: terminal
+      draft: ssh cp-1 mv /root/kube-controller-manager.yaml ___
       speed: 4
       goal: >-
         !("kube-controller-manager" in machine("cp-1").stopped)

@@ -111,9 +111,6 @@ valid:
   # kubectl accepts the singular.
   grant-permissions/account:
     - kubectl auth can-i patch deployment --as system:serviceaccount:default:deployer
-  # Any worker's kubelet will do.
-  the-control-loop/last-leg:
-    - ssh worker-1 systemctl stop kubelet
   # The task doesn't name the pod.
   the-control-loop/be-the-controller:
     - kubectl run sapre --image=nginx:1.27 --labels=app=web

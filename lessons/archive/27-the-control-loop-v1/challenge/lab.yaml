@@ -1,0 +1,3 @@
+# The two workers of the lesson.
+workers: [{zone: a}, {zone: a}]
+placement: {}
