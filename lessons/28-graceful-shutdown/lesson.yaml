@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 28
-minutes: 14
+minutes: 15
 picture: graceful-shutdown
 lab: {scenario: default, adds: ./lab.yaml}
 figures: [shutdown booking]
@@ -27,6 +27,7 @@ controls:
         kubectl patch deployment booking --type=json
         -p '[{"op":"add","path":"/spec/template/spec/containers/0/lifecycle","value":{"preStop":{"sleep":{"seconds":{value}}}}}]'
       - *status
+      - *release
   grace:
     kind: slider
     options: [6, 8, 10, 30]
@@ -34,9 +35,11 @@ controls:
     run:
       - kubectl patch deployment booking -p '{"spec":{"template":{"spec":{"terminationGracePeriodSeconds":{value}}}}}'
       - *status
+      - *release
 
 steps:
   - id: release
+    figures: &outside [stage workers customers ingress services suffixes booking]
     controls: [release]
     do:
       goal: shutdowns("booking").exists(s, s.refused) && answers("booking")
@@ -44,6 +47,23 @@ steps:
       solution: [*release]
       also:
         - [kubectl set env deployment booking RELEASE=2]
+      half:
+        only-scales: [kubectl scale deployment booking --replicas=2]
+
+  - id: why
+    figures: *outside
+    do:
+      terminal: kubectl logs deployment/ingress-nginx-controller -n ingress-nginx
+      prints: 'Connection refused\) while connecting to upstream'
+    see: {right: b}
+
+  - id: race
+    controls: [release]
+    do:
+      goal: shutdowns("booking")[0].refused && shutdowns("booking")[0].age < seconds() && answers("booking")
+      solution: [*release]
+      also:
+        - [kubectl set env deployment booking RELEASE=3]
       half:
         only-scales: [kubectl scale deployment booking --replicas=2]
     after: {light: [timeline]}
@@ -93,7 +113,7 @@ steps:
         other: >-
           object("Deployment", "booking").spec.template.spec.containers.exists(c, has(c.lifecycle)
           && (!has(c.lifecycle.preStop) || !has(c.lifecycle.preStop.sleep) || c.lifecycle.preStop.sleep.seconds != 5))
-      solution: [kubectl apply -f booking-right.yaml]
+      solution: [kubectl apply -f booking-hook.yaml]
       also:
         - - kubectl patch deployment booking -p '{"spec":{"template":{"spec":{"containers":[{"name":"booking","lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'
       half:
@@ -114,7 +134,7 @@ steps:
 
   - id: deadline
     figures: &grace [shutdown booking grace]
-    controls: [grace, release]
+    controls: [release]
     predict:
       right: c
       outcomes:
@@ -122,21 +142,28 @@ steps:
         b: '!shutdowns("booking")[0].killed'
         c: shutdowns("booking")[0].killed
     do:
+      control: editor booking-hook.yaml
+      line: "containers:"
       speed: 2
-      goal: shutdowns("booking")[0].grace == 6 && shutdowns("booking")[0].age <= seconds()
+      goal: deployment("booking").exists && shutdowns("booking")[0].grace == 6 && shutdowns("booking")[0].age <= seconds()
+      retry: &deleted '!deployment("booking").exists'
       near:
+        deleted: *deleted
+        other: '!(object("Deployment", "booking").spec.template.spec.terminationGracePeriodSeconds in [6, 30])'
         untested: >-
           objects("Pod", "app=booking").all(p, p.spec.terminationGracePeriodSeconds == 6)
           && pods("booking").size() == deployment("booking").replicas && shutdowns("booking")[0].grace != 6
       progress: [untested]
       solution:
-        - &six kubectl patch deployment booking -p '{"spec":{"template":{"spec":{"terminationGracePeriodSeconds":6}}}}'
+        - &six kubectl apply -f booking-grace.yaml
         - *status
         - *release
       also:
         - [kubectl delete pod -l app=booking --grace-period=6]
       half:
         untested: [*six, wait 20s]
+        other: ["sed 's/Seconds: 6/Seconds: 60/' booking-grace.yaml | kubectl apply -f -"]
+        deleted: &delete [kubectl delete deployment booking]
     after: {light: [timeline]}
 
   - id: tune
@@ -145,8 +172,10 @@ steps:
     do:
       speed: 4
       goal: >-
-        [shutdowns("booking")[0]].all(s, !s.refused && !s.killed && s.grace <= 8)
+        deployment("booking").exists && [shutdowns("booking")[0]].all(s, !s.refused && !s.killed && s.grace <= 8)
+      retry: *deleted
       near:
+        deleted: *deleted
         untested: >-
           pods("booking").size() == deployment("booking").replicas
           && [object("Deployment", "booking").spec.template.spec].exists(p, p.terminationGracePeriodSeconds != shutdowns("booking")[0].grace
@@ -165,6 +194,7 @@ steps:
       also:
         - [*eight, *status, *enough, *status, kubectl set env deployment booking RELEASE=4]
       half:
+        deleted: *delete
         untested: [*eight, wait 20s]
         refused: [*short, *status, *release, wait 20s]
         killed: [*release, wait 20s]

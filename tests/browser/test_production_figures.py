@@ -13,7 +13,9 @@ def open_lesson(visit: Visit, name: str) -> Page:
 
 
 def test_a_rollout_draws_the_race_and_counts_only_its_own_failures(visit: Visit) -> None:
-    page = open_lesson(visit, "graceful-shutdown")
+    player = CoursePlayer(visit("en"), "graceful-shutdown")
+    next(position for position in player.positions() if position == "race/do")
+    page = player.page
     count = page.locator(".figure-shutdown .num")
     expect(count).to_have_text("0")
 

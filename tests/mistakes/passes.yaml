@@ -139,9 +139,3 @@ false-passes:
   # The goal doesn't check the TCP port.
   restrict-network-traffic/dns:
     - 'spec.egress.0.ports.1.port: 8080'
-  # The goal also accepts deleting the pods' owner.
-  graceful-shutdown/deadline:
-    - kubectl delete deployment booking
-  # The goal also accepts deleting the pods' owner.
-  graceful-shutdown/tune:
-    - kubectl delete deployment booking

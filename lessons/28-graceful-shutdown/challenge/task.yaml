@@ -33,18 +33,14 @@ checks:
     unchanged: ['deployment("{app}").images', 'service("{app}").selector']
 solution:
   - |
-    cat > patch.yaml <<EOF
-    spec:
-      template:
-        spec:
-          terminationGracePeriodSeconds: {limit}
-          containers:
-            - name: {app}
+    cat >> app.yaml <<EOF
               lifecycle:
                 preStop:
-                  sleep: {seconds: 12}
+                  sleep:
+                    seconds: 12
+          terminationGracePeriodSeconds: {limit}
     EOF
-    kubectl patch deployment {app} --patch-file=patch.yaml
+  - kubectl apply -f app.yaml
 also:
   - - kubectl patch deployment {app} -p '{"spec":{"template":{"spec":{"terminationGracePeriodSeconds":90,"containers":[{"name":"{app}","lifecycle":{"preStop":{"exec":{"command":["sleep","9"]}}}}]}}}}'
 partial:

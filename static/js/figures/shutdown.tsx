@@ -84,7 +84,7 @@ function timeline(row: Shutdown, now: number, hasGrace: boolean): VNode {
         {now >= removed && (closes < removed ? state("bad", `✕ ${t("lost requests")}`) : state("ok", `✓ ${t("nothing lost")}`))}
         {hasGrace && now >= exits && (isKilled ? state("bad", `✕ ${t("killed early")}`) : state("ok", `✓ ${t("clean exit")}`))}
       </div>
-      <Lane name={t("Traffic")}>
+      <Lane name={t("Ingress controller")}>
         {bar(began, Math.min(closes, removed), "ok", t("served"))}
         {bar(closes, removed, "bad", t("refused"))}
         {now >= removed && flag(removed, t("endpoint removed"))}
