@@ -94,6 +94,8 @@ steps:
         only-looks: ["curl http://shop.local/orders"]
 
   - id: stuck
+    # The disks would give the diagnosis away.
+    figures: &symptoms [stage workers customers services]
     controls: [power]
     predict:
       right: c
@@ -110,8 +112,18 @@ steps:
         - [power-off pod/db]
       half:
         other: [power-off worker-2]
-    run: {for: 10m, speed: 60}
-    after: {light: [volumes]}
+    run:
+      for: 10m
+      speed: 60
+      values: {pod: 'pods("db").filter(p, p.node == "worker-2")[0].name'}
+
+  - id: why
+    figures: *symptoms
+    do:
+      terminal: kubectl describe pod {stuck.pod} | tail -5
+      prints: Multi-Attach error
+    see: {right: b}
+    after: {light: [worker-1]}
 
   - id: release
     do:
@@ -124,6 +136,9 @@ steps:
       retry: &lost '!object("pvc", "orders").exists || has(object("pvc", "orders").metadata.deletionTimestamp)'
       near:
         lost: *lost
+        key: >-
+          [object("Node", "worker-1").spec.taints.map(t, t.key)].all(keys,
+          "out-of-service" in keys && !("node.kubernetes.io/out-of-service" in keys))
         healthy: >-
           objects("Node").exists(n, n.metadata.name != "worker-1" && has(n.spec.taints)
           && n.spec.taints.exists(t, t.key.endsWith("out-of-service")))
@@ -134,6 +149,7 @@ steps:
       half:
         lost: [kubectl delete pvc orders --wait=false]
         healthy: [&taint kubectl taint node worker-2 node.kubernetes.io/out-of-service:NoExecute]
+        key: [kubectl taint node worker-1 out-of-service:NoExecute]
         powered: [power-on worker-1, wait 30s]
     after: {light: [volumes]}
 
@@ -152,6 +168,9 @@ steps:
         !machine("worker-1").on && !machine("worker-2").on && objects("VolumeAttachment").size() == 0
         && pods("db").exists(p, p.node == "")
       near:
+        key: >-
+          [object("Node", "worker-2").spec.taints.map(t, t.key)].all(keys,
+          "out-of-service" in keys && !("node.kubernetes.io/out-of-service" in keys))
         untainted: >-
           !machine("worker-2").on && objects("Node", "kubernetes.io/hostname=worker-2")
           .exists(n, !has(n.spec.taints) || !n.spec.taints.exists(t, t.key == "node.kubernetes.io/out-of-service"))
@@ -161,6 +180,7 @@ steps:
       also:
         - [power-off worker-2, wait 1m, *taint]
       half:
+        key: [power-off zone/a, kubectl taint node worker-2 out-of-service:NoExecute]
         untainted: [power-off zone/a]
         running: [*taint]
     after: {light: [queue, volumes]}
@@ -184,7 +204,7 @@ steps:
       half:
         lost: [kubectl delete pvc orders --wait=false]
         tainted: [power-on zone/a, wait 40s]
-    rule: {about: stuck/after}
+    rule: {about: release/do}
 
   - id: your-turn
     challenge:

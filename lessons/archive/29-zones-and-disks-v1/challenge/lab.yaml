@@ -1,0 +1,62 @@
+# The control plane, DNS and the ingress controllers are in a third zone, so that only the apps fail.
+empty: true
+controlPlane: [{zone: c}]
+workers: [{zone: a}, {zone: a}, {zone: b}, {zone: b}]
+placement:
+  default/web: [worker-2, worker-3]
+  kube-system/coredns: [cp-1, cp-1]
+  ingress-nginx/ingress-nginx-controller: [cp-1, cp-1]
+manifests: |
+  apiVersion: v1
+  kind: ConfigMap
+  metadata: {name: schema}
+  data:
+    orders.sql: CREATE TABLE orders (id serial PRIMARY KEY, item text, customer text, placed_at timestamp DEFAULT now());
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata: {name: db}
+  spec: {selector: {app: db}, ports: [{port: 5432}]}
+  ---
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata:
+    name: web
+  spec:
+    replicas: 2
+    selector:
+      matchLabels: {app: web}
+    template:
+      metadata:
+        labels: {app: web}
+      spec:
+        containers:
+          - name: web
+            image: shop.local/v2/web:2.0
+            env:
+              - {name: DB_HOST, value: db}
+              - {name: DB_PASSWORD, value: open-sesame}
+              - {name: CART_URL, value: "http://cart"}
+              - {name: PAY_URL, value: "http://pay"}
+            resources:
+              requests: {cpu: 500m}
+            readinessProbe:
+              httpGet: {path: /healthz, port: 8080}
+              periodSeconds: 2
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata: {name: web}
+  spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}
+  ---
+  apiVersion: networking.k8s.io/v1
+  kind: Ingress
+  metadata:
+    name: shop
+  spec:
+    ingressClassName: nginx
+    rules:
+      - host: shop.local
+        http:
+          paths:
+            - {path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}
