@@ -1,9 +1,9 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 30
-minutes: 15
+minutes: 16
 picture: node-autoscaling
 lab: {scenario: default, adds: ./lab.yaml}
-figures: [node-pool web]
+figures: [node-pool web, stage deployments autoscalers requests]
 earned: [pod, worker, deployment, scheduler, autoscaler, resource-request, node-autoscaler, priority-class, preemption, placeholder-pod]
 links:
   - concepts/cluster-administration/node-autoscaling
@@ -27,11 +27,6 @@ controls:
     value: autoscaler("web").max
     run:
       - kubectl patch hpa web -p '{"spec":{"maxReplicas":{value}}}'
-  spare:
-    kind: slider
-    options: [0, 1, 2, 3, 4, 5]
-    value: deployment("spare").replicas
-    run: ["kubectl scale deployment spare --replicas={value}"]
 
 steps:
   - id: grow
@@ -114,31 +109,56 @@ steps:
 
   - id: reserve
     start: first
-    controls: [spare]
     do:
+      control: editor reserve.yaml
+      line: "replicas:"
       speed: 30
-      goal: deployment("spare").ready >= 5
+      goal: deployment("spare").replicas == 5 && deployment("spare").ready == 5 && pods("spare").all(p, p.reserved == 800)
       near:
+        size: pods("spare").exists(p, p.reserved != 800)
         few: deployment("spare").replicas in [1, 2, 3, 4]
-      progress: [few]
-      solution: [kubectl scale deployment spare --replicas=5, wait 5m]
+        many: deployment("spare").replicas > 5
+      solution: [kubectl apply -f placeholders.yaml, wait 5m]
       also:
-        - [kubectl apply -f spare.yaml, wait 5m]
+        - [kubectl scale deployment spare --replicas=5, wait 5m]
       half:
+        size: ["sed s/800m/100m/ placeholders.yaml | kubectl apply -f -"]
         few: [kubectl scale deployment spare --replicas=1]
+        many: [kubectl scale deployment spare --replicas=8, wait 5m]
+
+  - id: blocked
+    run:
+      asks: true
+      acts: [*sale]
+      until: pods("web").exists(p, p.node == "" && p.age >= 3)
+      limit: 2m
+      speed: 8
+      values: {pod: 'pods("web").filter(p, p.node == "")[0].name'}
+
+  - id: why
+    do:
+      terminal: kubectl describe pod {blocked.pod} | tail -4
+      prints: '4 Insufficient cpu.*No preemption victims found'
+    see: {right: c}
+    after: {light: [queue]}
 
   - id: priority
+    start: blocked
     do:
-      control: editor spare.yaml
+      control: editor placeholders.yaml
       line: "containers:"
       speed: 4
-      goal: deployment("spare").ready >= 5 && objects("Pod", "app=spare").all(p, p.spec.priority < 0 && p.spec.priority >= -10)
+      goal: >-
+        deployment("spare").replicas == 5 && deployment("spare").ready == 5
+        && objects("Pod", "app=spare").all(p, p.spec.priority < 0 && p.spec.priority >= -10) && pods("spare").all(p, p.reserved == 800)
       near:
+        changed: deployment("spare").replicas != 5 || pods("spare").exists(p, p.reserved != 800)
         other: object("Deployment", "spare").spec.template.spec.priorityClassName != "standby"
-      solution: [kubectl apply -f spare-right.yaml]
+      solution: [kubectl apply -f placeholders-right.yaml]
       also:
         - - kubectl patch deployment spare -p '{"spec":{"template":{"spec":{"priorityClassName":"standby"}}}}'
       half:
+        changed: ["sed 's/replicas: 5/replicas: 8/' placeholders-right.yaml | kubectl apply -f -"]
         other:
           - kubectl patch deployment spare -p '{"spec":{"template":{"spec":{"priorityClassName":"low"}}}}'
 
@@ -154,7 +174,7 @@ steps:
     rule: {about: prepared/after}
 
   - id: your-turn
-    figures: [node-pool web cart]
+    figures: [node-pool web cart, stage requests]
     challenge:
       speed: 12
       hints_done:

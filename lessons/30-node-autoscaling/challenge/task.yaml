@@ -33,10 +33,16 @@ checks:
     unchanged:
       - '["web", "cart"].map(n, object("Deployment", n).spec.template.spec.containers)'
 solution:
-  - &size kubectl set resources deployment spare --requests=cpu=800m
-  - kubectl patch deployment spare -p '{"spec":{"replicas":{extra},"template":{"spec":{"priorityClassName":"filler"}}}}'
+  - "sed -i 's/replicas: 0/replicas: {extra}/' spare.yaml"
+  - |
+    cat >> spare.yaml <<EOF
+              resources:
+                requests: {cpu: 800m}
+          priorityClassName: filler
+    EOF
+  - kubectl apply -f spare.yaml
 also:
-  - - *size
+  - - &size kubectl set resources deployment spare --requests=cpu=800m
     - kubectl scale deployment spare --replicas={extra}
     - wait 5m
     - kubectl -n kube-system patch configmap cluster-autoscaler -p '{"data":{"min-nodes":"{workers}"}}'

@@ -1,0 +1,19 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: spare
+spec:
+  replicas: 5
+  strategy: {type: Recreate}
+  selector:
+    matchLabels: {app: spare}
+  template:
+    metadata:
+      labels: {app: spare}
+    spec:
+      priorityClassName: standby
+      containers:
+        - name: spare
+          image: registry.k8s.io/pause:3.10
+          resources:
+            requests: {cpu: 800m}
