@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 31
-minutes: 15
+minutes: 16
 picture: pod-security
 lab: {scenario: default, adds: ./lab.yaml, control_plane: 1}
 figures: [security photos]
@@ -34,17 +34,6 @@ controls:
     runs:
       on: [&non-root "sh secure.sh 'runAsNonRoot: true'"]
       off: ["sh secure.sh 'runAsNonRoot: false'"]
-  user:
-    kind: choice
-    options: [0, 1000]
-    value: '[object("Deployment", "photos").spec.template.spec.containers[0].securityContext].map(c, has(c.runAsUser) ? c.runAsUser : 0)[0]'
-    run: ["sh secure.sh 'runAsUser: {value}'"]
-  escalation:
-    kind: switch
-    value: '[object("Deployment", "photos").spec.template.spec.containers[0].securityContext].all(c, !has(c.allowPrivilegeEscalation) || c.allowPrivilegeEscalation)'
-    runs:
-      on: ["sh secure.sh 'allowPrivilegeEscalation: true'"]
-      off: [&no-escalation "sh secure.sh 'allowPrivilegeEscalation: false'"]
   level:
     kind: choice
     options: [privileged, baseline, restricted]
@@ -91,19 +80,24 @@ steps:
         only-the-user: ["sh secure.sh 'runAsUser: 1000'"]
 
   - id: user
-    controls: [user, escalation]
     do:
-      goal: 'pods("photos")[0].ready && [objects("Pod", "app=photos")[0].spec.containers[0].securityContext].all(c, c.runAsUser > 0 && !c.allowPrivilegeEscalation)'
+      control: editor photos.yaml
+      line: ___
+      goal: >-
+        pods("photos")[0].ready && [objects("Pod", "app=photos")[0].spec.containers[0].securityContext].all(c,
+        c.runAsUser > 0 && !c.allowPrivilegeEscalation && c.readOnlyRootFilesystem && size(c.capabilities.drop) > 0)
       near:
+        unlocked: '[object("Deployment", "photos").spec.template.spec.containers[0].securityContext].all(c, !c.readOnlyRootFilesystem || size(c.capabilities.drop) == 0)'
         escalates: '[object("Deployment", "photos").spec.template.spec.containers[0].securityContext].all(c, c.runAsUser > 0 && (!has(c.allowPrivilegeEscalation) || c.allowPrivilegeEscalation))'
         root: '[object("Deployment", "photos").spec.template.spec.containers[0].securityContext].all(c, !c.allowPrivilegeEscalation && (!has(c.runAsUser) || c.runAsUser == 0))'
       progress: [escalates]
-      solution: [&user "sh secure.sh 'runAsUser: 1000'", *no-escalation]
+      solution: [kubectl apply -f photos-right.yaml]
       also:
         - ["sh secure.sh 'runAsUser: 65534, allowPrivilegeEscalation: false'"]
       half:
-        escalates: [*user]
-        root: [*no-escalation]
+        unlocked: ["sed '/readOnlyRoot/s/true/false/' photos-right.yaml | kubectl apply -f -"]
+        escalates: ["sed s/___/1000/ photos.yaml | kubectl apply -f -"]
+        root: ["sed s/1000/0/ photos-right.yaml | kubectl apply -f -"]
     after: {}
 
   - id: crash
@@ -113,7 +107,7 @@ steps:
     do:
       terminal: kubectl logs deployment/web
       prints: Read-only file system
-    after: {}
+    see: {right: b}
 
   - id: scratch
     figures: [security web]
@@ -179,6 +173,26 @@ steps:
       terminal: kubectl describe replicaset
       prints: violates\s+PodSecurity
     after: {light: [admission]}
+
+  - id: admit
+    figures: [security photos admission]
+    explanations: always
+    do:
+      control: editor restricted.yaml
+      line: allowPrivilegeEscalation
+      goal: >-
+        deployment("photos").ready > 0 && object("Namespace", "default").metadata.labels["pod-security.kubernetes.io/enforce"] == "restricted"
+        && objects("Pod", "app=photos").all(p, !p.spec.containers[0].securityContext.allowPrivilegeEscalation)
+      near:
+        relabeled: 'object("Namespace", "default").metadata.labels["pod-security.kubernetes.io/enforce"] != "restricted"'
+        rejected: 'size(pods("photos")) == 0 && has(object("Deployment", "photos").spec.template.spec.containers[0].securityContext.runAsUser)'
+      progress: [rejected]
+      solution: [kubectl apply -f restricted-right.yaml]
+      also:
+        - ["sed s/1000/65534/ restricted-right.yaml | kubectl apply -f -"]
+      half:
+        relabeled: [kubectl label namespace default pod-security.kubernetes.io/enforce=privileged --overwrite]
+        rejected: [kubectl apply -f restricted.yaml]
 
   - id: in-short
     figures: [security photos admission]
