@@ -10,45 +10,36 @@ links:
   - concepts/scheduling-eviction/assign-pod-node
   - concepts/workloads/controllers/daemonset
 controls:
-  taint:
-    kind: switch
-    each: '["PreferNoSchedule", "NoSchedule", "NoExecute"]'
-    value: >-
-      ["PreferNoSchedule", "NoSchedule", "NoExecute"].map(e,
-      has(object("Node", "worker-3").spec.taints) && object("Node", "worker-3").spec.taints.exists(t, t.effect == e))
-    runs:
-      on: ["kubectl taint node worker-3 dedicated=pay:{item}"]
-      off: ["kubectl taint node worker-3 dedicated=pay:{item}-"]
   replicas:
     kind: slider
     options: [3, 4, 5, 6]
     value: deployment("web").replicas
     run: ["kubectl scale deployment web --replicas={value}"]
-  label:
-    kind: switch
-    each: machines("worker").map(m, m.name)
-    value: machines("worker").map(m, objects("Node", "dedicated=pay").exists(n, n.metadata.name == m.name))
-    runs:
-      on: ["kubectl label node {item} dedicated=pay --overwrite"]
-      off: ["kubectl label node {item} dedicated-"]
 
 steps:
   - id: keep-out
     figures: [placement]
-    controls: [taint, replicas]
+    controls: [replicas]
     do:
+      control: terminal
+      draft: kubectl taint node worker-3 dedicated=pay:___
       speed: 3
       goal: >-
         object("Node", "worker-3").spec.taints.map(t, [t.key, t.value, t.effect]) == [["dedicated", "pay", "NoExecute"]]
+        && ["worker-1", "worker-2"].all(n, !has(object("Node", n).spec.taints))
         && node("worker-3").pods == 0 && answers("shop.local/")
       near:
+        elsewhere: '["worker-1", "worker-2"].exists(n, has(object("Node", n).spec.taints))'
+        text: 'object("Node", "worker-3").spec.taints.exists(t, t.key != "dedicated" || !has(t.value) || t.value != "pay")'
         weak: 'object("Node", "worker-3").spec.taints.all(t, t.effect != "NoExecute")'
         several: 'object("Node", "worker-3").spec.taints.size() > 1'
-      progress: [several]
+      progress: [weak, several]
       solution: [&strong "kubectl taint node worker-3 dedicated=pay:NoExecute"]
       also:
         - [kubectl scale deployment web --replicas=6, *strong]
       half:
+        elsewhere: ["kubectl taint node worker-2 dedicated=pay:NoSchedule", *strong]
+        text: ["kubectl taint node worker-3 dedicated=web:NoExecute"]
         weak: [&weak "kubectl taint node worker-3 dedicated=pay:NoSchedule"]
         several: [*weak, *strong]
     after: {light: [taint]}
@@ -93,6 +84,7 @@ steps:
 
   - id: select
     figures: [placement pay, browser http://shop.local/ compact]
+    explanations: never
     say: {light: [rules]}
     predict:
       right: b
@@ -102,28 +94,44 @@ steps:
         c: 'pods("pay").exists(p, p.node == "worker-1" || p.node == "worker-2")'
     do:
       control: editor selector.yaml
-      line: nodeSelector
+      line: "tolerations:"
       # With the default strategy, the old pods would hide the mistake.
       goal: >-
-        object("Deployment", "pay").spec.template.spec.nodeSelector.dedicated == "pay"
+        object("Deployment", "pay").spec.template.spec.nodeSelector == {"dedicated": "pay"}
+        && object("Deployment", "pay").spec.template.spec.tolerations.exists(t, t.key == "dedicated" && t.value == "pay")
+        && deployment("pay").replicas == 3
         && object("Deployment", "pay").spec.strategy.rollingUpdate.maxUnavailable == "100%"
       near:
+        label: 'object("Deployment", "pay").spec.template.spec.nodeSelector != {"dedicated": "pay"}'
         edited: 'has(object("Deployment", "pay").spec.template.spec.nodeSelector)'
-      solution: [kubectl apply -f selector.yaml]
+      solution: [kubectl apply -f selector-right.yaml]
       also:
-        - [kubectl replace -f selector.yaml]
+        - [kubectl apply -f selector.yaml, kubectl apply -f selector-right.yaml]
       half:
-        edited: ["kubectl patch deployment pay -p '{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":{\"app\":\"pay\"}}}}}'"]
-    run: {for: 15s, speed: 3}
+        label: ["sed 's/dedicated: pay/app: pay/' selector-right.yaml | kubectl apply -f -"]
+        edited: ["sed s/100%/1/ selector-right.yaml | kubectl apply -f -"]
+    run:
+      for: 15s
+      speed: 3
+      values: {pod: 'pods("pay").filter(p, p.node == "")[0].name'}
     after: {light: [queue, browser]}
 
+  - id: why
+    figures: [placement pay]
+    # describe only prints events for a full name.
+    do: {terminal: "kubectl describe pod {select.pod}", prints: "didn't match Pod's node affinity/selector"}
+    see: {right: b}
+    after: {light: [rules, taint]}
+
   - id: label
-    controls: [label]
     figures: [placement pay, browser http://shop.local/ compact]
     explanations: always
     do:
       control: terminal
-      goal: 'pods("pay").exists(p, p.node != "") && objects("Node", "dedicated=pay").map(n, n.metadata.name) == ["worker-3"]'
+      draft: kubectl label node ___
+      goal: >-
+        pods("pay").size() == 3 && pods("pay").all(p, p.node == "worker-3")
+        && objects("Node", "dedicated=pay").map(n, n.metadata.name) == ["worker-3"]
       retry: &other-node 'pods("pay").exists(p, p.node == "worker-1" || p.node == "worker-2")'
       speed: 2
       near:
@@ -135,6 +143,11 @@ steps:
         - [kubectl label node worker-3 dedicated=web, kubectl label node worker-3 dedicated=pay --overwrite]
       half:
         elsewhere: [kubectl label node worker-2 dedicated=pay]
+        relabeled:
+          - kubectl label node worker-2 dedicated=pay
+          - wait 10s
+          - kubectl label node worker-2 dedicated-
+          - kubectl label node worker-3 dedicated=pay
         different: [kubectl label node worker-3 dedicated=web]
         pods: [kubectl label pods -l app=pay dedicated=pay]
     run: {until: *settled, limit: 2m, speed: 2}
@@ -153,7 +166,7 @@ steps:
     optional: true
     start: first
     run:
-      acts: [*strong, kubectl label node worker-3 dedicated=pay, kubectl apply -f selector.yaml]
+      acts: [*strong, kubectl label node worker-3 dedicated=pay, kubectl apply -f selector-right.yaml]
       for: 30s
       speed: 8
 

@@ -15,5 +15,3 @@ spec:
       tolerations:
         - key: dedicated
           value: pay
-      nodeSelector:
-        dedicated: pay

@@ -1,0 +1,19 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: pay}
+spec:
+  replicas: 3
+  strategy:
+    rollingUpdate: {maxUnavailable: 100%}
+  selector: {matchLabels: {app: pay}}
+  template:
+    metadata: {labels: {app: pay}}
+    spec:
+      containers:
+        - name: pay
+          image: shop.local/v2/pay:2.0
+      tolerations:
+        - key: dedicated
+          value: pay
+      nodeSelector:
+        dedicated: pay
