@@ -3,7 +3,11 @@ load: {shop.local/: 20}
 manifests: |
   apiVersion: apps/v1
   kind: Deployment
-  metadata: {name: pay, labels: {app: pay}}
+  metadata:
+    name: pay
+    labels: {app: pay}
+    # Without this, kubectl prints a long warning when the learner applies a file.
+    annotations: {kubectl.kubernetes.io/last-applied-configuration: "{}"}
   spec:
     strategy: {type: Recreate}
     selector: {matchLabels: {app: pay}}
@@ -12,7 +16,7 @@ manifests: |
       spec:
         containers:
           - name: pay
-            image: shop.local/v2/pay:v2.1
+            image: shop.lcoal/v2/pay:2.1
             env: [{name: PORT, value: http}]
             resources: {requests: {cpu: 700}}
             readinessProbe: {httpGet: {path: /ready, port: 8080}, periodSeconds: 2}

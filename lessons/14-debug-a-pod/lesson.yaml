@@ -63,21 +63,23 @@ steps:
 
   - id: events
     figures: [startup pay events]
-    do: {terminal: kubectl describe pod -l app=pay}
+    do:
+      terminal: kubectl describe pod -l app=pay
+      prints: Insufficient cpu
 
   - id: cpu
-    figures: [startup pay events, browser http://shop.local/ compact]
-    explanations: always
     do:
       control: terminal
       draft: kubectl set resources deploy/pay --requests=cpu=___
-      goal: 'pods("pay").exists(p, p.node != "")'
+      goal: 'pods("pay").exists(p, p.node != "" && p.reserved >= 300)'
       near:
+        too-little: 'pods("pay").exists(p, p.reserved < 300)'
         too-much: 'pods("pay").exists(p, p.reserved > 2000 && p.reserved != 700000)'
       solution: [kubectl set resources deploy/pay --requests=cpu=700m]
       also:
         - [kubectl set resources deploy/pay --requests=cpu=0.5]
       half:
+        too-little: [kubectl set resources deploy/pay --requests=cpu=0.7m]
         too-much: [kubectl set resources deploy/pay --requests=cpu=7]
     run:
       until: 'pods("pay").exists(p, p.status == "ImagePullBackOff")'
@@ -87,17 +89,17 @@ steps:
 
   - id: tag
     figures: [startup pay events, browser http://shop.local/ compact]
-    explanations: always
     do:
       control: terminal
-      draft: kubectl set image deploy/pay pay=shop.local/v2/pay:___
       goal: 'deployment("pay").image.matches("^shop.local/v2/pay(:2[.][01]|:latest)?$")'
       near:
-        other: '!deployment("pay").image.matches("^shop.local/v2/pay(:2[.][01]|:latest|:v2[.]1)?$")'
+        typo: 'deployment("pay").image.startsWith("shop.lcoal/") && deployment("pay").image != "shop.lcoal/v2/pay:2.1"'
+        other: '!deployment("pay").image.matches("^shop.lcoal/|^shop.local/v2/pay(:2[.][01]|:latest)?$")'
       solution: ["kubectl set image deploy/pay pay=shop.local/v2/pay:2.1"]
       also:
         - ["kubectl set image deploy/pay pay=shop.local/v2/pay:2.0"]
       half:
+        typo: ["kubectl set image deploy/pay pay=shop.lcoal/v2/pay:2.0"]
         other: ["kubectl set image deploy/pay pay=shop.local/v2/pay:v2.0"]
     run:
       until: 'pods("pay").exists(p, p.status == "CrashLoopBackOff" && p.restarts >= 2)'
@@ -105,26 +107,35 @@ steps:
       speed: 5
     after: {light: [pod/pay]}
 
+  - id: read
+    figures: [startup pay log, browser http://shop.local/ compact]
+    do:
+      terminal: kubectl logs deploy/pay
+      prints: FATAL PORT
+
   - id: crash
     do:
-      control: terminal
+      control: editor pay.yaml
+      line: "value: UTC"
       speed: 2
-      goal: 'pods("pay").exists(p, p.ready) && answers("shop.local/")'
+      goal: 'pods("pay").exists(p, p.ready && p.reserved >= 300) && answers("shop.local/")'
       holds: 2s
       near:
-        starved: 'pods("pay").exists(p, p.ready && p.reserved < 100) && !answers("shop.local/")'
+        starved: 'pods("pay").exists(p, p.ready && p.reserved < 300)'
+        port: 'pods("pay").exists(p, !p.ready && env(p.name, "PORT").matches("^[0-9]+$") && env(p.name, "PORT") != "8080")'
         same: 'pods("pay").exists(p, p.age <= seconds() && p.restarts > 0)'
-      slips: {rejected: kubectl set env}
-      solution: [kubectl set env deploy/pay PORT=8080]
+      solution: [kubectl apply -f pay-right.yaml]
       also:
+        - [kubectl set env deploy/pay PORT=8080]
         - [kubectl set env deploy/pay PORT-]
       half:
         starved: [kubectl set resources deploy/pay --requests=cpu=0.7m, kubectl set env deploy/pay PORT=8080]
-        same: [kubectl delete pod -l app=pay]
-        rejected: [kubectl set env deploy/pay PORT]
+        port: [kubectl set env deploy/pay PORT=80]
+        same: [kubectl apply -f pay.yaml]
+    after: {light: [stages]}
 
   - id: summary
-    rule: {about: tag/do}
+    rule: {about: tag/after}
 
   - id: your-turn
     figures: [startup web]

@@ -27,6 +27,12 @@ checks:
     do: [kubectl delete deployment web, *apply, wait 15s]
     expect: *works
     within: 15s
+  requests:
+    points: 1
+    expect: >-
+      deployment("web").ready > 0 && object("Deployment", "web").spec.template.spec.containers.all(c,
+      quantity(c.resources.requests.cpu) >= quantity("100m") && quantity(c.resources.requests.memory) >= quantity("100Mi"))
+    within: 20s
 solution:
   - kubectl describe pod -l app=web
   - &first sed -i '{fix}' web.yaml
@@ -46,5 +52,8 @@ partial:
     do: [*first, *apply]
     says: {serves: crash}
   by-hand:
-    earns: [serves]
+    earns: [serves, requests]
     do: [*first, *apply, "kubectl set env deploy/web {missing}=http://{callee}"]
+  starved:
+    earns: [serves, lasts]
+    do: [*first, *second, sed -i s/128Mi/128m/ web.yaml, *apply]

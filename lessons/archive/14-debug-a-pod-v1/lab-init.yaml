@@ -1,0 +1,28 @@
+# cart's init container has the wrong name for the database.
+load: {shop.local/: 20}
+manifests: |
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata:
+    name: cart
+    # Without this, kubectl prints a long warning when the learner applies cart.yaml.
+    annotations: {kubectl.kubernetes.io/last-applied-configuration: "{}"}
+  spec:
+    strategy: {type: Recreate}
+    selector:
+      matchLabels: {app: cart}
+    template:
+      metadata:
+        labels: {app: cart}
+      spec:
+        terminationGracePeriodSeconds: 2
+        initContainers:
+        - name: check-db
+          image: busybox:1.37
+          command: [nc, -zv, database, "5432"]
+        containers:
+        - name: cart
+          image: shop.local/v2/cart:2.0
+          readinessProbe:
+            httpGet: {path: /ready, port: 8080}
+            periodSeconds: 2
