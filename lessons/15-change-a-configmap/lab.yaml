@@ -1,4 +1,5 @@
 # web gets all of its settings as variables, which leaves /etc/shop free for the lesson.
+# mail can't start until the learner creates its ConfigMap.
 load: {shop.local/: 20, shop.local/orders: 5}
 manifests: |
   apiVersion: v1
@@ -27,3 +28,17 @@ manifests: |
             envFrom:
               - configMapRef: {name: shop}
               - secretRef: {name: db-login}
+  ---
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: mail}
+  spec:
+    selector: {matchLabels: {app: mail}}
+    template:
+      metadata: {labels: {app: mail}}
+      spec:
+        containers:
+          - name: mail
+            image: busybox:1.37
+            command: [sleep, infinity]
+            env: [{name: SUBJECT, valueFrom: {configMapKeyRef: {name: sale, key: BANNER}}}]

@@ -84,21 +84,26 @@ steps:
 
   - id: create
     start: first
+    figures: [startup mail]
     recall: {first: true, right: b, about: you-only-say-how-many/template/predict}
     do:
-      control: editor new-sale.yaml
-      commands: [kubectl create configmap demo --from-literal=A=b --dry-run=client -o yaml]
-      goal: 'object("ConfigMap", "sale").data.BANNER == "10% OFF"'
+      control: terminal
+      speed: 4
+      goal: 'object("ConfigMap", "sale").data.BANNER == "10% OFF" && env("mail", "SUBJECT") != ""'
       near:
-        edited: >-
-          object("ConfigMap", "sale").exists
-          && !(has(object("ConfigMap", "sale").data) && has(object("ConfigMap", "sale").data.BANNER)
-          && object("ConfigMap", "sale").data.BANNER == "10% OFF")
-      solution: [kubectl apply -f sale.yaml]
+        key: 'object("ConfigMap", "sale").exists && !(has(object("ConfigMap", "sale").data) && has(object("ConfigMap", "sale").data.BANNER))'
+        edited: 'object("ConfigMap", "sale").data.BANNER != "10% OFF"'
+        name: '!object("ConfigMap", "sale").exists && objects("ConfigMap").exists(c, !(c.metadata.name in ["shop", "kube-root-ca.crt"]))'
+      slips: {quotes: 'kubectl create (configmap|cm) [^"'']*=10% OFF'}
+      solution: ['kubectl create configmap sale --from-literal=BANNER="10% OFF"']
       also:
-        - ['kubectl create configmap sale --from-literal=BANNER="10% OFF"']
+        - ["echo -n '10% OFF' > BANNER", kubectl create configmap sale --from-file=BANNER]
       half:
+        key: ['kubectl create configmap sale --from-literal=SUBJECT="10% OFF"']
         edited: [kubectl create configmap sale --from-literal=BANNER=Hello]
+        name: ['kubectl create configmap mail --from-literal=BANNER="10% OFF"']
+        quotes: ["kubectl create configmap sale --from-literal=BANNER=10% OFF || true"]
+    after: {light: [stages]}
 
   - id: connect
     # The labels on the lines would give away the next prediction.
@@ -109,10 +114,13 @@ steps:
       line: secretRef
       speed: 2
       goal: >-
-        deployment("web").replicas == 3 && pods("web").exists(p, p.running && env(p.name, "BANNER") == "10% OFF")
+        deployment("web").replicas == 3 && pods("web").exists(p, p.ready && env(p.name, "BANNER") == "10% OFF")
         && !object("Deployment", "web").spec.template.spec.containers.exists(c,
         has(c.env) && c.env.exists(e, e.name == "BANNER" && has(e.value)))
       near:
+        replaced: >-
+          object("Deployment", "web").spec.template.spec.containers.exists(c, !has(c.envFrom)
+          || !c.envFrom.exists(e, has(e.configMapRef) && e.configMapRef.name == "shop") || !c.envFrom.exists(e, has(e.secretRef)))
         missing: 'pods("web").exists(p, p.status == "CreateContainerConfigError")'
         literal: >-
           object("Deployment", "web").spec.template.spec.containers.exists(c,
@@ -121,8 +129,8 @@ steps:
       solution: [kubectl apply -f web-right.yaml]
       also:
         - [kubectl set env deployment/web --from=configmap/sale]
-        - ["echo '            - configMapRef: {name: sale}' | cat web-env.yaml - | kubectl apply -f -"]
       half:
+        replaced: ["sed 's/{name: shop}/{name: sale}/' web-env.yaml | kubectl apply -f -"]
         missing:
           - >-
             kubectl patch deployment web -p
@@ -140,12 +148,17 @@ steps:
     do:
       control: editor web-volume.yaml
       former_file: web-files.yaml
-      line: secretRef
+      line: ___
       speed: 2
       goal: >-
         deployment("web").replicas == 3
-        && pods("web").exists(p, p.running && env(p.name, "BANNER") == "" && file(p.name, "/etc/shop/BANNER") != "")
+        && pods("web").exists(p, p.ready && env(p.name, "BANNER") == "" && file(p.name, "/etc/shop/BANNER") != "")
       near:
+        volume: >-
+          object("Deployment", "web").spec.template.spec.volumes.exists(v, has(v.configMap) && v.configMap.name != "sale")
+        unmounted: >-
+          has(object("Deployment", "web").spec.template.spec.volumes)
+          && object("Deployment", "web").spec.template.spec.containers.all(c, !has(c.volumeMounts))
         path: >-
           object("Deployment", "web").spec.template.spec.containers.exists(c,
           has(c.volumeMounts) && !c.volumeMounts.exists(m, m.mountPath in ["/etc/shop", "/etc/shop/"]))
@@ -153,16 +166,19 @@ steps:
           object("Deployment", "web").spec.template.spec.containers.exists(c,
           has(c.volumeMounts) && has(c.env) && c.env.exists(e, e.name == "BANNER"))
         scaled: 'deployment("web").replicas != 3'
-      progress: [variable]
+      progress: [unmounted, variable]
       solution: [kubectl replace -f web-files-right.yaml]
       also:
         - [kubectl apply -f web-files-right.yaml]
       half:
+        volume: ["sed 's/name: sale/name: shop/' web-files-right.yaml | kubectl apply -f -"]
+        unmounted: ["sed s/___/sale/ web-volume.yaml | kubectl apply -f -"]
         path:
           - >-
             kubectl patch deployment web -p
             '{"spec":{"template":{"spec":{"volumes":[{"name":"settings","configMap":{"name":"sale"}}],"containers":[{"name":"web","volumeMounts":[{"name":"settings","mountPath":"/shop"}]}]}}}}'
         variable:
+          - kubectl set env deployment/web --from=configmap/sale
           - >-
             kubectl patch deployment web -p
             '{"spec":{"template":{"spec":{"volumes":[{"name":"settings","configMap":{"name":"sale"}}],"containers":[{"name":"web","volumeMounts":[{"name":"settings","mountPath":"/etc/shop"}]}]}}}}'
@@ -174,7 +190,9 @@ steps:
 
   - id: inside
     explanations: never
-    do: {terminal: kubectl exec deploy/web -- cat /etc/shop/BANNER}
+    do:
+      terminal: kubectl exec deploy/web -- cat /etc/shop/BANNER
+      prints: '^10% OFF'
 
   - id: files
     controls: [discount]

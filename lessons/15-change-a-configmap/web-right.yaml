@@ -19,9 +19,4 @@ spec:
           envFrom:
             - configMapRef: {name: shop}
             - secretRef: {name: db-login}
-          env:
-            - name: BANNER
-              valueFrom:
-                configMapKeyRef:
-                  name: sale
-                  key: BANNER
+            - configMapRef: {name: sale}

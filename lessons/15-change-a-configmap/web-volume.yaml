@@ -19,3 +19,7 @@ spec:
           envFrom:
             - configMapRef: {name: shop}
             - secretRef: {name: db-login}
+      volumes:
+        - name: ___
+          configMap:
+            name: ___

@@ -7,6 +7,7 @@ from tests.browser.learner import Learner
 from tests.browser.test_redo_step import update_latest
 from tests.browser.visitor import Visit, replace_text
 
+STALLED = "replicas: 3\n  minReadySeconds: 500"
 THROWS = (
     "setTimeout(() => { throw new Error('handler'); })",
     "void Promise.reject(new Error('promise'))",
@@ -40,6 +41,7 @@ def check_reset_keeps_an_unsaved_edit(learner: Learner, text: str) -> None:
     page, editor = learner.page, learner.page.locator("#editor .cm-content")
     replace_text(editor, text)
     page.get_by_role("button", name="Reset step").click()
+    expect(editor).not_to_contain_text("{name: sale}")
     expect(editor).to_contain_text("{name: shop}")
     learner.wait_for_server()
     page.reload()
@@ -56,10 +58,12 @@ def test_reset_and_undo_keep_the_learners_file(visit: Visit) -> None:
     update_latest(learner.visitor.site, "lessons_run", "step = 'connect', phase = 'do'")
     page.reload()
     expect(editor).to_contain_text("{name: shop}")
-    original = all_lessons()[learner.lesson].files["web-env.yaml"]
-    check_reset_keeps_an_unsaved_edit(learner, original.replace("{name: shop}", "{name: sale}"))
+    solved = all_lessons()[learner.lesson].files["web-right.yaml"]
+    # The first new pod completes the task, and then the rollout stalls.
+    check_reset_keeps_an_unsaved_edit(learner, solved.replace("replicas: 3", STALLED))
 
     page.locator("#editor .apply").click()
+    expect(learner.column).to_have_attribute("data-at", "connect/run", timeout=60_000)
     learner.column.get_by_role("button", name="Undo", exact=True).click()
 
     expect(learner.column).to_have_attribute("data-at", "connect/do")

@@ -15,7 +15,8 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SERVICES = "one-name-for-many"
 DELETE_POD = "kubectl delete pod -l app=tickets --wait=false"
 CORDON_ALL = "kubectl cordon worker-1 worker-2 worker-3 worker-4"
-SWAP_CONFIG_MAP = "sed 's/{name: shop}/{name: sale}/' web-env.yaml | kubectl apply -f -"
+STALL_ROLLOUT = """kubectl patch deployment web -p '{"spec":{"minReadySeconds":500}}'"""
+CONNECT = "kubectl set env deployment/web --from=configmap/sale"
 
 
 def at_task(lesson: str, step: str) -> Learner:
@@ -48,12 +49,7 @@ def start_wait(learner: Learner, *lines: str) -> None:
     ("lesson", "step", "mistake", "solution"),
     [
         (SERVICES, "replaced", [CORDON_ALL, DELETE_POD], DELETE_POD),
-        (
-            "change-a-configmap",
-            "connect",
-            [SWAP_CONFIG_MAP],
-            "kubectl set env deployment/web --from=configmap/sale",
-        ),
+        ("change-a-configmap", "connect", [STALL_ROLLOUT, CONNECT], CONNECT),
         (
             "keep-data-in-a-volume",
             "back",

@@ -1,0 +1,29 @@
+# web gets all of its settings as variables, which leaves /etc/shop free for the lesson.
+load: {shop.local/: 20, shop.local/orders: 5}
+manifests: |
+  apiVersion: v1
+  kind: Secret
+  metadata: {name: db-login}
+  data: {DB_PASSWORD: b3Blbi1zZXNhbWU=}
+  ---
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata:
+    name: web
+  spec:
+    replicas: 3
+    selector:
+      matchLabels: {app: web}
+    template:
+      metadata:
+        labels: {app: web}
+      spec:
+        containers:
+          - name: web
+            image: shop.local/v2/web:2.0
+            readinessProbe:
+              httpGet: {path: /ready, port: 8080}
+              periodSeconds: 5
+            envFrom:
+              - configMapRef: {name: shop}
+              - secretRef: {name: db-login}

@@ -1,0 +1,8 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop
+data:
+  CART_URL: http://cart
+  DB_HOST: db
+  PAY_URL: http://payy
