@@ -60,19 +60,24 @@ steps:
   - id: readiness
     explanations: never
     do:
-      control: editor readiness.yaml
-      line: periodSeconds
+      control: editor first-probe.yaml
+      line: ___
       goal: >-
         object("Deployment", "cart").spec.template.spec.containers.exists(c,
           has(c.readinessProbe) && !has(c.livenessProbe)
-          && c.readinessProbe.httpGet.path in ["/ready", "/healthz"] && c.readinessProbe.httpGet.port == 8080)
+          && c.readinessProbe.httpGet.path == "/ready" && c.readinessProbe.httpGet.port == 8080
+          && c.readinessProbe.periodSeconds == 5 && c.readinessProbe.failureThreshold == 3)
       near:
+        timing: >-
+          object("Deployment", "cart").spec.template.spec.containers.exists(c,
+            c.readinessProbe.periodSeconds != 5 || c.readinessProbe.failureThreshold != 3)
         changed: 'deployment("cart").revision > 1'
-      solution: [kubectl apply -f readiness.yaml]
+      solution: [kubectl apply -f first-probe-right.yaml]
       also:
-        - ["sed 's|/ready|/healthz|' readiness.yaml | kubectl apply -f -"]
+        - ["sed /failureThreshold/d first-probe-right.yaml | kubectl apply -f -"]
       half:
-        changed: ["sed 's|8080|80|' readiness.yaml | kubectl apply -f -"]
+        timing: ["sed 's/Seconds: 5/Seconds: 3/' first-probe-right.yaml | kubectl apply -f -"]
+        changed: ["sed 's|8080|80|' first-probe-right.yaml | kubectl apply -f -"]
     run:
       until: 'seconds() >= 75 && deployment("cart").updated == 2 && pods("cart").size() == 2 && deployment("cart").ready == 2'
       limit: 3m
@@ -126,6 +131,7 @@ steps:
       speed: 6
       goal: >-
         object("Deployment", "cart").spec.template.spec.containers.exists(c, has(c.readinessProbe) && has(c.livenessProbe.httpGet)
+        && c.readinessProbe.httpGet.path == "/ready" && c.livenessProbe.httpGet.path == "/healthz"
         && c.livenessProbe.periodSeconds == 5 && c.livenessProbe.failureThreshold == 3
         && !has(c.livenessProbe.initialDelaySeconds) && !has(c.startupProbe))
         && deployment("cart").updated == 2 && pods("cart").size() == 2 && pods("cart").all(p, p.ready && p.restarts == 0 && p.age > 20)
@@ -133,13 +139,17 @@ steps:
       near:
         replaced: '!has(object("Deployment", "cart").spec.template.spec.containers[0].readinessProbe)'
         failing: pods("cart").exists(p, p.restarts > 0)
+        path: >-
+          object("Deployment", "cart").spec.template.spec.containers.exists(c,
+          c.livenessProbe.httpGet.path in ["/ready", "/", "/cart"] || c.readinessProbe.httpGet.path != "/ready")
         timing: >-
           object("Deployment", "cart").spec.template.spec.containers.exists(c, c.livenessProbe.periodSeconds != 5
           || c.livenessProbe.failureThreshold != 3 || has(c.livenessProbe.initialDelaySeconds) || has(c.startupProbe))
       solution: [kubectl apply -f liveness-right.yaml]
       also:
-        - ["sed 's|___|/ready|' liveness.yaml | kubectl apply -f -"]
+        - ["sed /failureThreshold/d liveness-right.yaml | kubectl apply -f -"]
       half:
+        path: ["sed 's|___|/ready|' liveness.yaml | kubectl apply -f -"]
         replaced: ["sed s/readiness/liveness/ readiness.yaml | kubectl apply -f -"]
         failing: ["sed 's|___|/health|' liveness.yaml | kubectl apply -f -", wait 30s]
         timing: ["sed 's/Seconds: 5/Seconds: 10/' liveness-right.yaml | kubectl apply -f -"]
@@ -175,7 +185,15 @@ steps:
           - kubectl patch configmap cart -p '{"data":{"STARTUP_DELAY":"8s"}}'
           - *replace
           - wait 20s
-    after: {light: [liveness]}
+    after: {light: [pod/cart]}
+
+  - id: evidence
+    figures: [startup cart]
+    do:
+      terminal: kubectl get events | grep Killing
+      prints: 'failed liveness probe|Liveness probe failed'
+    see: {right: b}
+    after: {}
 
   - id: startup
     do:

@@ -13,7 +13,7 @@ spec:
           httpGet:
             path: /ready
             port: 8080
-          periodSeconds: 5
+          periodSeconds: 2
           failureThreshold: 3
         livenessProbe:
           httpGet:

@@ -13,5 +13,5 @@ spec:
           httpGet:
             path: /ready
             port: 8080
-          periodSeconds: 5
+          periodSeconds: 2
           failureThreshold: 3

@@ -42,6 +42,12 @@ checks:
     near:
       down: *down
       unguarded: pods("cart").exists(p, p.restarts > 0) && service("cart").endpoints == 2
+  paths:
+    points: 1
+    expect: >-
+      object("Deployment", "cart").spec.template.spec.containers.all(c,
+      c.readinessProbe.httpGet.path == "/ready" && c.livenessProbe.httpGet.path == "/healthz")
+    within: 1s
   app:
     unchanged:
       - deployment("cart").replicas
@@ -64,7 +70,7 @@ solution:
                   port: {port}
                 periodSeconds: 10
     EOF
-  - |-
+  - &startup |-
     cat >> cart.yaml <<EOF
               startupProbe:
                 httpGet:
@@ -83,3 +89,6 @@ partial:
   only-readiness:
     earns: [starts, traffic]
     do: [*readiness, *apply]
+  swapped:
+    earns: [starts, traffic, restarts]
+    do: [*readiness, *liveness, *startup, "sed -i -e 's|/ready|/was|' -e 's|/healthz|/ready|' -e 's|/was|/healthz|' cart.yaml", *apply]
