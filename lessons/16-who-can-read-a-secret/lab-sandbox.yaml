@@ -59,3 +59,13 @@ manifests: |
   metadata: {name: mina, namespace: sandbox}
   roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: developer}
   subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: mina}]
+  ---
+  apiVersion: v1
+  kind: Pod
+  metadata: {name: bill, namespace: sandbox, labels: {app: bill}}
+  spec:
+    containers:
+      - name: bill
+        image: busybox
+        command: [sleep, infinity]
+        env: [{name: CARD_API, valueFrom: {secretKeyRef: {name: payments, key: token}}}]

@@ -18,7 +18,7 @@ files:
             - name: PASSWORD
               valueFrom:
                 secretKeyRef:
-                  name: ___
+                  name: db
                   key: password
 manifests: |
   apiVersion: v1

@@ -18,7 +18,7 @@ controls:
     run: [kubectl exec deploy/web --as mina -- printenv DB_PASSWORD]
   start:
     kind: button
-    run: ["sed s/___/db/ peek.yaml | kubectl apply --as mina -f -"]
+    run: [kubectl apply -f peek.yaml --as mina]
   pods:
     kind: switch
     value: can("mina", "create", "pods")
@@ -44,16 +44,14 @@ controls:
 steps:
   - id: audit
     figures: [secret db as=mina later web peek]
+    # The leak is only marked once the learner has read the log.
+    explanations: never
     controls: [read, enter, start]
     do:
-      speed: 3
-      goal: 'pod("peek").status == "Completed" && log("peek").contains(env("web", "DB_PASSWORD"))'
+      terminal: kubectl apply -f peek.yaml --as mina
+      prints: &created '^pod/peek (created|configured|unchanged)$'
       slips: {forbidden: 'kubectl (get secret|exec).*mina'}
-      solution: ["sed s/___/db/ peek.yaml | kubectl apply --as mina -f -"]
-      also:
-        - [sed -i s/___/db/ peek.yaml, kubectl create -f peek.yaml --as mina]
-      half:
-        forbidden: [kubectl get secret db --as mina]
+    run: {until: 'pod("peek").status == "Completed"', limit: 2m, speed: 4}
 
   - id: log
     do:
@@ -112,14 +110,9 @@ steps:
         b: 'pod("sandbox/peek").status == "CreateContainerConfigError"'
         c: 'pod("sandbox/peek").status == "Completed" && !log("sandbox/peek").contains(env("web", "DB_PASSWORD"))'
     do:
-      control: terminal
-      goal: 'pod("sandbox/peek").exists'
+      terminal: kubectl apply -f peek.yaml -n sandbox --as mina
+      prints: *created
       slips: {default: 'kubectl (?!.*sandbox).*mina'}
-      solution: [kubectl apply -f peek.yaml -n sandbox --as mina]
-      also:
-        - [kubectl create -f peek.yaml --namespace sandbox --as mina]
-      half:
-        default: [kubectl apply -f peek.yaml --as mina]
     run: {for: 20s, speed: 4}
     after: {light: [pod/peek]}
 
@@ -141,11 +134,30 @@ steps:
         key: [kubectl create secret generic db --from-literal=pass=test-only -n sandbox]
         namespace: [kubectl create secret generic db --from-literal=password=test-only -n default]
     run: {until: 'pod("sandbox/peek").status == "Completed"', limit: 6m, speed: 8}
+    after: {light: [pod/peek]}
+
+  - id: stuck
+    figures: [startup bill]
+    do:
+      control: terminal
+      speed: 4
+      goal: 'env("sandbox/bill", "CARD_API") != ""'
+      holds: 2s
+      near:
+        key: 'object("Secret", "sandbox/payments").exists && !(has(object("Secret", "sandbox/payments").data) && has(object("Secret", "sandbox/payments").data.token))'
+        namespace: '!object("Secret", "sandbox/payments").exists && object("Secret", "payments").exists'
+        name: '!object("Secret", "sandbox/payments").exists && objects("Secret", "", "sandbox").size() > 1'
+      solution: [kubectl create secret generic payments --from-literal=token=test-only -n sandbox]
+      also:
+        - [echo -n 1234 > token, kubectl -n sandbox create secret generic payments --from-file=token]
+      half:
+        key: [kubectl create secret generic payments --from-literal=CARD_API=test-only -n sandbox]
+        namespace: [kubectl create secret generic payments --from-literal=token=test-only]
+        name: [kubectl create secret generic token --from-literal=token=test-only -n sandbox]
 
   - id: recap
     explanations: never
     figures: [secret db as=mina web sandbox/peek]
-    say: {light: [pod/peek]}
     rule: {about: sandbox/say}
 
   - id: your-turn

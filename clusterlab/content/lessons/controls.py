@@ -98,8 +98,9 @@ def validate_controls(reader: YamlReader, structure: Structure) -> None:
             reader.wrong('A switch needs the options "on" and "off".', *path, "runs")
     for place, step in enumerate(structure.steps):
         reader.check_names(step.controls, structure.controls, "steps", place, "controls")
-        if step.controls and not (step.challenge or (step.do and step.do.goal)):
-            text = "Controls only work in a step with a goal or a challenge. Add one."
+        has_task = step.challenge or (step.do and (step.do.goal or step.do.prints))
+        if step.controls and not has_task:
+            text = "Controls only work in a step with a goal, prints or a challenge. Add one."
             reader.wrong(text, "steps", place, "controls")
 
 

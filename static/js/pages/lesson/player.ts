@@ -129,7 +129,7 @@ export class Player {
 
   /** Whether the learner may change the lab. At any other time, that would break the steps that follow. */
   get mayChange(): boolean {
-    const isActive = (this.isDoing && !this.isLooking) || this.isExperimenting || Boolean(this.challenge);
+    const isActive = (this.isDoing && (!this.isLooking || this.controls.all.length > 0)) || this.isExperimenting || Boolean(this.challenge);
     return isActive && !this.run.state.waits && !this.isPreparing;
   }
 

@@ -98,10 +98,10 @@ export class LessonTools extends Tools {
     const { state, phase, step } = this.player.run;
     const [control, file] = (phase.control ?? "").split(" ");
     if (state.done) return { id: "" };
-    if (phase.terminal || control === "terminal" || (!control && phase.commands?.length)) return { id: "terminal" };
+    const hasControls = this.player.controls.all.length > 0;
+    if ((phase.terminal && !hasControls) || control === "terminal" || (!control && phase.commands?.length)) return { id: "terminal" };
     if (control === "editor") return { id: "editor", file };
     // The terminal shows what the controls run. A phone needs that room for the controls themselves.
-    const hasControls = this.player.controls.all.length > 0;
     if (hasControls || this.player.challenge) return { id: this.player.isPhone ? "" : "terminal" };
     // The next question is about the command's output.
     const showsOutput = step.do?.terminal || (step.do?.draft && !step.run);

@@ -1,0 +1,57 @@
+# Mina may run pods beside the shop. web stays ready without its database, so that it can show its own error page.
+load: {shop.local/: 15, shop.local/orders: 10}
+placement:
+  default/web: [worker-1, worker-2]
+files:
+  peek.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: peek
+    spec:
+      restartPolicy: Never
+      containers:
+        - name: peek
+          image: busybox
+          command: [printenv, PASSWORD]
+          env:
+            - name: PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  name: ___
+                  key: password
+manifests: |
+  apiVersion: v1
+  kind: Secret
+  metadata: {name: db}
+  type: Opaque
+  data: {password: Ymx1ZS10ZWFwb3QtNDI=}
+  ---
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: web, labels: {app: web}}
+  spec:
+    replicas: 2
+    selector: {matchLabels: {app: web}}
+    template:
+      metadata: {labels: {app: web}}
+      spec:
+        containers:
+          - name: web
+            image: shop.local/v2/web:2.0
+            envFrom: [{configMapRef: {name: shop}}]
+            env: [{name: DB_PASSWORD, valueFrom: {secretKeyRef: {name: db, key: password}}}]
+            readinessProbe: {httpGet: {path: /healthz, port: 8080}, periodSeconds: 5}
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: Role
+  metadata: {name: developer, namespace: default}
+  rules:
+    - {apiGroups: [""], resources: [pods], verbs: [get, list, watch, create, patch, delete]}
+    - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  metadata: {name: mina, namespace: default}
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: developer}
+  subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: mina}]

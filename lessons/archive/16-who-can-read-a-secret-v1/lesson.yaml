@@ -1,0 +1,157 @@
+# The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
+number: 16
+minutes: 14
+picture: who-can-read-a-secret
+lab: {scenario: shop-v2, adds: ./lab.yaml, control_plane: 1}
+figures: [secret db as=mina web peek]
+earned: [secret, base64, encryption-at-rest]
+links:
+  - concepts/configuration/secret
+  - concepts/security/secrets-good-practices
+  - tasks/administer-cluster/encrypt-data
+controls:
+  read:
+    kind: button
+    run: [kubectl get secret db --as mina]
+  enter:
+    kind: button
+    run: [kubectl exec deploy/web --as mina -- printenv DB_PASSWORD]
+  start:
+    kind: button
+    run: ["sed s/___/db/ peek.yaml | kubectl apply --as mina -f -"]
+  pods:
+    kind: switch
+    value: can("mina", "create", "pods")
+    runs:
+      "on":
+        - >-
+          kubectl patch role developer --type=json -p '[{"op":"replace","path":"/rules/0/verbs","value":["get","list","create"]}]'
+      "off":
+        - &no-pods >-
+          kubectl patch role developer --type=json -p '[{"op":"replace","path":"/rules/0/verbs","value":["get","list"]}]'
+  logs:
+    kind: switch
+    value: can("mina", "get", "pods/log")
+    runs:
+      "on":
+        - &logs >-
+          kubectl patch role developer --type=json
+          -p '[{"op":"add","path":"/rules/1","value":{"apiGroups":[""],"resources":["pods/log"],"verbs":["get"]}}]'
+      "off":
+        - &no-logs >-
+          kubectl patch role developer --type=json -p '[{"op":"remove","path":"/rules/1"}]'
+
+steps:
+  - id: audit
+    figures: [secret db as=mina later web peek]
+    controls: [read, enter, start]
+    do:
+      speed: 3
+      goal: 'pod("peek").status == "Completed" && log("peek").contains(env("web", "DB_PASSWORD"))'
+      slips: {forbidden: 'kubectl (get secret|exec).*mina'}
+      solution: ["sed s/___/db/ peek.yaml | kubectl apply --as mina -f -"]
+      also:
+        - [sed -i s/___/db/ peek.yaml, kubectl create -f peek.yaml --as mina]
+      half:
+        forbidden: [kubectl get secret db --as mina]
+
+  - id: log
+    do:
+      terminal: kubectl logs peek --as mina
+      prints: '^blue-teapot-42'
+
+  - id: lock
+    explanations: never
+    controls: [pods, logs]
+    do:
+      goal: '!can("mina", "create", "pods") && can("mina", "get", "pods/log")'
+      holds: 1s
+      near:
+        hidden: 'can("mina", "create", "pods") && !can("mina", "get", "pods/log")'
+        both: '!can("mina", "create", "pods") && !can("mina", "get", "pods/log")'
+      progress: [both]
+      solution: [*no-pods]
+      also:
+        - [*no-logs, *no-pods, *logs]
+      half:
+        hidden: [*no-logs]
+        both: [*no-logs, *no-pods]
+    after: {light: [user]}
+
+  - id: look
+    start: first
+    figures: [secret db web, browser http://shop.local/orders compact]
+    recall: {first: true, right: a, about: change-a-configmap/connect/do}
+    do:
+      terminal: kubectl get secret db -o yaml
+      prints: 'Ymx1ZS10ZWFwb3QtNDI='
+      values: {text: 'object("Secret", "db").data.password'}
+
+  - id: decode
+    figures: [secret db as=anyone web]
+    predict:
+      right: c
+      # The text is the password in base64 exactly if the pods got that password from it.
+      outcomes:
+        a: 'object("Secret", "db").data.password != "Ymx1ZS10ZWFwb3QtNDI=" && env("web", "DB_PASSWORD") == "blue-teapot-42"'
+        b: 'env("web", "DB_PASSWORD") != "blue-teapot-42"'
+        c: 'object("Secret", "db").data.password == "Ymx1ZS10ZWFwb3QtNDI=" && env("web", "DB_PASSWORD") == "blue-teapot-42"'
+    do:
+      terminal: echo {look.text} | base64 -d
+    after: {light: [secret/db]}
+
+  - id: sandbox
+    start: new
+    lab: {scenario: shop-v2, adds: ./lab-sandbox.yaml, control_plane: 1}
+    figures: [secret db as=mina web sandbox/peek]
+    say: {light: [user]}
+    predict:
+      right: b
+      outcomes:
+        a: 'pod("sandbox/peek").status == "Completed" && log("sandbox/peek").contains(env("web", "DB_PASSWORD"))'
+        b: 'pod("sandbox/peek").status == "CreateContainerConfigError"'
+        c: 'pod("sandbox/peek").status == "Completed" && !log("sandbox/peek").contains(env("web", "DB_PASSWORD"))'
+    do:
+      control: terminal
+      goal: 'pod("sandbox/peek").exists'
+      slips: {default: 'kubectl (?!.*sandbox).*mina'}
+      solution: [kubectl apply -f peek.yaml -n sandbox --as mina]
+      also:
+        - [kubectl create -f peek.yaml --namespace sandbox --as mina]
+      half:
+        default: [kubectl apply -f peek.yaml --as mina]
+    run: {for: 20s, speed: 4}
+    after: {light: [pod/peek]}
+
+  - id: create
+    # A test password in a log is no leak.
+    explanations: never
+    figures: [secret db as=mina web sandbox/peek]
+    do:
+      control: terminal
+      draft: kubectl create secret generic db --from-literal=password=test-only -n ___
+      goal: 'object("Secret", "sandbox/db").data.password != ""'
+      near:
+        key: 'object("Secret", "sandbox/db").exists'
+      slips: {namespace: 'kubectl create secret(?!.*sandbox)'}
+      solution: [kubectl create secret generic db --from-literal=password=test-only -n sandbox]
+      also:
+        - [echo -n 1234 > password, kubectl -n sandbox create secret generic db --from-file=password]
+      half:
+        key: [kubectl create secret generic db --from-literal=pass=test-only -n sandbox]
+        namespace: [kubectl create secret generic db --from-literal=password=test-only -n default]
+    run: {until: 'pod("sandbox/peek").status == "Completed"', limit: 6m, speed: 8}
+
+  - id: recap
+    explanations: never
+    figures: [secret db as=mina web sandbox/peek]
+    say: {light: [pod/peek]}
+    rule: {about: sandbox/say}
+
+  - id: your-turn
+    figures: [secret db web, traffic plain web]
+    challenge:
+      speed: 4
+      hints_done:
+        - 'env("web", "DB_PASSWORD") == "{password}"'
+    simplified: {}

@@ -1,0 +1,21 @@
+"""Lesson 16 opens with buttons that act as another user."""
+
+from playwright.sync_api import expect
+
+from tests.browser.learner import Learner
+from tests.browser.visitor import Visit
+
+
+def test_only_a_pod_that_mina_creates_completes_the_opening(visit: Visit) -> None:
+    learner = Learner(visit(), "who-can-read-a-secret")
+    page, terminal = learner.page, learner.page.locator("#terminal")
+
+    learner.visitor.enter_command("kubectl apply -f peek.yaml")
+    expect(terminal).to_contain_text("pod/peek created")
+    page.get_by_role("button", name="Read Secret").click()
+    expect(learner.column).to_contain_text("The cluster refused")
+    expect(learner.column).to_have_attribute("data-at", "audit/do")
+
+    page.get_by_role("button", name="Run a pod").click()
+
+    expect(learner.column).not_to_have_attribute("data-at", "audit/do")
