@@ -50,6 +50,8 @@ controls:
 steps:
   - id: contain
     figures: [usage memory history cart]
+    # The chart would name the reason that the next step asks for.
+    explanations: never
     controls: [leak, request, limit]
     do:
       speed: 6
@@ -64,7 +66,7 @@ steps:
       also:
         - [*leak, kubectl set resources deploy/cart --limits=memory=192Mi]
       half:
-        unlimited: [*leak, kubectl set resources deploy/cart --requests=memory=96Mi, wait 40s]
+        unlimited: [*leak, kubectl set resources deploy/cart --requests=memory=160Mi, wait 40s]
         no-leak: [*limit]
     after: {light: [limit]}
 
@@ -72,14 +74,48 @@ steps:
     do:
       terminal: "kubectl describe pods -l app=cart | grep -A2 Last"
       prints: '[Rr]eason"?: +"?OOMKilled'
+    see: {right: c}
     after: {}
 
   - id: request
     start: first
-    figures: [usage memory cart]
+    figures: [workers cart]
     recall: {first: true, right: c, about: who-decides-who-works/fit/do}
-    do: {terminal: kubectl top pods -l app=cart}
-    after: {}
+    do:
+      terminal: kubectl top pods -l app=cart
+      prints: '^(default +)?cart-\S+ +(cart +)?\d+m +\d+Mi'
+
+  - id: size
+    figures: [usage memory cart]
+    do:
+      control: editor memory.yaml
+      line: "cpu: 400m"
+      speed: 3
+      goal: >-
+        object("Deployment", "cart").spec.template.spec.containers.all(c,
+        quantity(c.resources.requests.memory) == quantity("128Mi") && quantity(c.resources.limits.memory) == quantity("256Mi")
+        && quantity(c.resources.requests.cpu) == quantity("400m") && quantity(c.resources.limits.cpu) == quantity("400m"))
+        && deployment("cart").replicas == 1 && deployment("cart").updated == 1
+        && pods("cart").size() == 1 && pods("cart").all(p, p.ready)
+      holds: 2s
+      near:
+        cpu: >-
+          object("Deployment", "cart").spec.template.spec.containers.exists(c, !has(c.resources.limits) || !has(c.resources.limits.cpu)
+          || quantity(c.resources.requests.cpu) != quantity("400m") || quantity(c.resources.limits.cpu) != quantity("400m"))
+        request: >-
+          deployment("cart").revision > 1 && object("Deployment", "cart").spec.template.spec.containers.exists(c,
+          !has(c.resources.requests.memory) || quantity(c.resources.requests.memory) != quantity("128Mi"))
+        limit: >-
+          deployment("cart").revision > 1 && object("Deployment", "cart").spec.template.spec.containers.exists(c,
+          !has(c.resources.limits.memory) || quantity(c.resources.limits.memory) != quantity("256Mi"))
+      solution: [kubectl apply -f cpu.yaml]
+      also:
+        - [kubectl set resources deploy/cart --requests=memory=128Mi --limits=memory=256Mi]
+      half:
+        cpu: [kubectl set resources deploy/cart --limits=cpu=1]
+        request: [kubectl set resources deploy/cart --requests=memory=64Mi --limits=memory=256Mi]
+        limit: [kubectl set resources deploy/cart --requests=memory=128Mi]
+    after: {light: [request, limit]}
 
   - id: rush
     figures: [usage cpu cart]

@@ -28,7 +28,7 @@ manifests: |
         containers:
           - name: cart
             image: shop.local/v2/cart:2.0
-            resources: {requests: {cpu: 400m, memory: 128Mi}, limits: {cpu: 400m}}
+            resources: {requests: {cpu: 400m, memory: 96Mi}, limits: {cpu: 400m}}
             ports: [{containerPort: 8080}]
             readinessProbe: {httpGet: {path: /ready, port: 8080}, periodSeconds: 5}
   ---

@@ -87,6 +87,9 @@ valid:
   # The output includes the cart pods.
   set-requests-and-limits/reason:
     - kubectl describe pods | grep -A2 Last
+  # The output includes the cart pod.
+  set-requests-and-limits/request:
+    - kubectl top pods
   # The task doesn't name the quota.
   set-requests-and-limits/quota:
     - kubectl create quota shops --hard=requests.cpu=3
@@ -124,15 +127,6 @@ valid:
 
 # These are mistakes, and count as getting no feedback. Fixing one changes a goal, which takes a new edition.
 false-passes:
-  # The goal doesn't check who acts.
-  who-can-read-a-secret/audit:
-    - kubectl apply -f peek.yaml
-  # The output is accepted from any user.
-  who-can-read-a-secret/log:
-    - kubectl logs peek
-  # The goal doesn't check who acts.
-  who-can-read-a-secret/sandbox:
-    - kubectl apply -f peek.yaml -n sandbox
   # The goal doesn't check that the rule still admits the auditor.
   restrict-network-traffic/dash:
     - 'spec.ingress.0.from.1.podSelector.matchLabels.app: aduitor'

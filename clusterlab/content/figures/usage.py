@@ -3,7 +3,7 @@
 A name is a workload or a worker, and stands for its pods. Without names, the figure only shows the workers.
 `light` can also name `request`, `limit` and `quota`.
 
-- `history` charts the newest pod's memory over the last two minutes.
+- `history` charts the newest pod's memory over the last two minutes. It names an OOM kill when explanations are shown.
 - `qos` labels each pod with its QoS class, when explanations are shown.
 - `quota` draws the default namespace's pods against its quota instead, with the named Deployments' missing pods.
 """

@@ -115,7 +115,7 @@ function chart(view, pod) {
       ["request", "limit"].map((kind) => pod[kind] > 0 && h("u", { class: `is-${kind}`, style: `bottom:${percent(pod[kind], top)}` })),
       kills.filter((instant) => instant > start).map((instant) =>
         h("b", { key: instant, class: "kill", style: `left:${x(instant)}%;bottom:${percent(pod.limit || top, top)}` },
-          instant === kills.at(-1) && h("span", { "data-term": "oomkilled" }, "OOMKilled"), "✕"))),
+          view.explains && instant === kills.at(-1) && h("span", { "data-term": "oomkilled" }, "OOMKilled"), "✕"))),
     h("div", { class: "scale" },
       lineLabel(view, "request", pod, "memory", { style: `bottom:${percent(pod.request, top)}` }),
       lineLabel(view, "limit", pod, "memory", { style: `bottom:${percent(pod.limit || top * 0.9, top)}` })),
