@@ -70,6 +70,42 @@ def test_reset_and_undo_keep_the_learners_file(visit: Visit) -> None:
     expect(editor).to_contain_text("{name: sale}")
 
 
+def test_undo_looks_past_a_command_that_failed(visit: Visit) -> None:
+    learner = Learner(visit(), "who-decides-who-works")
+    visitor, pods = learner.visitor, learner.page.locator("#diagram [data-kind=Pod]")
+    learner.wait_for_phase("do")
+    learner.page.locator("#terminal textarea").fill("")
+    visitor.enter_command("kubectl run shop --image=shop:1")
+    expect(pods).to_have_count(1)
+    visitor.advance(5)
+    visitor.enter_command("kubectl run shop --image=shop.local/shop:1")
+    visitor.advance_until(learner.column.get_by_text("already exists"))
+
+    learner.page.locator("#help").get_by_role("button", name="Undo").click()
+
+    expect(pods).to_have_count(0)
+
+
+def test_a_lost_try_refuses_commands_and_can_be_tried_again(visit: Visit) -> None:
+    learner = Learner(visit(), "a-node-dies")
+    visitor, page = learner.visitor, learner.page
+    update_latest(visitor.site, "lessons_run", "step = 'told', phase = 'rule'")
+    page.reload()
+    learner.press_continue("rule")
+    page.locator("[data-power=worker-3]").click()
+    again = learner.column.get_by_role("button", name="Try again")
+    expect(learner.column).to_contain_text("Seconds without payments")
+    visitor.control("runToStop", "a-node-dies/faster/do", "retry")
+    expect(again).to_be_visible()
+
+    visitor.enter_command("kubectl scale deployment pay --replicas=2")
+    expect(page.get_by_role("log")).to_contain_text("Select Try again first.")
+    again.click()
+
+    expect(again).to_be_hidden()
+    expect(page.get_by_role("slider", name="Toleration")).to_be_enabled()
+
+
 def test_the_terminal_works_although_its_first_request_is_never_answered(visit: Visit) -> None:
     """That happens when Skip or Reset step replaces the lab while the terminal is loading."""
     visitor = visit()

@@ -55,6 +55,8 @@ class Action(msgspec.Struct):
     files: dict[str, str] = {}
     is_typed: bool | None = None
     """Whether the learner entered the command themselves. None means that the page doesn't say."""
+    failed: set[str] = set()
+    """The IDs of commands that the cluster rejected. Undo looks past them."""
 
 
 def is_idle_poll(run: Run, act: Action) -> bool:
@@ -308,7 +310,7 @@ def _undo(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
     if progress.is_at_dead_end(run):
         # The last change is often the right one, with the mistake somewhere before it.
         _restart_in_working_lab(run, lesson, step)
-    elif run.phase in ("do", "after", "challenge") and run_labs.undo(run, pin):
+    elif run.phase in ("do", "after", "challenge") and run_labs.undo(run, pin, act.failed):
         # Undoing the last command of the lesson's solution doesn't make it the learner's own.
         was_solving = SOLVING in run.read
         notes.give_up_last_change(run)

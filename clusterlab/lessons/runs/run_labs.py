@@ -64,10 +64,12 @@ def return_to_lab(run: Run, pin: str) -> bool:
     return link is not None
 
 
-def undo(run: Run, pin: str) -> bool:
+def undo(run: Run, pin: str, failed: set[str]) -> bool:
     """Give a run its lab without the last change since a pin. Return False if there was none."""
     is_here = run.link is not None and run.pins.get(pin) == run.link.lab_id
-    link = forks.fork_without_last_change(run.link.lab, pin) if run.link and is_here else None
+    link = (
+        forks.fork_without_last_change(run.link.lab, pin, failed) if run.link and is_here else None
+    )
     if link is not None:
         switch_lab(run, link)
         run.pins = {**run.pins, pin: link.lab_id}

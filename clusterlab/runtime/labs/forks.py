@@ -9,6 +9,7 @@ that a learner ever went back from. Its forks survive, and their history then st
 """
 
 from collections.abc import Callable
+from collections.abc import Container
 from typing import Any, TypeVar
 
 import msgspec
@@ -53,14 +54,17 @@ def fork_lab(lab: Lab, pin: str) -> Link:
     return owner
 
 
-def fork_without_last_change(lab: Lab, pin: str) -> Link | None:
+def fork_without_last_change(lab: Lab, pin: str, failed: Container[str] = ()) -> Link | None:
     """Fork a lab just before its last command since a pin, or return None if it has had none.
 
-    The fork has the pin and the remaining commands too, so this can be repeated.
+    `failed` has the IDs of commands that changed nothing, so they don't count. The fork has the pin and the remaining
+    commands too, so this can be repeated.
     """
     kept = _find_pin(lab.id, pin)
     entries = list(lab.journal.filter(seq__gt=kept.seq).order_by("seq"))
-    while entries and entries[-1].command["do"] in NOT_CHANGES:
+    while entries and (
+        entries[-1].command["do"] in NOT_CHANGES or entries[-1].command_id in failed
+    ):
         entries.pop()
     if not entries:
         return None

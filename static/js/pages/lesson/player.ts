@@ -149,7 +149,7 @@ export class Player {
     // Starting over or asking for the solution gives up the edits to the step's file.
     const givenUp = ["reset", "skip"].includes(action) || (action === "hint" && fields?.n === run.phase.hints.length) ? dock.file : null;
     const { step, challenge: wasInChallenge } = run.state;
-    const response = run.act(action, fields);
+    const response = run.act(action, action === "undo" ? { failed: dock.failed } : fields);
     drawNow();
     const state = await response;
     if (action === "answer" && state?.wrong) this.#wrongAnswers += 1;

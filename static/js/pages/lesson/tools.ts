@@ -28,6 +28,9 @@ export class LessonTools extends Tools {
   controlLine = "";
   /** All the commands of the control that was used last. */
   controlLines: string[] = [];
+  /** The IDs of the kubectl commands that failed without changing anything. */
+  readonly failed: string[] = [];
+  #kubectlId = "";
   #labId = "";
   /** The step that the prompt was last emptied for. */
   #promptStep = "";
@@ -49,12 +52,14 @@ export class LessonTools extends Tools {
       suggest: (line) => player.coach.completions(line),
       ran: (line, hasFailed, output, isTyped) => {
         this.#hasNewOutput = true;
+        this.#noteOutcome(hasFailed, output.stdout);
         // A control without a command to show has no other way to its error.
         if (hasFailed && !this.shown && !this.controlLine && this.controlLines.includes(line)) this.show("terminal");
         player.ran({ line, hasFailed, ...output }, isTyped);
       },
-      sent(line, text, { lines, status }) {
+      sent: (line, text, { lines, status }) => {
         const read = (stream: string) => lines.filter((each) => each.stream === stream).map((each) => `${each.text}\n`).join("");
+        this.#noteOutcome(status !== 0, read("stdout"));
         player.coach.note({ line, hasFailed: status !== 0, stdout: read("stdout"), stderr: read("stderr") }, text);
       },
       saved: (name, text) => this.#noteSubmission(name, text),
@@ -125,8 +130,17 @@ export class LessonTools extends Tools {
     player.coach.beforeChange();
     // An explanation's picture holds still until the learner tries something.
     if (player.isExperimenting && player.lab.store.pace?.paused) this.host.play();
-    if (this.#mayChangeLab || command.do === "cancel") return player.lab.order(command);
-    throw new Error(t("You can only change the lab during a task. To experiment, open Free play."));
+    if (player.run.state.retry && command.do !== "cancel") throw new Error(t("This try is over, so the lab is paused. Select Try again first."));
+    if (!this.#mayChangeLab && command.do !== "cancel") throw new Error(t("You can only change the lab during a task. To experiment, open Free play."));
+    const id = await player.lab.order(command);
+    if (command.do === "kubectl") this.#kubectlId = id;
+    return id;
+  }
+
+  /** kubectl prints each change that it makes. */
+  #noteOutcome(hasFailed: boolean, stdout: string): void {
+    if (this.#kubectlId && hasFailed && !stdout) this.failed.push(this.#kubectlId);
+    this.#kubectlId = "";
   }
 
   /** Open or close the tools for the lesson's position. */
