@@ -43,6 +43,7 @@ steps:
         nobody: 'service("cart").endpoints == 0'
         several: 'pods("test").size() > 1 && service("cart").selector["app"] == "test"'
         replaced: 'pods("test").size() > 0 && service("cart").selector["app"] == "cart"'
+      progress: [replaced]
       values: {count: 'pods("test").size()'}
       solution:
         - &relabel kubectl label pods -l app=cart --field-selector spec.nodeName=worker-1 app=test --overwrite
@@ -76,7 +77,7 @@ steps:
         target: 'service("tickets").endpoints > 0 && curl("page", "http://tickets/") == [""]'
         open: 'object("Service", "tickets").spec.type != "ClusterIP" || object("Service", "tickets").spec.ports.size() > 1'
         name: '!service("tickets").exists && service("page").exists'
-      values: {target: 'object("Service", "tickets").spec.ports[0].targetPort'}
+      values: {target: 'string(object("Service", "tickets").spec.ports[0].targetPort)'}
       solution: [kubectl expose deployment tickets --port=80 --target-port=9000]
       also:
         - ["kubectl create service clusterip tickets --tcp=80:9000"]
@@ -128,25 +129,16 @@ steps:
     predict:
       right: b
       outcomes:
-        a: 'service("pay").endpoints == 2'
+        a: 'service("pay").endpoints > 1'
         b: 'service("pay").endpoints == 1 && failed("pay", "ready") == 0'
         c: 'service("pay").endpoints == 0'
       beliefs: {a: [47]}
     do:
-      goal: 'deployment("pay").replicas == 2'
-      near:
-        many: 'deployment("pay").replicas > 2'
-      values: {count: 'deployment("pay").replicas'}
+      goal: 'deployment("pay").replicas > 1'
       solution: [kubectl scale deployment pay --replicas=2]
       also:
-        - ["kubectl patch deployment pay -p '{\"spec\":{\"replicas\":2}}'"]
-      half:
-        many: [kubectl scale deployment pay --replicas=3]
-    run:
-      for: 10s
-      speed: 1
-      ways:
-        head-start: 'service("pay").endpoints > 1'
+        - [kubectl scale deployment pay --replicas=3]
+    run: {for: 10s, speed: 1}
     after: {}
 
   - id: write

@@ -12,9 +12,7 @@ controls:
   path:
     kind: text
     options: [/win]
-    run:
-      - kubectl delete ingress prize --ignore-not-found
-      - kubectl create ingress prize --class=nginx --rule=shop.local{value}'*=page:80'
+    run: ["sh add-rule.sh {value}"]
   controller:
     kind: switch
     value: deployment("ingress-nginx/ingress-nginx-controller").replicas > 0
@@ -39,6 +37,7 @@ steps:
       holds: 2s
       near:
         narrow: '["bike", "hat"].filter(p, request("http://shop.local/cart/win/" + p).pod.startsWith("page-")).size() == 1'
+        taken: '["shop.local/", "shop.local/cart"].exists(p, p in ingress("prize").paths)'
         missed: 'ingress("prize").exists && !request("http://shop.local/cart/win/bike").pod.startsWith("page-")'
       progress: [narrow]
       solution: [kubectl create ingress prize --class=nginx "--rule=shop.local/cart/win*=page:80"]
@@ -46,6 +45,7 @@ steps:
         - [kubectl create ingress prize --class=nginx --rule=shop.local/cart/win/bike=page:80 --rule=shop.local/cart/win/hat=page:80]
       half:
         narrow: [kubectl create ingress prize --class=nginx "--rule=shop.local/cart/win/bike*=page:80"]
+        taken: [sh add-rule.sh /cart]
         missed: [kubectl create ingress prize --class=nginx "--rule=shop.local/win*=page:80"]
     after: {light: [ingress]}
 

@@ -13,4 +13,5 @@ spec:
             backend:
               service:
                 name: page
-                port: {number: 8080}
+                port:
+                  number: 8080

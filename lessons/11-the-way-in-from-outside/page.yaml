@@ -8,6 +8,10 @@ images:
     pages:
       /ready: {body: ok, is_health_check: true}
       "/*": {title: "Raffle: win a bicycle!", body: "<p>Every order earns you a ticket.</p>"}
+files:
+  add-rule.sh: |
+    kubectl delete ingress prize --ignore-not-found > /dev/null
+    kubectl create ingress prize --class=nginx "--rule=shop.local$1*=page:80"
 manifests: |
   apiVersion: apps/v1
   kind: Deployment

@@ -13,10 +13,12 @@ spec:
             backend:
               service:
                 name: page
-                port: {number: 80}
+                port:
+                  number: 80
           - path: /pay
             pathType: Prefix
             backend:
               service:
                 name: pay
-                port: {number: 80}
+                port:
+                  number: 80

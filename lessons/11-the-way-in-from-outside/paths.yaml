@@ -13,5 +13,6 @@ spec:
             backend:
               service:
                 name: page
-                port: {number: 80}
+                port:
+                  number: 80
           ___

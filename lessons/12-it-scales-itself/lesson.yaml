@@ -119,7 +119,6 @@ steps:
     after: {}
 
   - id: quiet
-    controls: [show]
     predict:
       right: b
       outcomes:
@@ -128,6 +127,7 @@ steps:
         c: 'deployment("web").replicas >= 8'
       beliefs: {a: [56]}
     do:
+      control: load shop.local/
       goal: 'asked("shop.local/") <= 160'
       near:
         busy: 'asked("shop.local/") > 160 && asked("shop.local/") < 290'
@@ -204,12 +204,15 @@ steps:
       near:
         gone: 'objects("hpa").size() == 0'
         low: 'autoscaler("web").min in [1, 2, 3, 5]'
+      slips:
+        exists: 'kubectl autoscale (deploy|deployment)[ /]web( --(cpu[= ]\d+%|min[= ]\d+|max[= ]\d+))+\s*$'
       progress: [gone]
       values: {min: 'autoscaler("web").min'}
       solution: [&delete kubectl delete hpa web, kubectl autoscale deployment web --cpu=80% --min=6 --max=10]
       also:
         - ["kubectl patch hpa web -p '{\"spec\":{\"minReplicas\":8}}'"]
       half:
+        exists: [kubectl autoscale deployment web --cpu=80% --min=6 --max=10]
         gone: [*delete]
         low: [*delete, kubectl autoscale deployment web --cpu=80% --min=5 --max=10]
     run:

@@ -5,12 +5,10 @@ metadata:
 spec:
   replicas: ___
   selector:
-    matchLabels:
-      app: shop
+    ___
   template:
     metadata:
-      labels:
-        ___
+      ___
     spec:
       containers:
         - name: shop

@@ -9,9 +9,6 @@ spec:
       http:
         paths:
           - path: ___
-            pathType: Prefix
+            pathType: ___
             backend:
-              service:
-                name: ___
-                port:
-                  number: ___
+              ___

@@ -3,8 +3,4 @@ kind: Service
 metadata:
   name: shop
 spec:
-  selector:
-    ___
-  ports:
-    - port: 80
-      ___
+  ___

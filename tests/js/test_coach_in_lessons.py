@@ -91,6 +91,7 @@ RESTORE = [Press(f"power-on cp-{n}") for n in (1, 2)] + [Press("start-process wo
 MISTAKES: list[Case] = [
     (1, "versions", ["pip install flask==3"], "doesn’t have `pip`. Use this step’s controls"),
     (1, CHALLENGE, ["docker -c server-a run -d shop.local/catalog"], "ran out of memory, so its kernel killed"),
+    (2, "ship", ["sed -i 's/pip install //' Dockerfile", "docker build -t shop.local/shop:2 ."], "stopped at `RUN flask`"),
     (2, "serve", ["docker -c server run -d --name shop -p 8080:8080 shop:1"], "`shop:1` names no registry"),
     (2, "serve", ["docker -c server run -d --name shop shop.local/shop:1 -p 8080:8080"], "Put `-p` before the image’s name"),
     (2, "serve", ["docker -c server run -d -p 8080:8080 shop.local/shop:1 --name shop"], "Put `--name` before the image’s name"),
@@ -115,6 +116,8 @@ MISTAKES: list[Case] = [
     (10, "write", [SELECTOR], "Line 7: This selector doesn’t use matchLabels"),
     (10, "write", ["kubectl expose deployment page --port=81", SELECTOR], "doesn’t use matchLabels"),
     (11, "match", [Press(PRIZE.format("/cart/win/*"))], "`/cart/win/*`, `*` is an ordinary character"),
+    (11, "own", [Edit("own.yaml", "path: /raffle", "path: raffle")], "starts with a slash, as in `/raffle`"),
+    (11, "own", [Edit("own.yaml", "port:\n                  number: 8080", "port: 80")], "indent `number: 80` below it"),
     (11, CHALLENGE, [Edit("ingress.yaml", "", RULES.replace("- path: /{", "  path: /{"))], "Line 14 starts a list item"),
     (11, CHALLENGE, [Edit("ingress.yaml", "", RULES.replace("- path: /{", "path: /{"))], "Line 14 starts a list item"),
     (11, CHALLENGE, [Edit("ingress.yaml", "", RULES.replace("store", "shop").replace("{port}", "80")), Edit("ingress.yaml", "", RULES)], "Ingress `shop`"),
@@ -249,6 +252,13 @@ def test_naming_the_default_container_is_not_blamed_for_another_mistake(call) ->
     step = play(call, 9, "by-address", ["kubectl exec deploy/web -c web -- curl 10.244.11.2"])
 
     assert step.message["symptom"] == "The port is missing. Without one, `curl` uses port 80."
+
+
+def test_applying_a_faulty_file_unchanged_does_not_list_its_faults(call) -> None:
+    step = play(call, 11, "own", [Edit("own.yaml", "kind", "kind"), 5])
+
+    assert step.message["name"] == "path"
+    assert "8080" not in step.message["symptom"]
 
 
 def test_a_name_of_the_learners_choice_is_not_called_wrong(call) -> None:

@@ -12,7 +12,9 @@ checks:
   reachable:
     points: 1
     do: [wait 5s]
-    expect: request("http://{app}/", "web").pod.startsWith("{app}-") && request("http://{app}/", "web").code == 200
+    expect: >-
+      objects("EndpointSlice", "kubernetes.io/service-name={app}").all(s, s.endpoints.all(e, e.targetRef.name.startsWith("{app}-")))
+      && request("http://{app}/", "web").code == 200
     within: 1s
     near:
       missing: &missing '!service("{app}").exists'
@@ -70,6 +72,10 @@ partial:
     earns: []
     do: ["kubectl expose deployment {app} --port={port} --selector=env={env}"]
     says: {reachable: port, selected: caller}
+  the-caller-too:
+    earns: []
+    do: ["kubectl expose deployment {app} --port=80 --target-port={port} --selector=env={env}"]
+    says: {reachable: found, selected: caller}
   node-port:
     earns: []
     do: ["kubectl expose deployment {app} --port=80 --target-port={port} --type=NodePort", *select]

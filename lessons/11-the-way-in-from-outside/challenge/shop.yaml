@@ -13,4 +13,5 @@ spec:
             backend:
               service:
                 name: web
-                port: {number: 80}
+                port:
+                  number: 80

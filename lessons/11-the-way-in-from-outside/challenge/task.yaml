@@ -50,7 +50,8 @@ solution:
                 backend:
                   service:
                     name: site
-                    port: {number: 80}
+                    port:
+                      number: 80
               - path: /{path}
                 pathType: Prefix
                 backend:

@@ -32,7 +32,7 @@ export function draw(view, ...words) {
     const hasFailed = page ? isFailure(page) : route?.rps > 0 && route.ok + route.slow === 0;
     const status = isDown || hasFailed ? "broken" : url ? "flowing" : "idle";
     const total = (field) => Object.values(demand).reduce((sum, rate) => sum + rate[field], 0);
-    const table = ruleTable(view, shown, match, words.includes("ports"));
+    const table = ruleTable(view, shown, match, words.includes("ports"), rules.length - shown.length);
     const backends = h("div", { class: "cards backends" }, keys.map((key) => {
       const own = rules.filter((rule) => rule.serviceKey === key);
       const line = !own.length ? "" : isDown ? "broken" : match?.serviceKey === key ? status : "idle";
@@ -54,7 +54,7 @@ export function draw(view, ...words) {
 
 const hostsOf = (rules) => [...new Set(rules.map((rule) => rule.host))].sort().map((host) => [host, rules.filter((rule) => rule.host === host)]);
 
-function ruleTable(view, rules, match, hasPorts) {
+function ruleTable(view, rules, match, hasPorts, hidden) {
   return named(view, ["ingress"], { class: "card rules" },
     kindLabel("Ingress", t("Ingress rules")),
     !rules.length && h("small", null, t("no rules")),
@@ -63,7 +63,8 @@ function ruleTable(view, rules, match, hasPorts) {
       own.map((rule, i) => thing(view, "Ingress", rule.ingress, { key: `${host} ${i}`, names: [], class: `route ${rule === match ? "matched" : ""}`, "aria-current": rule === match },
         h("code", null, rule.path || "/"), h("i", { "aria-hidden": true }, "→"), h("code", null, rule.service, hasPorts && `:${rule.port}`),
         rule === match && h("small", null, t("match")))),
-    ]));
+    ]),
+    hidden > 0 && h("small", null, t("Other rules, not shown: {n}", { n: hidden })));
 }
 
 /** `secret` is undefined without HTTPS, and empty while the controller uses its default certificate. */

@@ -22,6 +22,7 @@ export function draw(view, name) {
   const scaling = scalingOf(view.store, name);
   const { autoscaler, pods, rate } = scaling;
   const metric = metricOf(scaling);
+  const isFailing = healthOf(demandOf(view.store)[`default/${name}`]).level === "bad";
   const slots = Math.min(SLOTS.max, Math.max(autoscaler?.max ?? SLOTS.usual, pods.length));
   return h("div", { style: laneStyle(view.store.table("service")[`default/${name}`]) },
     rate && [customers(view, scaling), link(rate.rps ? "flowing" : "idle", rate.rps > 0 && experience(view, name, rate))],
@@ -31,7 +32,7 @@ export function draw(view, name) {
         metric.target > 0 && h("small", { class: "legend" }, t("target"), " ", metric.format(metric.target))),
       rate?.keeps && connections(scaling, slots),
       h("div", { class: "bars" },
-        Array.from({ length: slots }, (_, i) => (pods[i] ? bar(view, pods[i], metric) : h("div", { key: i, class: "slot unused" }))),
+        Array.from({ length: slots }, (_, i) => (pods[i] ? bar(view, pods[i], metric, isFailing) : h("div", { key: i, class: "slot unused" }))),
         metric.target > 0 && h("i", { key: "target", class: "target", style: `bottom:${metric.heightOf(metric.target)}%` }))),
     named(view, ["formula"], { class: `calculation ${autoscaler ? "card" : ""}` },
       metric.sum && !metric.sum.trouble && formula(metric),
@@ -66,14 +67,14 @@ function customers(view, { route, rate }) {
     h("b", { class: "num" }, t("{n}/s", { n: number(shown) })));
 }
 
-function bar(view, [key, pod], metric) {
+function bar(view, [key, pod], metric, isFailing) {
   const phase = podStatus(pod, view.store);
   const usage = metric.usageOf(key, pod);
   const text = phase !== "ok" ? statusWord(phase) : usage === null ? "?" : metric.format(usage);
   const names = [...namesOf(view.store, "Pod", key), ...(pod.node ? [] : ["queue"])];
   const isOver = usage > (metric.target || BUSY_PERCENT);
   const children = [phase === "ok" && usage > 0 && h("i", { style: `height:${metric.heightOf(usage)}%` }), h("b", { class: "num" }, text)];
-  return podBlock(view, key, { names, size: "dot", class: `slot pod-bar ${isOver ? "is-over" : ""}`, label: `${pod.name}, ${text}`, onSelect: undefined, children });
+  return podBlock(view, key, { names, size: "dot", class: `slot pod-bar ${isOver ? (isFailing ? "is-failing" : "is-over") : ""}`, label: `${pod.name}, ${text}`, onSelect: undefined, children });
 }
 
 function formula({ sum, label, format, formatSum = format, fromSum }) {
@@ -84,6 +85,6 @@ function formula({ sum, label, format, formatSum = format, fromSum }) {
     term("", sum.pods, t("pods")), sign("×"),
     term("used", formatSum(fromSum(sum.used)), label), sign("÷"),
     term("wanted", formatSum(fromSum(sum.target)), t("target")), sign("="),
-    term("", decimal(sum.exact), !isExact && (sum.kept ? t("close enough") : t("rounded up"))), sign("→"),
+    term("", decimal(sum.exact), !isExact && (sum.kept ? t("close enough") : t("round up"))), sign("→"),
     term("needed", sum.replicas, t("needed")));
 }

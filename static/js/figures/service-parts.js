@@ -57,7 +57,7 @@ export function podMarks(view, keys, page, { hasNodes = false, size = "compact" 
   }));
 }
 
-/** Props: `view`, `app`, `service` and `hasLink`. Draws a workload's call to a Service. */
+/** Props: `view`, `app` and `service`. Draws a workload's call to a Service. */
 export class Caller extends Component {
   state = { result: null };
   /** What the latest request was about. */
@@ -87,7 +87,7 @@ export class Caller extends Component {
     clearTimeout(this.timer);
   }
 
-  render({ view, app, service, hasLink = true }) {
+  render({ view, app, service }) {
     const result = !view.store.isPast && this.state.result?.service === service && this.state.result;
     const hasFailed = result && (!result.code || result.code >= 400);
     const outcome = result && (result.code ? `${result.code} ${result.phrase}` : TROUBLES[result.trouble]());
@@ -95,7 +95,7 @@ export class Caller extends Component {
       named(view, [`pod/${app}`], { class: `card spread caller ${hasFailed ? "bad" : ""}` },
         h("span", null, sentence(t("`{app}` calls `{url}`"), { app, url: `http://${service}/` })),
         result && state(hasFailed ? "bad" : "ok", `${hasFailed ? "✕" : "✓"} ${outcome}`)),
-      hasLink && link(result ? (hasFailed ? "broken" : "flowing") : "idle"),
+      link(result ? (hasFailed ? "broken" : "flowing") : "idle"),
     ];
   }
 }

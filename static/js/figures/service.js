@@ -1,4 +1,4 @@
-// The `service` figure: a caller looks up a Service, and its requests travel to the endpoints or stop where they fail.
+// The `service` figure: a caller's requests travel through a Service to its endpoints, or stop where they fail.
 
 import { h } from "preact";
 import { isFailure } from "../browser/tab.js";
@@ -33,10 +33,8 @@ function fromInside(scene) {
   const isCalled = app ? !has.replies : rate?.rps > 0;
   const flow = isOpen && (isCalled ? "flowing" : "connected");
   return [
-    h("div", { class: "lookup" },
-      app ? h(Caller, { view, app, service: name, hasLink: false }) : customers(view, rate),
-      wire(service ? "idle" : "broken"),
-      describeService(scene)),
+    app ? h(Caller, { view, app, service: name }) : [customers(view, rate), link(!service ? "broken" : isCalled ? "flowing" : "idle")],
+    describeService(scene),
     h("div", { class: "departure" }, service && wire(flow || "broken", "down"),
       service && !isOpen && state("bad", service.endpoints?.length ? t("The Service has no port 80") : t("No pod to send requests to"))),
     podRows(scene, flow),
@@ -94,7 +92,7 @@ const missesPort = ({ target_ports: [target] }, pod) => typeof target === "numbe
 function describeService({ view, name, key, service, has }, isOutside = false) {
   if (!service) return named(view, [`service/${name}`], { class: "card vacant missing" }, h("span", null, sentence(t("No Service is named `{host}`."), { host: name })));
   const count = service.endpoints?.length ?? 0;
-  return serviceCard(view, key, { class: isOutside ? "spread" : "", isBroken: !count },
+  return serviceCard(view, key, { class: "spread", isBroken: !count },
     h("span", { class: "title" },
       h("code", null, [service.cluster_ip, ...service.ports.slice(0, 1)].join(":"), has.ports && ` → ${service.target_ports[0] ?? "–"}`),
       (isOutside || service.type !== "ClusterIP") && h("small", null, service.type)),

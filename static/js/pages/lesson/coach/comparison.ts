@@ -82,7 +82,8 @@ export function matchesSolution(done: Failure): boolean {
 }
 
 export function compare(done: Failure): Feedback | undefined {
-  if (matchesSolution(done)) return undefined;
+  // The faults in a file that the learner hasn't edited are theirs to find.
+  if (matchesSolution(done) || (done.file?.written.length === 0 && !done.flags.namespace)) return undefined;
   const bySolution = differencesOf(done);
   const { namespace } = done.flags;
   const isElsewhere = namespace && !done.about.includes(namespace) && !done.text.includes(namespace) && bySolution.length > 0

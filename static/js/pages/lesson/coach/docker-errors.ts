@@ -43,6 +43,9 @@ export const DOCKER_ERRORS: Rule[] = [
   [/for "-c, --cpu-shares"|unknown shorthand flag: 'c'|unknown flag: --context/, ({ verb, flags }) => ({
     symptom: t("`-c` only chooses a server when it comes right after `docker`."), cause: tryThis(`docker -c ${flags.context} ${verb} …`),
   })],
+  [/process "\/bin\/sh -c (.*?)" did not complete successfully: exit code: (\d+)/, (_, line, code) => ({
+    symptom: `${t("The build stopped at `RUN {line}`.", { line })} ${code === "127" ? t("The image has no such command.") : t("The output above the error says why.")}`,
+  })],
   [/invalid reference format/, () => ({ symptom: t("Docker couldn’t read the image’s name. Use lowercase letters, in the form `name:tag`.") })],
   [/does not exist locally|No such image|tag does not exist/, (failure) => misspelled(
     t("This machine has no image named `{image}`. Build or tag it first.", { image: failure.args[0] }), failure.args[0], imageNames(failure), lookWith(failure, "images"),

@@ -54,5 +54,6 @@ export function deletedOwner(changes: Failure[]): Feedback | undefined {
 function outOfMemory({ table }: Failure, stopped: string[]): Feedback | undefined {
   const vms = Object.entries(table("vm")).filter(([name, { state, host }]) => state === "off" && !stopped.includes(name) && !stopped.includes(host));
   const first = vms[0]?.[1] ?? Object.values(table("container")).find(({ oom, limit }) => oom && !limit);
-  return first && say(t("`{server}` ran out of memory, so its kernel killed `{name}`. Make room before you add more.", { server: first.host ?? first.server, name: first.app }));
+  const name = vms.length ? `${vms[0][0]} (${first!.app})` : first?.app;
+  return first && say(t("`{server}` ran out of memory, so its kernel killed `{name}`. Make room before you add more.", { server: first.host ?? first.server, name }));
 }

@@ -104,6 +104,7 @@ export const KUBECTL_ERRORS: Rule[] = [
   [/(\S+): Unsupported value: "(.*?)": supported values: (.*)/, (_, field, value, values) => misspelled(invalid(value, field), value, wordsOf(values))],
   [/volumeMounts\[\d+\]\.name: Not found: "(.*?)"/, (_, name) => ({ symptom: t("You mounted `{name}`, but nothing under `volumes` has that name.", { name }) })],
   [/Required value|declared merge key/, extraDash],
+  [/Invalid value: "(.*?)": must be an absolute path/, (_, path) => ({ symptom: t("A path starts with a slash, as in `/{path}`.", { path }) })],
   [/error|invalid/i, malformed],
   [/(\w\S*)(?:: Required value| not set)/, (_, field) => ({ symptom: t("The object was rejected because `{field}` is missing.", { field }) })],
   [/(\S+): (?:Invalid value|Not found): "?([^"\n]*?)"?(?:: ([^(\n]*)|$)/m, (_, field, value, why) => ({ symptom: invalid(value, field), cause: why && `\`${why.replaceAll("`", "").trim()}\`` })],

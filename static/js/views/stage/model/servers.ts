@@ -41,6 +41,7 @@ function serverRow(view: View, name: string): Row {
       { key: "count", look: "plain", text: count || t("no containers") },
       ...containers.filter(([, row]) => has(view, "customers") && row.restart_policy)
         .map(([key, row]): Tag => ({ key: `${key} policy`, look: "plain", text: `${row.name}: --restart ${row.restart_policy}` })),
+      ...Object.entries(store.table("vm")).filter(([, row]) => row.host === name && row.state === "off").map(([key, row]): Tag => ({ key, text: `✕ ${key} (${row.app}): ${t("down")}` })),
       ...containers.filter(([, row]) => row.restarts > 0).map(([key, row]): Tag => ({ key, text: `${row.name}: ${many("{n} restart", "{n} restarts", row.restarts)}` })),
       has(view, "usage") && { key: "images", look: "plain", text: `${many("{n} image", "{n} images", images)}, ${number(disk / 1e6)} MB` },
     ),
