@@ -122,8 +122,9 @@ steps:
       speed: 8
 
   - id: compare
-    # The manifest figure doesn't compare the field that the teammate changed.
-    figures: [workers web, traffic plain web]
+    # The figure doesn't compare memory, so it mustn't claim that the file and the cluster match.
+    figures: [manifest web.yaml covered, traffic plain web]
+    explanations: never
     do:
       control: editor web.yaml
       goal: >-
