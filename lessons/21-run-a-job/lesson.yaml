@@ -172,9 +172,12 @@ steps:
         other-time: ["sed 's/30 3/30 15/' schedule-right.yaml | kubectl apply -f -"]
         counts: ["sed 's/parallelism: 3/parallelism: 2/' schedule-right.yaml | kubectl apply -f -"]
         one-parcel: ["sed /parallelism/d schedule-right.yaml | kubectl apply -f -"]
+
+  - id: trial
+    figures: [job test]
     run:
-      acts: [kubectl create job pack-now --from=cronjob/pack]
-      until: 'has(object("Job", "pack-now").status.completionTime)'
+      acts: [kubectl create job test --from=cronjob/pack]
+      until: 'has(object("Job", "test").status.completionTime)'
       limit: 3m
       speed: 6
     after: {light: [attempts]}
