@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 23
-minutes: 14
+minutes: 15
 picture: drain-a-node
 lab: {scenario: shop-v2, adds: ./three-workers.yaml, control_plane: 1}
 figures: [drain pay, browser http://shop.local/ compact]
@@ -57,7 +57,6 @@ steps:
 
   - id: uncordon
     figures: [drain, browser http://shop.local/ compact]
-    controls: [cordon]
     predict:
       right: c
       outcomes:
@@ -65,6 +64,8 @@ steps:
         b: 'node("worker-3").pods > 1 && !pods("pay").exists(p, p.node == "worker-3")'
         c: 'node("worker-3").pods == 1'
     do:
+      control: terminal
+      draft: kubectl uncordon ___
       goal: '!node("worker-3").cordoned'
       solution: [kubectl uncordon worker-3]
       also:
@@ -109,13 +110,18 @@ steps:
         c: 'pods("pay").exists(p, p.node != "worker-3") && failed("shop.local/", "blocked") > 0'
     do:
       control: terminal
-      draft: kubectl drain worker-3 --ignore-daemonsets --timeout=30s
+      draft: kubectl drain ___ --ignore-daemonsets --timeout=30s
       # The web pod has no budget, so its eviction shows that the drain has started.
-      goal: 'node("worker-3").cordoned && pods("web").all(p, p.node != "worker-3" || p.status == "Terminating")'
+      goal: >-
+        node("worker-3").cordoned && !node("worker-1").cordoned && !node("worker-2").cordoned
+        && pods("web").all(p, p.node != "worker-3" || p.status == "Terminating")
+      near:
+        other: 'node("worker-1").cordoned || node("worker-2").cordoned'
       solution: [kubectl drain worker-3 --ignore-daemonsets --timeout=30s]
       also:
         - [kubectl drain --timeout=20s --ignore-daemonsets worker-3]
       half:
+        other: [kubectl drain worker-2 --ignore-daemonsets, kubectl drain worker-3 --ignore-daemonsets --timeout=10s]
         cordon: [kubectl cordon worker-3]
     run: {for: 33s, speed: 4}
     after: {light: [budget, drain]}
@@ -149,10 +155,6 @@ steps:
       speed: 4
     after: {light: [budget]}
 
-  - id: told
-    figures: [drain pay]
-    rule: {about: told/rule}
-
   - id: delete
     controls: [delete]
     start: blocked
@@ -172,6 +174,30 @@ steps:
         evict: [kubectl drain worker-3 --ignore-daemonsets --timeout=10s]
     run: {for: 5s, speed: 2}
     after: {light: [budget]}
+
+  - id: upgrade
+    start: new
+    lab: {scenario: default, adds: ./search.yaml, control_plane: 1}
+    # worker-1's bar would show what it's short of.
+    figures: &draining [stage workers only control-plane drain suffixes search worker-2]
+    explanations: never
+    say: {light: [pod/search]}
+    run:
+      acts: [kubectl drain worker-2 --ignore-daemonsets --timeout=30s]
+      for: 35s
+      speed: 6
+      values: {pod: 'pods("search").filter(p, p.node == "")[0].name'}
+
+  - id: stuck
+    figures: *draining
+    # describe only prints events for a full name.
+    do: {terminal: "kubectl describe pod {upgrade.pod}", prints: Insufficient memory}
+    see: {right: c}
+
+  - id: told
+    figures: [drain search]
+    say: {light: [budget, worker-1]}
+    rule: {about: spare/after}
 
   - id: your-turn
     figures: ["drain {app}"]
@@ -214,6 +240,7 @@ steps:
       goal: 'node("worker-2").cordoned && node("worker-2").pods == 1 && failed("shop.local/") == 0'
       retry: *failed
       near:
+        other: 'node("worker-1").cordoned || node("worker-3").cordoned'
         down: *failed
       slips:
         daemons: 'kubectl drain (?!.*--ignore-daemonsets)'
@@ -223,6 +250,7 @@ steps:
         - [kubectl delete pod report, kubectl drain worker-2 --ignore-daemonsets]
       half:
         down: [kubectl drain worker-2 --ignore-daemonsets --force --disable-eviction]
+        other: [kubectl drain worker-1 --ignore-daemonsets --force]
         daemons: [kubectl drain worker-2]
         bare: [kubectl drain worker-2 --ignore-daemonsets]
     run:
