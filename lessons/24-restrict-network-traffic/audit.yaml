@@ -9,6 +9,6 @@ spec:
   - from:
     - namespaceSelector:
         matchLabels:
-          kubernetes.io/metadata.name: test
+          kubernetes.io/metadata.name: ___
       podSelector:
         matchLabels: {app: auditor}

@@ -74,25 +74,31 @@ steps:
         c: '!answers("web") && !object("NetworkPolicy", "web-to-pay").exists'
     do:
       control: editor pay-in.yaml
-      line: "# ingress"
+      line: ___
       goal: >-
         answers("web") && request("http://pay.default", "test/tester").code == 0 && request("http://pay", "cart").code == 0
-        && object("NetworkPolicy", "web-to-pay").spec.ingress.all(r, has(r.ports))
+        && object("NetworkPolicy", "web-to-pay").spec.ingress.all(r,
+        has(r.ports) && r.ports.all(p, has(p.port) && !has(p.endPort)) && r.ports.size() == 1)
       holds: 2s
       near:
+        target: 'object("NetworkPolicy", "web-to-pay").spec.podSelector.matchLabels != {"app": "pay"}'
         port: >-
           failing("web") > 0
           && object("NetworkPolicy", "web-to-pay").spec.ingress.exists(r, has(r.ports) && r.ports.all(p, p.port != 8080))
         label: 'object("NetworkPolicy", "web-to-pay").exists && failing("web") > 0'
         open: 'answers("web") && (request("http://pay", "cart").code == 200 || request("http://pay.default", "test/tester").code == 200)'
-        every-port: 'answers("web") && object("NetworkPolicy", "web-to-pay").spec.ingress.exists(r, !has(r.ports))'
+        every-port: >-
+          answers("web") && object("NetworkPolicy", "web-to-pay").spec.ingress.exists(r,
+          !has(r.ports) || r.ports.size() != 1 || r.ports.exists(p, !has(p.port) || has(p.endPort)))
       solution: [kubectl apply -f pay-in-right.yaml]
       also:
         - [kubectl apply -f web-to-pay-right.yaml, kubectl apply -f pay-in-right.yaml]
       half:
         port: ["sed s/8080/80/ pay-in-right.yaml | kubectl apply -f -"]
-        label: [kubectl apply -f pay-in.yaml]
+        target: ["sed 's/app: pay/app: web/' pay-in-right.yaml | kubectl apply -f -"]
+        label: ["sed s/___/pay/ pay-in.yaml | kubectl apply -f -"]
         open: ["sed 's/  ports:/- ports:/' pay-in-right.yaml | kubectl apply -f -"]
+        both-ports: ["sed 's/- port: 8080/- port: 8080\\n    - port: 80/' pay-in-right.yaml | kubectl apply -f -"]
         every-port: [kubectl apply -f web-to-pay-right.yaml]
     after: {light: [policies]}
 
@@ -100,29 +106,36 @@ steps:
     figures: ["policies web from=test/tester to=pay | browser http://shop.local/ plain"]
     do:
       control: editor audit.yaml
-      line: "      podSelector:"
+      line: ___
       goal: >-
-        object("NetworkPolicy", "audit").spec.ingress.exists(r, r.from.size() > 1)
+        object("NetworkPolicy", "audit").spec.ingress.map(r, r.from) == [[
+        {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "test"}}},
+        {"podSelector": {"matchLabels": {"app": "auditor"}}}]]
         && request("http://pay.default", "test/tester").code == 200
       holds: 2s
       near:
+        namespace: >-
+          object("NetworkPolicy", "audit").spec.ingress[0].from[0].namespaceSelector.matchLabels != {"kubernetes.io/metadata.name": "test"}
         blocked: 'object("NetworkPolicy", "audit").exists && request("http://pay.default", "test/tester").code == 0'
         other-way: >-
-          object("NetworkPolicy", "audit").spec.ingress.all(r, !has(r.from) || r.from.size() < 2)
-          && request("http://pay.default", "test/tester").code == 200
-      solution: [&dash "sed 's/      podSelector/    - podSelector/' audit.yaml | kubectl apply -f -"]
+          request("http://pay.default", "test/tester").code == 200 && !object("NetworkPolicy", "audit").spec.ingress.all(r,
+          has(r.from) && r.from.size() == 2 && r.from[1] == {"podSelector": {"matchLabels": {"app": "auditor"}}})
+      progress: [blocked]
+      solution: [kubectl apply -f audit-right.yaml]
       also:
-        - [kubectl apply -f audit.yaml, *dash]
+        - [&strict "sed s/___/test/ audit.yaml | kubectl apply -f -", kubectl apply -f audit-right.yaml]
       half:
-        blocked: [kubectl apply -f audit.yaml]
-        other-way: ["sed s/auditor/tester/ audit.yaml | kubectl apply -f -"]
+        namespace: ["sed s/___/default/ audit.yaml | kubectl apply -f -"]
+        blocked: [*strict]
+        other-way: ["sed s/auditor/tester/ audit-right.yaml | kubectl apply -f -"]
     after: {light: [policies]}
 
   - id: outgoing
     start: dash
-    figures: ["policies web dns later | browser http://shop.local/ plain"]
+    figures: ["policies web | browser http://shop.local/ plain"]
     predict:
       right: c
+      decided: why
       outcomes:
         a: 'answers("web")'
         b: '!answers("web") && request("http://" + object("Service", "pay").spec.clusterIP, "web").code == 0'
@@ -143,24 +156,35 @@ steps:
         - [kubectl create -f web-out.yaml]
       half:
         changed: ["sed 's/app: pay/app: payments/' web-out.yaml | kubectl apply -f -"]
+
+  - id: why
+    figures: ["policies web dns later | browser http://shop.local/ plain"]
+    do: {terminal: kubectl logs deploy/web, prints: 'lookup \w+: i/o timeout'}
+    see: {right: a}
     after: {light: [dns]}
 
   - id: dns
     figures: ["policies web dns | browser http://shop.local/ plain"]
     do:
       control: editor dns.yaml
-      former_file: web-to-dns.yaml
       line: policyTypes
-      goal: 'answers("web") && object("NetworkPolicy", "web-out").exists'
+      goal: >-
+        answers("web") && object("NetworkPolicy", "web-out").exists
+        && objects("NetworkPolicy").all(n, n.metadata.name == "web-out" || !has(n.spec.egress)
+        || n.spec.egress.all(r, has(r.ports) && r.ports.all(p, has(p.port) && p.port == 53)))
       holds: 2s
       near:
         namespace: 'object("NetworkPolicy", "web-to-dns").exists && request("http://pay", "web").code == 0'
+        wide: >-
+          answers("web") && object("NetworkPolicy", "web-to-dns").spec.egress.exists(r,
+          !has(r.ports) || r.ports.exists(p, !has(p.port) || p.port != 53))
         removed: '!object("NetworkPolicy", "web-out").exists'
       solution: [kubectl apply -f web-to-dns-right.yaml]
       also:
         - ["kubectl patch networkpolicy web-out --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/egress/-\",\"value\":{\"ports\":[{\"port\":53,\"protocol\":\"UDP\"}]}}]'"]
       half:
-        namespace: ["sed s/___/default/ web-to-dns.yaml | kubectl apply -f -"]
+        namespace: ["sed s/kube-system/default/ web-to-dns-right.yaml | kubectl apply -f -"]
+        wide: ["sed 's/53, protocol: TCP/8080, protocol: TCP/' web-to-dns-right.yaml | kubectl apply -f -"]
         removed: [kubectl delete networkpolicy web-out]
     after: {light: [dns]}
 

@@ -4,9 +4,7 @@ metadata:
   name: web-to-pay
 spec:
   podSelector:
-    matchLabels:
-      app: pay
-  policyTypes: [Ingress]
+    matchLabels: {app: pay}
   ingress:
   - from:
     - podSelector:

@@ -4,7 +4,7 @@ metadata:
   name: web-to-pay
 spec:
   podSelector:
-    matchLabels: {app: pay}
+    matchLabels: {app: ___}
   # ingress:
   # - from:
   #   - podSelector:

@@ -57,6 +57,21 @@ spec:
             pathType: Prefix
             backend: {service: {name: api, port: {number: {port}}}}
 """
+UNFINISHED_POLICIES = """kind: NetworkPolicy
+metadata:
+  name: storefront
+spec:
+  podSelector:
+    matchLabels: {app: ___}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: backend
+spec:
+  podSelector:
+    matchLabels: {app: ___}
+"""
 POLICY = """kind: NetworkPolicy
 metadata:
   name: to-web
@@ -133,7 +148,7 @@ MISTAKES: list[Case] = [
     (22, "label", ["kubectl label node worker-2 dedicated=pay"], "Only worker-3 should match"),
     (22, CHALLENGE, [Edit("app.yaml", "", "      nodeSelector:\n        gpu: true\n")], 'Line 17 needs quotes: "true"'),
     (24, "dns", [Edit("dns.yaml", "k8s-app: kube-dns", "app: coredns", "web-to-dns-right.yaml")], "No pod in `kube-system` has `app=coredns`"),
-    (24, CHALLENGE, [Edit("policies.yaml", "", POLICY.replace("---\n", ""))], "Line 10 starts another object"),
+    (24, CHALLENGE, [Edit("policies.yaml", UNFINISHED_POLICIES, POLICY.replace("---\n", ""))], "Line 10 starts another object"),
     (27, "be-the-controller", ["kubectl run spare --image=nginx:1.27 -n kube-system"], "`-n kube-system` picks a namespace"),
     (27, "no-controller", ["kubectl scale replicaset web --replicas=1"], "Scale it back to two"),
     (27, CHALLENGE, ["ssh cp-1 cp /root/{down}.yaml /etc/kubernetes/manifest"], "You wrote `etc/kubernetes/manifest`"),
@@ -146,7 +161,7 @@ FAILED_TESTS: list[Case] = [
     (3, CHALLENGE, ["docker -c {spare} run -d -p 8080:8080 --restart always {image}"], "the container on {home} stayed stopped"),
     (11, CHALLENGE, [Edit("ingress.yaml", "", RULES.replace("store", "shop"))], "apply `shop.yaml` again"),
     (19, CHALLENGE, [Edit("claim.yaml", "", CLAIM), Edit("db.yaml", "emptyDir: {}", "persistentVolumeClaim: {claimName: orders}")], "`zonal-disk` stays attached"),
-    (24, CHALLENGE, [Edit("policies.yaml", "", POLICY)], "`kubernetes.io/metadata.name` label"),
+    (24, CHALLENGE, [Edit("policies.yaml", UNFINISHED_POLICIES, POLICY)], "`kubernetes.io/metadata.name` label"),
 ]  # fmt: skip
 
 CORRECT_CHANGES: list[tuple[int, str, list[Action]]] = [
@@ -243,7 +258,12 @@ def test_an_error_gives_way_to_a_reminder_once_the_file_is_edited(call) -> None:
 
 
 def test_a_slip_that_names_the_missing_flag_is_not_followed_by_the_same_advice(call) -> None:
-    step = play(call, 3, "help", ["docker run -d --name web -p 8080:8080 --restart always shop.local/web:1.4"])
+    step = play(
+        call,
+        3,
+        "help",
+        ["docker run -d --name web -p 8080:8080 --restart always shop.local/web:1.4"],
+    )
 
     assert step.message["symptom"].endswith("to run it on server-b.")
 

@@ -126,10 +126,4 @@ valid:
     - kubectl taint node worker-1 worker-1 node.kubernetes.io/out-of-service-
 
 # These are mistakes, and count as getting no feedback. Fixing one changes a goal, which takes a new edition.
-false-passes:
-  # The goal doesn't check that the rule still admits the auditor.
-  restrict-network-traffic/dash:
-    - 'spec.ingress.0.from.1.podSelector.matchLabels.app: aduitor'
-  # The goal doesn't check the TCP port.
-  restrict-network-traffic/dns:
-    - 'spec.egress.0.ports.1.port: 8080'
+false-passes: {}

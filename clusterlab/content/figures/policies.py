@@ -4,10 +4,10 @@ The workload is in the middle, with the ingress controller above it and the apps
 NetworkPolicies are listed underneath. `dns` adds its name lookups.
 
 `from=NAMESPACE/WORKLOAD` adds a workload in another namespace, and `to=WORKLOAD` adds a call from there. The
-list then has the ingress policies of the workload that is called. While bare pods named in `callers=NAME` exist,
-their calls to both workloads replace the list.
+list then has the ingress policies of the workload that is called. With `callers=NAME`, it has those of both
+workloads, and while bare pods of that name exist, their calls to both workloads replace the list.
 
-While the step still has a question or a task, `later` hides how that call ends, and leaves out DNS until it's blocked.
+While the step still has a question or a task, `later` hides how that call ends, and leaves out DNS.
 """
 
 from collections.abc import Sequence

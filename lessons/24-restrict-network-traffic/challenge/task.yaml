@@ -30,6 +30,13 @@ checks:
     within: 1s
     near:
       impostor: request("http://{app}.default", "test/intruder").code != 0
+  ports:
+    # A policy drops a call, but a port where nothing listens refuses it.
+    expect: >-
+      ["22", "80", "8081", "9090"].all(port,
+      request("http://" + pods("{app}")[0].ip + ":" + port, "web").error == "no-answer"
+      && request("http://" + pods("web")[0].ip + ":" + port, "ingress-nginx/ingress-nginx-controller").error == "no-answer")
+    within: 1s
   lockdown:
     unchanged: ['object("NetworkPolicy", "lockdown").spec']
 solution:
@@ -38,24 +45,24 @@ solution:
     apiVersion: networking.k8s.io/v1
     kind: NetworkPolicy
     metadata:
-      name: web-in
+      name: storefront
     spec:
       podSelector:
-        matchLabels:
-          app: web
-      policyTypes: [Ingress]
+        matchLabels: {app: web}
       ingress:
       - from:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: ingress-nginx
+        ports:
+        - port: 8080
     EOF
   - &backend |
     kubectl apply -f - <<EOF
     apiVersion: networking.k8s.io/v1
     kind: NetworkPolicy
     metadata:
-      name: {app}-in
+      name: backend
     spec:
       podSelector:
         matchLabels: {app: {app}}
@@ -63,19 +70,35 @@ solution:
       - from:
         - podSelector:
             matchLabels: {app: web}
+        ports:
+        - port: 8080
     EOF
 also:
   - - *backend
     - *storefront
     - kubectl label namespace ingress-nginx role=edge
     - >-
-      kubectl patch networkpolicy web-in --type=merge -p
+      kubectl patch networkpolicy storefront --type=merge -p
       '{"spec":{"ingress":[{"from":[{"namespaceSelector":{"matchLabels":{"role":"edge"}}}],"ports":[{"port":8080}]}]}}'
 partial:
   no-policies:
     earns: []
     says: {backend: impostor}
     do: [kubectl delete networkpolicies --all]
+  every-storefront-port:
+    earns: []
+    says: {ports: found}
+    do:
+      - *storefront
+      - *backend
+      - kubectl patch networkpolicy storefront --type=json -p '[{"op":"remove","path":"/spec/ingress/0/ports"}]'
+  every-backend-port:
+    earns: []
+    says: {ports: found}
+    do:
+      - *storefront
+      - *backend
+      - kubectl patch networkpolicy backend --type=json -p '[{"op":"remove","path":"/spec/ingress/0/ports"}]'
   service-port:
     earns: []
     says: {customers: backend}
@@ -83,5 +106,5 @@ partial:
       - *storefront
       - *backend
       - >-
-        kubectl patch networkpolicy {app}-in --type=merge -p
+        kubectl patch networkpolicy backend --type=merge -p
         '{"spec":{"ingress":[{"from":[{"podSelector":{"matchLabels":{"app":"web"}}}],"ports":[{"port":80}]}]}}'

@@ -33,11 +33,12 @@ export function draw(view, name, ...words) {
   callees.sort((a, b) => Number(a === target) - Number(b === target));
   const callers = Object.values(rows).filter((row) => row.type === "app" && row.pod === `${row.ns}/${option(words, "callers")}`);
   const isHidden = words.includes("later") && !view.explains;
-  const hasDns = words.includes("dns") && (!isHidden || rows[center].blocked.dns);
+  const hasDns = words.includes("dns") && !isHidden;
   const places = Object.fromEntries([
     ["ingress", [0, 0]], [hasDns && "dns", [1, 0]], [visitor, [2, 0]], [center, [1, 1]], ...callees.map((key, i) => [key, [i, 2]]),
   ].filter(([key]) => rows[key]));
-  const isListed = ({ apps, allows }) => (target ? apps.includes(target) && allows.Ingress : apps.includes(center));
+  const called = option(words, "callers") ? [center, target] : [target];
+  const isListed = ({ apps, allows }) => (target ? called.some((key) => apps.includes(key)) && allows.Ingress : apps.includes(center));
   const all = Object.values(rows).filter((row) => row.type === "policy").sort((a, b) => a.order - b.order);
   const [policies, others] = [all.filter(isListed), all.filter((row) => !isListed(row))];
   const lines = [["ingress", center], [center, "dns"], [visitor, target], ...callees.map((key) => [center, key])]
@@ -46,7 +47,8 @@ export function draw(view, name, ...words) {
       const side = rows[from].blocked[to];
       const lacksAddress = from === center && to !== "dns" && rows[from].blocked.dns;
       const status = from === visitor && isHidden ? "unknown" : side ? "blocked" : lacksAddress ? "unresolved" : "open";
-      return { status, side: status === "blocked" && side, ...endsOf(places[from], places[to]), text: describe(view, rows[from], rows[to], status) };
+      const outcome = status === "unresolved" && !hasDns ? t("doesn’t arrive") : meaning(status);
+      return { status, outcome, side: status === "blocked" && side, ...endsOf(places[from], places[to]), text: describe(view, rows[from], rows[to], outcome) };
     });
   return h("div", { class: "narrow network" },
     h("div", { class: "map", style: `height:${ROWS[2] + CARD + 0.5}em` },
@@ -102,10 +104,10 @@ function mark(each) {
 
 const meaning = (status) => ({ open: t("gets through"), blocked: t("blocked by a policy"), unresolved: t("can’t look up the address"), unknown: t("not tried yet") })[status];
 
-const describe = (view, from, to, status) => `${[from, to].map(({ pod }) => view.store.table("pod")[pod]?.app).join(" → ")}: ${meaning(status)}`;
+const describe = (view, from, to, outcome) => `${[from, to].map(({ pod }) => view.store.table("pod")[pod]?.app).join(" → ")}: ${outcome}`;
 
-const legend = (lines) => h("div", { class: "centered", "aria-hidden": true }, Object.keys(MARKS).filter((status) => lines.some((each) => each.status === status))
-  .map((status) => h("small", null, h("b", { class: status }, MARKS[status]), " ", meaning(status))));
+const legend = (lines) => h("div", { class: "centered", "aria-hidden": true }, Object.keys(MARKS).flatMap((status) => lines.find((each) => each.status === status) ?? [])
+  .map(({ status, outcome }) => h("small", null, h("b", { class: status }, MARKS[status]), " ", outcome)));
 
 function area(view, namespace, [column, row]) {
   const style = row === 0 ? `left:${COLUMNS[column] - 16}%;width:32%;top:0;height:${ROWS[0] + CARD + 0.45}em` : `inset:${ROWS[1] - 0.9}em 0 0`;
@@ -121,7 +123,7 @@ function app(view, key, row, [column, level], isIsolated) {
     style: { left: `${COLUMNS[column]}%`, top: `${ROWS[level]}em`, height: `${CARD}em` },
   };
   if (key === "ingress") return thing(view, "Pod", row.pod, { ...props, class: `card ingress ${props.class}` }, h("b", null, t("Ingress controller")), customerHealth(view));
-  return pod && podBlock(view, row.pod, { ...props, size: "card", name: name ?? "DNS", detail: name ? pod.labels.app && `app=${pod.labels.app}` : pod.app });
+  return pod && podBlock(view, row.pod, { ...props, size: "card", name: name ?? "DNS", detail: name && pod.labels.app ? `app=${pod.labels.app}` : null });
 }
 
 function customerHealth({ store }) {

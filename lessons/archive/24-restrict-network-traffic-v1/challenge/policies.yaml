@@ -1,0 +1,1 @@
+apiVersion: networking.k8s.io/v1
