@@ -16,7 +16,7 @@ from clusterlab.content.challenges.proof import prove_challenge, solve_challenge
 from clusterlab.content.control_proof import ControlCheck
 from clusterlab.content.files import INCIDENT_FILE, LESSON_FILE, TASK_FILE, find_folders
 from clusterlab.content.lessons import archive, hands_on, lint, proof, registry, visibility
-from clusterlab.content.lessons.loader import BASICS, COURSE, Lesson
+from clusterlab.content.lessons.loader import COURSE, Lesson
 from clusterlab.content.lessons.schema import Step
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks.proof import prove_task
@@ -95,8 +95,7 @@ def _check_course_rules(
     # A school's lesson that passed on an earlier release has to keep passing.
     if lesson.source != COURSE:
         return [], unseen
-    errors, gaps = [*unseen, *hands_on.find_problems(lesson)], list(practice.find_problems(lesson))
-    return (errors + gaps, []) if lesson.course == BASICS else (errors, gaps)
+    return [*unseen, *hands_on.find_problems(lesson), *practice.find_problems(lesson)], []
 
 
 def _play_main_path(edition: Lesson) -> list[Problem]:

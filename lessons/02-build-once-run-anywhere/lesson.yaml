@@ -230,7 +230,7 @@ steps:
     rule: {about: told/rule}
 
   - id: your-turn
-    figures: ["browser http://server:8080/", layers image registry server]
+    figures: ["browser http://server:8080/ compact", layers image registry server]
     challenge:
       hints_done:
         - 'file("Dockerfile").contains("{library}")'

@@ -33,6 +33,7 @@ steps:
         idle: '!machine("server-b").on || !machine("server-c").on'
         restarted: 'container("server-a/web").running && container("server-a/web").restarts > 0'
         by-hand: 'machine("server-a").on && container("server-a/web").status in ["exited", ""]'
+      values: {spare: '["server-b", "server-c"].filter(name, !machine(name).on)'}
       solution: [power-off server-a]
       also:
         - [kill-container web, wait 5s, power-off server-a]
@@ -148,12 +149,12 @@ steps:
       half:
         other: [power-off worker-2]
     run:
-      until: 'answers("web") && pods("web").exists(p, p.ready && p.node != "worker-1")'
+      until: 'answers("web") && pods("web").exists(p, p.ready && p.node != "worker-1") && deployment("web").ready == 1'
       limit: 15m
       speed: 40
       stops:
         - id: noticed
-          when: 'node("worker-1").status == "NotReady"'
+          when: 'node("worker-1").status == "NotReady" && deployment("web").ready == 0'
           light: [worker-1]
       values: {took: 'seconds("kubernetes")'}
     after: {light: [new-pods]}
@@ -182,7 +183,7 @@ steps:
         alone: [power-off worker-1, wait 10s]
         ready: [*two, wait 20s]
     run:
-      until: 'pods("web").filter(p, p.ready && p.node != "worker-1").size() >= 2'
+      until: 'pods("web").filter(p, p.ready && p.node != "worker-1").size() >= 2 && deployment("web").ready >= 2'
       limit: 15m
       speed: 80
     after: {light: [new-pods]}

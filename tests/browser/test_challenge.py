@@ -41,7 +41,7 @@ def test_a_challenge_is_failed_watched_and_passed(visit: Visit) -> None:
     expect(page.get_by_role("button", name="Power off worker-3")).to_be_visible()
     test.click()
     expect(page.locator("#column")).to_contain_text("Challenge passed")
-    expect(page.locator("#replay")).to_contain_text("Test 3 of 4")
+    expect(page.locator("#replay")).to_have_count(0)
     serving.get_by_role("button", name="Watch").click()
     expect(page.locator("#replay")).to_contain_text("Test 1 of 4")
     page.get_by_role("button", name="Continue").click()

@@ -106,6 +106,7 @@ RESTORE = [Press(f"power-on cp-{n}") for n in (1, 2)] + [Press("start-process wo
 MISTAKES: list[Case] = [
     (1, "versions", ["pip install flask==3"], "doesn’t have `pip`. Use this step’s controls"),
     (1, CHALLENGE, ["docker -c server-a run -d shop.local/catalog"], "ran out of memory, so its kernel killed"),
+    (2, "swap", ["rm -f shop"], "Put `docker` in front of `rm`"),
     (2, "ship", ["sed -i 's/pip install //' Dockerfile", "docker build -t shop.local/shop:2 ."], "stopped at `RUN flask`"),
     (2, "serve", ["docker -c server run -d --name shop -p 8080:8080 shop:1"], "`shop:1` names no registry"),
     (2, "serve", ["docker -c server run -d --name shop shop.local/shop:1 -p 8080:8080"], "Put `-p` before the image’s name"),

@@ -341,7 +341,8 @@ def _recall(run: Run, lesson: Lesson, language: str) -> dict[str, Any] | None:
         # The feedback on an answer says what happened, and the step's explanation says why.
         after = [line] if line else []
         if decider is step or not line:
-            after += _part(words.steps[step.id], "after").text
+            # Later paragraphs may invite the learner to use the step's controls.
+            after += _part(words.steps[step.id], "after").text[: 1 if step.controls else None]
         # Once the question is answered, its picture shows the outcome.
         position = (choice and verdicts.outcome_position(earlier, decider)) or f"{step.id}/predict"
         context = {

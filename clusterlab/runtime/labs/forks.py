@@ -8,8 +8,7 @@ An unvisited parent is deleted like any other lab, along with its pins. Otherwis
 that a learner ever went back from. Its forks survive, and their history then starts at the fork point.
 """
 
-from collections.abc import Callable
-from collections.abc import Container
+from collections.abc import Callable, Container
 from typing import Any, TypeVar
 
 import msgspec

@@ -80,6 +80,7 @@ function dockerfile(view, built, isClosed) {
   if (isClosed) return named(view, ["dockerfile"], { class: "card file" }, h("b", null, "Dockerfile"), h("small", null, t("instructions for building the image")));
   const heightOf = ({ text, layer }) => (built?.layers ?? []).findIndex((each) => (text.startsWith("FROM") ? each.base : layer && each.id === layer));
   return named(view, ["dockerfile"], { class: "card file" }, h("b", null, "Dockerfile"),
+    view.store.table("file").Dockerfile?.lines?.length === 0 && h("small", null, t("Docker can’t read this file yet.")),
     (view.store.table("file").Dockerfile?.lines ?? []).map((line) => h("code", { style: heightOf(line) < 0 ? "" : colorAt(heightOf(line)) }, line.text)));
 }
 

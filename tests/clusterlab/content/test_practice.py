@@ -5,8 +5,7 @@ import shutil
 import pytest
 
 from clusterlab.content.challenges import practice
-from clusterlab.content.lessons import courses, registry
-from clusterlab.content.lessons.loader import BASICS
+from clusterlab.content.lessons import registry
 from clusterlab.content.lessons.solution_actions import read_actions
 from tests.clusterlab.lesson_copies import change
 
@@ -20,8 +19,8 @@ spec:
 """
 
 
-@pytest.mark.parametrize("lesson", courses.lessons_of(BASICS), ids=lambda lesson: lesson.name)
-def test_the_first_course_practices_what_its_challenges_need(lesson):
+@pytest.mark.parametrize("lesson", registry.course_lessons().values(), ids=lambda each: each.name)
+def test_the_courses_practice_what_their_challenges_need(lesson):
     assert list(practice.find_problems(lesson)) == []
 
 

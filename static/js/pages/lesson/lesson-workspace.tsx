@@ -9,6 +9,7 @@ import { lazy } from "../../ui/lazy.tsx";
 import { t } from "../../words.js";
 import { timeActions } from "../../workspace/actions.ts";
 import { Inspector } from "../../workspace/inspector/inspector.tsx";
+import { reveal } from "../../workspace/text/prose.tsx";
 import { Clients, TimeBar } from "../../workspace/time/time-bar.tsx";
 import { type Panel, type ToolArea, Workspace } from "../../workspace/workspace.tsx";
 import { builderPanels } from "./builder/builder.tsx";
@@ -72,6 +73,14 @@ function Instructions({ player }: { player: Player }): VNode {
   const focused = document.activeElement;
 
   useLayoutEffect(() => player.dock.followFeedback());
+
+  // Feedback stays in view when a tool or a phone's keyboard takes some of the text's room.
+  useLayoutEffect(() => {
+    const column = text.current!;
+    const observer = new ResizeObserver(() => reveal(column.querySelector("#coach") ?? column.querySelector('[data-passed="false"]')));
+    observer.observe(column);
+    return () => observer.disconnect();
+  }, []);
 
   // A new screen's first sentence takes the focus, so that it's read aloud. A learner who is typing hears it and keeps the focus.
   useLayoutEffect(() => {

@@ -153,7 +153,7 @@ export class LessonTools extends Tools {
     // A task or a wait ends by itself, so the learner may still be reading what its command printed.
     this.#hasNewOutput = ["do", "run"].includes(this.#phase) && (this.#hasNewOutput || this.isRunning);
     // On a phone, a new prediction needs the room for its picture.
-    const keepsOutput = this.#hasNewOutput && this.shown === "terminal" && !(this.player.isPhone && state.phase === "predict");
+    const keepsOutput = this.#hasNewOutput && !isNewLab && this.shown === "terminal" && !(this.player.isPhone && state.phase === "predict");
     if (isNewLab || (id === "terminal" && this.#promptStep !== state.step)) {
       this.terminal?.reset(isNewLab);
       this.#promptStep = state.step;

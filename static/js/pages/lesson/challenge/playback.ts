@@ -69,10 +69,9 @@ export class Playback {
   /** Go to the end of the test, and show every result. */
   skip(): void {
     const last = this.#last;
-    const { checks = [], staged = [] } = this.player.challenge ?? {};
-    const failure = checks.find(({ passed }) => !passed);
-    // A check in which nothing happens is about the lab as it is.
-    if (!last || (failure ? failure.id !== last.check : !staged.includes(last.check))) return this.close();
+    const failure = this.player.challenge?.checks.find(({ passed }) => !passed);
+    // A pass, like a check in which nothing happens, is about the lab as it is.
+    if (!last || failure?.id !== last.check) return this.close();
     const replay = this.check === last.check ? this.replay! : this.#show(last.check, last.recording);
     replay.seek(replay.lastIndex);
     this.stay();

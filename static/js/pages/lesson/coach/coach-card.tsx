@@ -26,12 +26,7 @@ function authored(name: string, { run: { phase, state }, watch }: Player): Compo
 function Card({ message: { tone, name, symptom, detail, look, cause, offersUndo }, player }: { message: Message; player: Player }): VNode {
   const [count, setCount] = useState(1);
   const card = useRef<HTMLDivElement>(null);
-  // The text's room changes when a phone's keyboard or terminal opens or closes.
-  useLayoutEffect(() => {
-    const observer = new ResizeObserver(() => reveal(card.current));
-    observer.observe(card.current!.closest("#column")!);
-    return () => observer.disconnect();
-  }, [count]);
+  useLayoutEffect(() => void reveal(card.current), [count]);
   const parts = [symptom, look, cause].filter(Boolean);
 
   function showMore(): void {

@@ -102,6 +102,7 @@ export function nearlySolution(done: Failure): Feedback | undefined {
 /** Notice a command that has to run somewhere else, such as `cat` without `kubectl exec`. */
 export function ranOutside({ program, solutions }: Failure): Feedback | undefined {
   const all = solutions.flatMap(parseLine);
+  if (all.some((each) => each.program === "docker" && each.verb === program)) return { symptom: t("Docker never saw that command. Put `docker` in front of `{program}`.", { program }) };
   const wanted = all.find(({ inner, args, program: outer }) => parse(outer === "ssh" ? args.slice(1).join(" ") : inner).program === program);
   if (!wanted || all.some((each) => each.program === program)) return undefined;
   const start = `${wanted.program} ${wanted.verb}`.trim();
