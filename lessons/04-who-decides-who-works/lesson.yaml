@@ -205,7 +205,7 @@ steps:
       speed: 2
       goal: >-
         !pods("web").exists(p, !has(object("Pod", p.name).metadata.ownerReferences))
-        && pods("web").exists(p, p.node == "worker-4" && p.ready)
+        && pods("web").exists(p, p.node == "worker-4" && p.ready) && deployment("web").ready == deployment("web").replicas
       near:
         by-hand: 'objects("Pod").exists(p, !has(p.metadata.ownerReferences) && p.metadata.name != "report")'
         restarted: 'pods("web").exists(p, p.restarts > 0)'

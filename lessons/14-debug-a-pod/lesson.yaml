@@ -138,7 +138,7 @@ steps:
     rule: {about: tag/after}
 
   - id: your-turn
-    figures: [startup web]
+    figures: [startup web, browser http://shop.local/ compact]
     challenge:
       hints_done:
         - 'pods("web").exists(p, p.ready || p.restarts > 0)'

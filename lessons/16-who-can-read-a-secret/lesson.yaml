@@ -123,14 +123,16 @@ steps:
     do:
       control: terminal
       draft: kubectl create secret generic db --from-literal=password=test-only -n ___
-      goal: 'object("Secret", "sandbox/db").data.password != ""'
+      goal: '!(object("Secret", "sandbox/db").data.password in ["", object("Secret", "db").data.password])'
       near:
+        real: 'object("Secret", "sandbox/db").data.password == object("Secret", "db").data.password'
         key: 'object("Secret", "sandbox/db").exists'
       slips: {namespace: 'kubectl create secret(?!.*sandbox)'}
       solution: [kubectl create secret generic db --from-literal=password=test-only -n sandbox]
       also:
         - [echo -n 1234 > password, kubectl -n sandbox create secret generic db --from-file=password]
       half:
+        real: [kubectl create secret generic db --from-literal=password=blue-teapot-42 -n sandbox]
         key: [kubectl create secret generic db --from-literal=pass=test-only -n sandbox]
         namespace: [kubectl create secret generic db --from-literal=password=test-only -n default]
     run: {until: 'pod("sandbox/peek").status == "Completed"', limit: 6m, speed: 8}

@@ -116,6 +116,7 @@ steps:
         - [kubectl -n test create rolebinding editors --user jun --clusterrole edit]
       half:
         live-shop: [kubectl create rolebinding jun-edit --clusterrole=edit --user=jun]
+    after: {light: [namespace/test]}
 
   - id: accident
     start: first

@@ -189,9 +189,11 @@ def pod_row(world: World, key: str, pod: Pod, slot: int, services: list[str]) ->
 
 
 def _reality_of(world: World, pod: Pod) -> str:
-    """Return a pod's actual state. A stopped kubelet doesn't notice that its containers have exited."""
+    """Return a pod's actual state. A kubelet that's stopped, or that started without a control plane, misses exits."""
     reality, machine = world.kubelets.reality_of(pod), world.machines.get(pod.spec.node_name)
-    if reality == "running" and machine is not None and "kubelet" in machine.stopped:
+    if reality != "running" or machine is None:
+        return reality
+    if "kubelet" in machine.stopped or not world.watches.connected(machine.name):
         return reality if processes_of(machine, pod.metadata.uid) else "stopped"
     return reality
 

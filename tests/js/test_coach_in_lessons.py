@@ -106,6 +106,7 @@ RESTORE = [Press(f"power-on cp-{n}") for n in (1, 2)] + [Press("start-process wo
 MISTAKES: list[Case] = [
     (1, "versions", ["pip install flask==3"], "doesn’t have `pip`. Use this step’s controls"),
     (1, CHALLENGE, ["docker -c server-a run -d shop.local/catalog"], "ran out of memory, so its kernel killed"),
+    (5, "ask-again", ["kubectl scale pod web --replicas=8"], "Scale the `deployment`"),
     (2, "swap", ["rm -f shop"], "Put `docker` in front of `rm`"),
     (2, "ship", ["sed -i 's/pip install //' Dockerfile", "docker build -t shop.local/shop:2 ."], "stopped at `RUN flask`"),
     (2, "serve", ["docker -c server run -d --name shop -p 8080:8080 shop:1"], "`shop:1` names no registry"),
@@ -132,6 +133,7 @@ MISTAKES: list[Case] = [
     (10, "write", [SELECTOR], "Line 7: This selector doesn’t use matchLabels"),
     (10, "write", ["kubectl expose deployment page --port=81", SELECTOR], "doesn’t use matchLabels"),
     (11, "match", [Press(PRIZE.format("/cart/win/*"))], "`/cart/win/*`, `*` is an ordinary character"),
+    (14, "crash", [Edit("pay.yaml", "value: UTC", "value: UTC\n            - name: PORT\n              value: 8080")], "needs quotes"),
     (11, "own", [Edit("own.yaml", "path: /raffle", "path: raffle")], "starts with a slash, as in `/raffle`"),
     (11, "own", [Edit("own.yaml", "port:\n                  number: 8080", "port: 80")], "indent `number: 80` below it"),
     (11, CHALLENGE, [Edit("ingress.yaml", "", RULES.replace("- path: /{", "  path: /{"))], "Line 14 starts a list item"),

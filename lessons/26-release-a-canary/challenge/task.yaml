@@ -17,10 +17,15 @@ checks:
     points: 4
     # Of 100 requests per second, the ones that fail without the candidates are their share.
     do: [wait 3s, kubectl scale deployment rc1 rc2 --replicas=0, wait 10s]
-    expect: failing("shop.local/") * 100 == {percent} * asked("shop.local/")
+    # Whole requests are too coarse to tell 5 in 100 from 5 in 105, so the weights are compared too.
+    expect: >-
+      failing("shop.local/") * 100 == {percent} * asked("shop.local/")
+      && object("HTTPRoute", "shop").spec.rules.all(r, r.backendRefs.filter(b, b.name == "web").all(w, r.backendRefs.exists(b,
+      b.name != "web" && (has(b.weight) ? b.weight : 1) * {rest} == (has(w.weight) ? w.weight : 1) * {percent})))
     within: 1s
     near:
       none: answers("shop.local/")
+      close: failing("shop.local/") * 100 == {percent} * asked("shop.local/")
     values: {share: 'failing("shop.local/") * 100 / asked("shop.local/")'}
   healthy:
     do: [wait 5s]
@@ -62,6 +67,13 @@ partial:
       - >-
         kubectl patch httproute shop --type=merge -p '{"spec":{"rules":[{"backendRefs":[
         {"name":"web","port":80,"weight":{ratio}},{"name":"{bad}","port":80}]}]}}'
+  weights-as-percentages:
+    earns: []
+    says: {share: close}
+    do:
+      - >-
+        kubectl patch httproute shop --type=merge -p '{"spec":{"rules":[{"backendRefs":[
+        {"name":"web","port":80,"weight":100},{"name":"{good}","port":80,"weight":{percent}}]}]}}'
   only-scaled:
     earns: []
     says: {share: none}

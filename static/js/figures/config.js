@@ -45,7 +45,7 @@ function holder(view, key, source) {
       h("small", { class: "num" }, held ? uptime(view, pod, held) : statusWord(phase)),
       h("span", { class: "delivery" }, copy || literal ? place(copy ?? { how: "literal", at: source.key }) : phase === "bad" ? state("bad", pod.status) : h("code", null, source.key)),
       valueChip(literal ?? copy?.value, isStale),
-      h("span", { class: "staleness" }, isStale && state("warn", ["≠ ", t("Old value")]))));
+      h("span", { class: "staleness" }, isStale && state("warn", ["! ", t("Old value")]))));
 }
 
 function uptime(view, pod, { started }) {
@@ -62,7 +62,7 @@ function feed(view, copy) {
 }
 
 function place({ how, at }) {
-  const label = { literal: t("Set in the manifest"), variable: t("Variable"), folder: t("Mounted folder"), "sub-path": t("subPath file") }[how];
+  const label = { literal: t("Set in the manifest"), variable: t("Variable"), folder: t("Mounted file"), "sub-path": t("subPath file") }[how];
   return [
     h("b", { class: "centered" }, icon(ICONS[how] ?? ICONS.variable), label),
     h("code", null, wrappable(at)),

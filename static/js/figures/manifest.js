@@ -68,7 +68,7 @@ function fileEntry(object, different) {
 
 function liveCard(view, wanted, live) {
   const { kind, ns, name } = live ?? wanted ?? {};
-  if (!live) return named(view, [`${kind}/${name}`.toLowerCase()], { class: `card vacant live ${kind}` }, t("Not created yet"));
+  if (!live) return named(view, [`${kind}/${name}`.toLowerCase()], { class: `card vacant live ${kind}` }, t("Not in the cluster"));
   const title = [kindLabel(kind), h("b", null, name)];
   if (kind === "Service") {
     return serviceCard(view, `${ns}/${name}`, { class: `live ${kind}` }, h("small", null, many("Sends requests to {n} pod", "Sends requests to {n} pods", live.endpoints)));

@@ -62,7 +62,7 @@ function holder(view, { ns, name, user }, app) {
       !pods.length && [h("b", null, app), h("small", null, t("Not created yet"))],
       stuck && state("bad", stuck.status),
       copies.length > 0 && [h("code", null, wrappable(copies[0].at)), masked(isOld ? "warn dashed" : "")],
-      copies.length > 0 && (isOld ? state("warn", ["≠ ", t("Old value")]) : !user && state("ok", ["= ", t("Same as the Secret")]))),
+      copies.length > 0 && (isOld ? state("warn", ["! ", t("Old value")]) : !user && state("ok", ["= ", t("Same as the Secret")]))),
     user && link(isLeaked ? "flowing" : "", isLeaked && state("bad", t("Printed in the log"))));
 }
 

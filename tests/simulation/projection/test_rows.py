@@ -63,3 +63,18 @@ def test_services_keep_their_colours_when_others_come_and_go() -> None:
 
     gone = before.pop("default/cart")
     assert after == {**before, "default/buy": 3, "default/gift": gone}
+
+
+def test_a_crashed_pod_stays_down_if_its_kubelet_starts_without_a_control_plane() -> None:
+    the_lab = a_lab()
+    key = next(key for key in the_lab.world.store.keys(Pod) if key.startswith("default/pay-"))
+    kubelet = {"node": "worker-3", "process": "kubelet"}
+    faults = [{"do": "power-off", "node": f"cp-{n}"} for n in (1, 2, 3)]
+    faults += [{"do": "kill-process", **kubelet}, {"do": "kill-container", "pod": key}]
+
+    for number, each in enumerate([*faults, {"do": "start-process", **kubelet}]):
+        the_lab.submit(commands.parse(each), str(number), "test")
+        the_lab.advance(the_lab.now + 10 * SECOND)
+
+    row = pod_row(the_lab.world, key, the_lab.world.store.get(Pod, key), 0, [])
+    assert row["reality"] == "stopped"

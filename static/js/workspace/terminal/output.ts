@@ -57,6 +57,7 @@ export class Output {
   #entries: Entry[] = [];
   #length = 0;
   #isInTable = false;
+  #isInDiff = false;
   #command: HTMLElement | null = null;
   /** The entry to keep at the top, or null to show the end. */
   #anchor: HTMLElement | null = null;
@@ -149,6 +150,7 @@ export class Output {
   #format(entry: Entry): HTMLElement {
     const text = printable(entry.text).replace(/\n?$/, "\n");
     this.#isInTable &&= entry.kind === "output";
+    this.#isInDiff &&= entry.kind === "output";
     if (entry.kind === "divider") return label("div", styles.divider, entry.text);
     if (entry.kind === "note") return element("div", styles.note, [text]);
     if (entry.kind === "command") {
@@ -162,6 +164,8 @@ export class Output {
 
   /** A table scrolls sideways instead of wrapping, and its first column stays. The rows of a watch arrive long after their heading. */
   #formatLine(line: string): (Node | string)[] {
+    this.#isInDiff ||= line.startsWith("@@ ");
+    if (this.#isInDiff && /^[-+](?![-+]{2} )/.test(line)) return [element("span", line[0] === "-" ? styles.bad : styles.ok, [line])];
     const isHeading = isTableHeading(line);
     this.#isInTable = isHeading || (this.#isInTable && Boolean(line.trim()));
     if (!this.#isInTable || !(isHeading || isTableRow(line))) return markWords(line, true);

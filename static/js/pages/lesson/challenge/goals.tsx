@@ -32,7 +32,7 @@ export function Goals({ player }: { player: Player }): VNode {
       {requirements.length > 0 && <ul>{requirements.map((each) => <li>{written(each)}</li>)}</ul>}
       {(isTested || !requirements.length) && (
         <div>
-          {!requirements.length && <p class={styles.caption}>{isTested ? t("Goals") : t("Goals to reach (not tested yet)")}</p>}
+          {!requirements.length && <p class={styles.caption}>{isTested ? t("Goals") : t("Goals to reach: {n} (not tested yet)", { n: checks.length })}</p>}
           <ol key={tests} id="checks" class={styles.checks} aria-label={t("Checks")} aria-busy={isTesting}>
             {checks.map((check) => <CheckRow key={check.id} player={player} check={check} isFirstFailure={check === firstFailure} />)}
           </ol>

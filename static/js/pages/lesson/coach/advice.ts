@@ -83,7 +83,7 @@ function isRedone(change: Failure, changes: Failure[]): boolean {
 /** Add the part that differs from the solution to feedback that doesn't name it. */
 function withComparison(feedback: Feedback, done: Failure): Feedback {
   const { detail, cause, isCertain, replacesNearMiss = feedback.replacesNearMiss } = compare(done) ?? {};
-  if (!detail) return feedback;
+  if (!detail || feedback.isComplete) return feedback;
   const isNamed = feedback.symptom.includes(detail.typed ?? detail.text) && !feedback.isGeneric;
   const named = isNamed ? {} : { symptom: `${feedback.symptom} ${detail.text}`, cause: feedback.cause ?? cause, isGeneric: false };
   return { ...feedback, detail: isCertain ? detail : feedback.detail ?? detail, isCertain, replacesNearMiss, ...named };
@@ -95,9 +95,9 @@ function explainError(failure: Failure): Feedback | undefined {
   if (stderr && /^[^#\n]*___/m.test(file?.text ?? line)) return { symptom: t("There’s still a gap, `___`. Replace it with your own value.") };
   // A container's log may contain any error, and none of them is the learner's.
   if (!hasFailed && !/^(No resources|Warning: unknown field|error)/im.test(stderr)) return undefined;
-  if (/ [—–]\w/.test(line)) return { symptom: t("Your keyboard turned two hyphens into a dash. A flag starts with `--`.") };
+  if (/ [—–]\w/.test(line)) return { symptom: t("Your keyboard turned two hyphens into a dash. A flag starts with `--`."), isComplete: true };
   const typed = typedText(failure).replace(/#.*/g, "");
-  if (/[“”‘’]/.test(typed)) return { symptom: t("Your keyboard typed curly quotes. Use straight quotes instead.") };
+  if (/[“”‘’]/.test(typed)) return { symptom: t("Your keyboard typed curly quotes. Use straight quotes instead."), isComplete: true };
   const word = typed.match(/[\w-]*[ㄱ-힣]+/g)?.find((each) => stderr.includes(each));
   if (word) return { symptom: `${t("`{word}` has Korean letters.", { word })} ${t("Switch your keyboard to English.")}` };
   const unit = /quantit|must be less|exceeded quota/.test(stderr) && wrongUnit(failure);

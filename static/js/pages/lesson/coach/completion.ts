@@ -17,6 +17,9 @@ export interface TerminalTask {
   prints: string;
 }
 
+/** Return what a line's output is piped to. */
+const filtersOf = (line: string) => line.split("|").slice(1).join("|").replace(/--decode|-D/, "-d").replace(/\s/g, "");
+
 export function completes(result: Result, { model, offered, prints }: TerminalTask): boolean {
   const { line, stdout, stderr } = result;
   if (!prints && [model, ...offered].includes(line)) return true;
@@ -26,7 +29,7 @@ export function completes(result: Result, { model, offered, prints }: TerminalTa
   // The author's command may be meant to fail, but then the error mustn't come from something that the learner added.
   const addsFlag = Object.keys(parse(line).flags).some((name) => !(name in parse(model).flags) && !COSMETIC_FLAGS.includes(name));
   const isOwnError = result.hasFailed && (line.includes("|") || (addsFlag && /error/i.test(stderr)));
-  if (!prints) return isSame && !isOwnError && (parse(model).program !== "echo" || line.includes("|"));
+  if (!prints) return isSame && !isOwnError && (parse(model).program !== "echo" || filtersOf(line) === filtersOf(model));
   const matches = (text: string) => [...text.matchAll(new RegExp(prints, "gm"))].map(([found]) => found);
   // The administrator can print anything, which proves nothing about another user.
   const user = parse(model).flags.as;

@@ -105,7 +105,7 @@ export function onlyLooked(done: Failure): Feedback | undefined {
   const { mode, program, verb, flags, text, solutions } = done;
   const isPartOfTask = done.isOffered || mentions(text, actionOf(done)) || solutions.some((line) => actionOf(parse(line)) === actionOf(done));
   if (mode !== "task" || isPartOfTask || flags.as || "help" in flags || !/^(get|describe|logs|top|ps|images|ls|version)$/.test(actionOf(done))) return undefined;
-  return { symptom: t("`{command}` only shows information. When you’ve looked around, make the change that this step asks for.", { command: `${program} ${verb}`.trim() }), delayMs: SETTLE_MS };
+  return { symptom: t("`{command}` only shows information. When you’ve looked around, make the change that this step asks for.", { command: `${program} ${verb}`.trim() }), isGeneric: true, delayMs: SETTLE_MS };
 }
 
 /** Return a mistake that the instructions themselves show. */
@@ -139,6 +139,9 @@ export function wrongOutput(done: Failure, wanted: Command): Feedback | undefine
   });
   if (done.program !== wanted.program || done.verb !== wanted.verb) return notShown(`${done.program} ${done.verb}`.trim(), `${wanted.program} ${wanted.verb}`.trim());
   if (done.kind !== wanted.kind && !/^(logs|exec)$/.test(done.verb)) return notShown(`${done.verb} ${done.kind}`, `${wanted.verb} ${wanted.kind}`);
+  // The instructions may suggest a look around first.
+  const { program: inside } = parse(done.inner);
+  if (inside && inside !== parse(wanted.inner).program && mentions(done.text, inside)) return { symptom: t("That worked, but the goal isn’t met yet."), isGeneric: true };
   const { detail, cause, isCertain } = compare(done) ?? {};
   return detail && { symptom: isCertain ? detail.text : `${t("That output doesn’t show what this step asks for yet.")} ${detail.text}`, cause };
 }

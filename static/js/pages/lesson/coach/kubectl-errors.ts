@@ -16,6 +16,7 @@ const unknownKind = (word: string) => t("`{word}` isn’t a kind of object.", { 
 function notFound(failure: Failure, plural: string, name: string): Feedback {
   const [kind, ns, all] = [kindOf(plural), failure.flags.namespace ?? "default", listedObjects(failure)];
   const symptom = t("kubectl found no {kind} named `{name}`.", { kind, name });
+  if (kind === "pod" && failure.verb === "scale") return { symptom: t("You can’t scale a pod. Scale the `deployment` that creates the pods."), isComplete: true };
   const elsewhere = all.find((each) => each.name === name);
   if (elsewhere) return { symptom, look: lookAt(`kubectl get ${plural} -A`), cause: inNamespace(elsewhere.ns) };
   const names = all.filter((each) => [ns, "<none>"].includes(each.ns)).map((each) => each.name);
@@ -111,13 +112,14 @@ export const KUBECTL_ERRORS: Rule[] = [
 ];
 
 /** Even the right command fails this way, so it's explained for a lesson's own controls too. */
-export function controlPlaneDown({ stderr, isLooking, table }: Failure): Feedback | undefined {
+export function controlPlaneDown({ stderr, isLooking, table, flags }: Failure): Feedback | undefined {
   if (isLooking || !/connection to the server \S+:6443 was refused|etcdserver: /.test(stderr)) return undefined;
   const voters = Object.entries(table("member")).filter(([, { votes }]) => votes).map(([name]) => table("machine")[name]?.power);
   const [on, needed] = [voters.filter((power) => power === "on").length, Math.floor(voters.length / 2) + 1];
   if (voters.filter((power) => power !== "off").length < needed && on) {
     return { symptom: t("A change needs {needed} votes, but only {on} of the {all} control plane nodes can vote.", { needed, on, all: voters.length }) };
   }
+  if (flags.server) return { symptom: t("That node can’t get enough votes, so it can’t accept changes.") };
   if (table("office").etcd?.writes && !voters.includes("booting")) return { symptom: t("The control plane didn’t accept that command. It’s running now, so try again.") };
   return { symptom: voters.includes("booting") ? t("The control plane is still starting. Wait a few seconds, and try again.") : t("The control plane can’t accept changes right now.") };
 }

@@ -7,6 +7,8 @@ export type Row = any;
 
 /** Backticks mark code. The learner sees the symptom, and can ask for the rest. */
 export interface Feedback {
+  /** Whether comparing the command with a solution would only repeat this. */
+  isComplete?: boolean;
   symptom: string;
   look?: string;
   cause?: string;

@@ -23,10 +23,10 @@ const ROLLOUT_NEWS_MS = 600_000;
 const appPods = (store: Tables): PodRow[] => Object.values(store.table("pod")).filter((pod) => !pod.system && pod.deleting === null);
 const workloads = (store: Tables): WorkloadRow[] => Object.values(store.table("workload")).filter((row) => !row.system);
 
-/** `foretells` is false in lessons whose next question may be what comes next. */
+/** `foretells` is false in lessons whose next question may be what comes next. Their own text reports a rollout. */
 export function captionOf(store: Tables, now: number, foretells = true): Caption {
   const finding = lostQuorum(store) ?? outage(store) ?? waiting(store) ?? failingPods(store) ?? problem(store) ?? rollout(store) ?? scaling(store)
-    ?? trafficTrouble(store) ?? weakenedPlane(store) ?? finishedRollout(store, now) ?? recovery(store, now) ?? calm(store);
+    ?? trafficTrouble(store) ?? weakenedPlane(store) ?? (foretells ? finishedRollout(store, now) : undefined) ?? recovery(store, now) ?? calm(store);
   return { hurt: whoIsHurt(store, finding.level), next: "", ...finding, ...!foretells && { next: "" } };
 }
 

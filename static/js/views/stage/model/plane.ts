@@ -21,6 +21,9 @@ function isInspected(view: View): boolean {
   return has(view, "leaders") && (selection?.kind === "Cluster" || (selection?.kind === "Node" && selection.key in view.store.table("member")));
 }
 
+/** A command's error soon gives its room back to the workers. */
+const FAILURE_SHOWN_MS = 30_000;
+
 export function buildPlane(given: View): { plane: Plane; cards: Card[] } {
   const view: View = isInspected(given) ? { ...given, setup: { ...given.setup, layers: [...given.setup.layers, "etcd", "count"] } } : given;
   const { store } = view;
@@ -28,7 +31,7 @@ export function buildPlane(given: View): { plane: Plane; cards: Card[] } {
   const isBlocked = !quorumOf(store).has;
   const isOpen = has(view, "count", "votes", "election", "etcd", "buildings", "sites");
   const change = changeOf(store);
-  const showsChange = has(view, "votes") || (change && (has(view, "etcd") || (isBlocked && has(view, "api") && change.status !== "accepted")));
+  const showsChange = has(view, "votes") || (change && (has(view, "etcd") || (isBlocked && has(view, "api") && change.status !== "accepted" && store.readAt - change.at < FAILURE_SHOWN_MS)));
   const plane: Plane = {
     isBlocked, isOpen,
     title: titleCard(view),

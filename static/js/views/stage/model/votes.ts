@@ -42,6 +42,7 @@ export function ballotOf(store: Tables, name: string): string {
 }
 
 export interface Change {
+  at: number;
   command: string;
   status: "waiting" | "accepted" | "failed";
   error: string;
@@ -53,9 +54,9 @@ export function changeOf(store: Tables): Change | null {
   const since = Math.max(store.table("settings").lab.opened, ...namesOf(store).members.map((name) => store.table("machine")[name].since));
   const events = Object.values(store.table("story")).filter(({ at, reason }) => at >= since && ["asked", "asked-in-vain"].includes(reason.key));
   if (!events.length) return null;
-  const { subject, reason: { key, params } } = events.at(-1)!;
+  const { at, subject, reason: { key, params } } = events.at(-1)!;
   const wasSent = events.some((event) => event.subject === subject && event.reason.key === "asked");
   const { voters = [], committed = false } = (wasSent && store.table("office").etcd?.change) || {};
   const status = key === "asked-in-vain" ? "failed" : committed ? "accepted" : "waiting";
-  return { command: params.command, status, error: params.text ?? "", voters };
+  return { at, command: params.command, status, error: params.text ?? "", voters };
 }
