@@ -46,6 +46,8 @@ def _build_catalog(language: str, strings: tuple[str, ...]) -> Catalog:
     with override(language):
         texts = {text: translated for text in strings if (translated := gettext(text)) != text}
         texts |= {key: gettext(template) for key, template in REASONS.items()}
+    # Korean sentences end alike, so this order compresses best.
+    texts = dict(sorted(texts.items(), key=lambda pair: pair[1][::-1]))
     keys = b"".join(catalog_key(text).to_bytes(4, "big") for text in texts)
     columns = {"keys": base64.b64encode(keys).decode(), "texts": list(texts.values())}
     literal = json.dumps(columns, ensure_ascii=False, separators=(",", ":"))

@@ -138,6 +138,8 @@ steps:
       solution: [kubectl scale deployment pay --replicas=2]
       also:
         - [kubectl scale deployment pay --replicas=3]
+      half:
+        other-app: [kubectl scale deployment cart --replicas=5]
     run: {for: 10s, speed: 1}
     after: {}
 

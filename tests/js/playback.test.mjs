@@ -36,15 +36,15 @@ async function startTest(context, results, played, { isMotionReduced = false, re
 test("each goal is ticked after its check has played, and a long test still ends within 15 seconds", async (context) => {
   const { playback, watch } = await startTest(context, { a: true, b: true, c: true, d: true }, ["a", "b", "c", "d"]);
 
-  assert.deepEqual(await watch(14_500), ["a: ", "a: a", "b: a", "b: a b", "c: a b", "c: a b c", "d: a b c", "d: a b c d"]);
-  assert.deepEqual([playback.replay.index, playback.replay.isPlaying], [149, false]);
+  assert.deepEqual(await watch(14_500), ["a: ", "a: a", "b: a", "b: a b", "c: a b", "c: a b c", "d: a b c", ": a b c d"]);
+  assert.equal(playback.replay, null);
 });
 
 test("a challenge's slowdown gives its check more time", async (context) => {
   const { watch } = await startTest(context, { a: true }, ["a"], { slowdown: 2 });
 
   assert.deepEqual(await watch(11_000), ["a: "]);
-  assert.deepEqual(await watch(2_000), ["a: ", "a: a"]);
+  assert.deepEqual(await watch(2_000), ["a: ", ": a"]);
 });
 
 test("a test pauses on its first failure, and lists every result", async (context) => {

@@ -303,6 +303,8 @@ def test_the_problems_that_a_step_starts_with_are_not_given_away(call: Call) -> 
         ("kubectl get pods --as jun", "", "kubectl get po --as=jun", True),
         ("kubectl logs deploy/pay", "", "kubectl logs deploy/pay -c app", False),
         ("curl http://pay/", "", "curl pay", True),
+        ("echo YQ== | base64 -d", "", "echo YQ== | base64 --decode", True),
+        ("echo YQ== | base64 -d", "", "echo YQ== | base64", False),
         ("kubectl get nodes", "worker-1", "kubectl get pods -o wide", True),
         ("kubectl get nodes", "worker-1", "kubectl logs worker-1", False),
         ("kubectl get nodes", "worker-1", "kubectl get nodes -o worker-1", False),

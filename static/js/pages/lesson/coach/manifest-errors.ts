@@ -64,7 +64,7 @@ export function extraDash({ file }: Failure): Feedback | undefined {
 export function malformed({ stderr, file }: Failure): Feedback | undefined {
   const line = lineIn(stderr);
   const port = /^kind: Ingress/m.test(file?.text ?? "") && file!.text.match(/^ *port: (\d+) *$/m)?.[1];
-  if (port && !/\byaml: /.test(stderr)) return { replacesNearMiss: true, symptom: t("In an Ingress, the port goes on a line of its own. Write `port:`, and indent `number: {port}` below it.", { port }) };
+  if (port && !/\byaml: /.test(stderr)) return { replacesNearMiss: true, symptom: t("In an Ingress, write `port:`, and indent `number: {port}` below it.", { port }) };
   const mistake = findYamlMistake(stderr, line, file?.text ?? "");
   if (mistake) return { replacesNearMiss: true, symptom: mistake.text.includes(String(mistake.line)) ? mistake.text : `${t("Line {line}:", mistake)} ${mistake.text}` };
   const look = line ? t("Look at line {line} and the line above it.", { line }) : undefined;

@@ -47,7 +47,7 @@ export class Scrolling {
   #drawCue(): void {
     const { element } = this.viewport;
     const isBelow = element.scrollHeight - element.scrollTop - element.clientHeight > MORE_PX;
-    const scroll = () => element.scrollBy({ top: (isBelow ? 0.7 : -0.7) * element.clientHeight, behavior: prefersReducedMotion() ? "auto" : "smooth" });
+    const scroll = () => element.scrollBy({ top: isBelow ? 0.7 * element.clientHeight : -element.scrollTop, behavior: prefersReducedMotion() ? "auto" : "smooth" });
     const label = isBelow ? t("More below") : t("More above");
     render((isBelow || element.scrollTop > MORE_PX) && <button type="button" aria-label={label} data-up={!isBelow || undefined} onClick={scroll}><span>{label} </span>{isBelow ? "↓" : "↑"}</button>, this.cue);
   }
