@@ -203,22 +203,21 @@ steps:
       # A setting that is sure to work counts right away. Any other counts once a pod is ready.
       goal: >-
         object("Deployment", "cart").spec.template.spec.containers.exists(c,
-          has(c.livenessProbe) && has(c.startupProbe) && (deployment("cart").ready > 0
-          || c.startupProbe.httpGet == c.livenessProbe.httpGet
+          has(c.livenessProbe) && has(c.startupProbe) && c.startupProbe.failureThreshold * c.startupProbe.periodSeconds >= 60
+          && (deployment("cart").ready > 0 || c.startupProbe.httpGet == c.livenessProbe.httpGet
           && (c.startupProbe.failureThreshold - 1) * c.startupProbe.periodSeconds > 30))
       near:
         short: >-
           object("Deployment", "cart").spec.template.spec.containers.exists(c,
-            has(c.startupProbe) && c.startupProbe.failureThreshold * c.startupProbe.periodSeconds <= 30)
+            has(c.startupProbe) && c.startupProbe.failureThreshold * c.startupProbe.periodSeconds < 60)
         other: >-
           object("Deployment", "cart").spec.template.spec.containers.exists(c,
             !has(c.livenessProbe) || !has(c.startupProbe) && has(c.livenessProbe.initialDelaySeconds))
       solution: [kubectl apply -f startup-right.yaml]
       also:
-        - ["sed 's|___|7|' startup.yaml | kubectl apply -f -"]
         - ["sed 's|___|60|' startup.yaml | kubectl apply -f -"]
       half:
-        short: ["sed 's|___|6|' startup.yaml | kubectl apply -f -"]
+        short: ["sed 's|___|8|' startup.yaml | kubectl apply -f -"]
         other: [kubectl apply -f readiness.yaml]
     run:
       until: 'deployment("cart").updated == 2 && pods("cart").size() == 2 && pods("cart").all(p, p.ready && p.age > 52)'

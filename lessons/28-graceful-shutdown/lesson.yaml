@@ -49,6 +49,7 @@ steps:
         - [kubectl set env deployment booking RELEASE=2]
       half:
         only-scales: [kubectl scale deployment booking --replicas=2]
+    after: {}
 
   - id: why
     figures: *outside

@@ -156,6 +156,7 @@ MISTAKES: list[Case] = [
     (27, "no-controller", ["kubectl scale replicaset web --replicas=1"], "Scale it back to two"),
     (27, CHALLENGE, ["ssh cp-1 cp /root/{down}.yaml /etc/kubernetes/manifest"], "You wrote `etc/kubernetes/manifest`"),
     (28, "more", [Press("kubectl rollout restart deployment booking")], "scale first"),
+    (28, "deadline", [Edit("booking-hook.yaml", "", "  terminationGracePeriodSeconds: 6\n")], "directly under `template.spec`"),
     (28, "hook", [Edit("booking.yaml", "", HOOK)], "`lifecycle` isn’t a field of `readinessProbe`. It belongs directly under `containers`"),
     (30, "busy", [SCALE_WEB.format(4)], "An autoscaler sets the number of `web` pods"),
 ]  # fmt: skip

@@ -170,8 +170,9 @@ export class LessonTools extends Tools {
     this.show(keepsFile ? "editor" : id || (keepsOutput ? "terminal" : ""));
     if (this.line || (id === "terminal" && this.offered)) this.prefill(this.offered);
     if (file) this.#openFile(file);
-    // Any earlier, this would answer a question about the output.
-    this.terminal?.screen.output.point(state.phase === "after" && step.do?.prints ? new RegExp(step.do.prints, "gm") : null);
+    // A highlight would answer a question about the output.
+    const evidence = ["see", "after"].includes(state.phase) && step.do?.prints;
+    this.terminal?.screen.output.point(evidence ? new RegExp(evidence, "gm") : null, state.phase === "after");
   }
 
   /** A challenge leaves the choice of tools to the learner. */

@@ -61,7 +61,7 @@ export class Output {
   #command: HTMLElement | null = null;
   /** The entry to keep at the top, or null to show the end. */
   #anchor: HTMLElement | null = null;
-  /** The highlighted text, which stays in view until the next entry. */
+  /** The text that a lesson points to, which stays in view until the next entry. */
   #evidence: Range | null = null;
   #isFollowing = true;
   #isScrollPending = false;
@@ -91,11 +91,11 @@ export class Output {
   add(entry: Entry, showsStart = false): void {
     const added = this.#format(entry);
     this.#evidence = null;
+    if (entry.kind !== "output") this.log.scrollLeft = 0;
     if (entry.kind === "command" || entry.kind === "note") {
       this.#command = added;
       this.#anchor = null;
       this.#isFollowing = true;
-      this.log.scrollLeft = 0;
     } else if (entry.kind === "output" && !this.#isScrollPending) this.#anchor = showsStart ? added : null;
     this.log.append(added);
     this.#entries.push(entry);
@@ -128,12 +128,12 @@ export class Output {
     this.#scroll();
   }
 
-  /** Highlight the last match in the latest command's output, and scroll to its end. Null removes the highlight. */
-  point(pattern: RegExp | null): void {
+  /** Scroll to the end of the last match in the latest command's output. Null only removes the previous highlight. */
+  point(pattern: RegExp | null, isHighlighted: boolean): void {
     CSS.highlights?.delete(EVIDENCE);
     const range = pattern && this.#command && findAfter(this.#command, pattern);
     if (!range) return;
-    CSS.highlights?.set(EVIDENCE, new Highlight(range));
+    if (isHighlighted) CSS.highlights?.set(EVIDENCE, new Highlight(range));
     this.#evidence = range;
     this.#isFollowing = true;
     this.#scroll();

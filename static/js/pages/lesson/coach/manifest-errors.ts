@@ -48,7 +48,8 @@ function misplacedField({ stderr, lookup = "", kind }: Failure, path: string, fi
   const homes = paths.filter((each) => each.at(-1) === field).map((each) => each.slice(0, -1)).filter((each) => distance(each, parents) <= 2);
   const nearest = homes.filter((each) => homes.every((other) => distance(each, parents) <= distance(other, parents)));
   if (nearest.length === 1) {
-    const [parent] = nearest[0].slice(-1);
+    // A workload has two fields named `spec`.
+    const parent = nearest[0].slice(nearest[0].at(-1) === parents.at(-1) ? -2 : -1).join(".");
     return { symptom: `${symptom} ${parent ? t("It belongs directly under `{parent}`, so check its indentation.", { parent }) : t("It belongs at the start of the line.")}` };
   }
   const siblings = paths.filter((each) => !distance(each.slice(0, -1), parents)).map((each) => each[each.length - 1]);
