@@ -148,7 +148,7 @@ steps:
       holds: 5s
       near:
         short: >-
-          deployment("cart").revision > 1 && deployment("cart").replicas == 1
+          pods("cart").exists(p, p.age <= seconds()) && deployment("cart").replicas == 1
           && object("Deployment", "cart").spec.template.spec.containers.exists(c,
             has(c.resources.limits.cpu) && c.resources.limits.cpu.matches("^[0-4]?[0-9]{1,2}m$"))
         pending: 'objects("Pod", "app=cart").exists(p, has(p.status.conditions) && p.status.conditions.exists(c, has(c.reason) && c.reason == "Unschedulable"))'

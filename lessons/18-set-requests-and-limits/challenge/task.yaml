@@ -29,6 +29,12 @@ checks:
     near:
       pending: *pending
       killed: &killed pods("{app}").exists(p, p.lastReason == "OOMKilled")
+  thrifty:
+    points: 1
+    expect: >-
+      object("Deployment", "{app}").spec.template.spec.containers.all(c,
+      quantity(c.resources.requests.memory) <= quantity("{peak}") + quantity("150Mi"))
+    within: 1s
   leak:
     points: 1
     do: ["leak {app} 637Mi", wait 5s]
@@ -46,9 +52,12 @@ also:
   - ["kubectl set resources deploy/{app} --requests=memory={peak} --limits=memory=700Mi"]
 partial:
   sized-for-now:
-    earns: [fits, leak]
+    earns: [fits, thrifty, leak]
     do: ["kubectl set resources deploy/{app} --requests=memory=128Mi --limits=memory=256Mi"]
     says: {peak: killed}
+  the-limit-as-the-request:
+    earns: [fits, peak, leak]
+    do: ["kubectl set resources deploy/{app} --requests=memory=700Mi --limits=memory=700Mi"]
   tiny-request-huge-limit:
-    earns: [fits]
+    earns: [fits, thrifty]
     do: ["kubectl set resources deploy/{app} --requests=memory=1Mi --limits=memory=8Gi"]
