@@ -92,6 +92,7 @@ steps:
         - - kubectl exec svc/db -- psql -U shop -c "INSERT INTO orders (item, customer) VALUES ('Mug', 'Mina')"
       half:
         only-looks: ["curl http://shop.local/orders"]
+    after: {light: [volumes]}
 
   - id: stuck
     # The disks would give the diagnosis away.
@@ -186,23 +187,31 @@ steps:
     after: {light: [queue, volumes]}
 
   - id: return
+    # The caption would report that this lab has no cart, which the shop's image can call.
+    explanations: never
     controls: [zone-a]
     do:
       control: terminal
       speed: 8
-      goal: deployment("db").ready > 0 && answers("web") && request("http://shop.local/orders").body.contains("Mina")
+      goal: >-
+        deployment("db").ready > 0 && answers("web") && request("http://shop.local/orders").body.contains("Mina")
+        && !objects("Node").exists(n, machine(n.metadata.name).on && has(n.spec.taints) && n.spec.taints.exists(t, t.key.endsWith("out-of-service")))
       retry: *lost
       near:
         lost: *lost
+        leftover: >-
+          deployment("db").ready > 0
+          && objects("Node").exists(n, machine(n.metadata.name).on && has(n.spec.taints) && n.spec.taints.exists(t, t.key.endsWith("out-of-service")))
         tainted: >-
           node("worker-2").status == "Ready" && objects("Node", "topology.kubernetes.io/zone=a")
           .all(n, n.spec.taints.exists(t, t.key.endsWith("out-of-service")))
-      progress: [tainted]
+      progress: [leftover, tainted]
       solution: [power-on zone/a, kubectl taint node worker-1 worker-2 node.kubernetes.io/out-of-service-]
       also:
         - [power-on worker-2, kubectl taint node worker-2 node.kubernetes.io/out-of-service:NoExecute-]
       half:
         lost: [kubectl delete pvc orders --wait=false]
+        leftover: [power-on zone/a, kubectl taint node worker-2 node.kubernetes.io/out-of-service-, wait 2m]
         tainted: [power-on zone/a, wait 40s]
     rule: {about: release/do}
 

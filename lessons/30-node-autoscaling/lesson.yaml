@@ -84,6 +84,7 @@ steps:
       limit: 8m
       speed: 30
       values: {took: seconds("sale"), lost: 'failed("web", "sale")'}
+    after: {light: [cost]}
 
   - id: shrink
     controls: [sale]
@@ -113,8 +114,11 @@ steps:
       control: editor reserve.yaml
       line: "replicas:"
       speed: 30
-      goal: deployment("spare").replicas == 5 && deployment("spare").ready == 5 && pods("spare").all(p, p.reserved == 800)
+      goal: deployment("spare").replicas == 5 && deployment("spare").ready == 5 && pods("spare").all(p, p.reserved == 800) && machines("worker").size() == 4
+      # With more workers, the sale would find room without the placeholders.
+      retry: &rented machines("worker").size() > 4
       near:
+        rented: *rented
         size: pods("spare").exists(p, p.reserved != 800)
         few: deployment("spare").replicas in [1, 2, 3, 4]
         many: deployment("spare").replicas > 5
@@ -124,9 +128,11 @@ steps:
       half:
         size: ["sed s/800m/100m/ placeholders.yaml | kubectl apply -f -"]
         few: [kubectl scale deployment spare --replicas=1]
-        many: [kubectl scale deployment spare --replicas=8, wait 5m]
+        many: [kubectl scale deployment spare --replicas=8]
+        rented: [kubectl scale deployment spare --replicas=8, wait 5m, kubectl scale deployment spare --replicas=5]
 
   - id: blocked
+    say: {}
     run:
       asks: true
       acts: [*sale]
@@ -138,7 +144,7 @@ steps:
   - id: why
     do:
       terminal: kubectl describe pod {blocked.pod} | tail -4
-      prints: '4 Insufficient cpu.*No preemption victims found'
+      prints: '\d+ Insufficient cpu.*No preemption victims found'
     see: {right: c}
     after: {light: [queue]}
 

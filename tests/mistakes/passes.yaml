@@ -120,10 +120,6 @@ valid:
   # The task allows either zone.
   zones-and-disks/survive:
     - power-off zone/b
-  # The database only needs one of the two nodes.
-  zones-and-disks/return:
-    - kubectl taint node worker-2 worker-2 node.kubernetes.io/out-of-service-
-    - kubectl taint node worker-1 worker-1 node.kubernetes.io/out-of-service-
 
 # These are mistakes, and count as getting no feedback. Fixing one changes a goal, which takes a new edition.
 false-passes: {}

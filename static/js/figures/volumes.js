@@ -71,13 +71,13 @@ function worker(view, name, column, { app, classes, lastRow }) {
 }
 
 /** Draw the pods of a column. A pod that is on its way out gives up its place to its replacement. */
-function podsIn(view, pods, column, { claims, storage, middle, lastRow }) {
+function podsIn(view, pods, column, { claims, classes, storage, middle, lastRow }) {
   const staying = pods.filter((pod) => pod.deleting === null);
   const shown = staying.length ? staying : pods.slice(-1);
   const used = claims.filter(({ key }) => shown.some((pod) => storage[pod.key]?.claims.includes(key)));
   const isRunning = shown.some((pod) => pod.ready && pod.deleting === null && !pod.ghost);
   return shown.length > 0 && [
-    cell(column, used.length || column === middle ? POD_ROW : `${POD_ROW}/${lastRow + 1}`, "pod-place", shown.map((pod) => podWithStorage(view, pod, storage[pod.key]))),
+    cell(column, used.length || classes.length || column === middle ? POD_ROW : `${POD_ROW}/${lastRow + 1}`, "pod-place", shown.map((pod) => podWithStorage(view, pod, storage[pod.key]))),
     used.map(({ row }) => wire(column, middle, `${POD_ROW + 1}/${row}`, isRunning ? "" : "idle")),
   ];
 }

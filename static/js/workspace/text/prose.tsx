@@ -19,7 +19,8 @@ export interface Source {
 /** Draw a paragraph's content, with its glossary terms underlined. */
 export function written(text: Text, values: Values = {}, step = "", termProps: object = { tabindex: 0 }): ComponentChildren[] {
   return text.map(([kind, piece, detail]) => {
-    if (kind === "code") return command(piece, termProps);
+    // Braces in code are usually YAML, unless they name another step's value.
+    if (kind === "code") return command(piece.replace(/\{([\w-]+\.[\w-]+)\}/g, (_, name) => valueOf(values, name, step)), termProps);
     if (kind === "link") return <a href={detail} target="_blank" rel="noopener">{piece}</a>;
     if (kind === "value") {
       const value = valueOf(values, piece, step);
@@ -31,7 +32,7 @@ export function written(text: Text, values: Values = {}, step = "", termProps: o
 }
 
 /** Draw text inside a button, where a term can't take the focus. */
-export const pressed = (text: Text): ComponentChildren[] => written(text, {}, "", {});
+export const pressed = (text: Text, values: Values = {}): ComponentChildren[] => written(text, values, "", {});
 
 /** Draw a screen's headline. It takes the focus when the screen opens, so that it's read aloud. */
 export const sentence = (content: ComponentChildren): VNode => <h2 class="sentence" tabIndex={-1}>{content}</h2>;

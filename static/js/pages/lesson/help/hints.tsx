@@ -88,7 +88,7 @@ export function hintCard(player: Player): VNode | null {
   const isBusy = (state.solving || state.skipping || (player.isGivingUp && run.asking > 0)) && isWithin(player.helpedAt, PATIENCE_MS);
   return card(
     <button type="button" class={styles.solve} data-help="solve" aria-disabled={isBusy || undefined} onClick={() => isBusy || solve(player)}>
-      {isBusy ? t("Working on it…") : pressed(hints.at(-1)!)}
+      {isBusy ? t("Working on it…") : pressed(hints.at(-1)!, state.values)}
     </button>,
   );
 }
