@@ -30,6 +30,7 @@ controls:
       "on": [start-process worker-3 kubelet]
   start-kubelet:
     kind: text
+    options: [worker-3]
     run: ["start-process {value} kubelet"]
 
 steps:

@@ -202,8 +202,9 @@ steps:
         - [kubectl apply -f renew.yaml, wait 3m]
       half:
         apart:
-          - kubectl create job test --from=cronjob/renew
-          - wait 165s
+          - wait 200s
+          - kubectl patch cronjob renew -p '{"spec":{"schedule":"*/3 * * * *"}}'
+          - wait 6m
     after: {light: [attempts]}
 
   - id: one-mug

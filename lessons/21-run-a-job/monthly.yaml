@@ -8,6 +8,8 @@ manifests: |
     annotations: {kubectl.kubernetes.io/last-applied-configuration: "{}"}
   spec:
     schedule: "0 9 1 * *"
+    # Otherwise, a new schedule starts a Job for a time that has passed, and even a long interval can overlap.
+    startingDeadlineSeconds: 10
     jobTemplate:
       spec:
         template:

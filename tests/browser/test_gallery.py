@@ -23,7 +23,7 @@ SERVICES = {
 }
 BREAKAGES = {
     "cut off": ("ready/after", "#place [data-phase] b { max-width: 1em }"),
-    "overlap": ("ready/after", "#place .caller > * { grid-area: 1 / 1 }"),
+    "overlap": ("ready/after", "#place .caller { display: grid; > * { grid-area: 1 / 1 } }"),
     "highlight out of view": ("lost/say", "#place .lit { translate: 200vw }"),
     "answer out of view": ("replaced/predict", ".answer { margin-top: 50vh !important }"),
 }

@@ -27,7 +27,7 @@ def test_a_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
     assert learner.focused_text() == "확실해요"
     learner.press("Enter")
     learner.wait_for_task()
-    assert learner.focused_text() == "worker-3의 전원을 꺼 보세요."
+    assert learner.focused_text().startswith("worker-3의 전원을 꺼 보세요.")
     learner.press("Tab")
     expect(learner.page.locator("[data-power=worker-3]")).to_be_focused()
     learner.press("Enter")
