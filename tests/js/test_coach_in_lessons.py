@@ -37,7 +37,7 @@ LAST_STEPS = {
     14: "crash",
     22: "label",
     27: "be-the-controller",
-    28: "hook",
+    28: "deadline",
 }
 """Each of these lessons is played once, up to the last step that a case needs."""
 PRIZE = "kubectl create ingress prize --class=nginx --rule=shop.local'{}''*=page:80'"
