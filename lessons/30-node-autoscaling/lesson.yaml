@@ -30,6 +30,8 @@ controls:
 
 steps:
   - id: grow
+    # The placeholders' Deployment stays out of the picture until they're explained.
+    figures: &only-web [node-pool web, stage deployments autoscalers requests web]
     controls: [traffic]
     do:
       speed: 12
@@ -45,6 +47,7 @@ steps:
     after: {light: [queue, cost]}
 
   - id: busy
+    figures: *only-web
     start: first
     controls: [maximum, sale]
     recall: {first: true, right: a, about: who-decides-who-works/fit/do}
@@ -59,6 +62,7 @@ steps:
       retry: &early machines("worker").size() > 2
       near:
         early: *early
+        unlimited: asked("web") >= 1200 && autoscaler("web").max != 4
       solution:
         - &cap kubectl patch hpa web -p '{"spec":{"maxReplicas":4}}'
         - *sale
@@ -66,10 +70,12 @@ steps:
         - [*sale, *cap]
       half:
         early: [*sale, wait 1m]
+        unlimited: [*sale]
     run: {for: 5m, speed: 60}
     after: {light: [queue]}
 
   - id: sale
+    figures: *only-web
     start: first
     controls: [sale]
     do: &start-sale
@@ -87,6 +93,7 @@ steps:
     after: {light: [cost]}
 
   - id: shrink
+    figures: *only-web
     controls: [sale]
     predict:
       right: c
@@ -119,6 +126,7 @@ steps:
       retry: &rented machines("worker").size() > 4
       near:
         rented: *rented
+        cores: pods("spare").exists(p, p.reserved >= 100000)
         size: pods("spare").exists(p, p.reserved != 800)
         few: deployment("spare").replicas in [1, 2, 3, 4]
         many: deployment("spare").replicas > 5
@@ -126,6 +134,7 @@ steps:
       also:
         - [kubectl scale deployment spare --replicas=5, wait 5m]
       half:
+        cores: ["sed s/800m/800/ placeholders.yaml | kubectl apply -f -"]
         size: ["sed s/800m/100m/ placeholders.yaml | kubectl apply -f -"]
         few: [kubectl scale deployment spare --replicas=1]
         many: [kubectl scale deployment spare --replicas=8]
@@ -142,6 +151,8 @@ steps:
       values: {pod: 'pods("web").filter(p, p.node == "")[0].name'}
 
   - id: why
+    # The lab is paused here, so a counter of failed requests would stay at 0.
+    figures: [stage workers customers services control-plane scheduler queue deployments autoscalers requests]
     do:
       terminal: kubectl describe pod {blocked.pod} | tail -4
       prints: '\d+ Insufficient cpu.*No preemption victims found'
@@ -157,14 +168,24 @@ steps:
       goal: >-
         deployment("spare").replicas == 5 && deployment("spare").ready == 5
         && objects("Pod", "app=spare").all(p, p.spec.priority < 0 && p.spec.priority >= -10) && pods("spare").all(p, p.reserved == 800)
+        && machines("worker").size() == 4
+      retry: *rented
       near:
+        rented: *rented
         changed: deployment("spare").replicas != 5 || pods("spare").exists(p, p.reserved != 800)
+        higher: objects("Pod", "app=spare").exists(p, p.spec.priority > 0)
         other: object("Deployment", "spare").spec.template.spec.priorityClassName != "standby"
       solution: [kubectl apply -f placeholders-right.yaml]
       also:
         - - kubectl patch deployment spare -p '{"spec":{"template":{"spec":{"priorityClassName":"standby"}}}}'
       half:
         changed: ["sed 's/replicas: 5/replicas: 8/' placeholders-right.yaml | kubectl apply -f -"]
+        rented:
+          - "sed 's/replicas: 5/replicas: 8/' placeholders-right.yaml | kubectl apply -f -"
+          - wait 5m
+          - kubectl apply -f placeholders-right.yaml
+        higher:
+          - kubectl patch deployment spare -p '{"spec":{"template":{"spec":{"priorityClassName":"system-node-critical"}}}}'
         other:
           - kubectl patch deployment spare -p '{"spec":{"template":{"spec":{"priorityClassName":"low"}}}}'
 

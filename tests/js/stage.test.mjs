@@ -78,6 +78,14 @@ test("a waiting pod keeps its width, and sticks out of every gap that's too smal
   assert.ok(rows.every(({ wanted, bar }) => right(wanted) > right(bar)));
 });
 
+test("every waiting pod is drawn, and the first keeps its width, when they don't all fit", () => {
+  const waiting = ["a", "b", "c", "d", "e"].map((suffix, created) => pod(`film-${suffix}`, "", { cpu: 800, created }));
+  const { layout: { rows, band: { queue } } } = stage(lab([...SHOP, ...waiting], { cores: [2, 2] }));
+  assert.equal(queue.blocks.length, waiting.length);
+  near(queue.blocks[0].w, 0.4 * rows[0].bar.w);
+  assert.ok(queue.blocks.at(-1).x >= right(queue.label));
+});
+
 test("widths measure memory while memory is what keeps a pod waiting", () => {
   assert.equal(stage(lab(SHOP)).scene.resource, "cpu");
   const { scene, layout, block } = stage(lab([...SHOP, pod("film-a", "", { memory: 6 * GIB })]));

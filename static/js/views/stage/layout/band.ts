@@ -28,6 +28,7 @@ export const BAND_PADDING = 0.35;
 /** The scheduler's name needs this much, however large the waiting pod is. */
 export const QUEUE_LABEL_MIN = 7;
 const QUEUE_HEIGHT = 2.75;
+const QUEUED_WIDTH_MIN = 1.3;
 const TALLY_HEIGHT = 3.1;
 const DRAG_CONTROL_HEIGHT = 9.5;
 const NARROW_WORKLOAD_WIDTH = 8.8;
@@ -111,17 +112,22 @@ function placeGroups(band: Band, { groups, cable }: Plane, { x, y, w }: Omit<Rec
   return h;
 }
 
-/** Waiting pods keep their real width, and end where the workers end, so that they're easy to compare with the gaps. */
+/**
+ * Waiting pods keep their real width, and end where the workers end, so that they're easy to compare with the gaps.
+ * If they don't all fit, the ones behind the first get narrower.
+ */
 function placeQueue({ card, blocks }: Queue, area: Rect, style: BandStyle): Band["queue"] & object {
   const { now, scale, barEnd } = style;
   const end = Math.min(barEnd, right(area) - 0.2);
   const widths = blocks.map((block) => (block.size * scale >= 1 ? block.size * scale - 0.14 : chipWidth(block, now)));
   const room = end - area.x - (widths[0] ?? 0) - GAP;
   const labelWidth = Math.min(Math.max(room, QUEUE_LABEL_MIN), naturalWidth(card, now) + 0.1);
+  const squeeze = Math.min(1, (room - labelWidth - 0.14 * (blocks.length - 1)) / sum(widths.slice(1)));
   const placed: PlacedBlock[] = [];
   let left = end;
   for (const [i, block] of blocks.entries()) {
-    const rect = { x: left - widths[i], y: area.y + 0.2, w: widths[i], h: area.h - 0.4 };
+    const w = i ? Math.max(widths[i] * squeeze, Math.min(widths[i], QUEUED_WIDTH_MIN)) : widths[i];
+    const rect = { x: left - w, y: area.y + 0.2, w, h: area.h - 0.4 };
     if (i && rect.x < area.x + labelWidth) break;
     placed.push({ block, ...rect, ...labelBlock(block, rect, now) });
     left = rect.x - 0.14;
