@@ -38,10 +38,11 @@ def test_a_request_from_outside_reaches_a_lessons_goal() -> None:
 
     for pod in pods:
         send(learner, "DELETE", f"{CORE}/pods/{pod.removeprefix('default/')}")
-    learner.wait()
+    for _ in range(3):
+        learner.serve(seconds=1.9)
     learner.act("next")
 
-    assert learner.state["at"] == "whack/after"
+    assert learner.state["at"] == "whack/run"
     past = lookback.frame_at(learner.hosted.id, learner.hosted.universe.now)
     assert "client-deleted" in {row["reason"]["key"] for row in past["state"]["story"].values()}
 
