@@ -9,7 +9,7 @@ from pathlib import Path
 from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.registry import course_lessons
 from tests.js.coaching import Call, start_coach
-from tests.mistakes.judging import FALSE, Verdict, judge, named_share
+from tests.mistakes.judging import Verdict, judge, named_share
 from tests.mistakes.playing import Outcome, play_lesson
 
 
@@ -39,7 +39,6 @@ def report(verdicts: list[Verdict], shows_all: bool) -> None:
     print(
         f"{len(verdicts)} variations, of which {len(verdicts) - len(mistakes)} are valid solutions"
     )
-    print(f"Known false passes: {sum(each.listed_as == FALSE for each in mistakes)}")
     print("Ways out:", dict(Counter(each.outcome.way_out or "none" for each in mistakes)))
     at_once = sum(each.is_named(each.message.get("symptom", "")) for each in mistakes)
     print(f"Named: {named_share(verdicts):.1%} of {len(mistakes)} mistakes")

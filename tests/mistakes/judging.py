@@ -14,8 +14,7 @@ from clusterlab.lessons.pages.lesson_page import serialize_lesson
 from tests.js.coaching import Call
 from tests.mistakes.playing import Outcome
 
-PASSES = yaml.safe_load(Path(__file__).with_name("passes.yaml").read_text())
-VALID, FALSE = "valid", "false-passes"
+VALID = yaml.safe_load(Path(__file__).with_name("passes.yaml").read_text())["valid"]
 
 
 @dataclass(frozen=True)
@@ -29,14 +28,10 @@ class Verdict:
         return f"{self.outcome.lesson}/{self.outcome.step}: {self.outcome.mistake.change}"
 
     @property
-    def listed_as(self) -> str:
-        """The section of passes.yaml that has this variation, or ""."""
-        step, change = f"{self.outcome.lesson}/{self.outcome.step}", self.outcome.mistake.change
-        return next((name for name in (VALID, FALSE) if change in PASSES[name].get(step, ())), "")
-
-    @property
     def is_mistake(self) -> bool:
-        return self.listed_as != VALID
+        """False for a variation that passes.yaml lists as a valid solution."""
+        step = f"{self.outcome.lesson}/{self.outcome.step}"
+        return self.outcome.mistake.change not in VALID.get(step, ())
 
     @property
     def text(self) -> str:
@@ -64,9 +59,9 @@ class Verdict:
     @property
     def problem(self) -> str:
         """The rule that this mistake breaks, apart from its feedback, or ""."""
-        if self.has_passed and not self.listed_as:
+        if self.has_passed and self.is_mistake:
             return f"{self.id} completes the step. Fix the goal, or list it in passes.yaml."
-        if self.listed_as and not self.has_passed:
+        if not self.is_mistake and not self.has_passed:
             return f"{self.id} no longer completes the step. Remove it from passes.yaml."
         return "" if self.outcome.way_out else f"{self.id} ends in a dead end."
 

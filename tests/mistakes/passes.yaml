@@ -120,6 +120,3 @@ valid:
   # The task allows either zone.
   zones-and-disks/survive:
     - power-off zone/b
-
-# These are mistakes, and count as getting no feedback. Fixing one changes a goal, which takes a new edition.
-false-passes: {}

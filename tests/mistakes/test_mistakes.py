@@ -4,7 +4,7 @@ import pytest
 
 from clusterlab.content.lessons.registry import course_lessons
 from tests.js.coaching import start_coach
-from tests.mistakes.judging import PASSES, judge, named_share
+from tests.mistakes.judging import VALID, judge, named_share
 from tests.mistakes.playing import play_lesson
 
 NAMED_SHARE_MIN = 0.9
@@ -21,7 +21,6 @@ def test_mistakes_are_named_and_neither_pass_nor_end_in_a_dead_end():
                 verdicts += [judge(player.play(each), call) for each in player.mistakes()]
 
     assert [each.problem for each in verdicts if each.problem] == []
-    listed = [(step, changes) for section in PASSES.values() for step, changes in section.items()]
-    ids = {f"{step}: {change}" for step, changes in listed for change in changes}
+    ids = {f"{step}: {change}" for step, changes in VALID.items() for change in changes}
     assert ids - {each.id for each in verdicts} == set()
     assert named_share(verdicts) >= NAMED_SHARE_MIN, "python -m tests.mistakes lists the misses"
