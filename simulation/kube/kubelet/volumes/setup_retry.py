@@ -63,10 +63,10 @@ def block_on_config_error(
 
 
 def schedule_setup_retries(cluster: KubeletCluster, kubelet: KubeletState) -> None:
-    """Schedule the retries that will succeed now that the kubelet has seen new ConfigMaps or Secrets."""
+    """Schedule the retries that will get further now that the kubelet has seen new ConfigMaps or Secrets."""
     for run in kubelet.pods.values():
         is_held = run.held_since >= 0 and run.stage == "admitted"
-        if is_held and not _volume_trouble(cluster, kubelet, run):
+        if is_held and _has_new_mount_result(cluster, kubelet, run):
             stop_event_series(cluster, run)
             due = _mounts(run.held_since).next_after(cluster.now)
             if disks.list_pod_disks(cluster.watches.view(cluster, kubelet.node), run.pod):
@@ -76,11 +76,18 @@ def schedule_setup_retries(cluster: KubeletCluster, kubelet: KubeletState) -> No
             cluster.timeline.at(due, "kubelet/mount-again", kubelet.node, data)
         for each in run.runs():
             is_held = each.stage == "config-error"
-            if is_held and not _environment_trouble(cluster, kubelet, run, each):
+            if is_held and _environment_trouble(cluster, kubelet, run, each) != each.message:
                 stop_event_series(cluster, run, each.name)
                 due = _starts(cluster, run, each).next_after(cluster.now)
                 data = (run.uid, each.name, each.attempt)
                 cluster.timeline.at(due, "kubelet/configure-again", kubelet.node, data)
+
+
+def _has_new_mount_result(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> bool:
+    """Return whether a pod's volumes would mount now, or fail with another error than the one reported."""
+    trouble = _volume_trouble(cluster, kubelet, run)
+    reported = cluster.events.state.series.get(f"{run.uid}//mount")
+    return not trouble or (reported is not None and reported.row.message != trouble)
 
 
 def _awaits_disk(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> bool:

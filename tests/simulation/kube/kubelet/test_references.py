@@ -59,6 +59,38 @@ def test_a_container_waits_for_what_its_environment_is_made_of(pod: Pod, trouble
     assert (state_of(world, "web"), world.events.state.series) == ("Running", {})
 
 
+@pytest.mark.parametrize(
+    ("pod", "reason"),
+    [
+        (
+            a_pod("web", container_rest={"envFrom": [{"secretRef": {"name": n}} for n in "xy"]}),
+            "Failed",
+        ),
+        (
+            a_pod(
+                "web", rest={"volumes": [{"name": n, "secret": {"secretName": n}} for n in "xy"]}
+            ),
+            "FailedMount",
+        ),
+    ],
+    ids=["variables", "volumes"],
+)
+def test_a_pod_that_lacks_two_secrets_reports_the_second_once_the_first_exists(
+    pod: Pod, reason: str
+):
+    world = SmallWorld()
+    world.create(pod)
+    world.advance(60)
+
+    world.create(a_secret())
+    world.advance(20)
+    assert world.said(reason)[-1].endswith('secret "y" not found')
+
+    world.create(Secret(metadata=ObjectMeta(name="y", namespace="default")))
+    world.advance(20)
+    assert (state_of(world, "web"), world.events.state.series) == ("Running", {})
+
+
 def test_a_key_that_is_missing_holds_a_container_back_too():
     world = SmallWorld()
 
