@@ -27,16 +27,17 @@ steps:
   - id: sabotage
     controls: [crash, power]
     do:
-      goal: '!machine("server-a").on && !machine("server-a").booting && machine("server-b").on && machine("server-c").on'
+      goal: '!machine("server-a").on && !machine("server-a").booting && ["server-b", "server-c"].all(name, machine(name).on || machine(name).booting)'
       holds: 4s
       near:
-        idle: '!machine("server-b").on || !machine("server-c").on'
+        idle: '["server-b", "server-c"].exists(name, !machine(name).on && !machine(name).booting)'
         restarted: 'container("server-a/web").running && container("server-a/web").restarts > 0'
         by-hand: 'machine("server-a").on && container("server-a/web").status in ["exited", ""]'
-      values: {spare: '["server-b", "server-c"].filter(name, !machine(name).on)'}
+      values: {spare: '["server-b", "server-c"].filter(name, !machine(name).on && !machine(name).booting)'}
       solution: [power-off server-a]
       also:
         - [kill-container web, wait 5s, power-off server-a]
+        - [power-off server-b, power-off server-a, power-on server-b]
       half:
         idle: [power-off server-b]
         restarted: [kill-container web]

@@ -29,9 +29,9 @@ controls:
       "off": [kill-process worker-3 kubelet]
       "on": [start-process worker-3 kubelet]
   start-kubelet:
-    kind: text
-    options: [worker-3]
-    run: ["start-process {value} kubelet"]
+    kind: button
+    each: machines("worker").map(m, m.name)
+    run: ["start-process {item} kubelet"]
 
 steps:
   - id: blackout
@@ -76,7 +76,9 @@ steps:
         b: 'deployment("web").replicas == 8 && pods("web").filter(p, p.running).size() < 8'
         c: 'deployment("web").replicas == 6'
       beliefs: {a: [15], b: [11]}
-    do: {terminal: kubectl scale deployment web --replicas=8}
+    do:
+      terminal: kubectl scale deployment web --replicas=8
+      slips: {no-kind: 'k(ubectl)? scale (?!.*deploy)'}
     run: {for: 5s, speed: 2}
     after: {light: [api-server]}
 

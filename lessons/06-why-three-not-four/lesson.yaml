@@ -174,10 +174,20 @@ steps:
     run: {for: 6s, speed: 1}
     after: {}
 
-  - id: rivals
-    figures: [stage control-plane members buildings votes deployments web]
+  - id: ask-a
+    figures: &rivals [stage control-plane members buildings votes deployments web]
     explanations: always
-    controls: [ask-a, ask-b]
+    controls: [ask-a]
+    do:
+      speed: 4
+      terminal: *ask-a
+      prints: 'etcdserver: request timed out'
+    after: {}
+
+  - id: rivals
+    figures: *rivals
+    explanations: always
+    controls: [ask-b]
     do:
       speed: 4
       goal: 'deployment("web").replicas == 7 && !reaches("cp-1", "cp-3")'
@@ -186,7 +196,6 @@ steps:
         minority: 'kubectl --server[= ](https://)?cp-[12]\b.* scale '
       near:
         repaired: 'reaches("cp-1", "cp-3")'
-      progress: [minority]
       solution: [*ask-b]
       also:
         - [kubectl scale deployment web --replicas=7]

@@ -4,10 +4,10 @@ kind: build
 minutes: 4
 lab: {scenario: ./servers.yaml}
 cases:
-  - {home: server-a, spare: server-b}
-  - {home: server-b, spare: server-a}
-choices:
-  image: ["shop.local/web:1.3", "shop.local/web:1.4"]
+  - {home: server-a, spare: server-b, image: "shop.local/web:1.3", other: "shop.local/web:1.4"}
+  - {home: server-b, spare: server-a, image: "shop.local/web:1.3", other: "shop.local/web:1.4"}
+  - {home: server-a, spare: server-b, image: "shop.local/web:1.4", other: "shop.local/web:1.3"}
+  - {home: server-b, spare: server-a, image: "shop.local/web:1.4", other: "shop.local/web:1.3"}
 setup:
   - docker -c {home} run -d --name web -p 8080:8080 {image}
 shows: answers("shop.local/")
@@ -32,6 +32,11 @@ checks:
       stopped: containers("").exists(c, c.status == "exited" && server(c.server).containers == 0)
     values:
       idle: machines("server").map(m, m.name).filter(n, !containers(n).exists(c, c.requests > 0))
+  version:
+    expect: containers("").all(c, !c.running || c.image == "{image}")
+    within: 1s
+    values:
+      running: containers("").filter(c, c.running && c.image != "{image}").map(c, c.image)
 solution:
   - &second docker -c {spare} run -d --name web -p 8080:8080 --restart always {image}
   - &remove docker -c {home} rm -f web
@@ -48,6 +53,10 @@ partial:
     earns: [outage]
     do: [*second]
     says: {blackout: stopped}
+  mixed-versions:
+    earns: []
+    do: ["docker -c {spare} run -d -p 8080:8080 --restart always {other}", *remove, *first]
+    says: {version: found}
   no-port:
     earns: []
     do: ["docker -c {spare} run -d --restart always {image}"]

@@ -20,6 +20,8 @@ checks:
       missing: &missing '!service("{app}").exists'
       empty: service("{app}").endpoints == 0
       port: '!object("Service", "{app}").spec.ports.exists(p, p.port == 80)'
+      caller: &caller >-
+        objects("EndpointSlice", "kubernetes.io/service-name={app}").exists(s, s.endpoints.exists(e, e.targetRef.name.startsWith("web-")))
   selected:
     points: 1
     do: ["kubectl rollout restart deployment {app}", wait 40s]
@@ -32,8 +34,7 @@ checks:
       missing: *missing
       test-pod: >-
         objects("EndpointSlice", "kubernetes.io/service-name={app}").exists(s, s.endpoints.exists(e, e.targetRef.name == "{app}-test"))
-      caller: >-
-        objects("EndpointSlice", "kubernetes.io/service-name={app}").exists(s, s.endpoints.exists(e, e.targetRef.name.startsWith("web-")))
+      caller: *caller
   private:
     expect: >-
       objects("Service").all(s, s.spec.type == "ClusterIP" && s.spec.ports.size() == 1)
@@ -75,7 +76,11 @@ partial:
   the-caller-too:
     earns: []
     do: ["kubectl expose deployment {app} --port=80 --target-port={port} --selector=env={env}"]
-    says: {reachable: found, selected: caller}
+    says: {reachable: caller, selected: caller}
+  wrong-target:
+    earns: [selected]
+    do: ["kubectl expose deployment {app} --port=80", *select]
+    says: {reachable: found}
   node-port:
     earns: []
     do: ["kubectl expose deployment {app} --port=80 --target-port={port} --type=NodePort", *select]

@@ -16,6 +16,9 @@ checks:
     expect: '["", "/42", "/7/photo"].all(p, request("http://{host}/{path}" + p).pod.startsWith("api-"))'
     within: 1s
     near:
+      older: >-
+        request("http://{host}/{path}").code >= 500
+        && objects("Ingress").filter(i, "{host}/{path}" in ingress(i.metadata.name).paths).size() > 1
       backend: request("http://{host}/{path}").code >= 500
       exact: request("http://{host}/{path}").pod.startsWith("api-")
       other-app: request("http://{host}/{path}").pod != ""
@@ -68,6 +71,14 @@ partial:
     earns: [site]
     do: [*site, 'kubectl create ingress api --class=nginx "--rule={host}/{path}*=api:80"']
     says: {api: backend}
+  a-second-rule-for-the-path:
+    earns: [site]
+    do:
+      - *site
+      - kubectl create ingress api --class=nginx "--rule={host}/{path}*=api:80"
+      - wait 5s
+      - kubectl create ingress better --class=nginx "--rule={host}/{path}*=api:{port}"
+    says: {api: older}
   an-exact-path:
     earns: [site]
     do: [*site, 'kubectl create ingress api --class=nginx "--rule={host}/{path}=api:{port}"']
