@@ -84,6 +84,12 @@ files:
       - name: shop.local/v2/web
         newTag: "___"
 manifests: |
+  # A pod without a CPU request would have no size in the picture.
+  apiVersion: v1
+  kind: LimitRange
+  metadata: {name: default-request}
+  spec: {limits: [{type: Container, defaultRequest: {cpu: 400m}}]}
+  ---
   apiVersion: apps/v1
   kind: Deployment
   metadata: {name: cart}

@@ -123,7 +123,7 @@ steps:
 
   - id: compare
     # The figure doesn't compare memory, so it mustn't claim that the file and the cluster match.
-    figures: [manifest web.yaml covered, traffic plain web]
+    figures: [manifest web.yaml later, traffic plain web]
     explanations: never
     do:
       control: editor web.yaml
@@ -165,7 +165,7 @@ steps:
     rule: {about: drift/after}
 
   - id: your-turn
-    figures: [manifest app.yaml covered]
+    figures: [manifest app.yaml later]
     challenge:
       hints_done:
         - 'file("app.yaml").contains(":2.1")'

@@ -141,6 +141,7 @@ steps:
       until: 'pods("web").size() == 3 && pods("web").all(p, p.ready && env(p.name, "BANNER") != "")'
       limit: 3m
       speed: 4
+    after: {light: [pod/web]}
 
   - id: mount
     explanations: never
@@ -193,6 +194,8 @@ steps:
     do:
       terminal: kubectl exec deploy/web -- cat /etc/shop/BANNER
       prints: '^10% OFF'
+      slips: {listed: 'kubectl exec (deploy|deployment)/web +-- +ls( +-\w+)* +/etc/shop/?$'}
+      progress: [listed]
 
   - id: files
     controls: [discount]

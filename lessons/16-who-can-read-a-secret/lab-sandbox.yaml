@@ -60,6 +60,19 @@ manifests: |
   roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: developer}
   subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: mina}]
   ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: Role
+  metadata: {name: developer}
+  rules:
+    - {apiGroups: [""], resources: [pods], verbs: [get, list]}
+    - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  metadata: {name: mina}
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: developer}
+  subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: mina}]
+  ---
   apiVersion: v1
   kind: Pod
   metadata: {name: bill, namespace: sandbox, labels: {app: bill}}

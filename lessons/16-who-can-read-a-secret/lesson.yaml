@@ -57,6 +57,9 @@ steps:
     do:
       terminal: kubectl logs peek --as mina
       prints: '^blue-teapot-42'
+      slips: {administrator: 'kubectl logs (?!.*--as\b)(pods?/)?peek\b'}
+      progress: [administrator]
+    after: {light: [user]}
 
   - id: lock
     explanations: never
@@ -112,7 +115,7 @@ steps:
     do:
       terminal: kubectl apply -f peek.yaml -n sandbox --as mina
       prints: *created
-      slips: {default: 'kubectl (?!.*sandbox).*mina'}
+      slips: {default: 'kubectl (?!.*sandbox)(?=.*(apply|create) ).*mina'}
     run: {for: 20s, speed: 4}
     after: {light: [pod/peek]}
 

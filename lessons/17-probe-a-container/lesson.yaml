@@ -106,6 +106,7 @@ steps:
         slow: >-
           object("Deployment", "cart").spec.template.spec.containers.exists(c, c.readinessProbe.periodSeconds * c.readinessProbe.failureThreshold > 6)
           && service("cart").endpoints == 1 && pods("cart").size() == 2
+      slips: {replaced: 'kubectl exec cart-\S+ -- touch /tmp/freeze'}
       values:
         delay: object("Deployment", "cart").spec.template.spec.containers.map(c, c.readinessProbe.periodSeconds * c.readinessProbe.failureThreshold)[0]
       solution:
@@ -121,6 +122,7 @@ steps:
             kubectl patch deploy cart -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","readinessProbe":{"failureThreshold":1}}]}}}}'
         both: [*freeze, wait 20s, *freeze, wait 20s]
         slow: [*freeze, wait 20s]
+        replaced: [kubectl exec cart-gone -- touch /tmp/freeze]
     run: {for: 5m, speed: 60}
     after: {light: [readiness]}
 
@@ -192,6 +194,8 @@ steps:
     do:
       terminal: kubectl get events | grep Killing
       prints: 'failed liveness probe|Liveness probe failed'
+      slips: {log: 'kubectl logs (deploy\w*/cart|-l app=cart)'}
+      progress: [log]
     see: {right: b}
     after: {}
 

@@ -82,7 +82,10 @@ steps:
 
   - id: pending
     figures: [volumes db]
-    do: {terminal: kubectl describe pvc orders, prints: waiting for first consumer}
+    do:
+      terminal: kubectl describe pvc orders
+      prints: waiting for first consumer
+      slips: {logs: kubectl logs .*orders}
     see: {right: c}
     after: {light: [claims]}
 

@@ -120,11 +120,13 @@ steps:
       goal: 'object("statefulset", "db").spec.replicas == 3'
       near:
         count: '!(object("statefulset", "db").spec.replicas in [1, 3])'
+      slips: {kind: 'kubectl scale deploy\w*[ /]db\b'}
       solution: [*up]
       also:
         - [kubectl scale sts/db --replicas 3]
       half:
         count: [kubectl scale statefulset db --replicas=2]
+        kind: [kubectl scale deployment db --replicas=3]
     run:
       until: &three 'pods("db").size() == 3 && pods("db").all(p, p.ready)'
       limit: 4m
@@ -154,10 +156,14 @@ steps:
         other-pod: [kubectl set env deploy/web DB_HOST=db-2.db-pods, wait 20s]
         unknown: [kubectl set env deploy/web DB_HOST=db-0, wait 20s]
         early: [kubectl apply -f service-right.yaml]
+    after: {light: [browser]}
 
   - id: why
     figures: ["statefulset db | browser http://shop.local/orders compact"]
-    do: {terminal: kubectl logs deploy/web, prints: 'lookup db-0\.db-pods\S* no such host'}
+    do:
+      terminal: kubectl logs deploy/web
+      prints: 'lookup db-0\.db-pods\S* no such host'
+      slips: {database: 'kubectl logs (\w+/)?db(-\d)?\b'}
     see: {right: a}
     after: {}
 

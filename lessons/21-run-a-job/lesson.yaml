@@ -69,7 +69,11 @@ steps:
 
   - id: why
     figures: [job dump]
-    do: {terminal: kubectl logs job/dump, prints: password authentication failed}
+    do:
+      terminal: kubectl logs job/dump
+      prints: password authentication failed
+      slips: {described: 'kubectl describe jobs?([ /]dump)?$'}
+      progress: [described]
     see: {right: b}
     after: {light: [attempts]}
 
@@ -189,12 +193,19 @@ steps:
     controls: [schedule]
     do:
       speed: 30
-      goal: 'objects("Job").size() > 1 && request("http://shop.local/orders").body.contains("#2 ")'
-      retry: &once >-
-        objects("Job").size() > 0 && objects("Job").all(j, has(j.status.completionTime))
-        && !request("http://shop.local/orders").body.contains("#2 ")
+      goal: >-
+        objects("Job").size() > 1 && !object("CronJob", "renew").spec.schedule.matches("^[*]/[3-9] ")
+        && request("http://shop.local/orders").body.contains("#2 ")
+      retry: >-
+        objects("Job").size() > 0 && (request("http://shop.local/orders").body.contains("#2 ")
+        ? object("CronJob", "renew").spec.schedule.matches("^[*]/[3-9] ") : objects("Job").all(j, has(j.status.completionTime)))
       near:
-        apart: *once
+        switched: >-
+          objects("Job").size() > 1 && object("CronJob", "renew").spec.schedule.matches("^[*]/[3-9] ")
+          && request("http://shop.local/orders").body.contains("#2 ")
+        apart: >-
+          objects("Job").size() > 0 && objects("Job").all(j, has(j.status.completionTime))
+          && !request("http://shop.local/orders").body.contains("#2 ")
       solution:
         - &every-minute kubectl patch cronjob renew -p '{"spec":{"schedule":"* * * * *"}}'
         - wait 3m
@@ -203,8 +214,9 @@ steps:
       half:
         apart:
           - wait 200s
-          - kubectl patch cronjob renew -p '{"spec":{"schedule":"*/3 * * * *"}}'
+          - &every-third kubectl patch cronjob renew -p '{"spec":{"schedule":"*/3 * * * *"}}'
           - wait 6m
+        switched: [*every-minute, wait 130s, *every-third, wait 3m]
     after: {light: [attempts]}
 
   - id: one-mug

@@ -119,7 +119,11 @@ steps:
   - id: why
     figures: [placement pay]
     # describe only prints events for a full name.
-    do: {terminal: "kubectl describe pod {select.pod}", prints: "didn't match Pod's node affinity/selector"}
+    do:
+      terminal: kubectl describe pod {select.pod}
+      prints: didn't match Pod's node affinity/selector
+      slips: {several: 'kubectl describe (po|pods?)( +(-l|--selector).*| +pay| *)$'}
+      progress: [several]
     see: {right: b}
     after: {light: [rules, taint]}
 

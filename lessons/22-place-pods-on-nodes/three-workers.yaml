@@ -10,6 +10,12 @@ placement:
   kube-system/coredns: [worker-1, worker-2]
   ingress-nginx/ingress-nginx-controller: [worker-1, worker-2]
 manifests: |
+  # A pod without a CPU request would have no size in the picture.
+  apiVersion: v1
+  kind: LimitRange
+  metadata: {name: default-request}
+  spec: {limits: [{type: Container, defaultRequest: {cpu: 400m}}]}
+  ---
   apiVersion: apps/v1
   kind: Deployment
   metadata:

@@ -73,6 +73,7 @@ steps:
       half:
         other: [kubectl uncordon worker-2]
     run: {for: 5m, speed: 60}
+    after: {light: [worker-3]}
 
   - id: protect
     start: first
@@ -191,7 +192,13 @@ steps:
   - id: stuck
     figures: *draining
     # describe only prints events for a full name.
-    do: {terminal: "kubectl describe pod {upgrade.pod}", prints: Insufficient memory}
+    do:
+      terminal: kubectl describe pod {upgrade.pod}
+      prints: Insufficient memory
+      slips:
+        budget: 'kubectl (get|describe) (pdb|poddisruptionbudgets?)\b'
+        several: 'kubectl describe (po|pods?)( +(-l|--selector).*| +search| *)$'
+      progress: [budget, several]
     see: {right: c}
 
   - id: told

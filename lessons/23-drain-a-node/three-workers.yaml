@@ -35,4 +35,4 @@ manifests: |
     template:
       metadata: {labels: {app: logs}}
       spec:
-        containers: [{name: logs, image: "fluent/fluent-bit:4.0"}]
+        containers: [{name: logs, image: "fluent/fluent-bit:4.0", resources: {requests: {cpu: 300m}}}]

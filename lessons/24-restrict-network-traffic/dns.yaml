@@ -7,3 +7,12 @@ spec:
     matchLabels:
       app: web
   policyTypes: [Egress]
+  # egress:
+  # - to:
+  #   - namespaceSelector:
+  #       matchLabels:
+  #         kubernetes.io/metadata.name: monitoring
+  #     podSelector:
+  #       matchLabels: {app: metrics}
+  #   ports:
+  #   - {port: 9090, protocol: TCP}

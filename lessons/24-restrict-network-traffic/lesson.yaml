@@ -26,15 +26,20 @@ steps:
     figures: ["policies web from=test/tester to=pay | browser http://shop.local/ plain"]
     controls: [allow, call]
     do:
-      goal: 'answers("web") && request("http://pay.default", "test/tester").code == 0'
+      goal: >-
+        !["cart", "db"].exists(app, object("NetworkPolicy", "allow-" + app).exists)
+        && answers("web") && request("http://pay.default", "test/tester").code == 0
       holds: 2s
       near:
         down: 'failing("web") > 0'
+        extra: '["cart", "db"].exists(app, object("NetworkPolicy", "allow-" + app).exists)'
+      progress: [extra]
       solution: [&web "sed s/CALLER/web/ allow.yaml | kubectl apply -f -"]
       also:
-        - [&cart "sed s/CALLER/cart/ allow.yaml | kubectl apply -f -", *web]
+        - [&cart "sed s/CALLER/cart/ allow.yaml | kubectl apply -f -", *web, kubectl delete networkpolicy allow-cart]
       half:
         down: [*cart]
+        extra: [*web, *cart]
     after: {light: [policies]}
 
   - id: namespaces
@@ -174,6 +179,9 @@ steps:
         || n.spec.egress.all(r, has(r.ports) && r.ports.all(p, has(p.port) && p.port == 53)))
       holds: 2s
       near:
+        local: >-
+          object("NetworkPolicy", "web-to-dns").spec.egress.all(r, r.to.all(peer, has(peer.podSelector) && !has(peer.namespaceSelector)))
+          && request("http://pay", "web").code == 0
         namespace: 'object("NetworkPolicy", "web-to-dns").exists && request("http://pay", "web").code == 0'
         wide: >-
           answers("web") && object("NetworkPolicy", "web-to-dns").spec.egress.exists(r,
@@ -183,6 +191,7 @@ steps:
       also:
         - ["kubectl patch networkpolicy web-out --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/egress/-\",\"value\":{\"ports\":[{\"port\":53,\"protocol\":\"UDP\"}]}}]'"]
       half:
+        local: ["sed '/namespaceSelector/,/kube-system/d; s/^      podSelector/    - podSelector/' web-to-dns-right.yaml | kubectl apply -f -"]
         namespace: ["sed s/kube-system/default/ web-to-dns-right.yaml | kubectl apply -f -"]
         wide: ["sed 's/53, protocol: TCP/8080, protocol: TCP/' web-to-dns-right.yaml | kubectl apply -f -"]
         removed: [kubectl delete networkpolicy web-out]

@@ -48,6 +48,7 @@ steps:
     do:
       terminal: kubectl logs deployment/canary
       prints: 'lookup payments: no such host'
+      slips: {stable: 'kubectl logs .*\bweb\b(?!-canary)'}
     see: {right: c}
     after: {}
 
@@ -141,11 +142,14 @@ steps:
       holds: 2s
       near:
         more: 'failing("shop.local/") > 10'
+        fewer: 'failing("shop.local/") > 0 && failing("shop.local/") < 10'
+      progress: [fewer]
       solution: [kubectl apply -f route-stable.yaml]
       also:
         - [kubectl apply -f gateway.yaml]
       half:
         more: [kubectl apply -f released.yaml]
+        fewer: ["sed 's/weight: 9/weight: 99/' route.yaml | kubectl apply -f -"]
         repairs-the-canary: ["kubectl set env deployment/canary PAY_URL=http://pay", *one, wait 30s]
     after: {light: [users]}
 
@@ -155,6 +159,8 @@ steps:
   - id: your-turn
     figures: [gateway shop.local/ web rc1 rc2]
     challenge:
+      # Failed requests add up while the learner edits the route.
+      speed: 1
       hints_done:
         - 'object("HTTPRoute", "shop").spec.rules.exists(r, r.backendRefs.size() > 1)'
 

@@ -179,10 +179,12 @@ steps:
         !("kube-controller-manager" in machine("cp-1").stopped)
         && objects("Pod", "app=web").all(p, has(p.metadata.ownerReferences))
       holds: 3s
+      slips: {service: 'ssh \S+ (sudo )?systemctl \w+ (kube-)?controller'}
       solution: [*start-controllers]
       also:
         - [ssh cp-1 cp /root/kube-controller-manager.yaml /etc/kubernetes/manifests/]
       half:
+        service: [ssh cp-1 systemctl start kube-controller-manager]
         restarts-the-kubelet: [ssh cp-1 systemctl restart kubelet]
     after: {light: [controllers]}
 
@@ -205,6 +207,7 @@ steps:
         - [kubectl create -f blog.yaml]
       half:
         dry-run: [kubectl apply -f blog.yaml --dry-run=server]
+    after: {}
 
   - id: operator
     figures: [control-loop custom]

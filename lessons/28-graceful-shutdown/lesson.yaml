@@ -56,9 +56,13 @@ steps:
     do:
       terminal: kubectl logs deployment/ingress-nginx-controller -n ingress-nginx
       prints: 'Connection refused\) while connecting to upstream'
+      slips: {namespace: 'kubectl logs (?!.*(-n|--namespace)[ =]*ingress-nginx)\S*ingress-nginx'}
     see: {right: b}
+    after: {}
 
   - id: race
+    # The first rollout's timeline would answer this step's question.
+    start: first
     controls: [release]
     do:
       goal: shutdowns("booking")[0].refused && shutdowns("booking")[0].age < seconds() && answers("booking")
@@ -134,7 +138,7 @@ steps:
     after: {light: [timeline]}
 
   - id: deadline
-    figures: &grace [shutdown booking grace]
+    figures: [shutdown booking grace later]
     controls: [release]
     predict:
       right: c
@@ -168,7 +172,7 @@ steps:
     after: {light: [timeline]}
 
   - id: tune
-    figures: *grace
+    figures: [shutdown booking grace]
     controls: [sleep, grace, release]
     do:
       speed: 4
@@ -204,6 +208,7 @@ steps:
           - *status
           - *release
           - wait 20s
+    after: {light: [timeline]}
     rule: {about: tune/rule}
 
   - id: your-turn

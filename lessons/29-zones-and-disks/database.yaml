@@ -9,6 +9,31 @@ placement:
   kube-system/coredns: [cp-1, cp-1]
   ingress-nginx/ingress-nginx-controller: [cp-1, cp-1]
 manifests: |
+  # The shop's image calls cart and pay. They run on the control plane, out of the picture and of every failure.
+  apiVersion: v1
+  kind: Namespace
+  metadata: {name: backend}
+  ---
+  apiVersion: v1
+  kind: Pod
+  metadata: {name: cart, namespace: backend, labels: {app: cart}}
+  spec: {nodeName: cp-1, containers: [{name: cart, image: "shop.local/v2/cart:2.0"}]}
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata: {name: cart, namespace: backend}
+  spec: {selector: {app: cart}, ports: [{port: 80, targetPort: 8080}]}
+  ---
+  apiVersion: v1
+  kind: Pod
+  metadata: {name: pay, namespace: backend, labels: {app: pay}}
+  spec: {nodeName: cp-1, containers: [{name: pay, image: "shop.local/v2/pay:2.0"}]}
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata: {name: pay, namespace: backend}
+  spec: {selector: {app: pay}, ports: [{port: 80, targetPort: 8080}]}
+  ---
   apiVersion: v1
   kind: ConfigMap
   metadata: {name: schema}
@@ -66,8 +91,8 @@ manifests: |
             env:
               - {name: DB_HOST, value: db}
               - {name: DB_PASSWORD, value: open-sesame}
-              - {name: CART_URL, value: "http://cart"}
-              - {name: PAY_URL, value: "http://pay"}
+              - {name: CART_URL, value: "http://cart.backend"}
+              - {name: PAY_URL, value: "http://pay.backend"}
             resources:
               requests: {cpu: 500m}
             readinessProbe:

@@ -95,8 +95,8 @@ steps:
     after: {light: [volumes]}
 
   - id: stuck
-    # The disks would give the diagnosis away.
-    figures: &symptoms [stage workers customers services]
+    # Where the disk is attached would give the diagnosis away.
+    figures: &symptoms [stage workers zones disks symptoms, traffic web]
     controls: [power]
     predict:
       right: c
@@ -187,8 +187,6 @@ steps:
     after: {light: [queue, volumes]}
 
   - id: return
-    # The caption would report that this lab has no cart, which the shop's image can call.
-    explanations: never
     controls: [zone-a]
     do:
       control: terminal
@@ -213,6 +211,7 @@ steps:
         lost: [kubectl delete pvc orders --wait=false]
         leftover: [power-on zone/a, kubectl taint node worker-2 node.kubernetes.io/out-of-service-, wait 2m]
         tainted: [power-on zone/a, wait 40s]
+    after: {light: [pod/web]}
     rule: {about: release/do}
 
   - id: your-turn

@@ -6,7 +6,7 @@ from tests.browser.learner import Learner
 from tests.browser.visitor import Visit
 
 
-def test_only_a_pod_that_mina_creates_completes_the_opening(visit: Visit) -> None:
+def test_only_a_pod_that_mina_creates_leaks_the_password(visit: Visit) -> None:
     learner = Learner(visit(), "who-can-read-a-secret")
     page, terminal = learner.page, learner.page.locator("#terminal")
 
@@ -19,3 +19,9 @@ def test_only_a_pod_that_mina_creates_completes_the_opening(visit: Visit) -> Non
     page.get_by_role("button", name="Run a pod").click()
 
     expect(learner.column).not_to_have_attribute("data-at", "audit/do")
+
+    expect(learner.column).to_have_attribute("data-at", "log/do")
+    expect(page.locator(".way.leaked")).to_have_count(0)
+    learner.visitor.enter_command("kubectl logs peek --as mina")
+
+    expect(page.locator(".way.leaked")).to_contain_text("Printed in the log")

@@ -154,6 +154,22 @@ def check_a_manifest_is_pasted_written_changed_in_the_editor_and_applied(learner
     learner.advance_until_output(r"a: after\n[^$]*\n1\n")
 
 
+def check_a_diff_colors_only_its_changed_lines(learner: Visitor) -> None:
+    learner.enter_command(
+        "printf '%s\\n' '- listed' '--- live' '+++ file' '@@ -1 +1 @@' -old +new ' same'"
+    )
+    log = learner.page.get_by_role("log")
+    expect(log.get_by_text("+new", exact=True)).to_be_visible()
+
+    old, new, *others = (
+        log.get_by_text(text).last.evaluate("element => getComputedStyle(element).color")
+        for text in ("-old", "+new", "- listed", "--- live", "same")
+    )
+
+    assert len(set(others)) == 1
+    assert len({old, new, *others}) == 3
+
+
 def check_the_prompt_shows_the_working_directory(learner: Visitor) -> None:
     page = learner.page
 
@@ -359,6 +375,8 @@ def test_working_with_files_and_shells(visit: Visit) -> None:
     check_kubectl_debug_opens_a_shell_in_an_ephemeral_container(learner)
     clear(learner)
     check_exit_leaves_a_chroot_before_the_node_shell(learner)
+    clear(learner)
+    check_a_diff_colors_only_its_changed_lines(learner)
     clear(learner)
     check_the_prompt_shows_the_working_directory(learner)
 

@@ -94,6 +94,18 @@ test("widths measure memory while memory is what keeps a pod waiting", () => {
   assert.ok(block("film-a").x > 0 && right(block("film-a")) < layout.width);
 });
 
+test("a lesson draws a disk in its zone, and only names its worker where that gives nothing away", () => {
+  const store = lab(SHOP);
+  const disk = { orders: { node: "worker-1", claim: "default/orders", attached: true, detaches_at: null } };
+  const withDisk = { ...store, table: (name) => (name === "disk" ? disk : store.table(name)) };
+  const disks = (...figure) => {
+    const { zones, rows } = stage(withDisk, LAPTOP, { setup: setupOfFigures([figure]) }).scene;
+    return [zones, rows].map((places) => places.flatMap(({ tags }) => tags).filter(({ look }) => look === "disk").map(({ text }) => textAt(text, NOW)));
+  };
+  assert.deepEqual(disks("zones", "web"), [["Disk for orders · ↔ worker-1"], []]);
+  assert.deepEqual(disks("stage", "workers", "zones", "disks", "symptoms"), [["Disk for orders"], []]);
+});
+
 test("pods keep their places when another one is added", () => {
   const [before, after] = [SHOP, [...SHOP, pod("web-c", "worker-1", { created: 5 })]].map((pods) => stage(lab(pods)));
   for (const { name } of SHOP) assert.deepEqual([after.block(name).x, after.block(name).y], [before.block(name).x, before.block(name).y]);

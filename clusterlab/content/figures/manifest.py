@@ -1,7 +1,7 @@
 """`manifest FILE`: the Deployments and Services in one of the terminal's files, each beside its live object.
 
 Differences are marked. An object that was applied, but is no longer in the file, stays in the picture. `file`
-highlights the file. `manifest FILE covered` hides the live images until the step shows its `explanations`.
+highlights the file. The option `later` hides the live images until the step shows its `explanations`.
 
 `manifest BASE OVERLAY…` takes the folders of kustomizations instead. It shows what each overlay changes in the
 base's Deployment, above the live Deployment. A folder's name highlights it.
@@ -12,9 +12,12 @@ from collections.abc import Iterator, Sequence
 from clusterlab.content.figures.figure import Figure
 from simulation.projection.deltas import Tables
 
+OPTIONS = ("later",)
 
-def _shows(tables: Tables, paths: Sequence[str]) -> Iterator[str]:
-    has_overlays = len(paths) > 1 and paths[1] != "covered"
+
+def _shows(tables: Tables, words: Sequence[str]) -> Iterator[str]:
+    paths = [words[0], *(word for word in words[1:] if word not in OPTIONS)]
+    has_overlays = len(paths) > 1
     yield from paths if has_overlays else ["file"]
     for key in [f"Folder/{paths[0]}"] if has_overlays else [f"File/{paths[0]}", "Applied"]:
         for each in tables.get("manifest", {}).get(key, {}).get("objects") or ():
@@ -24,4 +27,4 @@ def _shows(tables: Tables, paths: Sequence[str]) -> Iterator[str]:
                 yield f"service/{each['name']}"
 
 
-FIGURE = Figure(_shows, required=("FILE",), takes_names=True, topics=("manifest",))
+FIGURE = Figure(_shows, required=("FILE",), options=OPTIONS, takes_names=True, topics=("manifest",))

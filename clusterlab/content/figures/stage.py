@@ -65,7 +65,7 @@ LAYERS: dict[str, tuple[str, ...]] = {
     "known": (),  # Shows the second timer before it starts.
     "follow": (),  # The timers follow the subject's pod, and use its toleration.
     "kubelets": ("kubelet",),  # Each worker's kubelet, while explanations are shown.
-    "symptoms": (),  # Hides a stopped process until the control plane notices it.
+    "symptoms": (),  # Hides a stopped process until the control plane notices it, and where a disk is attached.
     # Where pods may go.
     "taints": ("taint",),
     "placement": ("taint", "label", "rules"),  # Taints and labels, and the subject's rules.
@@ -73,7 +73,7 @@ LAYERS: dict[str, tuple[str, ...]] = {
     "zones": (),
     "disks": (
         "volumes",
-    ),  # With `zones`: what each disk holds, and the disks that aren't attached.
+    ),  # With `zones`: each disk in its zone, with what it holds and where it's attached.
     "cost": ("cost",),  # What the workers cost, and how many requests have failed.
 }
 """Each layer, with the names that it adds for `light`. static/js/views/stage/view.ts has the same list."""

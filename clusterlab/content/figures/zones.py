@@ -1,6 +1,6 @@
 """`zones SERVICE`: a preset of the stage, with the workers by zone, their zonal disks and the requests to a Service.
 
-A disk is drawn on the worker that it's attached to. `volumes` highlights the disks, and `queue` the Pending pods.
+A disk is drawn in its zone, and names its worker. `volumes` highlights the disks, and `queue` the Pending pods.
 """
 
 from collections.abc import Sequence

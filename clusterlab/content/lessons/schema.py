@@ -165,7 +165,7 @@ class Task(Record):
     progress: list[str] = []
     """The near misses that are steps toward the goal, and not mistakes."""
     slips: dict[str, str] = {}
-    """Near misses that leave no trace in the lab: a pattern of the line that failed."""
+    """Near misses that leave no trace in the lab: a pattern of the line that failed, or that missed `prints`."""
     values: dict[str, Condition] = {}
     solution: list[str] = []
     also: list[list[str]] = []

@@ -30,6 +30,12 @@ checks:
     within: 1m
     near:
       lost: *lost
+      local: >-
+        object("Deployment", "db").spec.template.spec.volumes.exists(v,
+        has(v.persistentVolumeClaim) && object("pvc", v.persistentVolumeClaim.claimName).spec.storageClassName == "standard")
+      zonal: >-
+        object("Deployment", "db").spec.template.spec.volumes.exists(v,
+        has(v.persistentVolumeClaim) && object("pvc", v.persistentVolumeClaim.claimName).spec.storageClassName == "zonal-disk")
 solution:
   - &claim |-
     cat > claim.yaml <<EOF
@@ -52,6 +58,7 @@ partial:
   local-disk:
     earns: [claim, pod]
     do: [*claim, sed -i s/nfs-csi/standard/ claim.yaml, *mount, *apply]
+    says: {node: local}
   unused-claim:
     earns: [claim]
     do: [*claim, *apply]

@@ -28,7 +28,7 @@ checks:
         kubectl -n {ns} auth can-i --list --no-headers --as=system:serviceaccount:default:{bot}
         | sed -E 's/\[[^]]*\] +\[[^]]*\] +\[//; s/\]//'
         | awk '/^[^ ]/ { for (i = 2; i <= NF; i++) print $i ":" $1 }'
-        | grep -vE ':selfsubject|:clustertrustbundles|^(get|patch):deployments(.apps)?$' | head -1 > extra.txt
+        | grep -vE ':selfsubject|:clustertrustbundles|^(get|patch):deployments(.apps)?$' | head -1 | tr : ' ' > extra.txt
     expect: file("extra.txt") == ""
     within: 1s
     near:

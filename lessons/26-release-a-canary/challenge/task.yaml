@@ -12,6 +12,8 @@ setup:
   - sed 's/NAME/{bad}/; s/HOST/payments/' candidate.yaml | kubectl apply -f -
   - kubectl apply -f shop-route.yaml
   - kubectl delete ingress shop
+  - wait 1m
+  - load 100/s http://shop.local/
 checks:
   share:
     points: 4
@@ -33,11 +35,15 @@ checks:
     within: 1s
     near:
       empty: object("HTTPRoute", "shop").spec.rules.exists(r, r.backendRefs.exists(b, service(b.name).endpoints == 0))
+  careful:
+    expect: failed("shop.local/", "opened") <= 1000
+    within: 1s
+    values: {lost: 'failed("shop.local/", "opened")'}
   stable:
     expect: deployment("web").ready > 0 && deployment("web").image.endsWith(":2.0")
     within: 1s
 solution:
-  - |
+  - &canary |
     kubectl apply -f - <<EOF
     apiVersion: gateway.networking.k8s.io/v1
     kind: HTTPRoute
@@ -60,13 +66,24 @@ also:
   - - >-
       kubectl patch httproute shop --type=merge -p '{"spec":{"rules":[{"backendRefs":[
       {"name":"web","port":80,"weight":{ratio}},{"name":"{good}","port":80},{"name":"{bad}","port":80,"weight":0}]}]}}'
+  - - &broken >-
+      kubectl patch httproute shop --type=merge -p '{"spec":{"rules":[{"backendRefs":[
+      {"name":"web","port":80,"weight":{ratio}},{"name":"{bad}","port":80}]}]}}'
+    - wait 3m
+    - *canary
 partial:
   broken-candidate:
     earns: []
+    do: [*broken]
+  tried-on-everyone:
+    earns: []
+    says: {careful: found}
     do:
       - >-
         kubectl patch httproute shop --type=merge -p '{"spec":{"rules":[{"backendRefs":[
-        {"name":"web","port":80,"weight":{ratio}},{"name":"{bad}","port":80}]}]}}'
+        {"name":"web","port":80},{"name":"rc1","port":80},{"name":"rc2","port":80}]}]}}'
+      - wait 40s
+      - *canary
   weights-as-percentages:
     earns: []
     says: {share: close}

@@ -1,5 +1,6 @@
 """The `job` table: a row for each Job and CronJob, with its runs. A Job's runs are pods, and a CronJob's are Jobs."""
 
+import re
 from itertools import takewhile
 
 from simulation.kernel.units import SECOND, Instant
@@ -18,6 +19,7 @@ from simulation.projection.subjects.parts import first_few, shorten, user_object
 
 RESULTS = {"Succeeded": "succeeded", "Complete": "succeeded", "Failed": "failed"}
 """The result that a pod's phase or a Job's condition stands for."""
+JOB_IN_EVENT = re.compile(r"job:? ([a-z0-9.-]+)")
 
 
 def read(world: World) -> Rows:
@@ -62,7 +64,7 @@ def _retry_at(runs: list[Row]) -> Instant | None:
 
 def _cron_job_row(world: World, cron_job: CronJob) -> Row:
     jobs = world.store.by(JOBS_BY_OWNER, cron_job.metadata.uid)
-    runs = _latest([_job_run(job) for _, job in jobs])
+    runs = _latest([*(_job_run(job) for _, job in jobs), *_replaced_runs(world, cron_job)])
     first = runs[0]["start"] if runs else cron_job.metadata.creation_timestamp or 0
     return {
         "start": first - world.calendar.unix_of(first) % 60 * SECOND,
@@ -72,6 +74,28 @@ def _cron_job_row(world: World, cron_job: CronJob) -> Row:
         "active": len(cron_job.status.active),
         "next_at": next_run_at(world, cron_job),
     }
+
+
+def _replaced_runs(world: World, cron_job: CronJob) -> list[Row]:
+    """Return the Jobs that the policy `Replace` has deleted. Only the CronJob's events still name them."""
+    if cron_job.spec.concurrency_policy != "Replace":
+        return []
+    times: dict[str, dict[str, Instant]] = {}
+    for event in world.events.rows(world.now):
+        if event.uid == cron_job.metadata.uid and (job := JOB_IN_EVENT.search(event.message)):
+            times.setdefault(job[1], {})[event.reason] = event.last
+    return [
+        {
+            "key": f"{cron_job.metadata.namespace}/{name}",
+            "start": at["SuccessfulCreate"],
+            "end": at["SuccessfulDelete"],
+            "result": "failed",
+            "status": "Replaced",
+            "pods": 0,
+        }
+        for name, at in times.items()
+        if at.keys() == {"SuccessfulCreate", "SuccessfulDelete"}
+    ]
 
 
 def _latest(runs: list[Row]) -> list[Row]:
@@ -99,4 +123,5 @@ def _job_run(job: Job) -> Row:
         "end": ending.last_transition_time if ending else None,
         "result": RESULTS[ending.type] if ending else "",
         "status": ending.type if ending else "Suspended" if job.spec.suspend else "Running",
+        "pods": job.status.active,
     }

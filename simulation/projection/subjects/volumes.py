@@ -72,6 +72,10 @@ def _pod(world: World, pod: Pod) -> Row:
             f"{pod.metadata.namespace}/{shorten(name)}"
             for name in first_few(volumes.claim_names(pod))
         ],
+        "has_unmounted_claim": any(
+            "persistentVolumeClaim" in each and not _mount_paths(pod, each["name"])
+            for each in pod.spec.rest.get("volumes") or ()
+        ),
         "empty_dirs": [
             _contents(run.written if run else {}, f"/{name}")
             | {"name": shorten(name), "mounts": _mount_paths(pod, name)}

@@ -61,5 +61,6 @@ function caption(run, now) {
   if (run.due) return t("in {span}", { span: lasting(Math.max(run.due - now, 0)) });
   if (run.pause !== null) return t("after {span}", { span: lasting(run.start - run.pause) });
   if (run.restarts) return many("{n} restart", "{n} restarts", run.restarts);
-  return run.status === "ContainerCreating" ? t("Starting") : run.status;
+  if (run.pods > 1) return many("{n} pod", "{n} pods", run.pods);
+  return { ContainerCreating: t("Starting"), Replaced: t("Replaced") }[run.status] ?? run.status;
 }

@@ -2,7 +2,7 @@
 
 import { h } from "preact";
 import { kindLabel, named, podsOf, state, thing } from "./parts.tsx";
-import { span, t } from "../words.js";
+import { many, span, t } from "../words.js";
 import { timeline } from "./job-timeline.js";
 import "../../css/figures/job.css";
 
@@ -54,8 +54,9 @@ const tally = (label, count, total) => h("span", { class: "title" }, label, h("b
 function cronJobParts(view, cronJob) {
   const { active, next_at: next, runs } = cronJob;
   const wait = next - view.now;
+  const pods = runs.reduce((sum, run) => sum + run.pods, 0);
   return {
-    status: active ? state(active > 1 ? "bad" : "", t("{n} running", { n: active }))
+    status: active ? state(active > 1 ? "bad" : "", [many("{n} Job running", "{n} Jobs running", active), pods > active && ` · ${many("{n} pod", "{n} pods", pods)}`])
       : state("", next === null ? t("Suspended") : t("Next run in {span}", { span: wait > HOUR ? roughly(wait) : span(wait) })),
     top: schedule(view, cronJob.schedule),
     runs: timeline(view, "Job", cronJob),

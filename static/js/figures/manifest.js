@@ -10,6 +10,7 @@ export const topics = ["manifest"];
 
 const PODS_SHOWN = 4;
 const UNKNOWN = "?";
+const LATER = "later";
 const FIELDS = ["replicas", "image"];
 const ICONS = {
   file: "M3.5 1.8h5.5l3.5 3.5v9h-9zM9 1.8v3.5h3.5",
@@ -18,8 +19,8 @@ const ICONS = {
 };
 
 export function draw(view, path, ...words) {
-  if (words[0] === "covered") return comparison(view, path, !view.explains);
-  return words.length ? overlayTree(view, path, words) : comparison(view, path, false);
+  const overlays = words.filter((word) => word !== LATER);
+  return overlays.length ? overlayTree(view, path, overlays) : comparison(view, path, words.includes(LATER) && !view.explains);
 }
 
 /** Return a row's objects: null if its file has an error, and none before the table arrives. */

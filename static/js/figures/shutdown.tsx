@@ -20,9 +20,10 @@ const TICKS = [0, 0.2, 0.4, 0.6, 0.8];
 
 const seconds = (ms: number): string => t("{n} s", { n: Math.round(ms / 100) / 10 });
 
-export function draw(view: FigureView, app: string, option?: string): VNode {
+export function draw(view: FigureView, app: string, ...options: string[]): VNode {
   const rows = Object.values(view.store.table("shutdown")).filter((row) => row.app === app);
   const latest = rows.sort((a, b) => a.began_at - b.began_at).at(-1);
+  const hasGrace = options.includes("grace") && (!options.includes("later") || view.explains || latest?.exit_code === KILLED);
   return (
     <div class={`roomy ${styles.shutdown}`}>
       <div class={styles.top}>
@@ -33,7 +34,7 @@ export function draw(view: FigureView, app: string, option?: string): VNode {
         {failedSoFar(view)}
       </div>
       {latest
-        ? named(view, ["timeline"], { class: `card ${styles.timeline}` }, timeline(latest, view.now, option === "grace"))
+        ? named(view, ["timeline"], { class: `card ${styles.timeline}` }, timeline(latest, view.now, hasGrace))
         : named(view, ["timeline"], { class: `card vacant ${styles.timeline}` }, t("When a pod shuts down, its timeline appears here."))}
     </div>
   );

@@ -19,7 +19,7 @@ export function draw(view, name, ...options) {
     const key = `default/${name}-${ordinal}`;
     const storage = rowsOf(view, "Pod")[key];
     const claim = claims.find(([each]) => storage?.claims.includes(each)) ?? claims.find(([each]) => each.startsWith("default/") && each.endsWith(`-${name}-${ordinal}`));
-    return { key, pod: view.store.table("pod")[key], claim, emptyDir: storage?.empty_dirs[0] };
+    return { key, pod: view.store.table("pod")[key], claim, emptyDir: storage?.empty_dirs[0], isUnmounted: storage?.has_unmounted_claim };
   });
   const columns = places.slice(0, Math.max(COLUMNS.least, places.findLastIndex(({ pod, claim }) => pod || claim) + 1));
   const client = options.find((word) => word.startsWith("from="))?.slice("from=".length);
@@ -54,20 +54,20 @@ function caller(view, name, app, { hosts, service: podService, variable, resolve
 const dnsName = ({ name }, { service, resolves }) => h("small", null,
   h("code", null, `${name}.${service}`), h("br"), resolves?.includes(name) ? state("ok", "✓ DNS") : state("bad", ["✕ ", t("Unknown host")]));
 
-function column(view, { key, pod, emptyDir, claim: [claimKey, claim] = [] }, number, set, options) {
+function column(view, { key, pod, emptyDir, isUnmounted, claim: [claimKey, claim] = [] }, number, set, options) {
   const volume = claim && rowsOf(view, "PersistentVolume")[claim.volume];
   const place = (name, ...content) => h("div", { key: `${name} ${number}`, class: name, style: `grid-column:${number}` }, content);
   return [
     place("pod-place", pod
       ? storagePod(view, key, { name: pod.name, detail: null },
         options.includes("names") && set && dnsName(pod, set),
-        !claim && emptyDir && disk(view, "emptyDir", "emptydir", emptyDir),
+        (!claim || isUnmounted) && emptyDir && disk(view, "emptyDir", "emptydir", emptyDir),
         options.includes("addresses") && h("code", null, pod.ip || "–"),
         options.includes("images") && h("code", { class: pod.image === set?.image ? "tag neutral" : "tag warn dashed" }, pod.image))
       : claim && h("small", { class: "card vacant" }, t("No pod"))),
     claim && place("storage",
-      link(pod ? "connected" : ""),
-      claimCard(view, claimKey, claim, claim.status !== "Bound" && claimStatus(claim)),
+      link(pod && !isUnmounted ? "connected" : ""),
+      claimCard(view, claimKey, claim, claim.status !== "Bound" ? claimStatus(claim) : isUnmounted && state("warn", t("Not mounted"))),
       volume && [link("connected"), disk(view, t("Volume"), "persistent-volume", volume)]),
   ];
 }

@@ -30,3 +30,25 @@ def test_a_cron_job_shows_overlapping_jobs_from_the_top_of_a_minute():
     assert row["active"] == 2
     assert [round((each["start"] - row["start"]) / MINUTE, 1) for each in row["runs"]] == [0, 1]
     assert [each["end"] for each in row["runs"]] == [None, None]
+    assert [each["pods"] for each in row["runs"]] == [1, 1]
+
+
+def replacing_lab(seconds):
+    lab = a_lab()
+    run(
+        lab,
+        f"kubectl create cronjob renew --image=busybox --schedule='* * * * *' -- sleep {seconds}",
+    )
+    run(lab, """kubectl patch cronjob renew -p '{"spec":{"concurrencyPolicy":"Replace"}}'""")
+    return lab
+
+
+def test_a_cron_job_still_shows_the_jobs_that_it_replaced():
+    runs = row_after(replacing_lab(150), 3 * MINUTE + SECOND, "default/CronJob/renew")["runs"]
+    assert [each["status"] for each in runs] == ["Replaced", "Replaced", "Running"]
+    assert abs(runs[0]["end"] - runs[1]["start"]) <= SECOND
+
+
+def test_a_finished_job_that_left_the_history_was_not_replaced():
+    runs = row_after(replacing_lab(1), 6 * MINUTE, "default/CronJob/renew")["runs"]
+    assert [each["status"] for each in runs] == ["Complete"] * 3

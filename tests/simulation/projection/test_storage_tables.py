@@ -86,6 +86,15 @@ def test_a_pod_shows_its_claims_and_the_files_in_its_empty_dir():
     assert rows["PersistentVolumeClaim/default/orders"]["status"] == "Terminating"
 
 
+@pytest.mark.parametrize(("mounted", "expected"), [("data", False), ("scratch", True)])
+def test_a_pod_shows_whether_it_mounts_its_claim(mounted, expected):
+    lab = a_lab()
+    manifest = DATABASE.replace("name: data, mountPath", f"name: {mounted}, mountPath")
+    run(lab, "kubectl apply -f m.yaml", manifest.replace("CLASS", "standard"))
+    lab.advance(lab.now + 5 * SECOND)
+    assert volumes.read(lab.world)["Pod/default/db-0"]["has_unmounted_claim"] == expected
+
+
 def test_a_stateful_sets_pod_has_a_name_once_a_headless_service_selects_it():
     lab = database_lab()
     run(lab, "kubectl create service clusterip databases --clusterip=None")

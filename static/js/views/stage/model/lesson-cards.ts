@@ -127,7 +127,8 @@ function drainCards(view: View): Card[] {
   }[command.state];
   const refusals = command?.refusals ? { text: t("refused {n}×", { n: number(command.refusals) }), level: "bad" as const } : undefined;
   return present<Card>(
-    { key: "drain", names: ["drain"], term: "drain", width: 15, look: command ? undefined : "vacant", lines: [[{ text: ["kubectl drain", ...command?.nodes ?? []].join(" "), look: "code" }], present(status, refusals)] },
+    // A script's drain is forgotten when it ends, so beside a budget, no card is better than "Not running".
+    (command || !view.setup.subject) && { key: "drain", names: ["drain"], term: "drain", width: 15, look: command ? undefined : "vacant", lines: [[{ text: ["kubectl drain", ...command?.nodes ?? []].join(" "), look: "code" }], present(status, refusals)] },
     view.setup.subject && budgetCard(view, budgets, view.setup.subject),
   );
 }

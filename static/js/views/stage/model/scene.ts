@@ -203,7 +203,7 @@ export interface Scene {
   /** A large cluster has one square for each worker. */
   crowd?: { card: Card; squares: { name: string; level: Level; isNamed: boolean; hasGained: boolean }[] };
   rows: Row[];
-  /** The zones that get a frame, each with the disks that aren't attached. */
+  /** The zones that get a frame, each with the disks that aren't drawn on a worker. */
   zones: { name: string; isDown: boolean; tags: Tag[] }[];
   /** Null keeps its place, for the key to the picture. */
   caption?: Caption | null;

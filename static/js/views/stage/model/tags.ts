@@ -3,7 +3,7 @@
 import { appColor } from "../../../cluster/color.ts";
 import { nodeStatus } from "../../../cluster/status.ts";
 import { linkWords } from "../../../cluster/wording.ts";
-import type { PodRow, Tables } from "../../../core/rows.ts";
+import type { PodRow, Rows, Tables } from "../../../core/rows.ts";
 import { shortTaint, wordsFor } from "../../../panels/verdicts.js";
 import { between, lasting, many, span, stopwatch, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
@@ -142,16 +142,21 @@ export function diskTag(store: Tables, claim: string, note: (now: number) => str
   };
 }
 
-/** A disk stays on a dead node until it's detached. */
+/** A disk stays attached to a dead node until it's detached. The `disks` layer draws it apart from the node, so it names the node. */
+export function attachedDiskTag(view: View, { node, claim, attached, detaches_at: due }: Rows["disk"]): Tag {
+  const { store } = view;
+  if (has(view, "symptoms")) return diskTag(store, claim, () => "");
+  const isStuck = store.table("node")[node]?.ready !== "True";
+  const isTimed = due && (view.explains || has(view, "disks"));
+  const status = (now: number) => (!attached ? t("attaching") : !isStuck ? "" : isTimed && due > now ? t("detaches in {span}", { span: countdown(due, now) }) : t("still attached"));
+  const note = (now: number) => present(has(view, "disks") && `↔ ${node}`, status(now)).join(" ");
+  return { ...diskTag(store, claim, note), level: isStuck || !attached ? "warn" : "" };
+}
+
 function diskTags(view: View, name: string, pods: PodRow[]): Tag[] {
   const { store } = view;
-  const disks = Object.values(store.table("disk"));
-  const isStuck = store.table("node")[name]?.ready !== "True";
-  const attached = disks.filter((disk) => disk.node === name).map(({ claim, attached, detaches_at: due }): Tag => {
-    const isTimed = due && (view.explains || has(view, "disks"));
-    const note = (now: number) => (!attached ? t("attaching") : !isStuck ? "" : isTimed && due > now ? t("detaches in {span}", { span: countdown(due, now) }) : t("still attached"));
-    return { ...diskTag(store, claim, note), level: isStuck || !attached ? "warn" : "" };
-  });
+  const disks = has(view, "symptoms") ? [] : Object.values(store.table("disk"));
+  const attached = has(view, "disks") ? [] : disks.filter((disk) => disk.node === name).map((disk) => attachedDiskTag(view, disk));
   const claims = pods.flatMap((pod) => store.table("volumes")[`Pod/${podKey(pod)}`]?.claims ?? []);
   const holder = disks.find((disk) => disk.node !== name && claims.includes(disk.claim))?.node;
   return present<Tag>(...attached, holder && { key: "awaits", look: "dashed", level: "warn", text: t("waiting for the disk on {node}", { node: holder }) });

@@ -10,7 +10,7 @@ import { has, type View } from "../view.ts";
 import { amount, freeOf, units } from "./amounts.ts";
 import { byAge, findShortage } from "./pods.ts";
 import { type Block, present, type Resource, type Row, type Scene, type Span } from "./scene.ts";
-import { diskTag, tagsOf } from "./tags.ts";
+import { attachedDiskTag, diskTag, tagsOf } from "./tags.ts";
 import { followedPod } from "./timers.ts";
 
 /** A cluster needs three zones to survive the loss of any one. With fewer, they would only be clutter, unless a disk is tied to one. */
@@ -105,7 +105,10 @@ function zonesOf(view: View, rows: Row[]): Scene["zones"] {
   return names.map((name) => ({
     name,
     isDown: rows.every((row) => row.zone !== name || row.look === "off"),
-    tags: loose.filter(({ zone }) => zone === name).map(({ claim }) => diskTag(store, claim, () => t("not attached"))),
+    tags: [
+      ...disks.filter(({ node }) => has(view, "disks") && store.table("machine")[node]?.zone === name).map((disk) => attachedDiskTag(view, disk)),
+      ...loose.filter(({ zone }) => zone === name).map(({ claim }) => diskTag(store, claim, () => t("not attached"))),
+    ],
   }));
 }
 
