@@ -95,19 +95,19 @@ def test_reset_asks_first_and_restores_the_starter_file(visit: Visit) -> None:
     page.get_by_role("button", name="Take the challenge").click()
     test = page.get_by_role("button", name="Test my solution")
     expect(page.locator("#picture #goals")).to_be_visible()
-    expect(page.get_by_role("tab", name="Terminal")).to_have_attribute("aria-selected", "true")
-    place = test.bounding_box()
-    page.get_by_role("tab", name="Editor").click()
+    # The task names a file, so the challenge opens with it.
+    expect(page.get_by_role("tab", name="Editor")).to_have_attribute("aria-selected", "true")
     expect(editor).to_contain_text("apiVersion")
     expect(page.locator("#goals")).to_be_in_viewport(ratio=1)
-    assert test.bounding_box() == place
+    place = test.bounding_box()
     editor.fill("# my mistake")
+    page.get_by_role("tab", name="Terminal").click()
+    assert test.bounding_box() == place
 
     page.get_by_role("button", name="Reset", exact=True).click()
     page.get_by_role("button", name="Really reset?").click()
 
-    expect(page.get_by_role("tab", name="Terminal")).to_have_attribute("aria-selected", "true")
-    page.get_by_role("tab", name="Editor").click()
+    expect(editor).to_be_visible()
     expect(editor).to_contain_text("apiVersion")
 
 
@@ -120,6 +120,7 @@ def test_a_hint_that_is_already_done_is_skipped_and_the_command_is_noted(visit: 
     hint.click()
     expect(page.locator("[data-hint]")).to_contain_text("a binding has to go")
 
+    page.get_by_role("tab", name="Terminal").click()
     visitor.enter_command("kubectl delete clusterrolebinding quick-fix")
     expect(page.locator("[data-hint]")).to_contain_text("already done")
     hint.click()

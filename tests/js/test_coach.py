@@ -87,6 +87,7 @@ def coach(
         ("kubctl get pods", "Did you mean `kubectl`?"),
         ("ㅏㅕㅠㄷㅊ시", "keyboard"),
         ("kubectl get ㅔㅐㅇㄴ", "Korean letters"),
+        ("kubectl scale deploy pay --replicas=3개", "only the number"),
         ("kubectlget pods", "`kubectl get pods`"),
         ("replicas: 3", "looks like YAML"),
         ("kubectl logs POD", "`POD` is a placeholder"),
@@ -251,6 +252,24 @@ def test_a_field_is_compared_with_the_instructions(call: Call) -> None:
     feedback = coach(call, new_lab(), line, ("Set `replicas: 3`.", line), manifest)
 
     assert "You wrote `replicas: 2`" in feedback
+
+
+def test_a_possible_difference_waits_behind_an_explained_error(call: Call) -> None:
+    task = ("Call `cart` from `web`.", "kubectl exec deploy/web -- curl cart")
+
+    symptom, *rest = coach(call, new_lab(), "kubectl exec deploy/web -- curl basket", task).split(" | ")
+
+    assert "`basket`" in symptom
+    assert "Check" not in symptom
+    assert rest
+
+
+def test_the_output_of_another_app_is_named(call: Call) -> None:
+    task = ("Read the log of the app that takes payments.", "kubectl logs deploy/pay")
+
+    feedback = coach(call, new_lab(), "kubectl logs deploy/web", task, isLooking=True)
+
+    assert feedback.startswith("That output is about `web`")
 
 
 def test_a_control_that_reaches_a_starting_api_server_is_explained(call: Call) -> None:

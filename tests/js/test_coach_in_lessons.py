@@ -6,7 +6,7 @@ from typing import NamedTuple
 import pytest
 
 from tests.js.coached_step import CHALLENGE, CoachedStep
-from tests.js.coaching import Call, start_coach
+from tests.js.coaching import Call, read_tables, start_coach
 
 
 class Press(NamedTuple):
@@ -35,6 +35,7 @@ LAST_STEPS = {
     3: "tidy",
     9: "volume",
     14: "crash",
+    17: "startup",
     22: "label",
     27: "be-the-controller",
     28: "deadline",
@@ -148,6 +149,7 @@ MISTAKES: list[Case] = [
     (18, "faster", [Edit("cpu.yaml", "requests:\n            cpu: 400m", "requests:\n            cpu: 600m")], "`600m`, is above the limit, `400m`"),
     (19, "back", ["kubectl delete pvc orders --wait=false"], "can delete its data too"),
     (22, "admit", [Edit("pay.yaml", "value: pay", "value: pay\n          effect: NoSchedule", "toleration-right.yaml")], "`effect: NoSchedule`"),
+    (22, "why", ["kubectl describe pod -l app=pay"], "leaves out the events"),
     (22, "label", ["kubectl label node worker-2 dedicated=pay"], "Only worker-3 should match"),
     (22, CHALLENGE, [Edit("app.yaml", "", "      nodeSelector:\n        gpu: true\n")], 'Line 17 needs quotes: "true"'),
     (24, "dns", [Edit("dns.yaml", "k8s-app: kube-dns", "app: coredns", "web-to-dns-right.yaml")], "No pod in `kube-system` has `app=coredns`"),
@@ -270,6 +272,27 @@ def test_a_slip_that_names_the_missing_flag_is_not_followed_by_the_same_advice(c
     )
 
     assert step.message["symptom"].endswith("to run it on server-b.")
+
+
+@pytest.mark.parametrize(
+    ("lesson", "id", "line"),
+    [
+        (16, "log", "kubectl logs peek"),
+        (17, "evidence", "kubectl logs deploy/cart"),
+        (23, "stuck", "kubectl describe pdb search"),
+    ],
+)
+def test_looking_in_a_sensible_place_is_not_a_mistake(call, lesson, id, line) -> None:
+    step = play(call, lesson, id, [line, 3])
+
+    assert not step.is_complete
+    assert step.message["tone"] == "progress"
+
+
+def test_the_database_lab_of_lesson_29_starts_without_a_problem(call) -> None:
+    step = play(call, 29, "order", [5])
+
+    assert read_tables(step.lab)["problem"] == {}
 
 
 def test_naming_the_default_container_is_not_blamed_for_another_mistake(call) -> None:

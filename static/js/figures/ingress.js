@@ -55,7 +55,7 @@ export function draw(view, ...words) {
 const hostsOf = (rules) => [...new Set(rules.map((rule) => rule.host))].sort().map((host) => [host, rules.filter((rule) => rule.host === host)]);
 
 function ruleTable(view, rules, match, hasPorts, hidden) {
-  return named(view, ["ingress"], { class: "card rules" },
+  return named(view, ["ingress"], { class: "card rules", "data-anchor": "rules" },
     kindLabel("Ingress", t("Ingress rules")),
     !rules.length && h("small", null, t("no rules")),
     hostsOf(rules).map(([host, own]) => [

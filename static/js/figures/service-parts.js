@@ -88,7 +88,7 @@ export class Caller extends Component {
   }
 
   render({ view, app, service }) {
-    const result = !view.store.isPast && this.state.result?.service === service && this.state.result;
+    const result = view.lab && !view.store.isPast && this.state.result?.service === service && this.state.result;
     const hasFailed = result && (!result.code || result.code >= 400);
     const outcome = result && (result.code ? `${result.code} ${result.phrase}` : TROUBLES[result.trouble]());
     return [

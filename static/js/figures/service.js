@@ -108,7 +108,7 @@ function podRows(scene, flow) {
   return Array.from({ length: Math.max(1, Math.ceil(pods.length / columns)) }, (_, row) => {
     const keys = pods.slice(row * columns, (row + 1) * columns);
     const reach = keys.findLastIndex(isReached) + 1;
-    return h("div", { class: "pod-row", style: `--columns:${columns};--reach:${reach}` },
+    return h("div", { class: "pod-row", "data-anchor": has.ports && !service ? "pods" : undefined, style: `--columns:${columns};--reach:${reach}` },
       pods.slice((row + 1) * columns).some(isReached) && h("div", { class: "trunk" }, wire(flow, "down")),
       reach > 0 && h("div", { class: "branch" }, wire(flow)),
       keys.map((key) => destination(scene, key, isReached(key) && flow)));

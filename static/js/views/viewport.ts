@@ -77,13 +77,13 @@ export class Viewport {
     this.element.scrollBy(0, Math.min(box.top - top - MARGIN_PX, Math.max(0, box.bottom - room.bottom + MARGIN_PX)));
   }
 
-  /** Return what a box that's too short for everything should show: a worker or an app that some text names, or else the workers. */
+  /** Return what a box that's too short for everything should show: a worker or an app that some text names, or else the picture's anchor, such as its workers. */
   subject(names: string[] = []): Element | null {
     if (this.size.height >= SHORT_PX) return null;
     const cards = [...this.element.querySelectorAll<HTMLElement>("[data-node], [data-app]")];
     const matches = ({ dataset: { node, app } }: HTMLElement) => (node ?? app!).split("/").filter((part) => names.includes(part)).length;
     const [named] = cards.filter(matches).sort((a, b) => matches(b) - matches(a));
-    return named?.querySelector(".placed") ?? named ?? this.element.querySelector("[data-anchor=workers]");
+    return named?.querySelector(".placed") ?? named ?? this.element.querySelector("[data-anchor]");
   }
 
   /** The size includes any scrollbar, so that a scrollbar can't change the layout that caused it. */

@@ -77,10 +77,10 @@ function Instructions({ player }: { player: Player }): VNode {
   // Feedback stays in view when a tool or a phone's keyboard takes some of the text's room.
   useLayoutEffect(() => {
     const column = text.current!;
-    const observer = new ResizeObserver(() => reveal(column.querySelector("#coach") ?? column.querySelector('[data-passed="false"]')));
+    const observer = new ResizeObserver(() => reveal((!player.coach.isOlderThanTest && column.querySelector("#coach")) || column.querySelector('[data-passed="false"]')));
     observer.observe(column);
     return () => observer.disconnect();
-  }, []);
+  }, [player]);
 
   // A new screen's first sentence takes the focus, so that it's read aloud. A learner who is typing hears it and keeps the focus.
   useLayoutEffect(() => {

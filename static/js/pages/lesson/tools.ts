@@ -5,7 +5,7 @@ import { storage } from "../../storage.js";
 import { t } from "../../words.js";
 import { commandKind } from "../../workspace/terminal/command-kind.ts";
 import type { Terminal } from "../../workspace/terminal/terminal.ts";
-import { filled } from "../../workspace/text/sentences.ts";
+import { filled, plainText } from "../../workspace/text/sentences.ts";
 import { Tools, report } from "../../workspace/tools.tsx";
 import type { Player } from "./player.ts";
 
@@ -76,6 +76,8 @@ export class LessonTools extends Tools {
     this.onShow = (id) => {
       this.introduced.add(id);
       player.selection.isInFront = false;
+      // A phone has no room for both a replay and a tool.
+      if (id && player.isPhone) player.playback.close();
     };
   }
 
@@ -106,8 +108,10 @@ export class LessonTools extends Tools {
     const hasControls = this.player.controls.all.length > 0;
     if ((phase.terminal && !hasControls) || control === "terminal" || (!control && phase.commands?.length)) return { id: "terminal" };
     if (control === "editor") return { id: "editor", file };
+    const { challenge, isPhone } = this.player;
+    if (!isPhone && challenge?.text.some((text) => plainText(text).includes(challenge.files[0]))) return { id: "editor" };
     // The terminal shows what the controls run. A phone needs that room for the controls themselves.
-    if (hasControls || this.player.challenge) return { id: this.player.isPhone ? "" : "terminal" };
+    if (hasControls || challenge) return { id: isPhone ? "" : "terminal" };
     // The next question is about the command's output.
     const showsOutput = step.do?.terminal || (step.do?.draft && !step.run);
     return { id: showsOutput && ["run", "see", "after"].includes(state.phase) ? "terminal" : "" };
@@ -152,8 +156,8 @@ export class LessonTools extends Tools {
     const keepsFile = this.shown === "editor" && !isNewLab && !this.player.isPhone && ["run", "after"].includes(state.phase) && this.#isStepFile(this.editor.name);
     // A task or a wait ends by itself, so the learner may still be reading what its command printed.
     this.#hasNewOutput = ["do", "run"].includes(this.#phase) && (this.#hasNewOutput || this.isRunning);
-    // On a phone, a new prediction needs the room for its picture.
-    const keepsOutput = this.#hasNewOutput && !isNewLab && this.shown === "terminal" && !(this.player.isPhone && state.phase === "predict");
+    // On a phone, a new prediction or a wait needs the room for its picture.
+    const keepsOutput = this.#hasNewOutput && !isNewLab && this.shown === "terminal" && !(this.player.isPhone && ["predict", "run"].includes(state.phase));
     if (isNewLab || (id === "terminal" && this.#promptStep !== state.step)) {
       this.terminal?.reset(isNewLab);
       this.#promptStep = state.step;

@@ -30,7 +30,7 @@ export function BandView({ view, band, plane }: { view: View; band: Band; plane?
   );
 }
 
-/** One seat for each voting node, filled from the left, with a line where the quorum is reached. */
+/** A meter of the votes, with a line at the quorum. It stays narrow, so that no seat seems to belong to the node above it. */
 function Seats({ tally: { title, count, taken, all, quorum }, style }: { tally: Tally; style: Record<keyof Rect | string, string> }): VNode {
   return (
     <div class={styles.tally} style={style} data-term="quorum" data-tally onClick={keepSelection}>

@@ -27,7 +27,7 @@ export class Terminal {
     this.screen = new Screen(place, {
       press: (key) => this.#press(key),
       edit: (text, at) => this.#edit(text, at),
-      completions: () => this.#completions().options,
+      completions: () => this.#chips(),
       choose: (word) => this.#choose(word),
       play: host.play,
     });
@@ -148,6 +148,12 @@ export class Terminal {
     // A bare `web` beside `web-5dd68-x2x7q` would stop Tab from completing the pod's name.
     const more = (suggest?.(typed) ?? []).filter((word) => !options.some((each) => each.startsWith(word)));
     return { from, options: [...options, ...new Set(more)] };
+  }
+
+  /** At a lesson's empty prompt, the dozens of lab commands would only distract. */
+  #chips(): string[] {
+    const { options } = this.#completions();
+    return this.host.suggest && !this.line.text ? options.filter((word) => /^(kubectl|docker|curl|help)$/.test(word)) : options;
   }
 
   /** Replace the word before the cursor with one of its completions. */

@@ -85,8 +85,9 @@ function withComparison(feedback: Feedback, done: Failure): Feedback {
   const { detail, cause, isCertain, replacesNearMiss = feedback.replacesNearMiss } = compare(done) ?? {};
   if (!detail || feedback.isComplete) return feedback;
   const isNamed = feedback.symptom.includes(detail.typed ?? detail.text) && !feedback.isGeneric;
-  const named = isNamed ? {} : { symptom: `${feedback.symptom} ${detail.text}`, cause: feedback.cause ?? cause, isGeneric: false };
-  return { ...feedback, detail: isCertain ? detail : feedback.detail ?? detail, isCertain, replacesNearMiss, ...named };
+  const added = detail.isPointer && !feedback.isGeneric ? { cause: `${detail.text} ${feedback.cause ?? cause}` }
+    : { symptom: `${feedback.symptom} ${detail.text}`, cause: feedback.cause ?? cause, isGeneric: false };
+  return { ...feedback, detail: isCertain ? detail : feedback.detail ?? detail, isCertain, replacesNearMiss, ...(!isNamed && added) };
 }
 
 function explainError(failure: Failure): Feedback | undefined {
@@ -99,7 +100,8 @@ function explainError(failure: Failure): Feedback | undefined {
   const typed = typedText(failure).replace(/#.*/g, "");
   if (/[“”‘’]/.test(typed)) return { symptom: t("Your keyboard typed curly quotes. Use straight quotes instead."), isComplete: true };
   const word = typed.match(/[\w-]*[ㄱ-힣]+/g)?.find((each) => stderr.includes(each));
-  if (word) return { symptom: `${t("`{word}` has Korean letters.", { word })} ${t("Switch your keyboard to English.")}` };
+  const fix = /^\d+[ㄱ-힣]+$/.test(word ?? "") ? t("Write only the number.") : t("Switch your keyboard to English.");
+  if (word) return { symptom: `${t("`{word}` has Korean letters.", { word })} ${fix}` };
   const unit = /quantit|must be less|exceeded quota/.test(stderr) && wrongUnit(failure);
   if (unit) return unit;
   const rules = program === "docker" ? [...DOCKER_ERRORS, ...TERMINAL_ERRORS] : [...TERMINAL_ERRORS, ...KUBECTL_ERRORS];

@@ -17,6 +17,8 @@ const ATTEMPTS_MAX = 20;
 export class Coach {
   message: Rules.Message | undefined;
   attempts: Attempt[] = [];
+  /** Whether a challenge was tested after the learner's latest attempt. Its failed check then matters more than the message. */
+  isOlderThanTest = false;
   #rules: typeof Rules | null = null;
   /** The problems from before the learner's first change. */
   #known: Record<string, Row> | null = null;
@@ -35,6 +37,7 @@ export class Coach {
   /** Forget the previous screen. */
   begin(): void {
     this.attempts = [];
+    this.isOlderThanTest = false;
     this.#known = null;
     this.#file.applied = this.#file.text;
     for (const id of this.player.lab.store.commands.all.keys()) this.#seenButtons.add(id);
@@ -69,6 +72,7 @@ export class Coach {
     // `lab.ask` would count the lookup as one of the learner's commands.
     const answer = line ? await lab.order<{ stdout: string }>({ ask: "line", line }).catch(() => null) : null;
     if (attempts.push({ ...result, file, isOffered, lookup: answer?.stdout }) > ATTEMPTS_MAX) attempts.shift();
+    this.isOlderThanTest = false;
     if (this.nextHint(player.hint) !== player.hint) player.hint = 0;
     player.changed();
   }
@@ -91,6 +95,7 @@ export class Coach {
     clearTimeout(this.#timer);
     if (!this.isActive || state.solving || state.skipping || state.challenge?.passed) return;
     this.#noteButtons();
+    if (this.player.playback.isTesting) this.isOlderThanTest = true;
     if (state.job === "test") this.#file.dueAt = 0;
     const screen = this.#screen();
     if (!this.#rules && (screen.edits || screen.goal || Object.keys(screen.now).length)) this.#load().then(this.player.changed);

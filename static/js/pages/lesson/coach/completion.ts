@@ -33,7 +33,7 @@ export function completes(result: Result, { model, offered, prints }: TerminalTa
   const matches = (text: string) => [...text.matchAll(new RegExp(prints, "gm"))].map(([found]) => found);
   // The administrator can print anything, which proves nothing about another user.
   const user = parse(model).flags.as;
-  if (user && !line.replace(/=|["']/g, " ").split(/\s+/).some((word, i, words) => word === user && words[i - 1] === "--as")) return false;
+  if (user && !typed.some(({ flags }) => flags.as === user)) return false;
   if (isSame) return matches(stdout + stderr).length > 0;
   const isEcho = /^(echo|printf)\b/.test(line);
   const isNew = (found: string) => !line.includes(found.trim());

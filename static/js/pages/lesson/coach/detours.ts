@@ -4,6 +4,7 @@ import { closest } from "../../../workspace/editor/assist/spelling.ts";
 import { t } from "../../../words.js";
 import { type Command, appOf, kindOf, parse } from "./command.ts";
 import { compare } from "./comparison.ts";
+import { subjectOf } from "./completion.ts";
 import { differs } from "./difference.ts";
 import { type Failure, lookAt, tryThis } from "./rule.ts";
 import { SETTLE_MS, patience } from "./settling.ts";
@@ -143,5 +144,7 @@ export function wrongOutput(done: Failure, wanted: Command): Feedback | undefine
   const { program: inside } = parse(done.inner);
   if (inside && inside !== parse(wanted.inner).program && mentions(done.text, inside)) return { symptom: t("That worked, but the goal isn’t met yet."), isGeneric: true };
   const { detail, cause, isCertain } = compare(done) ?? {};
+  const name = done.program === "kubectl" && subjectOf(done) !== subjectOf(wanted) && done.args.length === 1 && done.args[0];
+  if (name && detail?.typed === name && !isCertain) return { symptom: t("That output is about `{name}`, but the answer is somewhere else.", { name }), cause };
   return detail && { symptom: isCertain ? detail.text : `${t("That output doesn’t show what this step asks for yet.")} ${detail.text}`, cause };
 }

@@ -31,7 +31,8 @@ export const isTypo = ([typed, wanted]: [string, string]): boolean => Boolean(cl
 
 export const differs = (typed: string, wanted: string): Feedback => {
   const symptom = t("You wrote `{typed}`, but the instructions say `{wanted}`.", { typed, wanted });
-  return { symptom, detail: { text: symptom, typed }, offersUndo: true, isCertain: true };
+  const value = (text: string) => text.replace(/^\w+: /, "");
+  return { symptom, detail: { text: symptom, typed: value(typed), wanted: value(wanted) }, offersUndo: true, isCertain: true };
 };
 
 /** Return whether the instructions give the solution's value, and not the learner's. */
@@ -71,7 +72,7 @@ export function describe(bySolution: Difference[][], instructions: string): Feed
   const wanted = [...new Set(found.map((each) => each.wanted))].filter(Boolean).join("`, `");
   return {
     symptom: note ? text : `${t("The goal isn’t met yet.")} ${text}`,
-    detail: { text, typed: note && typed ? undefined : values?.[0] ?? (typed || name) },
+    detail: { text, typed: note && typed ? undefined : values?.[0] ?? (typed || name), isPointer: !note },
     isCertain: Boolean(note),
     cause: wanted ? t("The lesson’s solution has `{wanted}`.", { wanted }) : t("The lesson’s solution works without that."),
   };

@@ -55,7 +55,7 @@ export const DOCKER_ERRORS: Rule[] = [
   })],
   [/pull access denied|manifest unknown|manifest for|no such host/, (failure) => /^(run|pull|create)$/.test(failure.verb) && notPulled(failure)],
   [/container name "\/?(.*?)" is already in use/, (failure, name) => ({
-    symptom: t("The name `{name}` is taken on this server. Every container needs its own.", { name }), look: lookWith(failure, "ps -a"),
+    symptom: t("This server already has a container named `{name}`. To replace it, remove it first.", { name }), look: lookWith(failure, "ps -a"),
     cause: t("Even a stopped container keeps its name. Remove it with `docker rm`, or choose another name."),
   })],
   [/:(\d+) failed: port is already allocated/, (failure, port) => ({

@@ -33,10 +33,10 @@ export function chooseMessage(attempts: Attempt[], screen: Screen): Message | un
   return edits ?? own ?? (last && otherCommand(screen));
 }
 
-/** Return the message about a command that failed: the author's slip, or else the coach's explanation. */
+/** Return the message about a command that failed, or printed the wrong thing: the author's slip, or else the coach's explanation. */
 function refusal(last: Attempt | undefined, own: Message | undefined, screen: Screen): Message | undefined {
   const error = own?.isError ? own : undefined;
-  const slip = last?.hasFailed && Object.entries(screen.phase.slips ?? {}).find(([, pattern]) => new RegExp(`^(?:${pattern})`).test(last.line));
+  const slip = last && (last.hasFailed || screen.phase.prints) && Object.entries(screen.phase.slips ?? {}).find(([, pattern]) => new RegExp(`^(?:${pattern})`).test(last.line));
   return slip && !error?.replacesNearMiss ? withDetail(authored(slip[0], screen), error) : error;
 }
 
@@ -49,8 +49,9 @@ function authored(name: string, screen: Screen): Message {
 /** One near miss often has several causes. If the author's text doesn't name the learner's, the message adds it. */
 function withDetail(near: Message, own?: Message): Message {
   const { detail, cause } = own ?? {};
-  const isNamed = detail?.typed && wordsOf(detail.typed).every((word) => wordsOf(near.symptom).includes(word));
+  const isNamed = [detail?.typed, detail?.wanted].some((text) => text && wordsOf(text).every((word) => wordsOf(near.symptom).includes(word)));
   if (!detail || isNamed || near.tone === "progress") return near;
+  if (detail.isPointer) return { ...near, cause: cause?.startsWith(detail.text) ? cause : `${detail.text} ${cause ?? ""}`.trim() };
   return { ...near, symptom: `${near.symptom} ${detail.text}`, detail, cause: cause === detail.text ? undefined : cause };
 }
 

@@ -15,8 +15,11 @@ export interface Feedback {
   offersUndo?: boolean;
   /** Whether this is about a command that the lab refused. */
   isError?: boolean;
-  /** A sentence that can follow another message, unless that already names what the learner `typed`. */
-  detail?: { text: string; typed?: string };
+  /**
+   * A sentence that can follow another message, unless that already names what the learner `typed` or what is `wanted`.
+   * One that `isPointer` only says which part to check, so it waits until the learner asks.
+   */
+  detail?: { text: string; typed?: string; wanted?: string; isPointer?: boolean };
   /** Whether this is a mistake even if the lab looks like progress. */
   isCertain?: boolean;
   /** Whether this explains more than an author's near miss or slip can, because those don't read the file or the flags. */

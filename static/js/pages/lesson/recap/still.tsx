@@ -13,7 +13,7 @@ const RETRY_MS = 2_000;
 /** The stage's height, relative to its width. */
 const STAGE_RATIO = 0.6;
 
-export type StillPicture = Choice & { url: string };
+export type StillPicture = Choice & { url: string; isQuestionOpen?: boolean };
 
 /** A still is as tall as its content, unless it `fills` its parent. */
 export function Still({ picture, fills = false }: { picture: StillPicture; fills?: boolean }): VNode {
@@ -31,7 +31,7 @@ function showStill(element: HTMLElement, picture: StillPicture, fills: boolean):
 
   function draw(): void {
     const { size } = views.viewport;
-    if (store.loaded && element.clientWidth) views.draw({ store }, picture, { size: fills ? size : { width: size.width, height: size.width * STAGE_RATIO } });
+    if (store.loaded && element.clientWidth) views.draw({ store }, picture, { isQuestionOpen: picture.isQuestionOpen, size: fills ? size : { width: size.width, height: size.width * STAGE_RATIO } });
   }
 
   async function load(): Promise<void> {
@@ -62,13 +62,13 @@ function drawingElement(markup: string): HTMLElement {
 }
 
 /** A review question is about another cluster, so its picture covers the live one. */
-export function ReviewPicture({ review: { picture, from } }: { review: Review }): VNode | null {
+export function ReviewPicture({ review: { picture, from, verdict } }: { review: Review }): VNode | null {
   if (!picture || !from) return null;
   const origin = from.skipped ? t("From lesson {n}", { n: from.number }) : from.number ? t("Review of lesson {n}", { n: from.number }) : t("From an earlier lesson");
   return (
     <section class="review-stage" aria-label={from.title}>
       <p class="review-origin"><span>{origin}</span><b>{from.title}</b></p>
-      <Still key={picture.url} picture={picture} fills />
+      <Still key={`${picture.url} ${!verdict}`} picture={{ ...picture, isQuestionOpen: !verdict }} fills />
     </section>
   );
 }

@@ -47,10 +47,10 @@ export function question(player: Player): VNode {
 }
 
 /** The text that introduced a missed prediction. It starts closed on a phone, and if the question is long enough to set the scene. */
-function background({ isPhone }: Player, { context = [], text: [first], values, step }: Review): VNode | false {
+function background({ isPhone }: Player, { context = [], text: [first], values, step, from }: Review): VNode | false {
   return context.length > 0 && (
     <details class={styles.background} open={!isPhone && isShort(first)}>
-      <summary>{t("Background")}</summary>
+      <summary>{from?.number ? t("From lesson {n}", { n: from.number }) : t("From an earlier lesson")}</summary>
       {context.map((text) => <p>{withoutTerms(written(text, values, step))}</p>)}
     </details>
   );

@@ -19,7 +19,7 @@ export function task(player: Player): VNode {
     return (
       <>
         {text}
-        <div class="more" ref={reveal} data-reading>{verdictCard("correct", t("That’s it"), <p>{t("Check the terminal and the picture, and continue when you’re ready.")}</p>)}</div>
+        <div class="more" ref={reveal} data-reading>{verdictCard("correct", t("That’s it"), <p>{t("Look at the result, and continue when you’re ready.")}</p>)}</div>
         {mainButton(t("Continue"), () => player.finishReading())}
       </>
     );

@@ -31,7 +31,7 @@ function titleOf(phase: Verdict["phase"], result: Verdict["result"], isEarlier: 
   if (isEarlier) return { correct: t("Your earlier prediction: Correct"), wrong: t("Your earlier prediction: Not quite"), unsure: t("Back to the earlier question") }[result];
   if (result === "unsure") return phase === "predict" ? t("Here’s what happened") : t("Here’s the answer");
   // A bare "Not quite" would seem to be about the task.
-  return followsTask && result === "wrong" ? t("Task done. Your prediction was off") : resultLabel(result);
+  return followsTask && result === "wrong" ? t("Your prediction was off") : resultLabel(result);
 }
 
 /** Draw a verdict's card. If the learner has done something else since answering, it `isEarlier` and repeats the question. */

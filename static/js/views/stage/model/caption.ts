@@ -43,12 +43,12 @@ function whoIsHurt(store: Tables, level: Caption["level"]): string {
     const pods = appPods(store).filter((pod) => pod.services.includes(failing[0][0]) || `${pod.ns}/${pod.app}` === failing[0][0]);
     const wasOnlyPod = failing.length === 1 && pods.length === 1 && (pods[0].ghost || pods[0].orphan);
     const failures = params.n < 100 ? t("{n}% of requests to {names} fail.", params)
-      : wasOnlyPod ? t("The only {names} pod was there, so all its requests fail.", params) : t("Every request to {names} fails.", params);
+      : wasOnlyPod ? t("The only {names} pod is down, so all its requests fail.", params) : t("Every request to {names} fails.", params);
     return slow.length ? `${failures} ${t("Some others are slow.")}` : failures;
   }
   if (slow.length) return t("Some requests to {names} are slow.", { names: listed(slow.map(nameOf)) });
   if (!all.some(([, rates]) => rates.rps > 0)) return "";
-  return level === "bad" || level === "warn" ? t("Customers aren’t affected.") : t("Every customer is served.");
+  return level === "bad" || level === "warn" ? t("Customers aren’t affected right now.") : t("Every customer is served.");
 }
 
 function lostQuorum(store: Tables): Finding | undefined {
