@@ -32,11 +32,6 @@ controls:
   viral:
     kind: button
     run: [load 600/s http://shop.local/]
-  traffic:
-    kind: slider
-    options: [40, 160, 240, 300, 360, 600]
-    value: asked("shop.local/")
-    run: ["load {value}/s http://shop.local/"]
 
 steps:
   - id: by-hand
@@ -200,9 +195,10 @@ steps:
     do:
       control: terminal
       speed: 4
-      goal: 'autoscaler("web").min >= 6 && deployment("web").ready >= 6'
+      goal: 'autoscaler("web").min >= 6 && autoscaler("web").min < autoscaler("web").max && deployment("web").ready >= 6'
       near:
         gone: 'objects("hpa").size() == 0'
+        fixed: 'autoscaler("web").exists && autoscaler("web").min >= 6 && autoscaler("web").min == autoscaler("web").max'
         low: 'autoscaler("web").min in [1, 2, 3, 5]'
       slips:
         exists: 'kubectl autoscale (deploy|deployment)[ /]web( --(cpu[= ]\d+%|min[= ]\d+|max[= ]\d+))+\s*$'
@@ -214,6 +210,7 @@ steps:
       half:
         exists: [kubectl autoscale deployment web --cpu=80% --min=6 --max=10]
         gone: [*delete]
+        fixed: [*delete, kubectl autoscale deployment web --cpu=80% --min=10 --max=10]
         low: [*delete, kubectl autoscale deployment web --cpu=80% --min=5 --max=10]
     run:
       acts: [*surge]
@@ -235,7 +232,7 @@ steps:
     run:
       acts:
         - kubectl autoscale deployment gift --cpu=50% --min=2 --max=6
-        - load 45/s http://shop.local/gift
+        - load 40/s http://shop.local/gift
       for: 70s
       speed: 8
     after: {}
@@ -244,7 +241,7 @@ steps:
     figures: [scaling gift]
     do:
       terminal: kubectl get hpa
-      prints: 'Deployment/gift'
+      prints: '<unknown> ?/ ?50%'
     after: {}
 
   - id: mend
@@ -281,7 +278,7 @@ steps:
     rule: {about: rush/after}
 
   - id: your-turn
-    controls: [traffic]
+    figures: [scaling web slider]
     challenge:
       speed: 8
       hints_done:

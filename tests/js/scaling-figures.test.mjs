@@ -56,3 +56,16 @@ test("the report's advice fits the cause and the setup", () => {
   assert.match(advice("overloaded", 4, { min: 2, max: 4 }), /^It reached its maximum/);
   assert.match(advice("overloaded", 9, { min: 2, max: 10 }), /^It needs time/);
 });
+
+test("the autoscaler names the range in which it changes nothing", () => {
+  const scaling = { autoscaler: { min: 1, max: 6, next_at: null, sums: [] }, pods: Array(5).fill(["", { cpu: 100 }]) };
+
+  assert.deepEqual(statusOf(scaling, { ...cpu, used: 53, kept: true }, 0), ["Between 45% and 55%, nothing changes."]);
+});
+
+test("the autoscaler explains why it chose fewer pods than the formula now calls for", () => {
+  const last = { ...cpu, pods: 5, used: 117, replicas: 7 };
+  const scaling = { autoscaler: { min: 1, max: 10, next_at: null, sums: [last] }, pods: Array(7).fill(["", { cpu: 100 }]) };
+
+  assert.deepEqual(statusOf(scaling, { ...cpu, used: 107, replicas: 9 }, 0), ["Measurements lag. The last check saw 117%, and chose 7."]);
+});

@@ -1,7 +1,7 @@
-"""`scaling DEPLOYMENT`: its traffic, a bar for each pod's usage, and its autoscaler's formula.
+"""`scaling DEPLOYMENT [slider]`: its traffic, a bar for each pod's usage, and its autoscaler's formula.
 
 The bars show the metric that the autoscaler follows, or CPU if there's no autoscaler. `control: load ROUTE` turns
-the traffic into a slider. `light` can also name `formula`.
+the traffic into a slider for a task, and `slider` does so for a whole step. `light` can also name `formula`.
 """
 
 from collections.abc import Sequence
@@ -15,4 +15,4 @@ def _shows(tables: Tables, arguments: Sequence[str]) -> list[str]:
     return ["users", "formula", "new-pods", "queue", *objects]
 
 
-FIGURE = Figure(_shows, required=("DEPLOYMENT",))
+FIGURE = Figure(_shows, required=("DEPLOYMENT",), options=("slider",))

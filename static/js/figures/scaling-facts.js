@@ -3,6 +3,8 @@
 import { lasting, many, number, quantity, t } from "../words.js";
 
 const REQUEST_METRICS = ["http_requests_per_second", "requests-per-second"];
+/** The autoscaler ignores usage that is this close to its target. */
+export const TOLERANCE = 0.1;
 
 /** Format thousandths with up to two decimals. */
 export const decimal = (milli) => String(Math.round(milli / 10) / 100);
@@ -51,6 +53,14 @@ function verdict(autoscaler, sum, pods) {
   if (sum.replicas > autoscaler.max) return t("The maximum is {n} pods.", { n: autoscaler.max });
   if (sum.replicas < autoscaler.min) return t("The minimum is {n} pods.", { n: autoscaler.min });
   if (sum.unready) return many("{n} new pod counts as idle until it’s ready.", "{n} new pods count as idle until they’re ready.", sum.unready);
-  if (sum.kept && sum.used !== sum.target) return t("Usage is within 10% of the target, so nothing changes.");
+  if (sum.kept && sum.used !== sum.target) {
+    if (!sum.percent) return t("Usage is within 10% of the target, so nothing changes.");
+    return t("Between {low}% and {high}%, nothing changes.", { low: Math.round(sum.target * (1 - TOLERANCE)), high: Math.round(sum.target * (1 + TOLERANCE)) });
+  }
+  // The formula shows the current usage, but the pods on screen come from an older measurement.
+  const last = autoscaler.sums?.find(({ metric }) => metric === sum.metric);
+  if (last?.percent && last.replicas > last.pods && last.replicas === pods.length && sum.replicas > last.replicas) {
+    return t("Measurements lag. The last check saw {used}%, and chose {n}.", { used: last.used, n: last.replicas });
+  }
   return sum.replicas > 2 * pods.length && t("Only a limited number of pods can be added in one step.");
 }

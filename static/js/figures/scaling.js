@@ -9,7 +9,7 @@ import { scalingOf } from "../state/scaling.js";
 import { podBlock, serviceCard } from "./objects.tsx";
 import { kindLabel, laneStyle, link, named, state } from "./parts.tsx";
 import { number, t } from "../words.js";
-import { decimal, metricOf, statusOf } from "./scaling-facts.js";
+import { TOLERANCE, decimal, metricOf, statusOf } from "./scaling-facts.js";
 import "../../css/figures/scaling.css";
 
 /** How many bars there's room for when no autoscaler sets a maximum, and at most. */
@@ -18,14 +18,14 @@ const SLOTS = { usual: 10, max: 24 };
 const BUSY_PERCENT = 85;
 const SLIDER = { place: "traffic", max: 600, step: 20 };
 
-export function draw(view, name) {
+export function draw(view, name, ...options) {
   const scaling = scalingOf(view.store, name);
   const { autoscaler, pods, rate } = scaling;
   const metric = metricOf(scaling);
   const isFailing = healthOf(demandOf(view.store)[`default/${name}`]).level === "bad";
   const slots = Math.min(SLOTS.max, Math.max(autoscaler?.max ?? SLOTS.usual, pods.length));
   return h("div", { style: laneStyle(view.store.table("service")[`default/${name}`]) },
-    rate && [customers(view, scaling), link(rate.rps ? "flowing" : "idle", rate.rps > 0 && experience(view, name, rate))],
+    rate && [customers(view, scaling, options.includes("slider")), link(rate.rps ? "flowing" : "idle", rate.rps > 0 && experience(view, name, rate))],
     named(view, [`service/${name}`, `deployment/${name}`], { class: "card" },
       h("div", { class: "title" },
         rate ? serviceCard(view, `default/${name}`, { names: [] }) : [kindLabel("Deployment", t("Deployment")), h("b", null, name)], h("small", null, metric.caption),
@@ -51,8 +51,8 @@ function experience(view, name, rate) {
   return level === "bad" ? state(level, text) : t("wait {n} ms", { n: rate.latency_ms });
 }
 
-/** The slider can be dragged while a task highlights the customers. */
-function customers(view, { route, rate }) {
+/** Unless it `isAlwaysOn`, the slider can only be dragged while a task highlights the customers. */
+function customers(view, { route, rate }, isAlwaysOn) {
   const rps = rate.rps / 1000;
   const shown = shownAt(SLIDER.place, rps);
   const max = Math.max(SLIDER.max, rps);
@@ -62,7 +62,7 @@ function customers(view, { route, rate }) {
     h("b", null, t("Customers")),
     slider(SLIDER.place, rps, send, {
       min: 0, max, step: SLIDER.step, style: `--part:${((shown / max) * 100).toFixed(1)}%`,
-      disabled: !view.lab || !view.light.includes("users"), "aria-label": t("Customers"), "aria-valuetext": text,
+      disabled: !view.lab || !(isAlwaysOn || view.light.includes("users")), "aria-label": t("Customers"), "aria-valuetext": text,
     }),
     h("b", { class: "num" }, t("{n}/s", { n: number(shown) })));
 }
@@ -72,7 +72,7 @@ function bar(view, [key, pod], metric, isFailing) {
   const usage = metric.usageOf(key, pod);
   const text = phase !== "ok" ? statusWord(phase) : usage === null ? "?" : metric.format(usage);
   const names = [...namesOf(view.store, "Pod", key), ...(pod.node ? [] : ["queue"])];
-  const isOver = usage > (metric.target || BUSY_PERCENT);
+  const isOver = usage > (metric.target * (1 + TOLERANCE) || BUSY_PERCENT);
   const children = [phase === "ok" && usage > 0 && h("i", { style: `height:${metric.heightOf(usage)}%` }), h("b", { class: "num" }, text)];
   return podBlock(view, key, { names, size: "dot", class: `slot pod-bar ${isOver ? (isFailing ? "is-failing" : "is-over") : ""}`, label: `${pod.name}, ${text}`, onSelect: undefined, children });
 }
