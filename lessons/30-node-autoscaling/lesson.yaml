@@ -141,9 +141,12 @@ steps:
         rented: [kubectl scale deployment spare --replicas=8, wait 5m, kubectl scale deployment spare --replicas=5]
 
   - id: blocked
-    say: {}
+    predict:
+      right: b
+      outcomes:
+        a: '!pods("web").exists(p, p.node == "")'
+        b: pods("web").exists(p, p.node == "")
     run:
-      asks: true
       acts: [*sale]
       until: pods("web").exists(p, p.node == "" && p.age >= 3)
       limit: 2m
@@ -156,6 +159,8 @@ steps:
     do:
       terminal: kubectl describe pod {blocked.pod} | tail -4
       prints: '\d+ Insufficient cpu.*No preemption victims found'
+      slips: {listed: 'kubectl get (po|pods?)\b'}
+      progress: [listed]
     see: {right: c}
     after: {light: [queue]}
 

@@ -78,6 +78,7 @@ steps:
         - ["sh secure.sh 'runAsNonRoot: true, runAsUser: 0'"]
       half:
         only-the-user: ["sh secure.sh 'runAsUser: 1000'"]
+    after: {}
 
   - id: user
     do:
@@ -116,7 +117,8 @@ steps:
       line: readOnlyRootFilesystem
       goal: >-
         pods("web")[0].ready && objects("Pod", "app=web").all(p,
-        p.spec.containers[0].securityContext.readOnlyRootFilesystem && p.spec.volumes.all(v, !has(v.hostPath)))
+        p.spec.containers[0].securityContext.readOnlyRootFilesystem && p.spec.volumes.all(v, !has(v.hostPath))
+        && p.spec.containers[0].volumeMounts.all(m, m.mountPath in ["/tmp", "/tmp/"] || (has(m.readOnly) && m.readOnly)))
       holds: 4s
       near:
         unlocked: '[object("Deployment", "web").spec.template.spec.containers[0]].all(c, !has(c.securityContext) || !has(c.securityContext.readOnlyRootFilesystem) || !c.securityContext.readOnlyRootFilesystem)'
@@ -124,12 +126,20 @@ steps:
         elsewhere: >-
           size(object("Deployment", "web").spec.template.spec.volumes) > 0
           && [object("Deployment", "web").spec.template.spec.containers[0]].all(c, !has(c.volumeMounts) || !c.volumeMounts.exists(m, m.mountPath in ["/tmp", "/tmp/"]))
+        extra: >-
+          object("Deployment", "web").spec.template.spec.containers[0].volumeMounts
+          .exists(m, !(m.mountPath in ["/tmp", "/tmp/"]) && !(has(m.readOnly) && m.readOnly))
       solution: [kubectl apply -f web-right.yaml]
       also:
         - ["sed 's/emptyDir: {}/emptyDir: {medium: Memory}/' web-right.yaml | kubectl apply -f -"]
       half:
         unlocked: ["sed '/readOnlyRoot/s/true/false/' web.yaml | kubectl apply -f -"]
         host-path: ["sed 's|emptyDir: {}|hostPath: {path: /tmp}|' web-right.yaml | kubectl apply -f -"]
+        extra:
+          - kubectl apply -f web-right.yaml
+          - >-
+            kubectl patch deployment web -p 'spec: {template: {spec: {volumes: [{name: site, emptyDir: {}}],
+            containers: [{name: web, volumeMounts: [{name: site, mountPath: /usr/share/nginx/html}]}]}}}'
         elsewhere: ["sed 's|/tmp|/data|' web-right.yaml | kubectl apply -f -"]
     after: {}
 
@@ -172,6 +182,10 @@ steps:
     do:
       terminal: kubectl describe replicaset
       prints: violates\s+PodSecurity
+      slips:
+        prefix: 'kubectl describe (rs|replicasets?)[ /]photos\s*$'
+        deployment: 'kubectl describe deploy'
+      progress: [prefix, deployment]
     after: {light: [admission]}
 
   - id: admit
@@ -193,6 +207,7 @@ steps:
       half:
         relabeled: [kubectl label namespace default pod-security.kubernetes.io/enforce=privileged --overwrite]
         rejected: [kubectl apply -f restricted.yaml]
+    after: {}
 
   - id: in-short
     figures: [security photos admission]

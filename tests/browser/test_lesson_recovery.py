@@ -118,3 +118,21 @@ def test_the_terminal_works_although_its_first_request_is_never_answered(visit: 
     page.get_by_role("button", name="Power off worker-3").click()
 
     expect(page.locator("#terminal")).to_contain_text("power-off worker-3")
+
+
+def test_try_again_leaves_the_reason_for_the_lost_try_in_view(visit: Visit) -> None:
+    learner = Learner(visit(width=1366, height=650), "node-autoscaling")
+    visitor, page = learner.visitor, learner.page
+    update_latest(visitor.site, "lessons_run", "step = 'reserve', phase = 'do'")
+    page.reload()
+    expect(page.locator("#editor .cm-content")).to_contain_text("replicas")
+    page.get_by_role("tab", name="Terminal").click()
+    visitor.enter_command("kubectl scale deployment spare --replicas=8")
+    visitor.control("runToStop", "node-autoscaling/reserve/do", "retry")
+
+    again = learner.column.get_by_role("button", name="Try again")
+    expect(again).to_be_visible()
+    card = page.locator("#coach")
+    expect(card).to_be_in_viewport(ratio=0.9)
+    box = card.bounding_box()
+    assert box["y"] + box["height"] <= again.bounding_box()["y"]

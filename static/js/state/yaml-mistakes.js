@@ -89,6 +89,7 @@ function wrongType(error, line, rows) {
   if (!WANTS_STRING.test(error)) return null;
   if (/\bmatchLabels:/.test(row.body)) return at(row, plainSelector());
   const value = NOT_A_STRING.exec(row.body)?.[1];
+  if (value && /^\s*priorityClassName:/.test(row.body)) return at(row, t("Line {line} needs a PriorityClass’s name, not its value.", { line }));
   return value ? at(row, t("Line {line} needs quotes: \"{value}\". Without them, YAML doesn’t read the value as text.", { line, value })) : null;
 }
 

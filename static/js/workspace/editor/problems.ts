@@ -59,7 +59,9 @@ export function reportOutcome({ lines, problems, status }: Outcome, context: Con
   const stdout = lines.filter(({ stream }) => stream !== "stderr").map(({ text }) => text);
   const located = context.isExam ? [] : problems.flatMap(({ text, line, column }) => (line ? describe(text, line, column || 1, context) : []));
   if (status === 0) {
-    const warnings = stderr.map((text) => ({ ...describe(text, 0, 1, context), isNote: true }));
+    // Explaining the harmless warning would make a real one look harmless too.
+    const important = stderr.filter((text) => !FIRST_APPLIED.test(text));
+    const warnings = (important.length ? important : stderr).map((text) => ({ ...describe(text, 0, 1, context), isNote: true }));
     return { message: stdout.slice(-3).join(" · ") || t("applied"), tone: "good", problems: [...located, ...warnings] };
   }
   const errors = located.length ? located.map(({ text }) => text) : stderr.slice(0, 1);
