@@ -71,6 +71,7 @@ steps:
         one: [power-off cp-1]
         too-many: [power-off cp-1, power-off cp-2, power-off cp-3]
         worker: [power-off worker-1]
+    after: {}
 
   - id: revive
     figures: [control-plane votes web]
@@ -224,6 +225,22 @@ steps:
       half:
         other-side: [power-off cp-1]
     run: {for: 1m, speed: 12}
+
+  - id: reconnect
+    figures: [control-plane buildings]
+    controls: [cable-of-five]
+    do:
+      speed: 4
+      goal: 'writes() && reaches("cp-1", "cp-4") && members().exists(m, !m.up)'
+      holds: 4s
+      near:
+        powered: 'machines("control-plane").all(m, m.on || m.booting)'
+      solution: [heal]
+      also:
+        - [wait 1m, heal]
+      half:
+        powered: [power-on cp-3]
+    after: {}
 
   - id: majority
     figures: [control-plane buildings sizes]

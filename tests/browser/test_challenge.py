@@ -189,3 +189,31 @@ def check_a_solution_is_built_by_tapping(page: Page) -> None:
     *_, first, second, third, _ = page.locator("#editor .cm-line").all_text_contents()
     assert (first.strip(), third.strip()) == ("volumeMounts:", "volumes:")
     assert second == first.replace("volumeMounts:", "- name: settings")
+
+
+def open_challenge(visitor: Visitor, title: str) -> Page:
+    page = visitor.page
+    page.goto(visitor.site.url)
+    page.locator(".path li", has_text=title).get_by_role("button").click()
+    expect(page.get_by_role("button", name="Test my solution")).to_be_enabled()
+    return page
+
+
+def test_reaching_into_a_failed_tests_replay_returns_to_the_lab(visit: Visit) -> None:
+    page = open_challenge(visit(), "Why three, not four")
+    page.get_by_role("button", name="Test my solution").click()
+    expect(page.locator("#replay")).to_contain_text("building A")
+    expect(page.locator("[data-check=building-a]")).to_have_attribute("data-passed", "false")
+
+    page.locator("#diagram").get_by_text("Building C").click()
+
+    expect(page.locator("#replay")).to_have_count(0)
+
+
+def test_the_autoscaling_challenge_sets_its_traffic_in_the_picture(visit: Visit) -> None:
+    page = open_challenge(visit(), "Keeping up with demand")
+
+    page.get_by_role("slider", name="Customers").fill("300")
+
+    expect(page.locator(".demand .num")).to_have_text("300/s")
+    expect(page.get_by_role("slider")).to_have_count(1)

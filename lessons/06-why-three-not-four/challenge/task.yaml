@@ -19,15 +19,15 @@ setup:
   - kubectl label node worker-2 pool=b
   - kubectl label node worker-3 pool=c
 checks:
+  placed:
+    expect: members().all(m, objects("Node", "pool in (a,b,c)").exists(n, n.metadata.name == m.name))
+    within: 1s
   building-a:
     points: 1
     do: [wait 2s, power-off pool/a, wait 10s]
-    expect: &works >-
-      writes() && members().all(m, objects("Node", "pool in (a,b,c)").exists(n, n.metadata.name == m.name))
+    expect: &works writes()
     within: 5s
     near: &half
-      unplaced: >-
-        !members().all(m, objects("Node", "pool in (a,b,c)").exists(n, n.metadata.name == m.name))
       half: members().filter(m, m.up).size() * 2 == members().size()
     values: &votes
       left: members().filter(m, m.up).size()
@@ -61,6 +61,10 @@ solution:
 also:
   - ["{resize}", wait 90s, kubectl label node cp-1 cp-3 pool=c --overwrite, kubectl label node cp-5 pool=b --overwrite]
 partial:
+  outside:
+    earns: []
+    do: ["{resize}", wait 90s, kubectl label node cp-5 pool-]
+    says: {placed: found}
   two-buildings:
     earns: [building-b, two-nodes]
     do: ["{resize}", wait 90s, kubectl label node cp-5 pool=a --overwrite]

@@ -27,6 +27,8 @@ export class LessonPicture {
     this.#chosenView = player.hasSwitch ? storage.getItem(this.#viewKey) : null;
     place.addEventListener("click", ({ target }) => (this.#clicked = (target as Element).closest(".pick") ?? this.#clicked), { capture: true });
     place.addEventListener("click", ({ target }) => (target as Element).closest("button") || player.lab.store.select(null));
+    // A test's replay looks like the lab, so learners try to drag or press things in it.
+    place.addEventListener("pointerup", () => player.controls.all.length > 0 && !player.playback.isTesting && player.playback.close());
   }
 
   /** The view on screen. In an incident, the learner chooses it. */

@@ -153,7 +153,7 @@ function openMember(view: View, name: string, change: Change | null): Card {
   const member = store.table("member")[name];
   const isElection = has(view, "election");
   const hasVoted = Boolean(change?.voters.includes(name));
-  const status = powerWord(store, name) ?? (!member?.votes ? { text: t("Joining") } : hasVoted ? { text: `✓ ${t("Voted yes")}`, level: "ok" } : roleOf(view, name));
+  const status = powerWord(store, name) ?? (!member?.votes ? { text: t("Joining") } : hasVoted ? { text: `✓ ${t("Saved")}`, level: "ok" } : roleOf(view, name));
   const ballot = ballotOf(store, name);
   const { all, quorum } = quorumOf(store);
   const votes = namesOf(store).members.filter((each) => ballotOf(store, each) === name).length;
@@ -200,7 +200,7 @@ function changeCard(change: Change | null): Card {
     accepted: { text: `✓ ${t("Accepted")}`, level: "ok" as const },
     failed: { text: `✕ ${t("Failed")}`, level: "bad" as const },
   }[change.status];
-  return { ...card, level: change.status === "failed" ? "bad" : "", lines: [[{ text: change.command, look: "code" }, status], [change.error ? { text: change.error } : title]] };
+  return { ...card, level: change.status === "failed" ? "bad" : "", lines: [present(!change.error && title, status, change.error && { text: change.error }), [{ text: change.command, look: "code" }]] };
 }
 
 function sizesCard(store: Tables): Card {
