@@ -1,5 +1,6 @@
 """Check that each of a lesson's controls runs its commands, and then shows the option that was chosen."""
 
+from contextlib import suppress
 from typing import Any
 
 from clusterlab.content.challenges import loader as challenges
@@ -43,14 +44,22 @@ class ControlCheck:
 
 
 def _try_options(start: Snapshot, control: Control) -> str:
-    """Return the first thing that goes wrong with a control's first item, or ""."""
+    """Return the first thing that goes wrong with the first item that a control accepts, or ""."""
     runner = Runner(start.thaw())
     items = runner.value(control.each) if control.each else [""]
     if not isinstance(items, list):
         return "each must be a list of names."
     if not items or control.kind == "power":
         return ""
-    item = items[0]
+    # A button for each worker may rightly refuse on most of them.
+    for item in items[:-1]:
+        with suppress(ScriptError):
+            return _try_item(start, control, item)
+    return _try_item(start, control, items[-1])
+
+
+def _try_item(start: Snapshot, control: Control, item: str) -> str:
+    runner = Runner(start.thaw())
     initial = _read(runner, control, item)
     for value, lines in (controls.commands_by_option(control) or {"": control.run}).items():
         if control.value and value == initial:

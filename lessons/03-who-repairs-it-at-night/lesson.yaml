@@ -64,19 +64,24 @@ steps:
     do:
       control: terminal
       draft: docker -c server-a run -d --name web -p 8080:8080 --restart always shop.local/web:1.4
-      goal: 'answers("shop.local/") && !machine("server-a").on'
+      goal: >-
+        answers("shop.local/") && !machine("server-a").on
+        && (containers("server-b") + containers("server-c")).exists(c, c.serves && c.restart_policy in ["always", "unless-stopped"])
       near:
         back: 'machine("server-a").on || machine("server-a").booting'
         no-port: >-
           (containers("server-b") + containers("server-c"))
           .exists(c, c.running && !c.ports.exists(p, p == 8080))
+        no-policy: >-
+          (containers("server-b") + containers("server-c"))
+          .exists(c, c.running && !(c.restart_policy in ["always", "unless-stopped"]))
       slips:
         no-power: 'docker (?!.*server-[bc])'
         no-image: 'docker .*\brun\b(?!.*shop\.local/web:1\.4)'
       values:
         remove: >-
           (containers("server-b") + containers("server-c"))
-          .filter(c, c.running && !c.ports.exists(p, p == 8080))
+          .filter(c, c.running && !(c.ports.exists(p, p == 8080) && c.restart_policy in ["always", "unless-stopped"]))
           .map(c, "docker -c " + c.server + " rm -f " + c.name)
       solution:
         # An earlier attempt may have taken the container name.
@@ -84,13 +89,14 @@ steps:
           docker -c server-b rm -f web $(docker -c server-b ps -aq);
           docker -c server-b run -d --name web -p 8080:8080 --restart always shop.local/web:1.4
       also:
-        - [docker -c server-c run -d -p 8080:8080 shop.local/web:1.4]
+        - [docker -c server-c run -d -p 8080:8080 --restart unless-stopped shop.local/web:1.4]
         # The third hint must work after an attempt that took the name.
         - - docker -c server-b run -d --name web shop.local/web:1.4
           - docker -c server-b rm -f web $(docker -c server-b ps -aq)
           - docker -c server-b run -d --name web -p 8080:8080 --restart always shop.local/web:1.4
       half:
         no-port: [docker -c server-b run -d --name web shop.local/web:1.4]
+        no-policy: [docker -c server-b run -d --name web -p 8080:8080 shop.local/web:1.4]
         no-power: [docker -c server-a run -d --name web -p 8080:8080 --restart always shop.local/web:1.4]
         no-image: [docker -c server-b run web]
         back: [power-on server-a]
@@ -184,7 +190,7 @@ steps:
         alone: [power-off worker-1, wait 10s]
         ready: [*two, wait 20s]
     run:
-      until: 'pods("web").filter(p, p.ready && p.node != "worker-1").size() >= 2 && deployment("web").ready >= 2'
+      until: 'pods("web").filter(p, p.ready && p.node != "worker-1" && p.used > 20).size() >= 2 && deployment("web").ready >= 2'
       limit: 15m
       speed: 80
     after: {light: [new-pods]}

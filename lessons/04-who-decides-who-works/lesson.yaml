@@ -28,7 +28,7 @@ controls:
   delete:
     kind: tap
     each: pods("web").filter(p, p.status != "Terminating").map(p, p.name)
-    run: ["kubectl delete pod {item}"]
+    run: ["kubectl delete pod {item} --wait=false"]
   add:
     kind: button
     run: [add-worker]
@@ -165,7 +165,11 @@ steps:
   - id: why
     figures: [capacity scheduler search, control-plane small]
     # describe only prints events for a full name.
-    do: {terminal: "kubectl describe pod {too-big.pod}", prints: Insufficient cpu}
+    do:
+      terminal: "kubectl describe pod {too-big.pod}"
+      prints: Insufficient cpu
+      slips: {short: 'kubectl describe (po|pods?) search\s*$'}
+      progress: [short]
     after: {light: [scheduler]}
 
   - id: fourth
@@ -196,7 +200,8 @@ steps:
       values: {took: 'seconds("fourth")'}
 
   - id: later
-    run: {for: 10m, speed: 60}
+    run: {for: 10m, speed: 100}
+    after: {light: [worker-4]}
 
   - id: again
     controls: [delete, web]
@@ -212,6 +217,7 @@ steps:
         fewer: 'deployment("web").replicas < 6'
         closed: 'node("worker-1").cordoned'
         other-program: 'deployment("cart").replicas != 4'
+        other-pod: '(pods("cart") + pods("pay")).exists(p, p.age <= seconds())'
       values:
         left: 'deployment("web").replicas'
       solution: [kubectl scale deployment web --replicas=7]
@@ -224,6 +230,7 @@ steps:
         fewer: [kubectl scale deployment web --replicas=4]
         closed: [kubectl cordon worker-1]
         other-program: [kubectl scale deployment cart --replicas=5]
+        other-pod: [kubectl delete pod -l app=pay, wait 5s]
     after: {light: [worker-4]}
 
   - id: placed

@@ -237,6 +237,7 @@ steps:
     do:
       terminal: *apply
       prints: 'catalog (unchanged|configured)$'
+      slips: {other-file: 'kubectl apply -f (search|preview|deployment)\.yaml'}
     after: {light: [deployment/catalog]}
 
   - id: desired
@@ -337,6 +338,7 @@ steps:
       goal: 'deployment("web").updated == 6 && deployment("web").ready == 0'
       holds: 4s
       near:
+        surge: 'object("Deployment", "web").spec.strategy.rollingUpdate.maxSurge == 3 && deployment("web").ready == 5'
         more: 'deployment("web").updated > 3 && deployment("web").ready > 0'
       progress: [more]
       values: {old: 'deployment("web").ready', new: 'deployment("web").updated'}
@@ -347,6 +349,9 @@ steps:
         - - >-
             kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":"100%"}}}}'
       half:
+        surge:
+          - >-
+            kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":3}}}}'
         more:
           - >-
             kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":3}}}}'

@@ -17,7 +17,7 @@ spec:
       containers:
         - name: page
           image: ghcr.io/shop/page:1.0
-          # Mount the volume here.
+          # page: volumeMounts
         - name: tickets
           image: ghcr.io/shop/tickets:1.0
           volumeMounts:

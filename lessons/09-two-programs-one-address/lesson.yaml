@@ -69,7 +69,10 @@ steps:
 
   - id: inside
     figures: [pod raffle calls]
-    do: {terminal: 'kubectl exec deploy/raffle -c tickets -- curl localhost:8080'}
+    do:
+      terminal: 'kubectl exec deploy/raffle -c tickets -- curl localhost:8080'
+      slips:
+        by-name: 'kubectl exec .*curl .*page(:\d+)?/?\s*$'
     after: {light: [address]}
 
   - id: by-address
@@ -77,9 +80,10 @@ steps:
     do:
       terminal: 'kubectl exec deploy/web -- curl 10.244.11.2:9000'
       # Only the web pod has an address on this node.
-      prints: 'ticket number \d+, for 10\.244\.12\.'
+      prints: 'ticket number \d+, for 10\.244\.12\.\d+'
       slips:
         by-name: 'kubectl exec .*curl .*(tickets|raffle)(:\d+)?/?\s*$'
+        same-pod: 'kubectl exec .*raffle.* -- curl '
     after: {light: [address]}
 
   - id: volume
@@ -96,7 +100,7 @@ steps:
     figures: [pod raffle volumes]
     do:
       control: editor deployment.yaml
-      line: "# Mount"
+      line: "# page:"
       speed: 4
       goal: >-
         pods("raffle").size() == 1 && deployment("raffle").ready == 1
@@ -170,9 +174,10 @@ steps:
       near:
         other: 'deployment("raffle").replicas == 0 || deployment("raffle").replicas > 3'
         second: 'pods("raffle").filter(p, log(p.name, "tickets").contains("ticket 3")).size() == 2'
+        alone: 'deployment("raffle").replicas == 1 && pods("raffle").exists(p, log(p.name, "tickets").contains("ticket 3"))'
         first: 'pods("raffle").exists(p, log(p.name, "tickets").contains("ticket 3"))'
         scaled: 'deployment("raffle").ready == 3'
-      progress: [second, first, scaled]
+      progress: [second, alone, first, scaled]
       values: {count: 'deployment("raffle").replicas'}
       solution:
         - &three kubectl scale deployment raffle --replicas=3
@@ -185,7 +190,8 @@ steps:
       half:
         other: [kubectl scale deployment raffle --replicas=4]
         second: [kubectl scale deployment raffle --replicas=2, wait 40s, *hand-out]
-        first: [*hand-out]
+        alone: [*hand-out]
+        first: [*hand-out, *three]
         scaled: [*three, wait 40s]
     after: {light: [container/tickets]}
 

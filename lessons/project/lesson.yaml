@@ -44,6 +44,7 @@ steps:
       holds: 4s
       near:
         no-flask: 'pushed("shop.local/shop:1") && !file("Dockerfile").matches("(?i)flask")'
+        not-rebuilt: 'pushed("shop.local/shop:1") && pushed_page("shop.local/shop:1", 8080) == "" && file("Dockerfile").matches("(?im)^RUN pip3? install .*flask") && file("Dockerfile").matches("(?m)^COPY (shop.py|[.]) +([.]/?|/app/?) *$")'
         no-page: 'pushed("shop.local/shop:1") && pushed_page("shop.local/shop:1", 8080) == ""'
         outdated: 'pushed("shop.local/shop:1") && pushed_page("shop.local/shop:1", 8080) != home_page("shop.py", 8080)'
         untagged: 'pushed("shop.local/shop") && !pushed("shop.local/shop:1")'
@@ -61,6 +62,7 @@ steps:
       half:
         no-flask: [sed -i -e '/RUN/d' -e 's/COPY ___/COPY shop.py/' Dockerfile, *build, *push]
         no-page: [sed -i -e 's/RUN ___/RUN pip install flask/' -e '/COPY/d' Dockerfile, *build, *push]
+        not-rebuilt: [sed -i -e 's/RUN ___/RUN true/' -e 's/COPY ___/COPY shop.py/' Dockerfile, *build, sed -i 's/RUN true/RUN pip install flask/' Dockerfile, *push]
         outdated: [*dockerfile, *build, sed -i 's/socks/laces/' shop.py, *push]
         untagged: [*dockerfile, docker build -t shop.local/shop ., docker push shop.local/shop]
         written: [*dockerfile, *build]
@@ -116,16 +118,20 @@ steps:
     do:
       control: editor ingress.yaml
       line: ___
-      goal: 'request("http://shop.local/").code == 200 && request("http://shop.local/").pod.startsWith("shop-")'
+      goal: >-
+        request("http://shop.local/").code == 200 && request("http://shop.local/").pod.startsWith("shop-")
+        && request("http://shop.local/cart").pod.startsWith("shop-")
       holds: 2s
       near:
         no-rule: 'objects("Ingress").size() > 0 && request("http://shop.local/").code == 404'
+        exact: 'request("http://shop.local/").code == 200 && request("http://shop.local/cart").pod == ""'
         backend: 'request("http://shop.local/").code >= 500'
       solution: [kubectl apply -f ingress-right.yaml]
       also:
         - ["kubectl create ingress front --rule=shop.local/*=shop:80"]
       half:
         no-rule: ["kubectl create ingress shop --rule=shop.example/*=shop:80"]
+        exact: ["kubectl create ingress shop --rule=shop.local/=shop:80"]
         backend: ["kubectl create ingress shop --rule=shop.local/*=shop:8081"]
     run:
       acts: [load 100/s http://shop.local/]

@@ -1,1 +1,1 @@
-# Your Deployment
+# Deployment

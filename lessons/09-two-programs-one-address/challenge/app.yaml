@@ -21,3 +21,6 @@ spec:
           volumeMounts:
             - name: files
               mountPath: /data
+# backup:  ghcr.io/shop/backup:1.0
+#          {folder}/today.txt
+# tickets: ghcr.io/shop/tickets:1.0

@@ -27,7 +27,10 @@ checks:
     within: 10s
     near:
       absent: '!deployment("{app}").images.exists(i, i.contains("backup"))'
-      unmounted: object("Deployment", "{app}").spec.template.spec.containers.exists(c, !has(c.volumeMounts))
+      unmounted: object("Deployment", "{app}").spec.template.spec.containers.exists(c, c.image.contains("backup") && !has(c.volumeMounts))
+      path: >-
+        object("Deployment", "{app}").spec.template.spec.containers.exists(c,
+        c.image.contains("backup") && !c.volumeMounts.exists(m, m.mountPath in ["{folder}", "{folder}/"]))
   single:
     points: 1
     do: [wait 15s]
@@ -103,3 +106,12 @@ partial:
       - >-
         kubectl patch deployment {app} -p '{"spec":{"template":{"spec":{"containers":[
         {"name":"helper","image":"ghcr.io/shop/backup:1.0","volumeMounts":[{"name":"files","mountPath":"/data"}]}]}}}}'
+    says: {shared: path}
+  the-apps-path-beside-tickets:
+    earns: [called]
+    do:
+      - >-
+        kubectl patch deployment {app} -p '{"spec":{"template":{"spec":{"containers":[
+        {"name":"helper","image":"ghcr.io/shop/backup:1.0","volumeMounts":[{"name":"files","mountPath":"/data"}]},
+        {"name":"tickets","image":"ghcr.io/shop/tickets:1.0"}]}}}}'
+    says: {shared: path, single: inside}

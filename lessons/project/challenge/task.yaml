@@ -56,10 +56,12 @@ checks:
     near:
       offline: *offline
       one-node: pods("shop").all(p, !machine(p.node).on)
+      small: pods("shop").exists(p, p.reserved > 0 && p.reserved < 250 && p.reserved * pods("shop").filter(q, q.ready && machine(q.node).on).size() < 4 * {peak})
       fixed: objects("HorizontalPodAutoscaler").size() == 0
       capped: objects("HorizontalPodAutoscaler").exists(a, autoscaler(a.metadata.name).limited == "TooManyReplicas") && !answers("shop.local/")
     values:
       lost: failed("shop.local/")
+      each: pods("shop")[0].reserved
       left: pods("shop").filter(p, p.ready && machine(p.node).on).size()
 solution:
   - &edit sed -i 's|</h1>|</h1><p>Use code {code}</p>|' shop.py
@@ -84,6 +86,10 @@ partial:
     earns: [coupon]
     do: [*edit, *release, kubectl autoscale deployment shop --cpu=80% --min=1 --max=10]
     says: {night: one-node}
+  many-small-pods:
+    earns: [coupon]
+    do: [*edit, *release, kubectl set resources deployment shop --requests=cpu=125m, kubectl scale deployment shop --replicas=6]
+    says: {night: small}
   many-pods:
     earns: []
     do: [*edit, *release, kubectl scale deployment shop --replicas=9]

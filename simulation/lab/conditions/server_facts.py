@@ -51,6 +51,7 @@ CONTAINER: dict[str, Field] = {
     "exit_code": (0, lambda facts, it: it[1].exit_code),
     "image": ("", lambda facts, it: it[1].spec.image),
     "restarts": (0, lambda facts, it: it[1].restarts),
+    "restart_policy": ("", lambda facts, it: it[1].spec.restart),
     "oom": (False, lambda facts, it: it[1].out_of_memory),
     "age": (0, lambda facts, it: (facts.at - it[1].created) // SECOND),
     "ports": ([], lambda facts, it: [outer for outer, _ in it[1].spec.ports]),
