@@ -144,3 +144,7 @@ def test_a_review_picture_shows_its_subject_but_not_the_answer(open_gallery: Ope
     show(page, "it-scales-itself", "evening/recall")
     expect(review).to_contain_text("worker-1")
     expect(review).not_to_contain_text("Pending")
+
+    show(page, "a-node-dies", "friday/recall")
+    expect(review).to_contain_text("worker-1")
+    expect(review).not_to_contain_text("affected")

@@ -35,3 +35,20 @@ def test_a_labs_file_is_applied_from_the_editor_and_not_offered_back_later(visit
     learner.wait_for_server()
     expect(learner.column).to_contain_text("Take over an app")
     expect(learner.column).not_to_contain_text("We kept a copy")
+
+
+def test_a_phone_keeps_the_file_open_while_the_text_explains_its_keys(visit: Visit) -> None:
+    visitor = visit(width=390, height=664, has_touch=True, is_mobile=True)
+    learner = Learner(visitor, "you-only-say-how-many")
+    page = learner.page
+    update_latest(visitor.site, "lessons_run", "step = 'list', phase = 'do'")
+    page.reload()
+    expect(page.locator("#editor .cm-content")).to_contain_text("___")
+
+    page.locator("#editor .cm-content").focus()
+    page.keyboard.insert_text("- {name: search, image: shop.local/search:1.0}")
+    page.locator("#editor").get_by_role("button", name="Apply").click()
+
+    expect(learner.column).to_have_attribute("data-at", "list/after")
+    expect(learner.column.get_by_text("matchLabels")).to_be_in_viewport()
+    expect(page.locator("#editor .cm-line", has_text="template:")).to_be_visible()

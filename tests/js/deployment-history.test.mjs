@@ -19,6 +19,12 @@ test("the latest decision has all of its pods, and none from earlier decisions o
   assert.deepEqual([verb, wanted, counted, pods], ["created", 6, 3, ["cart-new-b", "cart-new-c"]]);
 });
 
+test("two quick decisions with the same numbers aren't added up", () => {
+  const store = storeWith(created(140_000, "cart-new-a", 4, 3), created(140_300, "cart-new-b", 4, 3));
+
+  assert.deepEqual(latestDecision(store, cart, 141_000).pods, ["cart-new-b"]);
+});
+
 test("the lab's setup, an old decision and a finished rollout leave the controller idle", () => {
   assert.equal(latestDecision(storeWith(created(70, "cart-new-a", 1, 0)), cart, OPENED), null);
   assert.equal(latestDecision(storeWith(created(130_000, "cart-new-a", 1, 0)), cart, 900_000), null);

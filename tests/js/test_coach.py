@@ -150,6 +150,7 @@ def test_a_wrong_command_is_explained(call: Call, lines: str, expected: str) -> 
         ("apiVersion: apps/v1\nkind: Deployment\n", "", "because `apiVersion` is missing"),
         pytest.param(MANIFEST, "# kind: Service\n", "without the `#`", id="only-comments"),
         ('"shop"', "myshop", "selector wouldn’t find its own pods"),
+        ("matchLabels: {app: shop}", "app: shop", "Write `matchLabels:` there"),
         ('"shop"', "___", "still a gap"),
         ("  image:", "   image:", "Line 15 doesn’t line up"),
         ("image:", "imgae:", "Did you mean `image`?"),
@@ -257,7 +258,9 @@ def test_a_field_is_compared_with_the_instructions(call: Call) -> None:
 def test_a_possible_difference_waits_behind_an_explained_error(call: Call) -> None:
     task = ("Call `cart` from `web`.", "kubectl exec deploy/web -- curl cart")
 
-    symptom, *rest = coach(call, new_lab(), "kubectl exec deploy/web -- curl basket", task).split(" | ")
+    symptom, *rest = coach(call, new_lab(), "kubectl exec deploy/web -- curl basket", task).split(
+        " | "
+    )
 
     assert "`basket`" in symptom
     assert "Check" not in symptom

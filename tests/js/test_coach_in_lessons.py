@@ -129,8 +129,7 @@ MISTAKES: list[Case] = [
     (9, "by-address", ["kubectl exec deploy/web -- curl 10.244.11.2:8000"], "check the port, `8000`"),
     (9, "volume", ["cat /shared/prize.txt"], "start the command with `kubectl exec`"),
     (9, "volume", ["kubectl exec deploy/raffle -- cat /shared/prize.txt"], "That ran in `page`"),
-    (9, "by-address", ["kubectl exec deploy/raffle -- curl 10.244.11.2:9000"], "Check `raffle`"),
-    (9, CHALLENGE, [Edit("app.yaml", "", BACKUP)], "Line 24 is indented too far"),
+    (9, CHALLENGE, [Edit("app.yaml", "", BACKUP)], "Line 27 is indented too far"),
     (10, "write", [SELECTOR], "Line 7: This selector doesn’t use matchLabels"),
     (10, "write", ["kubectl expose deployment page --port=81", SELECTOR], "doesn’t use matchLabels"),
     (11, "match", [Press(PRIZE.format("/cart/win/*"))], "`/cart/win/*`, `*` is an ordinary character"),
@@ -149,6 +148,9 @@ MISTAKES: list[Case] = [
     (18, "faster", [Edit("cpu.yaml", "requests:\n            cpu: 400m", "requests:\n            cpu: 600m")], "`600m`, is above the limit, `400m`"),
     (19, "back", ["kubectl delete pvc orders --wait=false"], "can delete its data too"),
     (22, "admit", [Edit("pay.yaml", "value: pay", "value: pay\n          effect: NoSchedule", "toleration-right.yaml")], "`effect: NoSchedule`"),
+    (9, "by-address", ["kubectl exec deploy/raffle -c page -- curl 10.244.11.2:9000"], "came from inside `raffle`"),
+    (9, "inside", ["kubectl exec deploy/raffle -c tickets -- curl page:8080"], "isn't an address"),
+    (30, "priority", [Edit("placeholders.yaml", "      containers:", "      priorityClassName: -5\n      containers:")], "name, not its value"),
     (22, "why", ["kubectl describe pod -l app=pay"], "leaves out the events"),
     (22, "label", ["kubectl label node worker-2 dedicated=pay"], "Only worker-3 should match"),
     (22, CHALLENGE, [Edit("app.yaml", "", "      nodeSelector:\n        gpu: true\n")], 'Line 17 needs quotes: "true"'),
@@ -277,9 +279,12 @@ def test_a_slip_that_names_the_missing_flag_is_not_followed_by_the_same_advice(c
 @pytest.mark.parametrize(
     ("lesson", "id", "line"),
     [
+        (4, "why", "kubectl describe pod search"),
         (16, "log", "kubectl logs peek"),
         (17, "evidence", "kubectl logs deploy/cart"),
         (23, "stuck", "kubectl describe pdb search"),
+        (30, "why", "kubectl get pods"),
+        (31, "why", "kubectl describe rs photos"),
     ],
 )
 def test_looking_in_a_sensible_place_is_not_a_mistake(call, lesson, id, line) -> None:

@@ -109,7 +109,7 @@ function registryEntry({ name, id, layers }) {
   const top = shown.at(-1);
   return h("div", { key: `${name} ${id}`, class: "entry arriving", title: name },
     h("span", { class: "miniature", "aria-hidden": true }, shown.map((_, height) => h("i", { style: colorAt(height) }))),
-    h("b", null, name.split("/").at(-1)), top && h("small", null, top.label, " ", layerId(top)));
+    h("b", null, name.split("/").at(-1).replace(/@sha256:(\w{4}).*/, "@$1…")), top && h("small", null, top.label, " ", layerId(top)));
 }
 
 /** Draw a push or a pull, with what it transferred, until another build, push or pull starts. The lab's setup doesn't count. */

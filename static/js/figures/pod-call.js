@@ -6,6 +6,8 @@ import { t } from "../words.js";
 
 /** The arrow of a call that reaches nothing in the picture ends after this share of the width. */
 const DEAD_END = 0.25;
+/** A container that calls itself gets a loop of twice this width. */
+const LOOP = 0.06;
 const LOCAL_HOST = /^(localhost|127\..*|\[?::1\]?)$/;
 
 /** Return the latest call, unless the pod that responded has been deleted since. */
@@ -20,7 +22,8 @@ function arrowEnds(weights, from, to) {
   const sum = (some) => some.reduce((total, each) => total + each, 0);
   const middle = (i) => (sum(weights.slice(0, i)) + weights[i] / 2) / sum(weights);
   const start = middle(from);
-  return [start, to >= 0 && to !== from ? middle(to) : start + (start > 0.5 ? -DEAD_END : DEAD_END)];
+  if (to === from) return [start - LOOP, start + LOOP];
+  return [start, to >= 0 ? middle(to) : start + (start > 0.5 ? -DEAD_END : DEAD_END)];
 }
 
 /** Draw a call between two columns of the row above it. */

@@ -13,8 +13,9 @@ import "../../css/figures/pod.css";
 export const topics = ["counters", "volumes"];
 
 const OPTIONS = ["calls", "outside", "raffle-tickets", "requests", "small", "uptime", "volumes"];
-/** More pods than this wrap, so no arrow can be drawn between them. */
+/** More pods or columns of containers than this wrap, so no arrow can be drawn between them. */
 const IN_ONE_ROW_MAX = 3;
+const COLUMNS_MAX = 4;
 const WINNING_TICKET = 3;
 const LEVELS = { ok: "ok", bad: "bad", pend: "warn", unready: "warn" };
 
@@ -25,16 +26,27 @@ export function draw(view, ...words) {
   const isShown = latest?.sender ? options.has("calls") && view.store.table("pod")[latest.sender]?.app === words[0] : options.has("outside");
   const call = isShown ? latest : null;
   const weights = pods.map(({ specs }) => (options.has("small") ? 1 : specs.length));
-  const isOneRow = pods.length <= IN_ONE_ROW_MAX;
+  const isOneRow = pods.length <= IN_ONE_ROW_MAX && weights.reduce((sum, each) => sum + each, 0) <= COLUMNS_MAX;
   const [from, to] = [call?.sender, call?.receiver].map((key) => pods.findIndex((pod) => key && pod.key === key));
   const cluster = [
     h("div", { class: "cards", style: isOneRow ? `grid-template-columns:${weights.map((each) => `minmax(0,${each}fr)`).join(" ")}` : "" },
       pods.map((pod) => card(view, pod, options, call))),
-    from >= 0 && !call.isLocal && (isOneRow ? arrow(call, weights, from, to) : summary(call)),
+    from >= 0 && !call.isLocal && (isOneRow ? arrowBetweenPods(call, pods, weights, from, to) : summary(call)),
   ];
   return h("div", { class: `roomy ${options.has("small") ? "small" : ""}` }, options.has("outside")
     ? [computer(call?.sender === "" && call), h("div", { class: "card dashed" }, h("span", { class: "kind" }, t("Cluster")), cluster)]
     : cluster);
+}
+
+/** Draw a call from the container that sent it to the one that listens on its port. */
+function arrowBetweenPods(call, pods, weights, from, to) {
+  const column = (pod, isContainer) => {
+    const inside = Math.min(weights[pod] - 1, Math.max(0, pods[pod].specs.findIndex(isContainer)));
+    return weights.slice(0, pod).reduce((sum, each) => sum + each, inside);
+  };
+  const start = column(from, ({ name }) => name === call.container);
+  const end = to < 0 ? -1 : column(to, ({ ports }) => ports.includes(call.port));
+  return arrow(call, weights.flatMap((count) => Array(count).fill(1)), start, end);
 }
 
 /** Return a workload's pods. If it has none, return its template as a pod without a key. */

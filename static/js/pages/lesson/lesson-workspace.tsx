@@ -127,10 +127,8 @@ function toolArea(player: Player): ToolArea {
       isUnlisted: !(shown || player.challenge) || !(panel.id === "inspector" ? details : dock.introduced.has(panel.id)),
     })).concat(builderPanels(player)),
     buttons: shown === "terminal" && !player.isPhone && (
-      <>
-        {!hasServers(lab.store) && <Button look="plain" data-connect aria-haspopup="dialog">{t("Connect kubectl")}</Button>}
-        {player.isDoing && dock.line && runButton(player)}
-      </>
+      player.isDoing && dock.line ? runButton(player)
+        : !hasServers(lab.store) && <Button look="plain" data-connect aria-haspopup="dialog">{t("Connect kubectl")}</Button>
     ),
     onShow(id, isPointer) {
       if (id === "inspector") selection.isInFront = true;

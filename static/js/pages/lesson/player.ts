@@ -159,7 +159,8 @@ export class Player {
     if (state?.lab && state.lab.ws !== this.lab.address) this.#connect(action === "undo" || !(wasInChallenge || state.challenge));
     // The server keeps a copy of what was saved, but only this page has the drafts.
     const lost = Object.entries(drafts).filter(([name, text]) => dock.files.edited(name) === undefined && text !== run.state.files[name]);
-    if (lost.length) this.act("keep", { step, files: Object.fromEntries(lost) });
+    // A draft from an earlier step is offered again there, and not in the challenge.
+    if (lost.length) this.act("keep", { step: state?.challenge && !wasInChallenge ? "" : step, files: Object.fromEntries(lost) });
     this.#continueIfReached();
     this.waitForJob();
     return state;

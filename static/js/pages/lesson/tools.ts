@@ -152,8 +152,9 @@ export class LessonTools extends Tools {
     const { state, step } = this.player.run;
     const { id, file } = this.wanted;
     const isNewLab = this.#labId !== state.lab.id;
-    // The wait and the explanation are about what the learner has just written.
-    const keepsFile = this.shown === "editor" && !isNewLab && !this.player.isPhone && ["run", "after"].includes(state.phase) && this.#isStepFile(this.editor.name);
+    const explainsFile = state.phase === "after" && this.shown === "editor" && this.#namesFileKeys();
+    // The wait and the explanation are about what the learner has just written. A phone only has room if the text needs the file.
+    const keepsFile = this.shown === "editor" && !isNewLab && (!this.player.isPhone || explainsFile) && ["run", "after"].includes(state.phase) && this.#isStepFile(this.editor.name);
     // A task or a wait ends by itself, so the learner may still be reading what its command printed.
     this.#hasNewOutput = ["do", "run"].includes(this.#phase) && (this.#hasNewOutput || this.isRunning);
     // On a phone, a new prediction or a wait needs the room for its picture.
@@ -165,7 +166,7 @@ export class LessonTools extends Tools {
     this.#labId = state.lab.id;
     this.#phase = state.phase;
     if (this.terminal) this.#startSection(this.terminal);
-    this.#mayYield = state.phase === "after" && !(keepsOutput && step.do?.terminal && !step.run);
+    this.#mayYield = state.phase === "after" && !explainsFile && !(keepsOutput && step.do?.terminal && !step.run);
     this.file = null;
     this.isExpanded = false;
     if (state.phase !== "run" && state.phase !== "after") this.controlLine = "";
@@ -318,6 +319,12 @@ export class LessonTools extends Tools {
     const keys = this.files.text.split("\n").map((line) => line.match(/^[\s-]*(\w+):/)?.[1] ?? "");
     const names = [...document.querySelectorAll(`${selector} code`)].map((code) => code.textContent.split(":")[0]);
     return names.map((name) => keys.indexOf(name) + 1).find(Boolean) ?? 0;
+  }
+
+  /** Return whether the phase's text walks through the open file, by naming several of its keys. */
+  #namesFileKeys(): boolean {
+    const words = new Set(this.player.run.phase.text.map(plainText).join(" ").match(/\w+/g));
+    return [...new Set(this.files.text.match(/\w+(?=:\s)/g))].filter((key) => words.has(key)).length > 3;
   }
 
   #isStepFile(name: string): boolean {

@@ -145,6 +145,9 @@ export function wrongOutput(done: Failure, wanted: Command): Feedback | undefine
   if (inside && inside !== parse(wanted.inner).program && mentions(done.text, inside)) return { symptom: t("That worked, but the goal isn’t met yet."), isGeneric: true };
   const { detail, cause, isCertain } = compare(done) ?? {};
   const name = done.program === "kubectl" && subjectOf(done) !== subjectOf(wanted) && done.args.length === 1 && done.args[0];
-  if (name && detail?.typed === name && !isCertain) return { symptom: t("That output is about `{name}`, but the answer is somewhere else.", { name }), cause };
+  if (name && detail?.typed === name && !isCertain) {
+    if (done.verb === "exec") return { symptom: t("That command ran inside `{name}`, but this step is about another pod.", { name }), cause };
+    if (wanted.args.length) return { symptom: t("That output is about `{name}`, but the answer is somewhere else.", { name }), cause };
+  }
   return detail && { symptom: isCertain ? detail.text : `${t("That output doesn’t show what this step asks for yet.")} ${detail.text}`, cause };
 }

@@ -25,7 +25,7 @@ function noContainer(failure: Failure, name: string): Feedback {
   const all = Object.values(failure.table("container"));
   const server = all.find((each) => each.name === name)?.server;
   if (!server) return misspelled(t("There’s no container named `{name}`.", { name }), name, all.map((each) => each.name), lookWith(failure, "ps -a"));
-  return { symptom: t("`{name}` is on `{server}`, but this command ran somewhere else. Choose the server with `-c`.", { name, server }), cause: tryThis(`docker -c ${server} ${failure.verb} …`), isComplete: true };
+  return { symptom: t("`{name}` isn’t on the server that this command went to, but `{server}` has one. `-c` chooses the server.", { name, server }), cause: tryThis(`docker -c ${server} ${failure.verb} …`), isComplete: true };
 }
 
 /** Docker accepts this, and the container may even start. */

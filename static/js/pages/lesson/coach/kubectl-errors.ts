@@ -79,7 +79,7 @@ export const KUBECTL_ERRORS: Rule[] = [
   })],
   [/no rollout history found for \w+ "(.*?)"/, (_, name) => ({ symptom: t("`{name}` has no earlier version to go back to. Is it the right workload?", { name }), look: lookAt("kubectl get deployments") })],
   [/"([^"]+)" already exists/, (_, name) => ({
-    symptom: t("`{name}` already exists, so it wasn’t created or changed.", { name }),
+    symptom: t("`{name}` already exists, and this command can’t change it. To start again, undo or delete it.", { name }),
     cause: t("Change an existing object with `kubectl edit` or `kubectl apply`, or delete it first."),
   })],
   [/'(.*?)' already has a value/, ({ line }, key) => ({ symptom: t("`{key}` already has a value, and kubectl didn’t replace it.", { key }), cause: tryThis(`${line} --overwrite`) })],
@@ -94,7 +94,7 @@ export const KUBECTL_ERRORS: Rule[] = [
     symptom: invalid(`${key}=${value}`, key), cause: t("In YAML, the key is before the colon. Write only `{value}` after it.", { value }),
   })],
   [/`selector` does not match template/, () => ({
-    symptom: t("The workload was rejected, because its selector wouldn’t find its own pods."),
+    symptom: t("The labels in `selector` and `template` differ, so the selector wouldn’t find its own pods."),
     look: t("Compare `matchLabels` with the `labels` under `template`."),
     cause: t("The template needs every label in the selector, with the same value."),
   })],

@@ -52,6 +52,7 @@ function misplacedField({ stderr, lookup = "", kind }: Failure, path: string, fi
     const parent = nearest[0].slice(nearest[0].at(-1) === parents.at(-1) ? -2 : -1).join(".");
     return { symptom: `${symptom} ${parent ? t("It belongs directly under `{parent}`, so check its indentation.", { parent }) : t("It belongs at the start of the line.")}` };
   }
+  if (parents.at(-1) === "selector" && !/^match/i.test(field)) return { symptom: `${symptom} ${t("Write `matchLabels:` there, and indent the label inside it.")}` };
   const siblings = paths.filter((each) => !distance(each.slice(0, -1), parents)).map((each) => each[each.length - 1]);
   const look = root ? lookAt(`kubectl explain ${[root.toLowerCase(), ...parents].join(".")}`) : undefined;
   return misspelled(`${symptom} ${t("Check its spelling and indentation.")}`, field, siblings, look);

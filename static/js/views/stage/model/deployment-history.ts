@@ -36,7 +36,8 @@ export function latestDecision(store: Tables, row: AppRow, now: number): Decisio
   if (!last || last.at < store.table("settings").lab.opened || now - last.at > RECENT_MS) return null;
   if (!row.groups.some((group) => group.name === last.replicaset)) return null;
   const isSame = (action: Action) => last.at - action.at < DECISION_MS && (["replicaset", "wanted", "counted"] as const).every((field) => action[field] === last[field]);
-  return { ...last, pods: actions.filter(isSame).map((action) => action.pod) };
+  // Two quick deletions lead to two decisions with the same numbers.
+  return { ...last, pods: actions.filter(isSame).map((action) => action.pod).slice(-Math.abs(Number(last.wanted) - Number(last.counted))) };
 }
 
 /** Return the actions of the latest rollout, or none if the Deployment was never updated. Clearing away an abandoned rollout doesn't count. */

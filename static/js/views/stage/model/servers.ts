@@ -30,6 +30,7 @@ function serverRow(view: View, name: string): Row {
   const count = counted([...machines.map(() => ({ isVirtual: true })), ...containers.filter(([, row]) => row.takes)]);
   const images = Object.values(store.table("image")).filter((image) => image.server === name).length;
   const room = freeOf("memory", free, memory);
+  const hasOtherVersion = ({ app, image }: ContainerRow) => Object.values(store.table("container")).some((each) => each.app === app && each.image !== image);
   return {
     key: name, names: [name], target: { kind: "Machine", key: name }, zone: "", capacity: memory, blocks,
     label: present(name, real?.text ?? room[0], count).join(", "),
@@ -40,7 +41,7 @@ function serverRow(view: View, name: string): Row {
     tags: present<Tag>(
       { key: "count", look: "plain", text: count || t("no containers") },
       ...containers.filter(([, row]) => has(view, "customers") && row.restart_policy)
-        .map(([key, row]): Tag => ({ key: `${key} policy`, look: "plain", text: `${row.name}: --restart ${row.restart_policy}` })),
+        .map(([key, row]): Tag => ({ key: `${key} policy`, look: "plain", text: present(`${row.name}: --restart ${row.restart_policy}`, hasOtherVersion(row) && row.image).join(" ") })),
       ...Object.entries(store.table("vm")).filter(([, row]) => row.host === name && row.state === "off").map(([key, row]): Tag => ({ key, text: `✕ ${key} (${row.app}): ${t("down")}` })),
       ...containers.filter(([, row]) => row.restarts > 0).map(([key, row]): Tag => ({ key, text: `${row.name}: ${many("{n} restart", "{n} restarts", row.restarts)}` })),
       has(view, "usage") && { key: "images", look: "plain", text: `${many("{n} image", "{n} images", images)}, ${number(disk / 1e6)} MB` },
