@@ -110,6 +110,11 @@ def coach(
         ("kubectl scale pay --replicas=3", "`kubectl scale deployment pay`"),
         ("kubectl scale deploy pay --replica=3", "Did you mean `--replicas`?"),
         ("kubectl scale deploy pay -replicas=3", "Did you mean `--replicas`?"),
+        (
+            "kubectl scale deploy web --replicas=3kubectl scale deploy pay --replicas=3",
+            "ran together",
+        ),
+        ("kubectl create deployment pay --image=nginx", "`deployment/pay` already exists"),
         ("kubectl scale deploy pay 3", "needs a value for `--replicas`"),
         ("kubectl scale deploy pya --replicas=3", "Did you mean `pay`?"),
         ("kubectl scale svc pay --replicas=3", "no replicas to scale"),

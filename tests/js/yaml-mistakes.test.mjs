@@ -9,6 +9,7 @@ const NO_KEY = "yaml: line 2: did not find expected key";
 for (const [name, error, line, text, sentence] of [
   ["a missing space", MAPPING, 3, "spec:\n  replicas:4\n  paused: true", "Line 2 needs a space"],
   ["a missing space that still parses", "json: cannot unmarshal string into Go struct field ObjectMeta.metadata.labels of type map[string]string", 0, "labels:\n  app:web", "Line 2 needs a space"],
+  ["a list item that is left of its field", NO_KEY, 2, "spec:\n  containers:\n- name: web", "Line 3 doesn’t line up"],
   ["an equals sign", "yaml: line 4: could not find expected ':'", 4, "selector:\n  app: web\n  env=prod\nports: []", "Line 3 needs a colon"],
   ["a tab", "yaml: line 2: found character that cannot start any token", 2, "spec:\n\treplicas: 4", "Line 2 contains a tab"],
   ["too much indentation", MAPPING, 3, "spec:\n  replicas: 4\n    paused: true", "Line 3 doesn’t line up with line 2"],

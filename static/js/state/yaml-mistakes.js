@@ -137,10 +137,10 @@ function misalignment(rows) {
     const level = levels.at(-1);
     const isAligned = level?.column === row.indent;
     // A list may line up with the field that holds it.
-    const fitsLevel = isAligned && (isItem(row) ? level.isList || opensLevel(level.row) : !level.isList);
+    const fitsLevel = isAligned && (isItem(row) ? level.isList || (opensLevel(level.row) && (!closed || level.hasItems)) : !level.isList);
     if (isAligned ? !fitsLevel : closed || (level && !opensLevel(rows[i - 1]))) return misplaced(rows, i, closed?.row ?? rows[i - 1], level);
     if (!isAligned) levels.push({ column: row.indent, isList: isItem(row), row });
-    else if (!isItem(row)) level.row = row;
+    else Object.assign(level, isItem(row) ? { hasItems: true } : { row, hasItems: false });
     if (isItem(row)) levels.push({ column: row.depth, row });
   }
   return null;

@@ -77,7 +77,10 @@ function Instructions({ player }: { player: Player }): VNode {
   // Feedback stays in view when a tool or a phone's keyboard takes some of the text's room.
   useLayoutEffect(() => {
     const column = text.current!;
-    const observer = new ResizeObserver(() => reveal((!player.coach.isOlderThanTest && column.querySelector("#coach")) || column.querySelector('[data-passed="false"]')));
+    const observer = new ResizeObserver(() => {
+      const [coach, failure] = ["#coach", '[data-passed="false"]'].map((selector) => column.querySelector(selector));
+      reveal(player.coach.isOlderThanTest ? failure ?? coach : coach ?? failure);
+    });
     observer.observe(column);
     return () => observer.disconnect();
   }, [player]);

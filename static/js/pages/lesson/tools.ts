@@ -134,6 +134,8 @@ export class LessonTools extends Tools {
     player.coach.beforeChange();
     // An explanation's picture holds still until the learner tries something.
     if (player.isExperimenting && player.lab.store.pace?.paused) this.host.play();
+    // The command was typed for the lab that is on its way.
+    if (player.isPreparing && command.do !== "cancel") throw new Error(t("The lab isn’t ready yet. Run the command again in a moment."));
     if (player.run.state.retry && command.do !== "cancel") throw new Error(t("This try is over, so the lab is paused. Select Try again first."));
     if (!this.#mayChangeLab && command.do !== "cancel") throw new Error(t("You can only change the lab during a task. To experiment, open Free play."));
     const id = await player.lab.order(command);

@@ -29,6 +29,8 @@ export function lookupFor(result: Result): string {
   return listed ? `kubectl get ${listed} -A --no-headers -o custom-columns=NS:.metadata.namespace,NAME:.metadata.name` : "";
 }
 
+const RUN_TOGETHER = /^kubectl [^|;&$`'"\n]*[\d=%]kubectl /;
+
 /** `known` has the problems that were there before the learner's first change. */
 export function advise(attempts: Attempt[], situation: Situation, known: Record<string, Row>): Feedback | undefined {
   const all = attempts.map((attempt) => ({ ...situation, ...parse(attempt.line), ...attempt }));
@@ -36,6 +38,7 @@ export function advise(attempts: Attempt[], situation: Situation, known: Record<
   if (!last) return undefined;
   const outage = controlPlaneDown(last);
   if (outage) return outage;
+  if (!last.isOffered && RUN_TOGETHER.test(last.line)) return { symptom: t("Two commands ran together. The prompt already had one, so clear it before you type or paste."), isError: true, replacesNearMiss: true };
   // A control's command is the author's, but the file that it applies is the learner's.
   const error = (!last.isOffered || (last.hasFailed && lineIn(last.stderr))) && (ranOutside(last) ?? flagAfterImage(last) ?? explainError(last));
   if (error) return { ...withComparison(error, last), offersUndo: error.offersUndo, isError: true };

@@ -26,7 +26,7 @@ function authored(name: string, { run: { phase, state }, watch }: Player): Compo
 function Card({ message: { tone, name, symptom, detail, look, cause, offersUndo }, player }: { message: Message; player: Player }): VNode {
   const [count, setCount] = useState(1);
   const card = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => void ((count > 1 || !player.coach.isOlderThanTest) && reveal(card.current)), [count]);
+  useLayoutEffect(() => void ((count > 1 || !(player.coach.isOlderThanTest && document.querySelector('#column [data-passed="false"]'))) && reveal(card.current)), [count]);
   const parts = [symptom, look, cause].filter(Boolean);
 
   function showMore(): void {

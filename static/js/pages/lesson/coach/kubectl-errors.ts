@@ -78,8 +78,8 @@ export const KUBECTL_ERRORS: Rule[] = [
     symptom: t("A {kind} has no replicas to scale.", { kind }), cause: tryThis("kubectl scale deployment NAME --replicas=COUNT"),
   })],
   [/no rollout history found for \w+ "(.*?)"/, (_, name) => ({ symptom: t("`{name}` has no earlier version to go back to. Is it the right workload?", { name }), look: lookAt("kubectl get deployments") })],
-  [/"([^"]+)" already exists/, (_, name) => ({
-    symptom: t("`{name}` already exists, and this command can’t change it. To start again, undo or delete it.", { name }),
+  [/(\w+)[\w.]* "([^"]+)" already exists/, (_, kind, name) => ({
+    symptom: t("`{name}` already exists, and this command can’t change it. To start again, undo or delete it.", { name: `${kind === "horizontalpodautoscalers" ? "hpa" : kindOf(kind) || kind}/${name}` }),
     cause: t("Change an existing object with `kubectl edit` or `kubectl apply`, or delete it first."),
   })],
   [/'(.*?)' already has a value/, ({ line }, key) => ({ symptom: t("`{key}` already has a value, and kubectl didn’t replace it.", { key }), cause: tryThis(`${line} --overwrite`) })],
@@ -106,6 +106,8 @@ export const KUBECTL_ERRORS: Rule[] = [
   [/volumeMounts\[\d+\]\.name: Not found: "(.*?)"/, (_, name) => ({ symptom: t("You mounted `{name}`, but nothing under `volumes` has that name.", { name }) })],
   [/Required value|declared merge key/, extraDash],
   [/Invalid value: "(.*?)": must be an absolute path/, (_, path) => ({ symptom: t("A path starts with a slash, as in `/{path}`.", { path }) })],
+  [/host: Invalid value: "\w+:\/\/([^"/]*)/, (_, host) => ({ symptom: t("A `host` is only the domain, `{host}`, without `http://`.", { host }), replacesNearMiss: true })],
+  [/name: Invalid value: "(\w+\/)([\w-]+)"/, (_, kind, name) => ({ symptom: t("Write only the name, `{name}`, without `{kind}`.", { name, kind }), replacesNearMiss: true })],
   [/error|invalid/i, malformed],
   [/(\w\S*)(?:: Required value| not set)/, (_, field) => ({ symptom: t("The object was rejected because `{field}` is missing.", { field }) })],
   [/(\S+): (?:Invalid value|Not found): "?([^"\n]*?)"?(?:: ([^(\n]*)|$)/m, (_, field, value, why) => ({ symptom: invalid(value, field), cause: why && `\`${why.replaceAll("`", "").trim()}\`` })],

@@ -1,6 +1,6 @@
 // Errors about a manifest that kubectl couldn't read, or whose fields don't fit its kind.
 
-import { plainly } from "../../../state/plain.js";
+import { isImmutable, plainly } from "../../../state/plain.js";
 import { findEmptyBlock, findExtraDash, findYamlMistake } from "../../../state/yaml-mistakes.js";
 import { t } from "../../../words.js";
 import { type Failure, lookAt, misspelled, tryThis } from "./rule.ts";
@@ -72,6 +72,7 @@ export function malformed({ stderr, file }: Failure): Feedback | undefined {
   const look = line ? t("Look at line {line} and the line above it.", { line }) : undefined;
   if (/\byaml: /.test(stderr)) return { symptom: t("kubectl couldn’t read the YAML because of its indentation or punctuation."), look };
   const symptom = plainly(stderr.replace(/^Warning: .*\n/gm, ""));
+  if (isImmutable(stderr)) return { symptom: `${symptom} ${t("Undo the change that created it, or delete it, and then apply your file.")}`, offersUndo: true };
   const field = stderr.match(/unmarshal string into .*?(\w+) of type map/)?.[1];
   const [, key, value] = (field && file?.text.match(new RegExp(`^ *${field}:\\s+["']?([\\w./-]+) *= *([\\w.-]+)`, "m"))) || [];
   if (field && key) return { symptom: t("YAML uses a colon instead of `=`. Write `{key}: {value}` on its own line, indented under `{field}:`.", { key, value, field }) };
