@@ -366,6 +366,7 @@ def ingress_rows(world: World) -> Rows:
             "rules": rules,
             "class": ingress.spec.ingress_class_name or meta.annotations.get(CLASS_ANNOTATION, ""),
             "served": ingress_key(ingress) in names,
+            "created": meta.creation_timestamp,
             "tls": {host: certificates[host].secret for host in hosts if host in certificates},
             "canary": canary.weight * 100 // canary.total if canary else None,
         }

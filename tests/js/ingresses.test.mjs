@@ -17,3 +17,9 @@ test("a request matches the best host, and then the longest path", () => {
   assert.equal(serviceFor("blog.local", "/"), "wildcard");
   assert.equal(serviceFor("example.com", "/"), "any");
 });
+
+test("the older of two equal rules wins", () => {
+  const rule = (service, created) => ({ host: "shop.local", path: "/", path_type: "Prefix", service, created });
+
+  assert.equal(matchRule([rule("newer", 2_000), rule("older", 1_000)], "shop.local", "/").service, "older");
+});

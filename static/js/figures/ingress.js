@@ -62,6 +62,7 @@ function ruleTable(view, rules, match, hasPorts, hidden) {
       h("div", { class: "title" }, h("b", null, host || "*"), certificate(own[0].secret)),
       own.map((rule, i) => thing(view, "Ingress", rule.ingress, { key: `${host} ${i}`, names: [], class: `route ${rule === match ? "matched" : ""}`, "aria-current": rule === match },
         h("code", null, rule.path || "/"), h("i", { "aria-hidden": true }, "→"), h("code", null, rule.service, hasPorts && `:${rule.port}`),
+        own.some((other) => other !== rule && other.path === rule.path) && h("small", null, rule.ingress.split("/")[1]),
         rule === match && h("small", null, t("match")))),
     ]),
     hidden > 0 && h("small", null, t("Other rules, not shown: {n}", { n: hidden })));
@@ -100,7 +101,7 @@ function backend(view, key, rules, line, rate, page, hasPorts) {
   return h("div", { key, style: laneStyle(service) },
     link(line),
     serviceCard(view, key, { isBroken: level === "bad" }, hasPorts && service && h("code", null, `:${service.ports[0]}`), state(level, text)),
-    link(service?.endpoints?.length ? (line === "flowing" ? line : "idle") : ""),
+    link(service?.endpoints?.length ? (line === "flowing" || rate === false ? "flowing" : "idle") : ""),
     podMarks(view, pods, page), h("small", { class: "centered" }, many("{n} pod", "{n} pods", pods.length)));
 }
 

@@ -120,7 +120,8 @@ function waiting(store: Tables): Finding | undefined {
 }
 
 function failingPods(store: Tables): Finding | undefined {
-  const pod = appPods(store).find((each) => each.phase !== "Failed" && podStatus(each, store) === "bad");
+  // A pod is briefly Unknown after its node reboots, which isn't the app's fault.
+  const pod = appPods(store).find((each) => each.phase !== "Failed" && each.status !== "Unknown" && podStatus(each, store) === "bad");
   if (!pod) return undefined;
   const workload = store.table("workload")[pod.workload];
   const params = { name: pod.app, image: pod.image, status: pod.status };

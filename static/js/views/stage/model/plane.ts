@@ -119,7 +119,7 @@ function memberCard(view: View, name: string, width: number, ...lines: (Span[] |
   const member = store.table("member")[name];
   const { real } = nodeStatus(store, name);
   const isLeader = member?.role === "leader" && has(view, "leaders", "election", "buildings");
-  const fault = real && !(has(view, "symptoms") && power === "on") ? real : null;
+  const fault = real && !(has(view, "symptoms", "buildings") && power === "on") ? real : null;
   return {
     key: name, names: [name], target: { kind: "Node", key: name }, machine: name, width,
     look: power === "off" ? "off" : isLeader ? "leader" : undefined,

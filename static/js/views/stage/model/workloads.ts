@@ -47,7 +47,8 @@ function countsOf(view: View, key: string, { ready, wanted, images }: WorkloadRo
   const brief = `${params.ready}/${params.wanted}`;
   const pods = Object.values(store.table("pod")).filter((pod) => pod.workload === key && pod.deleting === null);
   const down = pods.some((pod) => pod.ghost) ? Math.max(0, ready - pods.filter((pod) => pod.ready && !pod.ghost).length) : 0;
-  if (view.explains && !quorumOf(store).has) return [{ text: t("last seen: {count}", { count: brief }), brief, term: "quorum" }, { text: "", brief: t("last seen") }];
+  // A control plane with no power gives nothing away.
+  if ((view.explains || !quorumOf(store).up) && !quorumOf(store).has) return [{ text: t("last seen: {count}", { count: brief }), brief, term: "quorum" }, { text: "", brief: t("last seen") }];
   if (view.explains && down) {
     const really = { text: t("{n} really up", { n: number(ready - down) }), brief: t("{n} down", { n: down }), term: "phase-ghost" };
     return [{ text: t("{ready} listed,", params), brief }, { ...really, level: down === ready ? "bad" : "warn" }];
