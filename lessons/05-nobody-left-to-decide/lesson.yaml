@@ -114,14 +114,18 @@ steps:
         c: '!writes() && pods("web").filter(p, p.running).size() < 6'
       beliefs: {a: [7, 9]}
     do:
-      goal: 'machines("worker").filter(m, !m.on).map(m, m.name) == ["worker-2"]'
+      goal: >-
+        machines("worker").filter(m, !m.on).map(m, m.name) == ["worker-2"]
+        && pods("web").all(p, p.running || p.node == "worker-2")
       near:
+        rebooted: 'pods("web").exists(p, !p.running && p.node != "worker-2" && (machine(p.node).on || machine(p.node).booting))'
         another: 'machines("worker").exists(m, !m.on && m.name != "worker-2")'
       values: {off: 'machines("worker").filter(m, !m.on && m.name != "worker-2").map(m, m.name)'}
       solution: [power-off worker-2]
       also:
         - [shut-down worker-2, wait 60s]
       half:
+        rebooted: [power-off worker-1, power-off worker-2, power-on worker-1, wait 1m]
         another: [power-off worker-4]
     run: {for: 10m, speed: 100}
     after: {light: [worker-2]}

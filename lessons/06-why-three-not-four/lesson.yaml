@@ -23,7 +23,7 @@ controls:
       "on": [heal]
   cable-of-five:
     kind: switch
-    value: reaches("cp-1", "cp-3")
+    value: '["cp-3", "cp-4", "cp-5"].exists(n, reaches("cp-1", n))'
     runs:
       "off": [cut cp-1 cp-3, cut cp-1 cp-4, cut cp-1 cp-5, cut cp-2 cp-3, cut cp-2 cp-4, cut cp-2 cp-5]
       "on": [heal]
@@ -225,19 +225,23 @@ steps:
       half:
         other-side: [power-off cp-1]
     run: {for: 1m, speed: 12}
+    after: {}
 
   - id: reconnect
     figures: [control-plane buildings]
     controls: [cable-of-five]
+    explanations: always
     do:
-      speed: 4
-      goal: 'writes() && reaches("cp-1", "cp-4") && members().exists(m, !m.up)'
+      speed: 8
+      goal: >-
+        writes() && members().exists(m, !m.up)
+        && machines("control-plane").all(m, !m.on || node(m.name).status == "Ready")
       holds: 4s
       near:
         powered: 'machines("control-plane").all(m, m.on || m.booting)'
       solution: [heal]
       also:
-        - [wait 1m, heal]
+        - [power-on cp-3, wait 30s, power-off cp-4, heal]
       half:
         powered: [power-on cp-3]
     after: {}

@@ -83,6 +83,7 @@ steps:
       prints: 'ticket number \d+, for 10\.244\.12\.\d+'
       slips:
         by-name: 'kubectl exec .*curl .*(tickets|raffle)(:\d+)?/?\s*$'
+        own-address: 'kubectl exec .*curl .*10\.244\.12\.'
         same-pod: 'kubectl exec .*raffle.* -- curl '
     after: {light: [address]}
 
@@ -94,6 +95,7 @@ steps:
       prints: 'wins a bicycle'
       slips:
         page: 'kubectl exec (?!.*tickets).*raffle.* -- cat /shared/prize\.txt\s*$'
+        relative: 'kubectl exec .* -- cat (shared/)?prize\.txt\s*$'
     after: {light: [volumes]}
 
   - id: mount

@@ -104,6 +104,7 @@ steps:
       near:
         replaced: '!request("http://raffle.local/").pod.startsWith("page-")'
         backend: 'request("http://raffle.local/pay").code >= 500'
+        narrow: 'request("http://raffle.local/pay/42").pod.startsWith("pay-") && request("http://raffle.local/pay").pod.startsWith("page-")'
         exact: 'request("http://raffle.local/pay").pod.startsWith("pay-") && request("http://raffle.local/pay/42").pod.startsWith("page-")'
       solution: [kubectl apply -f paths-right.yaml]
       also:
@@ -111,6 +112,7 @@ steps:
       half:
         replaced: [kubectl delete ingress own, *pay]
         backend: [kubectl create ingress pay --class=nginx "--rule=raffle.local/pay*=pay:8080"]
+        narrow: [kubectl create ingress pay --class=nginx "--rule=raffle.local/pay/42*=pay:80"]
         exact: [kubectl create ingress pay --class=nginx --rule=raffle.local/pay=pay:80]
     after: {light: [service/pay]}
 

@@ -48,6 +48,7 @@ steps:
         no-page: 'pushed("shop.local/shop:1") && pushed_page("shop.local/shop:1", 8080) == ""'
         outdated: 'pushed("shop.local/shop:1") && pushed_page("shop.local/shop:1", 8080) != home_page("shop.py", 8080)'
         untagged: 'pushed("shop.local/shop") && !pushed("shop.local/shop:1")'
+        no-pip: 'file("Dockerfile").matches("(?im)^RUN +(install|apt.*|flask).*$") && !file("Dockerfile").contains("pip")'
         written: '!file("Dockerfile").contains("___") && !pushed("shop.local/shop:1")'
       progress: [written]
       solution:
@@ -65,6 +66,7 @@ steps:
         not-rebuilt: [sed -i -e 's/RUN ___/RUN true/' -e 's/COPY ___/COPY shop.py/' Dockerfile, *build, sed -i 's/RUN true/RUN pip install flask/' Dockerfile, *push]
         outdated: [*dockerfile, *build, sed -i 's/socks/laces/' shop.py, *push]
         untagged: [*dockerfile, docker build -t shop.local/shop ., docker push shop.local/shop]
+        no-pip: [sed -i -e 's/RUN ___/RUN install flask/' -e 's/COPY ___/COPY shop.py/' Dockerfile]
         written: [*dockerfile, *build]
     after: {light: [registry]}
 

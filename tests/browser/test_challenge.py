@@ -10,6 +10,7 @@ from tests.browser.visitor import Visit, Visitor, axe_violations, replace_text
 def prepare_payments(visitor: Visitor) -> None:
     """Solve the challenge of "A node dies" in the terminal."""
     reboot = re.search(r"\d{3}", visitor.page.locator("[data-check=patient]").inner_text())[0]
+    visitor.page.get_by_role("tab", name="Terminal").click()
     visitor.enter_command("kubectl scale deployment pay --replicas=2")
     visitor.wait_for_output("deployment.apps/pay scaled")
     visitor.enter_command(f"sed s/300/{int(reboot) - 30}/ pay.yaml | kubectl apply -f -")

@@ -7,7 +7,7 @@ choices:
   app: [orders, reviews, refunds]
   folder: [/inbox, /source, /input]
 setup: [kubectl apply -f app.yaml]
-files: [app.yaml]
+files: [app.yaml, separate.yaml]
 checks:
   called:
     points: 1
@@ -15,6 +15,8 @@ checks:
     expect: request("http://localhost:9100/", "{app}").body.startsWith("backup")
     within: 5s
     near:
+      label: &label >-
+        objects("Pod", "app={app}").exists(p, p.spec.containers.all(c, c.image.contains("tickets")))
       apart: >-
         deployment("{app}").images.size() == 1
         && objects("Pod").exists(p, p.spec.containers.size() == 1 && p.spec.containers[0].image.contains("backup"))
@@ -33,15 +35,18 @@ checks:
         c.image.contains("backup") && !c.volumeMounts.exists(m, m.mountPath in ["{folder}", "{folder}/"]))
   single:
     points: 1
-    do: [wait 15s]
+    do: [kubectl delete pods --all, wait 30s]
     expect: >-
       objects("Pod").filter(p, pod(p.metadata.name).ready && p.spec.containers.exists(c, c.image.contains("tickets"))).size() == 1
     within: 10s
     near:
+      bare: 'objects("Pod").all(p, !p.spec.containers.exists(c, c.image.contains("tickets")))'
       inside: deployment("{app}").images.exists(i, i.contains("tickets"))
   serving:
     expect: deployment("{app}").replicas == 2 && request("http://localhost:8080/", "{app}").body.startsWith("{app}")
     within: 5s
+    near:
+      label: *label
 solution:
   - |-
     kubectl apply -f - <<EOF
@@ -74,13 +79,40 @@ solution:
                 - name: files
                   mountPath: {folder}
     EOF
-  - kubectl run tickets --image=ghcr.io/shop/tickets:1.0
+  - |-
+    kubectl apply -f - <<EOF
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: tickets
+    spec:
+      replicas: 1
+      selector:
+        matchLabels:
+          app: tickets
+      template:
+        metadata:
+          labels:
+            app: tickets
+        spec:
+          containers:
+            - name: tickets
+              image: ghcr.io/shop/tickets:1.0
+    EOF
 also:
   - - >-
         kubectl patch deployment {app} -p '{"spec":{"template":{"spec":{"containers":[
         {"name":"helper","image":"ghcr.io/shop/backup:1.0","volumeMounts":[{"name":"files","mountPath":"{folder}"}]}]}}}}'
     - kubectl create deployment numbers --image=ghcr.io/shop/tickets:1.0
 partial:
+  a-bare-pod:
+    earns: []
+    do: ["kubectl run tickets --image=ghcr.io/shop/tickets:1.0"]
+    says: {single: bare}
+  the-apps-label:
+    earns: []
+    do: ["kubectl run tickets --image=ghcr.io/shop/tickets:1.0 --labels=app={app}"]
+    says: {called: label}
   a-second-pod:
     earns: []
     do: ["kubectl create deployment backup --image=ghcr.io/shop/backup:1.0"]

@@ -21,6 +21,7 @@ checks:
         && objects("Ingress").filter(i, "{host}/{path}" in ingress(i.metadata.name).paths).size() > 1
       backend: request("http://{host}/{path}").code >= 500
       exact: request("http://{host}/{path}").pod.startsWith("api-")
+      narrow: request("http://{host}/{path}/42").pod.startsWith("api-")
       other-app: request("http://{host}/{path}").pod != ""
   site:
     points: 1
@@ -67,6 +68,10 @@ also:
   - - &site kubectl create ingress site --class=nginx "--rule={host}/*=site:80"
     - kubectl create ingress api --class=nginx "--rule={host}/{path}*=api:{port}"
 partial:
+  only-the-example:
+    earns: [site]
+    do: ["kubectl create ingress store --class=nginx '--rule={host}/*=site:80' '--rule={host}/{path}/42*=api:{port}'"]
+    says: {api: narrow}
   the-same-port:
     earns: [site]
     do: [*site, 'kubectl create ingress api --class=nginx "--rule={host}/{path}*=api:80"']

@@ -55,6 +55,10 @@ checks:
     within: 1s
     near:
       offline: *offline
+      bunched: >-
+        objects("HorizontalPodAutoscaler").size() > 0
+        && pods("shop").filter(p, p.node != "" && !machine(p.node).on && p.age > 300).size() * 2 > pods("shop").filter(p, p.age > 300).size()
+        && pods("shop").filter(p, p.age > 300).size() > 1
       one-node: pods("shop").all(p, !machine(p.node).on)
       small: pods("shop").exists(p, p.reserved > 0 && p.reserved < 250 && p.reserved * pods("shop").filter(q, q.ready && machine(q.node).on).size() < 4 * {peak})
       fixed: objects("HorizontalPodAutoscaler").size() == 0
@@ -90,6 +94,10 @@ partial:
     earns: [coupon]
     do: [*edit, *release, kubectl set resources deployment shop --requests=cpu=125m, kubectl scale deployment shop --replicas=6]
     says: {night: small}
+  all-on-one-worker:
+    earns: [coupon]
+    do: [*edit, *release, kubectl cordon worker-2 worker-3, kubectl delete pods -l app=shop, wait 30s, kubectl uncordon worker-2 worker-3, *scale]
+    says: {night: bunched}
   many-pods:
     earns: []
     do: [*edit, *release, kubectl scale deployment shop --replicas=9]
