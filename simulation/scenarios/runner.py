@@ -1,14 +1,13 @@
 """Headless runner: plays commands and evaluates conditions in a private lab, without a host or Django."""
 
-from collections.abc import Callable, Collection, Iterator
-from contextlib import contextmanager, nullcontext
+from collections.abc import Callable, Collection
+from contextlib import nullcontext
 from functools import lru_cache
 from typing import Any, NamedTuple
 
 import msgspec
 
-from simulation.kernel.budget import nested_time_slices
-from simulation.kernel.limits import SLICE_WORK
+from simulation.kernel.meter import Meter, TooMuchWork
 from simulation.kernel.units import MINUTE, SECOND, Duration, Instant
 from simulation.kubectl.session import DONE
 from simulation.lab.conditions.expressions import ExpressionError
@@ -23,35 +22,13 @@ COMMANDS_FINISH_WITHIN: Duration = MINUTE
 GOAL = "goal"
 
 
-class TooMuchWork(Exception):
-    """A lab has reached its limit of events or work."""
-
-
-class _OutOfWork(BaseException):
-    """Gets past the handlers that would turn an Exception into a failed command."""
-
-
 class _MeteredLab(Lab):
     """A lab that stops after a fixed number of events, because the learner decides how busy it is."""
 
     events_left: int
-    work_left: int | None
-    """Work in apps and commands, of which a single event can do a lot."""
+    meter: Meter | None
+    """Limits the work in apps and commands, of which a single event can do a lot."""
     recorder: Recorder | None = None
-
-    def _count_slice(self) -> None:
-        assert self.work_left is not None
-        self.work_left -= SLICE_WORK
-        if self.work_left <= 0:
-            raise _OutOfWork
-
-    @contextmanager
-    def _metering_work(self) -> Iterator[None]:
-        try:
-            with nullcontext() if self.work_left is None else nested_time_slices(self._count_slice):
-                yield
-        except _OutOfWork:
-            raise TooMuchWork from None
 
     def advance(
         self,
@@ -62,7 +39,7 @@ class _MeteredLab(Lab):
     ) -> Progress:
         while True:
             left, end = self.events_left, min(until, self.recorder.due) if self.recorder else until
-            with self._metering_work():
+            with self.meter.running() if self.meter else nullcontext():
                 progress = super().advance(end, min(budget or left, left), stop_at, watch)
             self.events_left -= progress.events
             if self.events_left <= 0:
@@ -93,7 +70,8 @@ class Snapshot(NamedTuple):
         """Return a copy of the lab under the current rules. It raises TooMuchWork when it reaches a limit."""
         lab = (Lab if events_max is None else _MeteredLab).thaw(*self)
         if isinstance(lab, _MeteredLab):
-            lab.events_left, lab.work_left = events_max or 0, work_max
+            lab.events_left = events_max or 0
+            lab.meter = None if work_max is None else Meter(work_max)
         lab.update_engine()
         return lab
 

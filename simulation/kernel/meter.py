@@ -1,0 +1,39 @@
+"""Limits the work of a whole run, such as a grade or a check, where a budget (budget.py) limits one line."""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+
+from simulation.kernel.budget import nested_time_slices
+from simulation.kernel.limits import SLICE_WORK
+
+
+class TooMuchWork(Exception):
+    """A run has reached its limit of events, work or time."""
+
+
+class _Exhausted(BaseException):
+    """Gets past the handlers that would turn an Exception into a failed command."""
+
+
+class Meter:
+    """The work that a run has left. `is_late` lets a caller add a limit on real time."""
+
+    def __init__(self, work: int, is_late: Callable[[], bool] = lambda: False) -> None:
+        self._left, self._is_late = work, is_late
+
+    def count_slice(self) -> None:
+        """Count one slice of work. Only call this inside `running`."""
+        self._left -= SLICE_WORK
+        if self._left <= 0 or self._is_late():
+            raise _Exhausted(self)
+
+    @contextmanager
+    def running(self) -> Iterator[None]:
+        """Count a block's work, and raise TooMuchWork when it runs out. Meters can be nested."""
+        try:
+            with nested_time_slices(self.count_slice):
+                yield
+        except _Exhausted as exhausted:
+            if exhausted.args[0] is not self:
+                raise
+            raise TooMuchWork from None
