@@ -69,6 +69,14 @@ services:
   tasks:
     <<: *app
     command: nice celery -A clusterlab worker -P threads -c 2 --without-gossip --without-mingle -Q tasks -n tasks@%h -l WARNING
+  interactive:
+    <<: *app
+    command: celery -A clusterlab worker -P threads -c 2 --without-gossip --without-mingle -Q interactive -n interactive@%h -l WARNING
+  heavy:
+    <<: *app
+    # Each one can use one core.
+    scale: ${HEAVY_WORKERS:-2}
+    command: nice -n 15 celery -A clusterlab worker -P threads -c 1 --without-gossip --without-mingle -Q heavy -n heavy@%h -l WARNING
   beat:
     <<: *app
     command: celery -A clusterlab beat --schedule /tmp/beat --pidfile= -l WARNING

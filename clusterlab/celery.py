@@ -29,6 +29,7 @@ app.autodiscover_tasks(
         "clusterlab.classroom.retention",
         "clusterlab.courses.assignments.unchecked_work",
         "clusterlab.courses.lifecycle.retention",
+        "clusterlab.jobs.worker",
         "clusterlab.lessons.runs.jobs",
         "clusterlab.lti.jobs",
         "clusterlab.practice.grading",

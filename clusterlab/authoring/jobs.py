@@ -1,114 +1,86 @@
-"""The Celery job behind Check. It has a work budget, and submitted attempts are graded first."""
+"""The job behind Check. It has a work budget, and an author's checks take turns."""
 
-import contextlib
 import logging
 from typing import Any
 
 import msgspec
-import redis
-from celery import shared_task
-from django.db import DatabaseError, transaction
+from django.db import transaction
 from django.db.models import QuerySet
-from django.utils.translation import get_language, gettext
+from django.utils.translation import gettext, override
 
 from clusterlab.authoring import checker, limits, storage
 from clusterlab.authoring.generator import generate_files
 from clusterlab.authoring.models import AuthoredTask
 from clusterlab.authoring.outline import Outline
 from clusterlab.classroom.library import check_jobs
-from clusterlab.classroom.library.meter import Meter, OutOfWork
 from clusterlab.content.problems import Problem
+from clusterlab.jobs.kinds import job
+from clusterlab.jobs.models import HEAVY
+from clusterlab.jobs.worker import OUTAGES
 from clusterlab.practice.snapshots import Cutoff
-from clusterlab.runtime import keys
-from simulation.kernel.budget import BudgetExceeded, time_slices
+from simulation.kernel.budget import BudgetExceeded
 from simulation.scenarios.runner import TooMuchWork
 
 log = logging.getLogger(__name__)
 Recorded = tuple[Outline, Cutoff, Cutoff]
 """What a task is generated from: its outline, the start, and the end of the solution."""
-RETRY_S = 1
-LEASE_S = 20
-"""A running check keeps renewing its lease, so only a worker that died holds up the next check this long."""
 
 
 class _Superseded(Exception):
     """The task has been saved again, so nobody is waiting for this job."""
 
 
+@transaction.atomic
 def start_check(task: AuthoredTask, recorded: Recorded | None = None) -> None:
     """Check a task's latest revision, or a new one from its lab. Raise Refused if there are too many checks."""
-    task.job = check_jobs.reserve(task.author_id)
+    task.job = check_jobs.enqueue(check, task.author_id, task.id, msgspec.to_builtins(recorded))
     task.save(update_fields=("job",))
-    args = (task.author_id, task.job, task.id, msgspec.to_builtins(recorded), get_language())
-    transaction.on_commit(lambda: check.apply_async(args, retry=False))
 
 
-@shared_task(name="authoring.check", ignore_result=True)
-def check(owner_id: int, job: str, id: str, recorded: Any, language: str) -> None:
-    """Check a task, and publish its revision if it passes. An author's checks take turns."""
-    source = msgspec.convert(recorded, Recorded | None)
-    client, lease = keys.connection(), keys.job_lease(f"author:{owner_id}")
-    if client.set(lease, 1, nx=True, ex=LEASE_S):
-        try:
-            check_jobs.perform(
-                owner_id, job, language, lambda: {"error": _check(id, job, source, lease)}
-            )
-        finally:
-            client.delete(lease)
-    elif check_jobs.read(owner_id, job) and AuthoredTask.objects.filter(id=id, job=job).exists():
-        check.apply_async((owner_id, job, id, recorded, language), countdown=RETRY_S, retry=False)
+@job("authoring.check", HEAVY, is_serial=True)
+def check(owner_id: int, job_id: str, id: str, recorded: Any, language: str) -> object:
+    """Check a task, and publish its revision if it passes."""
+    with override(language):
+        return {"error": _check(id, job_id, msgspec.convert(recorded, Recorded | None))}
 
 
-def _renew(lease: str) -> None:
-    # An exception here would look like a failed command in the task's lab.
-    with contextlib.suppress(redis.RedisError):
-        keys.connection().set(lease, 1, ex=LEASE_S)
-
-
-def _require_latest(tasks: QuerySet[AuthoredTask], job: str) -> None:
-    if tasks.get().job != job:
+def _require_latest(tasks: QuerySet[AuthoredTask], job_id: str) -> None:
+    if tasks.get().job != job_id:
         raise _Superseded
 
 
-def _check(id: str, job: str, recorded: Recorded | None, lease: str) -> str:
+def _check(id: str, job_id: str, recorded: Recorded | None) -> str:
     """Store the problems with the revision. Return an error if there's no revision to store them with."""
     stored = AuthoredTask.objects.filter(id=id)
-    task, meter, warnings = (
-        stored.get(),
-        Meter(limits.PROOF_WORK_MAX, limits.PROOF_CPU_S),
-        list[Problem](),
-    )
+    if (task := stored.first()) is None:
+        return ""
+    meter, warnings = check_jobs.meter(limits.PROOF_WORK_MAX, limits.PROOF_CPU_S), list[Problem]()
     revision = None if recorded else task.revisions.first()
 
-    def count_slice() -> None:
+    def before_trial() -> None:
         meter.count_slice()
-        _renew(lease)
-
-    def give_way() -> None:
-        meter.give_way()
-        _renew(lease)
-        _require_latest(stored, job)
+        _require_latest(stored, job_id)
 
     try:
-        with time_slices(count_slice):
-            give_way()
+        with meter.running():
+            before_trial()
             if recorded:
                 files, warnings = generate_files(*recorded)
                 with transaction.atomic():
-                    _require_latest(stored.select_for_update(), job)
+                    _require_latest(stored.select_for_update(), job_id)
                     revision = storage.add_revision(task, files, is_recorded=True)
             assert revision is not None
-            problems = checker.find_problems(revision.folder, give_way)
+            problems = checker.find_problems(revision.folder, before_trial)
     except _Superseded:
         return ""
-    except (OutOfWork, TooMuchWork, BudgetExceeded):
+    except (TooMuchWork, BudgetExceeded):
         text = gettext(
             "This task takes too much work to check. Use fewer pods, cases or solutions, or shorter waits."
         )
         problems = [Problem("", 0, text)]
     except storage.AuthoringError as error:
         return str(error)
-    except (DatabaseError, redis.RedisError):
+    except OUTAGES:
         raise
     except Exception:
         log.exception("Could not check task %s", task.name)

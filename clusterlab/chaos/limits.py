@@ -9,8 +9,5 @@ CHAOS_TESTS_PER_ADDRESS_PER_HOUR = 6_000
 CHAOS_KEPT_S = 3_600
 """How long the results of a lab's last two tests are kept."""
 
-CHAOS_RETRY_S = 20
-"""A page that is still waiting after this long queues the job again, in case it was lost."""
-
 CHAOS_TRIES_MAX = 3
 """Tries of a job that never finishes, such as one that kills its worker. Its failure is then not tested."""

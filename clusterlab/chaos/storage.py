@@ -1,16 +1,18 @@
-"""Keeps each lab's current and previous chaos test in Redis. A test that is lost can simply be run again."""
+"""Keeps each lab's current and previous chaos test."""
 
 import secrets
-from collections.abc import Callable
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 import msgspec
-from redis.client import Pipeline
+from django.db import transaction
+from django.db.models import QuerySet
 
+from clusterlab import clock
 from clusterlab.chaos import limits
+from clusterlab.chaos.models import StoredTest
 from clusterlab.content.tasks.schema import Budget
 from clusterlab.practice.snapshots import Cutoff
-from clusterlab.runtime import keys
+from clusterlab.runtime.models import Lab
 from simulation.chaos.report import Plan, Result, Rules
 from simulation.scenarios.runner import Snapshot
 
@@ -30,6 +32,8 @@ class ChaosTest(msgspec.Struct):
     """That student's name."""
     budget: Budget | None = None
     cost: int | None = None
+    owner: str = ""
+    """Whose turn its jobs use."""
 
     @property
     def step(self) -> int:
@@ -54,74 +58,70 @@ class Tests(NamedTuple):
         return next((each for each in self if each and each.id == id), None)
 
 
+def _rows(lab: str) -> QuerySet[StoredTest]:
+    return StoredTest.objects.filter(lab=lab).defer("start").order_by("-number")
+
+
+def _decode(row: StoredTest) -> ChaosTest:
+    test = msgspec.msgpack.decode(row.content, type=ChaosTest)
+    test.is_canceled = row.is_canceled
+    return test
+
+
 def load(lab: str) -> Tests:
     """Return a lab's tests."""
-    return _decode(keys.connection().hget(keys.chaos_tests(lab), "tests"))
+    return Tests(*map(_decode, _rows(lab)[:2]))
 
 
 def load_start(lab: str, id: str) -> Snapshot | None:
     """Return the checkpoint that a test's failures start from."""
-    content = keys.connection().hget(keys.chaos_tests(lab), id)
+    content = _rows(lab).filter(id=id).values_list("start", flat=True).first()
     return msgspec.msgpack.decode(content, type=Snapshot) if content else None
 
 
-def begin(lab: str, cutoff: Cutoff, rules: Rules, budget: Budget | None, author: str = "") -> None:
+@transaction.atomic
+def begin(
+    lab: str, cutoff: Cutoff, rules: Rules, budget: Budget | None, owner: str, author: str = ""
+) -> None:
     """Give a lab a new test, unless one is running. Only tests of the same lab are compared."""
-
-    def change(tests: Tests, pipe: Pipeline) -> Tests:
-        kept, dropped = tests
-        if kept and kept.is_running:
-            return tests
-        if kept and (kept.is_canceled or not kept.results):
-            kept, dropped = dropped, kept
-        if dropped:
-            pipe.hdel(keys.chaos_tests(lab), dropped.id)
-        if kept and kept.cutoff.lab != cutoff.lab:
-            pipe.hdel(keys.chaos_tests(lab), kept.id)
-            kept = None
-        return Tests(
-            ChaosTest(secrets.token_hex(8), lab, cutoff, rules, author=author, budget=budget), kept
-        )
-
-    _update(lab, change)
-
-
-def cancel(lab: str) -> None:
-    """Stop a lab's test, and keep its results so far."""
-
-    def change(tests: Tests, _: Pipeline) -> Tests:
-        if tests.current and tests.current.is_running:
-            tests.current.is_canceled = True
-        return tests
-
-    _update(lab, change)
+    Lab.objects.select_for_update().filter(id=lab).only("id").first()
+    kept, previous = load(lab)
+    if kept and kept.is_running:
+        return
+    if kept and (kept.is_canceled or not kept.results):
+        kept = previous
+    _rows(lab).exclude(id=kept.id if kept and kept.cutoff.lab == cutoff.lab else "").delete()
+    test = ChaosTest(
+        secrets.token_hex(8), lab, cutoff, rules, author=author, budget=budget, owner=owner
+    )
+    StoredTest.objects.create(
+        id=test.id,
+        lab_id=lab,
+        number=1 + (_rows(lab).values_list("number", flat=True).first() or 0),
+        content=msgspec.msgpack.encode(test),
+        changed_at=clock.time(),
+    )
 
 
-def save_step(test: ChaosTest, start: Snapshot | None = None) -> None:
-    """Save a test that is one step further, unless it was canceled or replaced in the meantime."""
-
-    def change(tests: Tests, pipe: Pipeline) -> Tests:
-        stored = tests.current
-        if not stored or stored.is_canceled or (stored.id, stored.step + 1) != (test.id, test.step):
-            return tests
-        if start:
-            pipe.hset(keys.chaos_tests(test.lab), test.id, msgspec.msgpack.encode(start))
-        return tests._replace(current=test)
-
-    _update(test.lab, change)
+def cancel(test: ChaosTest) -> None:
+    """Stop a test, and keep its results so far."""
+    _rows(test.lab).filter(id=test.id).update(is_canceled=True)
 
 
-def _update(lab: str, change: Callable[[Tests, Pipeline], Tests]) -> None:
-    key = keys.chaos_tests(lab)
+def save_step(test: ChaosTest, start: Snapshot | None = None) -> bool:
+    """Save a test that is one step further. Return False if it was canceled or replaced in the meantime."""
+    fields = {
+        "step": test.step,
+        "content": msgspec.msgpack.encode(test),
+        "changed_at": clock.time(),
+    }
+    if start:
+        fields["start"] = msgspec.msgpack.encode(start)
+    unchanged = _rows(test.lab).filter(id=test.id, step=test.step - 1, is_canceled=False)
+    return bool(unchanged.update(**fields))
 
-    def attempt(pipe: Pipeline) -> None:
-        tests = _decode(cast(bytes | None, pipe.hget(key, "tests")))
-        pipe.multi()
-        pipe.hset(key, "tests", msgspec.msgpack.encode(change(tests, pipe)))
-        pipe.expire(key, limits.CHAOS_KEPT_S)
 
-    keys.connection().transaction(attempt, key)
-
-
-def _decode(content: bytes | None) -> Tests:
-    return msgspec.msgpack.decode(content, type=Tests) if content else Tests()
+def forget_old_tests() -> None:
+    """Delete the tests of labs that haven't had one for a while."""
+    recent = StoredTest.objects.filter(changed_at__gte=clock.time() - limits.CHAOS_KEPT_S)
+    StoredTest.objects.exclude(lab__in=recent.values("lab")).only("id").delete()

@@ -40,21 +40,24 @@ def chaos_test(request: HttpRequest, lab_id: str) -> HttpResponse:
     if request.method != "GET" and link.role == Link.VIEWER:
         return error(gettext("This link only lets you watch the lab."), 403)
     if request.method == "DELETE":
-        storage.cancel(lab)
+        jobs.cancel_test(lab)
     elif request.method == "POST":
         if not (
             try_consume_as(lab, "chaos", limits.CHAOS_TESTS_PER_HOUR)
             and try_consume(request, "chaos", limits.CHAOS_TESTS_PER_ADDRESS_PER_HOUR)
         ):
             return error(gettext("You’ve run too many tests this hour. Try again later."), TOO_MANY)
-        jobs.start_test(lab)
+        person = visitors.get_person(request)
+        jobs.start_test(lab, owner=f"person-{person.pk}" if person else "")
     current, previous = storage.load(lab)
-    jobs.keep_going(current)
-    version = f"{current.id}.{current.step}.{current.is_canceled:d}" if current else "none"
+    place = jobs.keep_going(current)
+    version = f"{current.id}.{current.step}.{current.is_canceled:d}.{place}" if current else "none"
     if request.GET.get("seen") == version:
         return HttpResponse(status=NO_CONTENT)
     state = {"version": version, "current": describe(current), "previous": describe(previous)}
-    return JsonResponse(state | {"csrf": get_token(request)}, encoder=UnicodeJSONEncoder)
+    return JsonResponse(
+        state | {"csrf": get_token(request), "place": place}, encoder=UnicodeJSONEncoder
+    )
 
 
 def describe(test: storage.ChaosTest | None) -> Json | None:

@@ -119,9 +119,6 @@ minute."""
 GOAL_PERIOD_S = 3
 """How often one student's copy is graded against the hand-out's goal, at most."""
 
-GOAL_LEASE_S = 60
-"""How long to wait for the job that grades a class's copies before queuing another."""
-
 LISTEN_S = 30
 """How long hosts keep reporting on labs after a dashboard last asked."""
 

@@ -26,12 +26,6 @@ FILE_COPIES_MAX = 100
 FILE_COPIES_LETTERS_MAX = 600_000
 """Copies of discarded files for each learner and lesson, with room for all of a lab's files. The oldest are dropped."""
 
-JOB_RETRY_S = 20
-"""How long a challenge waits for a worker before it asks again."""
-
-JOB_LEASE_S = 60
-"""How long a worker has such a job to itself. After that, it's assumed to have died."""
-
 JOBS_PER_HOUR = 300
 """Forecasts, and tests, recordings and new variants of challenges, per learner and hour. Each takes about a second of CPU."""
 

@@ -1,21 +1,15 @@
-"""The grading queue.
-
-The database is the queue: a task is waiting while it has a `grade_at`. Each Celery job grades one task and
-queues the next job, so a backlog never blocks other Celery tasks, and a killed worker loses nothing.
-"""
-
-import logging
+"""Grades tasks in the background. A task is waiting for its grade while it has a `grade_at`."""
 
 import msgspec
-import redis
-from celery import shared_task
 from django.db import transaction
-from django.db.models import F, Q, QuerySet
-from kombu.exceptions import OperationalError
+from django.db.models import F, QuerySet
 
 from clusterlab import clock
 from clusterlab.content.tasks.grader import grade
-from clusterlab.practice import coursework, limits, snapshots
+from clusterlab.jobs import lease, queues
+from clusterlab.jobs.kinds import job
+from clusterlab.jobs.models import GRADING, INTERACTIVE, Job
+from clusterlab.practice import coursework, snapshots
 from clusterlab.practice.models import (
     FAILED,
     GRADED,
@@ -25,18 +19,17 @@ from clusterlab.practice.models import (
     AttemptTask,
     SavedWork,
 )
-from clusterlab.runtime import keys
 from simulation.kernel.units import MINUTE
 from simulation.scenarios.runner import TooMuchWork
-
-log = logging.getLogger(__name__)
 
 
 class Superseded(Exception):
     """The task was reset, deleted or submitted again while it was being graded."""
 
 
-def request_grade(row: AttemptTask, even_if_unchanged: bool = False) -> None:
+def request_grade(
+    row: AttemptTask, even_if_unchanged: bool = False, is_awaited: bool = True
+) -> None:
     """Queue a task's current state for grading, if it has changed. The attempt must be locked."""
     if row.link is None:
         return
@@ -57,7 +50,8 @@ def request_grade(row: AttemptTask, even_if_unchanged: bool = False) -> None:
         grade_at=clock.time(),
         tries=0,
     )
-    transaction.on_commit(wake_grader)
+    queued = AttemptTask.objects.select_related("attempt").get(pk=row.pk)
+    _enqueue(queued, is_awaited and queued.attempt.mode == PRACTICE)
 
 
 def _has_waited(row: AttemptTask, cutoff: snapshots.Cutoff) -> bool:
@@ -66,70 +60,48 @@ def _has_waited(row: AttemptTask, cutoff: snapshots.Cutoff) -> bool:
     return row.number == row.attempt.position and older.exists()
 
 
-def wake_grader() -> None:
-    """Queue a grading job if a task is due and no job is waiting."""
-    try:
-        if _due().exists() and keys.connection().set(
-            keys.GRADER_QUEUED, 1, nx=True, ex=limits.GRADING_LEASE_S
-        ):
-            grade_next.delay()
-    except (OperationalError, redis.RedisError) as problem:
-        log.warning("Could not queue a grading job, will retry: %s", problem)
-
-
-@shared_task(name="practice.grade_next", ignore_result=True)
-def grade_next() -> None:
-    """Grade the most urgent task."""
-    keys.connection().delete(keys.GRADER_QUEUED)
-    row = claim()
-    # Wake the next job first, so that other workers can share a backlog.
-    wake_grader()
-    if row:
-        grade_claimed(row)
-
-
-def grade_submitted() -> bool:
-    """Grade a task if a submitted attempt is waiting, and return whether one was. Less urgent jobs call this."""
-    row = claim() if _due().exclude(attempt__finished_at=None).exists() else None
-    if row:
-        grade_claimed(row)
-    return row is not None
-
-
-def _due() -> QuerySet[AttemptTask]:
-    return AttemptTask.objects.filter(grade_at__lte=clock.time())
-
-
-def claim() -> AttemptTask | None:
-    """Lease the next task. Someone is waiting for a practice check or a finished attempt, so those go first."""
-    ranked = _due().alias(
-        is_practice=Q(attempt__mode=PRACTICE), is_running=Q(attempt__finished_at=None)
+def _enqueue(row: AttemptTask, is_awaited: bool = False) -> None:
+    """Queue a task's grade. A submitted attempt goes before one that is still running."""
+    grade_task.enqueue(
+        row.pk,
+        row.revision,
+        queue=INTERACTIVE if is_awaited else GRADING,
+        priority=int(row.attempt.finished_at is None and not is_awaited),
     )
-    while row := ranked.order_by("-is_practice", "is_running", "grade_at").first():
-        # The lease grows too, in case this task is what kills the workers.
-        until = clock.time() + max(limits.GRADING_LEASE_S, _backoff_s(row))
-        if _unchanged(row).filter(tries=row.tries).update(grade_at=until, tries=row.tries + 1):
-            return row
-    return None
 
 
-def grade_claimed(row: AttemptTask) -> None:
-    """Grade a leased task and save the result. After an error, the task is tried again later."""
-    unfinished = _unchanged(row).exclude(grade_at=None)
+def queue_missing_grades() -> None:
+    """Queue the waiting tasks that have no job, and move submitted attempts ahead."""
+    jobs = dict(Job.objects.filter(task=grade_task.name).values_list("id", "priority"))
+    waiting = AttemptTask.objects.exclude(grade_at=None).select_related("attempt")
+    for row in waiting.only("revision", "attempt__finished_at"):
+        id = queues.id_of(grade_task.name, row.pk, row.revision)
+        if id not in jobs:
+            _enqueue(row)
+        elif jobs[id] and row.attempt.finished_at is not None:
+            Job.objects.filter(id=id).update(priority=0)
 
-    def renew_lease() -> None:
-        if not unfinished.update(grade_at=clock.time() + limits.GRADING_LEASE_S):
+
+@job("practice.grade_next", GRADING, is_persistent=True)
+def grade_task(pk: int = 0, revision: int = 0) -> None:
+    """Grade one revision of a task, and save the result unless there's a newer revision."""
+    unfinished = AttemptTask.objects.filter(pk=pk, revision=revision).exclude(grade_at=None)
+    if (row := unfinished.first()) is None:
+        return
+
+    def stop_if_superseded() -> None:
+        if not unfinished.exists():
             raise Superseded
 
     @transaction.atomic
     def finish(**fields: object) -> None:
-        if unfinished.update(grade_at=None, **fields):
+        if unfinished.update(grade_at=None, tries=lease.tries(), **fields):
             coursework.attempt_changed.send(AttemptTask, attempt=row.attempt)
 
     try:
         work = _save_work(row)
         assert work.final_snapshot is not None
-        result = grade(row.task, work.start_snapshot, work.final_snapshot, renew_lease)
+        result = grade(row.task, work.start_snapshot, work.final_snapshot, stop_if_superseded)
         finish(status=GRADED, result=msgspec.to_builtins(result), points=result.points)
     except TooMuchWork:
         # The budget is deterministic, so another try would end the same way.
@@ -137,8 +109,8 @@ def grade_claimed(row: AttemptTask) -> None:
     except Superseded:
         return
     except Exception:
-        if unfinished.update(status=FAILED, grade_at=clock.time() + _backoff_s(row)):
-            log.exception("Could not grade %s, will retry", row)
+        if unfinished.update(status=FAILED):
+            raise
 
 
 def _save_work(row: AttemptTask) -> SavedWork:
@@ -158,7 +130,3 @@ def _save_work(row: AttemptTask) -> SavedWork:
 
 def _unchanged(row: AttemptTask) -> QuerySet[AttemptTask]:
     return AttemptTask.objects.filter(pk=row.pk, revision=row.revision)
-
-
-def _backoff_s(row: AttemptTask) -> int:
-    return min(limits.RETRY_FIRST_S << row.tries, limits.RETRY_S_MAX)

@@ -20,13 +20,6 @@ PREPARE_AGAIN_S = 15
 PREPARATIONS_QUEUED_MAX = 20
 """Labs aren't requested again while this many jobs are waiting for the same workers."""
 
-GRADING_LEASE_S = 30
-"""If a worker reports no progress on a grade for this long, another worker takes over."""
-
-RETRY_FIRST_S = 5
-RETRY_S_MAX = 3_600
-"""The delay before a failed grade is tried again. It doubles with each failure."""
-
 CHECKS_PER_HOUR = 240
 """How often one person can have a practice task checked."""
 

@@ -124,9 +124,9 @@ class AttemptTask(models.Model):
     cutoff = models.BinaryField(null=True)
     """Where the learner's work ends (snapshots.py), until a worker has saved the final checkpoint."""
     grade_at = models.FloatField(null=True, db_index=True)
-    """The Unix time from which a worker may grade the task. A worker holds a lease by moving it forward."""
+    """The Unix time since which the task has been waiting for its grade."""
     tries = models.IntegerField(default=0)
-    """How often workers have started on this revision."""
+    """How many tries the grade took."""
 
     class Meta:
         """Tasks are listed in order."""

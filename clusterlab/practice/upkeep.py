@@ -32,7 +32,7 @@ def sweep() -> None:
     overdue = AttemptTask.objects.filter(prepare_at__lte=clock.time()).order_by("prepare_at")
     for row in overdue.only("prepare_at")[: max(room, 0)]:
         task_labs.request_lab(row)
-    grading.wake_grader()
+    grading.queue_missing_grades()
 
 
 @shared_task(name="practice.forget_attempts", ignore_result=True)

@@ -86,14 +86,14 @@ def new_lab_lock(name: str) -> str:
     return f"{_OURS}newborn:{name}:bearing"
 
 
-def job_lease(job: str) -> str:
-    """Set while a worker does a job for a lesson or a chaos test."""
-    return f"{_OURS}job:{job}"
+def queue_worker(queue: str) -> str:
+    """Set while a worker listens to a job queue."""
+    return f"{_OURS}worker:{queue}"
 
 
-def chaos_tests(lab: str) -> str:
-    """A lab's last two chaos tests, and the checkpoints that they started from."""
-    return f"{_OURS}chaos:{lab}"
+def queue_woken(queue: str) -> str:
+    """Set while a request for a queue's next job waits for a worker."""
+    return f"{_OURS}woken:{queue}"
 
 
 def recording(name: str) -> str:
@@ -132,7 +132,7 @@ def transfer_code(code: str) -> str:
 
 
 def lti(kind: str, name: str) -> str:
-    """An LTI launch's state or ticket, an LMS's cached keys or token, or the lock on calls to LMSs."""
+    """An LTI launch's state or ticket, or an LMS's cached keys or token."""
     return f"{_OURS}lti:{kind}:{hashlib.sha256(name.encode()).hexdigest()}"
 
 
@@ -180,11 +180,6 @@ def class_mirror(room: str) -> str:
     return f"{_OURS}class:{room}:mirror"
 
 
-def sheet_check(owner: int, job: str) -> str:
-    """The state or result of an instructor's cue sheet check."""
-    return f"{_OURS}check:{owner}:{job}"
-
-
 WANTED_LABS = f"{_OURS}wanted"
 """The labs that should be running, as a sorted set scored by when each was last requested."""
 
@@ -193,9 +188,6 @@ HOSTS = f"{_OURS}hosts"
 
 RECYCLE_LOCK = f"{_OURS}going"
 """The host that is being recycled. The other hosts wait for their turn."""
-
-GRADER_QUEUED = f"{_OURS}grader"
-"""Set while a grading job waits for a worker, so that only one is queued at a time."""
 
 WEB_SEEN = f"{_OURS}web"
 """The Unix time at which a web server last reported that it's running."""

@@ -379,3 +379,7 @@ PIN_WAIT_S = 3.0
 
 PIN_LOOK_S = 0.05
 """Time between checks for that saved moment."""
+
+HEAVY_WORKERS_USUAL_MAX = 16
+"""The most heavy workers that start by default. A container may see all the cores of a large machine, and each
+worker needs memory."""

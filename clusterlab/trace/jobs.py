@@ -3,9 +3,10 @@
 import gzip
 
 import msgspec
-from celery import shared_task
 from django.utils.translation import gettext, override
 
+from clusterlab.jobs.kinds import job
+from clusterlab.jobs.models import INTERACTIVE
 from clusterlab.runtime import keys
 from clusterlab.runtime.labs.forks import find_ancestor_at
 from clusterlab.runtime.models import Lab
@@ -32,19 +33,15 @@ def result_key(*arguments: str | int) -> str:
     return keys.recording(":".join(map(str, ("trace", *arguments))))
 
 
-@shared_task(name="trace.trace", ignore_result=True)
+@job("trace.trace", INTERACTIVE)
 def trace(lab: str, entry: int, at: int, without: str, language: str) -> None:
     """Trace an action, and cache the result."""
     key = result_key(lab, entry, at, without, language)
     if keys.connection().exists(key):
         return
     with override(language):
-        result = {"error": gettext("The trace failed because of an error on the server.")}
-        try:
-            result = _trace(Lab.objects.get(id=lab), entry, at, without)
-        finally:
-            content = gzip.compress(msgspec.json.encode(result))
-            keys.connection().set(key, content, ex=limits.TRACE_KEPT_S)
+        result = _trace(Lab.objects.get(id=lab), entry, at, without)
+    keys.connection().set(key, gzip.compress(msgspec.json.encode(result)), ex=limits.TRACE_KEPT_S)
 
 
 def _trace(lab: Lab, entry: int, at: int, without: str) -> Json:

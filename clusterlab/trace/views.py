@@ -24,9 +24,13 @@ def trace(request: HttpRequest, lab_id: str, entry: int, at: int) -> HttpRespons
     key = jobs.result_key(*arguments)
     if content := redis.get(key):
         return HttpResponse(content, "application/json", headers={"Content-Encoding": "gzip"})
-    if redis.set(f"{key}:queued", 1, nx=True, ex=limits.TRACE_KEPT_S):
+    if (job := jobs.trace.find(*arguments)) is None:
         if not try_consume_as(link.actor, "trace", limits.TRACES_PER_HOUR):
             text = gettext("You’ve opened too many traces this hour. Try again later.")
             return JsonResponse({"error": text}, status=TOO_MANY)
-        jobs.trace.apply_async(arguments, retry=False)
+        job = jobs.trace.enqueue(*arguments, owner=link.lab_id)
+    if job.error:
+        return JsonResponse(
+            {"error": gettext("The trace failed because of an error on the server.")}
+        )
     return HttpResponse(status=202)

@@ -13,7 +13,6 @@ from django.utils import translation
 
 import clusterlab.clock
 from clusterlab.classroom import limits as class_limits
-from clusterlab.classroom.library import check_jobs
 from clusterlab.runtime import keys, limits
 from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.migrated_database import FILE_NAME, copy_migrated_database
@@ -114,11 +113,3 @@ def house(shared_house: House) -> Iterator[House]:
     yield shared_house
     shared_house.close_viewers()
     shared_house.kill_workers(keep=1)
-
-
-@pytest.fixture
-def queued_checks(monkeypatch: pytest.MonkeyPatch) -> list[tuple]:
-    """Collect the checks that are queued, so that a test can run one itself."""
-    queued: list[tuple] = []
-    monkeypatch.setattr(check_jobs.run_check, "apply_async", lambda args, **_: queued.append(args))
-    return queued

@@ -11,9 +11,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from django.conf import settings
 from docker.utils.build import exclude_paths
 
+from clusterlab.jobs.models import QUEUES
 from clusterlab.runtime.host import tasks
 from clusterlab.runtime.labs import lookback
 from clusterlab.runtime.management.commands import up
@@ -37,7 +37,14 @@ NEEDED = (
     "templates/lab.html", "locale/ko/LC_MESSAGES/django.po", "tools/words.py", "tools/vendor.mjs",
     "package-lock.json", "requirements.txt", "requirements-node.txt",
 )  # fmt: skip
-OF_ONE_MACHINE = {"PORT", "HOST_WORKERS", "CLUSTERLAB_STATE", "REDIS_PREFIX", "DEBUG"}
+OF_ONE_MACHINE = {
+    "PORT",
+    "HOST_WORKERS",
+    "HEAVY_WORKERS",
+    "CLUSTERLAB_STATE",
+    "REDIS_PREFIX",
+    "DEBUG",
+}
 """Settings for which containers have other means, or no use."""
 NO_SETTINGS = {"CLUSTERLAB_BEGUN", "CLUSTERLAB_STATIC", "CLUSTERLAB_TRY", "XDG_DATA_HOME"}
 """What one start tells its parts, and what a desktop tells all programs."""
@@ -113,7 +120,7 @@ def test_containers_start_the_same_parts_as_make_run() -> None:
     for name, said in workers.items():
         assert {*up.WORKER[4:]} <= {*said}, name
     assert {said[said.index("-Q") + 1] for said in workers.values()} == {
-        f"{tasks.HOST_PREFIX}$HOSTNAME", lookback.QUEUE, settings.CELERY_TASK_DEFAULT_QUEUE,
+        f"{tasks.HOST_PREFIX}$HOSTNAME", lookback.QUEUE, *QUEUES,
     }  # fmt: skip
 
 

@@ -17,8 +17,7 @@ from tests.clusterlab.practice.candidate import Candidate, run_jobs
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
-@pytest.fixture
-def scaled():
+def scale_pay():
     """Return the owner of a lab in which pay was scaled a minute ago, and the path of that trace."""
     owner, host = Owner(), Host("host")
     host._take(owner.id)
@@ -31,6 +30,11 @@ def scaled():
     keys.connection().set(keys.lab_time(owner.id), lab.now)
     [asked] = (each for each in lab.world.ledger.entries.values() if each.reason.key == "asked")
     return owner, f"trace/{asked.id}/{asked.at}"
+
+
+@pytest.fixture
+def scaled():
+    return scale_pay()
 
 
 def fetch(client, url, **headers):

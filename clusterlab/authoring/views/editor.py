@@ -19,6 +19,7 @@ from clusterlab.authoring.views.task_list import require_lab
 from clusterlab.classroom.library import check_jobs
 from clusterlab.content.tasks.check_text import describe_checks
 from clusterlab.content.tasks.registry import new_seed
+from clusterlab.jobs import queues
 from clusterlab.practice import attempts
 from clusterlab.practice.models import PRACTICE
 from simulation.scenarios.script import is_wait
@@ -67,13 +68,14 @@ def save_files(request: HttpRequest, task: AuthoredTask) -> HttpResponse:
 @require_safe
 def read_result(request: HttpRequest, task: AuthoredTask) -> HttpResponse:
     """Return the result of the latest Check, or status 202 while it runs."""
-    outcome = check_jobs.read(task.author_id, task.job)
-    if outcome == check_jobs.RUNNING:
-        return JsonResponse({}, status=202)
+    job = check_jobs.find(task.author_id, task.job)
+    if job and job.ended_at is None:
+        return JsonResponse({"place": queues.place_of(job)}, status=202)
     task.refresh_from_db()
-    latest, error = task.revisions.first(), outcome and msgspec.json.decode(outcome)["error"]
+    latest = task.revisions.first()
+    error = job and job.result and msgspec.json.decode(job.result)["error"]
     if error or latest is None or latest.problems is None:
-        return JsonResponse({"error": error or gettext("The check didn’t finish. Try again.")})
+        return JsonResponse({"error": error or check_jobs.why_unfinished(job)})
     has_passed = all(each["severity"] != "error" for each in latest.problems)
     roles = request.user.course_roles.filter(course__deleted_at=None).select_related("course")
     return JsonResponse(

@@ -4,12 +4,8 @@ import logging
 from typing import Any
 
 import msgspec
-from celery import shared_task
-from django.db import DatabaseError
 from django.db.models import F, QuerySet
 from django.utils.translation import gettext, override
-from kombu.exceptions import OperationalError
-from redis import RedisError
 
 from clusterlab import clock
 from clusterlab.classroom import limits
@@ -20,13 +16,17 @@ from clusterlab.content.tasks.grader import passes
 from clusterlab.content.tasks.picked_checks import InvalidPick, Pick, write_check
 from clusterlab.content.tasks.schema import ChaosSetup, Check
 from clusterlab.content.yaml_reader import YamlReader
-from clusterlab.practice import grading, snapshots
-from clusterlab.runtime import keys
+from clusterlab.jobs.kinds import AGAIN, job
+from clusterlab.jobs.models import GRADING
+from clusterlab.jobs.worker import OUTAGES
+from clusterlab.practice import snapshots
 from simulation.formats.yaml_emitter import to_yaml
 from simulation.kernel.reasons import Refused
 from simulation.scenarios.runner import Snapshot, TooMuchWork
 
 log = logging.getLogger(__name__)
+GOAL_PRIORITY = 2
+"""Grades that count go first."""
 
 
 def parse_goal(sent: Any) -> dict[str, Any] | None:
@@ -53,17 +53,8 @@ def has_finished(room: Classroom, member: Member) -> bool:
 
 def request_grades(room: Classroom) -> None:
     """Queue a job if a copy has changed and the class has no job yet."""
-    if not room.goal or not _changed(room).exists():
-        return
-    if keys.connection().set(_lease(room.id), 1, nx=True, ex=limits.GOAL_LEASE_S):
-        try:
-            grade_next_copy.apply_async((room.id,), retry=False)
-        except OperationalError as problem:
-            log.warning("Could not queue a class's goal, will retry: %s", problem)
-
-
-def _lease(room_id: str) -> str:
-    return keys.job_lease(f"goal:{room_id}")
+    if room.goal and _changed(room).exists():
+        grade_next_copy.enqueue(room.id, priority=GOAL_PRIORITY)
 
 
 def _changed(room: Classroom) -> QuerySet[Member]:
@@ -75,18 +66,14 @@ def _changed(room: Classroom) -> QuerySet[Member]:
     ).exclude(goal_seq=F("link__lab__head"))
 
 
-@shared_task(name="classroom.grade_next_copy", ignore_result=True)
-def grade_next_copy(room_id: str) -> None:
-    """Grade the copy that has waited longest, unless a submitted attempt is waiting. Then queue the next job."""
+@job("classroom.grade_next_copy", GRADING)
+def grade_next_copy(room_id: str) -> object:
+    """Grade the copy that has waited longest, and then let other jobs have a turn."""
     room = Classroom.objects.filter(id=room_id).first()
-    try:
-        member = _changed(room).order_by("goal_graded_at").first() if room and room.goal else None
-        if room and member and not grading.grade_submitted():
-            _grade(room.goal, member)
-    finally:
-        keys.connection().delete(_lease(room_id))
-    if room:
-        request_grades(room)
+    if not (room and room.goal and (member := _changed(room).order_by("goal_graded_at").first())):
+        return None
+    _grade(room.goal, member)
+    return AGAIN if _changed(room).exists() else None
 
 
 def _grade(goal: dict[str, Any], member: Member) -> None:
@@ -102,7 +89,7 @@ def _grade(goal: dict[str, Any], member: Member) -> None:
             )
     except TooMuchWork:
         log.info("Lab %s is too busy to grade", cutoff.lab)
-    except (DatabaseError, RedisError):
+    except OUTAGES:
         raise
     except Exception:
         log.exception("Could not grade lab %s", cutoff.lab)

@@ -11,6 +11,7 @@ from clusterlab.classroom.library import check_jobs
 from clusterlab.classroom.library.option_jobs import find_options
 from clusterlab.classroom.permissions import INSTRUCTOR
 from clusterlab.classroom.views.instructor import find_class
+from clusterlab.jobs import queues
 from clusterlab.labs.caching import disable_caching
 from clusterlab.practice.snapshots import Cutoff, take_cutoff
 from simulation.kernel.reasons import Refused
@@ -39,9 +40,10 @@ def request_goals(request: HttpRequest, id: str) -> HttpResponse:
 @require_safe
 def read_options(request: HttpRequest, job: str) -> HttpResponse:
     """Return the result of one of the account's own jobs, or status 202 while it runs."""
-    result = check_jobs.read(request.user.pk, job)
-    if result is None:
+    found = check_jobs.find(request.user.pk, job)
+    if found and found.ended_at is None:
+        return disable_caching(JsonResponse({"place": queues.place_of(found)}, status=202))
+    if found is None or found.result is None:
         message = gettext("ClusterLab couldn’t list this lab’s objects. Try again.")
         return JsonResponse({"error": message}, status=404)
-    status = 202 if result == check_jobs.RUNNING else 200
-    return disable_caching(HttpResponse(result, "application/json", status))
+    return disable_caching(HttpResponse(bytes(found.result), "application/json"))

@@ -50,7 +50,4 @@ CHECKS_PER_HOUR = 120
 """Checks per instructor account and hour. That's one every 30 seconds while editing a cue sheet."""
 
 CHECKS_WAITING_MAX = 50
-"""Queued tasks at which the server refuses to start another check."""
-
-CHECK_KEPT_S = 300
-"""How long a check may wait or run before it counts as lost, and how long its result is kept."""
+"""Unfinished checks that one account can have."""

@@ -31,4 +31,4 @@ def grade_unchecked_work() -> None:
         with transaction.atomic():
             Attempt.objects.select_for_update().filter(pk=attempt).first()
             if row := changed.filter(attempt=attempt).first():
-                grading.request_grade(row)
+                grading.request_grade(row, is_awaited=False)

@@ -1,23 +1,12 @@
-"""Asks a worker for the slow parts of a run (jobs.py). A run has one job at a time, stored in `Run.job`.
+"""Asks a worker for the slow parts of a run (jobs.py). A run has one job at a time, stored in `Run.job`."""
 
-The page polls while it waits, and a poll queues an overdue job again, so a lost message or worker only delays it.
-"""
-
-import logging
 import secrets
 
-import redis
 from django.db import transaction
-from kombu.exceptions import OperationalError
 
-from clusterlab import clock
-from clusterlab.celery import app
-from clusterlab.lessons import limits
+from clusterlab.jobs import queues
+from clusterlab.jobs.models import INTERACTIVE
 from clusterlab.lessons.models import Run
-from clusterlab.runtime import keys
-from clusterlab.runtime.labs import lookback
-
-log = logging.getLogger(__name__)
 
 OPEN, TEST, RECORD, REBUILD = "open", "test", "record", "rebuild"
 FORECAST = "forecast"
@@ -26,7 +15,7 @@ TASK_NAME = "lessons.work"
 
 def request(run: Run, kind: str, subject: str = "") -> None:
     """Give a run a job, in place of the one that it has."""
-    run.job = {"id": secrets.token_hex(8), "kind": kind, "subject": subject, "due": 0}
+    run.job = {"id": secrets.token_hex(8), "kind": kind, "subject": subject}
     queue_if_due(run)
 
 
@@ -46,34 +35,24 @@ def is_held(run: Run) -> bool:
 
 
 def is_due(run: Run) -> bool:
-    """Return whether a run has a job that wasn't queued recently."""
-    return bool(pending(run)) and not is_held(run) and run.job["due"] <= clock.time()
+    """Return whether a run waits for a job that isn't in the queue."""
+    if not pending(run) or is_held(run):
+        return False
+    job = queues.find(run.job["id"])
+    return job is None or bool(job.error)
 
 
 def queue_if_due(run: Run) -> None:
-    """Queue a run's job, unless that was done recently."""
+    """Queue a run's job, or report that the workers have given up on it."""
     if not is_due(run):
         return
-    job = run.job = run.job | {"due": clock.time() + limits.JOB_RETRY_S}
-
-    def send() -> None:
-        # Opening a lab is quick, so it doesn't wait behind grading.
-        queue = lookback.QUEUE if job["kind"] == OPEN else app.conf.task_default_queue
-        try:
-            app.send_task(
-                TASK_NAME, (run.pk, job["id"]), queue=queue, retry=False, ignore_result=True
-            )
-        except (OperationalError, redis.RedisError) as problem:
-            log.warning("Could not queue a job for %s, will retry: %s", run.lesson, problem)
-
-    transaction.on_commit(send)
-
-
-def take_lease(job_id: str) -> bool:
-    """Return whether a worker may do a job. A slow job is queued again, so another worker may have it."""
-    return bool(keys.connection().set(keys.job_lease(job_id), 1, nx=True, ex=limits.JOB_LEASE_S))
-
-
-def release_lease(job_id: str) -> None:
-    """Let another worker do a job, if it still needs doing."""
-    keys.connection().delete(keys.job_lease(job_id))
+    id, kind = run.job["id"], run.job["kind"]
+    if queues.find(id):
+        run.job = run.job | {"error": "failed"}
+        return
+    # Opening a lab is quick, and nobody waits for a forecast.
+    priority = {OPEN: -1, FORECAST: 1}.get(kind, 0)
+    transaction.on_commit(
+        lambda: queues.enqueue(TASK_NAME, run.pk, id, queue=INTERACTIVE, id=id, priority=priority),
+        robust=True,
+    )

@@ -7,15 +7,16 @@ import logging
 from collections.abc import Callable
 
 import msgspec
-import redis
-from celery import shared_task
-from django.db import DatabaseError, transaction
+from django.db import transaction
 
 from clusterlab.content.lessons import proof, scenes
 from clusterlab.content.lessons.registry import Lesson, all_lessons
 from clusterlab.content.lessons.schema import Step
 from clusterlab.content.tasks.fresh_lab import open_fresh_lab
 from clusterlab.content.tasks.grader import grade, record_check
+from clusterlab.jobs.kinds import job
+from clusterlab.jobs.models import INTERACTIVE
+from clusterlab.jobs.worker import OUTAGES
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import (
     actions,
@@ -39,17 +40,9 @@ log = logging.getLogger(__name__)
 Apply = Callable[[Run], None]
 
 
-@shared_task(name=job_queue.TASK_NAME, ignore_result=True)
+@job(job_queue.TASK_NAME, INTERACTIVE)
 def work(run_id: int, job_id: str) -> None:
     """Do a run's job. If the learner has moved on in the meantime, its result is dropped."""
-    if job_queue.take_lease(job_id):
-        try:
-            _work(run_id, job_id)
-        finally:
-            job_queue.release_lease(job_id)
-
-
-def _work(run_id: int, job_id: str) -> None:
     waiting = Run.objects.filter(pk=run_id, job__id=job_id)
     run = waiting.first()
     if run is None or not (kind := job_queue.pending(run)):
@@ -59,7 +52,7 @@ def _work(run_id: int, job_id: str) -> None:
         step = lesson.structure.step(run.step)
         assert step is not None
         apply = _JOBS[kind](run, lesson, step)
-    except (DatabaseError, redis.RedisError):
+    except OUTAGES:
         raise
     except TooMuchWork:
         waiting.update(job=run.job | {"error": "too-busy"})
@@ -70,10 +63,7 @@ def _work(run_id: int, job_id: str) -> None:
         return
     with transaction.atomic():
         run = waiting.select_for_update(of=("self",)).first()
-        if run is None:
-            return
-        if job_queue.is_held(run):
-            waiting.update(job=run.job | {"due": 0})
+        if run is None or job_queue.is_held(run):
             return
         run.job = {}
         apply(run)

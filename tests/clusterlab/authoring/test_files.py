@@ -3,26 +3,27 @@
 import io
 import stat
 import zipfile
+from contextlib import suppress
 from datetime import date
 
 import pytest
 from django.core.management import call_command
 
 from clusterlab.authoring import checker, jobs, limits, registry
-from clusterlab.classroom.library.meter import Meter, OutOfWork
 from clusterlab.content.tasks.loader import load_task
 from clusterlab.content.tasks.proof import open_task
 from clusterlab.content.tasks.schema import SCHOOL
 from clusterlab.courses.assignments.forms import AssignmentForm
+from clusterlab.jobs import queues, worker
+from clusterlab.jobs.models import HEAVY
 from clusterlab.lessons.solutions import why_withheld
-from clusterlab.runtime import keys
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.storage.retention import labs_expiring
-from simulation.kernel.budget import time_slices
+from simulation.kernel.meter import Meter, TooMuchWork
 from simulation.scenarios.runner import Runner
 from tests.clusterlab.authoring.author import DEFINITION, FILES, TEXT, Author
 from tests.clusterlab.courses.assignments.test_assigned_work import Learner
-from tests.clusterlab.practice.candidate import Candidate, run_jobs
+from tests.clusterlab.practice.candidate import run_jobs
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -132,26 +133,7 @@ def test_aliases_are_limited_before_a_file_is_loaded(name):
     assert problem["file"] == name and "excessive aliasing" in problem["text"]
 
 
-def test_a_check_renews_a_lease_that_expires_if_its_worker_dies(monkeypatch):
-    monkeypatch.setattr(jobs, "LEASE_S", 3_600)
-    author, client, seconds_left = Author(), keys.connection(), []
-    author.upload()
-    lease, find_problems = keys.job_lease(f"author:{author.task.author_id}"), checker.find_problems
-
-    def check_with_an_old_lease(*args):
-        client.expire(lease, 600)
-        problems = find_problems(*args)
-        seconds_left.append(client.ttl(lease))
-        return problems
-
-    monkeypatch.setattr(checker, "find_problems", check_with_an_old_lease)
-    jobs.start_check(author.task)
-    run_jobs("tasks")
-    assert 600 < seconds_left[0] <= 3_600
-
-
 def test_an_authors_checks_take_turns(monkeypatch):
-    monkeypatch.setattr(jobs, "LEASE_S", 3_600)
     author, events = Author(), []
     author.upload()
     first = author.task
@@ -161,17 +143,28 @@ def test_an_authors_checks_take_turns(monkeypatch):
     def find_problems(*_):
         events.append("start")
         if len(events) == 1:
-            # Another worker takes the second job.
-            keys.connection().rpop("tasks")
-            jobs.check(second.author_id, second.job, second.id, None, "en")
+            # Another worker looks for a job.
+            worker.pulse({HEAVY})
+            worker.run_next(HEAVY)
         events.append("end")
         return []
 
     monkeypatch.setattr(checker, "find_problems", find_problems)
     jobs.start_check(first)
     jobs.start_check(second)
-    run_jobs("tasks")
+    worker.run_next(HEAVY)
+    worker.run_next(HEAVY)
     assert events == ["start", "end"] * 2
+
+
+def test_a_canceled_check_says_so():
+    author = Author()
+    author.upload()
+    author.post("save", {"files": FILES | {"note.txt": "second"}, "base": 1})
+
+    queues.cancel(author.task.job)
+
+    assert "administrator canceled" in author.result()["error"]
 
 
 def test_attempts_can_be_regraded_with_corrected_checks():
@@ -249,16 +242,6 @@ def test_check_stops_at_its_budget(monkeypatch, limit, value):
     assert author.task.published is None
 
 
-def test_a_submitted_exam_is_graded_before_a_check(monkeypatch):
-    author, student, seen = Author(), Candidate("exam").open(), []
-    author.upload()
-    jobs.start_check(author.task)
-    student.act("submit")
-    monkeypatch.setattr(checker, "find_problems", lambda *_: seen.append(student.row.status) or [])
-    author.result()
-    assert seen == ["graded"]
-
-
 def test_a_lab_with_its_own_work_limit_also_charges_the_check():
     author = Author()
     author.upload()
@@ -266,5 +249,6 @@ def test_a_lab_with_its_own_work_limit_also_charges_the_check():
     sandbox = Runner(start.thaw(10**6, 10**9))
     script = "for n in $(seq 200); do echo $n; done"
     sandbox.run([f"kubectl create deployment a --image=busybox -- sh -c '{script}'"])
-    with pytest.raises(OutOfWork), time_slices(Meter(10_000, 600).count_slice):
+    # The sandbox's own limit mustn't be mistaken for the check's, which a trial can't catch.
+    with pytest.raises(TooMuchWork), Meter(10_000).running(), suppress(TooMuchWork):
         sandbox.lab.advance(sandbox.lab.now + 120_000)

@@ -7,6 +7,8 @@ import pytest
 from django.test import Client
 
 from clusterlab.chaos import jobs, limits, storage
+from clusterlab.jobs import queues, worker
+from clusterlab.jobs.models import HEAVY
 from clusterlab.runtime import keys
 from clusterlab.runtime.host import persistence
 from clusterlab.runtime.host.loop import Host
@@ -47,7 +49,7 @@ def owner():
     return Owner()
 
 
-def test_each_failure_is_one_job_and_the_lab_is_untouched(owner):
+def test_each_failure_is_one_job_and_the_lab_is_untouched(owner, clock):
     first = owner.client.post(owner.url()).json()["current"]
     assert owner.client.post(owner.url()).json()["current"]["id"] == first["id"]
     count = run_jobs("tasks")
@@ -58,14 +60,17 @@ def test_each_failure_is_one_job_and_the_lab_is_untouched(owner):
     assert [each.head for each in Lab.objects.all()] == [0]
     assert not keys.connection().exists(keys.inbox(owner.id))
     assert owner.client.get(f"{owner.url()}&seen={state['version']}").status_code == 204
-    assert 0 < keys.connection().ttl(keys.chaos_tests(owner.id)) <= limits.CHAOS_KEPT_S
+    clock.advance(limits.CHAOS_KEPT_S + 1)
+    jobs.forget_tests()
+    assert owner.state()["current"] is None
 
 
 def test_a_fix_is_compared_with_the_last_complete_test_and_both_can_be_watched(owner):
     owner.test_nodes()
     owner.client.post(owner.url())
     assert owner.client.delete(owner.url()).json()["current"]["is_canceled"]
-    assert run_jobs("tasks") == 1
+    assert not queues.due()
+    run_jobs("tasks")
     owner.send("scale", SECOND_REPLICA)
     owner.test_nodes()
     state = owner.state()
@@ -80,26 +85,25 @@ def test_a_fix_is_compared_with_the_last_complete_test_and_both_can_be_watched(o
     assert storage.load_start(owner.id, state["previous"]["id"]) is None
 
 
-def test_a_lost_job_is_queued_again_and_a_repeated_one_does_nothing(owner):
+def test_a_test_goes_on_after_redis_has_lost_everything(owner):
     jobs.start_test(owner.id, NODES)
-    redis = keys.connection()
-    lost = redis.rpop("tasks")
-    [marker] = redis.keys(keys.job_lease("*"))
-    assert 0 < redis.ttl(marker) <= limits.CHAOS_RETRY_S
-    redis.delete(marker)
-    owner.state()
-    assert redis.lpush("tasks", lost) == 2
-    assert run_jobs("tasks") == 6
+    worker.run_next(HEAVY)
+
+    keys.connection().flushdb()
+    run_jobs("tasks")
+
     assert len(storage.load(owner.id).current.results) == 4
 
 
-def test_submitted_work_is_graded_before_a_chaos_job_that_was_queued_earlier(owner):
+def test_a_waiting_test_reports_its_place_and_an_administrator_can_cancel_it(owner):
+    jobs.start_test(Owner().id, NODES)
     jobs.start_test(owner.id, NODES)
-    candidate = Candidate("exam").open()
-    candidate.act("submit")
-    assert candidate.row.status == "pending"
-    jobs.work(owner.id, storage.load(owner.id).current.id, 0)
-    assert (candidate.row.status, storage.load(owner.id).current.step) == ("graded", 0)
+    queues.due().filter(owner=owner.id).update(priority=1)
+    assert owner.state()["place"] == 2
+
+    queues.cancel(queues.due().get(owner=owner.id).id)
+
+    assert owner.state()["current"]["is_canceled"]
 
 
 @pytest.mark.parametrize(

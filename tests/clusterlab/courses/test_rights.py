@@ -175,7 +175,7 @@ def populate(course):
     Meeting.objects.create(course=course, room=room, title="Demo")
     return browsers, {
         "class_id": room.id,
-        "job": check_jobs.reserve(owner.pk),
+        "job": check_jobs.start(owner.pk, "cue", {}),
         "course_id": course.id,
         "student_id": student.pk,
         "assignment_id": assignment.pk,

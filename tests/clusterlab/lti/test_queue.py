@@ -10,6 +10,7 @@ from django.apps import apps
 from django.test import Client
 
 from clusterlab.accounts.models import Person
+from clusterlab.celery import app
 from clusterlab.courses import dates
 from clusterlab.courses.models import (
     ASSISTANT,
@@ -20,13 +21,16 @@ from clusterlab.courses.models import (
     Student,
     Submission,
 )
+from clusterlab.jobs import lease
+from clusterlab.jobs.limits import LEASE_S
+from clusterlab.jobs.models import GRADING
 from clusterlab.lti import jobs, limits, score_sender
 from clusterlab.lti.claims import TEST_USER
 from clusterlab.lti.models import Score
 from clusterlab.practice.models import PRACTICE, Attempt
-from clusterlab.runtime import keys
 from tests.clusterlab.courses.school import assign, staff_client
 from tests.clusterlab.lti.lms import LEARNER, hidden
+from tests.clusterlab.practice.candidate import run_jobs
 
 CANVAS = "https://canvas.instructure.com/lti/submission"
 
@@ -154,12 +158,14 @@ def test_retries_back_off_and_other_platforms_are_served_meanwhile(lms, submissi
 
 def test_only_one_worker_talks_to_platforms_at_a_time(lms, submission, clock):
     earn(submission, 1)
-    keys.connection().lock(keys.lti("worker", ""), timeout=1_000).acquire()
+    app.tasks["lti.work"]()
+    assert lease.claim(GRADING)
 
-    jobs.work()
+    app.tasks["lti.work"]()
+    run_jobs("tasks")
     assert lms.points() == []
-    clock.advance(1_001)
-    jobs.work()
+    clock.advance(LEASE_S + 1)
+    run_jobs("tasks")
     assert lms.points() == [10]
 
 

@@ -10,6 +10,8 @@ from typing import Any
 from django.test import Client
 
 from clusterlab.celery import app
+from clusterlab.jobs import worker
+from clusterlab.jobs.models import GRADING
 from clusterlab.practice import attempts, limits, upkeep
 from clusterlab.practice.models import Attempt, AttemptTask
 from clusterlab.runtime import keys
@@ -24,6 +26,9 @@ TASK = "fix-a-service"
 def run_jobs(queue: str) -> int:
     """Run the jobs in one of the broker's queues until it's empty, and return how many there were."""
     count = 0
+    # With no other worker, every job goes to this queue, whose workers also look for the jobs that are due.
+    if queue == GRADING:
+        worker.pulse({GRADING})
     while raw := keys.connection().rpop(queue):
         message = json.loads(raw)
         app.tasks[message["headers"]["task"]](*json.loads(base64.b64decode(message["body"]))[0])

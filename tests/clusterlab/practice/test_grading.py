@@ -10,9 +10,11 @@ from django.core.management import CommandError, call_command
 from clusterlab.accounts.ownership import erase
 from clusterlab.content import limits as content_limits
 from clusterlab.content.tasks.registry import TASKS_DIR
-from clusterlab.practice import grading, limits, upkeep
+from clusterlab.jobs import lease, worker
+from clusterlab.jobs import limits as job_limits
+from clusterlab.jobs.models import INTERACTIVE, Job
+from clusterlab.practice import grading, upkeep
 from clusterlab.practice.models import FAILED, GRADED, NOT_GRADED, PENDING, UNOPENED
-from clusterlab.runtime import keys
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab, Link
 from simulation.lab.lab import Lab as Universe
@@ -121,13 +123,12 @@ def test_waiting_in_a_lab_counts_as_a_change() -> None:
 def test_a_killed_workers_task_is_graded_after_its_lease_ends(clock) -> None:
     learner = Candidate().open()
     learner.act("submit")
-    keys.connection().delete("tasks")
-    assert grading.claim()
+    assert lease.claim(INTERACTIVE)
 
     upkeep.sweep()
     run_jobs("tasks")
     assert (learner.row.status, learner.row.points) == (PENDING, None)
-    stay_up(clock, limits.GRADING_LEASE_S + 1)
+    stay_up(clock, job_limits.LEASE_S + 1)
     run_jobs("tasks")
 
     assert learner.row.status == GRADED
@@ -136,12 +137,12 @@ def test_a_killed_workers_task_is_graded_after_its_lease_ends(clock) -> None:
 def test_a_slow_worker_does_not_overwrite_a_newer_grade() -> None:
     learner = Candidate().open()
     learner.act("check")
-    stale = grading.claim()
+    stale = lease.claim(INTERACTIVE)
     learner.run(SELECTOR)
     learner.act("check")
     run_jobs("tasks")
 
-    grading.grade_claimed(stale)
+    worker.run(stale)
 
     assert learner.row.points == 2
     assert len(json.loads(bytes(learner.row.work.journal))) == 1
@@ -160,7 +161,7 @@ def test_a_failed_grade_is_not_a_zero_and_is_retried_without_the_lab(clock, monk
 
     upkeep.sweep()
     assert run_jobs("tasks") == 0
-    stay_up(clock, limits.RETRY_FIRST_S + 1)
+    stay_up(clock, job_limits.RETRY_FIRST_S + 1)
     run_jobs("tasks")
 
     assert (learner.row.status, learner.row.points) == (GRADED, 2)
@@ -173,7 +174,7 @@ def test_too_much_work_is_not_graded_until_the_work_changes(clock, monkeypatch) 
         learner.run(SELECTOR)
         learner.act("check")
         run_jobs("tasks")
-    stay_up(clock, limits.RETRY_FIRST_S + 1)
+    stay_up(clock, job_limits.RETRY_FIRST_S + 1)
     run_jobs("tasks")
     assert (learner.row.status, learner.row.points) == (NOT_GRADED, None)
     assert "Remove pods" in learner.state()["check_error"]
@@ -185,13 +186,25 @@ def test_too_much_work_is_not_graded_until_the_work_changes(clock, monkeypatch) 
     assert (learner.row.status, learner.row.points) == (GRADED, 4)
 
 
-def test_a_backlog_queues_one_job_and_practice_goes_first(task_copies) -> None:
+def test_a_practice_check_does_not_wait_behind_exams(task_copies) -> None:
     examinee, learner = Candidate("exam").open(), Candidate().open()
     examinee.act("submit")
     learner.act("check")
 
-    assert keys.connection().llen("tasks") == 1
-    assert [grading.claim().pk, grading.claim().pk] == [learner.row.pk, examinee.row.pk]
+    worker.run_next(INTERACTIVE)
+
+    assert (learner.row.status, examinee.row.status) == (GRADED, PENDING)
+
+
+def test_a_waiting_task_that_has_no_job_gets_one() -> None:
+    learner = Candidate().open()
+    learner.act("submit")
+    Job.objects.all().delete()
+
+    upkeep.sweep()
+    run_jobs("tasks")
+
+    assert learner.row.status == GRADED
 
 
 def test_a_broken_setup_is_reported_and_is_not_a_zero(task_copies) -> None:

@@ -11,7 +11,9 @@ from django.test import Client
 from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
 from clusterlab.content.tasks.registry import TASKS_DIR, find_task
-from clusterlab.practice import attempts, grading, history, task_labs
+from clusterlab.jobs import worker
+from clusterlab.jobs.models import INTERACTIVE
+from clusterlab.practice import attempts, history, task_labs
 from clusterlab.practice.limits import RECENT_TASKS
 from clusterlab.practice.models import DRILL, EXAM, FAILED, GRADED, PENDING, PRACTICE, Attempt
 
@@ -205,7 +207,7 @@ def test_the_cluster_can_be_reopened_once_it_has_been_graded(client, attempt):
     task_labs.prepare(attempts.open_task(practice, 1).pk)
     attempts.finish(practice)
     assert "Open my cluster" not in results(client, practice).text
-    grading.grade_claimed(grading.claim())
+    worker.run_next(INTERACTIVE)
     page = text(results(client, practice))
     assert "0 of 4 points" in page
     assert "Open my cluster as I left it" in page

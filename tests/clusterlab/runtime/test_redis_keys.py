@@ -8,14 +8,13 @@ from django.test import RequestFactory
 
 from clusterlab import clock
 from clusterlab.accounts import visitors
-from clusterlab.chaos import jobs as chaos_jobs
 from clusterlab.classroom.library import check_jobs
 from clusterlab.classroom.members import presence
+from clusterlab.jobs import worker
 from clusterlab.labs import views
-from clusterlab.lessons.runs import job_queue
 from clusterlab.lti import limits as lti_limits
 from clusterlab.lti import tickets
-from clusterlab.practice import grading, timing
+from clusterlab.practice import timing
 from clusterlab.practice.models import Attempt, AttemptTask
 from clusterlab.runtime import keys, limits
 from clusterlab.runtime.failover import crashes, ownership, watchdog_process
@@ -66,18 +65,16 @@ def a_short_life() -> None:
     status_reports.subscribe("class", [lab], limits.FORGET_S)
     hosted.reporter.audience = "class"
     status_reports.save_reports([hosted.reporter])
-    # A task waits for its grade.
-    Candidate().attempt.tasks.update(grade_at=0)
-    grading.wake_grader()
+    # A worker reports for duty.
+    Candidate()
+    worker.pulse({"tasks"})
     timing.announce_web_server()
     # An exam is about to end.
     Attempt.objects.update(limit_s=1)
     AttemptTask.objects.update(link=Lab.objects.get(id=lab).links.first())
     timing.publish_deadlines()
     # A worker records a check of a challenge.
-    job_queue.take_lease("job")
     recordings.save("check", Recording())
-    chaos_jobs.start_test(lab)
     # An LMS starts a launch.
     tickets.issue(tickets.STATE, {}, lti_limits.STATE_S)
 

@@ -33,24 +33,18 @@ from clusterlab.runtime.site.supervisor import (
     wait_for,
 )
 from clusterlab.runtime.site.web import daphne_argv, direct_url, public_url
+from clusterlab.runtime.site.workers import (
+    CELERY,
+    LOW_PRIORITY,
+    WORKER,
+    background_workers,
+    count_cores,
+)
 from clusterlab.settings import broker_url
 
 READY_S = 180.0
 """A busy old machine can take two minutes to start. A child process that exits is noticed immediately."""
 WATCH_PERIOD_S = 0.1
-CELERY = [sys.executable, "-m", "celery", "-q", "-A", "clusterlab"]
-WORKER = [
-    *CELERY,
-    "worker",
-    "-P",
-    "threads",
-    "--without-gossip",
-    "--without-mingle",
-    "-l",
-    "WARNING",
-]
-LOW_PRIORITY = 10
-"""Grading a class's exams must not slow down the labs that are running."""
 PREPARE = [sys.executable, "-m", "django", "prepare", "--skip-checks"]
 PREPARE_AFTER_S = 30
 """A class that's waiting for the address arrives first. Even at the lowest priority, `prepare` slows down a web
@@ -89,6 +83,7 @@ class Command(BaseCommand):
         begun = float(os.environ.get("CLUSTERLAB_BEGUN", time.time()))
         host = os.environ.get("HOST", "127.0.0.1")
         port, hosts = _port(), _host_workers()
+        _heavy_workers()
         os.environ["CLUSTERLAB_STATE"] = str(settings.STATE_DIR)
         if settings.LESSONS_DIR is not None:
             os.environ["CLUSTERLAB_LESSONS"] = str(settings.LESSONS_DIR)
@@ -196,10 +191,8 @@ class Command(BaseCommand):
         return site
 
     def _add_background_workers(self, supervisor: Supervisor, folder: Path) -> None:
-        # Separate queues, so that a long replay blocks neither a host nor the other tasks.
-        for queue, threads in (("replay", "1"), ("tasks", "2")):
-            argv = [*WORKER, "-c", threads, "-Q", queue, "-n", f"{queue}{_own_name()}@%h"]
-            supervisor.add(queue, argv, niceness=LOW_PRIORITY if queue == "tasks" else 0)
+        for name, (argv, niceness) in background_workers(_heavy_workers(), _own_name()).items():
+            supervisor.add(name, argv, niceness=niceness)
         # Embedded in a worker, beat would be an unsupervised process.
         beat = [*CELERY, "beat", "-l", "WARNING", "--schedule", str(folder / "beat"), "--pidfile="]
         supervisor.add("beat", beat, niceness=LOW_PRIORITY)
@@ -262,10 +255,18 @@ def _port() -> int:
 
 def _host_workers() -> int:
     """Return the number of host workers. The default is two, so that one can take over immediately."""
-    text = os.environ.get("HOST_WORKERS", "2")
+    return _process_count("HOST_WORKERS", os.environ.get("HOST_WORKERS", "2"))
+
+
+def _heavy_workers() -> int:
+    """Return the number of workers for heavy jobs. The default is one for each core that this process may use."""
+    return _process_count("HEAVY_WORKERS", os.environ.get("HEAVY_WORKERS", str(count_cores())))
+
+
+def _process_count(variable: str, text: str) -> int:
     if not (text.isascii() and text.isdigit()) or not 0 < int(text) <= limits.HOSTS_MAX:
         raise CommandError(
-            f"HOST_WORKERS must be a number from 1 to {limits.HOSTS_MAX}, not {text!r}."
+            f"{variable} must be a number from 1 to {limits.HOSTS_MAX}, not {text!r}."
         )
     return int(text)
 

@@ -8,13 +8,15 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from clusterlab.classroom import creation, limits
-from clusterlab.classroom.library import check_jobs, storage
+from clusterlab.classroom.library import storage
 from clusterlab.classroom.models import Classroom, LibraryFile
 from clusterlab.classroom.sheet_loader import load_sheet
+from clusterlab.jobs import worker
+from clusterlab.jobs.models import HEAVY
 from clusterlab.labs import limits as web_limits
 from tests.clusterlab.classroom.school import a_browser, an_instructor
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("queued_checks")]
+pytestmark = pytest.mark.django_db
 SHEET, MANIFEST = LibraryFile.SHEET, LibraryFile.MANIFEST
 JSON = {"Accept": "application/json"}
 CONFIG = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: greeting\n"
@@ -304,15 +306,13 @@ def test_checking_a_manifest_names_the_line(
 
 
 @pytest.mark.slow
-def test_checking_the_starter_sheet_finds_only_an_added_mistake(
-    browser: Client, queued_checks: list[Any]
-) -> None:
+def test_checking_the_starter_sheet_finds_only_an_added_mistake(browser: Client) -> None:
     editor = browser.post("/teach/library/new", {"kind": "sheet"}).url
     text = LibraryFile.objects.get().text + "power-off worker-9\n"
     LibraryFile.objects.update(text=text)
 
     url = browser.post(f"{editor}/check").json()["url"]
     assert browser.get(url).status_code == 202
-    check_jobs.run_check(*queued_checks[0])
+    worker.run_next(HEAVY)
 
     assert [each["line"] for each in browser.get(url).json()["problems"]] == [text.count("\n")]

@@ -6,7 +6,7 @@ import pytest
 
 from clusterlab.classroom import limits
 from clusterlab.classroom.live import goals
-from clusterlab.runtime import keys
+from clusterlab.jobs.limits import LEASE_S
 from tests.clusterlab.authoring.author import run_in_lab
 from tests.clusterlab.classroom.school import Hall, an_instructor
 from tests.clusterlab.practice.candidate import run_jobs
@@ -34,7 +34,6 @@ def test_the_console_counts_who_reached_the_goal_of_the_latest_copy(clock):
     work(hall, mina, "kubectl run hello --image=nginx:1.27")
     work(hall, sam, "kubectl run hello --image=nginx:nope")
     hall.picture()
-    assert 0 < keys.connection().ttl(goals._lease(hall.id)) <= limits.GOAL_LEASE_S
     assert finished(hall) == {"Mina"}
     assert hall.picture().yous[hall.member("Mina")]["finished"]
 
@@ -61,7 +60,7 @@ def test_a_copy_is_graded_again_after_its_worker_stopped(clock, monkeypatch):
     with monkeypatch.context() as patch, pytest.raises(SystemExit):
         patch.setattr(goals, "passes", lambda *_: sys.exit())
         finished(hall)
-    clock.advance(limits.GOAL_PERIOD_S + 1)
+    clock.advance(max(limits.GOAL_PERIOD_S, LEASE_S) + 1)
     assert finished(hall) == {"Mina"}
 
 

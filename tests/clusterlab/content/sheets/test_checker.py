@@ -13,6 +13,8 @@ from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.sheets import generator, limits, registry
 from clusterlab.content.sheets.checker import check, quick_check
 from clusterlab.content.sheets.loader import parse_sheet
+from clusterlab.jobs import worker
+from clusterlab.jobs.models import HEAVY, Job
 from simulation.kernel.reasons import Refused
 from tests.clusterlab.classroom.test_classroom import QUICK_LESSONS
 
@@ -199,14 +201,13 @@ def test_manifests_count_toward_the_size_limit() -> None:
     assert (problem.line, problem.severity) == (0, "error")
 
 
-def test_a_check_runs_as_a_task_in_its_owners_language(
-    queued_checks: list[tuple[Any, ...]],
-) -> None:
+@pytest.mark.django_db
+def test_a_check_runs_as_a_job_in_its_owners_language() -> None:
     with translation.override("ko"):
         job = check_jobs.start(1, "cue\npower-off worker-9", {})
     assert check_jobs.poll(1, job) is None
 
-    check_jobs.run_check(*queued_checks.pop())
+    worker.run_next(HEAVY)
 
     (problem,) = check_jobs.poll(1, job) or ()
     (for_others,) = check_jobs.poll(2, job) or ()
@@ -214,16 +215,16 @@ def test_a_check_runs_as_a_task_in_its_owners_language(
     assert "didn’t finish" in for_others.text
 
 
-def test_each_account_has_an_hourly_limit(
-    monkeypatch: pytest.MonkeyPatch, queued_checks: list[tuple[Any, ...]]
-) -> None:
-    monkeypatch.setattr(limits, "CHECKS_PER_HOUR", 1)
+@pytest.mark.django_db
+@pytest.mark.parametrize("limit", ["CHECKS_PER_HOUR", "CHECKS_WAITING_MAX"])
+def test_each_account_has_its_own_limits(monkeypatch: pytest.MonkeyPatch, limit: str) -> None:
+    monkeypatch.setattr(limits, limit, 1)
     check_jobs.start(1, "cue", {})
     check_jobs.start(2, "cue", {})
 
     with pytest.raises(Refused):
         check_jobs.start(1, "cue", {})
-    assert len(queued_checks) == 2
+    assert Job.objects.count() == 2
 
 
 def test_the_command_checks_a_file_with_the_manifests_next_to_it(tmp_path: Path) -> None:

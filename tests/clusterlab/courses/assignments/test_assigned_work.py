@@ -14,7 +14,9 @@ from clusterlab.courses.assignments import assigned_work
 from clusterlab.courses.assignments.unchecked_work import grade_unchecked_work
 from clusterlab.courses.grades import scoring
 from clusterlab.courses.models import EXAM, Adjustment, SignIn, Submission
-from clusterlab.practice import grading, upkeep
+from clusterlab.jobs import worker
+from clusterlab.jobs.models import INTERACTIVE
+from clusterlab.practice import upkeep
 from clusterlab.practice.models import FAILED, PENDING, Attempt, AttemptTask
 from clusterlab.runtime.models import Link
 from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
@@ -97,10 +99,10 @@ def test_a_grade_is_not_saved_without_its_submission(clock, monkeypatch) -> None
 
     with monkeypatch.context() as patch, pytest.raises(SystemExit):
         patch.setattr(Submission, "save", die)
-        grading.grade_next()
+        worker.run_next(INTERACTIVE)
     assert learner.row.status == PENDING
     clock.advance(60)
-    grading.grade_next()
+    worker.run_next(INTERACTIVE)
     assert learner.grade.points == 10
 
 

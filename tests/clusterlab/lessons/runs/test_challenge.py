@@ -6,10 +6,11 @@ import shutil
 
 import pytest
 
-from clusterlab import clock
 from clusterlab.content import limits as content_limits
 from clusterlab.content.lessons import registry
 from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.jobs import queues
+from clusterlab.jobs.models import WORKER_LOST, Job
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import challenge, jobs
@@ -128,21 +129,6 @@ def test_going_back_to_reread_a_step_keeps_the_work(learner):
     assert learner.state["lab"] == lab
 
 
-def test_two_workers_do_not_grade_the_same_test(learner, monkeypatch):
-    grade, leases = jobs.grade, []
-
-    def grade_while_queued_again(*arguments, **options):
-        run = Run.objects.get()
-        leases.append(keys.connection().ttl(keys.job_lease(run.job["id"])))
-        jobs.work(run.pk, run.job["id"])
-        return grade(*arguments, **options)
-
-    monkeypatch.setattr(jobs, "grade", grade_while_queued_again)
-    learner.act("test")
-
-    assert [0 < each <= limits.JOB_LEASE_S for each in leases] == [True]
-
-
 def test_jumping_to_the_challenge_and_giving_up_completes_nothing(learner):
     learner.act("skip")
 
@@ -150,18 +136,24 @@ def test_jumping_to_the_challenge_and_giving_up_completes_nothing(learner):
     assert Run.objects.get().done_at is None
 
 
-def test_a_lost_job_is_queued_again_and_an_outdated_one_is_dropped(learner, settings):
-    def queued() -> int:
-        return keys.connection().llen(f"{settings.REDIS_PREFIX}tasks")
-
+def test_a_job_that_the_workers_gave_up_on_is_reported(learner):
     learner.has_worker = False
     learner.act("test")
-    run, before = Run.objects.get(), queued()
-    learner.act("poll")
-    assert queued() == before
-    clock.sleep(limits.JOB_RETRY_S)
+
+    queues.end(Job.objects.all(), error=WORKER_LOST)
+
     learner.act("poll", serve=False)
-    assert queued() == before + 1
+    assert learner.state["job_error"] == "failed"
+
+
+def test_a_missing_job_is_queued_again_and_an_outdated_one_is_dropped(learner):
+    learner.has_worker = False
+    learner.act("test")
+    run = Run.objects.get()
+    Job.objects.all().delete()
+    for _ in range(2):
+        learner.act("poll", serve=False)
+    assert [each.id for each in Job.objects.all()] == [run.job["id"]]
 
     learner.act("reset", serve=False)
     jobs.work(run.pk, run.job["id"])

@@ -5,6 +5,7 @@ import time
 import pytest
 from django.db import connection
 
+from clusterlab.celery import app
 from clusterlab.courses import dates
 from clusterlab.courses.models import Adjustment, Assignment, Student, Submission
 from clusterlab.lti import jobs, limits
@@ -133,7 +134,7 @@ def test_a_score_survives_a_worker_that_is_killed_while_sending_it(lms, instruct
     options = "-q -A clusterlab worker -P threads -c 1 --without-gossip --without-mingle -Q tasks"
     worker = start(["-c", WORKER, *options.split()], database | {"CELERY_SKIP_CHECKS": "1"})
     try:
-        jobs.work.delay()
+        app.send_task("lti.work")
         wait_until(lambda: lms.statuses("/scores") or worker.poll() is not None)
     finally:
         worker.kill()

@@ -149,7 +149,9 @@ def test_it_prints_the_address_when_a_lab_ticks_and_ends_on_ctrl_c(
     assert 'name="password2"' in setup_page
     assert f"already using this state folder: http://127.0.0.1:{port}/" in other
     assert len(children) >= 4
-    assert {"daphne", "replay", "tasks", "beat"} <= {*names.split()}, "all were forked"
+    assert {"daphne", "replay", "tasks", "interactive", "heavy-0", "beat"} <= {*names.split()}, (
+        "all were forked"
+    )
     assert process.returncode == 0
     wait_until(lambda: not any(map(is_alive, children)))
     assert key not in process.stdout.read() + (tmp_path / "log").read_text()

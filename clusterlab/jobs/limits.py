@@ -1,0 +1,20 @@
+"""Limits for background jobs."""
+
+PULSE_S = 2
+"""How often a worker renews its leases, reports its queues and looks for jobs that are due."""
+
+LEASE_S = 10
+"""If a worker is silent for this long, another one takes over its job."""
+
+RETRY_FIRST_S = 5
+RETRY_S_MAX = 3_600
+"""The delay before a job that failed is tried again. It doubles with each try."""
+
+TRIES_MAX = 5
+"""Tries of a job that keeps losing its worker, its database or Redis."""
+
+KEPT_S = 300
+"""How long a job's result or error is kept."""
+
+STALLED_S = 60
+"""A queue counts as stalled when a job has been due for this long, and no worker is running any of its jobs."""

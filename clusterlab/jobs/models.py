@@ -1,0 +1,45 @@
+"""The job queue's table."""
+
+from django.db import models
+
+INTERACTIVE, GRADING, HEAVY = "interactive", "tasks", "heavy"
+"""The queues: someone is waiting, grading and periodic work, and work that may take minutes."""
+QUEUES = (INTERACTIVE, GRADING, HEAVY)
+
+CANCELED, WORKER_LOST, FAILED = "canceled", "worker-lost", "failed"
+
+
+class Job(models.Model):
+    """A call of a registered function. It's deleted when it ends, unless it has a result or an error."""
+
+    id = models.CharField(primary_key=True, max_length=32)
+    task = models.CharField(max_length=100)
+    """The function's Celery task name."""
+    args = models.BinaryField()
+    queue = models.CharField(max_length=20)
+    owner = models.CharField(max_length=100, default="")
+    """Whose job it is. Owners take turns."""
+    priority = models.IntegerField(default=0)
+    """Lower numbers go first."""
+    queued_at = models.FloatField()
+    turn = models.FloatField()
+    """The order within a priority. It starts as `queued_at`, and moves back when the owner has had a turn."""
+    due_at = models.FloatField(null=True, db_index=True)
+    """The Unix time from which a worker may take the job, or None once it has ended. A lease moves it forward."""
+    lease = models.CharField(max_length=16, default="")
+    """Identifies the try that is running."""
+    tries = models.IntegerField(default=0)
+    ended_at = models.FloatField(null=True)
+    result = models.BinaryField(null=True)
+    """What the function returned, as JSON."""
+    error = models.CharField(max_length=20, default="")
+    """CANCELED, WORKER_LOST or FAILED."""
+
+    class Meta:
+        """Jobs are listed in the order in which they'll run."""
+
+        ordering = ("priority", "turn")
+
+    def __str__(self) -> str:
+        """Name the job in logs."""
+        return f"{self.task} {self.id[:8]}"

@@ -1,0 +1,203 @@
+"""The job queue: order, leases, retries and cancellation."""
+
+import logging
+
+import pytest
+import redis
+
+from clusterlab.celery import app
+from clusterlab.jobs import lease, limits, queues, worker
+from clusterlab.jobs.kinds import AGAIN, KINDS, Kind
+from clusterlab.jobs.models import CANCELED, FAILED, HEAVY, INTERACTIVE, WORKER_LOST, Job
+from clusterlab.runtime import keys
+from clusterlab.trace.jobs import trace
+from simulation.kernel.budget import charge
+from simulation.kernel.limits import SLICE_WORK
+from tests.clusterlab.practice.candidate import run_jobs
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+@pytest.fixture
+def define(monkeypatch):
+    """Return a function that registers a kind of job for one test."""
+
+    def register(function, queue=HEAVY, **rules):
+        kind = Kind(function, f"test.{len(KINDS)}", queue, **rules)
+        monkeypatch.setitem(KINDS, kind.name, kind)
+        return kind
+
+    return register
+
+
+def test_the_same_call_is_queued_once_and_leaves_nothing_behind(define):
+    calls = []
+    kind = define(calls.append)
+
+    kind.enqueue("a")
+    kind.enqueue("a")
+    run_jobs("tasks")
+
+    assert (calls, Job.objects.count()) == (["a"], 0)
+
+
+def test_a_result_is_kept_for_a_while_without_the_arguments(define, clock):
+    job = define(len).enqueue("private text")
+    run_jobs("tasks")
+    assert list(map(bytes, Job.objects.values_list("result", "args").get())) == [b"12", b""]
+
+    clock.advance(limits.KEPT_S + 1)
+    queues.sweep()
+
+    assert queues.find(job.id) is None
+
+
+def test_owners_take_turns_however_many_jobs_they_queue(define, clock):
+    calls = []
+    kind = define(lambda name: clock.advance(1) or calls.append(name))
+    for name in ("a1", "a2", "a3", "b1", "b2", "c1"):
+        kind.enqueue(name, owner=name[0])
+        clock.advance(1)
+    assert queues.place_of(kind.find("c1")) == 6
+
+    run_jobs("tasks")
+
+    assert [name[0] for name in calls] == list("abcaba")
+
+
+def test_a_job_that_asks_to_run_again_lets_others_go_first(define, clock):
+    calls = []
+
+    def work(name):
+        clock.advance(1)
+        calls.append(name)
+        return AGAIN if calls == ["long"] else None
+
+    kind = define(work)
+    kind.enqueue("long")
+    clock.advance(1)
+    kind.enqueue("short")
+    run_jobs("tasks")
+
+    assert calls == ["long", "short", "long"]
+
+
+def test_jobs_go_to_their_own_workers_and_otherwise_to_the_grading_workers(define):
+    worker.pulse({INTERACTIVE})
+
+    define(print, INTERACTIVE).enqueue()
+    define(print, HEAVY).enqueue()
+
+    assert [keys.connection().llen(each) for each in (INTERACTIVE, HEAVY, "tasks")] == [1, 0, 1]
+
+
+def test_heavy_jobs_leave_the_grading_workers_a_thread(define):
+    kind = define(print)
+    for number in range(3):
+        kind.enqueue(number)
+
+    assert [bool(lease.claim(HEAVY)) for _ in range(2)] == [True, False]
+    worker.pulse({HEAVY})
+    assert lease.claim(HEAVY)
+
+
+def test_periodic_work_runs_during_a_flood_of_heavy_jobs(define, monkeypatch):
+    order = []
+    kind = define(order.append)
+    monkeypatch.setattr(app.tasks["practice.sweep"], "run", lambda: order.append("sweep"))
+    for number in range(50):
+        kind.enqueue(number)
+
+    app.send_task("practice.sweep")
+    run_jobs("tasks")
+
+    assert (order.index("sweep"), len(order)) == (1, 51)
+
+
+def test_a_worker_that_lost_its_lease_cannot_end_the_job(define, clock):
+    job = define(lambda: "done").enqueue()
+    stale = lease.claim(HEAVY)
+    clock.advance(limits.LEASE_S + 1)
+    current = lease.claim(HEAVY)
+
+    worker.run(stale)
+    assert queues.running().get().lease == current.job.lease
+    worker.run(current)
+
+    assert bytes(queues.find(job.id).result) == b'"done"'
+
+
+def test_a_lease_lasts_while_it_is_renewed(define, clock):
+    define(print).enqueue()
+    worker.pulse({HEAVY})
+    held = lease.claim(HEAVY)
+
+    for _ in range(3):
+        clock.advance(limits.LEASE_S - 1)
+        held.renew()
+        assert lease.claim(HEAVY) is None
+
+
+def test_canceling_interrupts_a_simulation(define):
+    steps = []
+
+    def simulate():
+        queues.cancel(held.job.id)
+        held.renew()
+        for step in range(5):
+            charge(SLICE_WORK + 1)
+            steps.append(step)
+
+    job = define(simulate).enqueue()
+    held = lease.claim(HEAVY)
+    worker.run(held)
+
+    assert (steps, queues.find(job.id).error) == ([], CANCELED)
+
+
+def test_a_job_that_keeps_killing_its_worker_is_given_up(define, clock, caplog):
+    job = define(print).enqueue()
+    for _ in range(limits.TRIES_MAX):
+        assert lease.claim(HEAVY)
+        clock.advance(limits.RETRY_S_MAX)
+
+    run_jobs("tasks")
+
+    assert queues.find(job.id).error == WORKER_LOST
+    assert f"Gave up on job {job}" in caplog.text
+
+
+@pytest.mark.parametrize(
+    ("problem", "rules", "error"),
+    [
+        (ValueError, {}, FAILED),
+        (ValueError, {"is_persistent": True}, ""),
+        (redis.ConnectionError, {}, ""),
+    ],
+)
+def test_only_an_outage_or_a_persistent_job_is_tried_again(
+    define, clock, caplog, problem, rules, error
+):
+    problems = [problem("the cause")]
+
+    def work():
+        if problems:
+            raise problems.pop()
+        return "done"
+
+    job = define(work, **rules).enqueue()
+    run_jobs("tasks")
+    assert queues.find(job.id).result is None
+    clock.advance(limits.RETRY_FIRST_S + 1)
+    run_jobs("tasks")
+
+    assert (queues.find(job.id).error, bool(queues.find(job.id).result)) == (error, not error)
+    assert [each.levelno for each in caplog.records if each.exc_info] == [logging.ERROR]
+    assert "the cause" in caplog.text
+
+
+def test_every_kind_of_job_keeps_its_celery_task():
+    app.tasks[trace.name]("lab", 1, 2, "", "en")
+
+    assert Job.objects.get().queue == INTERACTIVE
+    assert set(KINDS) <= set(app.tasks)
