@@ -321,6 +321,12 @@ def chaos() -> Iterable[Row]:
 
 
 @bench
+def waits() -> Iterable[Row]:
+    """Measure a challenge check and a trace beside heavy jobs."""
+    return bench_chaos.measure_waits(make_row)
+
+
+@bench
 def gradebook() -> list[Row]:
     """Measure how long a full gradebook takes to open, with 200 students and with 2,000."""
     return bench_gradebook.measure_gradebook(make_row)

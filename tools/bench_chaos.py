@@ -7,7 +7,9 @@ import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from statistics import median
 from typing import Any
+from urllib.request import Request
 
 from tools.bench_exams import click_until_done, open_neighbors, start_background_workers
 from tools.bench_overload import NEIGHBORS, type_line
@@ -15,16 +17,18 @@ from tools.bench_server import Row, percentile, run_server
 
 STUDENTS = 40
 PATIENCE_S = 600
+SAMPLES = 7
+LESSON = "/lesson/apply-a-manifest"
 
 
 class Student:
     """A person with an open lab, who makes the same requests as the Chaos test view."""
 
-    def __init__(self, house: Any) -> None:
+    def __init__(self, house: Any, **lab_options: str) -> None:
         from tests.clusterlab.running import Viewer, Visitor
 
         self.visitor = Visitor(house.url(""))
-        lab, secret = self.visitor.open_lab()
+        lab, secret = self.visitor.open_lab(**lab_options)
         self.viewer = Viewer(house, lab, secret)
         self.viewer.until(lambda message: message["t"] == "snapshot")
         self.path = f"/lab/{lab}/chaos?k={secret}"
@@ -48,6 +52,13 @@ class Student:
         assert {each["status"] for each in state["current"]["failures"]} == {"survived", "failed"}
         return first, time.monotonic() - began
 
+    def cancel(self) -> bool:
+        """Cancel the test and leave the lab. Return whether the test was still running."""
+        headers = {"X-CSRFToken": self.visitor.token}
+        request = Request(self.visitor.site + self.path, headers=headers, method="DELETE")
+        self.viewer.connection.close()
+        return bool(json.load(self.visitor.opener.open(request))["current"]["is_canceled"])
+
     def trace(self) -> float:
         """Scale a Deployment, and return the seconds that its trace takes to open."""
         type_line(self.viewer, "kubectl scale deployment pay --replicas=2", PATIENCE_S)
@@ -64,11 +75,70 @@ class Student:
         return time.monotonic() - began
 
 
+class Learner:
+    """A person in a lesson's challenge."""
+
+    def __init__(self, house: Any) -> None:
+        from tests.clusterlab.running import Visitor
+
+        self.visitor, self.at = Visitor(house.url("")), ""
+        self.visitor.post(f"{LESSON}/start", challenge="1")
+        self.finish("poll")
+
+    def act(self, action: str) -> dict[str, Any]:
+        """Send an action, and return the run's state."""
+        body = json.dumps({"do": action, "at": self.at}).encode()
+        headers = {"Content-Type": "application/json", "X-CSRFToken": self.visitor.token}
+        request = Request(f"{self.visitor.site}{LESSON}/act", body, headers)
+        state: dict[str, Any] = json.load(self.visitor.opener.open(request))
+        self.at = state["at"]
+        return state
+
+    def finish(self, action: str = "test") -> float:
+        """Send an action, and return the seconds until its job is done."""
+        began, state = time.monotonic(), self.act(action)
+        while state["job"]:
+            assert time.monotonic() < began + PATIENCE_S, "a challenge's job didn't finish"
+            time.sleep(0.1)
+            state = self.act("poll")
+        assert not state["job_error"] and (action != "test" or state["challenge"]["tests"])
+        return time.monotonic() - began
+
+
+def time_waits(learner: Learner, tracers: list[Student]) -> dict[str, float]:
+    """Return the median seconds for a challenge check and for a trace."""
+    return {
+        "A challenge check": median(learner.finish() for _ in tracers),
+        "A trace": median(each.trace() for each in tracers),
+    }
+
+
+def measure_waits(row: Callable[..., Row]) -> Iterator[Row]:
+    """Measure how much longer a check and a trace take beside heavy jobs."""
+    with run_server(workers=2) as house:
+        house.max_queue = None
+        start_background_workers(house)
+        learner = Learner(house)
+        time_waits(learner, [Student(house)])
+        alone = time_waits(learner, [Student(house) for _ in range(SAMPLES)])
+        for name, count, options in (
+            ("two chaos tests on 1,000 workers", 2, {"scenario": "large", "workers": "1000"}),
+            (f"{STUDENTS} chaos tests", STUDENTS, {}),
+        ):
+            testers = [Student(house, **options) for _ in range(count)]
+            tracers = [Student(house) for _ in range(SAMPLES)]
+            for each in testers:
+                each.visitor.post(each.path)
+            for what, seconds in time_waits(learner, tracers).items():
+                yield row(f"{what} beside {name}", seconds / alone[what], "× alone", 3)
+            assert all(each.cancel() for each in testers), "a chaos test ended too early"
+
+
 def measure_chaos(row: Callable[..., Row]) -> Iterator[Row]:
     """Measure how long the tests take, and what they cost the other labs and the worker."""
     with run_server(workers=2) as house, ThreadPoolExecutor(STUDENTS + NEIGHBORS) as threads:
         house.max_queue = None
-        worker = start_background_workers(house)
+        worker = start_background_workers(house, "heavy-0")
         # This one waits for the worker to start.
         Student(house).test()
         yield row("Open a trace in the default lab", Student(house).trace() * 1_000, "ms", 500)
@@ -82,4 +152,4 @@ def measure_chaos(row: Callable[..., Row]) -> Iterator[Row]:
         name = f"{STUDENTS} chaos tests together"
         yield row(f"{name}: all finished", max(each.result()[1] for each in tests), "s", 90)
         yield row(f"{name}: a neighbor's click, p95", percentile(clicks, 95), "ms", 250)
-        yield row(f"{name}: the worker's peak memory", int(peak_kib) * 1_024 / 1e6, "MB", 500)
+        yield row(f"{name}: one worker's peak memory", int(peak_kib) * 1_024 / 1e6, "MB", 500)

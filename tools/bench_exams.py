@@ -115,18 +115,17 @@ def click_until_done(
     return [ms for figures in threads.map(click, viewers) for ms in figures]
 
 
-def start_background_workers(house: Any) -> int:
-    """Start the workers that `manage.py up` adds to the hosts, and return the grader's process ID."""
+def start_background_workers(house: Any, returned: str = "tasks") -> int:
+    """Start the workers that `manage.py up` adds to the hosts, and return the process ID of one of them."""
+    from clusterlab.runtime.site.workers import CELERY, background_workers, count_cores
     from tests.clusterlab.running import start
 
-    celery = ["-m", "celery", "-q", "-A", "clusterlab"]
-    worker = [*celery, "worker", "-P", "threads", "--without-gossip", "--without-mingle"]
+    ids = {}
+    for name, (argv, niceness) in background_workers(count_cores(), "").items():
+        house.workers.append(start(argv[1:], house.environ))
+        ids[name] = house.workers[-1].pid
+        os.setpriority(os.PRIO_PROCESS, ids[name], niceness)
     schedule = f"{house.environ['CLUSTERLAB_STATE']}/beat"
-    grader = start([*worker, "-c", "2", "-Q", "tasks", "-n", "tasks@%h"], house.environ)
-    os.setpriority(os.PRIO_PROCESS, grader.pid, 10)
-    house.workers += [
-        grader,
-        start([*worker, "-c", "1", "-Q", "replay", "-n", "replay@%h"], house.environ),
-        start([*celery, "beat", "--schedule", schedule, "--pidfile="], house.environ),
-    ]
-    return grader.pid
+    beat = [*CELERY[1:], "beat", "--schedule", schedule, "--pidfile="]
+    house.workers.append(start(beat, house.environ))
+    return ids[returned]
