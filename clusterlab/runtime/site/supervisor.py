@@ -8,6 +8,7 @@ services that they depend on.
 Where it's safe, a child that runs a Python module is forked from this process, so it doesn't import the code again.
 """
 
+import logging
 import os
 import re
 import shutil
@@ -26,6 +27,7 @@ from clusterlab.runtime import limits
 from clusterlab.runtime.site import forking
 from clusterlab.runtime.site.forking import Process, die_with_parent
 
+log = logging.getLogger(__name__)
 BACKOFF_FIRST_S = 0.1
 STOP_GRACE_S = 9.0
 """How long children get to exit. It usually takes under a second, but a host may have to save its labs to a slow
@@ -129,17 +131,20 @@ class Supervisor:
         """Start again what has ended; call it now and then."""
         now = time.monotonic()
         for child in self.children:
-            if child.process is None or child.process.poll() is None or self.stopping:
+            if child.process is None or (code := child.process.poll()) is None or self.stopping:
                 continue
             if child.has_end:
-                continue
-            if child.due == 0.0:
+                _log_exit(child, code)
+                child.process = None
+            elif child.due == 0.0:
+                _log_exit(child, code)
                 if now - child.started > limits.BACKOFF_MAX_S:
                     child.backoff = BACKOFF_FIRST_S
                 child.due = now + child.backoff
                 child.backoff = min(child.backoff * 2, limits.BACKOFF_MAX_S)
             elif now >= child.due:
                 child.due = 0.0
+                log.warning("Restarting process %s", child.name)
                 self._start(child)
 
     def stop(self) -> None:
@@ -151,6 +156,15 @@ class Supervisor:
         if self.janitor is not None and self.janitor.stdin is not None:
             self.janitor.stdin.close()
             self.janitor.wait()
+
+
+def _log_exit(child: Child, code: int) -> None:
+    level = logging.INFO if child.has_end and code == 0 else logging.WARNING
+    if code < 0:
+        reason = f"was killed by signal {-code} ({signal.strsignal(-code)})"
+    else:
+        reason = f"exited with code {code}"
+    log.log(level, "Process %s %s", child.name, reason)
 
 
 def _end(processes: list[Process], grace_s: float) -> None:
