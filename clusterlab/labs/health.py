@@ -6,9 +6,10 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Generic, TypeVar
 
 import redis
-from django.db import DatabaseError, close_old_connections, connection
+from django.db import DatabaseError, Error, close_old_connections, connection
 from django.http import HttpRequest, HttpResponse, JsonResponse
 
+from clusterlab.jobs import status
 from clusterlab.runtime.failover import ownership
 from clusterlab.runtime.storage import database
 
@@ -43,10 +44,16 @@ def healthz(request: HttpRequest) -> HttpResponse:
 
 
 async def readyz(request: HttpRequest) -> HttpResponse:
-    """Report whether Redis responds, the database accepts writes, and at least one host is alive."""
-    hosts, is_writable = await asyncio.gather(_HOSTS.answer(), _DATABASE.answer())
+    """Report whether Redis responds, the database accepts writes, and at least one host is alive.
+
+    Stalled queues don't change the status, because a load balancer would then cut off labs that still work.
+    """
+    hosts, is_writable, stalled = await asyncio.gather(
+        _HOSTS.answer(), _DATABASE.answer(), _QUEUES.answer()
+    )
     found = {"redis": hosts is not None, "database": bool(is_writable), "hosts": hosts or 0}
-    return JsonResponse(found, status=200 if all(found.values()) else 503)
+    code = 200 if all(found.values()) else 503
+    return JsonResponse(found | {"stalled_queues": stalled}, status=code)
 
 
 def _hosts() -> int | None:
@@ -67,4 +74,15 @@ def _is_writable() -> bool:
         return False
 
 
+def _stalled_queues() -> list[str] | None:
+    """Return the names of the stalled queues, or None if the queues can't be read."""
+    try:
+        return [queue.name for queue in status.read_queues() if queue.is_stalled]
+    except (Error, redis.RedisError, OSError):
+        return None
+    finally:
+        connection.close()
+
+
+_QUEUES = SingleFlightCheck(_stalled_queues)
 _HOSTS, _DATABASE = SingleFlightCheck(_hosts), SingleFlightCheck(_is_writable)

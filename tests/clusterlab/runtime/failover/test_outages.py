@@ -121,7 +121,8 @@ def test_a_page_that_opens_while_valkey_is_away_sees_its_lab_soon_after(house: H
 
 def test_readiness_says_what_is_missing(house: House) -> None:
     wait_until(lambda: answer(house, "/readyz")[0] == 200)
-    missing = (503, json.dumps({"redis": False, "database": True, "hosts": 0}))
+    body = {"redis": False, "database": True, "hosts": 0, "stalled_queues": None}
+    missing = (503, json.dumps(body))
 
     bootstrap.kill_valkey()
     try:
