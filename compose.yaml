@@ -29,6 +29,7 @@ x-app: &app
     EMAIL_HOST_PASSWORD: ${EMAIL_HOST_PASSWORD:-}
     EMAIL_USE_TLS: ${EMAIL_USE_TLS:-0}
     EMAIL_FROM: ${EMAIL_FROM:-clusterlab@localhost}
+    METRICS_TOKEN: ${METRICS_TOKEN:-}
     LOG_LEVEL: ${LOG_LEVEL:-WARNING}
     CLUSTERLAB_LESSONS: /srv/lessons
     CLUSTERLAB_IMAGES: /srv/images

@@ -23,6 +23,7 @@ from django.urls import path, re_path  # noqa: E402
 from clusterlab.classroom.screens.consumer import ClassConsumer  # noqa: E402
 from clusterlab.content.lessons import registry  # noqa: E402
 from clusterlab.kubeapi.app import KubernetesApi  # noqa: E402
+from clusterlab.labs import traffic  # noqa: E402
 from clusterlab.labs.body_limit import limit_body_size  # noqa: E402
 from clusterlab.labs.concurrency import limit_concurrency  # noqa: E402
 from clusterlab.labs.consumer import LabConsumer  # noqa: E402
@@ -68,3 +69,4 @@ if _is_server:
     collect_less_often()
     Pulse(announce_web_server).start()
     Pulse(beat_in_web_server).start()
+    Pulse(traffic.this_process.report).start()

@@ -58,6 +58,7 @@ def _configured_secrets() -> list[str]:
     values = (
         settings.SECRET_KEY,
         settings.EMAIL_HOST_PASSWORD,
+        settings.METRICS_TOKEN,
         settings.DATABASES["default"].get("PASSWORD"),
         os.environ.get("PGPASSWORD"),
     )

@@ -153,6 +153,7 @@ INSTALLED_APPS = [
 ]
 MIDDLEWARE = [
     "clusterlab.labs.middleware.Health",
+    "clusterlab.monitoring.metrics.MetricsMiddleware",
     "django.middleware.security.SecurityMiddleware",
     "django.middleware.gzip.GZipMiddleware",
     "django.contrib.sessions.middleware.SessionMiddleware",
@@ -348,6 +349,8 @@ if BEHIND_TLS:
 KUBECTL_OVER_HTTP = _is_on("KUBECTL_OVER_HTTP")
 """Allows kubeconfigs over plain HTTP at any address, not only on loopback. Their keys are then unencrypted and
 part of every URL."""
+METRICS_TOKEN = os.environ.get("METRICS_TOKEN", "").strip()
+"""The bearer token for /metrics, which is off without one."""
 
 
 def _log_level() -> str:

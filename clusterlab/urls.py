@@ -1,4 +1,4 @@
-"""Root URL configuration. Middleware handles /healthz and /readyz."""
+"""Root URL configuration. Middleware handles /healthz, /readyz and /metrics."""
 
 from django.urls import include, path
 

@@ -1,12 +1,13 @@
 """Base WebSocket consumer that handles messages sequentially, in the connection's task."""
 
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from typing import Any
 
 from channels.exceptions import StopConsumer
 from channels.generic.websocket import AsyncWebsocketConsumer
 
-from clusterlab.labs import limits
+from clusterlab.labs import limits, traffic
 from clusterlab.labs.close_codes import TOO_MANY_REFUSALS
 from clusterlab.labs.wire import text_message
 from clusterlab.runtime.messaging.mailbox import build_refusal
@@ -25,15 +26,13 @@ class SequentialConsumer(AsyncWebsocketConsumer):
 
     async def take_all(self, receive: Callable[[], Awaitable[Any]]) -> None:
         """Deal with what comes in until the connection has ended."""
-        try:
+        with traffic.this_process.open_socket(), suppress(StopConsumer):
             while True:
                 message = await receive()
                 if message["type"] == "websocket.receive":
                     await self.receive(message.get("text"), message.get("bytes"))
                 else:
                     await self.dispatch(message)
-        except StopConsumer:
-            return
 
     async def _refuse(self, id: str, reason: Reason) -> None:
         await self.tell(text_message(build_refusal(id, reason)))

@@ -21,7 +21,7 @@ from django.utils import timezone
 from msgspec.structs import replace
 
 from clusterlab import clock
-from clusterlab.labs import limits
+from clusterlab.labs import limits, traffic
 from clusterlab.labs.base_consumer import SequentialConsumer
 from clusterlab.labs.close_codes import ACK_TIMEOUT, BACKEND_UNAVAILABLE, MOVED, NOT_FOUND
 from clusterlab.labs.example_downloads import attach_downloads
@@ -167,6 +167,8 @@ class LabConsumer(SequentialConsumer):
         wish = build_host_message(message, self.role, self.actor, self.name)
         if wish.kind == "command":
             wish = replace(wish, body=await attach_downloads(wish.body))
+        if wish.kind != "query":
+            traffic.this_process.start_click(self.lab, id)
         await asyncio.to_thread(mailbox.post, self.lab, wish)
         self.refused = 0
 

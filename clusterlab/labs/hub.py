@@ -21,7 +21,7 @@ from autobahn.exception import Disconnected
 from channels.layers import get_channel_layer
 
 from clusterlab import clock
-from clusterlab.labs import limits
+from clusterlab.labs import limits, traffic
 from clusterlab.labs.close_codes import ACK_TIMEOUT, MOVED, SEND_FAILED
 from clusterlab.labs.link_checks import LinkChecker, LinkedSocket
 from clusterlab.labs.wire import OutgoingMessage, text_message
@@ -278,6 +278,8 @@ class Hub:
                 if watched.take_snapshot(message, _sending(message)):
                     await self._send_snapshot(watched)
             case kind:
+                if kind in ("applied", "refused"):
+                    traffic.this_process.finish_click(message["lab"], message["text"])
                 await self._send_to(watched, message, is_last=kind == "moved")
 
     async def _send_delta(self, watched: LabFeed, message: dict[str, Any]) -> None:

@@ -96,3 +96,6 @@ KEYS_PER_HOUR = 3_600
 
 KEY_USE_PRECISION_S = 60
 """How old a kubeconfig's "last used" time can get before a request updates it."""
+
+TIMED_CLICKS_MAX = 2_000
+"""Clicks that a web process times at once for the metrics. Some never get a reply, so it forgets the oldest."""

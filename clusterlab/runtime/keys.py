@@ -96,6 +96,16 @@ def queue_woken(queue: str) -> str:
     return f"{_OURS}woken:{queue}"
 
 
+def open_sockets(slot: int) -> str:
+    """How many sockets each web process had open during a few seconds."""
+    return f"{_OURS}sockets:{slot}"
+
+
+def clicks(period: int | str) -> str:
+    """A histogram of click latency, for one minute or for all time."""
+    return f"{_OURS}clicks:{period}"
+
+
 def recording(name: str) -> str:
     """A cached recording of a headless run."""
     return f"{_OURS}recording:{name}"

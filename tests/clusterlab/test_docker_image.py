@@ -167,6 +167,7 @@ OF_SITES: dict[str, tuple[str, str, Any]] = {
     "EMAIL_HOST_PASSWORD": ("p$a", "EMAIL_HOST_PASSWORD", "p$a"),
     "EMAIL_USE_TLS": ("1", "EMAIL_USE_TLS", True),
     "EMAIL_FROM": ("lab@a.example", "DEFAULT_FROM_EMAIL", "lab@a.example"),
+    "METRICS_TOKEN": ("a token", "METRICS_TOKEN", "a token"),
     "LOG_LEVEL": ("INFO", "LOGGING", None),
 }
 """What a school may write into .env, and what the server makes of it."""

@@ -11,7 +11,7 @@ from clusterlab.accounts import visitors
 from clusterlab.classroom.library import check_jobs
 from clusterlab.classroom.members import presence
 from clusterlab.jobs import worker
-from clusterlab.labs import views
+from clusterlab.labs import traffic, views
 from clusterlab.lti import limits as lti_limits
 from clusterlab.lti import tickets
 from clusterlab.practice import timing
@@ -69,6 +69,11 @@ def a_short_life() -> None:
     Candidate()
     worker.pulse({"tasks"})
     timing.announce_web_server()
+    # A web server reports a click.
+    process = traffic.Traffic()
+    process.start_click(lab, "c")
+    process.finish_click(lab, '{"id": "c"}')
+    process.report()
     # An exam is about to end.
     Attempt.objects.update(limit_s=1)
     AttemptTask.objects.update(link=Lab.objects.get(id=lab).links.first())

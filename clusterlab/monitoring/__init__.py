@@ -1,0 +1,1 @@
+"""Monitoring: Prometheus metrics and the status page for administrators."""
