@@ -11,6 +11,7 @@ from clusterlab.labs.first_frame import first_frame
 from clusterlab.lessons.pages import stills
 from clusterlab.lessons.views import lessons, preview, project_download
 from clusterlab.manual.views import manual
+from clusterlab.monitoring.status_page import site_status
 from clusterlab.trace.views import trace
 
 urlpatterns = [
@@ -46,6 +47,7 @@ urlpatterns = [
     path("words/<str:language>.js", views.words_script, name="words-script"),
     path("terminal/<str:language>.json", views.terminal, name="terminal"),
     path("schema/<str:language>/<str:name>.json", editor.schema, name="schema"),
+    path("teach/status", site_status, name="site-status"),
     path("", include("clusterlab.accounts.urls")),
     path("", include("clusterlab.practice.urls")),
     path("", include("clusterlab.classroom.urls")),

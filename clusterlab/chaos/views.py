@@ -81,6 +81,8 @@ def recording(request: HttpRequest, lab_id: str, id: str, number: int) -> HttpRe
     if content := recordings.load(jobs.recording_name(id, number)):
         return HttpResponse(content, "application/json", headers={"Content-Encoding": "gzip"})
     jobs.request_recording(test, number)
+    if (job := jobs.record.find(test.lab, id, number)) and job.error:
+        raise Http404
     return HttpResponse(status=ACCEPTED)
 
 

@@ -154,3 +154,11 @@ def test_what_if_opens_the_lab_exactly_as_it_was_at_any_moment(owner):
         assert (archive.restore(fork).universe.digest(), fork.pace["paused"]) == (digest, True)
     assert owner.link.lab.journal.count() == 3
     assert owner.client.post(owner.url("what-if"), {"at": "soon"}).status_code == 409
+
+
+def test_the_page_stops_waiting_for_a_recording_that_was_canceled(owner):
+    owner.test_nodes()
+    url = owner.url(f"chaos/{owner.state()['current']['id']}/0")
+    assert owner.client.get(url).status_code == 202
+    queues.cancel(queues.due().get().id)
+    assert owner.client.get(url).status_code == 404

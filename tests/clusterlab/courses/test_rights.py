@@ -116,6 +116,7 @@ RIGHTS = {
     f"POST {C}/lms/resend": INSTRUCTORS,
     "GET POST teach/account": ACCOUNTS,
     "GET POST teach/accounts": ADMINISTRATORS,
+    "GET POST teach/status": ADMINISTRATORS,
     "GET lti/platforms": ADMINISTRATORS,
     "GET POST lti/platforms/new": ADMINISTRATORS,
     "GET POST lti/platforms/<platform_id>": ADMINISTRATORS,
@@ -234,7 +235,7 @@ def test_the_table_lists_every_route():
     patterns += authoring_urls.urlpatterns
     patterns += [each for each in account_urls.urlpatterns if "account" in str(each.pattern)]
     # classroom/test_permissions.py has the other pages of a class.
-    expected = {*routes(patterns), "class/<class_id>/goals", "teach/options/<job>"}
+    expected = {*routes(patterns), "class/<class_id>/goals", "teach/options/<job>", "teach/status"}
     assert {entry.split()[-1] for entry in RIGHTS} | WITHOUT_ROLES == expected
 
 
