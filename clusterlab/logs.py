@@ -70,8 +70,8 @@ class RedactedRecord(logging.LogRecord):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        if self.name == "django.security.DisallowedHost":
-            # Scanners send many requests for unknown hostnames, so each gets only one line.
+        if self.name in ("django.security.DisallowedHost", "django.security.TooManyFilesSent"):
+            # These are the sender's mistakes, and scanners send many unknown hostnames, so each gets one line.
             self.exc_info = None
         if self.exc_info:
             # A formatter uses this text instead of formatting the exception itself.

@@ -164,6 +164,7 @@ MIDDLEWARE = [
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "clusterlab.labs.middleware.SecurityHeaders",
     "clusterlab.labs.middleware.Outages",
+    "clusterlab.labs.upload_errors.OversizedBodies",
     "clusterlab.practice.exam_guard.ExamGuard",
 ]
 ROOT_URLCONF = "clusterlab.urls"

@@ -57,3 +57,4 @@ urlpatterns = [
     path("i18n/", include("django.conf.urls.i18n")),
 ]
 handler404 = "clusterlab.labs.views.gone"
+handler400 = "clusterlab.labs.upload_errors.bad_request"

@@ -5,6 +5,7 @@ a request after receiving all of it, and spools large bodies to disk until then.
 earlier (docs/running.md).
 """
 
+import asyncio
 from collections.abc import Awaitable, Callable
 from typing import Any
 
@@ -13,6 +14,8 @@ from clusterlab.labs import limits
 Receive = Callable[[], Awaitable[dict[str, Any]]]
 Send = Callable[[dict[str, Any]], Awaitable[None]]
 Application = Callable[[Any, Receive, Send], Awaitable[None]]
+EXCEEDED_LIMIT = "clusterlab.exceeded_limit"
+"""The key in the scope of a request whose body was dropped. upload_errors.py responds to it."""
 
 
 class TooLarge(Exception):
@@ -25,14 +28,14 @@ def limit_body_size(application: Application) -> Application:
     async def bounds(scope: dict[str, Any], receive: Receive, send: Send) -> None:
         limit = _limit_for(scope["path"])
         if _is_too_large(dict(scope["headers"]).get(b"content-length", b"0"), limit):
-            await _refuse(send)
+            await _refuse(application, scope, send, limit)
             return
         # A form is small: it is here before Django begins, and Django's own handling of a body that
         # breaks off does not have to be right.
         try:
             body = await read_body(receive, limit)
         except TooLarge:
-            await _refuse(send)
+            await _refuse(application, scope, send, limit)
             return
         if body is not None:
             await application(scope, _again(body, receive), send)
@@ -76,7 +79,8 @@ def _again(body: bytes, receive: Receive) -> Receive:
     return receive_again
 
 
-async def _refuse(send: Send) -> None:
-    headers = [(b"content-type", b"text/plain"), (b"connection", b"close")]
-    await send({"type": "http.response.start", "status": 413, "headers": headers})
-    await send({"type": "http.response.body", "body": b"too large\n"})
+async def _refuse(application: Application, scope: dict[str, Any], send: Send, limit: int) -> None:
+    """Pass the request on without its body, so that the site can explain the limit in the visitor's language."""
+    # Django keeps listening for a disconnect, and must not get the rest of the body instead.
+    receive = _again(b"", asyncio.Queue[dict[str, Any]]().get)
+    await application(scope | {EXCEEDED_LIMIT: limit}, receive, send)

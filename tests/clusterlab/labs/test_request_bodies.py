@@ -1,13 +1,20 @@
 """Bodies of requests are bounded before anything reads them."""
 
 import asyncio
+import json
 from typing import Any
 
 import pytest
+from channels.testing import HttpCommunicator
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.test import Client
 
 from clusterlab.asgi import application
 from clusterlab.content.sheets.limits import SHEET_LETTERS_MAX
 from clusterlab.labs import limits
+from tests.clusterlab.running import PATIENCE_S
+
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 async def asked(
@@ -48,7 +55,6 @@ async def test_a_body_that_does_not_say_how_large_it_is_is_counted(
     assert await asked(None, [b"x" * 1_000] * 9) == (413, 3)
 
 
-@pytest.mark.django_db(transaction=True)
 async def test_a_form_reaches_the_site() -> None:
     status, taken = await asked(b"2000", [b"x" * 1_000] * 2)
 
@@ -56,7 +62,6 @@ async def test_a_form_reaches_the_site() -> None:
     assert taken == 2
 
 
-@pytest.mark.django_db(transaction=True)
 async def test_the_longest_korean_cue_sheet_fits_into_a_request_to_teach_only() -> None:
     sheet = "가".encode() * SHEET_LETTERS_MAX
     length = str(len(sheet)).encode()
@@ -64,3 +69,45 @@ async def test_the_longest_korean_cue_sheet_fits_into_a_request_to_teach_only() 
     assert (await asked(length, [sheet], "/teach"))[0] != 413
     assert (await asked(length, [sheet], "/join"))[0] == 413
     assert (await asked(None, [sheet] * 3, "/teach"))[0] == 413
+
+
+async def refusal(path: str, **headers: str) -> str:
+    """Post three megabytes, and return the body of the refusal."""
+    fields = {"host": "localhost", "content-length": "3000000", **headers}
+    encoded = [(name.replace("_", "-").encode(), text.encode()) for name, text in fields.items()]
+    request = HttpCommunicator(application, "POST", path, b"x" * 3_000_000, encoded)
+    response = await request.get_response(PATIENCE_S)
+    await request.wait(PATIENCE_S)
+    assert response["status"] == 413
+    return response["body"].decode()
+
+
+async def test_a_large_upload_gets_a_translated_page_with_its_limit_and_a_way_back() -> None:
+    path, people = "/teach/courses/a/people/import", "http://localhost/teach/courses/a/people"
+
+    page = await refusal(path, accept="text/html", accept_language="ko", referer=people)
+    from_elsewhere = await refusal(path, accept="text/html", referer="http://other.example/")
+
+    assert "2 MiB까지" in page and f'href="{people}"' in page
+    assert "The limit here is 2 MiB." in from_elsewhere and "other.example" not in from_elsewhere
+
+
+async def test_a_script_gets_the_limit_as_json() -> None:
+    answer = json.loads(await refusal("/lesson/a/act", accept="*/*"))
+
+    assert "64 KiB" in answer["error"]
+    assert answer["refused"]["params"] == {"size_bytes": 3_000_000, "limit_bytes": 64 * 1024}
+
+
+def test_too_many_files_get_a_page_with_the_limit_and_no_traceback(admin_user, caplog) -> None:
+    browser = Client(enforce_csrf_checks=True)
+    browser.force_login(admin_user)
+    browser.get("/teach/tasks")
+    files = [SimpleUploadedFile(f"{number}.yaml", b"a: 1") for number in range(112)]
+
+    response = browser.post("/teach/tasks/import", {"files": files}, HTTP_ACCEPT="text/html")
+
+    assert response.status_code == 413
+    assert "up to 100 files at a time" in response.content.decode()
+    assert "Traceback" not in caplog.text
+    assert browser.get("/", HTTP_HOST="not a host").status_code == 400
