@@ -5,9 +5,9 @@ and `tools/words.py` fails when that happens.
 """
 
 import base64
-import gzip
 import hashlib
 import json
+import zlib
 from functools import lru_cache
 from typing import Any, NamedTuple
 
@@ -52,7 +52,14 @@ def _build_catalog(language: str, strings: tuple[str, ...]) -> Catalog:
     columns = {"keys": base64.b64encode(keys).decode(), "texts": list(texts.values())}
     literal = json.dumps(columns, ensure_ascii=False, separators=(",", ":"))
     script = f"globalThis.translations={literal}".encode()
-    return Catalog(texts, script, gzip.compress(script), hashlib.sha256(script).hexdigest()[:12])
+    return Catalog(texts, script, _gzip(script), hashlib.sha256(script).hexdigest()[:12])
+
+
+def _gzip(script: bytes) -> bytes:
+    """Compress the keys and the texts in separate blocks, so that each gets a Huffman code that suits it."""
+    stream, middle = zlib.compressobj(9, wbits=31), script.index(b'"texts"')
+    keys = stream.compress(script[:middle]) + stream.flush(zlib.Z_BLOCK)
+    return keys + stream.compress(script[middle:]) + stream.flush()
 
 
 def translate_glossary() -> dict[str, tuple[str, str, str]]:
