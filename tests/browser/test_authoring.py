@@ -86,7 +86,10 @@ def test_a_task_from_a_lab_grades_a_right_and_a_wrong_answer_in_an_exam(visit: V
     assignment_form = page.get_by_role("link", name="Assign in Operations").evaluate("a => a.href")
     # A broken edit doesn't reach the exam.
     replace_text(page.locator(".cm-content"), "topic: [")
+    page.route("**/result", lambda route: route.fulfill(status=202, json={"place": 3}))
     press(page, "Save and check")
+    expect(page.locator("[data-verdict]")).to_contain_text("Number 3 in the queue")
+    page.unroute("**/result")
     expect(page.locator("[data-verdict]")).to_contain_text(re.compile("task.yaml:.*revision 3"))
     follow(page, "← My tasks")
 

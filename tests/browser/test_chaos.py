@@ -5,6 +5,14 @@ from playwright.sync_api import expect
 from tests.browser.visitor import Visitor
 
 
+def check_a_waiting_test_shows_its_place(page):
+    state = page.request.get(page.url.replace("?", "/chaos?")).json()
+    queued = state | {"place": 4, "current": state["current"] | {"is_running": True}}
+    page.route("**/chaos?*", lambda route: route.fulfill(json=queued))
+    page.get_by_role("tab", name="Chaos test").click()
+    expect(page.locator("#chaos")).to_contain_text("Number 4 in the queue")
+
+
 def test_a_fix_is_compared_with_the_failure_and_what_if_goes_back(visit):
     visitor = visit().open_lab()
     page = visitor.page
@@ -44,3 +52,4 @@ def test_a_fix_is_compared_with_the_failure_and_what_if_goes_back(visit):
     fork = Visitor(visitor.site, opened.value).wait_for_lab()
     expect(fork.page.locator(pay)).to_have_count(1)
     assert fork.page.url != page.url
+    check_a_waiting_test_shows_its_place(page)

@@ -57,6 +57,13 @@ def test_text_survives_a_reload_a_second_tab_and_an_expired_session(
     expect(page.locator("#notices")).to_contain_text("Your session has expired")
     other.goto(f"{site.url}/teach")
     sign_in(other)
+    page.route("**/check", lambda route: route.fulfill(status=202, json={"url": "/queued"}))
+    page.route("**/queued", lambda route: route.fulfill(status=202, json={"place": 2}))
+    press(page, "Check")
+    expect(page.locator("#problems")).to_have_text("Number 2 in the queue…")
+    page.route("**/queued", lambda route: route.fulfill(json={"problems": []}))
+    expect(page.locator("#problems")).to_have_text("No problems found")
+    page.unroute("**/check")
     press(page, "Check")
     page.locator("#problems button").click()
     assert page.evaluate("getSelection().toString()") == "typo: 1"

@@ -22,6 +22,7 @@ from clusterlab.classroom.views.instructor import render_notes
 from clusterlab.content.problems import Problem
 from clusterlab.content.sheets import attachments, headers, loader, manifest_checker
 from clusterlab.content.sheets.cues import localize
+from clusterlab.jobs import queues
 from clusterlab.labs.caching import disable_caching
 from simulation.kernel.reasons import Refused
 from simulation.scenarios.script import ScriptError
@@ -173,9 +174,12 @@ def check_file(request: HttpRequest, id: str) -> HttpResponse:
 @login_required
 @require_safe
 def read_check(request: HttpRequest, job: str) -> HttpResponse:
-    """Return the problems that a check found, or 202 while it's running."""
+    """Return the problems that a check found, or 202 and its place in the queue until it ends."""
     found = check_jobs.poll(request.user.pk, job)
-    return _json({}, 202) if found is None else _problems(found)
+    if found is not None:
+        return _problems(found)
+    queued = check_jobs.find(request.user.pk, job)
+    return _json({"place": queues.place_of(queued) if queued else 0}, 202)
 
 
 def _problems(found: list[Problem]) -> HttpResponse:

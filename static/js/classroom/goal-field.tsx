@@ -1,5 +1,6 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { describePlace } from "../core/queue-place.ts";
 import { Choice } from "../ui/field.tsx";
 import { t } from "../words.js";
 import { PickFields } from "../workspace/checks/pick-fields.tsx";
@@ -11,9 +12,10 @@ export function GoalField({ url }: { url: string }): VNode {
   const [options, setOptions] = useState<Options>();
   const [edited, setEdited] = useState<Pick>();
   const [error, setError] = useState("");
+  const [place, setPlace] = useState(0);
   useEffect(() => {
     setError("");
-    if (kind && !options) loadOptions(url).then(setOptions, ({ message }) => setError(message));
+    if (kind && !options) loadOptions(url, setPlace).then(setOptions, ({ message }) => setError(message));
   }, [kind]);
   const pick = kind && options ? (edited?.kind === kind ? edited : newPick(kind, options)) : null;
   const isWaiting = Boolean(kind) && !pick;
@@ -22,7 +24,7 @@ export function GoalField({ url }: { url: string }): VNode {
       <Choice label={t("Goal (counts who has finished)")} value={kind} choices={[["", t("No goal")], ...kinds()]} onChange={setKind} />
       {pick && <PickFields pick={pick} options={options!} onChange={setEdited} />}
       {pick && isAlreadyMet(pick, options!) && <p class="refusal" role="status">{t("The lab already meets this goal, so students would finish without doing anything.")}</p>}
-      {isWaiting ? <p class="more" role="status">{error || t("Looking at the lab…")}</p> : <input type="hidden" name="goal" value={JSON.stringify(pick)} />}
+      {isWaiting ? <p class="more" role="status">{error || describePlace(place) || t("Looking at the lab…")}</p> : <input type="hidden" name="goal" value={JSON.stringify(pick)} />}
     </>
   );
 }

@@ -1,5 +1,6 @@
 // The editor page for a library file: saving, checking, and keeping unsaved text safe.
 
+import { describePlace } from "../core/queue-place.ts";
 import { lasting } from "../storage.js";
 import { many, number, t } from "../words.js";
 import { openEditor } from "./library-editor.js";
@@ -146,11 +147,16 @@ async function check() {
   if (checkButton.hasAttribute("aria-busy")) return;
   checkButton.setAttribute("aria-busy", "true");
   const before = [...problems.childNodes];
-  problems.replaceChildren(element("p", { className: "aside" }, kind === "sheet" ? t("Playing the cue sheet…") : t("Checking…")));
+  showProgress(0);
   const found = (await save()) && (await fetchProblems());
   checkButton.removeAttribute("aria-busy");
   if (found) showProblems(found);
   else problems.replaceChildren(...before);
+}
+
+function showProgress(place) {
+  const text = describePlace(place) || (kind === "sheet" ? t("Playing the cue sheet…") : t("Checking…"));
+  if (problems.textContent !== text) problems.replaceChildren(element("p", { className: "aside" }, text));
 }
 
 async function fetchProblems() {
@@ -159,6 +165,7 @@ async function fetchProblems() {
   while (answer.status === 202) {
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     answer = await send(url);
+    showProgress(answer.place);
   }
   if (answer.status !== 200) explain(answer);
   return answer.problems;

@@ -1,12 +1,14 @@
-const WAIT_MS = { first: 100, longest: 1_500, total: 180_000 };
+const WAIT_MS = { first: 100, longest: 1_500 };
 
-/** Fetch JSON that a worker has to compute. The server responds with 202 until then. */
-export async function fetchWhenReady<Result>(url: string, signal: AbortSignal): Promise<Result> {
-  const deadline = performance.now() + WAIT_MS.total;
-  for (let waitMs = WAIT_MS.first; performance.now() < deadline; waitMs = Math.min(1.3 * waitMs, WAIT_MS.longest)) {
+/** Gets a job's place in its queue: 1 if it's next, or 0 if it isn't waiting. */
+export type OnPlace = (place: number) => void;
+
+/** Fetch JSON that a worker has to compute. The server responds with 202 for as long as that takes. */
+export async function fetchWhenReady<Result>(url: string, signal?: AbortSignal, onPlace?: OnPlace): Promise<Result> {
+  for (let waitMs = WAIT_MS.first; ; waitMs = Math.min(1.3 * waitMs, WAIT_MS.longest)) {
     const response = await fetch(url, { signal });
     if (response.status !== 202) return response.json();
+    onPlace?.((await response.json()).place);
     await new Promise((resolve) => setTimeout(resolve, waitMs));
   }
-  throw new Error("No worker responded");
 }

@@ -1,7 +1,7 @@
 // JSON requests whose failures are Errors with a message for the user.
 
 import { t } from "../words.js";
-import { fetchWhenReady } from "./fetch-when-ready.ts";
+import { type OnPlace, fetchWhenReady } from "./fetch-when-ready.ts";
 import { csrfToken } from "./lab.ts";
 
 async function unwrap<Result>(response: Promise<Result & { error?: string }>): Promise<Result> {
@@ -19,4 +19,4 @@ export function send<Result>(url: string, body?: object): Promise<Result> {
 }
 
 /** Wait for a result that a worker computes. */
-export const waitFor = <Result>(url: string): Promise<Result> => unwrap<Result>(fetchWhenReady(url, new AbortController().signal));
+export const waitFor = <Result>(url: string, onPlace: OnPlace): Promise<Result> => unwrap<Result>(fetchWhenReady(url, undefined, onPlace));

@@ -21,6 +21,7 @@ let { base } = page;
 let saved = page.shown === base ? serialize() : "";
 let openName = TASK_FILE;
 let result: Result | null = null;
+let place = 0;
 let sheet: CodeView;
 
 function open(name: string): void {
@@ -59,10 +60,14 @@ async function save(): Promise<void> {
   draw();
 }
 
+function showPlace(latest: number): void {
+  place = latest;
+  draw();
+}
+
 async function follow(started?: Promise<void>): Promise<void> {
   result = null;
-  draw();
-  result = await fetchResult(page.url, started);
+  result = await fetchResult(page.url, showPlace, started);
   if (result.preview) document.querySelector("h1")!.textContent = result.preview.title;
   markProblems();
   draw();
@@ -87,7 +92,7 @@ function draw(): void {
   byId("status").textContent = saved === serialize() ? t("Revision {n}", { n: base }) : t("Unsaved changes");
   byId("save").ariaBusy = byId("save").ariaDisabled = result ? null : "true";
   render(<FileBar />, byId("files"));
-  render(<><Verdict url={page.url} result={result} onJump={jump} />{result?.preview && <TaskPreview {...result.preview} />}</>, byId("result"));
+  render(<><Verdict url={page.url} result={result} place={place} onJump={jump} />{result?.preview && <TaskPreview {...result.preview} />}</>, byId("result"));
 }
 
 function noteEdit(isEdit: boolean): void {

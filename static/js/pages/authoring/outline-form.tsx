@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { describePlace } from "../../core/queue-place.ts";
 import { send } from "../../core/requests.ts";
 import { storage } from "../../storage.js";
 import { Button, IconButton } from "../../ui/button.tsx";
@@ -50,16 +51,18 @@ export function OutlineForm({ task, isReopened, onBack }: { task: RecordedTask; 
   const [error, setError] = useState("");
   /** Undefined until there's something to check, and null while Check runs. */
   const [result, setResult] = useState<Result | null>();
+  const [optionsPlace, setOptionsPlace] = useState(0);
+  const [checkPlace, setCheckPlace] = useState(0);
   const end = useRef<HTMLDivElement>(null);
 
   useEffect(() => {
     const recorded = send<Steps>(`${task.url}/lab/steps?end=${isReopened ? outline.end_seq : 0}`);
-    Promise.all([loadOptions(`${task.url}/lab/options`), recorded]).then(([found, steps]) => {
+    Promise.all([loadOptions(`${task.url}/lab/options`, setOptionsPlace), recorded]).then(([found, steps]) => {
       setOptions(found);
       setSolution(steps.solution);
       setOutline((now) => ({ ...now, end_seq: steps.end, picks: now.picks.length ? now.picks : found.suggested.slice(0, SUGGESTIONS) }));
     }, ({ message }) => setError(message));
-    if (isReopened && !readDraft()) fetchResult(task.url).then(setResult);
+    if (isReopened && !readDraft()) fetchResult(task.url, setCheckPlace).then(setResult);
   }, []);
 
   function change(fields: Partial<Outline>): void {
@@ -81,7 +84,7 @@ export function OutlineForm({ task, isReopened, onBack }: { task: RecordedTask; 
       Object.assign(task, { outline, has_edits: false });
       if (!hasUnsavedEdits.current) storage.setItem(draftKey, "null");
     });
-    show(await fetchResult(task.url, started));
+    show(await fetchResult(task.url, setCheckPlace, started));
   }
 
   // Problems stay while the author fixes them, but a pass no longer applies.
@@ -92,7 +95,7 @@ export function OutlineForm({ task, isReopened, onBack }: { task: RecordedTask; 
       <form class={styles.stack} onSubmit={save}>
         {options
           ? <Picks picks={outline.picks} options={options} most={task.checks_max} onChange={(picks) => change({ picks })} />
-          : <p class={styles.message} role="status">{error || t("Looking at the lab…")}</p>}
+          : <p class={styles.message} role="status">{error || describePlace(optionsPlace) || t("Looking at the lab…")}</p>}
         <Fields>
           <Field label={t("Title")} size="wide"><input required maxLength={100} {...text("title")} /></Field>
           <Field label={t("Instructions for students")} size="wide"><textarea required rows={3} placeholder={t("Describe the situation. Students also see the checks as a list of requirements.")} {...text("instructions")} /></Field>
@@ -122,7 +125,7 @@ export function OutlineForm({ task, isReopened, onBack }: { task: RecordedTask; 
           {task.outline && <a href={task.url}>{t("Edit the files")}</a>}
         </div>
       </form>
-      <div ref={end}>{isOutdated ? <p class={styles.help} role="status">{t("Unsaved changes")}</p> : result !== undefined && <Verdict url={task.url} result={result} />}</div>
+      <div ref={end}>{isOutdated ? <p class={styles.help} role="status">{t("Unsaved changes")}</p> : result !== undefined && <Verdict url={task.url} result={result} place={checkPlace} />}</div>
     </>
   );
 }

@@ -1,7 +1,9 @@
 // The result of Check: a task's problems, or its preview and what to do next.
 
 import type { ComponentChildren, VNode } from "preact";
+import type { OnPlace } from "../../core/fetch-when-ready.ts";
 import { csrfToken } from "../../core/lab.ts";
+import { describePlace } from "../../core/queue-place.ts";
 import { waitFor } from "../../core/requests.ts";
 import { Button } from "../../ui/button.tsx";
 import { t } from "../../words.js";
@@ -34,21 +36,22 @@ export interface Result {
 }
 
 /** Wait for a task's Check, after the request that starts it. A failed request becomes a problem too. */
-export async function fetchResult(url: string, started?: Promise<unknown>): Promise<Result> {
+export async function fetchResult(url: string, onPlace: OnPlace, started?: Promise<unknown>): Promise<Result> {
+  onPlace(0);
   try {
     await started;
-    return await waitFor<Result>(`${url}/result`);
+    return await waitFor<Result>(`${url}/result`, onPlace);
   } catch (error) {
     return { problems: [{ file: "", line: 0, text: (error as Error).message, severity: "error" }] };
   }
 }
 
-/** `result` is null while Check runs. */
-export function Verdict({ url, result, onJump }: { url: string; result: Result | null; onJump?(problem: Problem): void }): VNode {
+/** `result` is null while Check runs, and `place` is its place in the queue. */
+export function Verdict({ url, result, place, onJump }: { url: string; result: Result | null; place: number; onJump?(problem: Problem): void }): VNode {
   const { problems = [], preview, published, courses = [] } = result ?? {};
   return (
     <div class={styles.stack} role="status" data-verdict={result ? (preview ? "passed" : "failed") : "running"}>
-      {!result && <p class={styles.message}>{t("Checking that the solution passes and an untouched lab doesn’t…")}</p>}
+      {!result && <p class={styles.message}>{describePlace(place) || t("Checking that the solution passes and an untouched lab doesn’t…")}</p>}
       {preview && (
         <div class={styles.message} data-severity="passed">
           <b>{t("Ready to assign")}</b>

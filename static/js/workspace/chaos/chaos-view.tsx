@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { withCode } from "../../cluster/problems.js";
+import { describePlace } from "../../core/queue-place.ts";
 import { Button } from "../../ui/button.tsx";
 import { clock, t } from "../../words.js";
 import styles from "./chaos.module.css";
@@ -65,7 +66,7 @@ export function ChaosView({ url, mayRun, driver, watched, onWatch, audience }: P
       )}
       <div class={styles.results} inert={isPlaying} data-empty={!current || undefined}>
         <header>
-          <div role="status">{current ? <Headline maySelect={!audience} current={current} previous={previous} /> : tests && <Introduction />}</div>
+          <div role="status">{current ? <Headline maySelect={!audience} current={current} previous={previous} place={tests!.place} /> : tests && <Introduction />}</div>
           {mayRun && tests && <Button look={current?.is_running ? "outlined" : "filled"} onClick={onClick}>{label}</Button>}
         </header>
         {error && <p class={styles.alert} role="alert">{error}</p>}
@@ -92,13 +93,15 @@ function Introduction(): VNode {
   );
 }
 
-function Headline({ current, previous, maySelect }: { current: Report; previous: Report | null; maySelect: boolean }): VNode {
+function Headline({ current, previous, place, maySelect }: { current: Report; previous: Report | null; place: number; maySelect: boolean }): VNode {
   const { failures, apps } = current;
   const count = (status: string) => failures.filter((each) => each.status === status).length;
   const numbers = { n: count("survived"), done: failures.length - count("pending"), total: failures.length };
   if (current.is_running) {
     const heading = numbers.total ? t("Tried {done} of {total} failures…", numbers) : t("Copying your lab…");
-    return <><h2>{byline(current)}{heading}</h2><progress aria-label={heading} max={numbers.total || 1} value={numbers.done} /></>;
+    // Every step is first in the queue for a moment, even on an idle server, which would make the text flicker.
+    const waiting = place > 1 || !numbers.total ? describePlace(place) : "";
+    return <><h2>{byline(current)}{heading}</h2><progress aria-label={heading} max={numbers.total || 1} value={numbers.done} /> <small>{waiting}</small></>;
   }
   const changes = failures.flatMap(({ id, cells }) => apps.map(({ key }) => compare(cellAt(previous, { failure: id, app: key }), cells[key])));
   const [fixed, worse] = ["fixed", "worse"].map((change) => changes.filter((each) => each === change).length);

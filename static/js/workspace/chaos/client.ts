@@ -16,6 +16,8 @@ export interface Tests {
   current: Report | null;
   previous: Report | null;
   csrf: string;
+  /** The place of the test's next step in the queue, or 0 while that step runs. */
+  place: number;
 }
 
 /** Follow a lab's tests. Send POST to start one, or DELETE to cancel it. */

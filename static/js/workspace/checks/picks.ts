@@ -1,5 +1,6 @@
 // The checks that an instructor can pick. The server turns them into the task format (picked_checks.py).
 
+import type { OnPlace } from "../../core/fetch-when-ready.ts";
 import { send, waitFor } from "../../core/requests.ts";
 import { t } from "../../words.js";
 
@@ -37,7 +38,7 @@ export const kinds = (): string[][] => [
   ["survives", t("Survives a failure")],
 ];
 
-export const loadOptions = async (url: string): Promise<Options> => waitFor((await send<{ url: string }>(url, {})).url);
+export const loadOptions = async (url: string, onPlace: OnPlace): Promise<Options> => waitFor((await send<{ url: string }>(url, {})).url, onPlace);
 
 /** Return the fields that follow from choosing an app. */
 export function forApp(name: string, { apps }: Options): Partial<Pick> {

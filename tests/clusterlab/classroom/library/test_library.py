@@ -312,7 +312,8 @@ def test_checking_the_starter_sheet_finds_only_an_added_mistake(browser: Client)
     LibraryFile.objects.update(text=text)
 
     url = browser.post(f"{editor}/check").json()["url"]
-    assert browser.get(url).status_code == 202
+    waiting = browser.get(url)
+    assert (waiting.status_code, waiting.json()) == (202, {"place": 1})
     worker.run_next(HEAVY)
 
     assert [each["line"] for each in browser.get(url).json()["problems"]] == [text.count("\n")]
