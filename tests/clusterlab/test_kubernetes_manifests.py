@@ -1,0 +1,27 @@
+"""The manifests in deploy/kubernetes. tests/real/test_manifests.py applies them to a real control plane."""
+
+import shlex
+
+import yaml
+
+from tests.clusterlab.compose_file import Composed
+from tests.clusterlab.running import ROOT
+
+FOLDER = ROOT / "deploy" / "kubernetes"
+
+
+def words(command: list[str]) -> list[str]:
+    line = shlex.split(command[-1]) if command[0] == "sh" else command
+    return [word for word in line if word != "exec"]
+
+
+def test_kubernetes_runs_the_same_commands_as_compose():
+    files = yaml.safe_load((FOLDER / "kustomization.yaml").read_text())["resources"]
+    objects = [each for name in files for each in yaml.safe_load_all((FOLDER / name).read_text())]
+    pods = [each["spec"]["template"]["spec"] for each in objects if "template" in each["spec"]]
+    containers = [each for pod in pods for each in pod["containers"]]
+    composed = Composed(SECRET_KEY="s", DB_PASSWORD="p").commands
+
+    ours = [words(each["command"]) for each in containers if each["image"] == "clusterlab"]
+
+    assert sorted(ours) == sorted(map(words, composed.values()))
