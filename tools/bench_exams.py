@@ -86,7 +86,7 @@ def measure_exams(row: Callable[..., Row], count: int = LEARNERS) -> list[Row]:
     name = f"{count} exams submitted together"
     return [
         row(f"{name}: a neighbor's click, p95", percentile(clicks, 95), "ms", 250),
-        row(f"{name}: the slowest click", max(clicks), "ms", None),
+        row(f"{name}: the slowest click", max(clicks), "ms", 1_000),
         row(f"{name}: all graded", took, "s", None),
         row(f"{PROJECTED} exams submitted together: projected", took * PROJECTED / count, "s", 300),
         row("Grade one task", cpu / count, "s of CPU", None),

@@ -11,6 +11,7 @@ from typing import Any, Generic, TypeVar
 from asgiref.sync import sync_to_async
 from django.db import OperationalError, close_old_connections, connection
 
+from clusterlab import clock
 from clusterlab.labs import limits
 
 Item = TypeVar("Item")
@@ -34,13 +35,18 @@ _writing = threading.Lock()
 
 
 @contextlib.contextmanager
-def serialize_writes() -> Iterator[None]:
-    """Queue this process's writes on SQLite, whose own busy handler sleeps longer on each retry."""
+def serialize_writes(pause_s: float = 0.0) -> Iterator[None]:
+    """Queue this process's writes on SQLite, whose own busy handler sleeps longer on each retry.
+
+    A pause after a slow write lets other processes, such as the hosts, have the database in between.
+    """
     with contextlib.ExitStack() as held:
         if connection.vendor == "sqlite":
             if not _writing.acquire(timeout=limits.WRITING_WAITS_S):
                 raise OperationalError("database is locked")
             held.callback(_writing.release)
+            if pause_s:
+                held.callback(clock.sleep, pause_s)
         yield
 
 

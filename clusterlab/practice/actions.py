@@ -1,6 +1,7 @@
 """What a learner can do in a task's workspace."""
 
 import secrets
+from contextlib import nullcontext
 from typing import Literal
 
 import msgspec
@@ -12,6 +13,7 @@ from django.utils.translation import get_language, gettext
 from clusterlab import clock
 from clusterlab.accounts.models import Person
 from clusterlab.accounts.rate_limits import TOO_MANY, try_consume, try_consume_as
+from clusterlab.labs.threads import serialize_writes
 from clusterlab.practice import attempts, coursework, grading, limits, task_labs
 from clusterlab.practice.models import PRACTICE, Attempt, AttemptTask
 from clusterlab.runtime.failover.ownership import has_capacity
@@ -72,7 +74,9 @@ def apply_action(request: HttpRequest, attempt: Attempt, number: int, action: Ac
         require_no_exam(attempt.person)
         if attempt.mode != PRACTICE:
             raise Refusal(gettext("Hints and checks are only available in practice."), 403)
-    with transaction.atomic():
+    # A whole class may submit together.
+    turn = serialize_writes(limits.SUBMIT_PAUSE_S) if action.do == "submit" else nullcontext()
+    with turn, transaction.atomic():
         attempts.lock(attempt)
         row = attempts.find_row(attempt, number)
         if action.do in ("check", "reset", "submit"):

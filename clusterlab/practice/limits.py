@@ -42,3 +42,6 @@ ATTEMPTS_AT_ONCE_MAX = 50
 
 RECENT_TASKS = 10
 """A topic's score covers this many tasks, so that early mistakes stop counting."""
+
+SUBMIT_PAUSE_S = 0.03
+"""How long SQLite is left to other processes after each submission."""

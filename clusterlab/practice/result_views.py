@@ -1,6 +1,7 @@
 """The results of a finished attempt: what each check found, what the learner did, and a solution."""
 
 import re
+import threading
 from http import HTTPStatus
 from typing import Any
 
@@ -19,9 +20,13 @@ from clusterlab.content.tasks.schema import AUTHORED, TOPICS, Task
 from clusterlab.lessons import solutions
 from clusterlab.practice import attempts, coursework, limits, timing
 from clusterlab.practice.catalog_views import attempt_title
-from clusterlab.practice.models import GRADED, NOT_GRADED, PRACTICE, AttemptTask, SavedWork
+from clusterlab.practice.models import GRADED, NOT_GRADED, PRACTICE, Attempt, AttemptTask, SavedWork
 from clusterlab.practice.scores import PASS_PERCENT, Score, never_started, total_score
 from simulation.scenarios.script import is_wait
+
+_RENDERING = threading.Lock()
+"""A class that submits together gets its pages one at a time. Sharing the interpreter would be no faster, and
+would stall the web server's sockets and any thread that holds SQLite's write lock."""
 
 
 @require_safe
@@ -33,6 +38,11 @@ def results(request: HttpRequest, attempt_id: str) -> HttpResponse:
         return redirect("attempt", attempt.id)
     if request.GET.get("seen") == "-".join(attempt.tasks.values_list("status", flat=True)):
         return HttpResponse(status=HTTPStatus.NO_CONTENT)
+    with _RENDERING:
+        return _render_results(request, attempt)
+
+
+def _render_results(request: HttpRequest, attempt: Attempt) -> HttpResponse:
     tasks = list(attempt.tasks.all())
     assigned = coursework.hooks.find(attempt)
     authored = [each.name for each in tasks if each.task.source == AUTHORED]
