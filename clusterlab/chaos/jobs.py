@@ -60,14 +60,15 @@ def _find_rules(lab: str) -> tuple[Rules, Budget | None]:
 
 
 def keep_going(test: ChaosTest | None) -> int:
-    """Make sure that a running test's next job is queued, and return its place in the queue."""
+    """Make sure that a running test's next job is queued. Until the test starts, return its place in the queue."""
     if not (test and test.is_running):
         return 0
     queued = work.enqueue(test.lab, test.id, test.step, owner=test.owner)
     if queued.error:
         storage.cancel(test)
         test.is_canceled = True
-    return queues.place_of(queued)
+    # Once it has started, a changing place would make every waiting page fetch its whole table again.
+    return 0 if test.step else queues.place_of(queued)
 
 
 def recording_name(id: str, number: int) -> str:
