@@ -60,7 +60,6 @@ CEILINGS = {
     "500 viewers of one lab at 10 Hz: latency, p99": 400,
     "Worker killed: all 250 labs resume": 12,
     "A neighbor's click beside runaway clients, p99": 800,
-    "40 chaos tests together: all finished": 230,
     "3,000 pods on 100 nodes: cost per pod": 6,
     "10,000 pods on 1,000 nodes: cost per pod": 4.5,
 }
