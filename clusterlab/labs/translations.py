@@ -49,8 +49,9 @@ def _build_catalog(language: str, strings: tuple[str, ...]) -> Catalog:
     # Korean sentences end alike, so this order compresses best.
     texts = dict(sorted(texts.items(), key=lambda pair: pair[1][::-1]))
     keys = b"".join(catalog_key(text).to_bytes(4, "big") for text in texts)
-    columns = {"keys": base64.b64encode(keys).decode(), "texts": list(texts.values())}
-    literal = json.dumps(columns, ensure_ascii=False, separators=(",", ":"))
+    # One string with tabs between the texts compresses better than an array.
+    joined = "\t".join(json.dumps(each, ensure_ascii=False)[1:-1] for each in texts.values())
+    literal = f'{{"keys":"{base64.b64encode(keys).decode()}","texts":"{joined}".split("\t")}}'
     script = f"globalThis.translations={literal}".encode()
     return Catalog(texts, script, _gzip(script), hashlib.sha256(script).hexdigest()[:12])
 

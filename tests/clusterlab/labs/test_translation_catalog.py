@@ -22,7 +22,7 @@ def test_the_catalog_loads_before_the_script_and_is_cached(client: Client) -> No
 
     response = client.get(catalog, headers={"Accept-Encoding": "gzip"})
 
-    assert '"터미널"' in gzip.decompress(response.content).decode()
+    assert "\t터미널\t" in gzip.decompress(response.content).decode()
     assert "immutable" in response["Cache-Control"]
 
 
