@@ -51,8 +51,9 @@ def job(name: str, queue: str, **rules: Any) -> Callable[[Callable[..., object]]
 
         @shared_task(name=name, ignore_result=True)
         def forward(*args: object) -> None:
-            if kind.is_needed():
-                kind.enqueue(*args)
+            # A failure is already logged, and keeping it would hold back a schedule's next runs.
+            if kind.is_needed() and (queued := kind.enqueue(*args)).error:
+                queued.delete()
 
         return kind
 

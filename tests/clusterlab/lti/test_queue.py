@@ -156,6 +156,20 @@ def test_retries_back_off_and_other_platforms_are_served_meanwhile(lms, submissi
     assert lms.points() == [5, 10]
 
 
+def test_one_failed_run_does_not_hold_back_the_next_ones(lms, submission, monkeypatch):
+    earn(submission, 1)
+    with monkeypatch.context() as patch:
+        patch.setattr(score_sender, "claim", lambda: 1 / 0)
+        app.tasks["lti.work"]()
+        run_jobs("tasks")
+
+    for _ in range(2):
+        app.tasks["lti.work"]()
+        run_jobs("tasks")
+
+    assert lms.points() == [10]
+
+
 def test_only_one_worker_talks_to_platforms_at_a_time(lms, submission, clock):
     earn(submission, 1)
     app.tasks["lti.work"]()
