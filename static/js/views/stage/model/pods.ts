@@ -119,7 +119,7 @@ export function buildQueue(view: View, toBlock: (pod: PodRow) => Block): Queue {
   const pods = queuedPods(store).filter((pod) => !pod.system || store.showSystem || pod.unfit).sort(byAge);
   const isBusy = pods.some((pod) => isStuck(pod, store.readAt)) || (pods.length > 0 && Boolean(whyNotScheduled(store)));
   const isScheduler = has(view, "scheduler");
-  const title: Span = { text: isScheduler ? t("Scheduler") : t("Waiting for a node"), look: "title", term: isScheduler ? "scheduler" : "queue" };
+  const title: Span = { text: isScheduler ? t("Scheduler") : t("Not placed"), look: "title", term: isScheduler ? "scheduler" : "queue" };
   const count: Span = { text: many("{n} pod waiting", "{n} pods waiting", pods.length), brief: t("{n} waiting", { n: pods.length }), level: "warn" };
   const reason = view.explains && queueReason(view, pods, isBusy);
   // A lesson's scale buttons find their Deployment here.
