@@ -99,6 +99,8 @@ def test_a_lesson_can_be_played_by_touch(visit: Visit) -> None:
     learner.wait_for_phase("do")
     for node in ("cp-3", "cp-4"):
         page.get_by_role("button", name=f"Power off {node}").tap()
+    expect(column).to_have_attribute("data-at", "limit/after")
+    learner.tap_continue()
     expect(column).to_have_attribute("data-at", "revive/do")
     # The second tap of a double tap lands on the new step's buttons, and must do nothing.
     page.get_by_role("button", name="Hint", exact=True).dispatch_event("click", {"detail": 2})

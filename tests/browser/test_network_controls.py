@@ -42,7 +42,7 @@ def test_selecting_a_raffle_pod_three_times_wins_its_bicycle(visit: Visit) -> No
         expect(page.locator("#place .tickets b")).to_have_count(count)
 
     expect(page.get_by_role("img", name="Bicycle")).to_be_visible()
-    expect(player.column).to_contain_text("Does another pod know that?")
+    expect(player.column).to_contain_text("Now scale to three pods.")
 
 
 def test_requests_stop_until_a_label_matches_the_selector(visit: Visit) -> None:
