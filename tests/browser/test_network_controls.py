@@ -40,6 +40,8 @@ def test_selecting_a_raffle_pod_three_times_wins_its_bicycle(visit: Visit) -> No
     for count in (1, 2, 3):
         page.locator("#diagram [data-place=raffle]").click()
         expect(page.locator("#place .tickets b")).to_have_count(count)
+        # A click is ignored until the previous one's command has ended.
+        expect(page.locator("[data-control=ticket]")).to_have_attribute("aria-busy", "false")
 
     expect(page.get_by_role("img", name="Bicycle")).to_be_visible()
     expect(player.column).to_contain_text("Now scale to three pods.")
