@@ -44,11 +44,12 @@ def is_due(run: Run) -> bool:
 
 def queue_if_due(run: Run) -> None:
     """Queue a run's job, or report that the workers have given up on it."""
-    if not is_due(run):
+    if not pending(run) or is_held(run):
         return
     id, kind = run.job["id"], run.job["kind"]
-    if queues.find(id):
-        run.job = run.job | {"error": "failed"}
+    if job := queues.find(id):
+        if job.error:
+            run.job = run.job | {"error": "failed"}
         return
     # Opening a lab is quick, and nobody waits for a forecast.
     priority = {OPEN: -1, FORECAST: 1}.get(kind, 0)
