@@ -85,7 +85,7 @@ def pulse(listened_to: set[str]) -> None:
 
 @worker_ready.connect
 def start_pulse(sender: Any, **_: object) -> None:
-    """Pulse in a thread, which goes on while all of the worker's own threads are busy."""
+    """Pulse in a thread, which keeps running while all of the worker's own threads are busy."""
 
     def keep_pulsing() -> None:
         while True:
