@@ -166,7 +166,7 @@ def finish(attempt: Attempt) -> None:
         grading.request_grade(row)
     without_lab = attempt.tasks.filter(status=UNOPENED)
     # A learner who was kept waiting for a lab had no chance to earn points, so that isn't a zero.
-    kept_waiting = without_lab.filter(opened_at__lt=clock.time() - limits.PREPARE_AGAIN_S)
+    kept_waiting = without_lab.filter(opened_at__lt=clock.time() - limits.LAB_WAIT_S)
     kept_waiting.exclude(prepare_at=None).update(status=FAILED)
     without_lab.update(points=0)
     attempt.tasks.update(prepare_at=None)

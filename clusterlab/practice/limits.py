@@ -14,11 +14,8 @@ HEARTBEAT_S = 3
 OUTAGE_S = 15
 """A longer interruption is an outage, which doesn't count against an attempt's time. Opening a lab takes less."""
 
-PREPARE_AGAIN_S = 15
-"""How long to wait for a task's lab before asking a worker again."""
-
-PREPARATIONS_QUEUED_MAX = 20
-"""Labs aren't requested again while this many jobs are waiting for the same workers."""
+LAB_WAIT_S = 15
+"""A task whose lab hasn't opened after this long isn't counted as a zero."""
 
 CHECKS_PER_HOUR = 240
 """How often one person can have a practice task checked."""

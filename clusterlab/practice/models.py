@@ -100,7 +100,7 @@ class AttemptTask(models.Model):
     opened_at = models.FloatField(null=True)
     """The Unix time at which the learner first opened the task."""
     prepare_at = models.FloatField(null=True, db_index=True)
-    """While its lab is being prepared, the Unix time at which to ask a worker again."""
+    """While its lab is being prepared, the Unix time of the latest request."""
     is_flagged = models.BooleanField(default=False)
     hints = models.IntegerField(default=0)
     """How many hints the learner has seen."""

@@ -3,19 +3,19 @@
 import logging
 from collections.abc import Iterable
 
-import redis
-from celery import shared_task
-from django.db import DatabaseError, transaction
+from django.db import transaction
 from django.db.models import F
 from django.dispatch import receiver
-from kombu.exceptions import OperationalError
 
 from clusterlab import clock
 from clusterlab.content.tasks.fresh_lab import open_fresh_lab
+from clusterlab.jobs.kinds import job
+from clusterlab.jobs.models import INTERACTIVE
+from clusterlab.jobs.worker import OUTAGES
 from clusterlab.labs.views import check_graded
-from clusterlab.practice import coursework, limits, snapshots
+from clusterlab.practice import coursework, snapshots
 from clusterlab.practice.models import EXAM, FAILED, UNOPENED, Attempt, AttemptTask, SavedWork
-from clusterlab.runtime.labs import forks, lifecycle, lookback
+from clusterlab.runtime.labs import forks, lifecycle
 from clusterlab.runtime.models import Lab, Link
 from simulation.scenarios.runner import Snapshot
 
@@ -23,23 +23,12 @@ log = logging.getLogger(__name__)
 
 
 def request_lab(row: AttemptTask) -> None:
-    """Ask a worker to prepare a task's lab, unless one was asked recently."""
-    if row.prepare_at is not None and row.prepare_at > clock.time():
-        return
-    unchanged = AttemptTask.objects.filter(pk=row.pk, link=None, prepare_at=row.prepare_at)
-    row.prepare_at = clock.time() + limits.PREPARE_AGAIN_S
-    if unchanged.update(prepare_at=row.prepare_at):
-        transaction.on_commit(lambda: _enqueue(row.pk))
+    """Queue the job that prepares a task's lab. It's quick, so it goes before checks."""
+    AttemptTask.objects.filter(pk=row.pk, link=None).update(prepare_at=clock.time())
+    prepare.enqueue(row.pk, priority=-1)
 
 
-def _enqueue(pk: int) -> None:
-    try:
-        prepare.apply_async((pk,), queue=lookback.QUEUE)
-    except (OperationalError, redis.RedisError) as problem:
-        log.warning("Could not request the lab for task %s, will retry: %s", pk, problem)
-
-
-@shared_task(name="practice.prepare", ignore_result=True)
+@job("practice.prepare", INTERACTIVE, is_persistent=True)
 def prepare(pk: int) -> None:
     """Run a task's setup and open its lab. A second job for the same task does nothing."""
     waiting = AttemptTask.objects.filter(pk=pk, link=None, prepare_at__isnull=False)
@@ -48,7 +37,7 @@ def prepare(pk: int) -> None:
         return
     try:
         universe = open_fresh_lab(row.task)
-    except (DatabaseError, redis.RedisError):
+    except OUTAGES:
         raise
     except Exception:
         log.exception("Could not prepare task %s with seed %s", row.name, row.task.seed)

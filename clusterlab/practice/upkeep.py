@@ -3,7 +3,6 @@
 from datetime import timedelta
 
 from celery import shared_task
-from django.conf import settings
 from django.db import transaction
 from django.db.models import F
 from django.db.models.functions import Coalesce
@@ -13,13 +12,11 @@ from clusterlab import clock
 from clusterlab.accounts.visitors import COOKIE_MAX_AGE_S
 from clusterlab.practice import attempts, coursework, grading, limits, task_labs, timing
 from clusterlab.practice.models import ON_THE_CLOCK, Attempt, AttemptTask
-from clusterlab.runtime import keys
-from clusterlab.runtime.labs.lookback import QUEUE
 
 
 @shared_task(name="practice.sweep", ignore_result=True)
 def sweep() -> None:
-    """Finish the attempts whose time has run out, and restart the jobs that were lost or have failed."""
+    """Finish the attempts whose time has run out, and queue any lab or grade that has no job."""
     running = Attempt.objects.filter(ON_THE_CLOCK)
     if running.exists() and not timing.is_web_server_down():
         timing.record_heartbeat()
@@ -27,10 +24,8 @@ def sweep() -> None:
         expired = running.filter(clock_start__lte=counted_until - F("limit_s"))
         for attempt in expired[: limits.ATTEMPTS_AT_ONCE_MAX]:
             attempts.enforce_deadline(attempt)
-    # If the queue is long, the jobs are probably still in it, and duplicates would only add to it.
-    room = limits.PREPARATIONS_QUEUED_MAX - keys.connection().llen(settings.REDIS_PREFIX + QUEUE)
-    overdue = AttemptTask.objects.filter(prepare_at__lte=clock.time()).order_by("prepare_at")
-    for row in overdue.only("prepare_at")[: max(room, 0)]:
+    overdue = AttemptTask.objects.filter(prepare_at__lte=clock.time() - limits.LAB_WAIT_S)
+    for row in overdue.only("pk"):
         task_labs.request_lab(row)
     grading.queue_missing_grades()
 

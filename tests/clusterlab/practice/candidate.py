@@ -10,9 +10,9 @@ from typing import Any
 from django.test import Client
 
 from clusterlab.celery import app
-from clusterlab.jobs import worker
-from clusterlab.jobs.models import GRADING
-from clusterlab.practice import attempts, limits, upkeep
+from clusterlab.jobs import queues, worker
+from clusterlab.jobs.models import GRADING, INTERACTIVE
+from clusterlab.practice import attempts, limits, task_labs, upkeep
 from clusterlab.practice.models import Attempt, AttemptTask
 from clusterlab.runtime import keys
 from clusterlab.runtime.failover import ownership
@@ -23,13 +23,13 @@ from tests.clusterlab.fake_clock import FakeClock
 TASK = "fix-a-service"
 
 
-def run_jobs(queue: str) -> int:
+def run_jobs(queue: str, until: Callable[[], object] = lambda: False) -> int:
     """Run the jobs in one of the broker's queues until it's empty, and return how many there were."""
     count = 0
     # With no other worker, every job goes to this queue, whose workers also look for the jobs that are due.
     if queue == GRADING:
         worker.pulse({GRADING})
-    while raw := keys.connection().rpop(queue):
+    while not until() and (raw := keys.connection().rpop(queue)):
         message = json.loads(raw)
         app.tasks[message["headers"]["task"]](*json.loads(base64.b64decode(message["body"]))[0])
         count += 1
@@ -72,7 +72,8 @@ class Candidate:
         """Open a task, and let a worker prepare its lab."""
         self.number = number
         attempts.open_task(self.attempt, number)
-        run_jobs("replay")
+        while queues.due().filter(task=task_labs.prepare.name):
+            worker.run_next(INTERACTIVE)
         return self
 
     def state(self) -> dict[str, Any]:

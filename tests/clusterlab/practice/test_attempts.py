@@ -11,9 +11,9 @@ from clusterlab.accounts.models import Person
 from clusterlab.accounts.retention import delete_stale_persons
 from clusterlab.content.tasks.registry import TASKS_DIR, all_tasks
 from clusterlab.content.tasks.schema import TOPICS
+from clusterlab.jobs.models import Job
 from clusterlab.practice import attempts, limits, selection, timing, upkeep
 from clusterlab.practice.models import FAILED, GRADED, Attempt
-from clusterlab.runtime import keys
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab
 from simulation.kernel.units import MINUTE, SECOND
@@ -49,7 +49,7 @@ def test_an_exam_follows_the_curriculum_and_costs_no_labs() -> None:
     assert learner.state()["left_s"] == 7_200
     learner.act("submit")
     assert {row.points for row in learner.attempt.tasks.all()} == {0}
-    assert (run_jobs("replay"), run_jobs("tasks"), Lab.objects.count()) == (0, 0, 0)
+    assert (run_jobs("tasks"), Lab.objects.count()) == (0, 0)
 
 
 def test_new_attempts_prefer_weak_topics_and_unseen_tasks() -> None:
@@ -128,17 +128,17 @@ def test_an_exam_closes_every_source_of_help(settings) -> None:
     Candidate("drill", exam.client, **{"from": exam.id}).act("hint", 403)
 
 
-def test_a_lost_preparation_is_retried_and_a_duplicate_does_nothing(clock, monkeypatch) -> None:
-    monkeypatch.setattr(limits, "PREPARATIONS_QUEUED_MAX", 2)
+def test_a_lost_preparation_is_queued_again_once(clock) -> None:
     learner = Candidate()
     attempts.open_task(learner.attempt, 1)
-    keys.connection().delete("replay")
+    Job.objects.all().delete()
     learner.act("check", 409)
 
     for _ in range(3):
-        stay_up(clock, limits.PREPARE_AGAIN_S + 1)
+        stay_up(clock, limits.LAB_WAIT_S + 1)
 
-    assert run_jobs("replay") == 2
+    assert Job.objects.count() == 1
+    run_jobs("tasks")
     assert learner.state()["lab"]["id"] == Lab.objects.get().id
     assert b"/lab/" + Lab.objects.get().id.encode() not in learner.client.get("/").content
 
@@ -149,7 +149,7 @@ def test_a_task_whose_lab_never_came_is_not_a_zero(short_exam, clock) -> None:
     stay_up(clock, 120)
     assert short_exam.state()["left_s"] == 120
     short_exam.act("submit")
-    run_jobs("replay")
+    run_jobs("tasks")
 
     assert (short_exam.row.status, short_exam.row.points, Lab.objects.count()) == (FAILED, None, 0)
 

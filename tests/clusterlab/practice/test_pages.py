@@ -13,7 +13,7 @@ from clusterlab.accounts.models import Person
 from clusterlab.content.tasks.registry import TASKS_DIR, find_task
 from clusterlab.jobs import worker
 from clusterlab.jobs.models import INTERACTIVE
-from clusterlab.practice import attempts, history, task_labs
+from clusterlab.practice import attempts, history
 from clusterlab.practice.limits import RECENT_TASKS
 from clusterlab.practice.models import DRILL, EXAM, FAILED, GRADED, PENDING, PRACTICE, Attempt
 
@@ -204,7 +204,8 @@ def test_a_task_shows_its_checks_commands_and_solution(client, attempt, task):
 
 def test_the_cluster_can_be_reopened_once_it_has_been_graded(client, attempt):
     practice = attempt(PRACTICE, {}, finish=False)
-    task_labs.prepare(attempts.open_task(practice, 1).pk)
+    attempts.open_task(practice, 1)
+    worker.run_next(INTERACTIVE)
     attempts.finish(practice)
     assert "Open my cluster" not in results(client, practice).text
     worker.run_next(INTERACTIVE)
