@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from django.contrib.auth.decorators import login_required
 from django.contrib.auth.forms import PasswordChangeForm
 from django.contrib.auth.models import User
 from django.contrib.auth.views import PasswordChangeView
@@ -10,11 +9,11 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils.translation import gettext
-from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from clusterlab.accounts import administration, limits
 from clusterlab.accounts.administration import AccountError
+from clusterlab.accounts.administrators import for_administrators
 from clusterlab.accounts.rate_limits import TOO_MANY, TooManyAttempts, attempt
 
 
@@ -49,16 +48,10 @@ class AccountView(PasswordChangeView):
         return f"{reverse('account')}?changed"
 
 
-@never_cache
-@login_required
+@for_administrators
 @require_http_methods(["GET", "HEAD", "POST"])
 def manage_accounts(request: HttpRequest) -> HttpResponse:
     """List the site's accounts. A POST disables or enables one, or shows its reset link."""
-    if not request.user.is_superuser:
-        message = gettext("Only this site’s administrators can manage accounts.")
-        return render(
-            request, "courses/refusal.html", {"message": message, "back": "/"}, status=403
-        )
     context: dict[str, object] = {"accounts": User.objects.order_by("username")}
     if request.method == "POST":
         try:

@@ -1,35 +1,17 @@
 """The administrator's pages: registered platforms and this site's keys."""
 
-from functools import wraps
-from typing import Any
-
-from django.contrib.auth.decorators import login_required
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext
-from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from clusterlab.accounts.administrators import for_administrators
 from clusterlab.classroom.views import flash
-from clusterlab.courses.access import View, refusal_page
 from clusterlab.lti import tool_keys
 from clusterlab.lti.models import LaunchError, Platform
 from clusterlab.lti.platform_form import PlatformForm
-
-
-def for_administrators(view: View) -> View:
-    """Allow superusers."""
-
-    @wraps(view)
-    def check(request: HttpRequest, **more: Any) -> HttpResponse:
-        if request.user.is_superuser:
-            return view(request, **more)
-        message = gettext("Only this server’s administrators can connect an LMS.")
-        return refusal_page(request, message, 403)
-
-    return never_cache(login_required(check))
 
 
 @for_administrators

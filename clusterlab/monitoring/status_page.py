@@ -4,7 +4,6 @@ import logging
 from typing import Any
 
 import msgspec
-from django.contrib.auth.decorators import login_required
 from django.contrib.auth.models import User
 from django.db.models import Count, F, Max, QuerySet
 from django.db.models.functions import Coalesce
@@ -12,10 +11,10 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext
-from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from clusterlab import clock
+from clusterlab.accounts.administrators import for_administrators
 from clusterlab.chaos import jobs as chaos
 from clusterlab.chaos import storage
 from clusterlab.jobs import queues
@@ -30,16 +29,10 @@ JOBS_SHOWN = 50
 """For each queue, so that a backlog of grades can't hide the heavy jobs."""
 
 
-@never_cache
-@login_required
+@for_administrators
 @require_http_methods(["GET", "HEAD", "POST"])
 def site_status(request: HttpRequest) -> HttpResponse:
     """Show the site's figures, exams and jobs. A POST cancels a heavy job."""
-    if not request.user.is_superuser:
-        message = gettext("Only this site’s administrators can see its status.")
-        return render(
-            request, "courses/refusal.html", {"message": message, "back": "/"}, status=403
-        )
     if request.method == "POST":
         return redirect(f"{reverse('site-status')}?{'canceled' if _cancel(request) else 'ended'}")
     statuses = read_queues()
