@@ -383,3 +383,6 @@ PIN_LOOK_S = 0.05
 HEAVY_WORKERS_USUAL_MAX = 16
 """The most heavy workers that start by default. A container may see all the cores of a large machine, and each
 worker needs memory."""
+
+CORES_PER_WEB_WORKER = 4
+"""By default, one web server starts for this many cores. The others are left for hosts and jobs."""

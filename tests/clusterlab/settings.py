@@ -22,6 +22,7 @@ if os.environ.get("TEST_NO_BACKGROUND_WORKERS"):
     _skipped |= {"beat", "replay", "tasks", "interactive", "heavy"}
 # A test only runs one heavy job at a time, and other tests keep every core busy.
 os.environ.setdefault("HEAVY_WORKERS", "1")
+os.environ.setdefault("WEB_WORKERS", "1")
 _add = Supervisor.add
 
 

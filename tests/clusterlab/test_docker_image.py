@@ -41,6 +41,7 @@ OF_ONE_MACHINE = {
     "PORT",
     "HOST_WORKERS",
     "HEAVY_WORKERS",
+    "WEB_WORKERS",
     "CLUSTERLAB_STATE",
     "REDIS_PREFIX",
     "DEBUG",

@@ -3,10 +3,12 @@
 import sys
 
 from django.conf import settings
+from django.db import connection
 from django.http.request import validate_host
 
 from clusterlab.addresses import LOOPBACK_HOSTS
 from clusterlab.runtime import limits
+from clusterlab.runtime.site.workers import count_cores
 
 WILDCARD_HOSTS = ("0.0.0.0", "::")
 
@@ -20,6 +22,21 @@ def daphne_argv(host: str, port: int) -> list[str]:
     return [sys.executable, "-m", "daphne", "-e", endpoint, "--no-server-name", "-v", "0",
             "--websocket-max-message-size", most, "--websocket-max-frame-size", most,
             "clusterlab.asgi:application"]  # fmt: skip
+
+
+def usual_web_workers() -> int:
+    """Return how many web servers start by default. More than one could use up a Postgres server's connections."""
+    if sys.platform != "linux" or connection.vendor != "sqlite":
+        return 1
+    return max(1, count_cores() // limits.CORES_PER_WEB_WORKER)
+
+
+def web_servers(host: str, port: int, count: int) -> dict[str, list[str]]:
+    """Return the name and the command of each web server."""
+    argv = daphne_argv(host, port)
+    if count > 1:
+        argv[2:3] = ["clusterlab.runtime.site.shared_port", host.strip("[]"), str(port)]
+    return {f"daphne-{number}" if number else "daphne": argv for number in range(count)}
 
 
 def direct_url(host: str, port: int) -> str:

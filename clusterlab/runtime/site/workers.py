@@ -23,7 +23,7 @@ LOWEST_PRIORITY = 15
 
 
 def count_cores() -> int:
-    """Return how many cores the heavy workers use by default."""
+    """Return how many cores the default numbers of workers are based on."""
     cores = len(os.sched_getaffinity(0)) if sys.platform == "linux" else os.cpu_count() or 1
     return min(cores, limits.HEAVY_WORKERS_USUAL_MAX)
 

@@ -32,7 +32,7 @@ from clusterlab.runtime.site.supervisor import (
     valkey_binary,
     wait_for,
 )
-from clusterlab.runtime.site.web import daphne_argv, direct_url, public_url
+from clusterlab.runtime.site.web import direct_url, public_url, usual_web_workers, web_servers
 from clusterlab.runtime.site.workers import (
     CELERY,
     LOW_PRIORITY,
@@ -82,7 +82,7 @@ class Command(BaseCommand):
         _raise_open_file_limit()
         begun = float(os.environ.get("CLUSTERLAB_BEGUN", time.time()))
         host = os.environ.get("HOST", "127.0.0.1")
-        port, hosts = _port(), _host_workers()
+        port, hosts, web_workers = _port(), _host_workers(), _web_workers()
         _heavy_workers()
         os.environ["CLUSTERLAB_STATE"] = str(settings.STATE_DIR)
         if settings.LESSONS_DIR is not None:
@@ -101,9 +101,9 @@ class Command(BaseCommand):
         supervisor.sweep_at_the_end(folder)
         try:
             site = self._prepare(supervisor, folder)
-            for number in range(1, hosts + 1):
-                self._add_host(supervisor, number)
-            supervisor.add("daphne", daphne_argv(host, port))
+            self._add_hosts(supervisor, hosts)
+            for name, argv in web_servers(host, port, web_workers).items():
+                supervisor.add(name, argv)
             # The web server warms up while a host opens the first lab.
             if not _a_lab_ticks(supervisor):
                 raise CommandError("The workers couldn't start a lab. See the messages above.")
@@ -197,10 +197,11 @@ class Command(BaseCommand):
         beat = [*CELERY, "beat", "-l", "WARNING", "--schedule", str(folder / "beat"), "--pidfile="]
         supervisor.add("beat", beat, niceness=LOW_PRIORITY)
 
-    def _add_host(self, supervisor: Supervisor, number: int) -> None:
-        name = f"{number}-{_own_name()}"
-        queue = f"host@{name}"
-        supervisor.add(queue, [*WORKER, "-c", "1", "-Q", queue, "-n", f"host{name}@%h"])
+    def _add_hosts(self, supervisor: Supervisor, count: int) -> None:
+        for number in range(1, count + 1):
+            name = f"{number}-{_own_name()}"
+            queue = f"host@{name}"
+            supervisor.add(queue, [*WORKER, "-c", "1", "-Q", queue, "-n", f"host{name}@%h"])
 
     def _start_valkey(self, supervisor: Supervisor, folder: Path) -> str:
         binary = valkey_binary()
@@ -261,6 +262,13 @@ def _host_workers() -> int:
 def _heavy_workers() -> int:
     """Return the number of workers for heavy jobs. The default is one for each core that this process may use."""
     return _process_count("HEAVY_WORKERS", os.environ.get("HEAVY_WORKERS", str(count_cores())))
+
+
+def _web_workers() -> int:
+    count = _process_count("WEB_WORKERS", os.environ.get("WEB_WORKERS", str(usual_web_workers())))
+    if count > 1 and sys.platform != "linux":
+        raise CommandError("WEB_WORKERS can only be more than 1 on Linux.")
+    return count
 
 
 def _process_count(variable: str, text: str) -> int:

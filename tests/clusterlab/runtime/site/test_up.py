@@ -165,6 +165,27 @@ def migrated(tmp_path: Path) -> Path:
     return tmp_path / "state"
 
 
+@pytest.fixture
+def two_web_servers(monkeypatch):
+    monkeypatch.setenv("WEB_WORKERS", "2")
+
+
+@pytest.mark.slow
+def test_web_servers_share_the_port_and_each_can_serve_alone(two_web_servers, migrated, up):
+    process, port = up
+    wait_for_address(process)
+    listed = subprocess.check_output(["ps", "-o", "comm=,pid=", "--ppid", str(process.pid)])
+    pids = dict(map(str.split, listed.decode().splitlines()))
+    # Otherwise it would replace the server.
+    process.send_signal(signal.SIGSTOP)
+
+    os.kill(int(pids["daphne"]), signal.SIGKILL)
+
+    wait_until(lambda: not is_alive(int(pids["daphne"])))
+    wait_until(lambda: is_ready(f"http://127.0.0.1:{port}"))
+    use_an_api_key(f"http://127.0.0.1:{port}")
+
+
 @pytest.mark.slow
 def test_children_get_more_open_files_and_die_when_it_is_killed(
     migrated: Path, up: tuple, short_tmp_path: Path

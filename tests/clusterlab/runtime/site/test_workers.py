@@ -1,16 +1,24 @@
-"""The number of heavy workers."""
+"""The default numbers of workers."""
 
 import os
+import sys
 
 import pytest
+from django.db import connection
 
 from clusterlab.runtime import limits
+from clusterlab.runtime.site.web import usual_web_workers
 from clusterlab.runtime.site.workers import count_cores
 
 
-@pytest.mark.parametrize(("cores", "expected"), [(3, 3), (500, limits.HEAVY_WORKERS_USUAL_MAX)])
-def test_there_is_one_for_each_core_up_to_a_limit(monkeypatch, cores, expected):
+@pytest.mark.parametrize(
+    ("cores", "heavy", "web"),
+    [(3, 3, 1), (2 * limits.CORES_PER_WEB_WORKER, 8, 2), (500, limits.HEAVY_WORKERS_USUAL_MAX, 4)],
+)
+def test_they_grow_with_the_cores_up_to_a_limit(monkeypatch, cores, heavy, web):
     monkeypatch.setattr(os, "sched_getaffinity", lambda _: range(cores), raising=False)
     monkeypatch.setattr(os, "cpu_count", lambda: cores)
 
-    assert count_cores() == expected
+    assert count_cores() == heavy
+    is_shareable = sys.platform == "linux" and connection.vendor == "sqlite"
+    assert usual_web_workers() == (web if is_shareable else 1)
