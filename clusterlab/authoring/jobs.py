@@ -8,6 +8,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils.translation import gettext, override
 
+from clusterlab import clock
 from clusterlab.authoring import checker, limits, storage
 from clusterlab.authoring.generator import generate_files
 from clusterlab.authoring.models import AuthoredTask
@@ -19,7 +20,7 @@ from clusterlab.jobs.models import HEAVY
 from clusterlab.jobs.worker import OUTAGES
 from clusterlab.practice.snapshots import Cutoff
 from simulation.kernel.budget import BudgetExceeded
-from simulation.scenarios.runner import TooMuchWork
+from simulation.kernel.meter import Meter, TooMuchWork
 
 log = logging.getLogger(__name__)
 Recorded = tuple[Outline, Cutoff, Cutoff]
@@ -54,7 +55,8 @@ def _check(id: str, job_id: str, recorded: Recorded | None) -> str:
     stored = AuthoredTask.objects.filter(id=id)
     if (task := stored.first()) is None:
         return ""
-    meter, warnings = check_jobs.meter(limits.PROOF_WORK_MAX, limits.PROOF_CPU_S), list[Problem]()
+    meter = Meter(limits.PROOF_WORK_MAX, limits.PROOF_CPU_S, clock.thread_time)
+    warnings: list[Problem] = []
     revision = None if recorded else task.revisions.first()
 
     def before_trial() -> None:

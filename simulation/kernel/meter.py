@@ -16,15 +16,23 @@ class _Exhausted(BaseException):
 
 
 class Meter:
-    """The work that a run has left. `is_late` lets a caller add a limit on real time."""
+    """The work that a run has left. It can also limit the seconds on a clock that the caller provides."""
 
-    def __init__(self, work: int, is_late: Callable[[], bool] = lambda: False) -> None:
-        self._left, self._is_late = work, is_late
+    def __init__(
+        self, work: int, seconds: float = 0, clock: Callable[[], float] = lambda: 0
+    ) -> None:
+        self._left, self._clock, self._deadline = work, clock, clock() + seconds
+
+    def spend(self, work: int) -> None:
+        """Count work that the caller has measured. Raise TooMuchWork if it's more than was left."""
+        self._left -= work
+        if self._left < 0 or self._clock() > self._deadline:
+            raise TooMuchWork
 
     def count_slice(self) -> None:
         """Count one slice of work. Only call this inside `running`."""
         self._left -= SLICE_WORK
-        if self._left <= 0 or self._is_late():
+        if self._left <= 0 or self._clock() > self._deadline:
             raise _Exhausted(self)
 
     @contextmanager

@@ -7,14 +7,12 @@ import msgspec
 from django.utils import translation
 from django.utils.translation import gettext
 
-from clusterlab import clock
 from clusterlab.accounts.rate_limits import try_consume_as
 from clusterlab.content.problems import Problem, warning
 from clusterlab.content.sheets import attachments, checker, headers, limits
 from clusterlab.jobs import queues
 from clusterlab.jobs.kinds import Kind, job
 from clusterlab.jobs.models import CANCELED, HEAVY, WORKER_LOST, Job
-from simulation.kernel.meter import Meter
 from simulation.kernel.reasons import Refused
 
 log = logging.getLogger(__name__)
@@ -51,17 +49,8 @@ def why_unfinished(found: Job | None) -> str:
     return gettext("The check didn’t finish. Try again.")
 
 
-def meter(work: int, cpu_s: float) -> Meter:
-    """Return the limits of one check."""
-    deadline = clock.thread_time() + cpu_s
-    return Meter(work, lambda: clock.thread_time() > deadline)
-
-
-def poll(owner_id: int, id: str) -> list[Problem] | None:
-    """Return a cue sheet's problems, or None while its check is running."""
-    found = find(owner_id, id)
-    if found and found.ended_at is None:
-        return None
+def problems_of(found: Job | None) -> list[Problem]:
+    """Return the problems that a cue sheet's check ended with."""
     if found is None or found.task != run_check.name or found.result is None:
         return [warning(0, why_unfinished(found))]
     return [Problem("", *each) for each in msgspec.json.decode(found.result)]

@@ -5,13 +5,14 @@ from typing import Any
 import msgspec
 from django.utils.translation import gettext, override
 
-from clusterlab.classroom.library import check_jobs
+from clusterlab import clock
 from clusterlab.content.sheets import limits
 from clusterlab.content.tasks.check_options import list_options
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import HEAVY
 from clusterlab.practice.snapshots import Cutoff, rebuild
-from simulation.scenarios.runner import Snapshot, TooMuchWork
+from simulation.kernel.meter import Meter, TooMuchWork
+from simulation.scenarios.runner import Snapshot
 
 
 @job("classroom.find_options", HEAVY, is_serial=True)
@@ -22,7 +23,7 @@ def find_options(owner_id: int, id: str, cutoffs: Any, language: str) -> object:
 
 
 def _find(cutoffs: list[Cutoff]) -> dict[str, Any]:
-    meter = check_jobs.meter(limits.CHECK_WORK_MAX, limits.CHECK_CPU_S)
+    meter = Meter(limits.CHECK_WORK_MAX, limits.CHECK_CPU_S, clock.thread_time)
     try:
         with meter.running():
             meter.count_slice()

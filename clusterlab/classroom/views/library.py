@@ -175,11 +175,10 @@ def check_file(request: HttpRequest, id: str) -> HttpResponse:
 @require_safe
 def read_check(request: HttpRequest, job: str) -> HttpResponse:
     """Return the problems that a check found, or 202 and its place in the queue until it ends."""
-    found = check_jobs.poll(request.user.pk, job)
-    if found is not None:
-        return _problems(found)
-    queued = check_jobs.find(request.user.pk, job)
-    return _json({"place": queues.place_of(queued) if queued else 0}, 202)
+    found = check_jobs.find(request.user.pk, job)
+    if found and found.ended_at is None:
+        return _json({"place": queues.place_of(found)}, 202)
+    return _problems(check_jobs.problems_of(found))
 
 
 def _problems(found: list[Problem]) -> HttpResponse:

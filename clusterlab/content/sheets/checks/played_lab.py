@@ -17,8 +17,9 @@ from clusterlab.runtime.messaging.mailbox import Message
 from clusterlab.runtime.mirror.mirror_store import TerminalCommand
 from simulation.kernel.budget import Budget, BudgetExceeded, use_budget
 from simulation.kernel.limits import WORK_MAX
+from simulation.kernel.meter import Meter, TooMuchWork
 from simulation.kernel.reasons import Reason, Refused
-from simulation.kernel.units import HOUR, MINUTE, SECOND, Duration, Instant
+from simulation.kernel.units import HOUR, MINUTE, SECOND, Instant
 from simulation.lab import commands
 from simulation.lab.conditions.expressions import compile_expression
 from simulation.lab.conditions.observer import Observer
@@ -36,38 +37,25 @@ EVENT_WORK, CHECKPOINT_BYTE_WORK = 50, 2
 """What an event, and a byte of a checkpoint, cost in work budget units. The engine doesn't charge for them."""
 
 
-class LimitReached(Exception):
-    """A check has used up its lab time, its commands or its work."""
-
-
-class Allowance:
-    """What a check has left."""
+class Meters:
+    """The work, lab time and commands that a check has left."""
 
     def __init__(self) -> None:
-        self.work, self.commands = limits.CHECK_WORK_MAX, limits.PLAYED_COMMANDS_MAX
-        self.time: Duration = limits.PLAYED_HOURS_MAX * HOUR
-        self._cpu_deadline = clock.thread_time() + limits.CHECK_CPU_S
-
-    def spend(self, work: int = 0, time: Duration = 0, commands: int = 0) -> None:
-        """Subtract what was used, and raise LimitReached if anything has run out."""
-        self.work -= work
-        self.time -= time
-        self.commands -= commands
-        if min(self.work, self.time, self.commands) < 0 or clock.thread_time() > self._cpu_deadline:
-            raise LimitReached
+        self.work = Meter(limits.CHECK_WORK_MAX, limits.CHECK_CPU_S, clock.thread_time)
+        self.time = Meter(limits.PLAYED_HOURS_MAX * HOUR)
+        self.commands = Meter(limits.PLAYED_COMMANDS_MAX)
 
     @contextmanager
     def charging(self) -> Iterator[None]:
         """Pay for what the engine charges in a block. One line's budget per block also limits memory."""
-        budget = Budget()
         try:
-            with use_budget(budget):
+            with use_budget(Budget()) as budget:
                 yield
         except (BudgetExceeded, RecursionError):
-            raise LimitReached from None
+            raise TooMuchWork from None
         if budget.left < 0:
-            raise LimitReached
-        self.spend(WORK_MAX - budget.left)
+            raise TooMuchWork
+        self.work.spend(WORK_MAX - budget.left)
 
 
 def scenario_of(draft: Draft, step: str) -> tuple[str, str]:
@@ -87,13 +75,13 @@ class Moment(NamedTuple):
 
 
 class PlayedLab(Runner):
-    """A runner that queues its lines as a host does, so that they can outlast a cue, and stays within a check's allowance."""
+    """A runner that queues its lines as a host does, so that they can outlast a cue, and stays within a check's limits."""
 
-    def __init__(self, moment: Moment, allowance: Allowance) -> None:
-        allowance.spend(len(moment.snapshot.content) * CHECKPOINT_BYTE_WORK)
+    def __init__(self, moment: Moment, meters: Meters) -> None:
+        meters.work.spend(len(moment.snapshot.content) * CHECKPOINT_BYTE_WORK)
         super().__init__(moment.snapshot.thaw())
         self.marks = dict(moment.marks)
-        self.allowance, self._queue = allowance, LineQueue()
+        self.meters, self._queue = meters, LineQueue()
         self.waiting: list[str] = []
         """The IDs of the lines that haven't been typed yet, in order."""
         self.results: dict[str, TerminalCommand] = {}
@@ -102,24 +90,24 @@ class PlayedLab(Runner):
         """Why the lab refused a line, by ID."""
 
     @classmethod
-    def open(cls, draft: Draft, step: str, allowance: Allowance) -> "PlayedLab":
+    def open(cls, draft: Draft, step: str, meters: Meters) -> "PlayedLab":
         """Return the lab that a class, or a step of its lesson, starts with."""
         if task := draft.sheet.challenge:
-            return cls(Moment(Snapshot.of(open_fresh_lab(task)), {}), allowance)
+            return cls(Moment(Snapshot.of(open_fresh_lab(task)), {}), meters)
         name, content = scenario_of(draft, step)
         content = with_school_images(content, school_images())
         genesis = Genesis(DEFAULT_SEED, name, content, CREATED_AT)
-        return cls(Moment(first_snapshot(genesis), {}), allowance)
+        return cls(Moment(first_snapshot(genesis), {}), meters)
 
     def save(self) -> Moment:
         """Return the lab's current state, without the lines that are still waiting."""
         snapshot = Snapshot.of(self.lab)
-        self.allowance.spend(len(snapshot.content) * CHECKPOINT_BYTE_WORK)
+        self.meters.work.spend(len(snapshot.content) * CHECKPOINT_BYTE_WORK)
         return Moment(snapshot, dict(self.marks))
 
     def send(self, scene_id: str, lines: list[str], files: dict[str, str]) -> list[str]:
         """Queue a scene's lines, type those that can run now, and return their IDs."""
-        self.allowance.spend(commands=len(lines))
+        self.meters.commands.spend(len(lines))
         body = {"lines": lines, "files": files, "echo": scene_id}
         self._queue.take(Message("scene", scene_id, actors.CLASS_ACTOR, "", body))
         ids = [f"{scene_id}-{number}" for number in range(len(lines))]
@@ -132,17 +120,18 @@ class PlayedLab(Runner):
         lab, start = self.lab, self.lab.now
         due = lab.next_due() if self.waiting else None
         end = min(until, start + STEP_TIME, until if due is None else due)
-        with self.allowance.charging():
+        with self.meters.charging():
             events = lab.advance(end, STEP_EVENTS, watch=observer).events
         stops = observer.watch.stops.values() if observer else ()
         conditions = sum(compile_expression(stop.when).work for stop in stops if stop.when)
         work = events * EVENT_WORK + conditions * (events + (lab.now - start) // SECOND)
-        self.allowance.spend(work, lab.now - start)
+        self.meters.work.spend(work)
+        self.meters.time.spend(lab.now - start)
         self._type()
 
     def _type(self) -> None:
         while True:
-            with self.allowance.charging():
+            with self.meters.charging():
                 messages = self._queue.next_commands(self.lab, [])
             for message in messages:
                 self._submit(message)
@@ -162,7 +151,7 @@ class PlayedLab(Runner):
         except Refused as refused:
             self.refusals[line_id] = refused.reason
             return
-        with self.allowance.charging():
+        with self.meters.charging():
             answer = self.lab.submit(command, message.id, message.actor)
         if isinstance(answer, RefusedCommand):
             self.refusals[line_id] = answer.reason

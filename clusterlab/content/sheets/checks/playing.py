@@ -7,12 +7,13 @@ from django.utils.translation import gettext
 from clusterlab.content.lessons.scenes import END, GOAL, LATE, RETRY, extract_values
 from clusterlab.content.problems import Problem, warning
 from clusterlab.content.sheets.checks import findings
-from clusterlab.content.sheets.checks.played_lab import Allowance, LimitReached, Moment, PlayedLab
+from clusterlab.content.sheets.checks.played_lab import Meters, Moment, PlayedLab
 from clusterlab.content.sheets.checks.reading import condition_of, describe_broken_condition
 from clusterlab.content.sheets.cues import Cue, CuePart, SheetQuestion
 from clusterlab.content.sheets.language.draft import CueSource, Draft
 from clusterlab.content.sheets.language.lines import Line
 from clusterlab.content.sheets.values import fill_values
+from simulation.kernel.meter import TooMuchWork
 from simulation.kernel.units import MINUTE, SECOND, Duration
 from simulation.lab.conditions.observer import Observer
 from simulation.lab.workloads import list_workloads
@@ -26,9 +27,9 @@ class SheetPlayer:
     """Plays the valid lines of one cue sheet."""
 
     def __init__(self, draft: Draft) -> None:
-        self.draft, self.allowance = draft, Allowance()
+        self.draft, self.meters = draft, Meters()
         self.problems: list[Problem] = []
-        self.stage = PlayedLab.open(draft, draft.sheet.cues[0].restart or "", self.allowance)
+        self.stage = PlayedLab.open(draft, draft.sheet.cues[0].restart or "", self.meters)
         self.is_running = True
         self.line = 0
         """The number of the line that is being played."""
@@ -51,7 +52,7 @@ class SheetPlayer:
         try:
             for number, (cue, source) in enumerate(zip(cues, self.draft.sources, strict=True)):
                 self._play_cue(number, cue, source)
-        except LimitReached:
+        except TooMuchWork:
             self.stopped_at = self.line
             return self.problems
         for asked, source in self.undecided.values():
@@ -102,10 +103,10 @@ class SheetPlayer:
 
     def _switch_lab(self, number: int, cue: Cue) -> None:
         if cue.revisit:
-            self.stage = PlayedLab(self.bookmarks[cue.revisit], self.allowance)
+            self.stage = PlayedLab(self.bookmarks[cue.revisit], self.meters)
             self.is_running = False
         elif cue.restart is not None and number:
-            self.stage = PlayedLab.open(self.draft, cue.restart, self.allowance)
+            self.stage = PlayedLab.open(self.draft, cue.restart, self.meters)
             self.is_running = True
         if cue.bookmark:
             self.bookmarks[cue.bookmark] = self.stage.save()

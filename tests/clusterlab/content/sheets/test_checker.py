@@ -205,12 +205,12 @@ def test_manifests_count_toward_the_size_limit() -> None:
 def test_a_check_runs_as_a_job_in_its_owners_language() -> None:
     with translation.override("ko"):
         job = check_jobs.start(1, "cue\npower-off worker-9", {})
-    assert check_jobs.poll(1, job) is None
+    assert check_jobs.find(1, job).ended_at is None
 
     worker.run_next(HEAVY)
 
-    (problem,) = check_jobs.poll(1, job) or ()
-    (for_others,) = check_jobs.poll(2, job) or ()
+    (problem,) = check_jobs.problems_of(check_jobs.find(1, job))
+    (for_others,) = check_jobs.problems_of(check_jobs.find(2, job))
     assert (problem.line, '"worker-9" 머신이 없어요' in problem.text) == (2, True)
     assert "didn’t finish" in for_others.text
 
