@@ -128,8 +128,11 @@ def record(lab: str, id: str, number: int) -> None:
     try:
         if lease.tries() <= limits.CHAOS_TRIES_MAX:
             recording = record_failure(start, test.plan.failures[number], test.results[number])
-    finally:
-        recordings.save(name, recording)
+    except OUTAGES:
+        raise
+    except Exception:
+        log.exception("Could not record a failure in lab %s", lab)
+    recordings.save(name, recording)
 
 
 @shared_task(name="chaos.forget_tests", ignore_result=True)

@@ -80,8 +80,8 @@ def backoff_s(tries: int) -> int:
 
 
 def _expiry(tries: int) -> float:
-    # The lease grows too, in case this job is what kills the workers.
-    return clock.time() + max(limits.LEASE_S, backoff_s(tries))
+    # A persistent job that has lost so many workers may be what kills them.
+    return clock.time() + (limits.LEASE_S if tries <= limits.TRIES_MAX else backoff_s(tries))
 
 
 def claim(queue: str) -> Lease | None:

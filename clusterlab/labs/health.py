@@ -76,12 +76,12 @@ def _is_writable() -> bool:
 
 def _stalled_queues() -> list[str] | None:
     """Return the names of the stalled queues, or None if the queues can't be read."""
+    close_old_connections()
     try:
         return [queue.name for queue in status.read_queues() if queue.is_stalled]
     except (Error, redis.RedisError, OSError):
-        return None
-    finally:
         connection.close()
+        return None
 
 
 _QUEUES = SingleFlightCheck(_stalled_queues)

@@ -34,8 +34,6 @@ FAILURES_SHOWN_MAX = 200
 """Failed scores that a course's LMS page lists."""
 JOB_S = 20
 """How long one Celery job keeps starting new calls to an LMS."""
-LEASE_S = 60
-"""How long a score or a roster waits after its worker was killed."""
 RETRY_FIRST_S = 10
 """The wait after a score's first failure. It doubles each time."""
 RETRY_S_MAX = 3_600

@@ -1,4 +1,4 @@
-"""Syncs a course's roster from the LMS. It's queued and leased like a score."""
+"""Syncs a course's roster from the LMS. It's queued and retried like a score."""
 
 from collections.abc import Callable
 
@@ -22,13 +22,13 @@ def sync_if_stale(context: Context) -> None:
 
 
 def claim() -> Context | None:
-    """Lease the next roster that is due."""
+    """Return the next roster that is due, and schedule its next try."""
     now = clock.time()
     due = Context.objects.filter(
         sync_at__lte=now, platform__next_call_at__lte=now, course__deleted_at=None
     )
     while context := due.select_related("platform", "course").order_by("sync_at").first():
-        until = now + max(limits.LEASE_S, backoff_s(context.sync_tries))
+        until = now + backoff_s(context.sync_tries)
         if _unchanged(context).update(sync_at=until, sync_tries=context.sync_tries + 1):
             context.sync_at = until
             return context
@@ -36,7 +36,7 @@ def claim() -> Context | None:
 
 
 def sync(context: Context, keep_alive: Callable[[], object]) -> None:
-    """Sync a leased roster. A Failure is recorded and raised again."""
+    """Sync a claimed roster. A Failure is recorded and raised again."""
     # Anyone who launches for the first time during the sync may be missing from its pages.
     known = dict(context.members.filter(is_active=True).values_list("sub", "pk"))
     staff = context.course.staff.filter(user__lti_account__platform=context.platform)

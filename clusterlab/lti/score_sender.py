@@ -1,7 +1,7 @@
 """Sends queued scores.
 
-The database is the queue: a score is waiting while it has a `send_at`. A worker leases it by moving that time
-ahead, so a killed worker loses nothing. The LMS replaces a score instead of adding to it, so it's safe to send
+The database is the queue: a score is waiting while it has a `send_at`. The job moves that time to the next try
+before it sends, so a killed worker loses nothing. The LMS replaces a score instead of adding to it, so it's safe to send
 one twice. By default, Canvas also counts each score as a submission that was made just now, so a score says when
 the work was done, and only the first one is a submission.
 """
@@ -27,17 +27,15 @@ def backoff_s(tries: int) -> int:
 
 
 def claim() -> Score | None:
-    """Lease the next score that is due."""
+    """Return the next score that is due, and schedule its next try in case this one never ends."""
     now, platform = clock.time(), "link__context__platform"
     due = score_queue.deliverable().filter(
         send_at__lte=now, **{f"{platform}__next_call_at__lte": now}
     )
     due = due.select_related(platform, "link__assignment", "member__student__course")
     while score := due.order_by(f"{platform}__next_call_at", "send_at").first():
-        # The lease grows too, in case this score is what kills the workers.
-        until = now + max(limits.LEASE_S, backoff_s(score.tries))
         if _unchanged(score).update(
-            send_at=until, tries=score.tries + 1, revision=score.revision + 1
+            send_at=now + backoff_s(score.tries), tries=score.tries + 1, revision=score.revision + 1
         ):
             score.revision += 1
             return score
@@ -45,7 +43,7 @@ def claim() -> Score | None:
 
 
 def send(score: Score) -> None:
-    """Send a leased score. A Failure is recorded and raised again."""
+    """Send a claimed score. A Failure is recorded and raised again."""
     try:
         _deliver(score)
     except Failure as failure:

@@ -7,7 +7,8 @@ import pytest
 from django.test import Client
 
 from clusterlab.chaos import jobs, limits, storage
-from clusterlab.jobs import queues, worker
+from clusterlab.jobs import lease, queues, worker
+from clusterlab.jobs.limits import LEASE_S
 from clusterlab.jobs.models import HEAVY
 from clusterlab.runtime import keys
 from clusterlab.runtime.host import persistence
@@ -154,6 +155,26 @@ def test_what_if_opens_the_lab_exactly_as_it_was_at_any_moment(owner):
         assert (archive.restore(fork).universe.digest(), fork.pace["paused"]) == (digest, True)
     assert owner.link.lab.journal.count() == 3
     assert owner.client.post(owner.url("what-if"), {"at": "soon"}).status_code == 409
+
+
+def test_a_worker_that_loses_its_lease_leaves_the_recording_to_the_next_one(
+    owner, clock, monkeypatch
+):
+    owner.test_nodes()
+    url = owner.url(f"chaos/{owner.state()['current']['id']}/0")
+    owner.client.get(url)
+    held = lease.claim(HEAVY)
+    held.is_lost, held.renew = True, lambda: None
+
+    with monkeypatch.context() as patch:
+        # A small lab's node failure ends before its first time slice.
+        patch.setattr(jobs, "record_failure", lambda *_: lease.check())
+        worker.run(held)
+    assert owner.client.get(url).status_code == 202
+    clock.advance(LEASE_S + 1)
+    worker.run_next(HEAVY)
+
+    assert owner.client.get(url).status_code == 200
 
 
 def test_the_page_stops_waiting_for_a_recording_that_was_canceled(owner):

@@ -15,8 +15,10 @@ from clusterlab.jobs import lease, limits, worker
 from clusterlab.jobs.models import Job
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import challenge
+from clusterlab.practice import attempts
 from clusterlab.practice.models import GRADED
 from clusterlab.runtime import keys
+from clusterlab.runtime.models import Lab
 from tests.clusterlab.authoring.author import FILES, Author
 from tests.clusterlab.chaos.test_hosted import NODES, Owner
 from tests.clusterlab.classroom.live.test_goals import GOAL, work
@@ -54,6 +56,26 @@ def chaos_test():
     return lambda: len({each.id for each in storage.load(lab).current.results}) == 4
 
 
+def chaos_recording():
+    owner = Owner()
+    owner.test_nodes()
+    url = owner.url(f"chaos/{owner.state()['current']['id']}/0")
+    owner.client.get(url)
+    return lambda: owner.client.get(url).status_code == 200
+
+
+def task_lab():
+    learner = Candidate()
+    attempts.open_task(learner.attempt, 1)
+    return lambda: learner.state()["lab"]["id"] == Lab.objects.get().id
+
+
+def list_of_checks():
+    author = Author().record([], ["kubectl run hello --image=nginx:1.27"])
+    url = author.post("lab/options")["url"]
+    return lambda: "hello" in author.client.get(url).content.decode()
+
+
 def trace():
     owner, path = scale_pay()
     owner.client.get(owner.url(path))
@@ -69,7 +91,7 @@ def authors_check():
 
 def cue_sheet_check():
     job = check_jobs.start(1, "cue\npower-off worker-9", {})
-    return lambda: [each.line for each in check_jobs.poll(1, job)] == [2]
+    return lambda: [each.line for each in check_jobs.problems_of(check_jobs.find(1, job))] == [2]
 
 
 def class_goal():
@@ -105,7 +127,18 @@ def kill_a_worker(statement: str) -> None:
 @pytest.mark.parametrize("statement", ["", '"jobs_job"."lease" ='], ids=["unsaved", "saved"])
 @pytest.mark.parametrize(
     "start",
-    [grade, challenge_test, chaos_test, trace, authors_check, cue_sheet_check, class_goal],
+    [
+        grade,
+        task_lab,
+        challenge_test,
+        chaos_test,
+        chaos_recording,
+        trace,
+        authors_check,
+        list_of_checks,
+        cue_sheet_check,
+        class_goal,
+    ],
     ids=lambda start: start.__name__,
 )
 def test_a_job_finishes_once_after_its_worker_was_killed(start, statement, clock):

@@ -6,14 +6,18 @@ import pytest
 import redis
 
 from clusterlab.celery import app
+from clusterlab.chaos import storage
+from clusterlab.chaos.jobs import start_test
 from clusterlab.jobs import lease, limits, queues, worker
 from clusterlab.jobs.kinds import AGAIN, KINDS, Kind
 from clusterlab.jobs.models import CANCELED, FAILED, HEAVY, INTERACTIVE, WORKER_LOST, Job
+from clusterlab.practice.models import Attempt
 from clusterlab.runtime import keys
+from clusterlab.runtime.labs import lifecycle
 from clusterlab.trace.jobs import trace
 from simulation.kernel.budget import charge
 from simulation.kernel.limits import SLICE_WORK
-from tests.clusterlab.practice.candidate import run_jobs
+from tests.clusterlab.practice.candidate import Candidate, run_jobs, stay_up
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -101,17 +105,26 @@ def test_heavy_jobs_leave_the_grading_workers_a_thread(define):
     assert lease.claim(HEAVY)
 
 
-def test_periodic_work_runs_during_a_flood_of_heavy_jobs(define, monkeypatch):
-    order = []
-    kind = define(order.append)
-    monkeypatch.setattr(app.tasks["practice.sweep"], "run", lambda: order.append("sweep"))
-    for number in range(50):
-        kind.enqueue(number)
+def test_periodic_work_runs_during_a_flood_of_chaos_tests(clock):
+    exam = Candidate("drill").open()
+    labs = [lifecycle.open_lab().lab_id for _ in range(20)]
+    for lab in labs:
+        start_test(lab)
+    stay_up(clock, 1)
+    Attempt.objects.update(clock_start=clock.time() - exam.attempt.limit_s)
 
     app.send_task("practice.sweep")
-    run_jobs("tasks")
+    run_jobs("tasks", until=lambda: exam.attempt.finished_at)
 
-    assert (order.index("sweep"), len(order)) == (1, 51)
+    assert exam.attempt.finished_at
+    assert 0 < sum(storage.load(lab).current.step for lab in labs) <= 2
+
+
+def test_every_try_of_a_job_is_taken_over_within_15_seconds(define, clock):
+    define(print).enqueue()
+    for _ in range(limits.TRIES_MAX + 1):
+        assert lease.claim(HEAVY)
+        clock.advance(15 - limits.PULSE_S)
 
 
 def test_a_worker_that_lost_its_lease_cannot_end_the_job(define, clock):

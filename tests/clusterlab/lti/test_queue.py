@@ -116,13 +116,13 @@ def test_a_lesson_is_sent_before_anyone_has_launched_its_link(lms):
     assert [(each["column"], each["scoreGiven"]) for each in lms.scores] == [("1", 5)]
 
 
-def test_a_killed_workers_score_is_sent_when_its_lease_ends(lms, submission, clock):
+def test_a_killed_workers_score_is_sent_within_15_seconds(lms, submission, clock):
     earn(submission, 1)
     assert score_sender.claim()
 
     jobs.work()
     assert lms.points() == []
-    clock.advance(limits.LEASE_S + 1)
+    clock.advance(LEASE_S + 1)
     jobs.work()
     assert lms.points() == [10]
 

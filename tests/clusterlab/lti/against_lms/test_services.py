@@ -147,7 +147,7 @@ def test_a_score_survives_a_worker_that_is_killed_while_sending_it(lms, instruct
     # The worker took its lease on the real clock.
     clock.advance(time.time() - clock.time())
     for _ in range(2):
-        clock.advance(limits.LEASE_S + 1)
+        clock.advance(limits.RETRY_FIRST_S + 1)
         jobs.work()
 
     assert lms.grades() == {"student-01": ["50%"], "student-02": ["100%"]}
