@@ -13,7 +13,7 @@ shows: deployment("{app}").exists
 checks:
   runs:
     points: 2
-    do:
+    do: &replace-pods
       - kubectl label namespace default pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=latest --overwrite
       - kubectl delete replicaset -l app={app}
       - wait 5s
@@ -26,10 +26,13 @@ checks:
       rejected: size(pods("{app}")) == 0 && deployment("{app}").replicas > 0
   writes:
     points: 2
+    # A pod from before the learner's last change mustn't take the write.
+    before: *replace-pods
+    given: deployment("{app}").ready > 0
     do:
       - kubectl exec deployment/{app} -- touch /{folder}/test && echo yes > wrote.txt || echo no > wrote.txt
     expect: file("wrote.txt").startsWith("yes")
-    within: 1s
+    within: 20s
     near:
       down: deployment("{app}").ready == 0
   guarded:
@@ -66,6 +69,18 @@ partial:
     earns: []
     says: {runs: root}
     do: [*volume, *context, sed -i /runAsUser/d app.yaml, *apply]
+  an-old-pod-still-runs:
+    earns: []
+    says: {runs: root, writes: down}
+    do:
+      - kubectl label namespace default pod-security.kubernetes.io/enforce=privileged --overwrite
+      - kubectl rollout restart deployment/{app}
+      - kubectl rollout status deployment/{app}
+      - kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite
+      - *volume
+      - *context
+      - sed -i /runAsUser/d app.yaml
+      - *apply
   only-the-volume:
     earns: []
     says: {runs: rejected}
