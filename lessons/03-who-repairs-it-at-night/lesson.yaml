@@ -58,7 +58,7 @@ steps:
     after: {light: [server-b, server-c]}
 
   - id: evening
-    recall: {first: true, right: c, about: build-once-run-anywhere/lose/do}
+    recall: {first: true, right: c, about: build-once-run-anywhere/lose/do, outcome: lose/after}
 
   - id: help
     do:

@@ -115,6 +115,8 @@ class Recall(Record):
     """If this is empty, only missed questions are asked."""
     about: str = ""
     """The picture that goes with the question, as LESSON/STEP/PHASE."""
+    outcome: str = ""
+    """The picture from the same lesson that replaces it once the question is answered, as STEP/PHASE."""
     first: bool = False
     """The text has the question before the step's `say`. Either way, it's asked before the lesson's opening."""
 

@@ -326,7 +326,7 @@ def _recall(run: Run, lesson: Lesson, language: str) -> dict[str, Any] | None:
         context = {}
         # A school's lesson may have taken the name that a built-in question refers to.
         if source and (source.course or not lesson.course):
-            context = _origin(source, position, language)
+            context = _origin(source, (choice and here.recall.outcome) or position, language)
             taken = Run.objects.filter(person=run.person, lesson=name)
             if 0 < source.course < lesson.course and not taken.exists():
                 context["from"]["skipped"] = True

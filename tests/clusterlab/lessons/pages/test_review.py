@@ -7,8 +7,10 @@ from typing import Any
 import pytest
 from django.test import Client
 
+from clusterlab.accounts.models import Person
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.lessons.models import Run
+from clusterlab.lessons.pages.lesson_page import serialize_run
 from clusterlab.lessons.runs.verdicts import outcome_position
 from tests.clusterlab.learner import Learner
 
@@ -120,6 +122,18 @@ def test_a_missed_prediction_is_reviewed_with_its_own_picture() -> None:
     answered = learner.state["recall"]
     assert answered["verdict"]["result"] == "wrong"
     assert answered["picture"]["url"] == "/lesson/a-node-dies/still/ask/after?edition=2"
+
+
+def test_an_answered_review_question_shows_its_outcome() -> None:
+    lesson = all_lessons()["who-repairs-it-at-night"]
+    run = Run(person=Person.objects.create(), lesson=lesson.name, step="evening", phase="recall")
+
+    asked = serialize_run(run, lesson, "en")["recall"]
+    run.answers = {"evening/recall": {"choice": "b"}}
+    answered = serialize_run(run, lesson, "en")["recall"]
+
+    assert "/still/lose/do?" in asked["picture"]["url"]
+    assert "/still/lose/after?" in answered["picture"]["url"]
 
 
 def test_the_next_step_shows_an_outcome_that_has_no_explanation() -> None:
