@@ -170,7 +170,7 @@ steps:
     rule: {about: summary/rule}
 
   - id: your-turn
-    figures: ["ingress http://{host}/{path}/42 plain ports web site api"]
+    figures: ["ingress http://{host}/{path}/42 tested plain ports web site api"]
     challenge:
       hints_done:
         - 'objects("Ingress").size() > 1 && objects("Ingress").exists(i, i.spec.rules.exists(r, r.host == "{host}" && r.http.paths.size() > 1))'

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.course_player import CoursePlayer
@@ -55,3 +56,28 @@ def test_each_outcome_is_in_the_picture(visit: Visit) -> None:
     expect(player.page.locator("#place")).to_be_hidden()
     assert player.column.bounding_box()["width"] == player.page.viewport_size["width"]
     assert checked == set(INGRESS)
+
+
+@pytest.mark.parametrize(("rule", "fails"), [("/42*", ""), ("", "/7/photo")])
+def test_a_failed_challenge_replays_the_address_that_fails(
+    visit: Visit, rule: str, fails: str
+) -> None:
+    visitor = visit()
+    page = visitor.page
+    page.goto(visitor.site.url)
+    page.locator(".path li", has_text="Letting outside traffic in").get_by_role("button").click()
+    host = page.locator("[data-check=site] code").first.inner_text()
+    address = host + page.locator("[data-check=api] code").first.inner_text()
+    port = page.locator("#place .backends code").last.inner_text()
+    page.get_by_role("tab", name="Terminal").click()
+    visitor.enter_command(
+        f"kubectl create ingress store '--rule={host}/*=site:80' '--rule={address}{rule}=api{port}'"
+    )
+    visitor.wait_for_output("store created")
+
+    page.get_by_role("button", name="Test my solution").click()
+
+    expect(page.locator("#replay")).to_be_visible()
+    expect(page.locator("#place .window-bar")).to_have_text(f"http://{address}{fails}")
+    expect(page.locator("#place .window-page")).to_have_text("Served by site")
+    expect(page.locator("#place .route.matched")).to_contain_text("site")

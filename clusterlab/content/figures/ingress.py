@@ -22,7 +22,7 @@ def _shows(tables: Tables, words: Sequence[str]) -> list[str]:
         return [*names, "nginx"]
     if any(word.startswith("tls=") for word in words):
         return [*names, "files", "secret"]
-    options = ("plain", "ports", "later")
+    options = ("plain", "ports", "later", "tested")
     named = [word for word in words if word not in options and not caller_names([word])]
     routed = (
         rule["service"] for row in tables.get("ingress", {}).values() for rule in row["rules"]

@@ -9,20 +9,27 @@ choices:
   port: ["3000", "5000", "9000"]
 setup: [kubectl apply -f shop.yaml]
 files: [ingress.yaml, shop.yaml]
+# The replay shows the address that a check loads, so the path and what's under it are separate checks.
 checks:
   api:
     points: 1
-    do: ["load 20/s http://{host}/{path}/42", wait 10s]
-    expect: '["", "/42", "/7/photo"].all(p, request("http://{host}/{path}" + p).pod.startsWith("api-"))'
+    do: ["load 20/s http://{host}/{path}", wait 10s]
+    expect: request("http://{host}/{path}").pod.startsWith("api-")
     within: 1s
     near:
       older: >-
         request("http://{host}/{path}").code >= 500
         && objects("Ingress").filter(i, "{host}/{path}" in ingress(i.metadata.name).paths).size() > 1
       backend: request("http://{host}/{path}").code >= 500
-      exact: request("http://{host}/{path}").pod.startsWith("api-")
       narrow: request("http://{host}/{path}/42").pod.startsWith("api-")
       other-app: request("http://{host}/{path}").pod != ""
+  subpaths:
+    points: 1
+    do: ["load 20/s http://{host}/{path}/7/photo", wait 10s]
+    expect: '["/42", "/7/photo"].all(p, request("http://{host}/{path}" + p).pod.startsWith("api-"))'
+    within: 1s
+    near:
+      exact: request("http://{host}/{path}").pod.startsWith("api-")
   site:
     points: 1
     do: ["load 20/s http://{host}/about", wait 10s]
@@ -85,9 +92,9 @@ partial:
       - kubectl create ingress better --class=nginx "--rule={host}/{path}*=api:{port}"
     says: {api: older}
   an-exact-path:
-    earns: [site]
+    earns: [api, site]
     do: [*site, 'kubectl create ingress api --class=nginx "--rule={host}/{path}=api:{port}"']
-    says: {api: exact}
+    says: {subpaths: exact}
   instead-of-the-shop:
     earns: []
     do: [kubectl delete ingress shop, *site]

@@ -21,14 +21,17 @@ const LOCK_ICON = "M4 7.5h8V13H4zM5.5 7.5V5a2.5 2.5 0 0 1 5 0v2.5";
 export const draw = (view, url, ...options) => browser(view, url, options);
 
 /**
- * Draw the browser. `options` may include "compact", "later" and "plain".
+ * Draw the browser. `options` may include "compact", "later", "plain" and "tested".
  * @param {(url: string, page: any) => any} [below] draws what follows it. `page` is null unless one has loaded.
  */
 export function browser(view, url, options, below = null) {
   const isCompact = options.includes("compact");
   const isWaiting = options.includes("later") && !view.explains && !wasRequested(view.store, url);
   if (view.lab && !isWaiting) return h(LiveBrowser, { key: view.lab.address, view, url, isCompact, isPlain: options.includes("plain"), below });
-  const content = isWaiting ? notice("", t("Not opened yet")) : stillNotice(view.store, url);
+  // A replay shows the address that its check sends requests to.
+  const [tested] = (options.includes("tested") && Object.entries(view.store.table("route")).find(([, route]) => route.rps)) || [];
+  if (tested) url = `http://${tested}`;
+  const content = isWaiting ? notice("", t("Not opened yet")) : stillNotice(view.store, url, Boolean(tested));
   return [windowOf(view, isCompact || !isWaiting, { "data-waiting": isWaiting || null }, h("div", { class: "window-bar" }, h("code", null, url)), h("div", { class: "window-page" }, content)),
     below?.(isWaiting ? "" : url, null)];
 }
@@ -42,11 +45,13 @@ const windowOf = (view, isCompact, props, ...content) =>
 const notice = (tone, title, text) => h("div", { class: `browser-notice ${tone}` }, h("h3", null, title), text && h("p", null, text));
 
 /** A still picture can't load a page, but its tables say how the customers' requests were doing. */
-function stillNotice(store, url) {
+function stillNotice(store, url, namesService) {
   const route = store.table("route")[url.replace("http://", "")];
   if (!route?.rps) return notice("", t("A customer’s browser"));
   if (route.ok + route.slow === 0) return notice("bad", t("This page isn’t working"));
-  return Object.values(route.failed).some(Boolean) ? notice("warn", t("The page only loads sometimes")) : notice("ok", t("The page loads"));
+  if (Object.values(route.failed).some(Boolean)) return notice("warn", t("The page only loads sometimes"));
+  // It may be the wrong app that responds, so this doesn't look like a success.
+  return namesService ? notice("", sentence(t("Served by `{name}`"), { name: route.service.split("/")[1] })) : notice("ok", t("The page loads"));
 }
 
 class LiveBrowser extends Component {

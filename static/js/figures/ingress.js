@@ -12,7 +12,7 @@ import "../../css/figures/ingress.css";
 
 const CONTROLLER = "ingress-nginx";
 const NO_REQUESTS = { rps: 0, errors: 0, slow: 0 };
-const OPTIONS = ["plain", "ports", "nginx", "later"];
+const OPTIONS = ["plain", "ports", "nginx", "later", "tested"];
 
 export function draw(view, ...words) {
   const { store } = view;
