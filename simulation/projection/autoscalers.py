@@ -84,13 +84,17 @@ def _unless(verdict: behavior.NormalizedReplicas | None, usual: str) -> str:
 
 
 def _sum(each: MetricResult) -> Row:
-    """Return pods × used ÷ target = exact / 1000, rounded up to replicas."""
+    """Return pods × used ÷ target = exact / 1000, rounded up to replicas.
+
+    `measured` is what kubectl reports. `used` also counts the pods whose usage had to be assumed.
+    """
     found = each.recommendation
     return {
         "metric": metric_name(each.metric),
         "type": each.metric.get("type", ""),
         "percent": is_utilization_metric(each.metric),
         "pods": found.pods if found else 0,
+        "measured": found.current if found else 0,
         "used": found.used if found else 0,
         "target": found.target if found else 0,
         "exact": found.exact if found else 0,

@@ -8,7 +8,9 @@ import { layOut } from "../../static/js/views/stage/layout/layout.ts";
 import { routeWires } from "../../static/js/views/stage/layout/wires.ts";
 import { buildScene, naturalResource } from "../../static/js/views/stage/model/build.ts";
 import { textAt } from "../../static/js/views/stage/model/scene.ts";
+import { buildWorkloads } from "../../static/js/views/stage/model/workloads.ts";
 import { planFlights } from "../../static/js/views/stage/motion/flights.ts";
+import { Painter } from "../../static/js/views/stage/motion/painter.ts";
 import { requestStreams } from "../../static/js/views/stage/motion/streams.ts";
 import { setupOfFigures } from "../../static/js/views/stage/presets.ts";
 import { WHOLE_LAB } from "../../static/js/views/stage/view.ts";
@@ -187,4 +189,36 @@ test("a lesson's focus mutes the other pods, but leaves none out", () => {
   const { scene, block } = stage(lab([...SHOP, pod("web-c", "", { cpu: 2500 })]), LAPTOP, { setup });
   assert.deepEqual(["pay-a", "web-a", "web-c"].map((name) => block(name).block.marks), [[], ["muted"], []]);
   assert.deepEqual(scene.traffic.services.map(({ key }) => key), ["default/pay"]);
+});
+
+test("the autoscaler's card shows the measured usage, and says when pods without metrics hold it back", () => {
+  const text = (fields) => {
+    const store = lab(SHOP);
+    const sums = [{ metric: "cpu", percent: true, target: 50, measured: 130, used: 130, kept: "", missing: 0, unready: 0, trouble: "", ...fields }];
+    const autoscalers = { "default/web": { ns: "default", name: "web", workload: "default/Deployment/web", min: 4, max: 10, sums } };
+    const table = (name) => (name === "autoscaler" ? autoscalers : store.table(name));
+    const card = buildWorkloads({ store: { ...store, table }, setup: WHOLE_LAB }).find(({ term }) => term === "autoscaler");
+    return card.lines.flat().map((span) => span.text).slice(1);
+  };
+  assert.deepEqual(text({ used: 32, missing: 3, kept: "contradicted" }), ["CPU 130%, target 50%", "No metrics: 3 pods count as 0%"]);
+  assert.deepEqual(text({ used: 97, missing: 1 }), ["web 4–10", "CPU 130%, target 50%"]);
+  assert.deepEqual(text({ measured: 20, used: 80, missing: 3, kept: "contradicted" }), ["web 4–10", "CPU 20%, target 50%"]);
+});
+
+test("a paused picture only keeps the crosses of requests that are still failing", (context) => {
+  globalThis.requestAnimationFrame = () => 0;
+  context.after(() => delete globalThis.requestAnimationFrame);
+  const crossesAfter = (streams) => {
+    let strokes = 0;
+    const canvas = { getContext: () => pen };
+    const pen = { canvas, clearRect: () => (strokes = 0), lineTo: () => strokes++, setTransform() {}, beginPath() {}, moveTo() {}, arc() {}, stroke() {}, fill() {} };
+    const painter = new Painter(canvas);
+    const picture = { width: 10, height: 10, scale: 1, colors: {} };
+    painter.receive({ picture: { ...picture, streams: [failing], isRunning: true } });
+    painter.receive({ picture: { ...picture, streams, isRunning: false } });
+    return strokes / 2;
+  };
+  const failing = { key: "web failed", perSecond: 20, fails: true, legs: [{ points: [[0, 0], [5, 0]], color: "blue" }] };
+  assert.ok(crossesAfter([failing]) > 0);
+  assert.equal(crossesAfter([{ ...failing, key: "web served", fails: false }]), 0);
 });

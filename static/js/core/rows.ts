@@ -165,7 +165,7 @@ export interface AutoscalerRow {
   workload: string;
   min: number;
   max: number;
-  sums: { metric: string; percent: boolean; used: number; target: number; trouble: string }[];
+  sums: { metric: string; percent: boolean; measured: number; used: number; target: number; kept: string; unready: number; missing: number; trouble: string }[];
 }
 
 /** A workload in the Apps view. Its groups are its ReplicaSets, newest first. */

@@ -223,3 +223,17 @@ def test_a_replication_controller_is_scaled_as_well():
     lab.advance(lab.now + 30 * SECOND)
 
     assert "old    3         3         3" in typed(lab, "kubectl get rc").stdout
+
+
+def test_pods_on_dead_workers_count_as_idle_but_not_in_the_reported_usage() -> None:
+    lab = a_lab()
+    typed(lab, "kubectl autoscale deployment web --cpu=90% --min=6 --max=10")
+    for name in ("worker-1", "worker-2"):
+        lab.submit(commands.parse({"do": "power-off", "node": name}), name, "tester")
+    lab.advance(lab.now + 2 * MINUTE)
+
+    (cpu,) = FrameFolder(lab).snapshot()["autoscaler"]["default/web"]["sums"]
+
+    assert cpu["missing"] and cpu["kept"]
+    assert cpu["used"] < cpu["target"] < cpu["measured"]
+    assert f"cpu: {cpu['measured']}%/90%" in typed(lab, "kubectl get hpa").stdout

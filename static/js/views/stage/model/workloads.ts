@@ -4,7 +4,7 @@ import { appColor } from "../../../cluster/color.ts";
 import { scalableWorkloads } from "../../../cluster/inventory.ts";
 import type { AutoscalerRow, WorkloadRow } from "../../../core/rows.ts";
 import { quorumOf } from "../../../state/quorum.js";
-import { number, t } from "../../../words.js";
+import { many, number, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { type Card, type Level, present, type Span } from "./scene.ts";
 
@@ -65,12 +65,17 @@ function countsOf(view: View, key: string, { ready, wanted, images }: WorkloadRo
 }
 
 function autoscalerCard({ ns, name, min, max, sums: [sum] }: AutoscalerRow): Card {
-  const reading = sum?.percent && !sum.trouble && t("{metric} {used}%, target {target}%", { used: sum.used, target: sum.target, metric: sum.metric === "cpu" ? "CPU" : t("memory") });
+  const title: Span = { text: t("Autoscaler"), look: "title" };
+  const reading: Span = sum?.trouble ? { text: t("no metrics"), level: "warn" } : !sum?.percent ? { text: `${min}–${max}` } : {
+    text: t("{metric} {used}%, target {target}%", { used: sum.measured, target: sum.target, metric: sum.metric === "cpu" ? "CPU" : t("memory") }),
+    brief: `${sum.measured}% / ${sum.target}%`,
+  };
+  // Pods without usable metrics count as idle, which can keep the autoscaler from adding any.
+  const idle = sum?.percent && sum.kept && sum.used < sum.measured ? sum.missing + sum.unready : 0;
   return {
     key: `autoscaler ${ns}/${name}`, target: { kind: "HorizontalPodAutoscaler", key: `${ns}/${name}` }, term: "autoscaler", width: 11,
-    lines: [
-      [{ text: t("Autoscaler"), look: "title" }, { text: `${name} ${min}–${max}`, isOptional: true }],
-      [reading ? { text: reading, brief: `${sum.used}% / ${sum.target}%` } : sum?.trouble ? { text: t("no metrics"), level: "warn" } : { text: `${min}–${max}` }],
-    ],
+    lines: idle
+      ? [[title, reading], [{ text: many("No metrics: {n} pod counts as 0%", "No metrics: {n} pods count as 0%", idle), level: "warn" }]]
+      : [[title, { text: `${name} ${min}–${max}`, isOptional: true }], [reading]],
   };
 }

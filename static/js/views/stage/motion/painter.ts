@@ -64,7 +64,7 @@ export class Painter {
   /** By stream, the share of its interval until the next dot. */
   #due = new Map<string, number>();
   #dots: Dot[] = [];
-  #marks: { at: Point; age: number; drift: number }[] = [];
+  #marks: { key: string; at: Point; age: number; drift: number }[] = [];
   #frame = 0;
   #paintedAt = 0;
 
@@ -87,9 +87,10 @@ export class Painter {
     const startsOver = isResized || (!picture.isRunning && !this.#picture?.isRunning);
     this.#picture = picture;
     this.#due = new Map(picture.streams.map(({ key }) => [key, this.#due.get(key) ?? Math.random()]));
-    // A dot follows its stream when the picture rearranges, and disappears with it.
+    // A dot follows its stream when the picture rearranges. Dots and crosses disappear with their stream.
     const streams = new Map(picture.streams.map((stream) => [stream.key, stream]));
     this.#dots = this.#dots.flatMap((dot) => (dot.isMessage ? [dot] : streams.has(dot.key) ? [{ ...streams.get(dot.key)!, traveled: dot.traveled }] : []));
+    this.#marks = this.#marks.filter(({ key }) => streams.has(key));
     if (!startsOver) return;
     const messages = this.#dots.filter(({ isMessage }) => isMessage);
     [this.#dots, this.#marks] = [[], []];
@@ -116,7 +117,7 @@ export class Painter {
     this.#dots = this.#dots.filter((dot) => {
       if (isRunning || dot.isMessage) dot.traveled += seconds * SPEED;
       if (dot.traveled < 0 || locate(dot)) return true;
-      if (dot.fails) this.#marks.push({ at: dot.legs.at(-1)!.points.at(-1)!, age: 0, drift: Math.random() * 2 - 1 });
+      if (dot.fails) this.#marks.push({ key: dot.key, at: dot.legs.at(-1)!.points.at(-1)!, age: 0, drift: Math.random() * 2 - 1 });
       return false;
     });
     if (isRunning) this.#marks = this.#marks.filter((mark) => (mark.age += seconds) < CROSS_SECONDS);
