@@ -8,7 +8,7 @@ const event = (at, key, pod, params) => ({ at, subject: `Pod/default/${pod}`, re
 const act = (verb) => (at, pod, wanted, have) => event(at, `replicaset-${verb}`, pod, { replicaset: pod.replace(/-\w+$/, ""), wanted, have });
 const [created, deleted] = [act("creates"), act("deletes")];
 const storeWith = (...events) => ({ table: (name) => ({ settings: { lab: { opened: OPENED } }, story: { ...events } })[name] });
-const cart = { name: "cart", groups: [{ name: "cart-new", revision: 2 }] };
+const cart = { name: "cart", groups: [{ name: "cart-new", revision: 2 }, { name: "cart-old", revision: 1, wanted: 0, pods: [] }] };
 
 test("the latest decision has all of its pods, and none from earlier decisions or other Deployments", () => {
   const store = storeWith(created(130_000, "cart-new-a", 6, 3), created(140_000, "cart-new-b", 6, 3), created(140_010, "cart-new-c", 6, 3),

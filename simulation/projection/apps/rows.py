@@ -106,9 +106,10 @@ class RowBuilder:
         owners = [(each, self._pods_of(each)) for each in self._pod_owners(obj)]
         self._groups = [pods for _, pods in owners]
         wanted, ready = status.replica_counts(obj, self._groups)
-        shown = owners[:1] + [
+        # The previous ReplicaSet stays when it's empty, because an undo would scale it up again.
+        shown = owners[:2] + [
             (each, pods)
-            for each, pods in owners[1:]
+            for each, pods in owners[2:]
             if pods.pods or not isinstance(each, ReplicaSet) or each.spec.replicas
         ]
         containers = template_of(obj).spec.containers

@@ -79,7 +79,7 @@ def test_the_default_lab_has_one_row_per_workload_and_nothing_else(shop):
     assert pick([shop.tables["namespace"]["default"]], "pods", "ready", "omitted") == [(12, 12, 0)]
 
 
-def test_a_rollout_shows_both_replica_sets_until_the_old_one_is_empty(shop):
+def test_a_rollout_keeps_the_previous_replica_set_but_no_older_empty_ones(shop):
     shop.run("kubectl set image deployment/web web=shop.local/web:1.5")
 
     assert shop.rows[WEB]["status"] == "rolling-out"
@@ -89,7 +89,11 @@ def test_a_rollout_shows_both_replica_sets_until_the_old_one_is_empty(shop):
     ]
     shop.wait(3 * MINUTE)
     assert shop.rows[WEB]["status"] == ""
-    assert pick(shop.rows[WEB]["groups"], "revision", "counts") == [(2, {"r": 6})]
+    assert pick(shop.rows[WEB]["groups"], "revision", "counts") == [(2, {"r": 6}), (1, {})]
+
+    shop.run("kubectl set env deployment/web SALE=on")
+    shop.wait(3 * MINUTE)
+    assert pick(shop.rows[WEB]["groups"], "revision", "wanted") == [(3, 6), (2, 0)]
 
 
 def test_a_row_describes_its_templates_containers(shop):

@@ -29,12 +29,15 @@ function actionsOf(store: Tables, name: string): Action[] {
       ({ at, verb: VERBS[key]!, pod: subject.split("/").at(-1)!, replicaset, wanted, counted: have }));
 }
 
+/** Return a row's ReplicaSets, without the empty one that a finished rollout leaves. */
+export const activeGroups = (row: AppRow): AppRow["groups"] => row.groups.filter((group, i) => !i || group.wanted || group.pods.length);
+
 /** Return the controller's latest decision about one of a row's ReplicaSets, or null if it has been idle. */
 export function latestDecision(store: Tables, row: AppRow, now: number): Decision | null {
   const actions = actionsOf(store, row.name);
   const last = actions.at(-1);
   if (!last || last.at < store.table("settings").lab.opened || now - last.at > RECENT_MS) return null;
-  if (!row.groups.some((group) => group.name === last.replicaset)) return null;
+  if (!activeGroups(row).some((group) => group.name === last.replicaset)) return null;
   const isSame = (action: Action) => last.at - action.at < DECISION_MS && (["replicaset", "wanted", "counted"] as const).every((field) => action[field] === last[field]);
   // Two quick deletions lead to two decisions with the same numbers.
   return { ...last, pods: actions.filter(isSame).map((action) => action.pod).slice(-Math.abs(Number(last.wanted) - Number(last.counted))) };

@@ -6,7 +6,7 @@ import { nameSuffix, podStatus } from "../../../cluster/status.ts";
 import type { AppRow, DrainRow, PodRow, Tables } from "../../../core/rows.ts";
 import { between, lasting, many, number, span, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
-import { latestDecision, rolloutActions } from "./deployment-history.ts";
+import { activeGroups, latestDecision, rolloutActions } from "./deployment-history.ts";
 import { byAge, imageTag, isFinished, podKey } from "./pods.ts";
 import { type Card, present, type Span } from "./scene.ts";
 import { progress, type Timer, timersOf, tolerationMs } from "./timers.ts";
@@ -46,7 +46,7 @@ function controllerCard({ store, explains }: View, app: AppRow): Card {
   const what = decision && (decision.pods.length > 1 ? many("{n} pod", "{n} pods", decision.pods.length) : nameSuffix(decision.pods[0]));
   const outcome = !what ? (counted === app.wanted ? t("nothing to do") : t("waiting")) : decision.verb === "created" ? t("created {what}", { what }) : t("deleted {what}", { what });
   // During a rollout, each decision is about one version.
-  const group = app.groups.length > 1 && app.groups.find(({ name }) => name === decision?.replicaset);
+  const group = activeGroups(app).length > 1 && app.groups.find(({ name }) => name === decision?.replicaset);
   const steps = [t("wants {n}", { n: decision?.wanted ?? app.wanted }), t("counted {n}", { n: decision?.counted ?? counted }), outcome];
   return { ...card, lines: [present(heading, group && { text: imageTag(group.image), look: "code" }), [{ text: steps.join(" → "), level: decision ? "ok" : "" }]] };
 }
