@@ -47,3 +47,14 @@ test("a large cluster's tiles follow the quorum, even if no pod has changed", ()
 
   assert.deepEqual(["leader", "down"].map(letters), ["o", "r"]);
 });
+
+test("pods without a workload share a color if they share an app label", () => {
+  const bare = (name, app) => ({ ns: "default", name, app: name, workload: "", labels: { app }, created: 0 });
+  const pods = [{ ...bare("cart", "cart"), workload: "default/Deployment/cart" }, bare("cart-demo", "cart"), bare("cart-b2xkq", "test"), bare("cart-zt9lm", "test")];
+  const tables = { pod: { ...pods }, service: { "default/cart": { ns: "default", name: "cart", selector: { app: "test" }, lane: 1 } } };
+  const [cart, demo, first, second] = pods.map((pod) => appColor({ table: (name) => tables[name] }, pod));
+
+  assert.equal(demo, cart);
+  assert.equal(first, second);
+  assert.notEqual(first, cart);
+});

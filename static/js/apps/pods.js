@@ -35,7 +35,7 @@ function podTile(view, row, pod, size) {
   const color = appColor(view.store, known ?? { ns: row.ns, app: row.name, system: row.system });
   return pickable(view, "Pod", key, {
     as: Pod, size, status, class: size === "tile" ? "tile" : "square", label: describePod(pod, status), title: pod.name,
-    name: known?.app ?? row.name, detail: nameSuffix(pod.name), color, load: known?.cpu ? known.used_cpu / known.cpu : 0,
+    name: known?.app ?? row.name, detail: nameSuffix(pod.name, row.name), color, load: known?.cpu ? known.used_cpu / known.cpu : 0,
   });
 }
 

@@ -17,7 +17,11 @@ interface App {
   ns: string;
   app: string;
   labels?: Record<string, string>;
+  workload?: string;
 }
+
+/** A pod without a workload shares its color with the pods that have the same `app` label. */
+const colorName = ({ app, labels, workload }: App): string => (!workload && labels?.app) || app;
 
 /** Return an app's Service: the one that's named for it, or else one that selects its labels. */
 function serviceOf(store: Tables, { ns, app, labels = {} }: App): ServiceRow | undefined {
@@ -36,7 +40,8 @@ function lanesOf(store: Tables): Map<string, number> {
   if (cached?.services === services) return cached.lanes;
   const apps = new Map<string, PodRow>();
   for (const pod of Object.values(pods).sort((a, b) => a.created - b.created)) {
-    if (!pod.system && !apps.has(`${pod.ns}/${pod.app}`)) apps.set(`${pod.ns}/${pod.app}`, pod);
+    const key = `${pod.ns}/${colorName(pod)}`;
+    if (!pod.system && !apps.has(key)) apps.set(key, pod);
   }
   const taken = new Set(Object.values(services).filter((service) => !service.system).map(({ lane }) => lane % COLORS));
   const lanes = new Map<string, number>();
@@ -45,7 +50,7 @@ function lanesOf(store: Tables): Map<string, number> {
     const service = serviceOf(store, pod);
     let lane = services[key]?.lane ?? (service && !owners.has(service) ? service.lane : undefined);
     if (lane === undefined) {
-      lane = laneOfName(pod.app);
+      lane = laneOfName(colorName(pod));
       for (let tries = 0; tries < COLORS && taken.has(lane); tries++) lane = (lane + 1) % COLORS;
       taken.add(lane);
     } else if (service) owners.add(service);
@@ -58,5 +63,5 @@ function lanesOf(store: Tables): Map<string, number> {
 /** Return the CSS color of an app, or of one of its pods. */
 export function appColor(store: Tables, app: App & { system?: boolean }): string {
   if (app.system) return SYSTEM_COLOR;
-  return serviceColor({ lane: lanesOf(store).get(`${app.ns}/${app.app}`) ?? serviceOf(store, app)?.lane ?? laneOfName(app.app) });
+  return serviceColor({ lane: lanesOf(store).get(`${app.ns}/${colorName(app)}`) ?? serviceOf(store, app)?.lane ?? laneOfName(colorName(app)) });
 }

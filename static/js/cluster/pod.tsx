@@ -76,7 +76,7 @@ export function podProps(store: Tables, pod: PodRow) {
   return {
     status,
     name: pod.app.replace(/^kube-/, ""),
-    detail: nameSuffix(pod.name),
+    detail: nameSuffix(pod.name, pod.app),
     color: appColor(store, pod),
     label: describePod(pod, status),
     "data-kind": "Pod",

@@ -63,8 +63,12 @@ export function describePod(pod: Pick<PodRow, "name" | "status" | "node">, statu
 /** Leave out the part of a generated name that all replicas share. */
 export const shortName = (name: string): string => name.replace(/-\w{8,10}-(\w{5})$/, "-…-$1");
 
-/** Return the end of a pod's name, which tells it apart from the other replicas. */
-export function nameSuffix(name: string): string {
+/** Kubernetes generates suffixes without vowels, so that they don't spell words. */
+const GENERATED_SUFFIX = /-[^aeiouy013-]{5}$/;
+
+/** Return the end of a pod's name, which tells it apart from the other replicas. A bare pod is its own `app`, and a name that someone chose has no suffix. */
+export function nameSuffix(name: string, app = ""): string {
+  if (name === app && !GENERATED_SUFFIX.test(name)) return "";
   return name.includes("-") ? name.slice(name.lastIndexOf("-") + 1).slice(-5) : "";
 }
 

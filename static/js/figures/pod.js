@@ -79,7 +79,7 @@ function card(view, pod, options, call) {
   // A pod whose container has its own button can't be a button too.
   const asGroup = pod.specs.some(({ name }) => view.actions?.movable?.(name, pod.app)) && { onSelect: undefined, role: "group" };
   return pod.key
-    ? podCard(view, pod.key, { class: "capsule", "data-place": pod.app, ...asGroup, name: `${t("Pod")} ${pod.app}`, detail: [nameSuffix(pod.name), pod.node].filter(Boolean).join(" · ") }, content)
+    ? podCard(view, pod.key, { class: "capsule", "data-place": pod.app, ...asGroup, name: `${t("Pod")} ${pod.app}`, detail: [nameSuffix(pod.name, pod.app), pod.node].filter(Boolean).join(" · ") }, content)
     : h(Pod, { key: pod.app, class: "capsule", size: "card", status: "gone", name: pod.app, detail: t("Pod template"), ...highlightProps(view, [`pod/${pod.app}`]) }, content);
 }
 

@@ -3,6 +3,7 @@
 import { h } from "preact";
 import { isFailure } from "../browser/tab.js";
 import { namesOf as machinesOf } from "../cluster/inventory.ts";
+import { nameSuffix } from "../cluster/status.ts";
 import { sentence } from "../inspect/sentence.js";
 import { demandOf, healthOf } from "../state/demand.js";
 import { namesOf } from "../state/names.js";
@@ -121,7 +122,7 @@ function destination({ view, name, service, rate, has }, key, flow) {
   const rps = !has.replies && rate?.pods[key];
   const wireLabel = has.ports ? service?.target_ports[0] : rps > 0 && t("{n}/s", { n: number(Math.round(rps)) });
   // A relabeled pod belongs to another app, but its name hasn't changed.
-  const look = { name: pod.name.startsWith(`${name}-`) ? name : pod.app, names: [...namesOf(view.store, "Pod", key), pod.node] };
+  const look = { name: pod.name.startsWith(`${name}-`) && nameSuffix(pod.name, pod.app) ? name : pod.app, names: [...namesOf(view.store, "Pod", key), pod.node] };
   return h("div", { key, class: "destination" },
     link(isRefused ? "broken" : flow || "", flow && wireLabel),
     podCard(view, key, look,

@@ -47,7 +47,7 @@ function endpoint(view: FigureView, key: string): VNode {
   return (
     <div key={key}>
       {link(getsRequests ? (isRefusing ? "broken" : "flowing") : "")}
-      {podBlock(view, key, { size: "compact", name: nameSuffix(pod.name) || pod.name })}
+      {podBlock(view, key, { size: "compact", name: nameSuffix(pod.name, pod.app) || pod.name })}
     </div>
   );
 }
