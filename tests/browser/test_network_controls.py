@@ -37,12 +37,9 @@ def test_selecting_a_raffle_pod_three_times_wins_its_bicycle(visit: Visit) -> No
     page.reload()
     expect(page.get_by_text("Select a pod to take a ticket")).to_be_visible()
 
-    for count in (1, 2, 3):
-        page.locator("#diagram [data-place=raffle]").click()
-        expect(page.locator("#place .tickets b")).to_have_count(count)
-        # A click is ignored until the previous one's command has ended.
-        expect(page.locator("[data-control=ticket]")).to_have_attribute("aria-busy", "false")
+    page.locator("#diagram [data-place=raffle]").click(click_count=3)
 
+    expect(page.locator("#place .tickets b")).to_have_count(3)
     expect(page.get_by_role("img", name="Bicycle")).to_be_visible()
     expect(player.column).to_contain_text("Now scale to three pods.")
 

@@ -44,10 +44,8 @@ function Group({ controls, control }: Pick<Props, "controls" | "control">): VNod
   const isOnlyButton = hasItems && kind === "button" && items.length === 1;
   const hasOwnLabel = namesItem || isOnlyButton || (kind === "power" && items.length === 1) || (!hasItems && (kind === "button" || kind === "switch"));
   const labelOf = (name: string) => (namesItem ? label.replace("{item}", name) : isOnlyButton ? `${label}: ${name}` : name || label);
-  // The pods that a learner taps have no busy state to show.
-  const isBusy = kind === "tap" ? controls.items(control).some((item) => controls.requested(control, item) !== undefined) : undefined;
   return (
-    <div class={styles.group} role="group" aria-label={namesItem ? undefined : label} aria-busy={isBusy} data-control={name} data-kind-of-control={kind}>
+    <div class={styles.group} role="group" aria-label={namesItem ? undefined : label} data-control={name} data-kind-of-control={kind}>
       {!hasOwnLabel && <span class={styles.label}>{label}</span>}
       {Input
         ? items.map((item) => <Input key={item} controls={controls} control={control} item={item} label={labelOf(shortName(item))} />)

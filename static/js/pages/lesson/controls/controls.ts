@@ -20,9 +20,14 @@ export interface Control {
 /** Quote what the learner typed, so that it stays one argument. */
 const quote = (text: string) => (/^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
 
+const QUEUED_TAPS_MAX = 5;
+
+/** Deleting a pod a second time could hit its replacement, which has the same name in a StatefulSet. */
+const isRepeatable = ({ kind, run }: Control) => kind === "tap" && !run.join().includes("kubectl delete");
+
 export class Controls {
-  /** The choice whose commands are still running. */
-  #requested: { control: string; item: string; value: string } | null = null;
+  /** The choice whose commands are still running, and how many more taps wait for their turn. */
+  #requested: { control: string; item: string; value: string; queued: number } | null = null;
 
   constructor(private readonly player: Player) {}
 
@@ -60,15 +65,21 @@ export class Controls {
   }
 
   async choose(control: Control, item: string, value = ""): Promise<void> {
-    const { player } = this;
-    if (!this.areEnabled || this.requested(control, item) === value) return;
+    const { player, player: { moment } } = this;
+    if (!this.areEnabled) return;
+    if (this.requested(control, item) === value) {
+      if (isRepeatable(control) && this.#requested!.queued < QUEUED_TAPS_MAX) this.#requested!.queued += 1;
+      return;
+    }
     const option = control.options.find((each) => each.value === value);
     const lines = option?.run ?? control.run;
     const fields = { "{item}": item, "{value}": control.kind === "text" ? quote(value) : value };
     const note = [control.label, item, option?.label ?? value].filter(Boolean).join(" · ");
-    const request = (this.#requested = { control: control.name, item, value });
+    const request = (this.#requested = { control: control.name, item, value, queued: 0 });
     player.changed();
-    await player.dock.runForControl(lines.map((line) => line.replace(/\{item\}|\{value\}/g, (name) => fields[name as keyof typeof fields])), note);
+    do {
+      await player.dock.runForControl(lines.map((line) => line.replace(/\{item\}|\{value\}/g, (name) => fields[name as keyof typeof fields])), note);
+    } while (request.queued-- > 0 && player.moment === moment && this.areEnabled && this.items(control).includes(item));
     if (this.#requested === request) this.#requested = null;
     player.changed();
   }
