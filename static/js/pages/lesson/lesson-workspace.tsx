@@ -15,6 +15,7 @@ import { type Panel, type ToolArea, Workspace } from "../../workspace/workspace.
 import { builderPanels } from "./builder/builder.tsx";
 import { ChallengeHelp } from "./challenge/challenge.tsx";
 import { areGoalsAbovePicture, CheckBar, Goals } from "./challenge/goals.tsx";
+import { mainFeedback } from "./coach/coach-card.tsx";
 import { commandButtons, INCIDENT_COMMANDS } from "./commands.tsx";
 import { ControlPanel } from "./controls/control-panel.tsx";
 import { FileCopies } from "./file-copies.tsx";
@@ -76,12 +77,8 @@ function Instructions({ player }: { player: Player }): VNode {
 
   // Feedback stays in view when a tool or a phone's keyboard takes some of the text's room.
   useLayoutEffect(() => {
-    const column = text.current!;
-    const observer = new ResizeObserver(() => {
-      const [coach, failure] = ["#coach", '[data-passed="false"]'].map((selector) => column.querySelector(selector));
-      reveal(player.coach.isOlderThanTest ? failure ?? coach : coach ?? failure);
-    });
-    observer.observe(column);
+    const observer = new ResizeObserver(() => reveal(mainFeedback(player)));
+    observer.observe(text.current!);
     return () => observer.disconnect();
   }, [player]);
 

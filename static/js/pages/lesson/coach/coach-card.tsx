@@ -16,6 +16,12 @@ export function CoachCard({ player }: { player: Player }): VNode {
   return <div class={styles.region} aria-live="polite">{message && <Card key={message.name ? message.name + (message.cause ?? "") : message.symptom} message={message} player={player} />}</div>;
 }
 
+/** Return the feedback to keep in view: the coach's message or a failed check, whichever is newer. */
+export function mainFeedback({ coach }: Player): Element | null {
+  const [message, failure] = ["#coach", '[data-passed="false"]'].map((selector) => document.querySelector(`#column ${selector}`));
+  return coach.isOlderThanTest ? failure ?? message : message ?? failure;
+}
+
 /** Draw the author's text with its bold words and its glossary terms. */
 function authored(name: string, { run: { phase, state }, watch }: Player): ComponentChildren {
   const now = (watch as Pick<Screen, "now"> | null)?.now?.[name];
@@ -26,7 +32,7 @@ function authored(name: string, { run: { phase, state }, watch }: Player): Compo
 function Card({ message: { tone, name, symptom, detail, look, cause, offersUndo }, player }: { message: Message; player: Player }): VNode {
   const [count, setCount] = useState(1);
   const card = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => void ((count > 1 || !(player.coach.isOlderThanTest && document.querySelector('#column [data-passed="false"]'))) && reveal(card.current)), [count]);
+  useLayoutEffect(() => void ((count > 1 || mainFeedback(player) === card.current) && reveal(card.current)), [count]);
   const parts = [symptom, look, cause].filter(Boolean);
 
   function showMore(): void {
