@@ -52,3 +52,42 @@ def test_a_phone_keeps_the_file_open_while_the_text_explains_its_keys(visit: Vis
     expect(learner.column).to_have_attribute("data-at", "list/after")
     expect(learner.column.get_by_text("matchLabels")).to_be_in_viewport()
     expect(page.locator("#editor .cm-line", has_text="template:")).to_be_visible()
+
+
+def test_an_earlier_steps_draft_is_not_offered_in_the_challenge(visit: Visit) -> None:
+    learner = Learner(visit(), "you-only-say-how-many")
+    page = learner.page
+    update_latest(learner.visitor.site, "lessons_run", "step = 'list', phase = 'do'")
+    page.reload()
+    expect(page.locator("#editor .cm-content")).to_contain_text("___")
+    page.locator("#editor .cm-content").focus()
+    page.keyboard.insert_text("- name: unfinished")
+
+    update_latest(learner.visitor.site, "lessons_run", "step = 'repair', phase = 'after'")
+    page.reload()
+    with page.expect_response(lambda response: "unfinished" in (response.request.post_data or "")):
+        learner.press_continue("after")
+
+    expect(page.get_by_role("button", name="Undo")).to_be_enabled()
+    learner.wait_for_server()
+    expect(learner.column).not_to_contain_text("We kept a copy")
+
+
+def test_a_command_is_refused_until_the_challenges_lab_is_ready(visit: Visit) -> None:
+    learner = Learner(visit(), "you-only-say-how-many")
+    page = learner.page
+    update_latest(learner.visitor.site, "lessons_run", "step = 'your-turn', phase = 'challenge'")
+    page.reload()
+    # The page only hears about the new lab when it polls.
+    page.route(
+        "**/act",
+        lambda route: None if "poll" in str(route.request.post_data) else route.continue_(),
+    )
+    page.get_by_role("button", name="Reset", exact=True).click()
+    page.get_by_role("button", name="Really reset?").click()
+    expect(page.get_by_text("Setting up the lab…").first).to_be_visible()
+
+    page.get_by_role("tab", name="Terminal").click()
+    learner.visitor.enter_command("kubectl scale deployment web --replicas=1")
+
+    expect(page.locator("#terminal")).to_contain_text("The lab isn’t ready yet.")

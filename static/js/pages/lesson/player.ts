@@ -63,6 +63,8 @@ export class Player {
   #hasRead = false;
   #wrongAnswers = 0;
   #labId = "";
+  /** A challenge starts before its lab is ready, and until then the drafts belong to the earlier steps. */
+  #hasOpenedChallenge = false;
   #loadedLab: Lab | null = null;
   #begun = "";
   #polling: Promise<void> | null = null;
@@ -149,6 +151,7 @@ export class Player {
     // Starting over or asking for the solution gives up the edits to the step's file.
     const givenUp = ["reset", "skip"].includes(action) || (action === "hint" && fields?.n === run.phase.hints.length) ? dock.file : null;
     const { step, challenge: wasInChallenge } = run.state;
+    const hadOpened = (this.#hasOpenedChallenge = Boolean(wasInChallenge && (wasInChallenge.is_open || this.#hasOpenedChallenge)));
     const response = run.act(action, action === "undo" ? { failed: dock.failed } : fields);
     drawNow();
     const state = await response;
@@ -160,7 +163,7 @@ export class Player {
     // The server keeps a copy of what was saved, but only this page has the drafts.
     const lost = Object.entries(drafts).filter(([name, text]) => dock.files.edited(name) === undefined && text !== run.state.files[name]);
     // A draft from an earlier step is offered again there, and not in the challenge.
-    if (lost.length) this.act("keep", { step: state?.challenge && !wasInChallenge ? "" : step, files: Object.fromEntries(lost) });
+    if (lost.length) this.act("keep", { step: state?.challenge && !hadOpened ? "" : step, files: Object.fromEntries(lost) });
     this.#continueIfReached();
     this.waitForJob();
     return state;
