@@ -222,3 +222,31 @@ test("a paused picture only keeps the crosses of requests that are still failing
   assert.ok(crossesAfter([failing]) > 0);
   assert.equal(crossesAfter([{ ...failing, key: "web served", fails: false }]), 0);
 });
+
+const withTables = (store, tables) => ({ ...store, table: (name) => tables[name] ?? store.table(name) });
+const cardOf = ({ layout }, key) => layout.band.cards.find(({ card }) => card.key === key).card;
+
+test("the caption doesn't blame an app for a pod that is Unknown after a reboot", () => {
+  const happened = (status) => stage(lab([...SHOP, pod("film-a", "worker-3", { status, ready: false })])).scene.caption?.happened ?? "";
+  assert.match(happened("CrashLoopBackOff"), /film keeps failing/);
+  assert.doesNotMatch(happened("Unknown"), /keeps failing/);
+});
+
+test("a Deployment's count is only last seen while the control plane has no power, even without explanations", () => {
+  const count = (role) => {
+    const store = withTables(lab(SHOP), { member: { "cp-1": { role, votes: true, term: 1, log: [] } }, office: { etcd: { writes: false } } });
+    return JSON.stringify(cardOf(stage(store, LAPTOP, { explains: false }), "default/Deployment/web"));
+  };
+  assert.match(count("down"), /last seen/);
+  assert.doesNotMatch(count("follower"), /last seen/);
+});
+
+test("the buildings only tint a control plane node that has no power", () => {
+  const level = (fault) => {
+    const store = lab(SHOP);
+    Object.assign(store.table("machine")["cp-1"], fault);
+    return cardOf(stage(store, LAPTOP, { setup: setupOfFigures([["stage", "control-plane", "members", "buildings"]]) }), "cp-1").level;
+  };
+  assert.equal(level({ power: "off" }), "bad");
+  assert.equal(level({ stopped: ["kubelet"] }), undefined);
+});
