@@ -54,7 +54,7 @@ def test_a_phone_keeps_the_file_open_while_the_text_explains_its_keys(visit: Vis
     expect(page.locator("#editor .cm-line", has_text="template:")).to_be_visible()
 
 
-def test_an_earlier_steps_draft_is_not_offered_in_the_challenge(visit: Visit) -> None:
+def test_a_challenge_offers_its_own_lost_draft_but_not_an_earlier_steps(visit: Visit) -> None:
     learner = Learner(visit(), "you-only-say-how-many")
     page = learner.page
     update_latest(learner.visitor.site, "lessons_run", "step = 'list', phase = 'do'")
@@ -71,6 +71,11 @@ def test_an_earlier_steps_draft_is_not_offered_in_the_challenge(visit: Visit) ->
     expect(page.get_by_role("button", name="Undo")).to_be_enabled()
     learner.wait_for_server()
     expect(learner.column).not_to_contain_text("We kept a copy")
+
+    page.locator("#editor .cm-content").fill("# my mistake")
+    page.get_by_role("button", name="Reset", exact=True).click()
+    page.get_by_role("button", name="Really reset?").click()
+    expect(learner.column).to_contain_text("We kept a copy of your app.yaml")
 
 
 def test_a_command_is_refused_until_the_challenges_lab_is_ready(visit: Visit) -> None:
