@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from simulation.chaos.apps import is_live, pods_of
-from simulation.chaos.causes import explain_outage
+from simulation.chaos.causes import explain_lost_quorum, explain_outage
 from simulation.chaos.report import App, reason
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Duration
@@ -37,6 +37,8 @@ class Blame:
         self._live_pods: dict[str, str] = {}
         """One pod of each app that was live at the last look, which saves searching through all of them."""
         self._down_because: dict[str, Harm] = {}
+        self.down: set[str] = set()
+        """The apps that have had no live pod, or no quorum, at some point."""
         self._known: dict[tuple[str, str], tuple[Rates, list[Harm]]] = {}
         self._by_service: dict[str, list[App]] = {}
         for app in apps:
@@ -47,6 +49,9 @@ class Blame:
         """Yield what's wrong with an app. Without traffic, a lack of pods has the nominal rate 1."""
         if not self._has_live_pod(app) and not app.routes:
             yield self._assign(app, "no-endpoints", 1)
+        if app.quorum > 1 and (cause := explain_lost_quorum(self._world, self._kind, app)):
+            self.down.add(app.key)
+            yield Harm(1, (cause,))
         for name in app.routes:
             # Rates lag behind the API, so they're explained as soon as they have been computed.
             rates, known = (
@@ -73,6 +78,7 @@ class Blame:
                     cause = explain_outage(world, self._kind, app, "")
                     self._down_because[app.key] = Harm(0, (cause,))
                 self._live_pods[app.key] = ""
+                self.down.add(app.key)
                 return False
             self._live_pods[app.key] = key_of(pod)
         return True

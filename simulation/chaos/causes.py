@@ -37,6 +37,15 @@ def explain_outage(world: World, kind: str, app: App, error: str) -> Reason:
     return reason("errors", app=name, error=error)
 
 
+def explain_lost_quorum(world: World, kind: str, app: App) -> Reason | None:
+    """Return why an app has too few members to work, or None if it has enough, or none at all."""
+    live = sum(is_live(world, each) for each in pods_of(world, app.key))
+    if not 0 < live < app.quorum:
+        return None
+    key = "small" if app.quorum == app.wanted else kind if kind in (ZONE, DRAIN, ROLLOUT) else NODE
+    return reason(f"quorum-{key}", app=app.name, live=live, total=app.wanted, needed=app.quorum)
+
+
 def _explain_no_pods(world: World, kind: str, app: App, workload: Workload) -> Reason:
     name = app.name
     nodes = sorted({each.spec.node_name for each in workload.pods if is_ready(each)})

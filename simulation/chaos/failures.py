@@ -1,7 +1,7 @@
 """Lists the failures that fit a lab. Each one is a script of ordinary commands."""
 
 from collections import Counter
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from shlex import quote
 from typing import TypeVar
 
@@ -16,11 +16,11 @@ from simulation.chaos.report import (
     ROLLOUT,
     TRAFFIC,
     ZONE,
-    App,
     Failure,
+    Plan,
+    Rules,
     reason,
 )
-from simulation.kernel.reasons import Reason
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.workload import DaemonSet, Deployment, StatefulSet
 from simulation.kube.world import World
@@ -33,11 +33,9 @@ RECOVERY = "wait 10m"
 DRAIN_FLAGS = "--ignore-daemonsets --delete-emptydir-data --force --timeout=10m"
 
 
-def list_failures(
-    world: World, apps: list[App], kinds: Collection[str], notes: list[Reason]
-) -> list[Failure]:
-    """Return the failures of these kinds, and add a note for whatever is left out."""
-    planner = _Planner(world, apps, notes)
+def list_failures(world: World, plan: Plan, rules: Rules) -> list[Failure]:
+    """Return the failures that the rules ask for, and note in the plan what is left out."""
+    planner = _Planner(world, plan, rules)
     listers = {
         NODE: planner.nodes,
         ZONE: planner.zones,
@@ -46,7 +44,7 @@ def list_failures(
         TRAFFIC: planner.traffic,
         CONTROL_PLANE: planner.control_plane,
     }
-    return [each for kind, lister in listers.items() if kind in kinds for each in lister()]
+    return [each for kind, lister in listers.items() if kind in rules.kinds for each in lister()]
 
 
 def load_command(route: str, rps: int) -> str:
@@ -55,8 +53,9 @@ def load_command(route: str, rps: int) -> str:
 
 
 class _Planner:
-    def __init__(self, world: World, apps: list[App], notes: list[Reason]) -> None:
-        self._world, self._apps, self._notes = world, apps, notes
+    def __init__(self, world: World, plan: Plan, rules: Rules) -> None:
+        self._world, self._apps = world, [each for each in plan.apps if not each.broken]
+        self._notes, self._untested, self._is_limited = plan.notes, plan.untested, rules.is_limited
         self._running = [each for each in world.machines.values() if each.is_on]
 
     def _sample(self, every: list[T], most: int, note: str) -> list[T]:
@@ -100,7 +99,12 @@ class _Planner:
             yield Failure(DRAIN, DRAIN, reason("title-drain"), (*commands, "wait 5m"))
 
     def rollouts(self) -> Iterator[Failure]:
-        for app in self._sample(self._apps, limits.CHAOS_ROLLOUTS_MAX, "sampled-rollouts"):
+        apps = self._apps[: limits.CHAOS_ROLLOUTS_MAX] if self._is_limited else self._apps
+        if len(apps) < len(self._apps):
+            self._untested.append(
+                reason("sampled-rollouts", tested=len(apps), total=len(self._apps))
+            )
+        for app in apps:
             workload = find_workload(self._world, app.key)
             obj = workload and workload.obj
             if not workload or not isinstance(obj, DaemonSet | Deployment | StatefulSet):
@@ -109,7 +113,8 @@ class _Planner:
                 self._notes.append(reason("on-delete", app=app.name))
                 continue
             if isinstance(obj, Deployment) and obj.spec.paused:
-                self._notes.append(reason("paused", app=app.name))
+                said = self._notes if ROLLOUT in app.accepts else self._untested
+                said.append(reason("paused", app=app.name))
                 continue
             target = f"{workload.kind.lower()}/{workload.name}"
             target += "" if workload.namespace == "default" else f" -n {workload.namespace}"

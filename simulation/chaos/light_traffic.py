@@ -22,7 +22,7 @@ PLAIN_PATH = re.compile(r"/(?:[\w/~%@:=,-]|\.(?=\w))*", re.ASCII)
 """The part of a rule's path that comes before any regular expression."""
 
 
-def choose_light_traffic(world: World) -> dict[str, int]:
+def choose_light_traffic(world: World, is_limited: bool = True) -> dict[str, int]:
     """Return requests per second by route. One pod alone can serve all that its Service gets."""
     pods = {
         service: workloads[0].pods[0]
@@ -30,7 +30,7 @@ def choose_light_traffic(world: World) -> dict[str, int]:
         if workloads and workloads[0].pods
     }
     quiet = (each for each in _list_quiet_routes(world) if each[1] in pods)
-    services = dict(islice(quiet, CHAOS_ROUTES_MAX))
+    services = dict(islice(quiet, CHAOS_ROUTES_MAX if is_limited else None))
     sharing = Counter(key_of(pods[service]) for service in services.values())
     rates, sent = {}, Counter[str]()
     for route, service in services.items():
@@ -42,6 +42,17 @@ def choose_light_traffic(world: World) -> dict[str, int]:
         rates[route] = min(LIGHT_RPS, max(capacity // sharing[key], 1), capacity - sent[key])
         sent[key] += rates[route]
     return rates
+
+
+def list_node_port_services(world: World) -> list[Service]:
+    """Return the apps' Services that users reach on a node's address or an external IP, with no load balancer."""
+    selected = workloads_by_service(world) if world.settings.load_balancers else {}
+    return [
+        each
+        for each in world.store.list(Service)
+        if selected.get(key_of(each)) and each.spec.type != "LoadBalancer"
+        if each.spec.type == "NodePort" or each.spec.external_ips
+    ]
 
 
 def _list_quiet_routes(world: World) -> Iterator[tuple[str, str]]:

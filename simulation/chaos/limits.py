@@ -17,3 +17,13 @@ CHAOS_ROUTES_MAX = 60
 
 CHAOS_INPUT_BYTES_MAX = 8 * 1024 * 1024
 """Size of a file for `clusterlab chaos`. Large Helm charts render to a few megabytes."""
+
+CHAOS_DEFINITION_BYTES_MAX = 64 * 1024
+"""A larger CustomResourceDefinition is left out, so its objects aren't validated."""
+
+CHAOS_WORKERS_MAX = 60
+CHAOS_PODS_MAX = 5_000
+"""The largest cluster that `clusterlab chaos` builds for its manifests."""
+
+CHAOS_REQUEST_MAX = {"cpu": 128, "memory": 1_024}
+"""The CPUs and GiB of the largest pod that gets a worker to fit it. More is probably a missing unit, as in `cpu: 500`."""

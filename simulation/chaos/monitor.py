@@ -57,7 +57,7 @@ class Monitor(Observer):
         self.tallies = {app.key: (Tally(False), Tally(True)) for app in apps}
         """The app's own harm and the cluster's, by app."""
         self.elapsed: Duration = 0
-        self._apps, self._blame = apps, Blame(world, kind, apps)
+        self._apps, self.blame = apps, Blame(world, kind, apps)
         self._seen: tuple[object, ...] = ()
 
     def next_stop(self, limit: Instant) -> None:
@@ -76,7 +76,7 @@ class Monitor(Observer):
         """Count the harm since the last look, and find the harm from now on."""
         start, self.elapsed = self.elapsed, self._world.now - self.watch.begun
         for app in self._apps:
-            harm = list(self._blame.find_harm(app))
+            harm = list(self.blame.find_harm(app))
             allow_slice(5 + len(harm) * app.ready)
             for tally in self.tallies[app.key]:
                 tally.add(start, self.elapsed)

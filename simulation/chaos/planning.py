@@ -1,20 +1,23 @@
 """Prepares a copy of a lab for a chaos test, and plans the test."""
 
+from collections.abc import Collection, Iterator
+
 from msgspec.structs import replace
 
-from simulation.chaos import apps, limits
+from simulation.chaos import apps, limits, needs
+from simulation.chaos.baseline import find_unstable_apps
 from simulation.chaos.failures import list_failures, load_command
-from simulation.chaos.light_traffic import choose_light_traffic
+from simulation.chaos.light_traffic import choose_light_traffic, list_node_port_services
 from simulation.chaos.report import App, Plan, Rules, reason
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MINUTE, SECOND, Duration
-from simulation.kube.objects.service import Ingress
+from simulation.kube.objects.service import Ingress, Service
 from simulation.kube.world import World
-from simulation.projection.problems.data_directories import data_directory
 from simulation.scenarios.runner import Runner, Snapshot
 from simulation.scenarios.script import ScriptError
 
 STARTS_WITHIN: Duration = 5 * MINUTE
+STARTS_SLOWLY_WITHIN: Duration = 30 * MINUTE
 TURNED_AWAY = {"certificate", "denied", "not-found", "redirects"}
 """Errors that only show that the test's made-up request isn't one that a real user would send."""
 
@@ -25,39 +28,47 @@ def plan_test(snapshot: Snapshot, rules: Rules) -> tuple[Snapshot, Plan]:
     lab, notes = runner.lab, list[Reason]()
     if lab.world.servers():
         return snapshot, Plan([], [], [reason("no-cluster")])
-    start = lab.now
-    runner.settle()
-    while _is_starting(lab.world) and lab.now < start + STARTS_WITHIN:
-        runner.run(["wait 15s"])
+    begun = lab.now
+    _wait_until_started(runner, rules)
     if not lab.world.has_quorum():
         return snapshot, Plan([], [], [reason("no-quorum")])
-    setup = [f"wait {(lab.now - start) // SECOND}s", *rules.before]
+    setup = [f"wait {(lab.now - begun) // SECOND}s", *rules.before]
     setup += ["wait 5s"] if rules.before else []
     try:
         runner.run(setup[1:])
     except ScriptError as problem:
         return snapshot, Plan([], [], [reason("command-failed", error=problem.text)])
-    setup += _send_light_traffic(runner, notes)
-    world = lab.world
+    setup += _send_light_traffic(runner, rules, notes)
+    world, start = lab.world, Snapshot.of(lab)
     found = _apply_rules(apps.find_apps(world, notes), rules, notes)
+    found = needs.add_needs(world, found, rules.is_graded, notes)
+    found = found if rules.is_graded else find_unstable_apps(start, found)
+    plan = Plan(found, [], notes, apps.list_assumptions(world), setup, is_graded=rules.is_graded)
+    plan.warnings.extend(() if rules.is_graded else needs.list_warnings(world))
     working = [each for each in found if not each.broken]
-    failures = list_failures(world, working, rules.kinds, notes) if working else []
+    failures = list_failures(world, plan, rules) if working else []
     failures = [replace(each, commands=(*rules.during, *each.commands)) for each in failures]
+    notes += _list_notes(world, working) if found else [reason("no-apps")]
+    distinct = [*{repr(each): each for each in notes}.values()]
+    return start, replace(plan, failures=failures, notes=distinct)
+
+
+def _list_notes(world: World, working: list[App]) -> Iterator[Reason]:
     for key, names in (
-        ("judged-by-pods", [each.name for each in working if not each.routes]),
+        ("judged-by-pods", [e.name for e in working if not e.routes and e.quorum < 2]),
+        ("quorum", [f"{e.name} ({e.quorum}/{e.wanted})" for e in working if e.quorum > 1]),
+        ("dependencies", [f"{e.name} → {s.partition('/')[2]}" for e in working for s in e.needs]),
         ("no-probe", [e.name for e in working if e.routes and not _has_probe(world, e)]),
-        ("storage", [each.name for each in working if _has_claim(world, each)]),
-        ("replicated-data", [e.name for e in working if e.ready > 1 and _is_database(world, e)]),
+        ("storage", [each.name for each in working if each.has_claim]),
+        ("replicated-data", [e.name for e in working if e.ready > 1 and e.has_data]),
         ("batch", [each.name for each in apps.user_workloads(world) if apps.is_batch(each)]),
     ):
-        notes += [reason(key, apps=", ".join(names))] if names else []
+        if names:
+            yield reason(key, apps=", ".join(names))
     if world.store.list(Ingress) and any(each.routes for each in working):
-        notes.append(reason("retries"))
-    notes += [] if found else [reason("no-apps")]
+        yield reason("retries")
     if unknown := _list_unknown_images(world):
-        notes.append(reason("unknown-images", images=", ".join(unknown)))
-    distinct = [*{repr(each): each for each in notes}.values()]
-    return Snapshot.of(lab), Plan(found, failures, distinct, apps.list_assumptions(world), setup)
+        yield reason("unknown-images", images=", ".join(unknown))
 
 
 def _apply_rules(found: list[App], rules: Rules, notes: list[Reason]) -> list[App]:
@@ -79,20 +90,26 @@ def _has_probe(world: World, app: App) -> bool:
     return any(each.readiness_probe for each in apps.pods_of(world, app.key)[0].spec.containers)
 
 
-def _has_claim(world: World, app: App) -> bool:
-    volumes = apps.pods_of(world, app.key)[0].spec.rest.get("volumes") or ()
-    return any("persistentVolumeClaim" in each for each in volumes)
+def _wait_until_started(runner: Runner, rules: Rules) -> None:
+    lab, start = runner.lab, runner.lab.now
+    runner.settle()
+    while _is_starting(lab.world) and lab.now < start + STARTS_WITHIN:
+        runner.run(["wait 15s"])
+    # Slow starters, such as a StatefulSet whose pods each take minutes, aren't broken.
+    while (
+        not rules.is_graded and lab.now < start + STARTS_SLOWLY_WITHIN and _is_starting(lab.world)
+    ):
+        broken = {key for key, _, is_error in apps.read_problems(lab.world) if is_error}
+        if not _is_starting(lab.world, broken):
+            return
+        runner.run(["wait 1m"])
 
 
-def _is_database(world: World, app: App) -> bool:
-    pod = apps.pods_of(world, app.key)[0]
-    return any(data_directory(world, pod.metadata.namespace, each) for each in pod.spec.containers)
-
-
-def _is_starting(world: World) -> bool:
+def _is_starting(world: World, but: Collection[str] = ()) -> bool:
     return any(
         not apps.is_live(world, pod) or _is_warming_up(world, pod.spec.node_name)
         for workload in apps.tested_workloads(world)
+        if workload.key not in but
         for pod in workload.pods
         if pod.status.phase != "Failed"
     )
@@ -104,10 +121,9 @@ def _is_warming_up(world: World, node: str) -> bool:
     return any(0 < each.serves_from - world.now < STARTS_WITHIN for each in processes)
 
 
-def _send_light_traffic(runner: Runner, notes: list[Reason]) -> list[str]:
+def _send_light_traffic(runner: Runner, rules: Rules, notes: list[Reason]) -> list[str]:
     """Start traffic on the routes that have none, and return the commands that did so."""
     world, played = runner.lab.world, list[str]()
-    routes, chosen = world.traffic.state.routes, choose_light_traffic(world)
 
     def play(lines: list[str]) -> None:
         if lines:
@@ -117,6 +133,10 @@ def _send_light_traffic(runner: Runner, notes: list[Reason]) -> list[str]:
     def send(rates: dict[str, int]) -> None:
         play([load_command(*each) for each in rates.items()])
 
+    if exposed := [] if rules.is_graded else list_node_port_services(world):
+        play([add_load_balancer(each) for each in exposed])
+        notes.append(reason("node-ports", services=", ".join(e.metadata.name for e in exposed)))
+    routes, chosen = world.traffic.state.routes, choose_light_traffic(world, rules.is_limited)
     send({name: rps for name, rps in chosen.items() if rps})
     if any("certificate" in routes[name].rates.failed for name in chosen if name in routes):
         # Something like cert-manager would have issued the certificate, so use plain HTTP instead.
@@ -130,6 +150,12 @@ def _send_light_traffic(runner: Runner, notes: list[Reason]) -> list[str]:
     if skipped := [name for name, rps in rates.items() if not rps]:
         notes.append(reason("skipped-routes", routes=", ".join(skipped)))
     return played
+
+
+def add_load_balancer(service: Service) -> str:
+    """Return the command that lets the test send traffic to a Service."""
+    meta, patch = service.metadata, '{"spec":{"type":"LoadBalancer"}}'
+    return f"kubectl patch service {meta.name} -n {meta.namespace} -p '{patch}'"
 
 
 def _allow_http(ingress: Ingress) -> str:

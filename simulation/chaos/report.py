@@ -13,6 +13,7 @@ KINDS = NODE, ZONE, DRAIN, ROLLOUT, TRAFFIC, CONTROL_PLANE = (
     "traffic",
     "control-plane",
 )
+DATA_LOSS = "data-loss"
 SURVIVED, FAILED, BROKEN, NOT_TESTED = "survived", "failed", "broken", "not-tested"
 
 
@@ -28,6 +29,10 @@ class Rules(Record):
     """Commands that run just before each failure."""
     outages: dict[str, Duration] = {}
     """How long each of these apps may be down at a time."""
+    is_graded: bool = False
+    """A grade only follows its task's rules. It ignores annotations, and its test suggests no fixes."""
+    is_limited: bool = True
+    """Whether a server's limits on rollouts and routes apply."""
 
 
 class App(Record):
@@ -42,6 +47,15 @@ class App(Record):
     """An app without routes is judged by its ready pods."""
     broken: Reason | None = None
     allowed_outage: Duration = 0
+    accepts: tuple[str, ...] = ()
+    """The kinds of failure in which it may be down, and DATA_LOSS if it may lose its data."""
+    wanted: int = 0
+    quorum: int = 0
+    """How many pods it needs, if one isn't enough."""
+    has_data: bool = False
+    has_claim: bool = False
+    needs: tuple[str, ...] = ()
+    """The Services that it names, and is assumed to depend on."""
 
 
 class Failure(Record):
@@ -63,6 +77,12 @@ class Plan(Record):
     assumptions: list[Message] = []
     setup: list[str] = []
     """The script lines that ran once, before the lab was copied for each failure."""
+    untested: list[Reason] = []
+    """The workloads that were left out, in whole or in part."""
+    warnings: list[Reason] = []
+    stand_ins: list[Reason] = []
+    """What the command line supplied in place of the user's own cluster."""
+    is_graded: bool = False
 
 
 class Outage(Record):
@@ -89,9 +109,11 @@ class Cell(Record):
     ready: int = 0
     """Its ready pods at the end."""
     causes: list[Reason] = []
-    """The main cause comes first. An app that survived with fewer pods has one too."""
+    """The main cause comes first. For an app that survived, these are warnings."""
     cluster_cause: Reason | None = None
     outages: list[Outage] = []
+    accepted: bool = False
+    """Whether it only survived because its outage was allowed."""
 
 
 class Result(Record):
@@ -115,4 +137,5 @@ def reason(key: str, /, **params: str | int) -> Reason:
 def overall_status(plan: Plan, results: list[Result]) -> str:
     """Return the worst outcome of a test. A test that tried nothing hasn't been survived."""
     found = {each.status for each in results} | {BROKEN for each in plan.apps if each.broken}
+    found |= {NOT_TESTED} if plan.untested else set()
     return next((e for e in (BROKEN, FAILED, NOT_TESTED, SURVIVED) if e in found), NOT_TESTED)

@@ -7,10 +7,12 @@ from simulation.chaos.apps import find_workload, is_live, pods_of, read_problems
 from simulation.chaos.blame import can_have_quorum
 from simulation.chaos.causes import explain_blocked_drain
 from simulation.chaos.data_loss import explain_data_loss, find_fragile_data
+from simulation.chaos.dependencies import find_down_dependencies
 from simulation.chaos.monitor import Monitor, time_to_recover
 from simulation.chaos.report import (
     BROKEN,
     CONTROL_PLANE,
+    DATA_LOSS,
     FAILED,
     NOT_TESTED,
     SURVIVED,
@@ -32,10 +34,10 @@ from simulation.scenarios.script import ScriptError
 PROGRESS_DEADLINE = 10 * MINUTE
 
 
-def run_failure(start: Snapshot, apps: list[App], failure: Failure) -> Result:
-    """Return what a failure does to each app. One that can't be played to its end is not tested."""
+def run_failure(start: Snapshot, apps: list[App], failure: Failure, budgets: int = 1) -> Result:
+    """Return what a failure does to each app. One that can't be played within the work budgets is not tested."""
     try:
-        return _Trial(_open(start), apps, failure).run()
+        return _Trial(_open(start, budgets), apps, failure).run()
     except TooMuchWork:
         why = reason("too-much-work")
     except ScriptError as problem:
@@ -55,8 +57,8 @@ def record_failure(
     return recorder.finish()
 
 
-def _open(start: Snapshot) -> Runner:
-    return Runner(start.thaw(limits.CHAOS_EVENTS_MAX, limits.CHAOS_WORK_MAX))
+def _open(start: Snapshot, budgets: int = 1) -> Runner:
+    return Runner(start.thaw(budgets * limits.CHAOS_EVENTS_MAX, budgets * limits.CHAOS_WORK_MAX))
 
 
 class _Trial:
@@ -67,6 +69,7 @@ class _Trial:
         self._monitor = Monitor(self._world, failure.kind, self._apps)
         self._data = {app.key: list(find_fragile_data(self._world, app)) for app in self._apps}
         self._stuck: dict[str, list[Reason]] = {}
+        self._down_dependencies: dict[str, str] = {}
 
     def run(self) -> Result:
         world, monitor = self._world, self._monitor
@@ -77,6 +80,7 @@ class _Trial:
                 return Result(self._failure.id, NOT_TESTED, why_not_tested=why)
         monitor.measure()
         self._end, self._problems = create_mark(world, world.now), self._read_problems()
+        self._down_dependencies = find_down_dependencies(self._apps, monitor.blame.down)
         cells = {app.key: self._judge(app) for app in self._apps}
         cells |= {each.key: Cell(BROKEN) for each in self._broken}
         weaknesses = [e[0] for _, tally in monitor.tallies.values() for e in tally.explanations()]
@@ -131,21 +135,14 @@ class _Trial:
         is_hurt = failed > excused or bool(own.outages)
         lost = max(failed // PARTS, int(is_hurt and failed > 0))
         data_loss = explain_data_loss(world, app, self._data[app.key])
-        causes = [*self._stuck.get(app.key, []), *([data_loss] if data_loss else [])]
-        longest = max((each.end - each.start for each in own.outages), default=0)
-        if is_hurt and (own.current or not app.allowed_outage or longest > app.allowed_outage):
-            # Requests that a stopping pod drops never show up as a rate.
-            worst, *others = own.explanations() or [(reason("stopping", app=app.name),)]
-            # Fixing a dependency wouldn't be enough if the app also failed by itself.
-            causes += [*worst, *next((e for e in others if len(e) < len(worst)), ())]
-        status = FAILED if causes else SURVIVED
+        # The other members still have the data.
+        if app.quorum > 1 and app.key not in self._monitor.blame.down:
+            data_loss = None
+        failures, accepted = self._sort_causes(app, is_hurt, data_loss)
+        status = FAILED if failures else SURVIVED
         ready = sum(is_live(world, each) for each in pods_of(world, app.key))
-        workload = find_workload(world, app.key)
-        wanted = min(app.ready, wanted_pods(workload)) if workload else 0
-        is_short = ready < wanted and workload is not None and workload.kind != "DaemonSet"
-        if is_short and not causes and can_have_quorum(world):
-            causes.append(reason("fewer-pods", app=app.name, live=ready, total=wanted))
-        if causes and (own.current or status == SURVIVED) and len(causes) == 1:
+        causes = failures or accepted or self._list_warnings(app, ready)
+        if len(causes) == 1 and (own.current or causes[0].key == "chaos-fewer-pods"):
             causes += self._problems.get(app.key, [])
         outages = [*cluster.outages, *own.outages]
         return Cell(
@@ -160,4 +157,31 @@ class _Trial:
             causes=causes,
             cluster_cause=next((each[0] for each in cluster.explanations()), None),
             outages=outages,
+            accepted=bool(accepted) and not failures,
         )
+
+    def _sort_causes(
+        self, app: App, is_hurt: bool, data_loss: Reason | None
+    ) -> tuple[list[Reason], list[Reason]]:
+        """Return the causes that make an app fail, and those that it accepts."""
+        own, is_accepted = self._monitor.tallies[app.key][0], self._failure.kind in app.accepts
+        # Requests that a stopping pod drops never show up as a rate.
+        worst, *others = own.explanations() or [(reason("stopping", app=app.name),)]
+        # Fixing a dependency wouldn't be enough if the app also failed by itself.
+        outage = [*worst, *next((e for e in others if len(e) < len(worst)), ())] if is_hurt else []
+        longest = max((each.end - each.start for each in own.outages), default=0)
+        is_short = not own.current and 0 < app.allowed_outage >= longest
+        found: tuple[list[Reason], list[Reason]] = [], []
+        found[is_accepted].extend(self._stuck.get(app.key, []))
+        found[DATA_LOSS in app.accepts].extend([data_loss] if data_loss else [])
+        found[is_accepted or is_short].extend(outage)
+        return found
+
+    def _list_warnings(self, app: App, ready: int) -> list[Reason]:
+        world, workload = self._world, find_workload(self._world, app.key)
+        if service := self._down_dependencies.get(app.key):
+            return [reason("assumed-dependency", app=app.name, service=service.partition("/")[2])]
+        if workload is None or workload.kind == "DaemonSet" or not can_have_quorum(world):
+            return []
+        wanted = min(app.ready, wanted_pods(workload))
+        return [reason("fewer-pods", app=app.name, live=ready, total=wanted)] * (ready < wanted)

@@ -1,9 +1,10 @@
 """Puts a chaos test into words. The page and the command line show the same table."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 
 import msgspec
 
+from simulation.chaos.fixes import list_fixes
 from simulation.chaos.report import (
     NOT_TESTED,
     SURVIVED,
@@ -56,14 +57,33 @@ class Wording:
                 }
                 for app in plan.apps
             ],
+            "fixes": [] if plan.is_graded else list(self._fixes(plan, by_id)),
+            "warnings": [self.sentence(each) for each in plan.warnings],
+            "not_tested": [self.sentence(each) for each in plan.untested],
             "setup": plan.setup,
             "failures": [
                 self._row(plan.apps, each, by_id.get(each.id) or Result(each.id, PENDING))
                 for each in plan.failures
             ],
             "notes": [self.sentence(each) for each in (reason("simulation"), *plan.notes)],
-            "assumptions": [self.sentence(each) for each in plan.assumptions],
+            "assumptions": [self.sentence(each) for each in (*plan.stand_ins, *plan.assumptions)],
         }
+
+    def _fixes(self, plan: Plan, results: dict[str, Result]) -> Iterator[Json]:
+        rows = [(each, results[each.id]) for each in plan.failures if each.id in results]
+        fixes = list_fixes(plan.apps, rows)
+        for app in (each for each in plan.apps if each.key in fixes):
+            changes = [
+                {
+                    "field": change and change.field,
+                    "value": change and change.value,
+                    "text": change and self.sentence(change.reason),
+                    "cause": self._explanation(causes),
+                    "failures": [each.id for each in failures],
+                }
+                for change, causes, failures in fixes[app.key]
+            ]
+            yield {"app": app.key, "name": app.name, "changes": changes}
 
     def _row(self, apps: list[App], failure: Failure, result: Result) -> Json:
         weaknesses = [self._explanation([each]) for each in result.weaknesses]
@@ -102,13 +122,19 @@ class Wording:
             return [self.sentence(reason("cell-broken" if app.broken else "cell-not-tested"))]
         lost, has_survived = cell.lost - cell.lost_to_cluster, cell.status == SURVIVED
         time = self._duration(cell.recovery_ms or 0)
+        warning = cell.causes[0] if has_survived and cell.causes else reason("")
         parts = (
+            (cell.accepted, reason("cell-accepted")),
             (cell.stuck, reason("cell-stuck")),
             (cell.data_lost, reason("cell-data")),
             (lost, reason("cell-lost", count=f"{lost:,}")),
             (cell.recovery_ms is None, reason("cell-never")),
             (cell.recovery_ms, reason("cell-recovery" if lost else "cell-down", time=time)),
-            (has_survived and cell.causes, reason("cell-pods", live=cell.ready, total=app.ready)),
+            (
+                warning.key == "chaos-fewer-pods",
+                reason("cell-pods", live=cell.ready, total=app.ready),
+            ),
+            (warning.key == "chaos-assumed-dependency", reason("cell-needs", **warning.params)),
             (
                 cell.lost and has_survived and not lost,
                 reason("cell-cluster", count=f"{cell.lost:,}"),

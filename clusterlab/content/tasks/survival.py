@@ -28,7 +28,8 @@ def rules_for(checks: Iterable[Check], chaos: ChaosSetup) -> Rules | None:
     """Return the chaos test that covers some checks, or None if they don't use one."""
     wanted = {kind for check in checks for kind in check.survives}
     kinds = tuple(kind for kind in KINDS if kind in wanted)
-    return Rules(kinds, chaos.apps, chaos.before, chaos.during, chaos.outages) if kinds else None
+    rules = Rules(kinds, chaos.apps, chaos.before, chaos.during, chaos.outages, is_graded=True)
+    return rules if kinds else None
 
 
 def measure_cost(start: Snapshot, unit: str) -> int:
@@ -55,7 +56,7 @@ class Survival:
     """The chaos test of one learner's lab. All checks share its plan."""
 
     def __init__(self, rules: Rules | None, final: Snapshot) -> None:
-        self._rules, self._final = rules or Rules(), final
+        self._rules, self._final = rules or Rules(is_graded=True), final
 
     @cached_property
     def prepared(self) -> tuple[Snapshot, Plan]:

@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from clusterlab.__main__ import main
-from simulation.chaos import manifests
+from simulation.chaos import limits
 from simulation.chaos.sentences import LESSONS, SENTENCES
 from tests.simulation.chaos import weak_apps as apps
 
@@ -47,7 +47,7 @@ def test_helm_output_is_read_from_powershells_pipe(chaos):
     status, out, _ = chaos("-", "--json", stdin=text.replace("\n", "\r\n").encode("utf-16"))
     table = json.loads(out)
     assert (status, [each["key"] for each in table["apps"]]) == (0, ["store/Deployment/app"])
-    assert "ServiceMonitor/app, Pod/app" in table["notes"][-1]
+    assert "Pod/app, ServiceMonitor/app" in table["notes"][-1]
 
 
 def test_a_folder_is_searched_for_manifests(chaos, tmp_path):
@@ -82,7 +82,7 @@ def test_input_that_cannot_be_tested_exits_with_2(chaos, monkeypatch):
     assert chaos("missing.yaml") == (2, "", "missing.yaml: No such file or directory\n")
     assert chaos("-") == (2, "", "-: No Kubernetes objects were found.\n")
     assert chaos("-", stdin=json.dumps(apps.budget(minAvailable=1)).encode())[0] == 2
-    monkeypatch.setattr(manifests, "CHAOS_INPUT_BYTES_MAX", 1 << 20)
+    monkeypatch.setattr(limits, "CHAOS_INPUT_BYTES_MAX", 1 << 20)
     assert "larger than 1 MiB" in chaos("-", stdin=b"#" * (2 << 20))[2]
 
 
@@ -93,3 +93,88 @@ def test_every_cause_links_to_a_lesson_that_exists():
     assert set(keys[keys.index("chaos-bare-pod") : keys.index("chaos-too-much-work")]) == set(
         LESSONS
     )
+
+
+def keys_of(out):
+    return [each["key"] for each in json.loads(out)["apps"]]
+
+
+def test_the_changes_come_before_the_table(chaos, tmp_path):
+    _, out, _ = chaos(apps.write(tmp_path, apps.WEAKNESSES["recreate"].weak))
+    assert out.startswith(
+        "What to change:\n  - app\n      Set `spec.strategy.type: RollingUpdate`."
+    )
+
+
+def test_only_a_terminal_shows_progress(chaos, monkeypatch):
+    assert chaos("-", stdin=SOUND.encode())[2] == ""
+    monkeypatch.setattr(sys.stderr, "isatty", lambda: True)
+    assert "Tried 1 of 1 failures" in chaos("-", stdin=SOUND.encode())[2]
+
+
+def test_several_processes_give_the_same_table(chaos, monkeypatch):
+    alone = chaos("-", "--json", stdin=SOUND.encode())
+    monkeypatch.setattr("simulation.chaos.command.CELLS_IN_ONE_PROCESS", 0)
+    assert chaos("-", "--json", stdin=SOUND.encode()) == alone
+
+
+def test_objects_without_a_namespace_get_the_given_one(chaos):
+    _, out, _ = chaos("-", "--json", "--namespace", "shop", stdin=SOUND.encode())
+    assert keys_of(out) == ["shop/Deployment/app"]
+
+
+def write_overlays(folder, *names):
+    (folder / "base").mkdir()
+    (folder / "base/app.yaml").write_text(SOUND)
+    (folder / "base/kustomization.yaml").write_text("resources: [app.yaml]")
+    for name in names:
+        (folder / name).mkdir()
+        patch = apps.manifest("apps/v1", "Deployment", {"strategy": {"type": "Recreate"}})
+        (folder / name / "patch.yaml").write_text(yaml.safe_dump(patch))
+        (folder / name / "kustomization.yml").write_text(
+            "resources: [../base]\npatches: [{path: patch.yaml}]"
+        )
+
+
+@pytest.mark.parametrize("name", [".", "prod", "prod/kustomization.yml"])
+def test_a_kustomization_is_rendered(chaos, tmp_path, name):
+    write_overlays(tmp_path, "prod")
+    (tmp_path / "skaffold.yaml").write_text("apiVersion: skaffold/v4beta6\nkind: Config")
+    status, out, _ = chaos(name)
+    assert (status, "The `Recreate` strategy" in out) == (1, True)
+
+
+def test_overlays_that_compete_or_cannot_be_rendered_exit_with_2(chaos, tmp_path):
+    write_overlays(tmp_path, "dev", "prod")
+    assert "Name the one that you deploy" in chaos(".")[2]
+    (tmp_path / "dev/kustomization.yml").write_text("helmCharts: [{name: x}]")
+    status, _, error = chaos("dev")
+    assert (status, "pipe `kubectl kustomize dev`" in error) == (2, True)
+
+
+def test_an_export_from_another_cluster_is_accepted(chaos):
+    owner = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "app", "uid": "1"}
+    replicas = apps.manifest(
+        "apps/v1", "ReplicaSet", apps.deployment()["spec"], ownerReferences=[owner]
+    )
+    service = apps.service(clusterIP="172.31.0.9", clusterIPs=["172.31.0.9"], ipFamilies=["IPv6"])
+    items = [apps.deployment(), replicas, service, apps.named(service, "kubernetes")]
+    for each in items:
+        each["metadata"] |= {
+            "uid": "1",
+            "resourceVersion": "77",
+            "managedFields": [{"x": "y" * 200_000}],
+        }
+    text = json.dumps({"apiVersion": "v1", "kind": "List", "items": items})
+    status, out, _ = chaos("-", "--json", stdin=text.encode())
+    assert (status, keys_of(out)) == (0, ["default/Deployment/app"])
+
+
+def test_a_large_definition_and_concatenated_json_are_accepted(chaos, tmp_path):
+    version, spec = (
+        "apiextensions.k8s.io/v1",
+        {"description": "long " * 3 * limits.CHAOS_DEFINITION_BYTES_MAX},
+    )
+    crd = apps.write(tmp_path, [apps.manifest(version, "CustomResourceDefinition", spec)])
+    objects = "\n".join(json.dumps(each, indent=2) for each in apps.site())
+    assert chaos(crd, "-", stdin=objects.encode())[0] == 0

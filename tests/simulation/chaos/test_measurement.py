@@ -103,7 +103,8 @@ def test_a_sample_includes_the_weakest_node_and_is_announced(monkeypatch):
     _, plan = prepare(lab(), ["node", "rollout"])
     assert [e.id for e in plan.failures] == ["node/worker-3", "rollout/default/Deployment/web"]
     assert reason("sampled-nodes", tested=1, total=4) in plan.notes
-    assert reason("sampled-rollouts", tested=1, total=4) in plan.notes
+    assert reason("sampled-rollouts", tested=1, total=4) in plan.untested
+    assert len(prepare(lab(), ["rollout"], is_limited=False)[1].failures) == 3
 
 
 def test_apps_beyond_the_limit_on_routes_are_judged_by_their_pods(monkeypatch):

@@ -5,19 +5,7 @@ import pytest
 from simulation.chaos.command import try_manifests
 from simulation.chaos.report import KINDS
 from tests.simulation.chaos import weak_apps as apps
-
-
-@pytest.fixture
-def run(tmp_path):
-    def run(objects, *kinds, scenario=None):
-        return try_manifests([apps.write(tmp_path, objects)], scenario, kinds or KINDS)
-
-    return run
-
-
-def causes(table, status="failed"):
-    cells = (cell for row in table["failures"] for cell in row["cells"].values())
-    return {cell["cause"]["key"] for cell in cells if cell["status"] == status and cell["cause"]}
+from tests.simulation.chaos.weak_apps import causes
 
 
 def weaknesses(table):
@@ -27,7 +15,9 @@ def weaknesses(table):
 @pytest.mark.parametrize("name", apps.WEAKNESSES)
 def test_a_weakness_is_caught_and_its_fix_passes(run, name):
     kind, weak, fixed = apps.WEAKNESSES[name]
-    assert causes(run(weak, kind)) == {name}
+    before = run(weak, kind)
+    assert causes(before) == {name}
+    assert before["fixes"][0]["changes"][0]["field"]
     after = run(fixed, kind)
     assert (causes(after), after["status"]) == (set(), "survived")
 
@@ -141,7 +131,10 @@ def test_a_caller_names_the_dependency_that_failed_but_is_not_blamed_for_dns():
         (apps.site(replicas=0), "scaled to 0"),
         (apps.site(image="shop.local/web:9.9"), "no tag `9.9`"),
         (apps.site(apps.service(selector={"app": "apq"})), "The Service selects `app=apq`"),
-        (apps.site(container={"resources": {"requests": {"cpu": 9}}}), "The pod requests 9 CPU"),
+        (
+            apps.site(container={"resources": {"requests": {"cpu": 500}}}),
+            "The pod requests 500 CPU",
+        ),
     ],
 )
 def test_an_app_that_is_already_broken_is_reported_as_such(run, objects, explanation):

@@ -136,3 +136,20 @@ WEAKNESSES = {
     "no-autoscaler": Weakness("traffic", site(**SMALL), site(autoscaler(8), **SMALL)),
     "max-replicas": Weakness("traffic", site(autoscaler(2), **SMALL), site(autoscaler(5), **SMALL)),
 }
+
+
+def causes(table, status="failed"):
+    cells = (cell for row in table["failures"] for cell in row["cells"].values())
+    return {cell["cause"]["key"] for cell in cells if cell["status"] == status and cell["cause"]}
+
+
+def named(obj, name, **metadata):
+    """Return a copy of a workload or a Service with its own name and labels."""
+    text = yaml.safe_dump(obj).replace("app: app", f"app: {name}")
+    return yaml.safe_load(text) | {"metadata": {"name": name, **metadata}}
+
+
+def stateful_set(replicas, image, container={}, pod={}, **metadata):
+    container = {"readinessProbe": None} | container
+    spec = deployment(replicas, image, container, pod, serviceName="app")["spec"]
+    return manifest("apps/v1", "StatefulSet", spec, **metadata)

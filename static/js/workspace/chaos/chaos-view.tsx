@@ -9,6 +9,7 @@ import { clock, t } from "../../words.js";
 import styles from "./chaos.module.css";
 import { useTests } from "./client.ts";
 import { type Driver, useDriver } from "./driver.ts";
+import { Fixes } from "./fixes.tsx";
 import { Playback } from "./playback.tsx";
 import { type Audience, type Place, type Report, type Watched, byline, cellAt, compare, wasPlayed } from "./report.ts";
 import { Cause, ResultsTable } from "./results-table.tsx";
@@ -75,6 +76,8 @@ export function ChaosView({ url, mayRun, driver, watched, onWatch, audience }: P
             {current.apps.map(({ key, name, broken }) => broken && (
               <p key={key} class={styles.alert}><b>{t("{app} is already broken.", { app: name })}</b> {withCode(broken)}</p>
             ))}
+            {current.not_tested.map((text) => <p key={text} class={styles.alert}><b>{t("Not tested:")}</b> {withCode(text)}</p>)}
+            {!current.is_running && !audience && <Fixes report={current} />}
             {current.failures.length > 0 && <ResultsTable current={current} previous={previous} onPlay={onWatch && play} />}
             {!current.is_running && <Notes report={current} />}
           </div>

@@ -40,6 +40,10 @@ export interface Report {
   is_running: boolean;
   is_canceled: boolean;
   apps: { key: string; name: string; broken: string | null }[];
+  /** A change has no text if another app is to blame. A survival challenge gets no fixes. */
+  fixes: { app: string; name: string; changes: { text: string | null; cause: Explanation }[] }[];
+  warnings: string[];
+  not_tested: string[];
   failures: Failure[];
   notes: string[];
   assumptions: string[];

@@ -1,6 +1,6 @@
 // The table of failures against apps.
 
-import type { VNode } from "preact";
+import { Fragment, type VNode } from "preact";
 import { withCode } from "../../cluster/problems.js";
 import { t } from "../../words.js";
 import { type Cell, type Explanation, type Failure, type Place, type Report, cellAt, compare, wasPlayed } from "./report.ts";
@@ -28,7 +28,7 @@ export function ResultsTable({ current: { apps, failures, is_canceled: isCancele
               return (
                 <td key={key} data-app={name} data-status={cell?.status} data-change={compare(before, cell)} data-warns={Boolean(cell?.cause) || undefined}>
                   {cell && wasPlayed(cell)
-                    ? <button type="button" title={cell.cause?.text.replaceAll("`", "")} disabled={!onPlay} onClick={() => onPlay?.(place)}><Outcome cell={cell} before={before} /></button>
+                    ? <button type="button" title={(cell.cause ?? cell.cluster_cause)?.text.replaceAll("`", "")} disabled={!onPlay} onClick={() => onPlay?.(place)}><Outcome cell={cell} before={before} /></button>
                     : <span>{cell?.summary ?? (isCanceled ? t("not tested") : "…")}</span>}
                 </td>
               );
@@ -50,12 +50,17 @@ export function Outcome({ cell, before }: { cell: Cell; before?: Cell }): VNode 
   return <><b>{mark} {change && `${t("Worse")}: `}{first}</b> <small>{rest.join(" · ")}</small></>;
 }
 
+const excuseOf = (cell?: Cell): Explanation | null => (cell?.status === "survived" && cell.lost ? cell.cluster_cause : null);
+
 /** Explains the app that lost the most, and one more if it failed in a way that no row above has explained. */
 function Causes({ failure: { cells, why_not_tested: untested }, above, columns }: { failure: Failure; above: Failure[]; columns: number }): VNode | null {
   const [worst, ...others] = Object.values(cells).filter((cell) => cell?.status === "failed").sort((a, b) => b!.lost - a!.lost).map((cell) => cell!.cause!);
   const known = [worst?.key, ...above.flatMap((row) => Object.values(row.cells).map((cell) => cell?.cause?.key))];
   const other = others.find(({ key }) => !known.includes(key));
-  const text = worst ? <><Cause cause={worst} />{other && <><br /><Cause cause={other} /></>}</> : untested && withCode(untested);
+  // Requests that a surviving app lost are explained the first time that they appear.
+  const excuse = Object.values(cells).map(excuseOf).find((cause) => cause && !above.some((row) => Object.values(row.cells).some((cell) => excuseOf(cell)?.key === cause.key)));
+  const shown = [worst, other, excuse].filter((cause): cause is Explanation => Boolean(cause));
+  const text = shown.length ? shown.map((cause, index) => <Fragment key={cause.key}>{index > 0 && <br />}<Cause cause={cause} /></Fragment>) : untested && withCode(untested);
   return text ? <tr><td colSpan={columns} class={styles.cause}><p>{text}</p></td></tr> : null;
 }
 

@@ -1,0 +1,38 @@
+"""The annotations with which a workload tells the chaos test what it needs, and what it accepts."""
+
+from collections.abc import Mapping
+
+from msgspec.structs import replace
+
+from simulation.chaos.quorum import majority_of
+from simulation.chaos.report import DATA_LOSS, KINDS, App, reason
+from simulation.formats.durations import duration_error, duration_ms
+
+QUORUM, ACCEPT = "clusterlab/quorum", "clusterlab/accept-outage"
+EVERYTHING = "all"
+
+
+def accepted_words(annotations: Mapping[str, object]) -> list[str]:
+    """Return the items in a workload's list of accepted outages."""
+    return str(annotations.get(ACCEPT, "")).lower().replace(",", " ").split()
+
+
+def apply_annotations(app: App, annotations: Mapping[str, str]) -> App:
+    """Return an app with its annotations' rules. A value that can't be read makes it broken, so it can't pass."""
+    if (quorum := annotations.get(QUORUM)) is not None:
+        numbers = {"majority": majority_of(app.wanted), "none": 0}
+        numbers |= {str(each): each for each in range(1, app.wanted + 1)}
+        if quorum.strip().lower() not in numbers:
+            why = reason("bad-quorum", name=QUORUM, value=quorum, total=app.wanted)
+            return replace(app, broken=why)
+        app = replace(app, quorum=numbers[quorum.strip().lower()])
+    for word in accepted_words(annotations):
+        if word in (*KINDS, DATA_LOSS, EVERYTHING):
+            app = replace(app, accepts=(*app.accepts, *(KINDS if word == EVERYTHING else [word])))
+        elif not duration_error(word):
+            app = replace(app, allowed_outage=duration_ms(word))
+        else:
+            choices = ", ".join((*KINDS, EVERYTHING, DATA_LOSS))
+            why = reason("bad-accept", name=ACCEPT, value=word, choices=choices)
+            return replace(app, broken=why)
+    return app

@@ -1,0 +1,43 @@
+"""Runs a copy of a lab with no failure, to find the apps that fail by themselves."""
+
+from msgspec.structs import replace
+
+from simulation.chaos import limits
+from simulation.chaos.apps import pods_of, read_problems
+from simulation.chaos.monitor import Monitor
+from simulation.chaos.report import App, reason
+from simulation.kernel.reasons import Reason
+from simulation.kube.rules.pods import max_container_restarts
+from simulation.kube.world import World
+from simulation.scenarios.runner import Runner, Snapshot
+
+STEP, STEPS = "wait 15s", 40
+"""Ten minutes, like most failures. The lab only explains a crash for a while, so the test looks often."""
+
+
+def find_unstable_apps(start: Snapshot, apps: list[App]) -> list[App]:
+    """Return the apps, with those marked as broken that restart or lose requests. Raise TooMuchWork."""
+    runner = Runner(start.thaw(limits.CHAOS_EVENTS_MAX, limits.CHAOS_WORK_MAX))
+    world, working = runner.lab.world, [each for each in apps if not each.broken]
+    monitor, before = Monitor(world, "", working), _count_restarts(world, working)
+    symptoms: dict[str, Reason] = {}
+    causes: dict[str, Reason] = {}
+    for _ in range(STEPS if working else 0):
+        version = world.store.version
+        runner.run([STEP], monitor)
+        monitor.measure()
+        restarts = _count_restarts(world, working) if version != world.store.version else before
+        for app in working:
+            if restarts[app.key] > before[app.key]:
+                symptoms[app.key] = reason("restarts-alone", app=app.name)
+            elif monitor.tallies[app.key][0].outages:
+                symptoms.setdefault(app.key, reason("fails-alone", app=app.name))
+        if symptoms.keys() - causes.keys():
+            errors = {key: why for key, why, is_error in read_problems(world) if is_error}
+            causes = {key: errors[key] for key in symptoms if key in errors} | causes
+    found = symptoms | causes
+    return [replace(app, broken=found[app.key]) if app.key in found else app for app in apps]
+
+
+def _count_restarts(world: World, apps: list[App]) -> dict[str, int]:
+    return {app.key: sum(map(max_container_restarts, pods_of(world, app.key))) for app in apps}

@@ -1,0 +1,51 @@
+"""Reads what a pod's configuration says about it: its environment, its arguments and its mounted ConfigMaps."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from simulation.containers.images.profiles import parse_reference
+from simulation.kernel.budget import charge_text
+from simulation.kube.kubelet.environment import get_config_data, resolve_config_env
+from simulation.kube.objects.pod import Container, Pod
+from simulation.kube.store.view import View
+from simulation.kube.world import World
+
+
+def image_name(container: Container) -> str:
+    """Return the last part of an image's repository, such as "etcd"."""
+    reference = parse_reference(container.image)
+    return reference.path.rpartition("/")[2] if reference else ""
+
+
+def environment_of(world: World, pod: Pod, container: Container) -> dict[str, str]:
+    """Return a container's variables, including those from ConfigMaps and Secrets."""
+    given = {each.name: each.value for each in container.env}
+    found = given | resolve_config_env(View(world.store), pod, container)
+    for value in found.values():
+        charge_text(value, 5)
+    return found
+
+
+def mounts_of(pod: Pod, container: Container) -> dict[str, dict[str, Any]]:
+    """Return the volume at each of a container's mount paths. The paths end with a slash."""
+    volumes = {each.get("name"): each for each in pod.spec.rest.get("volumes") or ()}
+    return {
+        f"{str(each.get('mountPath')).rstrip('/')}/": volumes.get(each.get("name"), {})
+        for each in container.rest.get("volumeMounts") or ()
+    }
+
+
+def settings_of(world: World, pod: Pod, container: Container) -> str:
+    """Return everything that configures a container as one text, in which to look for a setting."""
+    words = (each or '""' for each in (*container.command, *container.args))
+    variables = (f"{name}={value}" for name, value in environment_of(world, pod, container).items())
+    text = "\n".join((" ".join(words), *variables, *_mounted_files(world, pod, container)))
+    charge_text(text)
+    return text
+
+
+def _mounted_files(world: World, pod: Pod, container: Container) -> Iterator[str]:
+    for volume in mounts_of(pod, container).values():
+        if name := (volume.get("configMap") or {}).get("name"):
+            key = f"{pod.metadata.namespace}/{name}"
+            yield from get_config_data(View(world.store), "ConfigMap", key).values()

@@ -1,0 +1,58 @@
+"""Guesses which Services an app depends on, from the names in its environment and arguments."""
+
+import re
+from collections.abc import Collection, Iterator
+
+from simulation.chaos.configuration import environment_of
+from simulation.chaos.report import App
+from simulation.kube.objects.pod import Pod
+from simulation.kube.world import World
+
+HOST = re.compile(r"(?<![\w.-])(?P<before>(?<=//)|(?<=@))?(?P<name>[a-z][a-z0-9.-]*)(?P<port>:\d)?")
+HOLDS_A_HOST = re.compile(
+    r"HOST|ADDR|UR[IL]|SERVER|SERVICES?$|SVC|ENDPOINT|BROKER|BACKEND|UPSTREAM|DSN|CONN|SEEDS|NODES|_API$",
+    re.IGNORECASE,
+)
+"""In other variables, a bare word is more likely to be the name of a user, a database or the app itself."""
+
+
+def named_services(world: World, pod: Pod, services: Collection[str]) -> set[str]:
+    """Return the keys of the Services that a pod names."""
+    found: set[str] = set()
+    for container in pod.spec.containers:
+        arguments = (("", each) for each in (*container.command, *container.args))
+        for variable, value in (*environment_of(world, pod, container).items(), *arguments):
+            for host in HOST.finditer(value):
+                is_address = host["before"] is not None or host["port"] or ".svc" in host["name"]
+                if is_address or HOLDS_A_HOST.search(variable):
+                    keys = _service_keys(host["name"], pod.metadata.namespace)
+                    found.update(each for each in keys if each in services)
+    return found
+
+
+def _service_keys(host: str, namespace: str) -> Iterator[str]:
+    labels = host.partition(".svc")[0].rstrip(".").split(".")
+    # One pod of a headless Service, such as db-0.db
+    labels = labels[1:] if len(labels) > 1 and re.search(r"-\d+$", labels[0]) else labels
+    if len(labels) <= 2:
+        yield f"{labels[1] if labels[1:] else namespace}/{labels[0]}"
+
+
+def find_down_dependencies(apps: list[App], down: Collection[str]) -> dict[str, str]:
+    """Return a Service that was down for each app that needs one, directly or through other apps."""
+    behind: dict[str, set[str]] = {}
+    for app in apps:
+        for service in app.services:
+            behind.setdefault(service, set()).add(app.key)
+    affected, found = set(down), dict[str, str]()
+    while True:
+        lost = {service for service, keys in behind.items() if keys <= affected}
+        more = {
+            app.key: min(lost.intersection(app.needs))
+            for app in apps
+            if app.key not in found and not lost.isdisjoint(app.needs)
+        }
+        if not more:
+            return found
+        found |= more
+        affected.update(more)

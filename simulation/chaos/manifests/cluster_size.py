@@ -1,0 +1,82 @@
+"""Sizes the test's cluster, so that no app fails only because the lab is smaller than its real cluster."""
+
+from contextlib import suppress
+
+from simulation.chaos import limits
+from simulation.chaos.manifests.objects import (
+    containers_of,
+    kind_of,
+    mapping,
+    name_of,
+    namespace_of,
+    of_kind,
+    pod_spec,
+)
+from simulation.chaos.report import reason
+from simulation.formats.quantities import milli_value
+from simulation.kernel.reasons import Reason
+from simulation.kernel.records import Json
+from simulation.kube.api.admission.lab_quota import WHOLE_LAB
+
+ZONES, USUAL_WORKERS, USUAL_PODS = "abc", 6, 110
+UNITS = {"cpu": 1_000, "memory": 1_000 * 2**30}
+"""A CPU and a GiB, in thousandths."""
+USUAL_SIZE = {"cpu": 2, "memory": 4}
+SYSTEM_SHARE = {"cpu": 0.4, "memory": 0.8}
+"""What a worker needs for itself and the cluster's own pods."""
+
+
+def size_cluster(objects: list[Json], notes: list[Reason]) -> Json:
+    """Return scenario fields for workers that hold every pod, and a rollout's extra pods, with one zone down."""
+    workloads = [(each, _count_replicas(each, objects)) for each in objects if pod_spec(each)]
+    alone = max((count for each, count in workloads if _needs_own_node(each)), default=0)
+    workers = (
+        USUAL_WORKERS
+        if alone <= USUAL_WORKERS
+        else min(3 * (alone // 3 + 1), limits.CHAOS_WORKERS_MAX)
+    )
+    left = workers * 2 // 3
+    size = {name: max(_needed(workloads, name, left), usual) for name, usual in USUAL_SIZE.items()}
+    if size != USUAL_SIZE or workers != USUAL_WORKERS:
+        notes.append(reason("assumed-workers", count=workers, **size))
+    pods = min(2 * sum(count for _, count in workloads) + 200, limits.CHAOS_PODS_MAX)
+    fields: Json = {
+        "quota": dict.fromkeys((*map(namespace_of, objects), WHOLE_LAB), pods + 20 * workers)
+    }
+    fields["worker"] = {"cpu": str(size["cpu"]), "memory": f"{size['memory']}Gi"}
+    fields["settings"] = {"max_pods_per_node": max(USUAL_PODS, pods // left)}
+    return fields | {"workers": [{"zone": ZONES[each % 3]} for each in range(workers)]}
+
+
+def _needed(workloads: list[tuple[Json, int]], resource: str, workers: int) -> int:
+    """Return how many CPUs or GiB each of some workers needs. Room for the largest pod covers uneven packing."""
+    requests = [(_request(each, resource), count, kind_of(each)) for each, count in workloads]
+    daemons = sum(request for request, _, kind in requests if kind == "DaemonSet")
+    others = [(request, count) for request, count, kind in requests if kind != "DaemonSet"]
+    spread = sum(request * count for request, count in others) * 1.25 / workers
+    largest = max((request for request, _ in others), default=0)
+    return int(-(-(SYSTEM_SHARE[resource] + daemons + spread + largest) // 1))
+
+
+def _request(obj: Json, resource: str) -> float:
+    total = 0
+    for each in (pod_spec(obj), *containers_of(obj)):
+        amounts = mapping(each, "resources", "limits") | mapping(each, "resources", "requests")
+        with suppress(ValueError):
+            total += max(milli_value(amounts.get(resource, 0)), 0)
+    return min(total / UNITS[resource], limits.CHAOS_REQUEST_MAX[resource])
+
+
+def _count_replicas(obj: Json, objects: list[Json]) -> int:
+    counts = [mapping(obj, "spec").get("replicas")]
+    for autoscaler in of_kind(objects, "HorizontalPodAutoscaler"):
+        if mapping(autoscaler, "spec", "scaleTargetRef").get("name") == name_of(obj):
+            counts.append(mapping(autoscaler, "spec").get("minReplicas"))
+    most = max((each for each in counts if isinstance(each, int)), default=1)
+    return min(max(most, 0), limits.CHAOS_PODS_MAX)
+
+
+def _needs_own_node(obj: Json) -> bool:
+    rules = mapping(pod_spec(obj), "affinity", "podAntiAffinity")
+    is_apart = "hostname" in str(rules.get("requiredDuringSchedulingIgnoredDuringExecution"))
+    return is_apart or "hostPort" in str(containers_of(obj))

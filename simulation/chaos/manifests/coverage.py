@@ -1,0 +1,60 @@
+"""Finds the workloads that the test can't judge, so that they never count as surviving."""
+
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from simulation.chaos import apps
+from simulation.chaos.annotations import EVERYTHING, accepted_words
+from simulation.chaos.manifests.objects import group_of, is_custom, kind_of, label_of, mapping
+from simulation.chaos.report import Plan, reason
+from simulation.kernel.reasons import Reason
+from simulation.kernel.records import Json
+from simulation.kube.world import World
+
+POD_FIELDS = {
+    *("chart", "chartRef", "containers", "image", "instances", "members", "nodeSets"),
+    *("numberOfInstances", "podTemplate", "replicas", "workloadRef"),
+}
+"""A custom resource with one of these is run by an operator."""
+DEPLOYERS = {"Application", "ApplicationSet", "HelmChart", "HelmRelease", "Kustomization"}
+DEPLOYERS |= {"Alertmanager", "Kafka", "Prometheus", "RabbitmqCluster", "VirtualMachine"}
+RUNS_ONCE = ("Job", "Workflow", "WorkflowTemplate", "Run", "Policy", "ImageRepository")
+OWN_FAULTS = ("problem-exit", "problem-caller", "problem-kill", "problem-readiness", "problem-init")
+"""What a container may do because a Secret has made-up values."""
+
+
+def list_untested(world: World, objects: list[Json]) -> Iterator[Reason]:
+    """Yield a reason for each long-running workload that has no pods in the lab, unless it accepts any outage."""
+    for obj in objects:
+        if _runs_pods(obj) and EVERYTHING not in accepted_words(
+            mapping(obj, "metadata", "annotations")
+        ):
+            yield reason("needs-operator", object=label_of(obj))
+    for workload in apps.user_workloads(world):
+        is_idle = not apps.is_batch(workload) and not apps.wanted_pods(workload)
+        if is_idle and EVERYTHING not in accepted_words(workload.obj.metadata.annotations):
+            yield reason("no-replicas", object=f"{workload.kind}/{workload.name}")
+
+
+def _runs_pods(obj: Json) -> bool:
+    kind, group = kind_of(obj), group_of(obj)
+    if not is_custom(obj) or "." not in group or kind.endswith(RUNS_ONCE) or "tekton" in group:
+        return False
+    return (kind in DEPLOYERS and "spec" in obj) or _has_pod_field(mapping(obj, "spec"))
+
+
+def _has_pod_field(fields: Json) -> bool:
+    inner = (each for each in fields.values() if isinstance(each, dict))
+    return not POD_FIELDS.isdisjoint(fields) or any(map(_has_pod_field, inner))
+
+
+def without_guesses(plan: Plan, with_stand_ins: set[str]) -> Plan:
+    """Return a plan in which an app that may only be broken by a made-up Secret is not tested instead."""
+    unsure = [
+        app
+        for app in plan.apps
+        if app.key in with_stand_ins and app.broken and app.broken.key.startswith(OWN_FAULTS)
+    ]
+    untested = [*plan.untested, *(reason("needs-secret", app=each.name) for each in unsure)]
+    return replace(plan, apps=[e for e in plan.apps if e not in unsure], untested=untested)

@@ -1,0 +1,92 @@
+"""Parses a file of manifests, which may be far larger than a lab's terminal allows."""
+
+import json
+import re
+import sys
+from collections.abc import Iterator
+from pathlib import Path  # noqa: TID251 - the command line reads files, and no lab uses this module
+
+import yaml
+
+from simulation.chaos import limits
+from simulation.chaos.manifests.objects import BadInput, mappings
+from simulation.formats.limits import MANIFEST_BYTES_MAX
+from simulation.formats.yaml_loader import LoadError
+from simulation.kube.api.serialization.loader import Document, load_documents
+from simulation.scenarios.encodings import UnsupportedEncoding, decode_text
+
+STDIN = "-"
+DOCUMENT_START = re.compile(r"^(?=---\s)", re.MULTILINE)
+DEFINITION = re.compile(r"""^kind: *["']?CustomResourceDefinition\b""", re.MULTILINE)
+ALIAS = re.compile(r"[-:,\[] *\*\w+ *(?:$|[,\]}])", re.MULTILINE)
+"""Only the lab's own loader limits what aliases expand to."""
+SPACE = re.compile(r"\s*")
+
+
+def read_text(name: str) -> str:
+    """Return the text of a file or of standard input. Raise BadInput."""
+    shown, most = _shown(name), limits.CHAOS_INPUT_BYTES_MAX
+    try:
+        with sys.stdin.buffer if name == STDIN else Path(name).open("rb") as stream:
+            content = stream.read(most + 1)
+        if len(content) > most:
+            raise BadInput(f"{shown}: The file is larger than {most >> 20} MiB. Split it up.")
+        return decode_text(content)
+    except OSError as problem:
+        raise BadInput(f"{shown}: {problem.strerror}") from None
+    except UnsupportedEncoding as problem:
+        raise BadInput(f"{shown}:{problem.line}: {problem}") from None
+
+
+def _shown(name: str) -> str:
+    return "<stdin>" if name == STDIN else name
+
+
+def parse_manifests(name: str, text: str) -> Iterator[Document]:
+    """Yield a text's objects. Each document is loaded separately, because the loader limits a file's size."""
+    file, offset = _shown(name), 0
+    for part in _split_json(text) or DOCUMENT_START.split(text):
+        try:
+            for each in [] if _is_large_definition(part) else _load(file, part):
+                places = {path: (line + offset, at) for path, (line, at) in each.places.items()}
+                yield Document(file, each.content, places)
+        except LoadError as error:
+            raise BadInput(f"{file}:{error.problem.line + offset}: {error.problem.text}") from None
+        except yaml.MarkedYAMLError as error:
+            line = offset + 1 + (error.problem_mark.line if error.problem_mark else 0)
+            raise BadInput(f"{file}:{line}: {error.problem}") from None
+        offset += part.count("\n")
+
+
+def without_large_definitions(text: str) -> str:
+    """Return YAML without the definitions that `parse_manifests` would leave out."""
+    return "".join(each for each in DOCUMENT_START.split(text) if not _is_large_definition(each))
+
+
+def _is_large_definition(part: str) -> bool:
+    """No operator runs in the lab, so all that's lost with a definition is the validation of its objects."""
+    return len(part) > limits.CHAOS_DEFINITION_BYTES_MAX and bool(DEFINITION.search(part))
+
+
+def _split_json(text: str) -> list[str]:
+    """Return each of several JSON objects that follow one another, as `jq` prints them. Return [] for other text."""
+    parts, start, decoder = [], 0, json.JSONDecoder()
+    while (at := start + len(SPACE.findall(text, start, start + 1_000)[0])) < len(text):
+        try:
+            value, end = decoder.raw_decode(text, at)
+        except (ValueError, RecursionError):
+            return []
+        if not isinstance(value, dict):
+            return []
+        parts.append(text[start:end])
+        start = end
+    return parts
+
+
+def _load(file: str, part: str) -> list[Document]:
+    """Load one document. A large one, such as an exported List, only has its first line for errors."""
+    if len(part.encode()) <= MANIFEST_BYTES_MAX or ALIAS.search(part):
+        return load_documents(file, part)
+    value = yaml.load(part, getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+    items = mappings(value, "items") or [value]
+    return [Document(file, each, {"": (1, 1)}) for each in items if isinstance(each, dict)]

@@ -1,0 +1,105 @@
+"""Lets pods run in the lab although they ask for another cluster's nodes.
+
+A pod that is pinned to some nodes or zones stays pinned to as many of the lab's, because that decides what it
+survives. Any other label that the lab lacks is assumed to be on every worker.
+"""
+
+from simulation.chaos.manifests.objects import containers_of, mapping, mappings, pod_spec, walk
+from simulation.chaos.report import reason
+from simulation.kernel.reasons import Reason
+from simulation.kernel.records import Json
+from simulation.kube.objects.node import Node
+from simulation.kube.world import World
+from simulation.machines.machine import WORKER
+
+HOST, ZONE, OS = "kubernetes.io/hostname", "topology.kubernetes.io/zone", "kubernetes.io/os"
+
+
+class Placement:
+    """Rewrites manifests for one lab's workers."""
+
+    def __init__(self, world: World) -> None:
+        self._values: dict[str, list[str]] = {}
+        for node in world.store.list(Node):
+            is_worker = world.machines[node.metadata.name].role == WORKER
+            for key, value in node.metadata.labels.items() if is_worker else ():
+                if value not in self._values.setdefault(key, []):
+                    self._values[key].append(value)
+        self._renamed: dict[tuple[str, str], str] = {}
+        self._assumed: set[str] = set()
+
+    def adapt(self, objects: list[Json]) -> list[Reason]:
+        """Change the objects, and return what that assumes."""
+        for obj in objects:
+            if spec := pod_spec(obj):
+                self._adapt_pod(spec)
+                self._drop_devices(obj)
+            elif obj.get("kind") == "PersistentVolume":
+                self._adapt_terms(mapping(obj, "spec", "nodeAffinity"), "required")
+        renamed = sorted(f"{old} → {new}" for (_, old), new in self._renamed.items())
+        lists = {"assumed-labels": sorted(self._assumed), "assumed-places": renamed}
+        return [reason(key, objects=", ".join(names)) for key, names in lists.items() if names]
+
+    def _adapt_pod(self, spec: Json) -> None:
+        if isinstance(spec.get("nodeName"), str) and spec["nodeName"]:
+            spec["nodeName"] = self._rename(HOST, spec["nodeName"])
+        selector = mapping(spec, "nodeSelector")
+        for key, value in [each for each in selector.items() if isinstance(each[1], str)]:
+            if place := _place_label(key):
+                del selector[key]
+                selector[place] = self._rename(place, value)
+            elif self._is_assumed(key, [value]):
+                del selector[key]
+        required = "requiredDuringSchedulingIgnoredDuringExecution"
+        self._adapt_terms(mapping(spec, "affinity", "nodeAffinity"), required)
+        for rule in walk([spec.get("affinity"), spec.get("topologySpreadConstraints")]):
+            if isinstance(key := rule.get("topologyKey"), str) and key not in self._values:
+                # A rack or a capacity type isn't something that the test powers off, but it has separate nodes.
+                rule["topologyKey"] = _place_label(key) or HOST
+                self._assumed.add(key)
+        for field in ("runtimeClassName", "schedulerName"):
+            if spec.get(field) not in (None, "", "default-scheduler"):
+                self._assumed.add(f"{field}={spec.pop(field)}")
+
+    def _adapt_terms(self, affinity: Json, field: str) -> None:
+        for term in mappings(affinity.get(field), "nodeSelectorTerms"):
+            for rule in mappings(term, "matchExpressions"):
+                key, operator, values = (
+                    str(rule.get("key")),
+                    rule.get("operator"),
+                    rule.get("values"),
+                )
+                values = list(map(str, values)) if isinstance(values, list) else []
+                if (place := _place_label(key)) and operator == "In":
+                    rule.update(key=place, values=[self._rename(place, each) for each in values])
+                elif operator in ("In", "Exists", "Gt", "Lt") and self._is_assumed(key, values):
+                    rule.update(key=OS, operator="Exists", values=[])
+
+    def _drop_devices(self, obj: Json) -> None:
+        for container in containers_of(obj):
+            for amounts in map(mapping, mapping(container, "resources").values()):
+                for name in [
+                    e for e in amounts if "/" in str(e) or str(e).startswith("hugepages-")
+                ]:
+                    self._assumed.add(name)
+                    del amounts[name]
+
+    def _is_assumed(self, key: str, values: list[str]) -> bool:
+        known = self._values.get(key, [])
+        if known and (not values or not set(known).isdisjoint(values)):
+            return False
+        self._assumed.add(f"{key}={values[0]}" if values else key)
+        return True
+
+    def _rename(self, label: str, value: str) -> str:
+        known = self._values.get(label)
+        if not known or value in known:
+            return value
+        taken = sum(each == label for each, _ in self._renamed)
+        return self._renamed.setdefault((label, value), known[taken % len(known)])
+
+
+def _place_label(key: str) -> str:
+    """Return the lab's label for a node or a zone, if a label means either of them."""
+    last = str(key).rpartition("/")[2]
+    return HOST if last == "hostname" else ZONE if last in ("zone", "zone-id") else ""

@@ -1,0 +1,100 @@
+"""Builds a lab that can run some manifests, and plans their chaos test."""
+
+import json
+
+from msgspec.structs import replace
+
+from simulation.chaos import limits
+from simulation.chaos.manifests import coverage, entry_points, stand_ins
+from simulation.chaos.manifests.applying import apply_manifests
+from simulation.chaos.manifests.cluster_size import size_cluster
+from simulation.chaos.manifests.exports import clean_exports, is_generated
+from simulation.chaos.manifests.images import assume_images
+from simulation.chaos.manifests.objects import kind_of, label_of, mapping, name_of, namespace_of
+from simulation.chaos.manifests.placement import Placement
+from simulation.chaos.planning import add_load_balancer, plan_test
+from simulation.chaos.report import Plan, Rules, reason
+from simulation.kernel.reasons import Reason
+from simulation.kernel.records import Json
+from simulation.kube.api.serialization.loader import Document
+from simulation.kube.objects.kinds import KINDS
+from simulation.lab.genesis import Genesis
+from simulation.lab.setup.school_images import with_school_images
+from simulation.scenarios import catalogue
+from simulation.scenarios.player import CREATED_AT
+from simulation.scenarios.runner import Runner, Snapshot, first_snapshot
+from simulation.scenarios.script import SEED
+
+
+def select_objects(documents: list[Document], namespace: str, skipped: list[str]) -> list[Document]:
+    """Return the objects that an install would create, each in its namespace."""
+    for obj in (each.content for each in documents if namespace):
+        is_namespaced = kind_of(obj) not in KINDS or KINDS[kind_of(obj)].namespaced
+        if (
+            is_namespaced
+            and (metadata := mapping(obj, "metadata"))
+            and not metadata.get("namespace")
+        ):
+            metadata["namespace"] = namespace
+    given, selected = {(namespace_of(e.content), label_of(e.content)) for e in documents}, []
+    for each in documents:
+        hooks = mapping(each.content, "metadata", "annotations").get("helm.sh/hook", "install")
+        if "install" not in str(hooks):
+            skipped.append(label_of(each.content))
+        elif not is_generated(each.content, given):
+            selected.append(each)
+    clean_exports([each.content for each in selected])
+    return selected
+
+
+def plan_manifests(
+    documents: list[Document], scenario: str | None, rules: Rules, skipped: list[str]
+) -> tuple[Snapshot, Plan]:
+    """Return the start and the plan, with everything that it assumes. Raise BadInput or TooMuchWork."""
+    objects, assumed, classes = [each.content for each in documents], list[Reason](), set[str]()
+    runner = _open_lab(objects, scenario, assumed)
+    world = runner.lab.world
+    assumed += Placement(world).adapt(objects)
+    supplied = {
+        "assumed-storage": list(stand_ins.storage_classes(world, objects)),
+        "assumed-priorities": list(stand_ins.priority_classes(objects)),
+        "assumed-secrets": list(stand_ins.secrets(objects)),
+    }
+    assumed += [
+        reason(key, objects=", ".join(map(name_of, made))) for key, made in supplied.items() if made
+    ]
+    new = [
+        each for made in supplied.values() for each in made if not any(each is e for e in objects)
+    ]
+    new += entry_points.ingress_classes(world, objects, classes)
+    stood_in = [Document(label_of(each), each, {}) for each in new]
+    apply_manifests(runner, [*stood_in, *documents], skipped)
+    runner.run(["wait 5s"])
+    backends = entry_points.list_unserved_backends(world, objects)
+    runner.run([add_load_balancer(each) for each in backends])
+    start, plan = plan_test(Snapshot.of(runner.lab), rules)
+    lists = {
+        "other-classes": sorted(classes),
+        "other-gateways": [each.metadata.name for each in backends],
+        "skipped-objects": skipped,
+    }
+    notes = [reason(key, objects=", ".join(names)) for key, names in lists.items() if names]
+    untested = [*plan.untested, *coverage.list_untested(world, objects)]
+    plan = replace(plan, notes=[*plan.notes, *notes], untested=untested, stand_ins=assumed)
+    made_up = {(namespace_of(each), name_of(each)) for each in supplied["assumed-secrets"]}
+    users = (each for each in objects if made_up & stand_ins.secrets_used_by(each).keys())
+    return start, coverage.without_guesses(
+        plan, {f"{namespace_of(e)}/{label_of(e)}" for e in users}
+    )
+
+
+def _open_lab(objects: list[Json], scenario: str | None, assumed: list[Reason]) -> Runner:
+    name, images = scenario or "three-zones", set[str]()
+    content = catalogue.free_lab_content(name)
+    if not scenario:
+        overlay = {"empty": True} | size_cluster(objects, assumed)
+        content = catalogue.with_overlay(content, json.dumps(overlay))
+    content = with_school_images(content, assume_images(objects, images))
+    assumed += [reason("assumed-images", objects=", ".join(sorted(images)))] if images else []
+    cluster = first_snapshot(Genesis(SEED, name, content, CREATED_AT))
+    return Runner(cluster.thaw(limits.CHAOS_EVENTS_MAX))

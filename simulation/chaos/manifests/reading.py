@@ -1,0 +1,47 @@
+"""Collects the manifests in files, folders and standard input."""
+
+from collections.abc import Iterator
+from pathlib import Path  # noqa: TID251 - the command line reads files, and no lab uses this module
+
+from simulation.chaos.manifests.kustomizations import render_kustomizations
+from simulation.chaos.manifests.objects import BadInput
+from simulation.chaos.manifests.parsing import STDIN, parse_manifests, read_text
+from simulation.kube.api.serialization.loader import Document
+from simulation.kubectl.kustomize.build import NAMES
+from simulation.scenarios.files import ENDINGS
+
+
+def read_manifests(names: list[str], skipped: list[str]) -> Iterator[Document]:
+    """Yield the objects that some arguments name. Add what isn't a manifest to `skipped`. Raise BadInput."""
+    paths = [Path(each) for each in names if each != STDIN]
+    # A shell's * names a kustomization along with its files.
+    rendered = {each.parent for each in paths if each.name in NAMES}
+    for name in dict.fromkeys(names):
+        path = Path(name)
+        if name != STDIN and (path.is_dir() or path.name in NAMES):
+            yield from _read_folder(path if path.is_dir() else path.parent, skipped)
+        elif name == STDIN or path.parent not in rendered:
+            yield from parse_manifests(name, read_text(name))
+
+
+def _read_folder(folder: Path, skipped: list[str]) -> Iterator[Document]:
+    if any((folder / each).is_file() for each in NAMES):
+        yield from render_kustomizations([folder])[0]
+        return
+    files = [
+        path
+        for path in sorted(folder.rglob("*"))
+        if path.is_file() and not any(e.startswith(".") for e in path.relative_to(folder).parts)
+    ]
+    if chart := next((each.parent for each in files if each.name == "Chart.yaml"), None):
+        raise BadInput(f"{chart}: This is a Helm chart. Pipe `helm template {chart}` to `chaos -`.")
+    kustomized = sorted({each.parent for each in files if each.name in NAMES})
+    documents, used = render_kustomizations(kustomized)
+    yield from documents
+    for path in (e for e in files if e.suffix.lower() in ENDINGS and e.resolve() not in used):
+        is_left_out = any(each in kustomized for each in path.parents)
+        found = [] if is_left_out else list(parse_manifests(str(path), read_text(str(path))))
+        if any({"apiVersion", "kind", "metadata"} & each.content.keys() for each in found):
+            yield from found
+        else:
+            skipped.append(str(path))

@@ -1,0 +1,115 @@
+"""Supplies the StorageClasses, PriorityClasses and Secrets that a real cluster would already have."""
+
+import re
+from collections.abc import Iterator
+from difflib import get_close_matches
+
+from simulation.chaos.manifests.objects import (
+    mapping,
+    mappings,
+    name_of,
+    namespace_of,
+    new_object,
+    of_kind,
+    pod_spec,
+    walk,
+)
+from simulation.kernel.records import Json
+from simulation.kube.rules.volumes import ZONAL_DISK
+from simulation.kube.world import World
+
+LOCAL, SHARED = "rancher.io/local-path", "nfs.csi.k8s.io"
+STATIC = "kubernetes.io/no-provisioner"
+STAYS_ON_A_NODE = re.compile(r"local|host-?path|lvm")
+FOLLOWS_ITS_POD = re.compile(r"nfs|efs|file|ceph|rbd|longhorn|gluster|portworx")
+PASSWORD_VARIABLES = ("MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD", "POSTGRES_PASSWORD")
+"""A database gets these from a whole Secret whose keys nothing lists."""
+STAND_IN, TYPO_SIMILARITY = "stand-in", 0.88
+SecretKeys = dict[tuple[str, str], set[str]]
+
+
+def storage_classes(world: World, objects: list[Json]) -> Iterator[Json]:
+    """Yield the classes that the lab supplies, and change the given ones whose provisioner it lacks."""
+    claims = [mapping(each, "spec") for each in of_kind(objects, "PersistentVolumeClaim")]
+    for obj in filter(pod_spec, objects):
+        templates = [
+            mapping(e, "ephemeral", "volumeClaimTemplate")
+            for e in mappings(pod_spec(obj), "volumes")
+        ]
+        templates += mappings(obj.get("spec"), "volumeClaimTemplates")
+        claims += [mapping(each, "spec") for each in templates if each]
+    volumes = [mapping(each, "spec") for each in of_kind(objects, "PersistentVolume")]
+    static = {str(each.get("storageClassName")) for each in volumes}
+    shared = set()
+    for claim in claims:
+        if "Many" in str(claim.get("accessModes")) and not claim.get("volumeName"):
+            # The lab's default class can't be shared between nodes.
+            if claim.get("storageClassName") in (None, "standard") and "standard" not in static:
+                claim["storageClassName"] = "default-shared"
+            shared.add(str(claim.get("storageClassName")))
+    given = {name_of(each): each for each in of_kind(objects, "StorageClass")}
+    for name, obj in given.items():
+        if obj.get("provisioner") not in (None, LOCAL, SHARED, STATIC, ZONAL_DISK):
+            obj |= _provision(f"{name} {obj['provisioner']}", name in shared)
+            obj.pop("allowedTopologies", None)
+            yield obj
+    wanted = {name for each in claims if isinstance(name := each.get("storageClassName"), str)}
+    for name in sorted(wanted - static - given.keys() - {""}):
+        if world.store.get("StorageClass", name) is None:
+            yield new_object(
+                "storage.k8s.io/v1", "StorageClass", name, **_provision(name, name in shared)
+            )
+
+
+def _provision(description: str, is_shared: bool) -> Json:
+    """Return the fields of the lab's most similar class. An unknown one is a cloud disk."""
+    if is_shared or FOLLOWS_ITS_POD.search(description):
+        return {"provisioner": SHARED, "parameters": {"server": "nfs.example.com", "share": "/"}}
+    provisioner = LOCAL if STAYS_ON_A_NODE.search(description) else ZONAL_DISK
+    # Whether its file system has a lost+found directory would be a guess, and XFS has none.
+    parameters = {"csi.storage.k8s.io/fstype": "xfs"}
+    return {
+        "provisioner": provisioner,
+        "parameters": parameters,
+        "volumeBindingMode": "WaitForFirstConsumer",
+    }
+
+
+def priority_classes(objects: list[Json]) -> Iterator[Json]:
+    """Yield the missing classes. They have the default priority, so no pod preempts another on a guess."""
+    wanted = {str(pod_spec(each).get("priorityClassName") or "") for each in objects}
+    for name in sorted(wanted - {"", *map(name_of, of_kind(objects, "PriorityClass"))}):
+        if not name.startswith("system-"):
+            yield new_object("scheduling.k8s.io/v1", "PriorityClass", name, value=0)
+
+
+def secrets(objects: list[Json]) -> Iterator[Json]:
+    """Yield the Secrets that pods need and that are missing, and fill those that were left empty for a program."""
+    given = {(namespace_of(each), name_of(each)): each for each in of_kind(objects, "Secret")}
+    wanted: SecretKeys = {}
+    for obj in objects:
+        for key, names in secrets_used_by(obj).items():
+            wanted.setdefault(key, set()).update(names)
+    for (namespace, name), keys in wanted.items():
+        unused = [each for where, each in given.keys() - wanted.keys() if where == namespace]
+        data, obj = dict.fromkeys(sorted(keys), STAND_IN), given.get((namespace, name))
+        if obj is None and not get_close_matches(name, unused, cutoff=TYPO_SIMILARITY):
+            yield new_object("v1", "Secret", name, namespace, stringData=data)
+        elif obj and keys and not (obj.get("data") or obj.get("stringData")):
+            obj["stringData"] = data
+            yield obj
+
+
+def secrets_used_by(obj: Json) -> SecretKeys:
+    """Return the Secrets without which a workload can't start, and the keys that it needs from each."""
+    found: SecretKeys = {}
+    for fields in walk(pod_spec(obj)):
+        for field in ("secret", "secretKeyRef", "secretRef"):
+            source = mapping(fields, field)
+            if (name := source.get("secretName") or source.get("name")) and not source.get(
+                "optional"
+            ):
+                keys = {str(e["key"]) for e in (source, *mappings(source, "items")) if "key" in e}
+                keys.update(PASSWORD_VARIABLES if field == "secretRef" else ())
+                found.setdefault((namespace_of(obj), str(name)), set()).update(keys)
+    return found

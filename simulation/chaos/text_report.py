@@ -1,0 +1,121 @@
+"""Prints a chaos test for a terminal: what to change, then the table, then what the result rests on."""
+
+from collections.abc import Iterator
+
+from simulation.chaos.report import FAILED, NOT_TESTED, SURVIVED
+from simulation.kernel.records import Json
+
+TABLE_WIDTH = 120
+TITLES_SHOWN = 3
+
+
+def format_report(table: Json) -> Iterator[str]:
+    """Yield the lines of a report."""
+    rows = table["failures"]
+    yield from _section("What to change", list(_list_changes(table)))
+    unplayed = [f"{e['title']}: {e['why_not_tested']}" for e in rows if e["why_not_tested"]]
+    yield from _section("Not tested", [*table["not_tested"], *unplayed])
+    yield from _format_grid(table) if rows else ()
+    warnings: list[tuple[Json, str, Json]] = []
+    accepted: list[tuple[Json, str, Json]] = []
+    for row in rows:
+        for app, cell in row["cells"].items():
+            if cell["status"] == SURVIVED and cell["cause"]:
+                (accepted if cell["accepted"] else warnings).append((row, app, cell["cause"]))
+    sections = {
+        "Warnings": table["warnings"] + _group(warnings),
+        "Accepted outages": _group(accepted),
+        'Requests "lost by cluster", which no change to your apps would save': _group(
+            [(row, "", each) for row in rows for each in row["cluster_weaknesses"]]
+        ),
+        "What the lab assumed": table["assumptions"],
+        "Notes": table["notes"],
+    }
+    for heading, lines in sections.items():
+        yield from _section(heading, lines)
+    yield from _conclude(table)
+
+
+def _section(heading: str, lines: list[str]) -> list[str]:
+    return [f"{heading}:", *(f"  - {each}" for each in lines), ""] if lines else []
+
+
+def _list_changes(table: Json) -> Iterator[str]:
+    """Yield one entry for each app."""
+    titles = {row["id"]: row["title"] for row in table["failures"]}
+    for app in (each for each in table["apps"] if each["broken"]):
+        yield f"{app['name']} is broken before any failure.\n      {app['broken']}"
+    for fix in table["fixes"]:
+        lines = [fix["name"]]
+        for change in fix["changes"]:
+            when = _when([titles[each] for each in change["failures"]])
+            why = f"{change['cause']['text']} {when}"
+            lines += [change["text"], f"  {why}"] if change["text"] else [why]
+        yield "\n      ".join(lines)
+
+
+def _when(titles: list[str]) -> str:
+    more = f"; {len(titles) - TITLES_SHOWN} more" if titles[TITLES_SHOWN:] else ""
+    return f"(When: {'; '.join(titles[:TITLES_SHOWN])}{more})"
+
+
+def _group(causes: list[tuple[Json, str, Json]]) -> list[str]:
+    """Return each app's first cause of each kind, with the failures that showed it."""
+    found: dict[tuple[str, str], tuple[str, list[str]]] = {}
+    for row, app, cause in causes:
+        found.setdefault((app, cause["key"]), (cause["text"], []))[1].append(row["title"])
+    return [f"{text} {_when(when)}" for text, when in found.values()]
+
+
+def _conclude(table: Json) -> Iterator[str]:
+    rows = table["failures"]
+    survived = sum(row["status"] == SURVIVED for row in rows)
+    if broken := ", ".join(app["name"] for app in table["apps"] if app["broken"]):
+        yield f"Already broken, and not tested: {broken}."
+    if table["not_tested"]:
+        yield 'Some workloads weren’t tested. See "Not tested" above.'
+    subject = "The other apps" if broken or table["not_tested"] else "Your apps"
+    tested = sum(row["status"] != NOT_TESTED for row in rows)
+    yield (
+        f"{subject} survived {survived} of {tested} failures." if tested else "Nothing was tested."
+    )
+    if 0 < tested < len(rows):
+        yield f"Another {len(rows) - tested} couldn't be tested."
+
+
+def _mark(cell: Json) -> str:
+    if cell["status"] == SURVIVED:
+        return "ok" if cell["accepted"] or not cell["cause"] else "WARN"
+    return "FAIL" if cell["status"] == FAILED else "-"
+
+
+def _format_grid(table: Json) -> Iterator[str]:
+    """Yield the table, split into several if it has too many apps for one line.
+
+    Each part leaves out the rollouts of other apps that did nothing to its own.
+    """
+    rows = table["failures"]
+    width = max(len(row["title"]) for row in rows) + 2
+    parts: list[dict[str, list[str]]] = [{}]
+    for app in table["apps"]:
+        cells = [row["cells"][app["key"]] for row in rows]
+        column = _pad([app["name"], *(f"{_mark(e)} {', '.join(e['summary'])}" for e in cells)])
+        if (
+            parts[-1]
+            and width + sum(len(e[0]) for e in (*parts[-1].values(), column)) > TABLE_WIDTH
+        ):
+            parts.append({})
+        parts[-1][app["key"]] = column
+    for part in parts:
+        header, *lines = map("".join, zip(*part.values(), strict=True))
+        yield ("WHAT IF".ljust(width) + header).rstrip()
+        for row, line in zip(rows, lines, strict=True):
+            is_elsewhere = row["kind"] == "rollout" and row["id"].partition("/")[2] not in part
+            if not is_elsewhere or any(row["cells"][key]["cause"] for key in part):
+                yield (row["title"].ljust(width) + line).rstrip()
+        yield ""
+
+
+def _pad(column: list[str]) -> list[str]:
+    width = max(map(len, column)) + 2
+    return [each.ljust(width) for each in column]

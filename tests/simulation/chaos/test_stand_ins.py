@@ -1,0 +1,88 @@
+"""The command line supplies what manifests expect from their own cluster, and says so."""
+
+import pytest
+
+from simulation.chaos import limits
+from simulation.chaos.manifests.cluster_size import size_cluster
+from tests.simulation.chaos import weak_apps as apps
+from tests.simulation.chaos.weak_apps import causes
+
+
+def with_claim(**spec):
+    claim = apps.manifest("v1", "PersistentVolumeClaim", apps.CLAIM["spec"] | spec)
+    pod = {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "app"}}]}
+    return [apps.deployment(2, pod=pod), claim]
+
+
+def with_secret(name):
+    source = {"secretKeyRef": {"name": name, "key": "token"}}
+    return apps.deployment(container={"env": [{"name": "TOKEN", "valueFrom": source}]})
+
+
+def secret(name, **data):
+    return {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "stringData": data}
+
+
+NEEDS = {
+    "efs": with_claim(storageClassName="efs", accessModes=["ReadWriteMany"]),
+    "default-shared": with_claim(accessModes=["ReadWriteMany"]),
+    "pool=spot": [apps.deployment(pod={"nodeSelector": {"pool": "spot"}})],
+    "nvidia.com/gpu": [apps.deployment(container={"resources": {"limits": {"nvidia.com/gpu": 1}}})],
+    "urgent": [apps.deployment(pod={"priorityClassName": "urgent"})],
+    "api-token": [with_secret("api-token")],
+    "filled-later": [with_secret("filled-later"), secret("filled-later")],
+    "workers with": [apps.deployment(container={"resources": {"limits": {"memory": "12Gi"}}})],
+    "12 workers": [apps.deployment(9, pod=apps.ONE_PER_NODE)],
+    "storefront:dev": [
+        apps.deployment(image="storefront:dev", container={"imagePullPolicy": "Never"})
+    ],
+    "nginx:1.27-unusual": [
+        apps.deployment(image="nginx:1.27-unusual", container={"readinessProbe": None})
+    ],
+}
+
+
+@pytest.mark.parametrize("name", NEEDS)
+def test_what_a_real_cluster_has_is_assumed_and_listed(run, name):
+    table = run(NEEDS[name], "rollout")
+    assert table["status"] == "survived", table["apps"]
+    assert any(name in each for each in table["assumptions"])
+
+
+@pytest.mark.parametrize(
+    "objects",
+    [
+        [with_secret("api-tokn"), secret("api-token", token="x")],
+        [with_secret("api-token"), secret("api-token", other="x")],
+        [apps.deployment(image="ngnix:1.27")],
+    ],
+)
+def test_a_typo_is_not_assumed_away(run, objects):
+    assert run(objects, "rollout")["status"] == "broken"
+
+
+def test_an_app_that_rejects_a_made_up_secret_is_not_tested(run):
+    workload = with_secret("api-token")
+    [container] = workload["spec"]["template"]["spec"]["containers"]
+    container |= {
+        "image": "busybox:1.36",
+        "command": ["sh", "-c", '[ "$TOKEN" = real ] && sleep 1d'],
+    }
+    table = run([workload], "rollout")
+    assert (table["status"], table["apps"], len(table["not_tested"])) == ("not-tested", [], 1)
+
+
+def test_pods_that_are_pinned_to_one_real_node_stay_on_one_node(run):
+    pinned = apps.deployment(pod={"nodeSelector": {"kubernetes.io/hostname": "nuc-7"}})
+    assert causes(run([pinned], "node")) == {"one-node"}
+
+
+def test_an_app_that_takes_long_to_start_is_waited_for(run):
+    probe = {"readinessProbe": {"tcpSocket": {"port": 8080}, "initialDelaySeconds": 400}}
+    assert run([apps.deployment(container=probe)], "rollout")["status"] == "survived"
+
+
+def test_the_cluster_only_grows_up_to_its_limits():
+    fields = size_cluster([apps.deployment(10**9, pod=apps.ONE_PER_NODE)], [])
+    assert len(fields["workers"]) == limits.CHAOS_WORKERS_MAX
+    assert limits.CHAOS_PODS_MAX < fields["quota"]["default"] < 2 * limits.CHAOS_PODS_MAX
