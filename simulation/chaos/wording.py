@@ -66,7 +66,10 @@ class Wording:
                 for each in plan.failures
             ],
             "notes": [self.sentence(each) for each in (reason("simulation"), *plan.notes)],
-            "assumptions": [self.sentence(each) for each in (*plan.stand_ins, *plan.assumptions)],
+            "assumptions": [
+                *map(self.sentence, plan.stand_ins),
+                *map(self.sentence, plan.assumptions),
+            ],
         }
 
     def _fixes(self, plan: Plan, results: dict[str, Result]) -> Iterator[Json]:

@@ -53,10 +53,10 @@ class Placement:
         required = "requiredDuringSchedulingIgnoredDuringExecution"
         self._adapt_terms(mapping(spec, "affinity", "nodeAffinity"), required)
         for rule in walk([spec.get("affinity"), spec.get("topologySpreadConstraints")]):
-            if isinstance(key := rule.get("topologyKey"), str) and key not in self._values:
+            if isinstance(label := rule.get("topologyKey"), str) and label not in self._values:
                 # A rack or a capacity type isn't something that the test powers off, but it has separate nodes.
-                rule["topologyKey"] = _place_label(key) or HOST
-                self._assumed.add(key)
+                rule["topologyKey"] = _place_label(label) or HOST
+                self._assumed.add(label)
         for field in ("runtimeClassName", "schedulerName"):
             if spec.get(field) not in (None, "", "default-scheduler"):
                 self._assumed.add(f"{field}={spec.pop(field)}")

@@ -53,7 +53,7 @@ def storage_classes(world: World, objects: list[Json]) -> Iterator[Json]:
             obj |= _provision(f"{name} {obj['provisioner']}", name in shared)
             obj.pop("allowedTopologies", None)
             yield obj
-    wanted = {name for each in claims if isinstance(name := each.get("storageClassName"), str)}
+    wanted = {e["storageClassName"] for e in claims if isinstance(e.get("storageClassName"), str)}
     for name in sorted(wanted - static - given.keys() - {""}):
         if world.store.get("StorageClass", name) is None:
             yield new_object(
@@ -87,8 +87,8 @@ def secrets(objects: list[Json]) -> Iterator[Json]:
     """Yield the Secrets that pods need and that are missing, and fill those that were left empty for a program."""
     given = {(namespace_of(each), name_of(each)): each for each in of_kind(objects, "Secret")}
     wanted: SecretKeys = {}
-    for obj in objects:
-        for key, names in secrets_used_by(obj).items():
+    for workload in objects:
+        for key, names in secrets_used_by(workload).items():
             wanted.setdefault(key, set()).update(names)
     for (namespace, name), keys in wanted.items():
         unused = [each for where, each in given.keys() - wanted.keys() if where == namespace]
