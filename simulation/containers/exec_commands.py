@@ -31,7 +31,7 @@ RELEASES = {
     },
 }  # fmt: skip
 Program = Callable[[ExecContext, list[str]], ExecResult]
-OWN = ("/etc/hostname", "/etc/os-release", "/proc/version")
+OWN = ("/etc/hostname", "/etc/os-release", "/proc/version", "/proc/sys/kernel/hostname")
 """Files that are there without being kept."""
 
 
@@ -60,7 +60,7 @@ def _text(place: ExecContext, path: str) -> str | None:
     """Return a file's content, or None if it doesn't exist."""
     if path in place.files or path not in OWN:
         return place.files.get(path)
-    if path == OWN[0]:
+    if path.endswith("/hostname"):
         return f"{place.hostname}\n"
     return release_of(place.system) if path == OWN[1] else f"Linux version {KERNEL}\n"
 

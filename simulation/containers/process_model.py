@@ -143,7 +143,7 @@ def _own_program(
     log = SHOP_V1_LOG if profile.server == "shop-v1" else tuple(profile.log.splitlines())
     return ProcessModel(
         behavior,
-        profile.memory,
+        profile.memory_under(container.spec.memory),
         log,
         server=profile.server,
         words=words,

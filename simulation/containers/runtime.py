@@ -27,6 +27,7 @@ class ContainerConfig(Record):
     name: str
     image: str
     ip: str
+    memory_limit: Bytes | None = None
 
 
 class Ending(Record):
@@ -107,7 +108,7 @@ def start(
         serves_from=now + program.ready_after,
         ports=program.ports,
         idle_cpu=cpu or profile.idle_cpu,
-        memory=profile.memory,
+        memory=profile.memory_under(container.memory_limit),
     )
     machine.processes[process_key(container.owner, container.name)] = process
     return process

@@ -28,6 +28,8 @@ SYSTEM_MEMORY: Bytes = 350 * MIB
 SYSTEM_CPU: MilliCpu = 40
 BOOT_JITTER_PERCENT = 15
 """No two machines start equally fast."""
+OTHER_PORTS = 0
+"""Follows the declared ports of an unknown program, which may listen on others too."""
 
 
 class Process(State):
@@ -165,14 +167,18 @@ def process_pod_ip(machine: Machine, owner: str) -> str:
     return running[0].ip if running else ""
 
 
+def accepts(ports: tuple[int, ...] | None, port: int) -> bool:
+    """Return whether a program with these ports is known or assumed to listen on a port."""
+    return ports is None or port in ports or OTHER_PORTS in ports
+
+
 def is_serving(
     machine: Machine, owner: str, now: Instant, port: int | None = None, is_loopback: bool = False
 ) -> bool:
     """Tell whether a process of the pod really answers, on that port if one is named."""
     for process in machine.processes.values() if machine.is_on else ():
         if process.owner == owner and process.serves_from <= now:
-            ports = process.ports
-            if port is None or ports is None or port in ports:
+            if port is None or accepts(process.ports, port):
                 return True
             if is_loopback and port in (process.loopback_ports or ()):
                 return True

@@ -6,7 +6,7 @@ The workstation and containers share this code.
 from collections.abc import Iterable, Mapping
 
 from simulation.kernel.budget import charge_text
-from simulation.shell import filters
+from simulation.shell import filters, sed
 from simulation.shell.coreutils import checksums, gzip
 from simulation.shell.coreutils.exec_context import ExecContext, resolve_path
 from simulation.shell.coreutils.ls import is_directory
@@ -14,6 +14,7 @@ from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
 
 ABSENT, IS_FOLDER = "No such file or directory", "Is a directory"
+IN_PLACE = ("-i", "--in-place")
 
 
 def resolve_operands(words: Iterable[str], folder: str, files: Mapping[str, str]) -> dict[str, str]:
@@ -44,8 +45,8 @@ def run_on_files(place: ExecContext, words: tuple[str, ...], text: str) -> Outpu
     """
     name, *rest = words
     texts = resolve_operands(rest, place.workdir, place.files)
-    if name == "sed" and any(word.startswith(("-i", "--in-place")) for word in rest):
-        return _edited(place, rest, texts)
+    if name == "sed" and any(word.startswith(IN_PLACE) for word in sed.split_options(rest)):
+        return _edited(place, sed.split_options(rest), texts)
     if name == "cat" and any(not word.startswith("-") for word in rest):
         return _concatenate(place, rest, texts, text)
     if name in checksums.NAMES:
@@ -87,7 +88,7 @@ def _concatenate(
 
 def _edited(place: ExecContext, words: list[str], texts: Mapping[str, str]) -> Output:
     """Run `sed -i` on each file that it names."""
-    plain = [word for word in words if not word.startswith(("-i", "--in-place"))]
+    plain = [word for word in words if not word.startswith(IN_PLACE)]
     kept = next((word[2:] for word in words if word.startswith("-i")), "")
     known = {word: texts[key] for word in plain if (key := word.removeprefix("./")) in texts}
     if not known:

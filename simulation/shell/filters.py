@@ -14,7 +14,7 @@ from simulation.shell.coreutils import checksums, gzip, hexdump, operands, textu
 from simulation.shell.coreutils.multifile import PER_FILE_FILTERS, split_operands
 from simulation.shell.coreutils.sort import parse_sort_keys, sort_lines
 from simulation.shell.coreutils.textutils import getopt
-from simulation.shell.errors import CommandError
+from simulation.shell.errors import CommandError, NotSimulatedError
 from simulation.shell.integers import is_unsigned_int, parse_int
 from simulation.shell.jq.command import jq, yq
 from simulation.shell.limits import INT64_MAX, PATTERN_CHARACTERS_MAX
@@ -235,7 +235,7 @@ def _pattern(asked: _Search) -> Pattern:
     ]
     pattern = "|".join(each_way)
     if len(pattern) > PATTERN_CHARACTERS_MAX:
-        raise CommandError(message("pattern-too-long", program="grep"), 2)
+        raise NotSimulatedError(message("pattern-too-long", program="grep"), 2)
     whole = "line" if "x" in letters else "word" if "w" in letters else ""
     try:
         return Pattern(pattern, "i" in letters or "y" in letters, whole)

@@ -20,3 +20,5 @@ class Output(Record):
     """How long a program in a container was busy with it."""
     records: bool = False
     """Whether a read-only line sent requests with side effects, which take a session to apply."""
+    is_partial: bool = False
+    """Whether it failed only because the lab doesn't simulate all that it was asked to do."""

@@ -21,6 +21,7 @@ from simulation.shell.errors import CommandError, not_simulated_error
 
 INSTEAD = "s/OLD/NEW/, /PATTERN/d, -n /PATTERN/p"
 BETWEEN = re.compile(r"[\s;]*")
+OPTION_GROUP = re.compile(r"-(?=.)([nErsuz]*)(?:([ei])(.*))?", re.DOTALL)
 NUMBER = re.compile(r"\s*([0-9]{1,9})")
 NEGATION = re.compile(r"\s*(!?)\s*")
 BEGINNING = re.compile(r"\^?\(?([\w :/=-]+)(?![\w :/=*?{-])")
@@ -49,8 +50,24 @@ class Order(Record):
     flags: str = ""
 
 
+def split_options(words: list[str]) -> list[str]:
+    """Return sed's arguments with one option in each: `-Ei.bak` becomes `-E -i.bak`, and `-nep` `-n -e p`."""
+    found: list[str] = []
+    for word in words:
+        word = word.replace("--expression=", "-e", 1) if word.startswith("--expression=") else word
+        group = None if found[-1:] == ["-e"] else OPTION_GROUP.fullmatch(word)
+        if group is None:
+            found.append("-e" if word == "--expression" else word)
+            continue
+        switches, last, value = group.groups("")
+        found += [f"-{letter}" for letter in switches]
+        found += filter(None, ["-e", value] if last == "e" else [last and f"-i{value}"])
+    return found
+
+
 def sed(words: list[str], text: str) -> tuple[str, int]:
     """Run sed; raise CommandError for unsupported features."""
+    words = split_options(words)
     options, rest = getopt(
         "sed", words, "nErsuz", "ei", {"--quiet": "n", "--silent": "n", "--regexp-extended": "E", "--expression": "e"}
     )  # fmt: skip

@@ -25,6 +25,11 @@ UPPER_CASE = re.compile(r"[A-Z]")
 
 SMALLEST_UNKNOWN_IMAGE = 20 * MIB
 LARGEST_UNKNOWN_IMAGE = 300 * MIB
+USUAL_MEMORY: Bytes = 24 * MIB
+"""What an image uses if its entry doesn't say."""
+LEAST_SERVER_MEMORY: Bytes = 6 * MIB
+LEAST_MEMORY: Bytes = 2 * MIB
+"""With less, the container runtime itself can't start a process."""
 SHELLS = ("sh", "bash", "/bin/sh", "/bin/bash")
 USUAL_STARTUP: Duration = 500 * MILLISECOND
 QUICK_STOP: Duration = 600 * MILLISECOND
@@ -66,7 +71,7 @@ class Profile(Record):
     ports: tuple[int, ...] | None = None
     """The ports that it listens on, or None if they're unknown."""
     idle_cpu: MilliCpu = 1
-    memory: Bytes = 24 * MIB
+    memory: Bytes = USUAL_MEMORY
     capacity_rps: int = 200
     """The requests per second that it can serve with one core."""
     log: str = ""
@@ -91,6 +96,14 @@ class Profile(Record):
     """Whether a learner built it, so its command may name a program that it lacks."""
     entry: ImageEntry = ImageEntry()
     """The rest of what is known, such as its pages and the services that it calls."""
+
+    def memory_under(self, limit: Bytes | None) -> Bytes:
+        """Return the memory that it uses under a limit. If its need is only a guess, it fits."""
+        is_guess = self.is_assumed or self.memory == USUAL_MEMORY
+        if not limit or limit >= self.memory or not is_guess or self.entry.memory is not None:
+            return self.memory
+        is_known_server = self.entry.kind == "server" and not self.is_assumed
+        return max(limit * 3 // 4, LEAST_SERVER_MEMORY if is_known_server else LEAST_MEMORY)
 
     @property
     def serves_after_term(self) -> Duration:
@@ -166,7 +179,7 @@ def profile_of(image: str, dice: Dice, index: ImageIndex | None = None) -> Profi
         exit_code=entry.exit_code,
         ports=() if entry.kind in ("shell", "tool") else entry.ports,
         idle_cpu=entry.idle_millicores,
-        memory=int(entry.memory),
+        memory=int(USUAL_MEMORY if entry.memory is None else entry.memory),
         capacity_rps=entry.requests_per_core,
         log="" if is_server and not entry.server else entry.log,
         program=entry.program,

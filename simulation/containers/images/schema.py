@@ -11,7 +11,6 @@ from typing import Annotated, Literal
 from msgspec import Meta
 
 from simulation.kernel.records import Json, Record
-from simulation.kernel.units import MIB
 
 Port = Annotated[int, Meta(ge=1, le=65_535)]
 Status = Annotated[int, Meta(ge=200, le=599)]
@@ -165,7 +164,7 @@ class ImageEntry(Mode):
     startup_time: Time | None = None
     stop_time: Time | None = None
     cleanup_time: Time | None = None
-    memory: Size = Size(24 * MIB)
+    memory: Size | None = None
     idle_millicores: Annotated[int, Meta(ge=1, le=64_000)] = 1
     requests_per_core: Annotated[int, Meta(ge=1, le=1_000_000)] = 200
     ports: tuple[Port, ...] | None = None

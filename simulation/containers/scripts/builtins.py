@@ -6,7 +6,7 @@ from typing import cast
 
 from simulation.containers.scripts import dialects, programs
 from simulation.containers.scripts.interpreter import ScriptShell
-from simulation.containers.scripts.state import NEVER
+from simulation.containers.scripts.state import ERROR_TRAP_NOTE, NEVER
 from simulation.containers.scripts.steady_loops import IRREGULAR, READS_CLOCK
 from simulation.kernel.messages import phrase
 from simulation.shell.builtins import registry, variables
@@ -93,7 +93,7 @@ def _trap(shell: ScriptShell, words: list[str], streams: Streams) -> int:
     names = [SIGNALS.get(each, each.upper().removeprefix("SIG")) for each in signals]
     known = [name for name in names if name in SIGNALS.values()]
     if "ERR" in names:
-        shell.note(phrase("script-assumed-success", command="trap … ERR"))
+        shell.note(ERROR_TRAP_NOTE)
     shell.traps = shell.traps | dict.fromkeys(known, "" if handler == "-" else handler)
     if not shell.subshells and not shell.job.parent and not shell.is_replaying:
         shell.job.term_handler = shell.traps.get("TERM")

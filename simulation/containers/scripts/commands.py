@@ -4,6 +4,7 @@ A program that the lab doesn't simulate gets a note in the log. It's assumed to 
 command of a container that is meant to keep running.
 """
 
+import re
 from collections.abc import Sequence
 from contextlib import suppress
 
@@ -16,7 +17,7 @@ from simulation.containers.scripts.host import Invocation, ScriptHost
 from simulation.containers.scripts.interpreter import LiveSink, ScriptShell
 from simulation.containers.scripts.limits import PYTHON_SLEEPS_MAX
 from simulation.containers.scripts.state import NEVER
-from simulation.containers.scripts.steady_loops import IRREGULAR, READS_FILES, USES_NETWORK
+from simulation.containers.scripts.steady_loops import GUESSES, IRREGULAR, READS_FILES, USES_NETWORK
 from simulation.kernel.budget import charge
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import SECOND, Duration
@@ -34,6 +35,8 @@ UNKNOWN = -1
 FOREVER = CommandResult(((PAUSE, str(NEVER)),))
 NOT_EXECUTABLE = 126
 PSEUDO_DIRECTORIES = ("/dev/", "/proc/", "/sys/")
+UNKNOWN_OPTION = re.compile(r": (?:invalid|unrecognized) option")
+"""The lab's filters say this about real options that they lack, too."""
 TAIL_LINES = 10
 NAME_CHARACTERS = 80
 
@@ -151,7 +154,11 @@ def _in_container(shell: ScriptShell, command: Invocation, streams: Streams) -> 
     if programs.is_endless(words):
         return _run_endless(shell, command, streams)
     result = _run_inline(shell, words, streams.stdin.is_given) or _run(shell, command, streams)
-    return _assume(shell, command, result) if result.exit_code == UNKNOWN else result
+    if result.exit_code != UNKNOWN:
+        return result
+    if shell.is_tested or not isinstance(streams.out, LiveSink):
+        shell.mark(GUESSES)
+    return _assume(shell, command, result)
 
 
 def _run(shell: ScriptShell, command: Invocation, streams: Streams) -> CommandResult:
@@ -168,6 +175,9 @@ def _run(shell: ScriptShell, command: Invocation, streams: Streams) -> CommandRe
     if programs.program_name(command.words[0]) in ("curl", "wget"):
         # They report their progress before they print the body.
         said = said[::-1]
+    is_filter = programs.program_name(command.words[0]) in filters.NAMES
+    if output.is_partial or (is_filter and UNKNOWN_OPTION.search(output.stderr)):
+        return CommandResult((*pause, *said) if output.is_partial else (), UNKNOWN)
     return CommandResult((*pause, *said), output.exit_code, len(streams.stdin.text))
 
 

@@ -127,6 +127,7 @@ class JobHost:
                 return CommandResult(((STDOUT, self.container.file_type(whole)),))
             except NotSimulatedError:
                 self.note(phrase("script-unknown-file", path=whole))
+                steady_loops.add_trait(self.job, steady_loops.GUESSES)
                 return ABSENT
 
         return "".join(text for _, text in self.sample(f"?{whole}", READS_FILES, do).said)

@@ -2,12 +2,24 @@
 
 from simulation.containers.apps.protocol import PollingRequest
 from simulation.kernel.limits import SCRIPT_WORK_MAX
-from simulation.kernel.messages import Message
+from simulation.kernel.messages import Message, phrase
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import FOREVER, Duration, Instant
 from simulation.shell.host import CommandResult
 
 NEVER: Instant = FOREVER
+GAPS = (
+    "script-assumed-success",
+    "script-unknown-file",
+    "script-over-budget",
+    "script-assumed-working",
+)
+ERROR_TRAP_NOTE = phrase("script-assumed-success", command="trap … ERR")
+
+
+def is_gap(note: Message) -> bool:
+    """Return whether a note stands for a step whose real result could change what a script does."""
+    return note.key in GAPS and note != ERROR_TRAP_NOTE
 
 
 class Scope(Record, omit_defaults=True):
@@ -139,6 +151,11 @@ class ScriptRun(State, omit_defaults=True):
     """Whether the shell has become another program, as with `exec`."""
     notes: list[Message] = []
     """What the lab has assumed about it."""
+
+    @property
+    def has_gaps(self) -> bool:
+        """Return whether it reached a step that the lab couldn't simulate."""
+        return any(map(is_gap, self.notes))
 
     @property
     def wakes_at(self) -> Instant:

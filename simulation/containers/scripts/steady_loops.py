@@ -15,6 +15,7 @@ from simulation.shell.host import CommandResult
 
 DECIDES, READS_CLOCK, IRREGULAR = "decides", "reads-clock", "irregular"
 READS_FILES, WRITES_FILES, USES_NETWORK = "reads-files", "writes-files", "uses-network"
+GUESSES = "guesses"
 """The traits of an iteration."""
 LOCAL_ROUNDS, NETWORK_ROUNDS = 3, 10
 """Equal iterations that make a loop steady. Requests need more, to sample several backends."""

@@ -14,6 +14,9 @@ LINES = {
     "input-not-passed": "ClusterLab note: the lab doesn't pass this input to the container's command. Start the pod first, then send the input with `kubectl exec -i`.",
     "traffic-not-logged": "ClusterLab note: this pod also gets steady traffic, which isn't logged request by request.",
     "probe-assumed-success": "ClusterLab note: the lab can't tell what the {probe} would find, and assumes that it passes.",
+    "memory-assumed-enough": "ClusterLab note: the lab doesn't know how much memory {image} needs, and assumes that it fits within its limit.",
+    "script-assumed-working": "ClusterLab note: the lab can't run all of the script in container {container}, and assumes that the script works.",
+    "file-assumed-prepared": "ClusterLab note: an init container that the lab can't fully simulate may have written this file. The lab assumes that it did, and starts the app with default settings.",
 }
 
 PARTS: dict[str, str] = {}

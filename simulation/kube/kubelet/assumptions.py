@@ -9,7 +9,8 @@ from simulation.kube.kubelet.pod_state import ContainerRun, PodRun, effective_sp
 from simulation.kube.kubelet.prober import results, worker
 from simulation.kube.kubelet.programs.exits import current_behavior
 from simulation.kube.kubelet.security_context import is_assumed_non_root
-from simulation.kube.rules.container_process import infer_process
+from simulation.kube.rules.container_process import infer_process, memory_budget
+from simulation.machines.machine import OTHER_PORTS
 
 
 def assumptions_of(cluster: KubeletCluster, run: PodRun, each: ContainerRun) -> list[Message]:
@@ -22,6 +23,9 @@ def assumptions_of(cluster: KubeletCluster, run: PodRun, each: ContainerRun) -> 
     ]
     if is_assumed_non_root(run.pod, container, cluster.images):
         found.append(phrase("image-assumed-non-root", image=container.image))
+    profile, budget = cluster.images.profile(container.image), memory_budget(run.pod, container)
+    if budget and profile.memory_under(budget) <= budget < profile.memory:
+        found.append(phrase("memory-assumed-enough", image=container.image))
     if each.stage != "running" or each.ended_at >= 0:
         return found
     kubelet = cluster.kubelets.get(run.pod.spec.node_name)
@@ -43,7 +47,7 @@ def program_notes(cluster: KubeletCluster, run: PodRun, each: ContainerRun) -> l
     is_own = not (behavior.script or behavior.is_shell or behavior.trouble)
     if not is_own or not cluster.images.profile(container.image).is_assumed:
         return []
-    if not behavior.ports:
+    if not behavior.ports or OTHER_PORTS in behavior.ports:
         return [phrase("image-assumed-running", image=container.image)]
     ports = ", ".join(map(str, behavior.ports))
     return [phrase("image-assumed-listening", image=container.image, ports=ports)]

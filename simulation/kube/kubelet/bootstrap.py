@@ -10,7 +10,7 @@ from simulation.kube.kubelet.pod_state import ContainerRun, PodRun
 from simulation.kube.kubelet.status.pod_status import generate_pod_status
 from simulation.kube.kubelet.volumes.references import has_config_env
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.container_process import infer_process
+from simulation.kube.rules.container_process import infer_process, memory_budget
 from simulation.kube.rules.pods import MIRROR_ANNOTATION
 from simulation.machines.machine import next_pod_ip
 
@@ -36,7 +36,9 @@ def add_running_pod(cluster: KubeletCluster, pod: Pod, since: Instant) -> Pod:
         each.stage, each.creations, each.started, each.ready = "running", 1, since, True
         each.image = container.image
         runtime.load_image(machine, container.image, cluster.images)
-        wanted = runtime.ContainerConfig(run.uid, run.key, each.name, container.image, run.ip)
+        wanted = runtime.ContainerConfig(
+            run.uid, run.key, each.name, container.image, run.ip, memory_budget(run.pod, container)
+        )
         program = infer_process(container, cluster.images)
         runtime.start(machine, wanted, program, since, cluster.images).serves_from = since
         if program.script or has_config_env(container) or cluster.images.profile(each.image).server:

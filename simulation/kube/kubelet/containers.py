@@ -49,7 +49,7 @@ from simulation.kube.kubelet.status.status_manager import (
 )
 from simulation.kube.kubelet.volumes import mount_errors, setup_retry
 from simulation.kube.objects.pod import Container, Pod
-from simulation.kube.rules.container_process import infer_process
+from simulation.kube.rules.container_process import infer_process, memory_budget
 from simulation.kube.rules.pods import TERMINAL_PHASES
 from simulation.kube.store.events import Recurrence
 
@@ -143,7 +143,9 @@ def on_container_started(
         _never_ran(cluster, kubelet, run, each, trouble)
         return
     record_event(cluster, run, "Normal", "Started", "Container started")
-    wanted = runtime.ContainerConfig(run.uid, run.key, each.name, container.image, run.ip)
+    wanted = runtime.ContainerConfig(
+        run.uid, run.key, each.name, container.image, run.ip, memory_budget(run.pod, container)
+    )
     cpu = pod_resize.base_cpu_usage(container, behavior)
     runtime.start(
         cluster.machines[kubelet.node], wanted, behavior, cluster.now, cluster.images, cpu

@@ -9,10 +9,11 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import HOUR, SECOND, Duration
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.pod_state import ContainerRun, KubeletState, PodRun, spec_of
+from simulation.kube.kubelet.programs import guesses
 from simulation.kube.kubelet.programs.exits import current_behavior
 from simulation.kube.kubelet.programs.script_hosts import ExecHost, execute
 from simulation.kube.rules.container_process import is_mounted
-from simulation.machines.machine import process_key
+from simulation.machines.machine import accepts, process_key
 from simulation.shell.coreutils.exec_context import resolve_path
 
 POST_START, PRE_STOP = "postStart", "preStop"
@@ -45,7 +46,7 @@ def run_hook(
         named = {one.name: one.container_port for one in container.ports if one.name}
         port = asked if isinstance(asked, int) else named.get(str(asked), 0)
         ports = current_behavior(cluster.images, run, each).ports
-        return HookResult(has_failed=ports is not None and port not in ports)
+        return HookResult(has_failed=not accepts(ports, port))
     words = (hook.get("exec") or {}).get("command")
     if not words:
         return HookResult()
@@ -62,7 +63,9 @@ def run_hook(
     if result.exit_code is None:
         # Before the container starts, a hook that waits for its app can't end.
         return HookResult(0 if result.notes or name == POST_START else timeout)
-    return HookResult(result.took, result.exit_code != 0)
+    return HookResult(
+        result.took, result.exit_code != 0 and not guesses.is_failure_uncertain(host, result)
+    )
 
 
 def _lacks_program(host: ExecHost, program: str) -> bool:

@@ -11,7 +11,10 @@ from simulation.containers.images.schema import Requirement
 from simulation.containers.logs import ScheduledLogLine
 from simulation.containers.scripts.programs import SHELLS, program_name
 from simulation.kernel.memoize import memoize_by_identity
-from simulation.kube.objects.pod import Container
+from simulation.kernel.units import Bytes
+from simulation.kube.objects.pod import Container, Pod
+from simulation.kube.rules.pod_resources import pod_level_resources
+from simulation.machines.machine import OTHER_PORTS
 from simulation.shell.coreutils.exec_context import resolve_path
 
 READS_INPUT = (*SHELLS, "cat", "node", "python", "python3")
@@ -59,12 +62,26 @@ def with_ports(
         return replace(behavior, ports=(port,))
     if behavior.ports is not None:
         return behavior
-    return replace(behavior, ports=declared_ports(container))
+    ports = assumed_ports(container) if profile.is_assumed else _declared_ports(container)
+    return replace(behavior, ports=ports)
 
 
-def declared_ports(container: Container) -> tuple[int, ...] | None:
+def assumed_ports(container: Container) -> tuple[int, ...] | None:
+    """Return the ports of an unknown program. Declaring some doesn't keep it from listening on others."""
+    declared = _declared_ports(container)
+    return declared and (*declared, OTHER_PORTS)
+
+
+def _declared_ports(container: Container) -> tuple[int, ...] | None:
     """Return a container's TCP ports, or None if it declares none."""
     return tuple(each.container_port for each in container.ports if each.protocol == "TCP") or None
+
+
+def memory_budget(pod: Pod, container: Container) -> Bytes | None:
+    """Return a container's memory limit, or its share of the pod's limit if that is lower."""
+    shared = pod_level_resources(pod)[1].get("memory", 0) if "resources" in pod.spec.rest else 0
+    share = shared // len((*pod.spec.containers, *pod.spec.init_containers))
+    return min(filter(None, (container.resources.limits.memory, share)), default=None)
 
 
 def workdir_of(container: Container, profile: Profile) -> str:

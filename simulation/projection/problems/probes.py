@@ -12,6 +12,7 @@ from simulation.kube.kubelet.prober import probes
 from simulation.kube.kubelet.prober.worker import predict_probe
 from simulation.kube.kubelet.programs.exits import current_behavior, least_lifetime
 from simulation.kube.objects.pod import Container, ContainerStateTerminated, Pod, Probe
+from simulation.machines.machine import OTHER_PORTS
 from simulation.projection.problems.problem import join_names, sentence
 from simulation.projection.problems.scan import Scan
 
@@ -104,7 +105,7 @@ def _explain(
         return sentence(f"{effect}-status", path=path, port=port, code=status[1], **params)
     if not port:
         return sentence("readiness-port-name", container=container.name)
-    if behavior.ports:
+    if behavior.ports and OTHER_PORTS not in behavior.ports:
         ports = join_names(behavior.ports)
         return sentence(f"{effect}-port", target=f":{port}{path}", ports=ports, **params)
     return sentence(f"{effect}-refused", target=f":{port}{path}", **params)

@@ -18,7 +18,7 @@ from simulation.kube.rules.pods import is_ready
 from simulation.kube.world import World
 from simulation.lab.diagnosis.services import diagnose_pods, diagnose_selector
 from simulation.lab.workloads import LabelIndex
-from simulation.machines.machine import process_key, processes_of
+from simulation.machines.machine import OTHER_PORTS, accepts, process_key, processes_of
 from simulation.projection.limits import CRASH_SHOWN_MAX
 from simulation.projection.problems.problem import (
     BAD,
@@ -158,11 +158,11 @@ def _listening_ports(scan: Scan, pod: Pod) -> list[int] | None:
         key = process_key(pod.metadata.uid, container.name)
         process = machine.processes.get(key) if machine is not None else None
         state = run.container(container.name) if run is not None else None
-        if run is None or state is None or process is None or process.ports is None:
+        if run is None or state is None or process is None or accepts(process.ports, OTHER_PORTS):
             return None
         lasts = None if process.ports else least_lifetime(scan.world.images, run, state)
         if lasts is not None and lasts < CRASH_SHOWN_MAX:
             # The crash loop is the problem, and the pod is only ready between its crashes.
             return None
-        ports += process.ports
+        ports += process.ports or ()
     return ports

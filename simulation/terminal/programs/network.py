@@ -65,7 +65,7 @@ def network_files(world: TerminalWorld, pod: Pod) -> dict[str, str]:
     return {
         "/etc/hosts": render_hosts_file(pod, connectivity.actual_pod_ip(world, pod)),
         "/etc/resolv.conf": get_pod_dns(pod).text(),
-        "/etc/hostname": f"{pod_hostname(pod)}\n",
+        **dict.fromkeys(("/etc/hostname", "/proc/sys/kernel/hostname"), f"{pod_hostname(pod)}\n"),
     }
 
 

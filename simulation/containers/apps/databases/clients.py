@@ -16,7 +16,7 @@ def _with_notes(program: Client) -> Client:
         try:
             return program(run)
         except NotSimulated as note:
-            return Output("", f"{note}\n", 1)
+            return Output("", f"{note}\n", 1, is_partial=True)
 
     return run_client
 

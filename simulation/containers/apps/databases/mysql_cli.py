@@ -89,7 +89,11 @@ def run_mysql(run: ClientRun) -> Output:
     for each in results:
         located = each.error.replace("): ", f") at line {each.line}: ", 1)
         stderr += f"{located}\n" if located else client.note_for(each)
-    return Output(stdout, stderr, int(not all(each.is_ok for each in results)))
+    code, is_partial = (
+        int(not all(each.is_ok for each in results)),
+        any(map(client.note_for, results)),
+    )
+    return Output(stdout, stderr, code, is_partial=is_partial)
 
 
 def _format(result: Result, is_boxed: bool, has_names: bool) -> str:

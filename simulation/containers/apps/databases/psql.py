@@ -101,7 +101,12 @@ def run_psql(run: ClientRun) -> Output:
     note = "".join(map(client.note_for, results))
     failed = 1 if note or (commands and results and results[-1].error) else 0
     code = 3 if errors and stops and not commands else failed
-    return Output("".join(_format(each, options) for each in results), errors + note, code)
+    return Output(
+        "".join(_format(each, options) for each in results),
+        errors + note,
+        code,
+        is_partial=bool(note),
+    )
 
 
 def _connection_error(target: _Target, reply: Reply) -> str:

@@ -44,7 +44,12 @@ def run_redis_cli(run: ClientRun) -> Output:
     is_raw = "raw" in options.values or not (run.is_terminal or "no-raw" in options.values)
     note = "".join(map(client.note_for, results))
     printed = [_format(each, is_raw) for each in results if each.is_ok or each.error]
-    return Output("".join(f"{text}\n" for text in printed), stderr + note, int(bool(note)))
+    return Output(
+        "".join(f"{text}\n" for text in printed),
+        stderr + note,
+        int(bool(note)),
+        is_partial=bool(note),
+    )
 
 
 def _read_commands(text: str) -> list[list[str]]:

@@ -27,6 +27,7 @@
   command: [valkey-server]
 
 - name: postgres
+  memory: 24Mi
   tags: latest
   versions: 8-9.0-6.0-26 10-13.0-23 14-15.0-25 16.0-20 17.0-15 18.0-8
   suffixes: *usual
@@ -139,6 +140,7 @@
     "10*": {programs: mysql mysqladmin mysqld mysqldump}
 
 - name: mongo
+  memory: 24Mi
   tags: latest
   versions: 2.2-6.0-12 3.0-7.0-23 4.0-4.0-30 5.0-3.0-32 6.0-3.0-27 7.0-3.0-30 8.0-2.0-20
   suffixes: xenial bionic focal jammy noble
@@ -188,6 +190,7 @@
     "*alpine*": {base: alpine}
 
 - name: rabbitmq
+  memory: 24Mi
   tags: latest
   versions: 3.0-13.0-36 4.0-2.0-12
   suffixes: management alpine

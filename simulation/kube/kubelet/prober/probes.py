@@ -16,6 +16,7 @@ from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.objects.pod import Container, Probe
 from simulation.kube.rules.container_process import is_mounted
 from simulation.kube.store.events import FOREVER, Recurrence
+from simulation.machines.machine import accepts
 
 PROBE_TIME: Duration = 15
 """From sending a probe to having its answer."""
@@ -86,8 +87,7 @@ def success_window(
     container: Container, probe: Probe, behavior: Behavior, started: Instant
 ) -> SuccessWindow:
     """Return the interval in which a started container's program passes a probe of a port."""
-    is_known = behavior.ports is not None and _port(probe)
-    if is_known and probe_port(container, probe) not in (behavior.ports or ()):
+    if _port(probe) and not accepts(behavior.ports, probe_port(container, probe)):
         return SuccessWindow()
     fails = behavior.fails_after if probe.http_get is not None else None
     until = NEVER if fails is None else started + fails

@@ -21,6 +21,7 @@ from simulation.kube.kubelet.pod_state import (
     spec_of,
 )
 from simulation.kube.kubelet.prober import probes, results
+from simulation.kube.kubelet.programs import guesses
 from simulation.kube.kubelet.programs.apps import serve_from_container
 from simulation.kube.kubelet.programs.exits import current_behavior
 from simulation.kube.kubelet.programs.script_hosts import ExecHost, execute
@@ -30,6 +31,7 @@ from simulation.kube.kubelet.status.status_manager import (
     sync_pod_status,
 )
 from simulation.kube.objects.pod import Container, Probe
+from simulation.machines.machine import OTHER_PORTS, accepts
 
 PROBE_OUTPUT_CHARACTERS = 1024
 PLAIN_HTTP_PORTS = (80, 3000, 5000, 8000, 8080)
@@ -129,7 +131,7 @@ def predict_probe(
         return _predict_command(ExecHost(cluster, kubelet, run, each, is_real=False), kind, probe)
     answers = probes.success_window(container, probe, behavior, each.started)
     refused = probes.format_probe_failure(kind, container, probe, run.ip)
-    get, is_assumed = probe.http_get, behavior.ports is None or profile.is_assumed
+    get, is_assumed = probe.http_get, accepts(behavior.ports, OTHER_PORTS) or profile.is_assumed
     if get is not None and answers.since < probes.NEVER:
         port = probes.probe_port(container, probe)
         headers = {"host": f"{run.ip}:{port}", "user-agent": "kube-probe/1.36"}
@@ -162,10 +164,13 @@ def _predict_command(host: ExecHost, kind: str, probe: Probe) -> Finding:
     output = result.output[:PROBE_OUTPUT_CHARACTERS]
     if result.exit_code is None:
         output = f'command timed out: "{" ".join(words)}" timed out after {timeout}s'
-    passes = result.exit_code == 0 or bool(result.notes)
+    is_guess = bool(result.notes) or (
+        result.exit_code != 0 and guesses.is_failure_uncertain(host, result)
+    )
+    passes = result.exit_code == 0 or is_guess
     answers = probes.SuccessWindow(started, probes.NEVER if passes else host.cluster.now)
     text = f"{kind} probe failed: {output}"
-    is_assumed = passes and bool(result.notes or result.reads_clock)
+    is_assumed = passes and (is_guess or result.reads_clock)
     return Finding(answers, text, text, False, is_assumed, result.uses_network)
 
 

@@ -29,11 +29,12 @@ from simulation.kube.kubelet.pod_state import (
     effective_spec,
     image_of,
 )
+from simulation.kube.kubelet.programs.prepared_volumes import PREPARED_NOTE, lacks_prepared_file
 from simulation.kube.kubelet.volumes import filesystem
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.hostnames import pod_hostname
-from simulation.machines.machine import process_key, processes_of
+from simulation.machines.machine import accepts, process_key, processes_of
 
 
 class PodApp:
@@ -96,6 +97,8 @@ def start_app(
         return
     app = PodApp(cluster, kubelet, run, each)
     startup = server.start(app, cluster.connect_from(run.pod, is_real=True))
+    if startup.exit_code and lacks_prepared_file(cluster.images, run, each, startup.changes.log):
+        startup = Startup(Changes((*startup.changes.log, PREPARED_NOTE.text)))
     if startup != Startup():
         each.app = replace(app.stored, startup=replace(startup, changes=Changes()))
         apply_changes(cluster, kubelet, run, each, startup.changes)
@@ -163,7 +166,7 @@ def find_listener(
         return None
     processes = processes_of(cluster.machines[pod.spec.node_name], run.uid)
     known = [one for one in processes if port in (*(one.ports or ()), *(one.loopback_ports or ()))]
-    found = known or [one for one in processes if one.ports is None]
+    found = known or [one for one in processes if accepts(one.ports, port)]
     each = run.container(found[0].container) if found else None
     return None if each is None else (cluster.kubelets.get(pod.spec.node_name), run, each)
 

@@ -40,13 +40,13 @@ from simulation.kube.kubelet.programs import apps
 from simulation.kube.kubelet.volumes import file_modes
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.container_process import (
-    declared_ports,
+    assumed_ports,
     is_mounted,
     with_ports,
     workdir_of,
 )
 from simulation.kube.rules.hostnames import pod_hostname
-from simulation.machines.machine import process_key
+from simulation.machines.machine import OTHER_PORTS, process_key
 from simulation.shell.errors import CommandError, NotSimulatedError
 from simulation.shell.host import CommandResult
 from simulation.shell.output import Output
@@ -74,12 +74,17 @@ class ExecHost:
         self.profile = cluster.images.profile(self.container.image)
         self.workdir = workdir_of(self.container, self.profile)
         self.output: list[str] = []
-        self.uses_network = False
+        self.uses_network = self.has_failed_call = False
 
     @cached_property
     def entered(self) -> EnteredContainer:
         """Return the container's files and programs. Many scripts never need them."""
         return self.cluster.enter_container(self.pod.pod, self.each.name, self.is_real)
+
+    @property
+    def was_entered(self) -> bool:
+        """Return whether a command has used the container's files or programs."""
+        return "entered" in vars(self)
 
     @cached_property
     def _env(self) -> Mapping[str, str]:
@@ -128,8 +133,12 @@ class ExecHost:
             raise CommandError(f"sh: {name}: not found", NOT_FOUND)
         if error := python.find_import_error(command.words, self._lacks_module):
             return Output(stderr=error, exit_code=1)
-        self.uses_network |= programs.program_name(command.words[0]) in programs.NETWORK_CLIENTS
-        return self.entered.execute(command, stdin)
+        is_client = programs.program_name(name) in programs.NETWORK_CLIENTS
+        self.uses_network |= is_client
+        output = self.entered.execute(command, stdin)
+        if is_client and output.exit_code and not output.is_partial:
+            self.has_failed_call = True
+        return output
 
     def _lacks_module(self, module: str) -> bool:
         # A command that the lab only assumed to succeed may have installed it.
@@ -185,7 +194,10 @@ class EntrypointHost(ExecHost):
     def listen(self, ports: tuple[int, ...] | None) -> None:
         if ports is None:
             exposed = (self.profile.ports or None) if self.profile.is_built else None
-            self._serve(Behavior(0, QUICK_STOP, ports=declared_ports(self.container) or exposed), 0)
+            ports = assumed_ports(self.container)
+            if exposed:
+                ports = tuple(port for port in ports or exposed if port != OTHER_PORTS)
+            self._serve(Behavior(0, QUICK_STOP, ports=ports), 0)
         else:
             self._serve(Behavior(0, None, ports=ports), 0)
 

@@ -25,6 +25,7 @@ from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.container_timers import set_container_timer, set_process_timer
 from simulation.kube.kubelet.log_buffer import store_lines
 from simulation.kube.kubelet.pod_state import ContainerRun, KubeletState, PodRun
+from simulation.kube.kubelet.programs import guesses
 from simulation.kube.kubelet.programs.script_hosts import (
     EntrypointHost,
     Found,
@@ -86,8 +87,11 @@ def _resume(host: EntrypointHost, script: ScriptRun) -> None:
     state.scripts_paid_at = min(
         paid_at + spent // LAB_WORK_EARNED_PER_MS, cluster.now + 2 * LAB_WORK_DEBT_MAX
     )
-    if script.exit_code is not None:
+    is_undecided = guesses.is_undecided(host, script)
+    if script.exit_code is not None or is_undecided:
         _settle(cluster, found)
+    if is_undecided:
+        guesses.assume_working(host, script)
     if script.busy_jobs != busy_jobs:
         _update_cpu_usage(host, script)
     if script.request != request:

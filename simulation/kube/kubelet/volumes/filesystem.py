@@ -376,7 +376,9 @@ def check_write(
         )
     else:
         is_denied = is_own and security_context.has_custom_user(pod.pod, effective_spec(pod, each))
-        is_denied = is_denied and not path.startswith(FOR_ALL)
+        # An unknown image may have given the directory to this user.
+        is_known = is_denied and not cluster.images.profile(image_of(pod, each)).is_assumed
+        is_denied = is_known and not path.startswith(FOR_ALL)
     if is_denied:
         return f"sh: can't create {path}: Permission denied\n"
     layer = each.written if mount is None else mount.files

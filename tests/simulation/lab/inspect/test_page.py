@@ -169,7 +169,7 @@ def test_an_unknown_image_gets_a_stated_assumption_and_no_page(shop):
     page = look(shop, addresses[-1]["url"])
     assert (page["responder"]["key"], page["content"]) == ("default/odd", None)
     inside = queries.answer(shop, {"ask": "object", "kind": "Pod", "key": "default/odd"})["inside"]
-    assert "image-assumed-listening" in [
+    assert "image-assumed-running" in [
         each["key"] for each in inside["containers"][0]["assumptions"]
     ]
     assert "404 Not Found" in look(shop, "http://other.local/")["content"]["text"]

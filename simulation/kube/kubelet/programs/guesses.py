@@ -1,0 +1,63 @@
+"""Keeps a container from failing on a guess: a script, probe or hook whose result is unknown is assumed to work."""
+
+from msgspec import UNSET
+
+from simulation.containers.scripts.state import NEVER, Frame, Job, ScriptRun, is_gap
+from simulation.containers.scripts.steady_loops import GUESSES
+from simulation.kernel.messages import phrase
+from simulation.kube.kubelet.programs.prepared_volumes import prepared_paths
+from simulation.kube.kubelet.programs.script_hosts import EntrypointHost, ExecHost, ExecResult
+
+ASSUMED_WORKING = "script-assumed-working"
+UNKNOWN_PROGRAM = (ASSUMED_WORKING, "script-assumed-running")
+"""The notes of a script that has turned into a program that the lab doesn't simulate."""
+
+
+def is_undecided(host: EntrypointHost, script: ScriptRun) -> bool:
+    """Return whether a container's script failed or got stuck after a step that wasn't simulated."""
+    if script.term_at < NEVER or any(note.key == ASSUMED_WORKING for note in script.notes):
+        return False
+    if script.exit_code is not None:
+        return script.exit_code != 0 and (
+            script.has_gaps or bool(prepared_paths(host.cluster.images, host.pod, host.each))
+        )
+    is_init = host.each.name in host.pod.init_containers and not host.is_service
+    if not is_init and not (host.container.ports and host.each.listener is UNSET):
+        # Nothing suggests that the script is meant to get any further.
+        return False
+    is_given_up = any(note.key == "script-over-budget" for note in script.notes)
+    return is_given_up or any(map(_waits_on_guess, script.jobs[:1]))
+
+
+def _waits_on_guess(job: Job) -> bool:
+    """Return whether a loop keeps repeating because of a result that the lab only assumed."""
+    is_repeating = job.streak is not None and job.streak.count > 1
+    current = job.steady or (job.round if is_repeating else None)
+    return current is not None and GUESSES in current.traits
+
+
+def assume_working(host: EntrypointHost, script: ScriptRun) -> None:
+    """Stop running a script. It becomes an unknown server, or succeeds if its container is meant to exit."""
+    note = phrase(ASSUMED_WORKING, container=host.each.name)
+    script.notes = [*script.notes, note]
+    host.log(host.cluster.now, [note.text])
+    script.exit_code, script.jobs, script.ran_at = 0, [], host.cluster.now
+    if host.is_service:
+        script.exit_code, script.jobs, script.is_replaced = None, [Job(1, Frame(), NEVER)], True
+        host.listen(None)
+
+
+def is_failure_uncertain(host: ExecHost, result: ExecResult) -> bool:
+    """Return whether the command of a probe or a hook might succeed in a real container.
+
+    An unknown program could have written any file and given any response. A failed connection is a fact.
+    """
+    if any(map(is_gap, result.notes)):
+        return True
+    script = host.each.script
+    is_unknown = (
+        host.profile.is_assumed
+        if script is UNSET
+        else any(note.key in UNKNOWN_PROGRAM for note in script.notes)
+    )
+    return is_unknown and host.was_entered and not host.has_failed_call
