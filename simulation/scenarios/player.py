@@ -36,8 +36,12 @@ WATCH_LASTS: Duration = 30 * SECOND
 """`get -w` never ends by itself; a script presses Ctrl-C after this."""
 CALM: Duration = 15 * SECOND
 BESIDE = re.compile(
-    r"(?<![\w/.$~-])[\w-][\w./-]*\.(?:yaml|yml|json|env|txt|sh|conf|cnf|properties|crt|csr|key|pem)\b"
+    r"(?<![\w/.$~-])(?:\.\.?/)*[\w-][\w./-]*\.(?:yaml|yml|json|env|txt|sh|conf|cnf|properties|crt|csr|key|pem)\b"
 )
+FILE_OPTION = re.compile(
+    r"""\s(?:-f|--filename|--from-file|--from-env-file)[ =]["']?(?:[\w.-]+=)?([\w.][\w./-]*)(?![^\s"';|&)])"""
+)
+"""An option's value can also be a directory, or a file of any type."""
 """Files beside a script that a line of a shell may mean."""
 SETTLE_LASTS: Duration = 30 * MINUTE
 
@@ -193,11 +197,16 @@ class Player:
     def _beside(self, words: list[str]) -> dict[str, str]:
         """Return the files next to the script that a shell command names and the lab doesn't have."""
         world = self.lab.world
+        return self._named_in("" if world.servers() else terminal.shell_line_of(world, words))
+
+    def _named_in(self, line: str) -> dict[str, str]:
         files: dict[str, str] = {}
-        for name in BESIDE.findall("" if world.servers() else terminal.shell_line_of(world, words)):
-            if home_relative(name) not in world.outside.files:
+        kept = self.lab.world.outside.files
+        for name in (*BESIDE.findall(line), *FILE_OPTION.findall(line)):
+            if home_relative(name) not in kept:
                 files |= self.file(name) or {}
-        return files
+        named = {home_relative(name): text for name, text in files.items()}
+        return {name: text for name, text in named.items() if name not in kept}
 
     def _files(self, statement: Statement, words: list[str]) -> dict[str, str]:
         """Return the files that a kubectl line names; raise Mistake if one is missing."""
@@ -206,10 +215,7 @@ class Player:
             return files
         files = with_examples(tuple(words), files)
         if tuple(words[:2]) == BASH_C:
-            for name in BESIDE.findall(words[2]):
-                if home_relative(name) not in self.lab.world.outside.files:
-                    files |= self.file(name) or {}
-            return files
+            return files | self._named_in(words[2])
         files |= self._beside(words)
         for place, part in enumerate(pipelines.split_pipeline(words)):
             for name in self._named(part):
