@@ -8,7 +8,7 @@ from simulation.kube.objects.meta import LabelSelector
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import is_finished, matches_selector
 from simulation.kube.store.indexes import PODS_BY_NODE
-from simulation.kube.store.writes import Committed, Refused, Result, Write
+from simulation.kube.store.writes import Committed, Refused, Result, Unreachable, Write
 from simulation.kube.world import World
 from simulation.kubectl.cli.durations import format_go_duration, parse_duration
 from simulation.kubectl.cli.parser import ParsedCommand
@@ -16,7 +16,6 @@ from simulation.kubectl.cli.selectors import parse_label_selector
 from simulation.kubectl.client import format_connection_error
 from simulation.kubectl.cmd.cordon import resolve_nodes, set_schedulable
 from simulation.kubectl.cmd.util.writes import dry_run_suffix
-from simulation.kubectl.errors import refusal_text
 from simulation.kubectl.impersonation import with_impersonation
 from simulation.kubectl.session import Session, WaitTarget
 from simulation.shell.integers import parse_int
@@ -174,7 +173,8 @@ UNSORTED = -3
 def poll_drain(world: World, session: Session, call: ParsedCommand) -> bool:
     """Evict the pods that are due, one node at a time. Return whether the drain has finished."""
     _poll_evictions(world, session, call)
-    if session.aims and session.deadline is not None and world.now >= session.deadline:
+    is_late = session.deadline is not None and world.now >= session.deadline
+    if session.aims and (is_late or all(session.tried.get(e.key) == FAILED for e in session.aims)):
         _give_node_up(world, session, call)
     while not session.aims:
         session.deadline = None
@@ -196,6 +196,9 @@ def _poll_evictions(world: World, session: Session, call: ParsedCommand) -> None
     waiting: list[WaitTarget] = []
     for aim in session.aims:
         pod = world.store.get(Pod, aim.key)
+        if session.tried.get(aim.key) == FAILED:
+            waiting.append(aim)
+            continue
         if pod is None or pod.metadata.uid != aim.uid:
             session.say(world.now, f"pod/{aim.key.partition('/')[2]} {done}")
             session.tried.pop(aim.key, None)
@@ -208,13 +211,19 @@ def _poll_evictions(world: World, session: Session, call: ParsedCommand) -> None
 
 
 def _give_node_up(world: World, session: Session, call: ParsedCommand) -> None:
-    """Say which pods are left when the time of a node is over."""
-    limit = f"global timeout reached: {format_go_duration(parse_duration(call.flag('timeout')))}"
-    node, errors = session.aims[0].resource, []
+    """Say which pods are left when a node's time is over, or when the last ones can't be evicted."""
+    limit = (
+        f"global timeout reached: {format_go_duration(parse_duration(call.flag('timeout', '0s')))}"
+    )
+    node = session.aims[0].resource
+    errors = session.undrained.pop(node, [])
     for aim in session.aims:
+        stage = session.tried.pop(aim.key, None)
+        if stage == FAILED:
+            continue
         namespace, _, name = aim.key.partition("/")
         text = f'error when evicting pods/"{name}" -n "{namespace}": {limit}'
-        if session.tried.pop(aim.key, None) == EVICTED:
+        if stage == EVICTED:
             text = f'error when waiting for pod "{name}" in namespace "{namespace}" to terminate: {limit}'
         errors.append(text)
     names = sorted(aim.key.partition("/")[2] for aim in session.aims)
@@ -233,6 +242,8 @@ def _give_node_up(world: World, session: Session, call: ParsedCommand) -> None:
 
 EVICTED = -2
 """The eviction was granted: what remains is to wait for the pod's end."""
+FAILED = -4
+"""The eviction failed with an error that kubectl doesn't retry."""
 
 
 def _evict(world: World, session: Session, call: ParsedCommand, pod: Pod) -> None:
@@ -260,7 +271,8 @@ def count_refusals(session: Session) -> int:
 def handle_eviction_result(world: World, session: Session, key: str, result: Result) -> None:
     """Handle the response to an eviction, which can arrive after the drain has given up on the node."""
     namespace, _, name = key.partition("/")
-    if not any(aim.key == key for aim in session.aims):
+    node = next((aim.resource for aim in session.aims if aim.key == key), None)
+    if node is None:
         return
     if isinstance(result, Committed) or (isinstance(result, Refused) and result.code == 404):
         session.tried[key] = EVICTED
@@ -276,12 +288,11 @@ def handle_eviction_result(world: World, session: Session, key: str, result: Res
     if isinstance(result, Refused) and result.code == 409:
         session.tried[key] = world.now
         return
-    session.say(
-        world.now,
-        refusal_text(
-            result,
-            f'error when evicting pods/"{name}" -n "{namespace}"',
-            format_connection_error(world, session.server),
-        ),
-        STDERR,
+    session.tried[key] = FAILED
+    why = (
+        format_connection_error(world, session.server)
+        if isinstance(result, Unreachable)
+        else result.message
     )
+    error = f'error when evicting pods/"{name}" -n "{namespace}": {why}'
+    session.undrained[node] = [*session.undrained.get(node, ()), error]
