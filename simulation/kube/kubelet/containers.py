@@ -47,7 +47,7 @@ from simulation.kube.kubelet.status.status_manager import (
     stop_event_series,
     sync_pod_status,
 )
-from simulation.kube.kubelet.volumes import mount_errors, setup_retry
+from simulation.kube.kubelet.volumes import filesystem, mount_errors, setup_retry
 from simulation.kube.objects.pod import Container, Pod
 from simulation.kube.rules.container_process import infer_process, memory_budget
 from simulation.kube.rules.pods import TERMINAL_PHASES
@@ -143,6 +143,8 @@ def on_container_started(
         _never_ran(cluster, kubelet, run, each, trouble)
         return
     record_event(cluster, run, "Normal", "Started", "Container started")
+    if "volumeMounts" in container.rest:
+        filesystem.format_new_disks(cluster, kubelet, run)
     wanted = runtime.ContainerConfig(
         run.uid, run.key, each.name, container.image, run.ip, memory_budget(run.pod, container)
     )

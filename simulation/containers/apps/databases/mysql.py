@@ -104,6 +104,11 @@ def _open_data_directory(app: App, options: dict[str, str]) -> Changes:
         raise StartupError("\n".join(_log_line(app, "ERROR", line) for line in lines))
     path = f"{(options.get('datadir') or DIRECTORY).rstrip('/')}/mysql/data.json"
     if path not in app.files:
+        is_strict = app.reference.tag == "5" or app.reference.tag.startswith("5.7")
+        has_files = path.replace("mysql/data.json", "lost+found/") in app.files
+        if is_strict and has_files and not _is_mariadb(app) and "ignore-db-dir" not in options:
+            text = "--initialize specified but the data directory has files in it. Aborting."
+            raise StartupError(_log_line(app, "ERROR", text))
         data, log = _initialize(app)
         return Changes(tuple(log), {path: sql_engine.encode(data)}, {DATA_FILE: path})
     if sql_server.load_data(app, path) is None:

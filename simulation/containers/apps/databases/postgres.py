@@ -24,6 +24,7 @@ from simulation.containers.apps.protocol import (
     Server,
     Startup,
 )
+from simulation.containers.packages import unknown_marker
 
 PORT = 5432
 LATEST = 18
@@ -42,6 +43,10 @@ Error: in 18+, these Docker images are configured to store database data in a
 
        The suggested container configuration for 18+ is to place a single mount
        at /var/lib/postgresql"""
+MOUNT_POINT = """
+initdb: detail: It contains a lost+found directory, perhaps due to it being a mount point.
+initdb: hint: Using a mount point directly as the data directory is not recommended.
+Create a subdirectory under the mount point."""
 NOT_READ = "# ClusterLab doesn't read this file, so changing it has no effect.\n"
 CONFIG_FILES = {
     "pg_hba.conf": NOT_READ,
@@ -118,8 +123,12 @@ def _initialize(app: App, directory: str) -> tuple[Data, list[str]]:
     password, database = read_setting(app, "POSTGRES_PASSWORD"), read_setting(app, "POSTGRES_DB")
     is_trusting = app.env.get("POSTGRES_HOST_AUTH_METHOD") == "trust"
     sql_server.check_requirements(app)
-    if any(path.startswith(f"{directory}/") for path in app.files):
-        raise StartupError(f'initdb: error: directory "{directory}" exists but is not empty')
+    inside = {path for path in app.files if path.startswith(f"{directory}/")}
+    if inside - {f"{directory}/", unknown_marker(directory)}:
+        detail = MOUNT_POINT if f"{directory}/lost+found/" in inside else ""
+        raise StartupError(
+            f'initdb: error: directory "{directory}" exists but is not empty{detail}'
+        )
     names = ("postgres", "template0", "template1", database or user)
     data = Data(user, {user: password}, {name: {} for name in names}, is_trusting)
     session = Session(DIALECT, data, user, database or user, sql_server.timestamp(app))

@@ -180,6 +180,29 @@ def _claim_of(run: PodRun, volume: dict[str, Any]) -> str:
     return str((volume.get("persistentVolumeClaim") or {}).get("claimName") or made)
 
 
+def format_new_disks(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
+    """Create an ext4 filesystem, with its lost+found directory, on each of a pod's blank block disks."""
+    view, files = cluster.watches.view(cluster, kubelet.node), cluster.outside.written
+    for volume in run.pod.spec.rest.get("volumes") or ():
+        disk = _persistent_volume(view, run, volume)
+        if (
+            disk is not None
+            and (volumes.spec_of(disk).get("csi") or {}).get("driver") == volumes.ZONAL_DISK
+        ):
+            root = f"/{disk.metadata.name}/"
+            if not any(path.startswith(root) for path in files):
+                # The root's own entry shows that the disk is formatted, even if it's emptied.
+                files |= {root: "", f"{root}lost+found/": ""}
+
+
+def _persistent_volume(view: View, run: PodRun, volume: dict[str, Any]) -> Any:
+    name = _claim_of(run, volume)
+    claim = (
+        view.get(PersistentVolumeClaim, f"{run.pod.metadata.namespace}/{name}") if name else None
+    )
+    return view.get("PersistentVolume", volumes.claim_volume_name(claim)) if claim else None
+
+
 def _open_to(view: View, run: PodRun, volume: dict[str, Any]) -> tuple[bool, bool]:
     """Tell whether everybody may write in a volume, and whether it is given to the pod's fsGroup.
 
@@ -187,11 +210,9 @@ def _open_to(view: View, run: PodRun, volume: dict[str, Any]) -> tuple[bool, boo
     """
     if "hostPath" in volume:
         return f"{_folder(volume['hostPath'])}/" in FOR_ALL, False
-    name = _claim_of(run, volume)
-    if not name:
+    if not _claim_of(run, volume):
         return True, True
-    claim = view.get(PersistentVolumeClaim, f"{run.pod.metadata.namespace}/{name}")
-    persistent = view.get("PersistentVolume", volumes.claim_volume_name(claim)) if claim else None
+    persistent = _persistent_volume(view, run, volume)
     if persistent is None:
         return False, True
     # local-path-provisioner leaves its folders to everybody.
