@@ -1,6 +1,6 @@
 """The servers that an image's profile can name."""
 
-from simulation.containers.apps import apache, declared, podinfo, source
+from simulation.containers.apps import apache, declared, echo, podinfo, source
 from simulation.containers.apps.databases import mysql, postgres, redis
 from simulation.containers.apps.nginx import server as nginx
 from simulation.containers.apps.protocol import Server
@@ -8,6 +8,7 @@ from simulation.containers.apps.shop import backends, web
 
 SERVERS: dict[str, Server] = {
     "declared": declared.SERVER,
+    **echo.SERVERS,
     "httpd": apache.SERVER,
     "mysql": mysql.SERVER,
     "nginx": nginx.SERVER,

@@ -17,6 +17,7 @@ LINES = {
     "memory-assumed-enough": "ClusterLab note: the lab doesn't know how much memory {image} needs, and assumes that it fits within its limit.",
     "script-assumed-working": "ClusterLab note: the lab can't run all of the script in container {container}, and assumes that the script works.",
     "file-assumed-prepared": "ClusterLab note: an init container that the lab can't fully simulate may have written this file. The lab assumes that it did, and starts the app with default settings.",
+    "port-assumed-open": "ClusterLab note: the lab doesn't know which ports the program in {image} listens on, and assumes that port {port} is one of them.",
 }
 
 PARTS: dict[str, str] = {}

@@ -6,6 +6,7 @@ program. Lines never change once they have appeared, but the oldest ones are dro
 
 from collections.abc import Iterator
 
+from simulation.containers.apps import echo
 from simulation.containers.images.profiles import Profile
 from simulation.containers.logs import ScheduledLogLine, generate_log
 from simulation.containers.scripts.runner import SKIPPED_NOTE
@@ -152,7 +153,11 @@ def _traffic_lines(cluster: KubeletCluster, run: PodRun, each: ContainerRun) -> 
 
 
 def _has_log(profile: Profile) -> bool:
-    return bool(profile.entry.log) if profile.server == "declared" else bool(profile.server)
+    return (
+        bool(profile.entry.log)
+        if profile.server in ("declared", *echo.SERVERS)
+        else bool(profile.server)
+    )
 
 
 def _is_shop_v1(cluster: KubeletCluster, image: str) -> bool:

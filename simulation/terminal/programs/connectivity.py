@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Sequence
+from functools import partial
 from ipaddress import IPv4Interface
 from typing import NamedTuple
 
@@ -27,6 +28,7 @@ from simulation.shell.errors import not_simulated_error
 from simulation.shell.integers import is_unsigned_int
 from simulation.shell.output import Output
 from simulation.terminal.limits import PINGS_MAX
+from simulation.terminal.programs.port_notes import port_note
 
 DISCARD = 9
 """A port at which nobody listens: who refuses there is alive."""
@@ -164,6 +166,20 @@ def _dial_from(world: World, pod: Pod) -> Dial:
     return lambda host, port: trace_from_pod(world, pod, Request(host, port=port, app_protocol=TCP))
 
 
+def _connect_from_pod(
+    program: Callable[[Dial, list[str]], Output], world: World, pod: Pod, words: list[str]
+) -> Output:
+    notes: list[str] = []
+
+    def dial(host: str, port: int) -> Trace:
+        done = _dial_from(world, pod)(host, port)
+        notes.append(port_note(world, done))
+        return done
+
+    output = program(dial, words)
+    return replace(output, stderr=output.stderr + "".join(notes))
+
+
 def _ping_from_pod(world: World, pod: Pod, words: list[str]) -> Output:
     def dial(host: str, port: int) -> Trace:
         done = _dial_from(world, pod)(host, port)
@@ -176,7 +192,7 @@ def _ping_from_pod(world: World, pod: Pod, words: list[str]) -> Output:
 
 PROGRAMS: dict[str, Callable[[World, Pod, list[str]], Output]] = {
     "ip": _ip_in_pod,
-    "nc": lambda world, pod, words: nc(_dial_from(world, pod), words),
+    "nc": partial(_connect_from_pod, nc),
     "ping": _ping_from_pod,
-    "telnet": lambda world, pod, words: telnet(_dial_from(world, pod), words),
+    "telnet": partial(_connect_from_pod, telnet),
 }

@@ -55,6 +55,7 @@ def curl(words: list[str], client: HttpClient) -> Output:
         "".join(getattr(each, name) for each in said) for name in ("stdout", "stderr")
     )
     saved = output_file(options.saved, visits[-1][-1][1])
+    stderr += "".join(dict.fromkeys(client.note(done) for steps in visits for _, done in steps))
     return Output(stdout, stderr, said[-1].exit_code, took_ms=took, written=saved)
 
 

@@ -128,7 +128,7 @@ def _take(given: dict[str, list[str]], name: str, rest: str, waiting: list[str],
 
 def _understood(given: dict[str, list[str]]) -> CurlOptions:
     data = tuple((name, text) for name in BODY_OPTIONS for text in given.get(name, ()))
-    headers = {"user-agent": given.get("A", [USER_AGENT])[-1]}
+    headers = {"user-agent": given.get("A", [USER_AGENT])[-1], "accept": "*/*"}
     if data:
         headers["content-type"] = "application/json" if "json" in given else FORM
     for each in given.get("H", ()):

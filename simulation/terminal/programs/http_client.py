@@ -13,6 +13,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kubectl.api_http import add_api_response, trace_api_endpoint
 from simulation.terminal.limits import REQUESTS_MAX
 from simulation.terminal.programs import localhost
+from simulation.terminal.programs.port_notes import port_note
 from simulation.terminal.sent_requests import note_request
 from simulation.terminal.world import TerminalWorld
 
@@ -28,6 +29,8 @@ class HttpClient(NamedTuple):
     """Returns a file's content, or None if it doesn't exist. The name "-" means stdin."""
     commit: Callable[[Trace], None] = lambda trace: None
     """Applies a request's side effects, unless `send` already does."""
+    note: Callable[[Trace], str] = lambda trace: ""
+    """Returns what the lab had to assume for a connection to succeed."""
 
 
 def cluster_client(
@@ -40,7 +43,7 @@ def cluster_client(
         note_request(pod, container, request, trace)
         return trace
 
-    return HttpClient(send, read, partial(commit_request, world))
+    return HttpClient(send, read, partial(commit_request, world), partial(port_note, world))
 
 
 def commit_request(world: TerminalWorld, trace: Trace) -> None:

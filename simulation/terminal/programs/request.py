@@ -13,6 +13,7 @@ from simulation.kube.world import World
 from simulation.kubectl.client import deletion_note
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
+from simulation.terminal.programs.port_notes import port_note
 from simulation.terminal.programs.urls import parse_url
 from simulation.terminal.world import TerminalWorld
 
@@ -29,7 +30,7 @@ def request(world: TerminalWorld, words: list[str]) -> Output:
     url, sender = parse_request_args(words)
     wanted = replace(parse_url(url), connection=world.sessions.repeats.again)
     if not sender:
-        return Output(_text(trace_from_outside(world, wanted)))
+        return _output(world, trace_from_outside(world, wanted))
     key = resolve_pod_key(world, sender)
     pod = world.store.get(Pod, key)
     if pod is None:
@@ -39,7 +40,7 @@ def request(world: TerminalWorld, words: list[str]) -> Output:
         )
     if not world.is_up(pod.spec.node_name) or not pod.spec.node_name:
         raise CommandError(message("request-pod-not-running", name=pod.metadata.name))
-    return Output(_text(trace_from_pod(world, pod, wanted)))
+    return _output(world, trace_from_pod(world, pod, wanted))
 
 
 def parse_request_args(words: list[str]) -> tuple[str, str]:
@@ -73,10 +74,10 @@ def resolve_pod_key(world: World, given: str) -> str:
     return prefix
 
 
-def _text(done: Trace) -> str:
+def _output(world: World, done: Trace) -> Output:
     result = _result(done)
     first = result if isinstance(result, str) else record(result)
-    return "".join(f"{line}\n" for line in (first, *_steps(done)))
+    return Output("".join(f"{line}\n" for line in (first, *_steps(done))), port_note(world, done))
 
 
 def _result(done: Trace) -> Text:

@@ -46,6 +46,7 @@ def wget(words: list[str], client: HttpClient) -> Output:
             return Output("", f"{told}wget: {trouble}\n", 1, took_ms=done.duration_ms)
         if "q" not in given:
             told += f"Connecting to {request.host} ({done.address}:{request.port})\n"
+        told += client.note(done)
         if "S" in given:
             told += "".join(f"  {line}\n" for line in (*head_of(done).splitlines(), ""))
         if "Location" not in done.headers or done.code < 300:

@@ -11,6 +11,7 @@ from simulation.containers.images.profiles import (
 from simulation.kernel.dice import Dice
 from simulation.kube.objects.pod import Container, ContainerPort
 from simulation.kube.rules.container_process import infer_process
+from simulation.machines.machine import OTHER_PORTS
 
 
 @pytest.mark.parametrize(
@@ -64,7 +65,7 @@ def test_an_unknown_image_has_the_same_size_in_every_run():
     [
         ("nginx:1", (), (9999,), (80,)),
         ("somebody/something:1", (), (), None),
-        ("somebody/something:1", (), (8080, 9090), (8080, 9090)),
+        ("somebody/something:1", (), (8080, 9090), (8080, 9090, OTHER_PORTS)),
         ("busybox:1", ("sleep", "1000"), (8080,), ()),
     ],
 )

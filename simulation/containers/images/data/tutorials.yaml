@@ -25,13 +25,7 @@
   port_flags: -port --port
   port_env: WHOAMI_PORT_NUMBER
   program: whoami
-  pages:
-    /*:
-      body: |
-        Hostname: ${hostname}
-        IP: 127.0.0.1
-        IP: ${ip}
-        ${method} ${path} HTTP/1.1
+  server: whoami
 
 - name: gcr.io/google-samples/hello-app
   aliases: us-docker.pkg.dev/google-samples/containers/gke/hello-app
@@ -82,12 +76,7 @@
   size: 17Mi
   startup_time: 300ms
   ports: 8080
-  pages:
-    /*:
-      body: "\n\nHostname: ${hostname}\n\nPod Information:\n\t-no pod information available-\n\n\
-        Server values:\n\tserver_version=nginx: 1.13.3 - lua: 10008\n\nRequest Information:\n\
-        \tclient_address=${client}\n\tmethod=${method}\n\treal path=${path}\n\tquery=${query}\n\
-        \trequest_version=1.1\n\trequest_scheme=http\n\nRequest Body:\n\t${body:--no body in request-}\n\n"
+  server: echoserver
 
 - name: kicbase/echo-server
   aliases: jmalloc/echo-server
@@ -95,8 +84,7 @@
   size: 40Mi
   ports: 8080
   port_env: PORT
-  pages:
-    /*: {body: "Request served by ${hostname}\n\nHTTP/1.1 ${method} ${path}\n"}
+  server: echo-server
 
 - name: registry.k8s.io/serve_hostname
   size: 40Mi
