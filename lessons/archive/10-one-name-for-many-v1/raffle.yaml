@@ -8,6 +8,7 @@ images:
     pages:
       /ready: {body: ok, is_health_check: true}
       "/*": {title: "Raffle: win a bicycle!", body: "<p>Every order earns you a ticket.</p>"}
+  - {name: ghcr.io/shop/tickets, ports: 9000}
 manifests: |
   apiVersion: apps/v1
   kind: Deployment
