@@ -27,6 +27,11 @@ MISSING_ADDONS = (
     "problem-autoscaler-metrics",
 )
 """Problems that the app's real cluster may not have, because something there provides what's missing."""
+SAID_OF_EVERY_IMAGE = (
+    "image-assumed-present",
+    "image-assumed-running",
+)
+"""One sentence covers these for all unknown images."""
 
 
 def is_live(world: World, pod: Pod | None) -> bool:
@@ -146,4 +151,4 @@ def list_assumptions(world: World) -> list[Message]:
         for container in run.runs() if run else ():
             assert run is not None
             found |= {each.text: each for each in assumptions_of(world, run, container)}
-    return list(found.values())
+    return [each for each in found.values() if each.key not in SAID_OF_EVERY_IMAGE]

@@ -12,6 +12,7 @@ from simulation.chaos.quorum import is_quorum_system, majority_of
 from simulation.chaos.report import App, reason
 from simulation.kernel.reasons import Reason
 from simulation.kube.objects.policy import PodDisruptionBudget
+from simulation.kube.objects.service import Service
 from simulation.kube.rules.pods import matches_selector
 from simulation.kube.world import World
 from simulation.lab.workloads import list_workloads
@@ -51,6 +52,7 @@ def list_warnings(world: World) -> Iterator[Reason]:
         candidates = labels.get(budget.metadata.namespace, ())
         if not any(matches_selector(budget.spec.selector, each) for each in candidates):
             yield reason("dead-budget", budget=budget.metadata.name)
+    yield from _list_undeclared_ports(world)
     unsized = [
         workload.name
         for workload in apps.tested_workloads(world)
@@ -59,3 +61,19 @@ def list_warnings(world: World) -> Iterator[Reason]:
     ]
     if unsized:
         yield reason("no-requests", apps=", ".join(unsized))
+
+
+def _list_undeclared_ports(world: World) -> Iterator[Reason]:
+    """An unknown image answers on any port, which would hide a wrong `targetPort`."""
+    for key, workloads in apps.workloads_by_service(world).items():
+        service = world.store.get(Service, key)
+        assert service is not None
+        for workload in workloads:
+            containers = workload.template.spec.containers
+            declared = {port.container_port for each in containers for port in each.ports}
+            targets = {each.target_port for each in service.spec.ports}
+            is_unknown = any(world.images.profile(each.image).is_assumed for each in containers)
+            if is_unknown and declared and targets and declared.isdisjoint(targets):
+                for port in sorted(each for each in targets if isinstance(each, int))[:1]:
+                    name = service.metadata.name
+                    yield reason("undeclared-port", service=name, port=port, app=workload.name)

@@ -11,7 +11,9 @@ from simulation.chaos.light_traffic import choose_light_traffic, list_node_port_
 from simulation.chaos.report import App, Plan, Rules, reason
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MINUTE, SECOND, Duration
+from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.service import Ingress, Service
+from simulation.kube.rules.volumes import claim_names
 from simulation.kube.world import World
 from simulation.scenarios.runner import Runner, Snapshot
 from simulation.scenarios.script import ScriptError
@@ -44,6 +46,8 @@ def plan_test(snapshot: Snapshot, rules: Rules) -> tuple[Snapshot, Plan]:
     found = needs.add_needs(world, found, rules.is_graded, notes)
     found = found if rules.is_graded else find_unstable_apps(start, found)
     plan = Plan(found, [], notes, apps.list_assumptions(world), setup, is_graded=rules.is_graded)
+    if unknown := _list_unknown_images(world):
+        plan.stand_ins.append(reason("unknown-images", images=", ".join(unknown)))
     plan.warnings.extend(() if rules.is_graded else needs.list_warnings(world))
     working = [each for each in found if not each.broken]
     failures = list_failures(world, plan, rules) if working else []
@@ -59,7 +63,7 @@ def _list_notes(world: World, working: list[App]) -> Iterator[Reason]:
         ("quorum", [f"{e.name} ({e.quorum}/{e.wanted})" for e in working if e.quorum > 1]),
         ("dependencies", [f"{e.name} → {s.partition('/')[2]}" for e in working for s in e.needs]),
         ("no-probe", [e.name for e in working if e.routes and not _has_probe(world, e)]),
-        ("storage", [each.name for each in working if each.has_claim]),
+        ("storage", [each.name for each in working if _has_local_claim(world, each)]),
         ("replicated-data", [e.name for e in working if e.ready > 1 and e.has_data]),
         ("batch", [each.name for each in apps.user_workloads(world) if apps.is_batch(each)]),
     ):
@@ -67,8 +71,6 @@ def _list_notes(world: World, working: list[App]) -> Iterator[Reason]:
             yield reason(key, apps=", ".join(names))
     if world.store.list(Ingress) and any(each.routes for each in working):
         yield reason("retries")
-    if unknown := _list_unknown_images(world):
-        yield reason("unknown-images", images=", ".join(unknown))
 
 
 def _apply_rules(found: list[App], rules: Rules, notes: list[Reason]) -> list[App]:
@@ -88,6 +90,13 @@ def _apply_rules(found: list[App], rules: Rules, notes: list[Reason]) -> list[Ap
 
 def _has_probe(world: World, app: App) -> bool:
     return any(each.readiness_probe for each in apps.pods_of(world, app.key)[0].spec.containers)
+
+
+def _has_local_claim(world: World, app: App) -> bool:
+    pod = apps.pods_of(world, app.key)[0]
+    keys = (f"{pod.metadata.namespace}/{each}" for each in claim_names(pod))
+    claims = (world.store.get(PersistentVolumeClaim, each) for each in keys)
+    return any(each and each.spec.get("storageClassName") == "standard" for each in claims)
 
 
 def _wait_until_started(runner: Runner, rules: Rules) -> None:

@@ -81,7 +81,7 @@ class Plan(Record):
     """The workloads that were left out, in whole or in part."""
     warnings: list[Reason] = []
     stand_ins: list[Reason] = []
-    """What the command line supplied in place of the user's own cluster."""
+    """What the test assumed about unknown images, and about the user's own cluster."""
     is_graded: bool = False
 
 

@@ -97,6 +97,7 @@ SENTENCES = {
     "chaos-fix-replicate": "It keeps data, so a second replica isn’t enough. Set up replication, or accept the outage with the annotation `{field}: {value}`.",
     # Warnings
     "chaos-dead-budget": "The PodDisruptionBudget `{budget}` selects no pods, so it protects nothing. Check its `spec.selector`.",
+    "chaos-undeclared-port": "The Service `{service}` sends requests to port {port}, which `{app}` doesn’t declare. The test assumed that the app listens there. Check `targetPort`.",
     "chaos-no-requests": "These apps have no `resources.requests`, so a busy node evicts them first: `{apps}`.",
     # Workloads that weren't tested
     "chaos-needs-operator": "`{object}` needs an operator that the lab doesn’t have. Test the workloads that it creates, or accept this with the annotation `clusterlab/accept-outage: all`.",
@@ -139,7 +140,7 @@ SENTENCES = {
     "chaos-dependencies": "The test assumes that an app depends on the Services that its environment or arguments name: `{apps}`.",
     "chaos-quorum": "These apps only count as working while a quorum of their pods is ready: `{apps}`.",
     "chaos-batch": "Jobs and other pods that run to completion aren’t judged: `{apps}`.",
-    "chaos-unknown-images": "The lab doesn’t know these images, so it assumes that they start quickly, stop immediately on SIGTERM, call nothing and keep no data: `{images}`.",
+    "chaos-unknown-images": "The lab doesn’t know these images. It assumes that they exist, fit their limits, start quickly, answer on any port and stop immediately on SIGTERM: `{images}`.",
     "chaos-skipped-objects": "These were left out, because they’re Helm tests, aren’t manifests, or need an add-on that the lab doesn’t have: `{objects}`.",
 }
 

@@ -3,6 +3,8 @@
 from msgspec.structs import replace
 
 from simulation.containers.docker_upgrade import upgrade_containers
+from simulation.containers.images.catalog import ImageCatalog
+from simulation.containers.images.profiles import UNKNOWN, parse_reference
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.registry.dispatch import commit
 from simulation.kube.controllers.garbage_collector import ALL, GarbageCollector
@@ -25,9 +27,29 @@ def upgrade_world(world: World, engine: int) -> None:
         (8, _add_storage_classes),
         (9, upgrade_containers),
         (10, _queue_missed_work),
+        (11, _describe_running_images),
     ):
         if engine < since:
             step(world)
+
+
+def _describe_running_images(world: World) -> None:
+    """Keep unknown images on their declared ports. A lesson in progress may depend on a wrong port failing."""
+    ports: dict[str, set[int]] = {}
+    for pod in (each for each in world.store.list(Pod) if each.status.phase == "Running"):
+        for container in pod.spec.containers:
+            reference = parse_reference(container.image)
+            if (
+                reference
+                and container.ports
+                and world.images.profile(container.image).entry is UNKNOWN
+            ):
+                declared = (each.container_port for each in container.ports)
+                ports.setdefault(reference.repository, set()).update(declared)
+    if ports:
+        entries = [{"name": e, "assumed": True, "ports": sorted(ports[e])} for e in sorted(ports)]
+        world.outside.images = [*(world.outside.images or ()), *entries]
+        world.images = ImageCatalog(world.dice, world.outside)
 
 
 def _queue_missed_work(world: World) -> None:

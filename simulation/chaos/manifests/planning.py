@@ -80,7 +80,9 @@ def plan_manifests(
     }
     notes = [reason(key, objects=", ".join(names)) for key, names in lists.items() if names]
     untested = [*plan.untested, *coverage.list_untested(world, objects)]
-    plan = replace(plan, notes=[*plan.notes, *notes], untested=untested, stand_ins=assumed)
+    plan = replace(
+        plan, notes=[*plan.notes, *notes], untested=untested, stand_ins=[*assumed, *plan.stand_ins]
+    )
     made_up = {(namespace_of(each), name_of(each)) for each in supplied["assumed-secrets"]}
     users = (each for each in objects if made_up & stand_ins.secrets_used_by(each).keys())
     return start, coverage.without_guesses(

@@ -181,3 +181,8 @@ def test_a_grade_ignores_annotations_and_suggests_no_fixes(is_graded, status):
     result = run_failure(start, plan.apps, plan.failures[2])
     assert result.cells["default/Deployment/pay"].status == status
     assert bool(Wording().table(plan, [result])["fixes"]) != is_graded
+
+
+def test_a_port_that_an_unknown_image_does_not_declare_gets_a_warning(run):
+    objects = [apps.deployment(image=UNKNOWN), apps.service(ports=[{"port": 80}])]
+    assert "Check `targetPort`" in run(objects, "rollout")["warnings"][0]

@@ -86,3 +86,16 @@ def test_the_cluster_only_grows_up_to_its_limits():
     fields = size_cluster([apps.deployment(10**9, pod=apps.ONE_PER_NODE)], [])
     assert len(fields["workers"]) == limits.CHAOS_WORKERS_MAX
     assert limits.CHAOS_PODS_MAX < fields["quota"]["default"] < 2 * limits.CHAOS_PODS_MAX
+
+
+def test_a_database_does_not_fail_on_the_file_system_of_an_assumed_disk(run):
+    workload, claim = with_claim(storageClassName="fast")
+    container = {
+        "name": "db",
+        "image": "postgres:17",
+        "env": [{"name": "POSTGRES_PASSWORD", "value": "x"}],
+        "volumeMounts": [{"name": "data", "mountPath": "/var/lib/postgresql/data"}],
+    }
+    workload["spec"]["replicas"] = 1
+    workload["spec"]["template"]["spec"]["containers"] = [container]
+    assert run([workload, claim], "traffic")["apps"][0]["broken"] is None

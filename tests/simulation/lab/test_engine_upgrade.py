@@ -41,3 +41,12 @@ def test_a_missing_ephemeral_claim_is_created(monkeypatch):
         lab = lab_with("StatefulSet")
 
     assert "Running" in typed(upgraded(lab), "kubectl get pod demo-0").stdout
+
+
+def test_an_unknown_image_that_was_already_running_keeps_to_its_declared_ports():
+    lab = a_lab()
+    run(lab, "kubectl create deployment own --image=ghcr.io/example/own:1 --port=9000")
+    lab.advance(lab.now + MINUTE)
+
+    assert lab.world.images.profile("ghcr.io/example/own:1").ports is None
+    assert upgraded(lab).world.images.profile("ghcr.io/example/own:1").ports == (9000,)

@@ -165,6 +165,8 @@ def _volume(
         spec["nodeAffinity"] = _affinity("kubernetes.io/hostname", place)
     elif provisioner == ZONAL:
         spec["csi"] = {"driver": provisioner, "volumeHandle": f"vol-{claim.metadata.uid}"}
+        if kind := (rest.get("parameters") or {}).get("csi.storage.k8s.io/fstype"):
+            spec["csi"]["fsType"] = kind
         if place:
             spec["nodeAffinity"] = _affinity(ZONE_LABEL, place)
     else:

@@ -185,10 +185,8 @@ def format_new_disks(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun
     view, files = cluster.watches.view(cluster, kubelet.node), cluster.outside.written
     for volume in run.pod.spec.rest.get("volumes") or ():
         disk = _persistent_volume(view, run, volume)
-        if (
-            disk is not None
-            and (volumes.spec_of(disk).get("csi") or {}).get("driver") == volumes.ZONAL_DISK
-        ):
+        csi = {} if disk is None else volumes.spec_of(disk).get("csi") or {}
+        if csi.get("driver") == volumes.ZONAL_DISK and csi.get("fsType") != "xfs":
             root = f"/{disk.metadata.name}/"
             if not any(path.startswith(root) for path in files):
                 # The root's own entry shows that the disk is formatted, even if it's emptied.
