@@ -18,7 +18,7 @@ from simulation.kube.objects.kinds import KINDS
 from simulation.kubectl.kustomize.name_hash import content_hash
 from simulation.kubectl.kustomize.name_references import update_name_references
 from simulation.kubectl.kustomize.objects import Json, object_name
-from simulation.kubectl.kustomize.patches import apply_patch
+from simulation.kubectl.kustomize.patches import FIRST_NAME, FIRST_NAMESPACE, apply_patch
 from simulation.kubectl.kustomize.replacements import apply_replacements
 from simulation.kubectl.kustomize.transformers import add_annotations, add_labels, set_image
 from simulation.kubectl.limits import KUSTOMIZE_DEPTH_MAX
@@ -288,6 +288,8 @@ class _Build:
         for each in found:
             charge_value([labels, settings], 4)
             info = KINDS.get(each["kind"])
+            each.setdefault(FIRST_NAME, object_name(each))
+            each.setdefault(FIRST_NAMESPACE, each["metadata"].get("namespace") or "default")
             if said.get("namespace") and (info is None or info.namespaced):
                 each["metadata"]["namespace"] = said["namespace"]
             for pairs, in_selectors, in_templates in labels:
@@ -319,7 +321,7 @@ class _Build:
                 new = f"{new}-{content_hash(each)}"
                 each["metadata"]["name"] = new
             if self.depth == 0:
-                each.pop("origin")
+                del each["origin"], each[FIRST_NAME], each[FIRST_NAMESPACE]
             renamed[each["kind"], old] = new
 
 
