@@ -1,6 +1,6 @@
 apiVersion: apps/v1
 kind: StatefulSet
-metadata: {name: postgres}
+metadata: {name: postgres, annotations: {clusterlab/accept-outage: all}}
 spec:
   serviceName: postgres
   selector: {matchLabels: {app: postgres}}

@@ -1,6 +1,6 @@
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: valkey}
+metadata: {name: valkey, annotations: {clusterlab/accept-outage: all}}
 spec:
   # Two at a time would split the site in half.
   strategy: {type: Recreate}

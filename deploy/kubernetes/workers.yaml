@@ -26,7 +26,7 @@ spec:
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: replay, labels: {tier: worker}}
+metadata: {name: replay, labels: {tier: worker}, annotations: {clusterlab/accept-outage: all}}
 spec:
   replicas: 1
   selector: {matchLabels: {app: replay}}
@@ -41,7 +41,7 @@ spec:
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: tasks, labels: {tier: worker}}
+metadata: {name: tasks, labels: {tier: worker}, annotations: {clusterlab/accept-outage: all}}
 spec:
   replicas: 1
   selector: {matchLabels: {app: tasks}}
@@ -56,7 +56,7 @@ spec:
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: interactive, labels: {tier: worker}}
+metadata: {name: interactive, labels: {tier: worker}, annotations: {clusterlab/accept-outage: all}}
 spec:
   replicas: 1
   selector: {matchLabels: {app: interactive}}
@@ -87,7 +87,7 @@ spec:
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: beat, labels: {tier: scheduler}}
+metadata: {name: beat, labels: {tier: scheduler}, annotations: {clusterlab/accept-outage: all}}
 spec:
   replicas: 1
   strategy: {type: Recreate}

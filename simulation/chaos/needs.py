@@ -9,7 +9,7 @@ from simulation.chaos.annotations import apply_annotations
 from simulation.chaos.data_loss import is_cache, list_data_volumes
 from simulation.chaos.dependencies import named_services
 from simulation.chaos.quorum import is_quorum_system, majority_of
-from simulation.chaos.report import App, reason
+from simulation.chaos.report import DATA_LOSS, App, reason
 from simulation.kernel.reasons import Reason
 from simulation.kube.objects.policy import PodDisruptionBudget
 from simulation.kube.objects.service import Service
@@ -33,7 +33,8 @@ def add_needs(world: World, found: list[App], is_graded: bool, notes: list[Reaso
             app,
             wanted=wanted,
             quorum=majority_of(wanted) if is_quorum_system(world, workload) else 0,
-            has_data=not is_exempt and any(list_data_volumes(world, pod)),
+            has_data=any(list_data_volumes(world, pod)),
+            accepts=(DATA_LOSS,) if is_exempt else (),
             has_claim=any("persistentVolumeClaim" in e for e in pod.spec.rest.get("volumes") or ()),
             needs=tuple(sorted(named_services(world, pod, services) - set(app.services))),
         )

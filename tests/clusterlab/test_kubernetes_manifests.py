@@ -4,6 +4,8 @@ import shlex
 
 import yaml
 
+from simulation.chaos.command import try_manifests
+from simulation.chaos.report import KINDS
 from tests.clusterlab.compose_file import Composed
 from tests.clusterlab.running import ROOT
 
@@ -25,3 +27,11 @@ def test_kubernetes_runs_the_same_commands_as_compose():
     ours = [words(each["command"]) for each in containers if each["image"] == "clusterlab"]
 
     assert sorted(ours) == sorted(map(words, composed.values()))
+
+
+def test_the_web_servers_and_hosts_survive_every_failure():
+    table = try_manifests([str(FOLDER)], None, KINDS)
+    cells = [(key, cell) for row in table["failures"] for key, cell in row["cells"].items()]
+    accepted = {key.rpartition("/")[2] for key, cell in cells if cell["accepted"]}
+    assert table["status"] == "survived"
+    assert accepted == {"beat", "interactive", "postgres", "replay", "tasks", "valkey"}

@@ -10,6 +10,10 @@ from simulation.kubectl.kustomize.build import build_kustomization
 from simulation.kubectl.paths import HOME_DIR
 from simulation.shell.errors import CommandError
 
+MALFORMED = (
+    "A field of the kustomization or of one of its objects is missing, or has the wrong type."
+)
+
 
 class _Disk(Mapping[str, str]):
     """The machine's files, by their absolute path without its first slash. It remembers which ones were read."""
@@ -62,7 +66,8 @@ def render_kustomizations(folders: list[Path]) -> tuple[list[Document], set[Path
 def _render(disk: _Disk, folder: Path) -> str | BadInput:
     try:
         return build_kustomization(disk, folder.resolve().as_posix()[1:] or ".")[0]
-    except CommandError as problem:
-        text = str(problem).replace(f"{HOME_DIR}/", "/")
+    except (AttributeError, CommandError, KeyError, TypeError) as problem:
+        text = str(problem) if isinstance(problem, CommandError) else MALFORMED
+        text = text.replace(f"{HOME_DIR}/", "/")
         advice = f"If kubectl can render it, pipe `kubectl kustomize {folder}` to `chaos -`."
         return BadInput(f"{folder}: {text}\n{advice}")

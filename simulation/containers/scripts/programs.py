@@ -49,10 +49,14 @@ def may_create_files(words: Sequence[str]) -> bool:
     return "--version" not in words and (not is_basic or name in _UNPACKERS)
 
 
+LAUNCHERS = ("chrt", "ionice", "nice", "setpriv", "setsid", "stdbuf", "taskset")
+"""They turn into the program that they start."""
+
+
 def is_utility(word: str) -> bool:
     """Return whether a program is a shell or a common tool, and so not an image's own app."""
     name = program_name(word)
-    return (
+    return name not in LAUNCHERS and (
         name in SHELLS
         or name in NETWORK_CLIENTS
         or name in _TOOLS

@@ -150,6 +150,8 @@ def test_overlays_that_compete_or_cannot_be_rendered_exit_with_2(chaos, tmp_path
     (tmp_path / "dev/kustomization.yml").write_text("helmCharts: [{name: x}]")
     status, _, error = chaos("dev")
     assert (status, "pipe `kubectl kustomize dev`" in error) == (2, True)
+    (tmp_path / "dev/kustomization.yml").write_text("{resources: [../base], patches: [patch.yaml]}")
+    assert "has the wrong type" in chaos("dev")[2]
 
 
 def test_an_export_from_another_cluster_is_accepted(chaos):

@@ -99,3 +99,16 @@ def test_a_database_does_not_fail_on_the_file_system_of_an_assumed_disk(run):
     workload["spec"]["replicas"] = 1
     workload["spec"]["template"]["spec"]["containers"] = [container]
     assert run([workload, claim], "traffic")["apps"][0]["broken"] is None
+
+
+@pytest.mark.parametrize(
+    ("image", "script"),
+    [
+        ("python:3.12", "exec nice -n 5 celery worker"),
+        ("ghcr.io/example/own:1", "/app/server; echo stopped"),
+        ("ghcr.io/example/own:1", "/app/server & wait"),
+    ],
+)
+def test_a_server_that_is_not_a_scripts_last_program_keeps_running(run, image, script):
+    workload = apps.deployment(2, image, {"command": ["sh", "-c", script]})
+    assert run([workload], "rollout")["status"] == "survived"

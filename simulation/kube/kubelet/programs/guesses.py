@@ -14,13 +14,16 @@ UNKNOWN_PROGRAM = (ASSUMED_WORKING, "script-assumed-running")
 
 
 def is_undecided(host: EntrypointHost, script: ScriptRun) -> bool:
-    """Return whether a container's script failed or got stuck after a step that wasn't simulated."""
+    """Return whether a container's script ended or got stuck after a step that wasn't simulated."""
     if script.term_at < NEVER or any(note.key == ASSUMED_WORKING for note in script.notes):
         return False
+    if script.exit_code == 0:
+        # One of the steps that were assumed to finish is probably the server.
+        is_restarted = host.pod.pod.spec.restart_policy in ("", "Always")
+        is_app = is_restarted and host.each.name not in host.pod.init_containers
+        return is_app and host.is_service and host.profile.is_assumed and script.has_gaps
     if script.exit_code is not None:
-        return script.exit_code != 0 and (
-            script.has_gaps or bool(prepared_paths(host.cluster.images, host.pod, host.each))
-        )
+        return script.has_gaps or bool(prepared_paths(host.cluster.images, host.pod, host.each))
     is_init = host.each.name in host.pod.init_containers and not host.is_service
     if not is_init and not (host.container.ports and host.each.listener is UNSET):
         # Nothing suggests that the script is meant to get any further.
