@@ -43,7 +43,6 @@ VOLUMES = (
     *("persistentVolumeClaim", "projected", "secret"),
 )
 """Volumes that restricted allows."""
-LOCAL = ("", "127.0.0.1", "::1")
 APPARMOR = "container.apparmor.security.beta.kubernetes.io/"
 
 Told = tuple[str, str]
@@ -178,16 +177,16 @@ def _host_probes(asked: CheckInput) -> Told | None:
     names: list[str] = []
     hosts: set[str] = set()
     for each in asked.containers:
-        found = {host for host in _hosts(each) if host not in LOCAL}
+        found = {host for host in _hosts(each) if host}
         hosts |= found
         if found:
             names.append(each.name)
     if not names:
         return None
     uses = "use" if len(names) > 1 else "uses"
-    what = "hostProbesOrHostLifecycles" if len(hosts) > 1 else "hostProbeOrHostLifecycle"
+    what = "probe or lifecycle hosts" if len(hosts) > 1 else "probe or lifecycle host"
     detail = f"{_named('container', names)} {uses} {what} {_quoted(sorted(hosts))}"
-    return "hostProbesOrHostLifecycle", detail
+    return "probe or lifecycle host", detail
 
 
 def _hosts(container: Container) -> list[str]:
@@ -213,8 +212,10 @@ def _privileged(asked: CheckInput) -> Told | None:
 
 
 def _proc_mount(asked: CheckInput) -> Told | None:
-    if asked.has_own_users:
-        return None
+    return None if asked.has_own_users else _default_proc_mount(asked)
+
+
+def _default_proc_mount(asked: CheckInput) -> Told | None:
     found = {
         each.name: str(_context(each)["procMount"])
         for each in asked.containers
@@ -384,6 +385,7 @@ _BASELINE: dict[Check, int] = {
 _RESTRICTED: dict[Check, int] = {
     _escalation: 8,
     _all_dropped: 22,
+    _default_proc_mount: 35,
     _volume_types: 0,
     _root: 0,
     _user_zero: 23,
@@ -392,6 +394,7 @@ _RESTRICTED: dict[Check, int] = {
 _STRICTER: dict[Check, Check] = {
     _capabilities: _all_dropped,
     _host_paths: _volume_types,
+    _proc_mount: _default_proc_mount,
     _seccomp: _seccomp_set,
 }
 """Checks that are not made beside the stricter one of the same thing."""

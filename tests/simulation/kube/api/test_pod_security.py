@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from simulation.kernel.units import SECOND
-from simulation.kube.objects.pod import Container, ContainerPort, PodSpec
+from simulation.kube.objects.pod import Container, ContainerPort, PodSpec, Probe
 from simulation.kube.rules.pod_security import BASELINE, RESTRICTED, CheckInput, find_violations
 from tests.simulation.kubectl.terminals import a_lab, typed
 
@@ -167,3 +167,23 @@ def test_a_level_that_does_not_exist_is_refused():
         'The Namespace "default" is invalid: metadata.labels[pod-security.kubernetes.io/enforce]: '
         'Invalid value: "strict": must be one of privileged, baseline, restricted\n'
     )
+
+
+@pytest.mark.parametrize("host", ["127.0.0.1", "::1", "10.0.0.7"])
+def test_a_probe_may_not_name_any_host(host: str) -> None:
+    probe = Probe(rest={"tcpSocket": {"host": host, "port": 80}})
+    spec = PodSpec((Container("c", liveness_probe=probe),))
+
+    assert told(BASELINE, spec) == (
+        f'probe or lifecycle host (container "c" uses probe or lifecycle host "{host}")'
+    )
+    assert told(BASELINE, spec, minor=33) == ""
+
+
+@pytest.mark.parametrize("minor", [34, 36])
+def test_only_baseline_lets_a_user_namespace_unmask_proc(minor: int) -> None:
+    spec = a_spec({"procMount": "Unmasked"}, hostUsers=False)
+    violation = 'procMount (container "c" must not set securityContext.procMount to "Unmasked")'
+
+    assert told(RESTRICTED, spec, minor) == violation
+    assert told(BASELINE, spec, minor) == ("" if minor >= 35 else violation)
