@@ -12,7 +12,7 @@ from simulation.shell.errors import CommandError
 
 EXAMPLE_URL = re.compile(
     r"https?://(?:(?:www\.)?(?:k8s|kubernetes)\.io/(?:docs/[\w/]{0,200})?"
-    r"|raw\.githubusercontent\.com/kubernetes/website/[\w./-]{1,100}?/content/en/)"
+    r"|raw\.githubusercontent\.com/kubernetes/website/[\w./-]{1,100}?/content/[a-z]{2}(?:-[a-z]{2})?/)"
     r"examples/(?P<path>[\w./-]{1,200})",
     re.ASCII,
 )

@@ -171,13 +171,12 @@ request http://shop.local/cart
 
 def test_addresses_of_the_documentation_lead_to_the_same_text():
     path = "application/deployment.yaml"
+    source = "https://raw.githubusercontent.com/kubernetes/website/main/content"
 
     texts = {
         examples.fetch(f"https://k8s.io/examples/{path}"),
         examples.fetch(f"https://kubernetes.io/examples/{path}"),
-        examples.fetch(
-            f"https://raw.githubusercontent.com/kubernetes/website/main/content/en/examples/{path}"
-        ),
+        *(examples.fetch(f"{source}/{each}/examples/{path}") for each in ("en", "ko", "zh-cn")),
     }
 
     assert len(texts) == 1 and None not in texts
