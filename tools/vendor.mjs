@@ -6,7 +6,7 @@ import { copyFile, readFile, readdir, rm, writeFile } from "node:fs/promises";
 import { basename, resolve } from "node:path";
 
 const FOLDER = "static/vendor";
-const BROWSERS = ["es2022", "safari16.4", "chrome111", "firefox125"];
+const BROWSERS = ["es2022", "safari16.4", "chrome117", "firefox125"];
 const OPTIONS = { outdir: FOLDER, bundle: true, minify: true, target: BROWSERS, legalComments: "eof", metafile: true, logLevel: "warning" };
 const LICENCE = "node_modules/@fontsource-variable/jetbrains-mono/LICENSE";
 // Pretendard comes in 92 parts by the letters they hold: a page fetches those that it shows.

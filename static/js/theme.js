@@ -43,7 +43,8 @@
 // An old browser can't load the modules, so the warning has to come from this classic script.
 addEventListener("DOMContentLoaded", () => {
   const hasImportMaps = HTMLScriptElement.supports && HTMLScriptElement.supports("importmap");
-  const isSupported = hasImportMaps && Intl.Segmenter && CSS.supports("color", "color-mix(in srgb, red, blue)");
+  const isSupported = hasImportMaps && Intl.Segmenter && CSS.supports("color", "color-mix(in srgb, red, blue)")
+    && CSS.supports("grid-template-rows", "subgrid");
   const warning = document.getElementById("old-browser");
   if (warning) warning.hidden = Boolean(isSupported);
 });

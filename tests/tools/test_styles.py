@@ -1,4 +1,4 @@
-"""Components' stylesheets use the design tokens, and no stylesheet uses a shorthand that Safari 16.4 lacks."""
+"""Components' stylesheets use the design tokens, and no stylesheet uses a feature that Safari 16.4 lacks."""
 
 import re
 
@@ -31,3 +31,9 @@ def test_components_use_the_tokens(advice: str) -> None:
 
 def test_underlines_are_styled_with_longhand_properties() -> None:
     assert find("*.css", r"text-decoration: [\w-]+ \w") == []
+
+
+def test_safe_alignment_is_only_used_in_grids() -> None:
+    sheets = (path for path in (ROOT / "static").rglob("*.css") if path.parent != BUILT)
+    rules = [rule for path in sheets for rule in path.read_text("utf-8").split("}")]
+    assert [rule for rule in rules if ": safe " in rule and "display: flex" in rule] == []
