@@ -29,6 +29,7 @@ CONTROL_PLANE: dict[str, str] = {
     "api-server-waits": "The API server on {node} is starting and refuses connections until etcd responds",
     "etcd-leader-elected": "{node} was elected etcd leader for term {term}",
     "etcd-leader-lost": "etcd has had no leader for several seconds, so it can’t accept writes",
+    "etcd-too-slow": "etcd needs a slow disk to reach a quorum, so writes time out and leases can’t be renewed",
     "etcd-split-vote": "The vote in term {term} was split: {members} ran for leader at the same time, and none got the required {needed} votes",
     "late-write-applied": "A write from {client} timed out but was applied later, at index {index}",
     "late-write-lost": "A write from {client} timed out and was never applied: it isn’t in any member’s log",

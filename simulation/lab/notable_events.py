@@ -28,6 +28,7 @@ NOTABLE: dict[str, str] = {
     "etcd-leader-elected": INFO,
     "etcd-leader-lost": BAD,
     "etcd-split-vote": INFO,
+    "etcd-too-slow": BAD,
     "image-pull-failed": BAD,
     "job-completed": GOOD,
     "job-failed": BAD,

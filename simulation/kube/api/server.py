@@ -116,7 +116,7 @@ class Api:
     def can_write_from(self, name: str) -> bool:
         """Return whether writes through a control plane node's API server can be committed."""
         server = self.state.servers.get(name)
-        if server is None or not server.alive or self._leadership.is_missed:
+        if server is None or not server.alive or self._leadership.blocks_writes:
             return False
         return self.consensus.is_in_quorum(name)
 

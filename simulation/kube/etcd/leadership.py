@@ -2,7 +2,7 @@
 
 Raft runs the elections; this module only watches them. A group that has a quorum but fails to elect a leader
 for a long time (late messages, slow disks, packet loss) accepts no writes, so leases expire just as they do
-without a quorum.
+without a quorum. So does a group whose disks are so slow that writes time out.
 """
 
 from typing import TYPE_CHECKING
@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from simulation.kernel.records import State
 from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import SECOND, Duration, Instant
+from simulation.kube.etcd.latency import majority_disk_delay
 from simulation.raft.messages import NO_MEMBER
 from simulation.raft.quorum import quorum_size
 from simulation.raft.roles import Role
@@ -32,6 +33,13 @@ class LeadershipState(State):
     """That is why the story has said that nothing can be written."""
     standing: dict[str, int] = {}
     """Candidate to the term that it stood for, until that term is decided."""
+    is_stalled: bool = False
+    """Every majority includes a disk so slow that writes time out."""
+
+    @property
+    def blocks_writes(self) -> bool:
+        """Whether writes fail even where there is a quorum."""
+        return self.is_missed or self.is_stalled
 
 
 class LeadershipObserver:
@@ -81,6 +89,7 @@ class LeadershipObserver:
     def review(self, cluster: "EtcdCluster") -> None:
         """Find out whether there is a leader, or could not be one anyway."""
         state = self.state
+        self._review_disks(cluster)
         if cluster.consensus.leader() or not any(
             map(cluster.consensus.is_in_quorum, cluster.control_plane())
         ):
@@ -93,12 +102,20 @@ class LeadershipObserver:
             due = cluster.now + SOON
             cluster.timeline.at(due, "etcd/leaderless", "", (cluster.now,), Phase.API)
 
+    def _review_disks(self, cluster: "EtcdCluster") -> None:
+        is_stalled = majority_disk_delay(cluster.consensus) >= cluster.settings.etcd_request_timeout
+        if is_stalled != self.state.is_stalled:
+            self.state.is_stalled = is_stalled
+            if is_stalled:
+                cluster.story("etcd-too-slow", "Member/etcd", (cluster.last_fault,))
+            cluster.timeline.at(cluster.now, "etcd/led", "", (), Phase.API)
+
     def tell_quorum(self, cluster: "EtcdCluster", has: bool, cause: int = 0) -> None:
         """Tell it when writes become impossible, or possible again, for want of members."""
         state = self.state
         # A leader that is missing, and the one who ends it, are told as such.
-        is_told = state.was_missed if has else state.is_missed
-        state.was_missed = state.is_missed
+        is_told = state.was_missed if has else state.blocks_writes
+        state.was_missed = state.blocks_writes
         if is_told:
             return
         voters = cluster.consensus.membership().voters

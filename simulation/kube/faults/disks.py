@@ -39,10 +39,11 @@ def slow_disk(cluster: "FaultsCluster", name: str, ms: Duration) -> None:
     if ms == instance.fsync == 0:
         raise Refused("disk-not-slow", node=name)
     if ms:
-        cluster.fault("disk-slow", f"Machine/{name}", node=name, ms=ms)
+        cause = cluster.fault("disk-slow", f"Machine/{name}", node=name, ms=ms)
     else:
-        cluster.fault("disk-healthy", f"Machine/{name}", node=name)
+        cause = cluster.fault("disk-healthy", f"Machine/{name}", node=name)
     cluster.consensus.slow_disk(name, ms, cluster.now)
+    cluster.reality_changed(cause)
     _expect_lease(cluster)
 
 

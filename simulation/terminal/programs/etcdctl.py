@@ -7,8 +7,11 @@ import json
 from collections.abc import Callable
 from typing import Any
 
+from simulation.formats.durations import duration_error, duration_ms
 from simulation.kernel.messages import message
 from simulation.kernel.records import Record
+from simulation.kernel.units import SECOND, Duration
+from simulation.kube.etcd.latency import commit_delay
 from simulation.kube.etcd.state import member_id
 from simulation.kube.kubelet.static_pods.kubeadm import ETCD_VERSION
 from simulation.kube.world import World
@@ -19,7 +22,7 @@ PORT, PEER_PORT = 2379, 2380
 STORAGE_VERSION = "3.6.0"
 DB_BYTES, DB_BYTES_IN_USE = 3_100_000, 2_400_000
 """What the database of a small cluster takes on disk, and what of it is in use; not measured."""
-TOOK = "4.2ms"
+USUAL_COMMIT_MS = 4.2
 TIMED_OUT = "context deadline exceeded"
 FORMS = ("simple", "table", "json")
 WITH_VALUE = (
@@ -45,6 +48,7 @@ class Asked(Record):
     """Addresses that were named; none means every member."""
     unknown: tuple[str, ...] = ()
     """Flags that none of the commands here has."""
+    timeout: Duration = 0
 
 
 def etcdctl(world: World, words: list[str]) -> Output:
@@ -86,7 +90,12 @@ def _understood(words: list[str]) -> Asked:
     if form not in FORMS:
         raise not_simulated_error(f"etcdctl -w {form}", "-w table, -w json, -w simple")
     endpoints = tuple(each for each in flags.get("--endpoints", "").split(",") if each)
-    return Asked(tuple(plain), form, endpoints, tuple(unknown))
+    timeout = flags.get("--command-timeout", "5s")
+    if problem := duration_error(timeout):
+        raise CommandError(
+            f'Error: invalid argument "{timeout}" for "--command-timeout" flag: {problem}'
+        )
+    return Asked(tuple(plain), form, endpoints, tuple(unknown), max(0, duration_ms(timeout)))
 
 
 # --- endpoints and members
@@ -182,43 +191,51 @@ def _status_json(world: World, address: str, name: str, member: dict[str, Any]) 
 
 
 def _errors(world: World, name: str) -> str:
-    return "" if world.api.can_write_from(name) else "etcdserver: no leader"
+    is_only_slow = world.leadership.state.is_stalled and world.consensus.leader_known_by(name)
+    return "" if is_only_slow or world.api.can_write_from(name) else "etcdserver: no leader"
+
+
+def _check_health(world: World, name: str, timeout: Duration) -> tuple[bool, str]:
+    """Return whether a member commits a proposal in time, and how long the check takes."""
+    if name and not _errors(world, name):
+        took = commit_delay(world.consensus, world.links, name) + USUAL_COMMIT_MS
+        if took < timeout:
+            return True, _duration(took)
+    return False, _duration(timeout)
+
+
+def _duration(ms: float) -> str:
+    return f"{ms:g}ms" if ms < SECOND else f"{ms / SECOND:g}s"
 
 
 def _health(world: World, asked: Asked) -> Output:
     found = [
-        (address, bool(name) and world.api.can_write_from(name))
+        (address, *_check_health(world, name, asked.timeout))
         for address, name in _endpoints(world, asked)
     ]
-    status = 0 if all(is_healthy for _, is_healthy in found) else 1
+    status = 0 if all(is_healthy for _, is_healthy, _ in found) else 1
     unhealthy = "Error: unhealthy cluster\n" if status else ""
     if asked.form == "json":
         told = [
-            {"endpoint": address, "health": is_healthy, "took": TOOK}
-            if is_healthy
-            else {"endpoint": address, "health": False, "took": "5s", "error": TIMED_OUT}
-            for address, is_healthy in found
+            {"endpoint": address, "health": is_healthy, "took": took}
+            | ({} if is_healthy else {"error": TIMED_OUT})
+            for address, is_healthy, took in found
         ]
         return Output(_json(told), unhealthy, status)
     if asked.form == "table":
         rows = [
-            [
-                address,
-                _truth(is_healthy),
-                TOOK if is_healthy else "5s",
-                "" if is_healthy else TIMED_OUT,
-            ]
-            for address, is_healthy in found
+            [address, _truth(is_healthy), took, "" if is_healthy else TIMED_OUT]
+            for address, is_healthy, took in found
         ]
         return Output(boxed([list(HEALTH_HEAD), *rows]), unhealthy, status)
     good = "".join(
-        f"{address} is healthy: successfully committed proposal: took = {TOOK}\n"
-        for address, is_healthy in found
+        f"{address} is healthy: successfully committed proposal: took = {took}\n"
+        for address, is_healthy, took in found
         if is_healthy
     )
     bad = "".join(
         f"{address} is unhealthy: failed to commit proposal: {TIMED_OUT}\n"
-        for address, is_healthy in found
+        for address, is_healthy, _ in found
         if not is_healthy
     )
     return Output(good, bad + unhealthy, status)

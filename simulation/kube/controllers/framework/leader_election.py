@@ -15,6 +15,7 @@ from simulation.kernel.timeline import Event
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.api.server import Api
 from simulation.kube.cluster import CoreCluster
+from simulation.kube.etcd.latency import disk_delay
 from simulation.kube.rules import names
 
 ELECTED_COMPONENTS = ("kube-controller-manager", "kube-scheduler")
@@ -174,7 +175,11 @@ class LeaderElection:
 
 
 def _is_able(cluster: ElectionCluster, node: str, name: str) -> bool:
-    return cluster.api.can_write_from(node) and cluster.runs(node, name)
+    # client-go gives each request half of the renew deadline.
+    is_in_time = (
+        disk_delay(cluster.api.consensus, node) < cluster.settings.leader_renew_deadline // 2
+    )
+    return is_in_time and cluster.api.can_write_from(node) and cluster.runs(node, name)
 
 
 HANDLERS = {
