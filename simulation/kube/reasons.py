@@ -171,6 +171,7 @@ CONTROLLERS: dict[str, str] = {
     "nodes-autoscaler-off": "The node autoscaler was turned off",
     "nodes-autoscaler-on": "The node autoscaler is on, with a range of {min} to {max} workers",
     "nodes-awaited": "{pod} is waiting for a node that the node autoscaler has requested",
+    "nodes-backing-off": "The node autoscaler is waiting before it requests another node for {pod}, because the last one never became Ready",
     "nodes-cluster-unhealthy": "The node autoscaler has stopped, because more than 45% of the nodes aren’t Ready",
     "nodes-drain-failed": "The node autoscaler couldn’t evict {pod} within 2 minutes, so it kept {node}",
     "nodes-evicts": "The node autoscaler evicted {pod} so that it can remove {node}",

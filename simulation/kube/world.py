@@ -105,6 +105,7 @@ class World(Cluster):
         self.timeline = Timeline(state.timeline)
         self.machines = state.machines
         self.removed = state.removed
+        self.zones_off = state.zones_off
         self.workers_made = state.workers_made
         self.links = Links(dice, state.links)
         self.outside = state.outside

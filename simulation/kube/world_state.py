@@ -44,6 +44,8 @@ class WorldState(State):
     machines: dict[str, Machine] = {}
     removed: dict[str, Instant] = {}
     """When each removed machine was removed, oldest first."""
+    zones_off: list[str] = []
+    """Zones that have lost power, where no new machine can boot."""
     links: LinksState = msgspec.field(default_factory=LinksState)
     consensus: RaftGroupState | None = None
     store: StoreState = msgspec.field(default_factory=StoreState)

@@ -3,11 +3,11 @@
 from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
-from simulation.kernel.units import MINUTE, SECOND, Duration, Instant
+from simulation.kernel.units import HOUR, MINUTE, SECOND, Duration, Instant
 from simulation.kube.api.server import Reply
 from simulation.kube.autoscaler.groups import CANDIDATE, TO_BE_DELETED
 from simulation.kube.autoscaler.simulator import build_machine, is_node_agent
-from simulation.kube.autoscaler.state import AutoscalerState, NodeGroup, Verdict
+from simulation.kube.autoscaler.state import AutoscalerState, Backoff, NodeGroup, Verdict
 from simulation.kube.autoscaler.triggers import AutoscalerCluster, schedule_scan
 from simulation.kube.faults import workers
 from simulation.kube.kubelet.status.node_status import is_ready
@@ -25,6 +25,9 @@ MAX_NODE_PROVISION_TIME: Duration = 15 * MINUTE
 MAX_POD_EVICTION_TIME: Duration = 2 * MINUTE
 MAX_GRACEFUL_TERMINATION: Duration = 10 * MINUTE
 DELAY_AFTER_FAILURE: Duration = 3 * MINUTE
+INITIAL_BACKOFF: Duration = 5 * MINUTE
+MAX_BACKOFF: Duration = 30 * MINUTE
+BACKOFF_RESET_TIMEOUT: Duration = 3 * HOUR
 
 
 class Actuator:
@@ -65,6 +68,21 @@ class Actuator:
                 del self.state.upcoming[name]
             elif self.has_passed(verdict.since + MAX_NODE_PROVISION_TIME):
                 self._delete("nodes-never-joined", name, self.state.upcoming.pop(name))
+                self._back_off(self.state.groups[name])
+
+    def _back_off(self, group: NodeGroup) -> None:
+        """Pause a group's scale-ups, for twice as long as the last time."""
+        if group in self.list_paused_groups():
+            return
+        now, state = self.cluster.now, self.state
+        recent = {e.group: e for e in state.backoffs if now < e.since + BACKOFF_RESET_TIMEOUT}
+        duration = 2 * recent[group].duration if group in recent else INITIAL_BACKOFF
+        recent[group] = Backoff(group, now, min(duration, MAX_BACKOFF))
+        state.backoffs = list(recent.values())
+
+    def list_paused_groups(self) -> list[NodeGroup]:
+        """Return the groups that are in backoff."""
+        return [e.group for e in self.state.backoffs if not self.has_passed(e.since + e.duration)]
 
     def list_pods_to_evict(self, node: str) -> list[Pod]:
         """Return the pods that have to leave a node, including those still in their grace period."""

@@ -1,9 +1,10 @@
 """Scale-down planning: finds the nodes that could all be removed, and why each of the others stays."""
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 
 from simulation.kernel.budget import allow_slice
 from simulation.kernel.reasons import Reason
+from simulation.kernel.units import HOUR, Duration, Instant
 from simulation.kube.api.registry.disruption_budgets import covers_pod
 from simulation.kube.autoscaler.options import ANNOTATION, Options
 from simulation.kube.autoscaler.simulator import Simulator, is_node_agent, owner_kind, utilization
@@ -15,10 +16,19 @@ from simulation.kube.objects.policy import PodDisruptionBudget
 
 UNNEEDED = "nodes-unneeded"
 REPLICATING_KINDS = ("Job", "ReplicaSet", "ReplicationController", "StatefulSet")
+SYSTEM_POD_TIMEOUT: Duration = HOUR
+"""The age at which a system pod stops blocking its node's removal."""
+
+HasPassed = Callable[[Instant], bool]
+"""Returns whether a deadline has passed, and schedules a scan for it if it hasn't."""
 
 
 def plan_scale_down(
-    simulator: Simulator, nodes: dict[str, Node], options: Options, earlier: Collection[str]
+    simulator: Simulator,
+    nodes: dict[str, Node],
+    options: Options,
+    earlier: Collection[str],
+    has_passed: HasPassed,
 ) -> dict[str, Reason]:
     """Return a reason for each node. The `earlier` candidates go first, so that their timers keep running."""
     used = {name: utilization(simulator.nodes[name]) for name in nodes}
@@ -36,7 +46,7 @@ def plan_scale_down(
         elif spare <= 0:
             reason = Reason("nodes-kept-minimum", {"limit": options.min_nodes})
         else:
-            reason = _try_removal(simulator, name, options) or Reason(UNNEEDED, usage)
+            reason = _try_removal(simulator, name, options, has_passed) or Reason(UNNEEDED, usage)
         spare -= reason.key == UNNEEDED
         reasons[name] = Reason(reason.key, {"node": name, **reason.params})
     return reasons
@@ -47,12 +57,15 @@ def _movable_pods(simulator: Simulator, node: str) -> list[Pod]:
     return [pod for pod in pods if pod and not is_node_agent(pod)]
 
 
-def _try_removal(simulator: Simulator, name: str, options: Options) -> Reason | None:
+def _try_removal(
+    simulator: Simulator, name: str, options: Options, has_passed: HasPassed
+) -> Reason | None:
     """Move a node's pods and remove it from the simulation, or change nothing and return the obstacle."""
     pods, budgets = _movable_pods(simulator, name), simulator.view.list(PodDisruptionBudget)
     for pod in pods:
         allow_slice(5 * len(budgets))
-        if key := _find_blocker(pod, [each for each in budgets if covers_pod(each, pod)], options):
+        covering = [each for each in budgets if covers_pod(each, pod)]
+        if key := _find_blocker(pod, covering, options, has_passed):
             return Reason(key, {"pod": key_of(pod)})
     removed = simulator.nodes.pop(name)
     moved: dict[str, str] = {}
@@ -66,7 +79,9 @@ def _try_removal(simulator: Simulator, name: str, options: Options) -> Reason | 
     return None
 
 
-def _find_blocker(pod: Pod, budgets: list[PodDisruptionBudget], options: Options) -> str:
+def _find_blocker(
+    pod: Pod, budgets: list[PodDisruptionBudget], options: Options, has_passed: HasPassed
+) -> str:
     """Return the key of the reason why a pod can't be evicted, or an empty string."""
     if any(each.status.disruptions_allowed < 1 for each in budgets):
         return "nodes-kept-budget"
@@ -79,6 +94,7 @@ def _find_blocker(pod: Pod, budgets: list[PodDisruptionBudget], options: Options
         options.skip_nodes_with_system_pods
         and pod.metadata.namespace == "kube-system"
         and not budgets
+        and not has_passed((pod.metadata.creation_timestamp or 0) + SYSTEM_POD_TIMEOUT)
     ):
         return "nodes-kept-system-pod"
     if options.skip_nodes_with_local_storage and _has_local_storage(pod):

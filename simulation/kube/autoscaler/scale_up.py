@@ -1,7 +1,7 @@
 """Scale-up planning: packs unschedulable pods onto as few new nodes as it can."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
@@ -53,8 +53,9 @@ def plan_scale_up(
     sizes: Counter[NodeGroup],
     room: int,
     names: Iterator[str],
+    paused: Collection[NodeGroup],
 ) -> Iterator[Placement]:
-    """Place each pod, adding up to `room` nodes with the given names."""
+    """Place each pod, adding up to `room` nodes with the given names. The `paused` groups don't grow."""
     name = next(names)
     for pod in pods:
         if simulator.is_exhausted:
@@ -65,24 +66,37 @@ def plan_scale_up(
         elif room <= 0:
             yield Placement(pod, refusal=Reason("nodes-at-maximum", {"pod": key_of(pod)}))
         else:
-            placement = _try_groups(simulator, pod, sizes, name)
+            placement = _try_groups(simulator, pod, sizes, name, paused)
             if placement.group is not None:
                 sizes[placement.group] += 1
                 name, room = next(names), room - 1
             yield placement
 
 
-def _try_groups(simulator: Simulator, pod: Pod, sizes: Counter[NodeGroup], name: str) -> Placement:
+def _try_groups(
+    simulator: Simulator,
+    pod: Pod,
+    sizes: Counter[NodeGroup],
+    name: str,
+    paused: Collection[NodeGroup],
+) -> Placement:
     """Choose the smallest machine that fits, and keep similar groups balanced."""
     rejections: dict[str, tuple[str, ...]] = {}
+    key = "nodes-would-not-help"
     for number, group in enumerate(sorted(sizes, key=lambda e: (e.cpu, e.memory, sizes[e]))):
         simulator.add_node(name, group)
-        if simulator.place(pod):
+        if not simulator.place(pod):
+            rejections[str(number)] = simulator.rejections.get(name, ())
+        elif group in paused:
+            rejections[str(number)], key = (
+                ("in backoff after failed scale-up",),
+                "nodes-backing-off",
+            )
+        else:
             return Placement(pod, name, group)
-        rejections[str(number)] = simulator.rejections.get(name, ())
         del simulator.nodes[name]
     params: dict[str, str | int] = {
         "pod": key_of(pod),
         "detail": histogram(rejections) or "no node groups",
     }
-    return Placement(pod, refusal=Reason("nodes-would-not-help", params))
+    return Placement(pod, refusal=Reason(key, params))

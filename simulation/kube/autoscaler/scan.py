@@ -141,7 +141,8 @@ class _Scan:
         names = (f"worker-{number}" for number in count(cluster.workers_made + 1))
         before, after = self._group_sizes(), self._group_sizes()
         room = options.max_nodes - len(cluster.workers())
-        for each in list(plan_scale_up(self.simulator, pods, after, room, names)):
+        paused = self.actuator.list_paused_groups()
+        for each in list(plan_scale_up(self.simulator, pods, after, room, names, paused)):
             cause = causes.get(f"Pod/{key_of(each.pod)}", 0)
             if each.group is not None:
                 self.actuator.add_node(each.node, each.group, each.pod, cause)
@@ -173,7 +174,8 @@ class _Scan:
         state, record = self.state, self.actuator.record
         earlier, kept = state.unneeded, state.kept
         state.unneeded, state.kept = {}, {}
-        for name, reason in plan_scale_down(self.simulator, nodes, options, earlier).items():
+        plan = plan_scale_down(self.simulator, nodes, options, earlier, self.actuator.has_passed)
+        for name, reason in plan.items():
             cause = max(state.causes.get(name, 0), state.causes.get(CONFIG_KEY, 0))
             if reason.key == UNNEEDED:
                 state.unneeded[name] = earlier.get(name) or record(reason, cause)

@@ -2,7 +2,7 @@
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record, State
-from simulation.kernel.units import Bytes, Instant, MilliCpu
+from simulation.kernel.units import Bytes, Duration, Instant, MilliCpu
 
 
 class NodeGroup(Record):
@@ -21,6 +21,14 @@ class Verdict(Record):
     reason: Reason
     since: Instant
     entry: int
+
+
+class Backoff(Record):
+    """A pause in a group's scale-ups, after one of its new nodes never became Ready."""
+
+    group: NodeGroup
+    since: Instant
+    duration: Duration
 
 
 class AutoscalerState(State):
@@ -45,3 +53,5 @@ class AutoscalerState(State):
     added_at: Instant | None = None
     retry_at: Instant = 0
     """When scale-down may continue after a failure."""
+    backoffs: list[Backoff] = []
+    """The latest one of each group that has failed recently."""

@@ -28,6 +28,7 @@ class FaultsCluster(
     consensus: RaftGroup
     server_health: ServerHealth
     removed: dict[str, Instant]
+    zones_off: list[str]
     workers_made: int
     marks: ChangeTracker
     """Machines whose actual state changed, so that projections can update them."""

@@ -45,6 +45,13 @@ def add_machine(cluster: "FaultsCluster", machine: Machine) -> None:
     cluster.watches.add(cluster, machine.name, machine.name)
 
 
+def choose_zone(cluster: "FaultsCluster", peers: list[str], number: int) -> str:
+    """Return the zone of a new machine. Its peers' zones take turns, except those without power."""
+    zones = sorted({cluster.machines[name].zone for name in peers})
+    zones = [each for each in zones if each not in cluster.zones_off] or zones
+    return zones[(number - 1) % len(zones)]
+
+
 def new_worker(cluster: "FaultsCluster") -> Machine:
     """Return one more worker, plugged in and switched off."""
     # After the last worker was taken away, a new one is like a control plane node.
@@ -52,11 +59,10 @@ def new_worker(cluster: "FaultsCluster") -> Machine:
     like = cluster.machines[others[0]]
     cluster.workers_made += 1
     number = cluster.workers_made
-    zones = sorted({cluster.machines[name].zone for name in others})
     address, pods = addresses_of_worker(number)
     machine = Machine(
         name=f"worker-{number}",
-        zone=zones[(number - 1) % len(zones)],
+        zone=choose_zone(cluster, others, number),
         cpu=like.cpu,
         memory=like.memory,
         disk=like.disk,

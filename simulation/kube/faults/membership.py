@@ -108,7 +108,6 @@ class Members:
         numbers = [int(name.rpartition("-")[2]) for name in names]
         self.state.made = number = max(self.state.made, *numbers) + 1
         like = cluster.machines[names[0]]
-        zones = sorted({cluster.machines[name].zone for name in names})
         # Beside the addresses of those that were there from the start, and of the workers.
         address, network = (f"10.0.0.{10 + number}", f"10.244.{number}")
         if number >= 10:
@@ -116,7 +115,7 @@ class Members:
         machine = Machine(
             name=f"cp-{number}",
             role=CONTROL_PLANE,
-            zone=zones[(number - 1) % len(zones)],
+            zone=inventory.choose_zone(cluster, names, number),
             cpu=like.cpu,
             memory=like.memory,
             disk=like.disk,

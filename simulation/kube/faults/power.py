@@ -46,9 +46,14 @@ def _together(cluster: "FaultsCluster", called: str) -> tuple[str, str, list[har
         for _, machine in sorted(cluster.machines.items())
         if name == (machine.zone if kind == "zone" else _pool_of(cluster, machine))
     ]
-    if not name or not found:
+    if not name or not (found or _is_zone_off(cluster, kind, name)):
         raise Refused(f"{kind}-unknown", **{kind: name})
     return kind, name, found
+
+
+def _is_zone_off(cluster: "FaultsCluster", kind: str, name: str) -> bool:
+    """Return whether a group is a zone without power. The node autoscaler may have removed all its machines."""
+    return kind == "zone" and name in cluster.zones_off
 
 
 def _pool_of(cluster: "FaultsCluster", machine: hardware.Machine) -> str:
@@ -62,6 +67,8 @@ def _all_off(cluster: "FaultsCluster", called: str) -> None:
     if not running:
         raise Refused(f"{kind}-already-off", **{kind: name})
     cause = cluster.fault(f"{kind}-off", f"{kind.title()}/{name}", **{kind: name})
+    if kind == "zone" and name not in cluster.zones_off:
+        cluster.zones_off.append(name)
     for machine in running:
         _end_all(cluster, machine)
     cluster.reality_changed(cause)
@@ -70,7 +77,9 @@ def _all_off(cluster: "FaultsCluster", called: str) -> None:
 def _all_on(cluster: "FaultsCluster", called: str) -> None:
     kind, name, found = _together(cluster, called)
     dark = [each for each in found if each.power == hardware.OFF]
-    if not dark:
+    if _is_zone_off(cluster, kind, name):
+        cluster.zones_off.remove(name)
+    elif not dark:
         raise Refused(f"{kind}-already-on", **{kind: name})
     cluster.fault(f"{kind}-booting", f"{kind.title()}/{name}", **{kind: name})
     for machine in dark:
@@ -166,6 +175,9 @@ def _power_cycle(cluster: "FaultsCluster", name: str) -> None:
 
 def _boot(cluster: "FaultsCluster", machine: hardware.Machine) -> None:
     cluster.marks.add(machine.name)
+    if machine.zone in cluster.zones_off:
+        # Powering on any of a zone's machines ends the zone's outage.
+        cluster.zones_off.remove(machine.zone)
     if machine.role == hardware.VIRTUAL:
         virtual_machines.switch_on(cluster, machine)
         return

@@ -41,6 +41,8 @@ def terminate_worker(cluster: "FaultsCluster", name: str, cause: int) -> None:
 
 
 def _boot(cluster: "FaultsCluster", machine: Machine, duration: Duration) -> None:
+    if machine.zone in cluster.zones_off:
+        return
     due = switch_on(machine, cluster.now, duration, cluster.dice)
     cluster.timeline.at(due, "machine/booted", machine.name, (machine.boots,), Phase.REALITY)
 

@@ -72,6 +72,7 @@ TROUBLES: dict[str, Callable[[World, Any], bool]] = {
     "node-tainted": lambda world, node: node.spec.unschedulable and is_ready(node),
     "nodes-at-maximum": _is_seen_by_autoscaler,
     "nodes-awaited": _is_seen_by_autoscaler,
+    "nodes-backing-off": _is_seen_by_autoscaler,
     "nodes-would-not-help": _is_seen_by_autoscaler,
     "pod-not-ready-with-node": lambda world, pod: not is_node_ready(
         world.store, pod.spec.node_name

@@ -2,6 +2,7 @@
 
 import pytest
 
+from simulation.kernel.units import MINUTE
 from simulation.kube.autoscaler import simulator
 from simulation.kube.autoscaler.groups import discover_groups
 from simulation.kube.autoscaler.options import ANNOTATION
@@ -179,6 +180,8 @@ def test_what_keeps_a_node(spec, line, kept):
         assert cluster.table("scaling")["worker-3"]["reason"]["key"] == f"nodes-kept-{kept}"
     else:
         assert "worker-3" not in workers(cluster) and len(cluster.pods("Running")) == 2
+    # The last timer ends the protection of the system pods.
+    cluster.run("wait 70m")
     assert cluster.lab.next_due() is None
 
 
@@ -273,3 +276,66 @@ def test_only_the_latest_empty_groups_are_remembered():
     known = {str(n): NodeGroup(str(n), 1, 1, (), ()) for n in range(EMPTY_NODE_GROUPS_MAX + 1)}
 
     assert list(discover_groups(known, {}, {})) == list(known)[1:]
+
+
+def with_app_in_dark_zone() -> Cluster:
+    cluster = Cluster("three-zones")
+    turn_on(cluster, "scale-down-unneeded-time=24h")
+    cluster.run("power-off zone/a", "wait 2m")
+    deploy(cluster, 1, "100m", nodeSelector={"topology.kubernetes.io/zone": "a"})
+    return cluster
+
+
+def zones_with_power(cluster: Cluster) -> set[str]:
+    return {each.zone for each in cluster.lab.world.machines.values() if each.power != "off"}
+
+
+def test_no_node_boots_in_a_zone_without_power_and_the_retries_slow_down():
+    cluster = with_app_in_dark_zone()
+    cluster.run("wait 6m")
+    cluster.restore()
+    assert "a" not in zones_with_power(cluster)
+
+    cluster.run("wait 11m")
+    assert "1 in backoff after failed scale-up" in cluster.run("kubectl describe pod -l app=app")
+    cluster.run("wait 30m")
+    entries = cluster.lab.world.ledger.entries.values()
+    first, second, third = (e.at for e in entries if e.reason.key == "nodes-scale-up")
+    assert ((second - first) // MINUTE, (third - second) // MINUTE) == (20, 25)
+
+    cluster.run("power-on zone/a", "wait 2m")
+    assert "Running" in cluster.run("kubectl get pods -l app=app")
+
+
+def test_a_zone_can_be_powered_on_after_all_its_nodes_were_removed():
+    cluster = with_app_in_dark_zone()
+    cluster.run("wait 16m")
+    for name, machine in list(cluster.lab.world.machines.items()):
+        if machine.zone == "a":
+            cluster.run(
+                f"remove-{'worker' if name in workers(cluster) else 'control-plane'} {name}"
+            )
+            cluster.run("wait 20s")
+
+    cluster.run("power-on zone/a", "wait 10m")
+
+    assert "Running" in cluster.run("kubectl get pods -l app=app")
+
+
+def test_workers_that_are_added_by_hand_avoid_a_zone_without_power():
+    cluster = Cluster("three-zones")
+
+    cluster.run("power-off zone/a", *["add-worker"] * 3, "wait 1m")
+
+    assert zones_with_power(cluster) == {"b", "c"}
+    assert all(cluster.lab.world.machines[name].is_on for name in workers(cluster)[-3:])
+
+
+def test_a_system_pod_keeps_its_node_for_an_hour():
+    cluster = Cluster("empty")
+    turn_on(cluster)
+
+    cluster.run("wait 50m")
+    assert len(workers(cluster)) == 2
+    cluster.run("wait 25m")
+    assert len(workers(cluster)) == 1
