@@ -15,7 +15,7 @@ from simulation.kernel.budget import charge
 from simulation.kernel.messages import Message
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record, State
-from simulation.kernel.units import Instant
+from simulation.kernel.units import Duration, Instant
 from simulation.kube.api.log_streams import LogStream
 from simulation.kube.objects.kinds import AnyObject, kind_of
 from simulation.kube.store.writes import Patch, Write
@@ -40,6 +40,9 @@ WAITING = "waiting"
 DONE = "done"
 
 INTERRUPTED = 130
+
+KUBECTL_STARTUP: Duration = 100
+"""About how long a real kubectl takes to start and connect. It only matters right after a write."""
 
 SECRET = re.compile(r"\bsecrets?\b", re.IGNORECASE)
 SECRET_VALUES = re.compile(
@@ -279,6 +282,17 @@ class SessionsState(State):
     repeated: RepeatedLines | msgspec.UnsetType = msgspec.UNSET
     is_exam: bool | msgspec.UnsetType = msgspec.UNSET
     """Turns off `request`. It's in an exam's first checkpoint, so a replay refuses the same commands."""
+    next_kubectl_at: Instant | msgspec.UnsetType = msgspec.UNSET
+    """When the kubectl that follows a write has started up. Unset in labs from before engine 11, where it never waits."""
+
+    def note_write(self, now: Instant) -> None:
+        """Record that kubectl has changed something."""
+        if self.next_kubectl_at is not msgspec.UNSET:
+            self.next_kubectl_at = now + KUBECTL_STARTUP
+
+    def startup_left(self, now: Instant) -> Duration:
+        """Return how long the next kubectl has to wait, so that it doesn't outrun the controllers."""
+        return 0 if self.next_kubectl_at is msgspec.UNSET else max(0, self.next_kubectl_at - now)
 
 
 def truncate_command(text: str) -> str:

@@ -149,7 +149,9 @@ class Lab:
     def create(cls, genesis: Genesis) -> "Lab":
         """Create a lab and let its cluster settle until it opens."""
         world = initial_world.create_world(genesis.seed, genesis.content, Calendar(genesis.born_at))
-        lab = cls(genesis, world)
+        lab = cls(
+            genesis, world, SessionsState(next_kubectl_at=0) if genesis.engine >= 11 else None
+        )
         lab.advance(initial_world.OPENS_AT)
         drop_resolved_failures(world)
         add_school_images(world, genesis)

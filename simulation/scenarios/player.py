@@ -134,6 +134,7 @@ class Player:
                 return
 
     def _terminal(self, statement: Statement) -> None:
+        self._advance(self.lab.now + self.lab.sessions.state.startup_left(self.lab.now))
         words = list(statement.words)
         if self.status and "$?" in statement.text:
             words = pipelines.split_line(with_status(statement.text, self.status))

@@ -101,6 +101,10 @@ class LineQueue:
         running, line = self._running, self._left[0]
         if universe.now < self._waits_until:
             return True
+        # A later scene doesn't wait, because a lesson may have paused the lab right after the write.
+        follows = running is not None and line.scene is running.scene and "kubectl" in line.text
+        if follows and universe.sessions.state.startup_left(universe.now):
+            return True
         if running is not None and any(each.id == running.id for each in waiting):
             return True
         status = self._foreground(universe)

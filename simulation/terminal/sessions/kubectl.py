@@ -182,6 +182,8 @@ def handle_response(
 ) -> None:
     """Handle the response to a write or an eviction."""
     call = call_of(session)
+    if isinstance(results[0], Committed):
+        world.sessions.state.note_write(world.now)
     if data[0] == "evict":
         handle_eviction_result(world, session, str(data[1]), results[0])
         world.sessions.look_in(world, session, 0)

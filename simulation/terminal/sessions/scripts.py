@@ -124,6 +124,8 @@ class SessionWorkstation(Workstation):
         self, words: tuple[str, ...], stdin: Input, env: Mapping[str, str], is_direct: bool
     ) -> CommandResult:
         """Start a program, or resume the one that is running."""
+        if not self.script.child and words[0].rpartition("/")[2] in ("kubectl", "k"):
+            self.sleep(self.world.sessions.state.startup_left(self.world.now))
         self.started = self.script.commands
         with self.world.sessions.repeats.acting():
             ran = (

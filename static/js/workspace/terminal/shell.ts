@@ -15,6 +15,7 @@ import { wrap } from "./wrapping.ts";
 
 const EDITOR_KEY = "clusterlab.editor";
 const POLL_MS = 300;
+const pause = () => new Promise((resolve) => setTimeout(resolve, POLL_MS));
 /** A session that runs longer than this shows how to stop it. */
 const BRIEF_MS = 1_500;
 
@@ -232,6 +233,8 @@ export class Shell {
       return false;
     }
     const status = (this.#status = waits ? await this.#follow(command, await startSession()) : response.status);
+    // The next pasted line would otherwise run before the controllers have reacted to this one.
+    if (waits && this.#queue.length) await pause();
     if (waits && status === 0 && response.opens) await host.preload(response.opens);
     if (response.editor_line && this.running === command && !(response.needs_success && status)) return this.#execute(command, response.editor_line);
     return Boolean(waits ? status : response.stderr);
@@ -274,7 +277,7 @@ export class Shell {
       }
       command.waiting = this.#describeWait(command, response);
       this.onChange();
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+      await pause();
     }
   }
 
