@@ -1,15 +1,17 @@
 """The view behind the Trace tab. Any link except an examinee's can use it."""
 
+import gzip
+
+import msgspec
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.utils.translation import get_language, gettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from clusterlab.accounts.rate_limits import TOO_MANY, try_consume_as
-from clusterlab.runtime import keys
 from clusterlab.runtime.labs.forks import present_time
 from clusterlab.runtime.models import Link
-from clusterlab.trace import jobs, limits
+from clusterlab.trace import cache, jobs, limits
 from simulation.trace.diagram import COMPONENTS
 
 
@@ -20,9 +22,9 @@ def trace(request: HttpRequest, lab_id: str, entry: int, at: int) -> HttpRespons
     link, without = Link.find(lab_id, request.GET.get("k", "")), request.GET.get("without", "")
     if link is None or without not in ("", *COMPONENTS) or at > present_time(link.lab) + jobs.LEAD:
         raise Http404
-    arguments, redis = (link.lab_id, entry, at, without, get_language()), keys.connection()
-    key = jobs.result_key(*arguments)
-    if content := redis.get(key):
+    arguments = link.lab_id, entry, at, without, get_language()
+    if found := cache.load(cache.result_key(*arguments), link.lab, bool(without)):
+        content = gzip.compress(msgspec.json.encode(found))
         return HttpResponse(content, "application/json", headers={"Content-Encoding": "gzip"})
     if (job := jobs.trace.find(*arguments)) is None:
         if not try_consume_as(link.actor, "trace", limits.TRACES_PER_HOUR):

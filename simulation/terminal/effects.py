@@ -1,12 +1,10 @@
-"""Follows an action through the ledger, and folds its effects into a few steps. `trace` and the Trace view share it."""
+"""Follows an action through the ledger. `trace` and the Trace view share it."""
 
 from collections.abc import Container, Iterable
-from typing import NamedTuple
 
 from simulation.kernel.messages import Message, phrase
 from simulation.kernel.units import SECOND
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.rules.pods import get_condition
 from simulation.kube.store.ledger import Entry
 from simulation.kube.world import World
@@ -23,16 +21,6 @@ YOU, API, ETCD, CONTROLLERS, SCHEDULER, KUBELET, TRAFFIC = (
 REQUESTS = ("asked", "client-requested")
 BURST_GAP = 3 * SECOND
 """A real client's requests are one action while they follow each other this closely."""
-ROUTINE_ENDINGS = ("counted", "-noted", "-looked", "-reports", "-revision", "-lets-go", "-charged")
-ROUTINE = (
-    "late-write-lost",
-    "node-found-silent",
-    "node-reports-volumes",
-    "node-tainted",
-    "pod-marked",
-)
-SAME_STEP = {"pod-unschedulable": "pod-scheduled", "quota-refused": "replicaset-creates"}
-"""Outcomes that share a step with the usual one. The trace's ending explains them."""
 PREFIXES = {
     "api-": API,
     "asked-in-vain": API,
@@ -58,23 +46,6 @@ CONTROLLED_KINDS = (
     "Service",
     "StatefulSet",
 )
-
-
-class Step(NamedTuple):
-    """One entry, which stands for all entries like it."""
-
-    entry: Entry
-    times: int
-    lane: str
-
-    @property
-    def component(self) -> str:
-        """Who acted, such as "replicaset-controller"."""
-        by = self.entry.by
-        is_controller = (
-            self.lane == CONTROLLERS and by and not by.endswith(("controller", "scaler"))
-        )
-        return f"{by}-controller" if is_controller else by or self.lane
 
 
 def is_action(world: World, entry: Entry) -> bool:
@@ -117,25 +88,8 @@ class Effects:
             elif any(cause in self.entries for cause in entry.causes):
                 self.entries[entry.id] = entry
 
-    def fold(self) -> list[Step]:
-        """Return the steps in order, without status updates. Where many pods do the same, it follows one."""
-        groups: dict[tuple[object, ...], list[Entry]] = {}
-        for entry in self.entries.values():
-            key, lane = entry.reason.key, self._lane(entry)
-            if key not in (*REQUESTS, *ROUTINE) and not key.endswith(ROUTINE_ENDINGS):
-                kind = entry.subject.partition("/")[0] if lane == YOU else ""
-                groups.setdefault((lane, SAME_STEP.get(key, key), kind), []).append(entry)
-        steps, followed = list[Step](), set[str]()
-        for group in groups.values():
-            entry = min(group, key=lambda e: (e.subject not in followed, _is_system(e), e.id))
-            followed.add(entry.subject)
-            times = sum(each.reason.key == entry.reason.key for each in group)
-            steps.append(Step(entry, times, self._lane(entry)))
-        if not any(each.lane == YOU for each in steps):
-            steps.append(Step(self.action, 1, YOU))
-        return sorted(steps, key=lambda each: (max(each.entry.at, self.action.at), each.entry.id))
-
-    def _lane(self, entry: Entry) -> str:
+    def lane(self, entry: Entry) -> str:
+        """Return the component in which an entry happened."""
         key, by = entry.reason.key, entry.by
         if entry is self.action or by == "kubectl" or by.endswith("(external)"):
             return YOU
@@ -164,7 +118,9 @@ class Effects:
                 get_condition(pod, "PodScheduled"),
             )
             if not node and condition is not None:
-                return SCHEDULER, phrase("trace-no-node", pod=name, message=condition.message)
+                return SCHEDULER, phrase(
+                    "trace-no-node", pod=name, namespace=pod.metadata.namespace
+                )
             if not node and not world.scheduler.state.holder:
                 return SCHEDULER, phrase("trace-no-scheduler", pod=name)
             is_due = pod.status.phase == "Pending" or (
@@ -172,7 +128,7 @@ class Effects:
             )
             if node and is_due and not world.kubelets.works(world, node):
                 return KUBELET, phrase("trace-no-kubelet", pod=name, node=node)
-        is_ignored = not any(each.by and self._lane(each) == CONTROLLERS for each in entries)
+        is_ignored = not any(each.by and self.lane(each) == CONTROLLERS for each in entries)
         is_controlled = any(each.subject.partition("/")[0] in CONTROLLED_KINDS for each in entries)
         if (
             is_ignored
@@ -182,7 +138,3 @@ class Effects:
         ):
             return CONTROLLERS, phrase("trace-no-controller")
         return None
-
-
-def _is_system(entry: Entry) -> bool:
-    return entry.subject.partition("/")[2].partition("/")[0] in SYSTEM_NAMESPACES

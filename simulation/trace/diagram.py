@@ -9,11 +9,14 @@ from simulation.kernel.records import Json
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import is_active, is_ready
+from simulation.kube.world import World
 from simulation.lab.workloads import row_key
 from simulation.projection.dirty_set import DirtySet
 from simulation.projection.problems.table import ProblemTable
 from simulation.scenarios.runner import Snapshot, TooMuchWork
 from simulation.terminal.effects import API, CONTROLLERS, ETCD, KUBELET, SCHEDULER, YOU, Effects
+from simulation.terminal.steps import fold, is_routine
+from simulation.trace import limits
 from simulation.trace.diffs import diff_lines
 from simulation.trace.replay import Journaled, Replay
 from simulation.trace.waits import explain_wait
@@ -50,7 +53,7 @@ def trace_action(
         except TooMuchWork:
             return {"error": say(phrase("trace-too-long"))}
     if effects := replay.effects:
-        trace["steps"] = sorted(_list_steps(replay, effects, say), key=lambda each: each["ms"])
+        trace["steps"] = list(_list_steps(replay, effects, say))
     if replay.is_cut_short:
         trace["note"] = say(phrase("trace-too-long"))
     elif without == API:
@@ -65,12 +68,13 @@ def trace_action(
 
 
 def _list_steps(replay: Replay, effects: Effects, say: Translate) -> Iterator[Json]:
-    world, begun, last_seen = replay.lab.world, effects.action.at, dict[str, Instant]()
-    for step in effects.fold():
+    world, begun = replay.lab.world, effects.action.at
+    notable = [each for each in effects.entries.values() if not is_routine(each)]
+    for step in fold(effects):
         entry, commit = step.entry, replay.commits.get(step.entry.id)
         cause = next((effects.entries[e] for e in entry.causes if e in effects.entries), entry)
-        since = max(last_seen.get(entry.subject, begun), cause.at if cause.by else begun)
-        last_seen[entry.subject] = entry.at
+        earlier = (e.at for e in notable if e.subject == entry.subject and e.id < entry.id)
+        since = max(begun, cause.at if cause.by else begun, *earlier)
         change = commit.change if commit else None
         pod = change.either if change and isinstance(change.either, Pod) else None
         wait = explain_wait(world.settings, entry, pod, replay.pulls.get(entry.subject[4:], ""))
@@ -89,6 +93,12 @@ def _list_steps(replay: Replay, effects: Effects, say: Translate) -> Iterator[Js
             "kind": kind,
             "name": name.removeprefix("default/"),
             "times": step.times,
+            "similar": len(step.similar),
+            "others": [
+                {"ms": max(each.at - begun, 0), "reason": each.reason}
+                for each in step.similar[: limits.TRACE_OTHERS_MAX]
+            ],
+            "last_ms": max(begun, *(e.at for e in (entry, *step.repeats, *step.similar))) - begun,
             "reason": entry.reason,
             "saw": cause.reason if is_watched else None,
             "diff": diff_lines(change, world.calendar) if change else [],
@@ -99,12 +109,33 @@ def _list_steps(replay: Replay, effects: Effects, say: Translate) -> Iterator[Js
 def _find_stop(replay: Replay, effects: Effects, say: Translate) -> Json | None:
     world = replay.lab.world
     if stop := effects.find_stop(world):
-        return {"lane": stop[0], "text": say(stop[1])}
+        lane, text = stop
+        return {"lane": lane, "text": say(text)} | _explain_pending(world, text, say)
     unready = (e for e in effects.pods(world) if is_active(e) and not is_ready(e))
     lanes = {row_key(world.store, e): KUBELET if e.spec.node_name else SCHEDULER for e in unready}
     written = {each.subject for each in effects.entries.values()}
-    for problem in ProblemTable().read(world, DirtySet(is_all=True)).values():
+    for problem in _list_problems(world):
         is_written = "{kind}/{key}".format_map(problem["object"]) in written
         if problem["app"] in lanes or (is_written and problem["at"] != "node"):
             return {"lane": lanes.get(problem["app"], CONTROLLERS), "reason": problem["reason"]}
     return None
+
+
+def _explain_pending(world: World, stop: Message, say: Translate) -> Json:
+    """Return the reason that no node takes a pod, if that's the stop and the lab has a diagnosis."""
+    if stop.key != "trace-no-node":
+        return {}
+    pod = world.store.get(Pod, "{namespace}/{pod}".format_map(stop.params))
+    assert pod is not None
+    for problem in _list_problems(world):
+        is_scheduling = problem["reason"]["key"].startswith("problem-schedule-")
+        if is_scheduling and problem["app"] == row_key(world.store, pod):
+            text = phrase("trace-pending", pod=pod.metadata.name)
+            return {"text": say(text), "reason": problem["reason"]}
+    return {}
+
+
+def _list_problems(world: World) -> list[Json]:
+    """Leave out the problems that only quote the scheduler."""
+    problems = ProblemTable().read(world, DirtySet(is_all=True)).values()
+    return [each for each in problems if each["reason"]["key"] != "problem-schedule-other"]

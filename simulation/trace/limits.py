@@ -11,3 +11,6 @@ TRACE_SECONDS_MAX = 15 * 60
 
 TRACE_DIFF_LINES_MAX = 40
 """Lines of one step's diff."""
+
+TRACE_OTHERS_MAX = 8
+"""Similar steps that one step lists. The rest are only counted."""

@@ -22,3 +22,20 @@ def test_a_trace_shows_who_places_a_pod_and_what_happens_without_it(visit):
     expect(trace.locator("[data-step=write]")).to_have_count(3)
     page.get_by_role("tab", name="Nodes").click()
     expect(page.locator("[data-node=worker-2] [data-key^='default/pay-']")).to_be_visible()
+
+
+def test_a_forecast_loses_its_mark_when_it_happens_and_goes_when_it_is_prevented(visit):
+    visitor = visit().open_lab()
+    rows = visitor.page.locator("#trace li")
+    noticed, evicted = (rows.filter(has_text=e) for e in ("was marked NotReady", "was evicted"))
+    visitor.power_off("worker-3")
+    visitor.story("#story").get_by_role("button", name="Trace").click()
+    expect(noticed).to_contain_text("Forecast")
+    assert visitor.axe_violations() == []
+
+    visitor.advance(70)
+    expect(noticed).not_to_contain_text("Forecast")
+    expect(evicted).to_contain_text("Forecast")
+    visitor.power_on("worker-3")
+    expect(evicted).to_have_count(0)
+    expect(noticed).to_be_visible()

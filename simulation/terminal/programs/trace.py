@@ -7,7 +7,8 @@ from simulation.kube.reasons import REASONS
 from simulation.kube.store.ledger import Entry
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
-from simulation.terminal.effects import REQUESTS, Effects, Step, continues, is_action
+from simulation.terminal.effects import REQUESTS, Effects, continues, is_action
+from simulation.terminal.steps import Step, fold
 from simulation.terminal.world import TerminalWorld
 
 
@@ -25,7 +26,7 @@ def trace(world: TerminalWorld, words: list[str]) -> Output:
     effects = Effects(action)
     effects.extend(world.ledger.since(action.id))
     rows = [("TIME", "COMPONENT", "OBJECT", "MESSAGE")]
-    rows += [_row(world, action, each) for each in effects.fold()]
+    rows += [_row(world, action, each) for each in fold(effects)]
     widths = [max(map(len, column)) + 2 for column in zip(*rows, strict=True)]
     lines = ["".join(map(str.ljust, row, widths)).rstrip() for row in rows]
     if stop := effects.find_stop(world):
@@ -62,4 +63,6 @@ def _row(world: TerminalWorld, action: Entry, step: Step) -> tuple[str, str, str
     kind, _, name = entry.subject.partition("/")
     subject = f"{kind}/{name.removeprefix('default/')}" if name and kind != "Session" else "-"
     text = template.format_map(params) + (f" (x{step.times})" if step.times > 1 else "")
+    if step.similar:
+        text += f" (+{len(step.similar)} similar)"
     return f"+{max(entry.at - action.at, 0) / SECOND:.3f}s", step.component, subject, text

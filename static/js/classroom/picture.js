@@ -70,7 +70,7 @@ export class Picture {
   draw({ picture, selection, highlight, overlay, past = null }, { hasCard }) {
     const { store, place, views } = this;
     const { size, element } = views.viewport;
-    this.overlay.draw(size.width ? overlay : null, this.lab?.address);
+    this.overlay.draw(size.width ? overlay : null, this.lab?.address, store);
     if (!store?.loaded || !size.width) {
       place.classList.add("is-loading");
       return;

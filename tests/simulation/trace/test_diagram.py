@@ -9,6 +9,7 @@ from simulation.lab import commands
 from simulation.scenarios.runner import Runner
 from simulation.trace import limits
 from simulation.trace.diagram import trace_action
+from simulation.trace.forecast import mark_forecast
 from simulation.trace.replay import Journaled
 from tests.simulation.chaos.test_measurement import lab
 
@@ -57,7 +58,33 @@ def test_scaling_to_a_hundred_takes_no_more_writes_and_stops_at_the_scheduler():
     assert [each["times"] for each in steps(found, "write")][:3] == [1, 1, 94]
     assert len(steps(found, "write")) == 7
     assert "pulls" not in json.dumps(steps(found, "wait"))
-    assert "Insufficient cpu" in steps(found, "stop")[0]["text"]
+    [stop] = steps(found, "stop")
+    assert stop["text"].endswith("stays Pending.")
+    assert stop["reason"]["key"] == "problem-schedule-cpu"
+
+
+def test_a_service_gains_an_endpoint_after_the_readiness_wait():
+    *_, wait, ready, listed = trace("kubectl scale deployment pay --replicas=3")["steps"]
+    assert "readinessProbe" in wait["text"]
+    assert (ready["reason"]["key"], listed["saw"]) == ("kubelet-pod-ready", ready["reason"])
+
+
+def test_pods_on_different_nodes_are_similar_steps_and_not_repeats():
+    _, _, created, placed, *_ = trace("kubectl scale deployment pay --replicas=3")["steps"]
+    assert [(each["times"], each["similar"]) for each in (created, placed)] == [(2, 0), (1, 1)]
+    assert len({each["reason"]["params"]["node"] for each in (placed, *placed["others"])}) == 2
+
+
+def test_a_step_is_a_forecast_until_its_time_and_so_is_the_ending():
+    found = trace("kubectl scale deployment web --replicas=100")
+    _, _, created, *later = found["steps"]
+    mark_forecast(found, found["at"] + created["ms"])
+    assert (created["is_forecast"], created["is_partly_forecast"]) == (False, True)
+    assert all(each["is_forecast"] for each in later)
+    assert found["forecast_at"] == found["at"] + later[0]["ms"]
+    mark_forecast(found, found["at"] + 600_000)
+    assert not any(each["is_forecast"] or each["is_partly_forecast"] for each in found["steps"])
+    assert found["forecast_at"] is None
 
 
 def test_a_node_failure_waits_for_the_grace_period_and_the_toleration():
@@ -108,7 +135,11 @@ def test_a_replay_that_reaches_its_limit_says_so(monkeypatch, limit):
 
 def test_an_action_that_never_ends_is_followed_for_a_limited_time():
     found = trace("kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- true")
-    assert 1 < max(e["times"] for e in steps(found, "write")) <= limits.TRACE_SECONDS_MAX // 60
+    assert (
+        1
+        < max(e["times"] + e["similar"] for e in steps(found, "write"))
+        <= limits.TRACE_SECONDS_MAX // 60
+    )
 
 
 @pytest.mark.parametrize("line", ["trace", "echo $(trace)"])

@@ -70,7 +70,7 @@ function OverlayView({ session, overlay }: { session: LabSession; overlay: Overl
   const { store } = session.lab;
   const change = (state: object) => session.showOverlay({ ...state, name: overlay.name });
   return overlay.name === "trace"
-    ? <TraceView url={labUrl("trace")} state={overlay} now={store.liveNow()} onChange={change} />
+    ? <TraceView url={labUrl("trace")} state={overlay} store={store} onChange={change} />
     : <ChaosView driver={session.chaosDriver} url={labUrl("chaos")} mayRun={store.mayEver} watched={overlay} onWatch={change} />;
 }
 

@@ -23,7 +23,7 @@ export function Sequence({ steps, index, without, onSelect, children }: Props): 
   const arrow = (from: string, to: string, kind: string) => from !== to && (
     <i data-arrow={kind} data-left={x(to) < x(from) || undefined} style={{ left: `${Math.min(x(from), x(to))}%`, width: `${Math.abs(x(to) - x(from))}%` }} />
   );
-  useLayoutEffect(() => list.current!.children[index].scrollIntoView({ block: "nearest" }), [index, steps]);
+  useLayoutEffect(() => list.current!.children[index].scrollIntoView({ block: "nearest" }), [index, steps.length]);
 
   function onKeyDown(event: KeyboardEvent): void {
     const next = { ArrowUp: index - 1, ArrowDown: index + 1 }[event.key];
@@ -40,11 +40,17 @@ export function Sequence({ steps, index, without, onSelect, children }: Props): 
       </div>
       <ol ref={list} aria-label={t("Trace")} onKeyDown={onKeyDown}>
         {steps.map((step, n) => (
-          <li key={n} data-step={step.type} aria-current={n === index ? "step" : undefined}>
+          <li key={n} data-step={step.type} data-forecast={step.is_forecast || undefined} aria-current={n === index ? "step" : undefined}>
             <button type="button" onClick={() => onSelect?.(n)}>
               <time>{step.ms !== undefined && step.type !== "wait" && elapsed(step.ms)}</time>
               <span class={styles.row} style={{ "--x": `${x(step.lane)}%` }}>
-                <span class={styles.label}><b>{titleOf(step)}:</b> {withCode(sentenceOf(step))}{step.times! > 1 && <em> ×{step.times}</em>}</span>
+                <span class={styles.label}>
+                  {step.is_forecast && <><mark>{t("Forecast")}</mark> </>}
+                  <b>{titleOf(step)}:</b> {withCode(sentenceOf(step))}
+                  {step.times! > 1 && <em> ×{step.times}</em>}
+                  {step.similar! > 0 && <> <small>{t("(+{n} similar)", { n: step.similar! })}</small></>}
+                  {step.is_partly_forecast && <> <mark>{t("Some still to come")}</mark></>}
+                </span>
                 <u />
                 {step.saw && arrow(API, step.lane, "watch")}
                 {step.type === "write" && [arrow(step.lane, API, "write"), arrow(API, "etcd", "commit")]}

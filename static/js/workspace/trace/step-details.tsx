@@ -4,25 +4,24 @@ import type { VNode } from "preact";
 import { withCode } from "../../cluster/problems.js";
 import { Button } from "../../ui/button.tsx";
 import { because, t } from "../../words.js";
-import { type Step, sentenceOf, titleOf } from "./steps.ts";
+import { type Step, elapsed, sentenceOf, titleOf } from "./steps.ts";
 import styles from "./trace.module.css";
 
 interface Props {
   steps: Step[];
   index: number;
-  isAhead: boolean;
   onSelect?(index: number): void;
   onStop?(component: string): void;
 }
 
-export function StepDetails({ steps, index, isAhead, onSelect, onStop }: Props): VNode {
+export function StepDetails({ steps, index, onSelect, onStop }: Props): VNode {
   const step = steps[index];
-  const { lane, saw, commit, diff = [], times = 1 } = step;
+  const { lane, saw, commit, diff = [], times = 1, similar = 0, others = [] } = step;
   const confirmed = Object.values(commit?.members ?? {});
   return (
     <section class={styles.details} aria-label={titleOf(step)}>
       <div aria-live="polite" tabIndex={0}>
-        <h3>{titleOf(step)} <small>{index + 1} / {steps.length}{isAhead && ` · ${t("Still to come in your lab")}`}</small></h3>
+        <h3>{titleOf(step)} <small>{index + 1} / {steps.length}{step.is_forecast && ` · ${t("Forecast: this hasn’t happened in the lab yet")}`}</small></h3>
         {saw && <p data-part="watch"><b><span aria-hidden="true">⇢</span> {t("Saw through the API server")}:</b> {because(saw)}</p>}
         <p data-part={step.type}>
           {step.type === "write" && <b><span aria-hidden="true">←</span> {t("Wrote to the API server")}: </b>}
@@ -34,6 +33,9 @@ export function StepDetails({ steps, index, isAhead, onSelect, onStop }: Props):
             {t("Committed as Raft entry {index} once {n} of {total} members had it", { index: String(commit.index), n: confirmed.filter(Boolean).length, total: confirmed.length })}
           </p>
         )}
+        {similar > 0 && <p><b>{t("Similar steps")}</b></p>}
+        {others.map((other, n) => <p key={n}>{elapsed(other.ms)} · {other.is_forecast && <><mark>{t("Forecast")}</mark> </>}{because(other.reason)}</p>)}
+        {similar > others.length && <p>{t("(+{n} similar)", { n: similar - others.length })}</p>}
       </div>
       {diff.length > 0 && (
         <pre key={index} tabIndex={0}><b>{step.kind} {step.name}</b>{diff.map((line, n) => <span key={n} data-sign={line[0]}>{line}</span>)}</pre>

@@ -18,7 +18,14 @@ export interface Step {
   component?: string;
   kind?: string;
   name?: string;
+  /** How often exactly this happened. */
   times?: number;
+  /** How many steps differ from this one only in a name or a number. `others` has the first few. */
+  similar?: number;
+  others?: { ms: number; reason: Reason; is_forecast?: boolean }[];
+  is_forecast?: boolean;
+  /** Whether the step has happened, but some of its repeats or similar steps haven't. */
+  is_partly_forecast?: boolean;
   diff?: string[];
   commit?: { index: number; members: Record<string, boolean> } | null;
 }
@@ -28,6 +35,10 @@ export interface Trace {
   action?: Reason;
   note?: string | null;
   steps?: Step[];
+  /** The lab time of the first thing that is still a forecast. */
+  forecast_at?: number | null;
+  /** Whether the replay missed a command. */
+  is_outdated?: boolean;
 }
 
 export function laneName(lane: string): string {
@@ -41,7 +52,7 @@ export const laneRole = (lane: string): string | undefined => ({
 
 export const elapsed = (ms: number): string => (ms < 1_000 ? `${number(ms)} ms` : span(ms));
 
-export const sentenceOf = ({ text, reason }: Step): string => text ?? because(reason!);
+export const sentenceOf = ({ text, reason }: Step): string => [text, reason && because(reason)].filter(Boolean).join(" ");
 
 /** Return who acts in a step, or else what kind of step it is. */
 export function titleOf({ type, lane, component, wait_ms: waitMs }: Step): string {
