@@ -294,8 +294,8 @@ ROUTE_HOSTNAMES_MAX = 16
 ROUTE_MATCHES_MAX = 128
 """Matches in all the rules of an HTTPRoute, as in the Gateway API."""
 
-ROUTE_BACKENDS_MAX = 64
-"""Backends in one rule of an HTTPRoute. A real cluster allows 16."""
+ROUTE_BACKENDS_MAX = 16
+"""Backends in one rule of an HTTPRoute, as in the Gateway API."""
 
 PATTERNS_MAX = 300
 """Regular expression paths that a request is matched against, per host."""

@@ -4,7 +4,6 @@ Kind names are unique in a lab. If a CRD claims the name of a built-in kind or o
 aren't accepted and it adds no kind. No controller acts on custom resources.
 """
 
-import re
 from collections.abc import Callable, Iterator
 
 from msgspec.structs import replace
@@ -79,8 +78,8 @@ def _checking(schema: Json) -> Callable[[Json], ErrorList]:
 
     def check(content: Json) -> ErrorList:
         found = structural.validate_value(schema, content)
-        if has_rules and any(BLOCKING.search(text) for _, text in found):
-            return [*found, ("", UNCHECKED)]
+        if has_rules and any(cel_rules.BLOCKING.search(text) for _, text in found):
+            return [*found, ("", cel_rules.UNCHECKED)]
         return found + (cel_rules.validate_rules(schema, _seen(content)) if has_rules else [])
 
     return check
@@ -91,15 +90,6 @@ def _seen(content: Json) -> Json:
     meta = content.get("metadata") or {}
     names = {key: meta[key] for key in ("name", "generateName") if key in meta}
     return {**content, "metadata": names}
-
-
-BLOCKING = re.compile(
-    r": (Required value|Unsupported value|Too long|Too many)|in body must be of type"
-)
-UNCHECKED = (
-    "<nil>: Invalid value: null: some validation rules were not checked because the object was invalid; "
-    "correct the existing errors to complete validation"
-)
 
 
 def with_accepted_names(cluster: RegistryCluster, obj: AnyObject) -> AnyObject:

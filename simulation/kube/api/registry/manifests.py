@@ -31,7 +31,7 @@ from simulation.kube.api.serialization.field_validation import (
 )
 from simulation.kube.api.serialization.string_data import merge_string_data
 from simulation.kube.api.validation.ephemeral_containers import forbid_ephemeral_on_create
-from simulation.kube.api.validation.objects import validate_object
+from simulation.kube.api.validation.objects import RATCHETED_KINDS, validate_object
 from simulation.kube.api.validation.updates import (
     prepare_for_update,
     validate_selector_update,
@@ -74,6 +74,10 @@ def decode_manifest(
     bad = validate_object(kind, content) + (
         forbid_ephemeral_on_create(kind, content) if live is None else []
     )
+    if bad and stored is not None and kind in RATCHETED_KINDS:
+        is_same = content.get("spec") == stored.get("spec")
+        tolerated = validate_object(kind, stored) if is_same else []
+        bad = [each for each in bad if each not in tolerated]
     if bad and stored is not None:
         # Both are told, as there: that it does not match the template, and that it cannot be changed.
         bad += validate_selector_update(kind, stored, content)

@@ -34,6 +34,13 @@ from simulation.kube.objects.field_errors import (
 
 VALIDATIONS_KEY = "x-kubernetes-validations"
 TRANSITION = re.compile(r"\boldSelf\b")
+BLOCKING = re.compile(
+    r": (Required value|Unsupported value|Too long|Too many)|in body must be of type"
+)
+UNCHECKED = (
+    "<nil>: Invalid value: null: some validation rules were not checked because the object was invalid; "
+    "correct the existing errors to complete validation"
+)
 
 
 def _listed(value: Any) -> list[Any]:

@@ -1,66 +1,136 @@
-"""Gateway API validation: the CRDs' checks for mistakes that would otherwise misroute requests."""
+"""Validation for Gateways, GatewayClasses and ReferenceGrants, as in the Gateway API's apis/v1."""
+
+import re
+from collections.abc import Iterator
+from ipaddress import ip_address
 
 from simulation.kernel.records import Json
-from simulation.kube.limits import ROUTE_BACKENDS_MAX, ROUTE_HOSTNAMES_MAX, ROUTE_MATCHES_MAX
-from simulation.kube.objects.field_errors import (
-    ErrorList,
-    invalid_value,
-    required,
-    validate_enum,
-    validate_max_items,
+from simulation.kube.api.validation.gateway_schema import (
+    DOMAIN,
+    GROUP,
+    HOSTNAME,
+    KIND,
+    NAME,
+    NAMESPACE,
+    PORT,
+    SECTION_NAME,
+    array,
+    choice,
+    default,
+    has_repeats,
+    reference,
+    struct,
+    text,
+    validate_spec,
 )
-from simulation.kube.rules.unstructured import get_map, get_maps, get_string, get_strings
+from simulation.kube.objects.field_errors import ErrorList, invalid_value
+from simulation.kube.rules.unstructured import get_map, get_maps
 
-PATH_TYPES = ("Exact", "PathPrefix", "RegularExpression")
-VALUE_TYPES = ("Exact", "RegularExpression")
-METHODS = ("GET", "HEAD", "POST", "PUT", "DELETE", "CONNECT", "OPTIONS", "TRACE", "PATCH")
-GRANT_FIELDS = {"from": ("group", "kind", "namespace"), "to": ("group", "kind")}
-
-
-def validate_http_route(content: Json) -> ErrorList:
-    """Return what is wrong with an HTTPRoute's matches and backends."""
-    spec = get_map(content, "spec")
-    rules, hostnames = get_maps(spec, "rules"), get_strings(spec, "hostnames")
-    matches = sum(len(get_maps(each, "matches")) or 1 for each in rules)
-    found = validate_max_items("spec.hostnames", len(hostnames), ROUTE_HOSTNAMES_MAX)
-    found += validate_max_items("spec.rules[*].matches", matches, ROUTE_MATCHES_MAX)
-    for number, rule in enumerate(rules):
-        count = len(get_maps(rule, "backendRefs"))
-        found += validate_max_items(f"spec.rules[{number}].backendRefs", count, ROUTE_BACKENDS_MAX)
-        for at, match in enumerate(get_maps(rule, "matches")):
-            found += _validate_match(f"spec.rules[{number}].matches[{at}]", match)
-        for at, backend in enumerate(get_maps(rule, "backendRefs")):
-            if get_string(backend, "kind", "Service") == "Service" and "port" not in backend:
-                path = f"spec.rules[{number}].backendRefs[{at}]"
-                found.append(invalid_value(path, "object", "Must have port for Service reference"))
-    return found
+PROTOCOL = rf"^[a-zA-Z0-9]([-a-zA-Z0-9]*[a-zA-Z0-9])?$|{DOMAIN}\/[A-Za-z0-9]+$"
+PREFIXED_PATH = rf"^{DOMAIN}\/[A-Za-z0-9\/\-._~%!$&'()*+,;=:]+$"
 
 
-def _validate_match(path: str, match: Json) -> ErrorList:
-    choices: list[tuple[str, str, tuple[str, ...]]] = [
-        ("path.type", get_string(get_map(match, "path"), "type"), PATH_TYPES),
-        ("method", get_string(match, "method"), METHODS),
-    ]
-    choices += [
-        (f"{field}[{at}].type", get_string(each, "type"), VALUE_TYPES)
-        for field in ("headers", "queryParams")
-        for at, each in enumerate(get_maps(match, field))
-    ]
-    return [
-        error
-        for field, value, allowed in choices
-        if value
-        for error in validate_enum(f"{path}.{field}", value, allowed)
-    ]
+def _check_tls(tls: Json) -> Iterator[str]:
+    if tls["mode"] == "Terminate" and not (tls.get("certificateRefs") or tls.get("options")):
+        yield "certificateRefs or options must be specified when mode is Terminate"
+
+
+def _check_listeners(listeners: list[Json]) -> Iterator[str]:
+    def using(*protocols: str) -> list[Json]:
+        return [each for each in listeners if each["protocol"] in protocols]
+
+    if any("tls" in each for each in using("HTTP", "TCP", "UDP")):
+        yield "tls must not be specified for protocols ['HTTP', 'TCP', 'UDP']"
+    if any(get_map(each, "tls").get("mode") == "Passthrough" for each in using("HTTPS")):
+        yield "tls mode must be Terminate for protocol HTTPS"
+    if any("tls" not in each for each in using("TLS")):
+        yield "tls mode must be set for protocol TLS"
+    if any(each.get("hostname") for each in using("TCP", "UDP")):
+        yield "hostname must not be specified for protocols ['TCP', 'UDP']"
+    if has_repeats(each["name"] for each in listeners):
+        yield "Listener name must be unique within the Gateway"
+    if has_repeats((each["port"], each["protocol"], each.get("hostname")) for each in listeners):
+        yield "Combination of port, protocol and hostname must be unique for each listener"
+
+
+def _check_address(address: Json) -> Iterator[str]:
+    pattern = HOSTNAME["pattern"]
+    if address["type"] == "Hostname" and not re.fullmatch(pattern, address.get("value", "a")):
+        yield f"Hostname value must be empty or contain only valid characters (matching {pattern})"
+
+
+def _check_addresses(addresses: list[Json]) -> Iterator[str]:
+    for sort in ("IPAddress", "Hostname"):
+        if has_repeats(e["value"] for e in addresses if e["type"] == sort and "value" in e):
+            yield f"{sort} values must be unique"
+
+
+TLS = struct(
+    "",
+    _check_tls,
+    mode=default(choice("Terminate", "Passthrough"), "Terminate"),
+    certificateRefs=array(struct("name", **reference("Secret")), 64),
+    options={},
+)
+LISTENER = struct(
+    "name port protocol",
+    name=SECTION_NAME,
+    hostname=HOSTNAME,
+    port=PORT,
+    protocol=text(255, PROTOCOL),
+    tls=TLS,
+    allowedRoutes=struct(
+        namespaces=struct(**{"from": choice("All", "Selector", "Same")}),
+        kinds=array(struct("kind", group=GROUP, kind=KIND), 8),
+    ),
+)
+ADDRESS = struct(
+    "",
+    _check_address,
+    type=default(text(253, f"^Hostname|IPAddress|NamedAddress|{PREFIXED_PATH[1:]}"), "IPAddress"),
+    value=text(253, shortest=0),
+)
+GATEWAY = struct(
+    "gatewayClassName listeners",
+    gatewayClassName=NAME,
+    listeners=array(LISTENER, 64, _check_listeners, fewest=1, is_unique=True),
+    addresses=array(ADDRESS, 16, _check_addresses),
+)
+GATEWAY_CLASS = struct(
+    "controllerName", controllerName=text(253, PREFIXED_PATH), description=text(64, shortest=0)
+)
+GRANT_FROM = struct("group kind namespace", group=GROUP, kind=KIND, namespace=NAMESPACE)
+GRANT_TO = struct("group kind", group=GROUP, kind=KIND, name=NAME)
+GRANT = struct(
+    "from to", **{"from": array(GRANT_FROM, 16, fewest=1), "to": array(GRANT_TO, 16, fewest=1)}
+)
+
+
+def validate_gateway(content: Json) -> ErrorList:
+    """Return what is wrong with a Gateway."""
+    found: ErrorList = []
+    for at, address in enumerate(get_maps(get_map(content, "spec"), "addresses")):
+        path, value = f"spec.addresses[{at}].value", address.get("value")
+        if address.get("type", "IPAddress") == "IPAddress" and value and not _is_ip(str(value)):
+            found.append(
+                invalid_value(path, value, f'{path} in body must be of type ipv4: "{value}"')
+            )
+    return found + validate_spec(GATEWAY, content)
+
+
+def _is_ip(value: str) -> bool:
+    try:
+        ip_address(value)
+    except ValueError:
+        return False
+    return True
+
+
+def validate_gateway_class(content: Json) -> ErrorList:
+    """Return what is wrong with a GatewayClass."""
+    return validate_spec(GATEWAY_CLASS, content)
 
 
 def validate_reference_grant(content: Json) -> ErrorList:
-    """Return the fields that a ReferenceGrant lacks."""
-    spec = get_map(content, "spec")
-    return [required(f"spec.{side}") for side in GRANT_FIELDS if not spec.get(side)] + [
-        required(f"spec.{side}[{at}].{field}")
-        for side, fields in GRANT_FIELDS.items()
-        for at, each in enumerate(get_maps(spec, side))
-        for field in fields
-        if field not in each
-    ]
+    """Return what is wrong with a ReferenceGrant."""
+    return validate_spec(GRANT, content)

@@ -17,6 +17,7 @@ from simulation.kube.api.validation import (
     endpoints,
     ephemeral_containers,
     gateways,
+    http_routes,
     networking,
     persistent_volumes,
     resource_quotas,
@@ -39,6 +40,8 @@ from simulation.kube.objects.kinds import KINDS
 
 FINALIZERS = ("foregroundDeletion", "kubernetes", "orphan")
 """Those that need no domain before their name."""
+RATCHETED_KINDS = ("Gateway", "GatewayClass", "HTTPRoute", "ReferenceGrant")
+"""As with any CRD, an update of these may keep an invalid spec, as long as it doesn't change."""
 
 
 def validate_object(kind: str, content: dict[str, Any]) -> ErrorList:
@@ -114,7 +117,9 @@ _CHECKS: dict[str, Callable[[dict[str, Any]], ErrorList]] = {
     "Deployment": apps.validate_deployment,
     "EndpointSlice": endpoints.validate_endpoint_slice,
     "Endpoints": endpoints.validate_endpoints,
-    "HTTPRoute": gateways.validate_http_route,
+    "Gateway": gateways.validate_gateway,
+    "GatewayClass": gateways.validate_gateway_class,
+    "HTTPRoute": http_routes.validate_http_route,
     "HorizontalPodAutoscaler": autoscaling.validate_autoscaler,
     "Ingress": networking.validate_ingress,
     "IngressClass": networking.validate_ingress_class,

@@ -189,18 +189,26 @@ def test_labeling_a_namespace_attaches_its_routes() -> None:
 )
 def test_rewrites_and_redirects_replace_the_path(field: str, result: str) -> None:
     lab, request = a_gateway(), Request("a.test", "/old/1", query="?q")
-    change, path = {"path": {field: "/new"}}, {"value": "/old"}
-    route(lab, to("web", path=path) | {"filters": [{"urlRewrite": change}]})
+    change, path = {"path": {"type": f"R{field[1:]}", field: "/new"}}, {"value": "/old"}
+    route(lab, to("web", path=path) | {"filters": [{"type": "URLRewrite", "urlRewrite": change}]})
     assert trace_from_outside(lab.world, request).path == result
-    route(lab, to(path=path) | {"filters": [{"requestRedirect": change}]})
+    route(
+        lab, to(path=path) | {"filters": [{"type": "RequestRedirect", "requestRedirect": change}]}
+    )
     assert trace_from_outside(lab.world, request).headers["Location"] == f"http://a.test{result}?q"
 
 
 def test_filters_change_request_and_response_headers() -> None:
     lab = a_gateway()
     filters = [
-        {"requestHeaderModifier": {"set": [{"name": "Accept", "value": "text/html"}]}},
-        {"responseHeaderModifier": {"add": [B], "remove": ["content-type"]}},
+        {
+            "type": "RequestHeaderModifier",
+            "requestHeaderModifier": {"set": [{"name": "Accept", "value": "text/html"}]},
+        },
+        {
+            "type": "ResponseHeaderModifier",
+            "responseHeaderModifier": {"add": [B], "remove": ["content-type"]},
+        },
     ]
     route(lab, to("web") | {"filters": filters})
     done = trace_from_outside(lab.world, Request("a.test"))
