@@ -189,7 +189,7 @@ class _Route:
         app = docker_apps.app_of(self.room, machine, container)
         self.waiting.append((container.id, request.port, request.path))
         try:
-            response = app.server.handle(app, request, connect) if app is not None else None
+            response = app.server.respond(app, request, connect) if app is not None else None
         finally:
             self.waiting.pop()
         response = response or AppResponse(200, None)

@@ -297,6 +297,9 @@ ROUTE_MATCHES_MAX = 128
 ROUTE_BACKENDS_MAX = 16
 """Backends in one rule of an HTTPRoute, as in the Gateway API."""
 
+AFFINITIES_MAX = 1_000
+"""Clients that Services with session affinity remember. The one that was idle longest is forgotten first."""
+
 PATTERNS_MAX = 300
 """Regular expression paths that a request is matched against, per host."""
 

@@ -370,6 +370,9 @@ class World(Cluster):
     def serve_from_pod(self, pod: Pod, request: AppRequest, connect: Connect) -> AppResponse | None:
         return apps.serve_from_pod(self, pod, request, connect)
 
+    def serves_plain_http(self, pod: Pod, port: int) -> bool:
+        return apps.serves_plain_http(self, pod, port)
+
     def send_from_pod(self, pod: Pod, request: Request) -> Trace:
         return trace_from_pod(self, pod, request)
 

@@ -22,6 +22,7 @@ from simulation.containers.apps.web_servers import (
 )
 
 NAME = "Apache"
+PORT = 80
 ROOT = "/usr/local/apache2/htdocs"
 CONFIG_DIRECTORY = "/usr/local/apache2/conf/"
 
@@ -38,9 +39,17 @@ def _serve_file(app: App, uri: str) -> AppResponse:
     return directory_listing(NAME, app, path, uri)
 
 
+def _is_customized(app: App) -> bool:
+    """Return whether it has a custom configuration, which can serve anything."""
+    return any(path.startswith(CONFIG_DIRECTORY) for path in files_of(app))
+
+
+def _is_plain(app: App, port: int) -> bool:
+    return port == PORT and not _is_customized(app)
+
+
 def _handle(app: App, request: AppRequest, connect: Connect) -> AppResponse | None:
-    # A custom configuration can serve anything.
-    if any(path.startswith(CONFIG_DIRECTORY) for path in files_of(app)):
+    if _is_customized(app):
         return None
     response = _serve_file(app, unquote(request.path.partition("?")[0] or "/"))
     line = (
@@ -50,4 +59,4 @@ def _handle(app: App, request: AppRequest, connect: Connect) -> AppResponse | No
     return replace(response, changes=Changes((line,)))
 
 
-SERVER = Server(http_only(_handle))
+SERVER = Server(http_only(_handle), is_plain=_is_plain)

@@ -18,6 +18,7 @@ from simulation.containers.apps.protocol import (
     Server,
     Startup,
 )
+from simulation.containers.apps.tls import has_no_tls_settings
 from simulation.containers.apps.variables import (
     REQUEST_COUNT,
     Renderer,
@@ -203,4 +204,12 @@ def _add_record(renderer: Renderer, text: str) -> None:
     renderer.written[path] = "".join(f"{each}\n" for each in lines)
 
 
-SERVER = Server(_handle, _start, _dependencies, _log_dependency)
+def _is_plain(app: App, port: int) -> bool:
+    profile = app.profile
+    is_known = (
+        _mode(app).pages and profile.entry.protocol == protocol.HTTP and not profile.is_assumed
+    )
+    return bool(is_known) and has_no_tls_settings(app, port)
+
+
+SERVER = Server(_handle, _start, _dependencies, _log_dependency, _is_plain)

@@ -4,6 +4,7 @@ import json
 from contextlib import suppress
 
 from simulation.containers.apps.protocol import HTTP, App, AppRequest, AppResponse, Connect, Server
+from simulation.containers.apps.tls import has_no_tls_settings
 
 
 def _handle(app: App, request: AppRequest, connect: Connect) -> AppResponse | None:
@@ -35,4 +36,4 @@ def _json(code: int, **fields: str) -> AppResponse:
     return AppResponse(code, json.dumps(fields, indent=2, ensure_ascii=False), headers)
 
 
-SERVER = Server(_handle)
+SERVER = Server(_handle, is_plain=has_no_tls_settings)

@@ -21,7 +21,9 @@ DNS = "dns"
 """Only resolves the name."""
 
 NO_NAME, REFUSED, TIMED_OUT, CLOSED, LOOP = "no-name", "refused", "no-answer", "empty", "loop"
+NO_TLS = "no-tls"
 """Why a call got no response."""
+HTTPS = "https"
 SERVER_ERROR = 500
 
 
@@ -47,6 +49,8 @@ class AppRequest(Record):
     login: Login | None = None
     client: str = ""
     """The client's IP address."""
+    scheme: str = ""
+    """HTTP or HTTPS. It's empty if the lab doesn't know which one the client uses, and then either works."""
 
 
 class Changes(Record):
@@ -72,6 +76,10 @@ class AppResponse(Record):
     changes: Changes = Changes()
     error: str = ""
     """TIMED_OUT if the app hangs, or CLOSED if it drops the connection. The code is then 0."""
+    certificate: str = ""
+    """The PEM certificate that the app presented, if the lab knows it."""
+    is_tls_mismatch: bool = False
+    """Whether this is the error for plain HTTP on a TLS port."""
 
 
 class Call(Record):
@@ -181,6 +189,7 @@ def describe_error(call: Call, reply: Reply) -> str:
         NO_NAME: f"dial tcp: lookup {call.host}: {'i/o timeout' if reply.is_dns_down else 'no such host'}",
         REFUSED: f"dial tcp {target}: connect: connection refused",
         TIMED_OUT: f"dial tcp {target}: i/o timeout",
+        NO_TLS: f"request to {target}: http: server gave HTTP response to HTTPS client",
         LOOP: f"request to {call.host} is part of a loop",
     }.get(reply.error, f"read tcp {target}: connection reset by peer")
 
@@ -213,3 +222,11 @@ class Server(Record):
     dependencies: Callable[[App], tuple[Dependency, ...]] = lambda app: ()
     log_dependency: Callable[[App, Call, Reply], tuple[str, ...]] = _log_dependency
     """Returns what the app logs when a dependency starts to fail, or recovers."""
+    is_plain: Callable[[App, int], bool] = lambda app, port: False
+    """Returns whether a port is known to serve HTTP without TLS."""
+
+    def respond(self, app: App, request: AppRequest, connect: Connect) -> AppResponse | None:
+        """Handle a request, unless its TLS handshake fails."""
+        if request.scheme == HTTPS and self.is_plain(app, request.port):
+            return AppResponse(0, error=NO_TLS)
+        return self.handle(app, request, connect)

@@ -22,6 +22,7 @@ from simulation.containers.apps.protocol import (
     Startup,
     http_only,
 )
+from simulation.containers.apps.tls import TLS_SETTING, has_no_tls_settings
 from simulation.containers.languages import commands
 from simulation.containers.languages.commands import INTERPRETER_MEMORY, WEB_APP_MEMORY
 from simulation.containers.languages.commands import is_source_program as is_source_program
@@ -47,6 +48,7 @@ BARE_IMAGES = (
     "library/amazoncorretto", "library/eclipse-temurin", "library/node", "library/openjdk", "library/python",
 )  # fmt: skip
 """Images that contain a language and no application code."""
+SOURCE_SUFFIXES = (".cjs", ".js", ".mjs", ".py")
 CONTENT_TYPES = {"css": "text/css", "html": HTML, "js": "text/javascript", "json": JSON}
 
 
@@ -144,7 +146,15 @@ def _error_response(framework: str, method: str, path: str, has_route: bool) -> 
     return AppResponse(code, page, {"Content-Type": HTML})
 
 
-SERVER = Server(http_only(_handle), _start)
+def _is_plain(app: App, port: int) -> bool:
+    program = _analyze(app)
+    if program is None or program.is_partial or not program.listens:
+        return False
+    sources = (text for path, text in app.files.items() if path.endswith(SOURCE_SUFFIXES))
+    return has_no_tls_settings(app, port) and not any(map(TLS_SETTING.search, sources))
+
+
+SERVER = Server(http_only(_handle), _start, is_plain=_is_plain)
 
 
 def _command_line(app: App) -> tuple[str, ...]:

@@ -21,6 +21,7 @@ REASON_PHRASES = {
     403: "Forbidden",
     404: "Not Found",
     405: "Not Allowed",
+    413: "Request Entity Too Large",
     429: "Too Many Requests",
     500: "Internal Server Error",
     502: "Bad Gateway",

@@ -199,6 +199,7 @@ PARTS = {
     "field-certificates": "ClusterLab doesn't issue pod certificates or trust bundles, so those files will be missing",
     "field-restart-rules": "ClusterLab ignores these rules and only uses restartPolicy",
     "field-profiles": "ClusterLab's nodes have no Localhost profiles, so the container runs unconfined",
+    "field-topology-mode": "ClusterLab ignores this annotation. To keep requests in their zone, set spec.trafficDistribution to PreferSameZone",
     "field-data-source": "ClusterLab ignores the data source and creates an empty volume",
     "field-volume-attributes": "ClusterLab doesn't apply volume attributes",
     # The places that a request passes
@@ -235,6 +236,8 @@ PARTS = {
     "hop-no-controller": "no ingress controller is available",
     "hop-no-rule": "no rule matches this host and path",
     "hop-http-only": "this port only serves plain HTTP",
+    "hop-tls-failed": "the TLS handshake fails, because this port only serves plain HTTP",
+    "hop-body-too-large": "Ingress {ingress} limits request bodies to {size} bytes",
     "hop-https-only": "received plain HTTP on the HTTPS port",
     "hop-certificate": "presents the certificate from Secret {secret}",
     "hop-fake-certificate": "presents its default fake certificate: {cause}",

@@ -24,6 +24,9 @@ class NetworkCluster(CoreCluster, Room, Protocol):
     def serve_from_pod(self, pod: Pod, request: AppRequest, connect: Connect) -> AppResponse | None:
         """Return a pod's response to a request, or None if it's unknown."""
 
+    def serves_plain_http(self, pod: Pod, port: int) -> bool:
+        """Return whether a pod's port is known to serve HTTP without TLS."""
+
     def send_from_pod(self, pod: Pod, request: Request) -> Trace:
         """Trace a call that an app makes while it handles a request."""
 

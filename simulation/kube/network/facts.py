@@ -4,6 +4,7 @@ The terminal prints only the hops. The inspector reads the facts too, so it neve
 """
 
 from simulation.kernel.records import Record
+from simulation.kernel.units import Instant
 from simulation.kube.network.ingress.handler import NginxDecision
 from simulation.kube.network.policy_rules import TCP
 
@@ -57,4 +58,13 @@ class EndpointLookup(Record):
     """Where the proxy runs."""
 
 
-Fact = Connection | NameLookup | ControllerChoice | RouteMatch | EndpointLookup
+class Affinity(Record):
+    """The endpoint that kube-proxy picked for a client of a Service with `sessionAffinity: ClientIP`."""
+
+    key: str
+    """Identifies the node, the client and the Service port."""
+    address: str
+    at: Instant
+
+
+Fact = Affinity | Connection | NameLookup | ControllerChoice | RouteMatch | EndpointLookup

@@ -34,6 +34,9 @@ BUSY_PERCENT = 90
 RESPONDS = "answers"
 SILENT = "silent"
 REFUSES = "refuses"
+LACKS_TLS = "lacks-tls"
+"""It accepts the connection, but the TLS handshake fails. A proxy moves on, as after a refusal."""
+TLS_MISMATCH = "tls-mismatch"
 
 
 class Target(Record):
@@ -92,8 +95,9 @@ def solve_flow(rate: MilliRate, targets: list[Target], patience: RetryPolicy = U
         silent += len(heard) - len(answering)
         wait = max(patience.connect_timeout, patience.read_timeout)
         patience = RetryPolicy(wait, patience.tries)
+    refusal = TLS_MISMATCH if any(each.state == LACKS_TLS for each in targets) else "refused"
     if not answering:
-        cause = "read-timeout" if heard else "connect-timeout" if silent else "refused"
+        cause = "read-timeout" if heard else "connect-timeout" if silent else refusal
         if silent and not heard and all(t.why for t in targets if t.state == SILENT):
             cause = "policy"
         return Rates(failed={cause: rate}, latency_ms=patience.connect_timeout if silent else 3)
@@ -104,7 +108,7 @@ def solve_flow(rate: MilliRate, targets: list[Target], patience: RetryPolicy = U
     overflow = sum(share - served for _, share, served in shares)
     ok_cut = overflow * at_once // max(at_once + late, 1)
     ok, slow, lost = _waiting(at_once - ok_cut, late - (overflow - ok_cut), shares)
-    failed = {"refused": refused} if refused else {}
+    failed = {refusal: refused} if refused else {}
     if gave_up + lost:
         failed["gave-up"] = gave_up + lost
     if overflow:

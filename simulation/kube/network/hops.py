@@ -8,7 +8,7 @@ from simulation.kernel.messages import Text, message, phrase
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
 from simulation.kube.limits import CALLS_PER_REQUEST_MAX
-from simulation.kube.network.facts import Fact
+from simulation.kube.network.facts import Affinity, Fact
 from simulation.kube.network.ingress.certificates import Certificate
 
 UNRESOLVED_HOST, NO_RESPONSE, REFUSED, EMPTY_REPLY = (
@@ -17,7 +17,7 @@ UNRESOLVED_HOST, NO_RESPONSE, REFUSED, EMPTY_REPLY = (
     protocol.REFUSED,
     protocol.CLOSED,
 )
-NO_TLS = "no-tls"
+NO_TLS = protocol.NO_TLS
 
 HTTPS_PORT = 443
 
@@ -97,9 +97,14 @@ class Trace(Record):
         return Reply(AppResponse(self.code, self.body, self.headers), "", self.address)
 
     @property
+    def affinities(self) -> list[Affinity]:
+        """Return the endpoints that kube-proxy remembers for the request's client."""
+        return [fact for hop in self.hops for fact in hop.facts if isinstance(fact, Affinity)]
+
+    @property
     def has_side_effects(self) -> bool:
         """Return whether the request, or a call that it caused, logs or writes anything."""
-        if self.changes or any(each.is_repeatable for each in self.logs):
+        if self.changes or self.affinities or any(each.is_repeatable for each in self.logs):
             return True
         return any(each.trace.has_side_effects for each in self.calls)
 

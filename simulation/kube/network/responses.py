@@ -8,12 +8,15 @@ from simulation.kernel.budget import allow_slice
 from simulation.kernel.messages import phrase
 from simulation.kube.limits import CALL_DEPTH_MAX
 from simulation.kube.network import proxy_health
+from simulation.kube.network.affinity import remember_endpoint
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.flows import CLIENT_TIMEOUT
 from simulation.kube.network.hops import Hop, Request, Trace, TracedCall
+from simulation.kube.network.ingress.certificates import read_certificate
 from simulation.kube.objects.pod import Pod
 
 CALL_WORK = 400
+ERROR_EVENTS = {protocol.TIMED_OUT: "hop-app-hangs", protocol.NO_TLS: "hop-tls-failed"}
 
 
 def attach_response(
@@ -41,6 +44,7 @@ def attach_response(
         {"host": request.header or request.host, **request.headers},
         request.login,
         done.client or pod.status.pod_ip,
+        request.scheme,
     )
     tracer = CallTracer(cluster, pod, replace(request, callers=(*request.callers, handler)))
     response = cluster.serve_from_pod(pod, received, tracer)
@@ -50,11 +54,12 @@ def attach_response(
 
 
 def _with_response(done: Trace, response: AppResponse) -> Trace:
-    done = replace(done, code=response.code, changes=response.changes)
+    certificate = read_certificate(response.certificate)
+    done = replace(done, code=response.code, changes=response.changes, certificate=certificate)
     if not response.error:
         return replace(done, body=response.body, headers={**response.headers, **done.headers})
     hangs = response.error == protocol.TIMED_OUT
-    last = replace(done.hops[-1], event=phrase("hop-app-hangs" if hangs else "hop-app-closes"))
+    last = replace(done.hops[-1], event=phrase(ERROR_EVENTS.get(response.error, "hop-app-closes")))
     duration = max(done.duration_ms, CLIENT_TIMEOUT * hangs)
     return replace(done, hops=(*done.hops[:-1], last), duration_ms=duration, trouble=response.error)
 
@@ -101,6 +106,7 @@ def request_for(call: Call) -> Request:
         path,
         sent.port,
         header=sent.headers.get("host", ""),
+        scheme=sent.scheme,
         query=mark + query,
         headers={name: text for name, text in sent.headers.items() if name != "host"},
         method=sent.method,
@@ -118,6 +124,8 @@ def apply_side_effects(cluster: NetworkCluster, done: Trace) -> None:
     """Store what the apps logged and wrote while they handled a request."""
     for each in done.calls:
         apply_side_effects(cluster, each.trace)
+    for affinity in done.affinities:
+        remember_endpoint(cluster, affinity)
     for log in done.logs:
         cluster.log(log.node, log.pod, log.lines)
     pod = cluster.store.get(Pod, done.pod) if done.changes else None

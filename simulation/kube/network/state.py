@@ -6,6 +6,7 @@ from simulation.containers.apps.protocol import HTTP, PollingRequest
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant, MilliCpu
 from simulation.kube.network.cpu_counters import CpuCounter
+from simulation.kube.network.facts import Affinity
 from simulation.kube.network.flows import Rates
 from simulation.kube.network.ingress.annotations.rate_limit import Bucket
 from simulation.kube.network.ingress.tables import IngressTables
@@ -157,3 +158,5 @@ class TrafficState(State):
     """What clients have left of the limits of Ingresses, by Ingress and controller; nothing in most labs."""
     shutdowns: ShutdownLog | msgspec.UnsetType = msgspec.UNSET
     gap: EndpointGap | msgspec.UnsetType = msgspec.UNSET
+    affinities: dict[str, Affinity] | msgspec.UnsetType = msgspec.UNSET
+    """Each sticky client's latest connection, by its key."""

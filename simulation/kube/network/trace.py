@@ -15,6 +15,7 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
 from simulation.kube.api.kubernetes_service import API_PORT
 from simulation.kube.network import load_balancers, proxy_health
+from simulation.kube.network.affinity import pick_sticky_endpoint
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.dns import external_sites, resolver
 from simulation.kube.network.dns.pod_config import lookup_host_alias
@@ -38,6 +39,7 @@ from simulation.kube.network.hops import (
     Trace,
     add_fact,
 )
+from simulation.kube.network.ingress.handler import USER_ADDRESS
 from simulation.kube.network.nginx.frontend import trace_in_controller, trace_ingress_request
 from simulation.kube.network.nginx.upstreams import RESPONSE_TIME
 from simulation.kube.network.policies import PacketFilter
@@ -56,9 +58,6 @@ from simulation.machines.machine import (
     process_pod_ip,
     processes_of,
 )
-
-AFFINITY_ROLL = 1_000_000
-"""Each endpoint rolls once for each client; the highest keeps it, so others may come and go."""
 
 LOOPED_TIME: Duration = 2
 """An answer that needs no network."""
@@ -134,7 +133,10 @@ def _respond(cluster: NetworkCluster, done: Trace, request: Request) -> Trace:
     add_fact(hops, ControllerChoice(done.pod, node, True))
     hops.append(replace(last, event=phrase("hop-on-node", node=node)))
     received = replace(request, port=done.port, scheme=request.protocol)
-    return trace_in_controller(cluster, controller, received, hops, last.at_ms + 1, trace_from_pod)
+    client = done.client if _is_address(done.client) and _is_inside(done.client) else USER_ADDRESS
+    return trace_in_controller(
+        cluster, controller, received, hops, last.at_ms + 1, trace_from_pod, client
+    )
 
 
 def _is_taken(cluster: NetworkCluster, machine: str, request: Request) -> bool:
@@ -407,7 +409,9 @@ def _proxied(
         hops.append(Hop(spent, place, text))
         return Trace(0, "", spent + 1, tuple(hops), REFUSED)
     if keeps:
-        backend = _kept(cluster, sender, service, backends, keeps)
+        client = sender.pod or sender.place
+        backend, affinity = pick_sticky_endpoint(cluster, node, client, service, backends, keeps)
+        add_fact(hops, affinity)
     else:
         key = (sender.pod or sender.place, request.host, request.port, request.seed_at(cluster.now))
         again = (request.connection,) if request.connection else ()
@@ -420,27 +424,6 @@ def _proxied(
         )
     )
     return _answered(cluster, node, sender, backend, hops, spent)
-
-
-def _kept(
-    cluster: NetworkCluster,
-    sender: _Sender,
-    service: str,
-    backends: tuple[Backend, ...],
-    keeps: Duration,
-) -> Backend:
-    """Return the endpoint that a client stays with as long as it is there and its time lasts.
-
-    Nobody notes when a client came last: its time is up whenever the clock passes a multiple of it.
-    """
-    client, turn = sender.pod or sender.place, cluster.now // keeps
-    later = (turn,) if turn else ()
-    return max(
-        backends,
-        key=lambda each: cluster.dice.below(
-            AFFINITY_ROLL, "affinity", client, service, each.ip, *later
-        ),
-    )
 
 
 def _answered(

@@ -11,6 +11,7 @@ from simulation.kernel.messages import message, phrase
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Container, Pod, PodSpec
+from simulation.kube.objects.service import Service
 from simulation.kube.objects.workload import CronJob
 
 SCHEDULER = "default-scheduler"
@@ -56,6 +57,10 @@ IGNORED_CONTAINER_FIELDS: tuple[tuple[str, str, Callable[[Container], Any]], ...
     ),
 )
 IGNORED_SECURITY_PROFILES = ("appArmorProfile", "seccompProfile")
+TOPOLOGY_ANNOTATIONS = (
+    "service.kubernetes.io/topology-mode",
+    "service.kubernetes.io/topology-aware-hints",
+)
 IGNORED_CLAIM_FIELDS = (
     ("dataSource", "field-data-source"),
     ("dataSourceRef", "field-data-source"),
@@ -69,6 +74,10 @@ def ignored_field_notes(obj: AnyObject) -> list[str]:
         return [
             _note(f"spec.{name}", key) for name, key in IGNORED_CLAIM_FIELDS if obj.spec.get(name)
         ]
+    if isinstance(obj, Service):
+        given = obj.metadata.annotations
+        names = (name for name in TOPOLOGY_ANNOTATIONS if given.get(name) in ("Auto", "auto"))
+        return [_note(name, "field-topology-mode") for name in names]
     found = _pod_of(obj)
     return list(_of_pod(*found)) if found is not None else []
 

@@ -105,6 +105,6 @@ def _failing_pods(
     known = {each.pod for each in targets}
     found = {}
     for pod, rate in first_few(each for each in route.rates.pods if each[0] in known):
-        served = graph.deliver(Rates(rate, pods=((pod, rate),)), targets, host, path)
+        served = graph.deliver(Rates(rate, pods=((pod, rate),)), targets, host, path, scheme="")
         found[pod] = rate - served.ok
     return found

@@ -18,7 +18,12 @@ from simulation.kube.network.hops import (
     Request,
     Trace,
 )
-from simulation.kube.network.ingress.certificates import Certificate, is_trusted, matches_hostname
+from simulation.kube.network.ingress.certificates import (
+    FAKE_CERTIFICATE,
+    Certificate,
+    is_trusted,
+    matches_hostname,
+)
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.api_http import response_body
 from simulation.shell.output import Output
@@ -132,7 +137,7 @@ def _distrust(certificate: Certificate | None, host: str, options: CurlOptions) 
     """Return why curl does not trust a server, or "" if it does."""
     if certificate is None or options.trusts or is_trusted(certificate, host):
         return ""
-    if not options.authority or not certificate.secret:
+    if not options.authority or certificate.subject == FAKE_CERTIFICATE.subject:
         if certificate.is_self_signed:
             return "SSL certificate problem: self-signed certificate"
         return "SSL certificate problem: unable to get local issuer certificate"

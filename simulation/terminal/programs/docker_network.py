@@ -8,7 +8,8 @@ from simulation.containers.apps.protocol import AppRequest, Call
 from simulation.containers.docker_requests import Delivery
 from simulation.containers.room import Room
 from simulation.kube.network.flows import CLIENT_TIMEOUT
-from simulation.kube.network.hops import NO_TLS, Request, Trace, TracedCall
+from simulation.kube.network.hops import Request, Trace, TracedCall
+from simulation.kube.network.ingress.certificates import read_certificate
 from simulation.machines.engine_state import Container
 from simulation.machines.machine import Machine
 
@@ -23,15 +24,15 @@ def trace_docker_request(
 
     is_real: apply the request's side effects.
     """
-    is_tls = request.protocol == "https" and request.app_protocol == protocol.HTTP
     sent = AppRequest(
         request.port,
         f"{request.path}{request.query}",
         request.method,
-        protocol.TCP if is_tls else request.app_protocol,
+        request.app_protocol,
         request.body,
         {"host": request.header or request.host, **request.headers},
         request.login,
+        scheme=request.scheme,
     )
     if source is None:
         seed = (request.seed or 0) + request.connection
@@ -39,8 +40,6 @@ def trace_docker_request(
     else:
         call = Call(request.host, request.host, sent)
         delivery = docker_requests.send_from(room, *source, call, request.connection)
-    if is_tls and delivery.reply.response is not None:
-        return Trace(0, "", 1, (), NO_TLS, address=delivery.reply.address)
     if is_real:
         docker_requests.apply_side_effects(room, delivery)
     return _to_trace(delivery)
@@ -62,4 +61,11 @@ def _to_trace(delivery: Delivery) -> Trace:
     )
     if response is None:
         return trace
-    return replace(trace, code=response.code, headers=response.headers, body=response.body)
+    certificate = read_certificate(response.certificate)
+    return replace(
+        trace,
+        code=response.code,
+        headers=response.headers,
+        body=response.body,
+        certificate=certificate,
+    )

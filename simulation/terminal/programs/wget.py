@@ -5,7 +5,7 @@ import msgspec
 from simulation.containers.apps.web_servers import REASON_PHRASES
 from simulation.kernel.budget import charge
 from simulation.kernel.units import SECOND
-from simulation.kube.network.hops import REFUSED, UNRESOLVED_HOST, Request, Trace
+from simulation.kube.network.hops import NO_TLS, REFUSED, UNRESOLVED_HOST, Request, Trace
 from simulation.kubectl.api_http import response_body
 from simulation.shell.integers import is_unsigned_int
 from simulation.shell.output import Output
@@ -128,6 +128,8 @@ def _trouble(done: Trace, request: Request, wait: str) -> str:
         return ""
     if done.trouble == REFUSED:
         return f"can't connect to remote host ({done.address}): Connection refused"
+    if done.trouble == NO_TLS:
+        return "error getting response: Connection reset by peer"
     return "download timed out"
 
 

@@ -24,6 +24,7 @@ export function causeWord(cause) {
     refused: t("connection refused"),
     reset: t("connection reset"),
     overloaded: t("overloaded"),
+    "tls-mismatch": t("HTTP/HTTPS mismatch"),
     unreachable: t("unreachable"),
   }[cause] ?? cause;
 }

@@ -52,6 +52,8 @@ class Config(Record):
     targets: list[tuple[Address, Directive]]
     """The hosts that it resolves at startup, and the directives that name them."""
     unsimulated: tuple[str, ...]
+    tls_ports: dict[int, bool]
+    """Whether each port serves TLS. Ports for which the lab can't tell are left out."""
 
 
 class Snapshot(Record):
@@ -100,7 +102,9 @@ def _load(snapshot: str) -> Config:
         name: [address for address, server in servers if "down" not in server.args]
         for name, servers in upstreams.items()
     }
-    return Config(main, http, listeners, usable, targets, tuple(dict.fromkeys(unsimulated)))
+    return Config(
+        main, http, listeners, usable, targets, tuple(dict.fromkeys(unsimulated)), _tls_ports(http)
+    )
 
 
 def split_address(text: str, default_port: int = HTTP_PORT) -> Address:
@@ -151,15 +155,35 @@ def _upstream_servers(upstream: Directive) -> Iterator[tuple[Address, Directive]
         yield address, server
 
 
+def _listens(server: Directive) -> list[Directive]:
+    return server.all("listen") or [Directive("listen", (str(HTTP_PORT),))]
+
+
+def _listen_address(listen: Directive) -> Address:
+    text = listen.args[0]
+    return split_address(f"0.0.0.0:{text}" if text.isdigit() else text.replace("*", "0.0.0.0"))
+
+
+def _tls_ports(http: Directive) -> dict[int, bool]:
+    """One `ssl` parameter turns TLS on for every server on that address."""
+    if any(each.name == "ssl" for each in http.walk()):
+        # What this obsolete directive does depends on the version.
+        return {}
+    addresses: dict[Address, bool] = {}
+    for listen in (each for server in http.all("server") for each in _listens(server)):
+        address = _listen_address(listen)
+        if "quic" not in listen.args and not address.host.startswith("["):
+            addresses[address] = addresses.get(address, False) or "ssl" in listen.args
+    modes = {(address.port, is_tls): None for address, is_tls in addresses.items()}
+    return {port: is_tls for port, is_tls in modes if (port, not is_tls) not in modes}
+
+
 def _listeners(http: Directive) -> Iterator[tuple[Address, Directive, bool]]:
     defaults = set()
     for server in http.all("server"):
         own = set()
-        for listen in server.all("listen") or [Directive("listen", (str(HTTP_PORT),))]:
-            text = listen.args[0]
-            address = split_address(
-                f"0.0.0.0:{text}" if text.isdigit() else text.replace("*", "0.0.0.0")
-            )
+        for listen in _listens(server):
+            text, address = listen.args[0], _listen_address(listen)
             if text.startswith("unix:") or "quic" in listen.args:
                 continue
             if not address.port or "$" in text:

@@ -7,7 +7,7 @@ from urllib.parse import unquote
 from simulation.containers.apps.limits import NGINX_LOG_FILE_CHARACTERS_MAX
 from simulation.containers.apps.nginx.config import VARIABLE, Config
 from simulation.containers.apps.nginx.parser import Directive
-from simulation.containers.apps.protocol import App, AppRequest, Changes
+from simulation.containers.apps.protocol import HTTP, HTTPS, App, AppRequest, Changes
 from simulation.formats import regex
 from simulation.kernel.budget import charge
 
@@ -52,6 +52,7 @@ class Context:
         self.host = request.headers.get("host", "").partition(":")[0].lower()
         self.blocks: list[Directive] = [config.main, config.http]
         """From the main context down to the current location."""
+        self.is_tls = config.tls_ports.get(request.port, request.scheme == HTTPS)
         self.is_rewritten = False
         self.has_break = False
         """Whether a `break` has ended the current location's rewrites."""
@@ -128,6 +129,7 @@ class Context:
             "document_uri": self.uri,
             "host": self.host,
             "hostname": self.app.hostname,
+            "https": "on" if self.is_tls else "",
             "is_args": "?" if self.args else "",
             "proxy_add_x_forwarded_for": ", ".join(filter(None, (forwarded, request.client))),
             "query_string": self.args,
@@ -136,7 +138,7 @@ class Context:
             "request": f"{request.method} {request.path} HTTP/1.1",
             "request_method": request.method,
             "request_uri": request.path,
-            "scheme": "http",
+            "scheme": HTTPS if self.is_tls else HTTP,
             "server_addr": self.app.ip,
             "server_port": str(request.port),
             "server_protocol": "HTTP/1.1",

@@ -13,7 +13,7 @@ from simulation.containers.apps.nginx import proxy
 from simulation.containers.apps.nginx.config import PASSES, UNSIMULATED, split_location
 from simulation.containers.apps.nginx.context import Context, Unsimulated, normalize, one_line
 from simulation.containers.apps.nginx.parser import Directive
-from simulation.containers.apps.protocol import CLOSED, AppResponse, Connect
+from simulation.containers.apps.protocol import CLOSED, HTTP, HTTPS, AppResponse, Connect
 from simulation.kernel.budget import charge
 from simulation.kernel.records import Record
 from simulation.shell.coreutils.exec_context import is_unknown
@@ -22,6 +22,8 @@ PREFIX = "/etc/nginx"
 SERVER_DEPTH = 3
 """The main context, `http` and `server`."""
 CLOSE_CONNECTION = 444
+PLAIN_ON_TLS_PORT = "497"
+NOT_TLS = "<center>The plain HTTP request was sent to HTTPS port</center>\n"
 FLAGS = {"redirect": 302, "permanent": 301}
 
 
@@ -45,12 +47,25 @@ def handle_request(context: Context, connect: Connect) -> AppResponse:
     except Unsimulated:
         response = AppResponse(200, None)
         context.log_access(None, None)
-    return replace(response, changes=context.changes)
+    return replace(response, changes=context.changes, certificate=_certificate(context))
+
+
+def _certificate(context: Context) -> str:
+    """Return the certificate of the server that handles a request over TLS."""
+    if not context.is_tls or context.request.scheme != HTTPS:
+        return ""
+    path = posixpath.join(PREFIX, context.setting("ssl_certificate"))
+    return context.app.files.get(path, "")
 
 
 def _respond(context: Context, connect: Connect) -> AppResponse:
     context.blocks.append(_select_server(context))
     context.assigned["server_name"] = context.setting("server_name")
+    if context.is_tls and context.request.scheme == HTTP:
+        if any(PLAIN_ON_TLS_PORT in each.args for each in context.inherited("error_page")):
+            raise Unsimulated
+        page = web_servers.error_page(400).replace("</h1></center>\n", f"</h1></center>\n{NOT_TLS}")
+        return replace(_status(400), body=page, is_tls_mismatch=True)
     response = _Handler(context, connect).respond()
     if response.code == CLOSE_CONNECTION:
         return AppResponse(0, error=CLOSED)

@@ -19,6 +19,7 @@ from simulation.containers.apps.protocol import (
     CLOSED,
     HTTP,
     NO_NAME,
+    NO_TLS,
     TCP,
     TIMED_OUT,
     AppRequest,
@@ -34,8 +35,10 @@ TIMEOUT: Duration = MINUTE
 TURN = "turn"
 """The key in `App.state` that counts requests, for round-robin load balancing."""
 IP_ADDRESS = re.compile(r"[0-9.]+|\[.*\]")
+HANDSHAKE_ERROR = "SSL_do_handshake() failed (SSL: error:0A00010B:SSL routines::wrong version number) while SSL handshaking to upstream"
 REFUSED_ERROR = "connect() failed (111: Connection refused) while connecting to upstream"
 ERRORS = {
+    NO_TLS: HANDSHAKE_ERROR,
     CLOSED: "upstream prematurely closed connection while reading response header from upstream",
     TIMED_OUT: "upstream timed out (110: Connection timed out) while connecting to upstream",
 }
@@ -63,13 +66,21 @@ def pass_request(context: Context, directive: Directive, connect: Connect) -> Ap
         raise Unsimulated
     if has_variables and addresses == [named] and not _may_resolve(context, named.host):
         return BAD_GATEWAY
-    is_http = directive.name == "proxy_pass" and url["scheme"] == "http"
+    is_http = directive.name == "proxy_pass"
     path = _upstream_path(context, url["uri"] or "", has_variables)
     context.assigned["proxy_host"] = authority
     headers, method, code = _headers(context, authority), context.request.method, BAD_GATEWAY
     for address in _in_turn(context, addresses):
         protocol = HTTP if is_http else TCP
-        request = AppRequest(address.port, path, method, protocol, context.request.body, headers)
+        request = AppRequest(
+            address.port,
+            path,
+            method,
+            protocol,
+            context.request.body,
+            headers,
+            scheme=url["scheme"] if is_http else "",
+        )
         reply = connect(call_to(address, request))
         peer = f"{reply.address or address.host}:{address.port}"
         context.assigned["upstream_addr"] = peer

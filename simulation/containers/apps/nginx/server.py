@@ -191,4 +191,9 @@ def _handle(app: App, request: AppRequest, connect: Connect) -> AppResponse | No
         return None
 
 
-SERVER = Server(_handle, _start, _dependencies, log_dependency=lambda app, call, reply: ())
+def _is_plain(app: App, port: int) -> bool:
+    config = loaded_config(app)
+    return config is not None and config.tls_ports.get(port) is False
+
+
+SERVER = Server(_handle, _start, _dependencies, lambda app, call, reply: (), _is_plain)

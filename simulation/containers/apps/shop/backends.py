@@ -14,6 +14,7 @@ from simulation.containers.apps.protocol import (
 )
 from simulation.containers.apps.shop import settings
 from simulation.containers.apps.shop.pages import Pages, plain_text, wants_html
+from simulation.containers.apps.tls import never_serves_tls
 
 
 def _name_of(app: App) -> str:
@@ -40,5 +41,7 @@ def _handle_v1(app: App, request: AppRequest, connect: Connect) -> AppResponse:
     return Pages(app, request, app.reference.tag or "latest", _name_of(app)).service()
 
 
-SERVER = Server(http_only(_handle), lambda app, connect: settings.start_service(app))
-V1_SERVER = Server(http_only(_handle_v1))
+SERVER = Server(
+    http_only(_handle), lambda app, connect: settings.start_service(app), is_plain=never_serves_tls
+)
+V1_SERVER = Server(http_only(_handle_v1), is_plain=never_serves_tls)

@@ -31,6 +31,7 @@ from simulation.containers.apps.protocol import (
 from simulation.containers.apps.shop import settings
 from simulation.containers.apps.shop.pages import Pages, Product, plain_text
 from simulation.containers.apps.shop.settings import SettingError, Settings, log_line
+from simulation.containers.apps.tls import never_serves_tls
 from simulation.containers.images.schema import parse_port
 
 DEFAULTS = {
@@ -209,4 +210,4 @@ def _handle(app: App, request: AppRequest, connect: Connect) -> AppResponse | No
     return replace(page, changes=Changes((line,)))
 
 
-SERVER = Server(http_only(_handle), _start, _dependencies, _log_dependency)
+SERVER = Server(http_only(_handle), _start, _dependencies, _log_dependency, never_serves_tls)

@@ -4,7 +4,7 @@ Given the interval in which a program responds, these functions return the probe
 accounting for thresholds and the initial delay. `worker` finds out what a probe gets right now.
 """
 
-from simulation.containers.apps.protocol import TIMED_OUT
+from simulation.containers.apps.protocol import NO_TLS, TIMED_OUT
 from simulation.containers.behavior import (
     Behavior,
     describe_missing_executable,
@@ -154,7 +154,7 @@ def format_http_failure(kind: str, code: int = 500) -> str:
 def format_no_response(kind: str, container: Container, probe: Probe, ip: str, error: str) -> str:
     """Return the message for an HTTP probe that connects but gets no response."""
     timeout = "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
-    why = {TIMED_OUT: timeout, NOT_HTTPS: NOT_HTTPS}.get(error, "EOF")
+    why = {TIMED_OUT: timeout, NO_TLS: NOT_HTTPS}.get(error, "EOF")
     return f"{kind} probe failed: {_get(container, probe, ip)}: {why}"
 
 

@@ -6,7 +6,7 @@ timer is tagged with the container's attempt number, so any intervening change m
 
 from msgspec import UNSET
 
-from simulation.containers.apps.protocol import AppRequest, AppResponse
+from simulation.containers.apps.protocol import AppRequest
 from simulation.containers.behavior import Behavior
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Instant
@@ -34,8 +34,6 @@ from simulation.kube.objects.pod import Container, Probe
 from simulation.machines.machine import OTHER_PORTS, accepts
 
 PROBE_OUTPUT_CHARACTERS = 1024
-PLAIN_HTTP_PORTS = (80, 3000, 5000, 8000, 8080)
-"""On other ports, a simulated app is assumed to accept an HTTPS probe."""
 FAILS_FROM = 400
 """The least HTTP status that fails a probe (pkg/probe/http/http.go)."""
 
@@ -135,13 +133,12 @@ def predict_probe(
     if get is not None and answers.since < probes.NEVER:
         port = probes.probe_port(container, probe)
         headers = {"host": f"{run.ip}:{port}", "user-agent": "kube-probe/1.36"}
-        request = AppRequest(port, probes.path_of(probe), headers=headers)
+        scheme = (get.scheme or "HTTP").lower()
+        request = AppRequest(port, probes.path_of(probe), headers=headers, scheme=scheme)
         page = serve_from_container(
             cluster, kubelet, run, each, request, cluster.connect_from(run.pod)
         )
-        is_assumed = page is None or get.scheme == "HTTPS"
-        if get.scheme == "HTTPS" and page is not None and port in PLAIN_HTTP_PORTS:
-            page = AppResponse(0, error=probes.NOT_HTTPS)
+        is_assumed = page is None or (get.scheme == "HTTPS" and not page.certificate)
         if page is not None and (page.error or page.code >= FAILS_FROM):
             text = (
                 probes.format_no_response(kind, container, probe, run.ip, page.error)

@@ -179,6 +179,15 @@ def serve_from_pod(
     return None if found is None else serve_from_container(cluster, *found, request, connect)
 
 
+def serves_plain_http(cluster: KubeletCluster, pod: Pod, port: int) -> bool:
+    """Return whether a pod's port is known to serve HTTP without TLS."""
+    found = find_listener(cluster, pod, port)
+    server = server_of(cluster, *found[1:]) if found else None
+    return (
+        found is not None and server is not None and server.is_plain(PodApp(cluster, *found), port)
+    )
+
+
 def serve_from_container(
     cluster: KubeletCluster,
     kubelet: KubeletState,
@@ -191,4 +200,4 @@ def serve_from_container(
     server = server_of(cluster, run, each)
     if server is None:
         return None
-    return server.handle(PodApp(cluster, kubelet, run, each), request, connect)
+    return server.respond(PodApp(cluster, kubelet, run, each), request, connect)

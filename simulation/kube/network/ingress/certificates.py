@@ -33,7 +33,7 @@ class Certificate(Record):
     expires: str = ""
     """As RFC 3339 has it, so that texts compare as times do."""
     secret: str = ""
-    """The Secret that holds it, "namespace/name"; empty for the controller's own."""
+    """The Secret that holds it, "namespace/name"; empty for the controller's own, and for an app's."""
     why: Text = ""
     """Why the controller shows its own instead of another one."""
 
@@ -72,6 +72,19 @@ def load_key_pair(certificate: str, key: str, secret: str = "") -> Certificate:
         raise KeyPairError("tls: failed to parse private key") from None
     if (public.modulus, public.point) != (parsed.public.modulus, parsed.public.point):
         raise KeyPairError("tls: private key does not match public key")
+    return _describe(parsed, secret)
+
+
+@lru_cache(maxsize=256)
+def read_certificate(text: str) -> Certificate | None:
+    """Parse the certificate that an app presents. Return None if there is none that the lab can read."""
+    try:
+        return _describe(x509.parse_certificate(_block(text, "certificate", "CERTIFICATE")))
+    except (KeyPairError, ValueError):
+        return None
+
+
+def _describe(parsed: x509.Certificate, secret: str = "") -> Certificate:
     values = (each.values for each in parsed.extensions if each.id == x509.OTHER_NAMES)
     hosts = [each.removeprefix("DNS:") for each in next(values, ()) if each.startswith("DNS:")]
     # A certificate without alternative names is for its common name: verifyHostname.

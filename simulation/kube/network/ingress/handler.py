@@ -27,6 +27,7 @@ USER_ADDRESS = "198.51.100.7"
 """Where the lab's users come from; from a block that RFC 5737 keeps for examples."""
 
 NO_CONTENT, FORBIDDEN, UNAUTHORIZED, NO_LOCATION, BROKEN, UNAVAILABLE = 204, 403, 401, 404, 500, 503
+TOO_LARGE = 413
 PREFLIGHT = "OPTIONS"
 
 
@@ -42,6 +43,7 @@ class NginxRequest(Record):
     """By names in small letters."""
     address: str = USER_ADDRESS
     method: str = "GET"
+    body_size: int = 0
 
     def cookie(self, name: str) -> str:
         """Return the value of a cookie, an empty text if there is none."""
@@ -158,6 +160,9 @@ def _before_location(rule: RouteRule, asked: NginxRequest) -> NginxDecision | No
     if options.app_root and asked.path == "/":
         location = f"{asked.scheme}://{asked.host}{options.app_root}"
         return NginxDecision(FOUND, phrase("hop-redirect-root", ingress=name), location, rule)
+    if 0 < options.body_size < asked.body_size:
+        why = phrase("hop-body-too-large", ingress=name, size=options.body_size)
+        return NginxDecision(TOO_LARGE, why, rule=rule)
     if options.denied:
         return NginxDecision(
             UNAVAILABLE, phrase("hop-denies-all", ingress=name, cause=options.denied), rule=rule

@@ -10,7 +10,6 @@ from msgspec.structs import replace
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import SECOND
 from simulation.kube.network.ingress.annotations.options import (
-    DEFAULT_OPTIONS,
     Options,
     decode_secret_value,
     parse_aliases,
@@ -108,7 +107,7 @@ def _sources(view: View) -> AnnotationResolver:
 
 def _locations(ingress: Ingress, sources: AnnotationResolver) -> list[RouteRule]:
     spec, name = ingress.spec, ingress_key(ingress)
-    options = parse_options(ingress, sources) if ingress.metadata.annotations else DEFAULT_OPTIONS
+    options = parse_options(ingress, sources)
     found = []
 
     for rule in spec.rules:

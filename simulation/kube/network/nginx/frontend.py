@@ -18,6 +18,7 @@ from simulation.kube.network.ingress.handler import (
     HTTP,
     HTTPS,
     UNAUTHORIZED,
+    USER_ADDRESS,
     AuthResponse,
     NginxRequest,
     RequestHooks,
@@ -72,6 +73,7 @@ def trace_in_controller(
     hops: list[Hop],
     spent: Duration,
     ask: Ask,
+    client: str = USER_ADDRESS,
 ) -> Trace:
     """Continue the trace of a request that has reached an ingress controller."""
     host, path = request.header or request.host, request.path
@@ -89,7 +91,14 @@ def trace_in_controller(
         certificate = select_certificate(tables, request.host)
         hops.append(Hop(spent, name, _told(certificate)))
     asked = NginxRequest(
-        host, path, request.protocol, request.query, request.headers, method=request.method
+        host,
+        path,
+        request.protocol,
+        request.query,
+        request.headers,
+        client,
+        request.method,
+        len(request.body.encode(errors="replace")),
     )
     means = RequestHooks(
         lambda each: bool(best_host_match([*tables.certificates], each)),

@@ -4,11 +4,12 @@ from collections.abc import Iterable
 
 from msgspec.structs import replace
 
+from simulation.containers.apps.nginx.proxy import HANDSHAKE_ERROR
 from simulation.kernel.messages import Message
 from simulation.kube.limits import TRIES_MAX
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.facts import Connection, EndpointLookup
-from simulation.kube.network.flows import REFUSES, RESPONDS, Rates, Target
+from simulation.kube.network.flows import LACKS_TLS, REFUSES, RESPONDS, TLS_MISMATCH, Rates, Target
 from simulation.kube.network.hops import ComponentLog, Request, Trace
 from simulation.kube.network.ingress.handler import USER_ADDRESS
 from simulation.kube.network.ingress.tables import IngressTables, backends_of
@@ -22,6 +23,7 @@ CLIENT_CLOSED = 499
 REFUSED = "connect() failed (111: Connection refused) while connecting to upstream"
 TIMED_OUT = "upstream timed out (110: Operation timed out) while connecting to upstream"
 UPSTREAM_ERRORS = {
+    "hop-tls-failed": HANDSHAKE_ERROR,
     "hop-refused": REFUSED,
     "hop-connect-timeout": TIMED_OUT,
     "hop-because": TIMED_OUT,
@@ -31,6 +33,7 @@ UPSTREAM_ERRORS = {
 STATUSES = {
     "no-endpoints": 503,
     "refused": 502,
+    TLS_MISMATCH: 502,
     "read-timeout": 504,
     **dict.fromkeys(("connect-timeout", "gave-up", "policy"), CLIENT_CLOSED),
 }
@@ -66,7 +69,11 @@ def _always_fails(visit: IngressRequest) -> bool:
         target.state == RESPONDS
         for backend in backends_of(rule)
         for target in resolve_upstream_targets(
-            visit.cluster, visit.controller, visit.tables, backend
+            visit.cluster,
+            visit.controller,
+            visit.tables,
+            backend,
+            rule.options.scheme_for(visit.asked.scheme),
         )
     )
 
@@ -80,9 +87,8 @@ def sample_failures(
     lines, upstream = [], "-"
     for each in down:
         upstream = f"{each.address}:{each.port}"
-        lines.append(
-            _error_line(REFUSED if each.state == REFUSES else TIMED_OUT, request, upstream)
-        )
+        error = {REFUSES: REFUSED, LACKS_TLS: HANDSHAKE_ERROR}.get(each.state, TIMED_OUT)
+        lines.append(_error_line(error, request, upstream))
     return lines + [_access_line(request, status, backend, upstream) for status in sorted(statuses)]
 
 
@@ -112,7 +118,8 @@ def _access_line(request: Request, status: int, backend: str, upstream: str) -> 
 
 
 def _error_line(error: str, request: Request, upstream: str) -> str:
+    scheme = "https" if error == HANDSHAKE_ERROR else "http"
     return (
         f"{ERROR_DATE} [error] {error}, client: {USER_ADDRESS}, request: {_request_line(request)}, "
-        f'upstream: "http://{upstream}", host: "{request.header or request.host}"'
+        f'upstream: "{scheme}://{upstream}", host: "{request.header or request.host}"'
     )

@@ -1,9 +1,12 @@
 """Resolves an ingress controller's upstream to endpoints, by IP address or by DNS name."""
 
+from msgspec.structs import replace
+
+from simulation.containers.apps.protocol import HTTPS
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.dns import resolver
 from simulation.kube.network.endpoints import resolve_target
-from simulation.kube.network.flows import Target
+from simulation.kube.network.flows import LACKS_TLS, RESPONDS, Target
 from simulation.kube.network.ingress.tables import IngressTables, UpstreamServer
 from simulation.kube.network.policies import PacketFilter
 from simulation.kube.network.proxy_cache import get_service_map
@@ -11,15 +14,24 @@ from simulation.kube.objects.pod import Pod
 
 
 def resolve_upstream_targets(
-    cluster: NetworkCluster, controller: Pod, tables: IngressTables, backend: str
+    cluster: NetworkCluster, controller: Pod, tables: IngressTables, backend: str, scheme: str = ""
 ) -> tuple[Target, ...]:
     """Return the endpoints that an ingress controller knows for a Service port."""
     guard, machine = PacketFilter(cluster, controller), controller.spec.node_name
-    return tuple(
+    targets = tuple(
         resolve_target(cluster, machine, each.pod, each.ip, each.port, guard)
         for peer in tables.peers.get(backend, ())
         for each in (_named(cluster, controller, peer) if peer.is_name else (peer,))
     )
+    return (
+        tuple(_after_handshake(cluster, each) for each in targets) if scheme == HTTPS else targets
+    )
+
+
+def _after_handshake(cluster: NetworkCluster, target: Target) -> Target:
+    pod = cluster.store.get(Pod, target.pod) if target.state == RESPONDS else None
+    is_plain = pod is not None and cluster.serves_plain_http(pod, target.port)
+    return replace(target, state=LACKS_TLS) if is_plain else target
 
 
 def _named(

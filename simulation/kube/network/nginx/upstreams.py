@@ -2,6 +2,7 @@
 
 from bisect import bisect
 from collections.abc import Callable
+from hashlib import md5
 from itertools import accumulate
 from typing import NamedTuple
 
@@ -15,6 +16,7 @@ from simulation.kube.network.facts import Connection, EndpointLookup
 from simulation.kube.network.flows import (
     CLIENT_TIMEOUT,
     CONNECT_TIMEOUT,
+    LACKS_TLS,
     READ_TIMEOUT,
     REFUSES,
     RESPONDS,
@@ -23,6 +25,7 @@ from simulation.kube.network.flows import (
 )
 from simulation.kube.network.hops import NO_RESPONSE, OUTSIDE, Hop, Request, Trace, add_fact
 from simulation.kube.network.ingress.annotations.options import Options
+from simulation.kube.network.ingress.forwarding import forwarded_headers
 from simulation.kube.network.ingress.handler import (
     BROKEN,
     NO_CONTENT,
@@ -77,6 +80,10 @@ def serve_request(visit: IngressRequest, hops: list[Hop], spent: Duration) -> Tr
     if judged.path != asked.path:
         event = phrase("hop-rewrite", ingress=rule.ingress, path=asked.path, target=judged.path)
         hops.append(Hop(spent, name, event))
+    headers = forwarded_headers(asked, rule.options, _request_id(visit))
+    scheme = rule.options.scheme_for(asked.scheme)
+    request = replace(visit.request, header=headers.pop("host"), headers=headers, scheme=scheme)
+    visit = visit._replace(request=request)
     if rule.http:
         done = _serve_http_route(visit, rule.http, hops, spent)
     else:
@@ -84,7 +91,11 @@ def serve_request(visit: IngressRequest, hops: list[Hop], spent: Duration) -> Tr
     if done.code in rule.options.replaced:
         done = _replaced(visit, done)
     path = judged.path if judged.path != asked.path else ""
-    return replace(done, headers={**done.headers, **judged.headers}, path=path)
+    return replace(done, headers={**done.headers, **judged.headers}, path=path, certificate=None)
+
+
+def _request_id(visit: IngressRequest) -> str:
+    return md5(repr(visit.key).encode(), usedforsecurity=False).hexdigest()
 
 
 def _serve_http_route(
@@ -146,7 +157,9 @@ def _asked(
     cluster, rule = visit.cluster, visit.judged.rule
     assert rule is not None, f"{visit.asked.host}{visit.asked.path} is led nowhere"
     options = rule.options
-    targets = resolve_upstream_targets(cluster, visit.controller, visit.tables, backend)
+    targets = resolve_upstream_targets(
+        cluster, visit.controller, visit.tables, backend, visit.request.scheme
+    )
     key, _, port = backend.partition(":")
     add_fact(hops, EndpointLookup(key, port, len(targets), visit.controller.spec.node_name))
     service = phrase("place-service", name=key)
@@ -156,7 +169,7 @@ def _asked(
         return Trace(UNAVAILABLE, "", spent, tuple(hops))
     first = cluster.dice.below(len(targets), "endpoint", *visit.key)
     others = [*targets[first + 1 :], *targets[:first]]
-    if targets[first].state == REFUSES:
+    if targets[first].state in (REFUSES, LACKS_TLS):
         # Concurrent requests advance the round robin, so a retry can land anywhere, as in the flow model.
         others.sort(key=lambda each: cluster.dice.below(HASH_ROLL, "retry", each.pod, *visit.key))
     order = order_by_hash(cluster, options, visit.asked, (targets[first], *others))
@@ -243,8 +256,9 @@ def _tried(
             hops.append(Hop(spent + 5, target.pod, phrase("hop-responded")))
             return Trace(200, target.pod, spent + RESPONSE_TIME, tuple(hops), port=target.port)
         silent = target.state == SILENT
+        refusal = "hop-tls-failed" if target.state == LACKS_TLS else "hop-refused"
         event = phrase(
-            "hop-connect-timeout" if silent else "hop-read-timeout" if is_late else "hop-refused"
+            "hop-connect-timeout" if silent else "hop-read-timeout" if is_late else refusal
         )
         if target.why:
             event = phrase("hop-because", event=event, cause=target.why)

@@ -13,6 +13,7 @@ from simulation.kube.network.flows import CONNECT_TIMEOUT, READ_TIMEOUT, MilliRa
 from simulation.kube.network.ingress.annotations import urls
 from simulation.kube.network.ingress.annotations.options import Options
 from simulation.kube.network.ingress.handler import (
+    HTTP,
     HTTPS,
     NO_LOCATION,
     AuthResponse,
@@ -42,6 +43,7 @@ class Destination(Record):
     host: str = ""
     path: str = "/"
     """What the Service is asked for, after any rewrite."""
+    scheme: str = HTTP
 
 
 def follow_redirects(
@@ -62,7 +64,7 @@ def follow_redirects(
             return Destination(failed="certificate")
         judged = handle_request(rules, asked, means)
         if not judged.status:
-            return Destination(judged.rule, host=asked.host, path=judged.path)
+            return Destination(judged.rule, host=asked.host, path=judged.path, scheme=asked.scheme)
         if not judged.location:
             return Destination(failed="not-found" if judged.status == NO_LOCATION else "denied")
         url = urls.parse_url(judged.location)

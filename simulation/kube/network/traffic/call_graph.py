@@ -18,7 +18,7 @@ from simulation.kube.limits import CALL_DEPTH_MAX, CALLER_SAMPLES_MAX, PREDICTED
 from simulation.kube.network import policies
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.dns.resolver import BEST_CASE
-from simulation.kube.network.flows import RESPONDS, MilliRate, Rates, Target
+from simulation.kube.network.flows import RESPONDS, TLS_MISMATCH, MilliRate, Rates, Target
 from simulation.kube.network.responses import CALL_WORK, request_for
 from simulation.kube.network.trace import LOOPBACK, trace_from_pod
 from simulation.kube.network.traffic.destinations import (
@@ -60,7 +60,10 @@ class Handling:
     @property
     def cause(self) -> str:
         """Return the key in `Rates.failed` for its failures."""
-        error = self.failure.error if self.failure is not None else ""
+        failure = self.failure or Reply()
+        error = failure.error
+        if error == protocol.NO_TLS or (failure.response and failure.response.is_tls_mismatch):
+            return TLS_MISMATCH
         return {protocol.TIMED_OUT: APP_HANGS, protocol.LOOP: protocol.LOOP}.get(error, APP_ERROR)
 
 
@@ -109,7 +112,15 @@ class CallGraph:
         self.called: dict[str, MilliRate] = {}
         """The rate of calls that each pod serves, once `propagate` has run."""
 
-    def deliver(self, rates: Rates, targets: list[Target], host: str, path: str) -> Rates:
+    def deliver(
+        self,
+        rates: Rates,
+        targets: list[Target],
+        host: str,
+        path: str,
+        scheme: str = protocol.HTTP,
+        headers: Mapping[str, str] = {},
+    ) -> Rates:
         """Pass requests that reached their endpoints to the apps, and count those that the apps fail."""
         if not self.watched:
             return rates
@@ -118,7 +129,8 @@ class CallGraph:
         for pod, served in rates.pods:
             if pod not in self.watched:
                 continue
-            handling = self._handle(pod, AppRequest(ports[pod], path, headers={"host": host}))
+            request = AppRequest(ports[pod], path, headers={**headers, "host": host}, scheme=scheme)
+            handling = self._handle(pod, request)
             handling.rate += served
             lost = min(served * (WHOLE - handling.ok) // WHOLE, ok + slow)
             if lost:
@@ -194,16 +206,17 @@ class CallGraph:
         if not found.targets:
             return _ended(call, service, Reply(None, found.error, found.address, found.is_dns_down))
         sending, replies = Sending(call, service, Reply()), []
+        scheme = "" if found.is_routed else request.scheme
         each, left = divmod(WHOLE, len(found.targets))
         for number, target in enumerate(found.targets):
-            reply = self._reach(sending, target, each + (number < left))
+            reply = self._reach(sending, target, each + (number < left), scheme)
             replies.append(replace(reply, address=found.address))
         sending.reply = min(replies, key=lambda reply: (not reply.is_ok, reply.response is None))
         if sending.failure is not None:
             sending.failure = replace(sending.failure, address=found.address)
         return sending
 
-    def _reach(self, sending: Sending, target: Target, share: int) -> Reply:
+    def _reach(self, sending: Sending, target: Target, share: int, scheme: str) -> Reply:
         """Send a share of the calls to one endpoint, and return its best reply."""
         request = sending.call.request
         if target.state != RESPONDS or target.late_ms >= sending.call.timeout:
@@ -214,7 +227,7 @@ class CallGraph:
             return Reply(UNKNOWN)
         served = share * self.admitted.get(target.pod, WHOLE) // WHOLE
         sending.fail(OVERLOADED, share - served, Reply(error=protocol.TIMED_OUT))
-        handling = self._handle(target.pod, replace(request, port=target.port))
+        handling = self._handle(target.pod, replace(request, port=target.port, scheme=scheme))
         if handling.reply.error != protocol.LOOP:
             self.capacity[target.pod] = target.capacity
             sending.receivers.append((handling, served))
@@ -286,7 +299,8 @@ def _ended(call: Call, service: str, reply: Reply) -> Sending:
 
 
 def _is_failure(reply: Reply) -> bool:
-    return reply.response is None or reply.response.code >= protocol.SERVER_ERROR
+    response = reply.response
+    return response is None or response.code >= protocol.SERVER_ERROR or response.is_tls_mismatch
 
 
 def _key_of(request: AppRequest) -> Key:
@@ -300,4 +314,6 @@ def _key_of(request: AppRequest) -> Key:
         request.body,
         request.login,
         request.client,
+        request.scheme,
+        request.headers.get("x-forwarded-proto"),
     )

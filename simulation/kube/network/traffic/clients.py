@@ -5,7 +5,7 @@ responses lower its rate. Requests go through the kube-proxy on the client's nod
 each new connection and doesn't retry.
 """
 
-from simulation.containers.apps.protocol import PollingRequest
+from simulation.containers.apps.protocol import HTTP, PollingRequest
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Duration
 from simulation.kube.network.cluster import NetworkCluster
@@ -14,7 +14,12 @@ from simulation.kube.network.flows import CLIENT_TIMEOUT, RESPONDS, SILENT, Rate
 from simulation.kube.network.nginx.upstreams import RESPONSE_TIME
 from simulation.kube.network.state import Client
 from simulation.kube.network.traffic.call_graph import CallGraph
-from simulation.kube.network.traffic.destinations import cause_of, error_of, find_destination
+from simulation.kube.network.traffic.destinations import (
+    Destination,
+    cause_of,
+    error_of,
+    find_destination,
+)
 from simulation.kube.objects.pod import Pod
 from simulation.machines.machine import process_key
 
@@ -39,6 +44,7 @@ class _Offer(Record):
     service: str = ""
     targets: tuple[Target, ...] = ()
     trouble: str = ""
+    scheme: str = HTTP
 
 
 def solve_client_rates(cluster: NetworkCluster, graph: CallGraph) -> None:
@@ -59,7 +65,7 @@ def solve_client_rates(cluster: NetworkCluster, graph: CallGraph) -> None:
         offer.client.service = offer.service
         asks = offer.client.asks
         offer.client.rates = graph.deliver(
-            _fared(offer, rate), [*offer.targets], asks.host, asks.path
+            _fared(offer, rate), [*offer.targets], asks.host, asks.path, offer.scheme
         )
 
 
@@ -68,10 +74,21 @@ def _offer(cluster: NetworkCluster, client: Client) -> _Offer:
     if pod is None:
         return _Offer(client, 0)
     found = find_destination(cluster, pod, asks.host, asks.port, asks.path)
-    targets = found.targets
+    targets = _sticky_targets(client, found) if asks.pause < found.sticks_for else found.targets
     waits = [_answer_time(cluster, target) for target in targets]
     lasts = asks.pause + ROUND_TRIP + (sum(waits) // len(waits) if waits else 0)
-    return _Offer(client, MILLI * SECOND // lasts, found.service, targets, cause_of(found.error))
+    scheme = "" if found.is_routed else HTTP
+    return _Offer(
+        client, MILLI * SECOND // lasts, found.service, targets, cause_of(found.error), scheme
+    )
+
+
+def _sticky_targets(client: Client, found: Destination) -> tuple[Target, ...]:
+    """Return the endpoint that session affinity keeps a client on."""
+    targets = {each.pod: each for each in found.targets}
+    current = [pod for pod, _ in client.rates.pods]
+    candidates = (*(current if len(current) == 1 else ()), found.picked)
+    return next(((targets[pod],) for pod in candidates if pod in targets), found.targets)
 
 
 def _answer_time(cluster: NetworkCluster, target: Target) -> Duration:

@@ -2,6 +2,7 @@
 
 from simulation.containers.apps import protocol
 from simulation.kernel.records import Record
+from simulation.kernel.units import Duration
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.dns.pod_config import get_pod_dns
 from simulation.kube.network.endpoints import capacity_of, resolve_target
@@ -27,6 +28,12 @@ class Destination(Record):
     error: str = ""
     """Why there are no targets."""
     is_dns_down: bool = False
+    sticks_for: Duration = 0
+    """The Service's session affinity timeout, if it has one."""
+    picked: str = ""
+    """The pod that the next connection goes to."""
+    is_routed: bool = False
+    """Whether an ingress controller is in between, which chooses its own scheme."""
 
 
 def find_destination(
@@ -49,7 +56,9 @@ def find_destination(
         callee = cluster.store.get(Pod, done.pod)
         capacity = capacity_of(cluster, callee) if callee is not None else 0
         return Destination(
-            done.address, targets=(Target(done.pod, RESPONDS, capacity, port=done.port),)
+            done.address,
+            targets=(Target(done.pod, RESPONDS, capacity, port=done.port),),
+            is_routed=is_routed,
         )
     service, front = at
     found = next(
@@ -62,7 +71,8 @@ def find_destination(
         resolve_target(cluster, node, each.pod, each.ip, each.port, guard)
         for each in found.backends
     )
-    return Destination(done.address, service, targets, "" if targets else REFUSED)
+    error, timeout = "" if targets else REFUSED, front.sticks_for if front.is_sticky else 0
+    return Destination(done.address, service, targets, error, sticks_for=timeout, picked=done.pod)
 
 
 def service_named(cluster: NetworkCluster, pod: Pod, host: str) -> str:

@@ -15,6 +15,7 @@ from simulation.kube.network.flows import (
 )
 from simulation.kube.network.hops import Request
 from simulation.kube.network.ingress.annotations.rate_limit import RateLimit
+from simulation.kube.network.ingress.forwarding import forwarded_headers
 from simulation.kube.network.ingress.handler import NginxRequest
 from simulation.kube.network.ingress.routing import RouteRule
 from simulation.kube.network.ingress.tables import IngressTables
@@ -71,14 +72,18 @@ def solve_ingress_flow(
     log: list[str] = []
     parts = [Rates(failed={LIMITED: rate - passing} if rate > passing else {})]
     late = ROUND_TRIPS * cluster.links.round_trip_lag(INTERNET, controller.pod.spec.node_name)
-    asked = _first(name)
+    asked, scheme = _first(name), options.scheme_for(end.scheme)
+    headers = forwarded_headers(NginxRequest(end.host, scheme=end.scheme), options)
+    host = (end.rule.http and end.rule.http.new_host) or headers["host"]
     for chosen, part in split_traffic(controller.tables, end.rule, passing):
         backend = chosen.name
         canary = backend if (end.rule.canary or end.rule.http) and backend != service else canary
         if chosen.error:
             parts.append(Rates(failed={"invalid-backend": part} if part else {}, latency_ms=2))
             continue
-        found = resolve_upstream_targets(cluster, controller.pod, controller.tables, backend)
+        found = resolve_upstream_targets(
+            cluster, controller.pod, controller.tables, backend, scheme
+        )
         halved = [
             replace(each, capacity=each.capacity // count, late_ms=each.late_ms + late)
             for each in found
@@ -90,7 +95,7 @@ def solve_ingress_flow(
             halved = [each for each in in_turn if each.state == RESPONDS][:1] or in_turn
         spread = weight_targets(cluster.traffic.state.routes[name], backend, halved)
         solved = _solved(part, spread, build_retry_policy(options, late), options.throttle)
-        parts += [graph.deliver(each, spread, end.host, end.path) for each in solved]
+        parts += [graph.deliver(each, spread, host, end.path, scheme, headers) for each in solved]
         if part:
             log += sample_failures(Request(end.host, end.path), backend, spread, solved)
     return Passed(tuple(parts), service, canary, log=tuple(log))

@@ -6,9 +6,9 @@ Sends user requests to every server that passed its last health check on the rou
 from msgspec.structs import replace
 
 from simulation.containers import docker_requests, published_ports
-from simulation.containers.apps.protocol import SERVER_ERROR, TIMED_OUT, AppRequest
+from simulation.containers.apps.protocol import HTTP, SERVER_ERROR, TIMED_OUT, AppRequest
 from simulation.kube.network.cluster import NetworkCluster
-from simulation.kube.network.flows import Rates, Target, skip_refusing, solve_flow
+from simulation.kube.network.flows import TLS_MISMATCH, Rates, Target, skip_refusing, solve_flow
 from simulation.kube.network.traffic.call_graph import APP_ERROR, APP_HANGS
 
 CAPACITY = 400_000
@@ -32,10 +32,12 @@ def balance_route(cluster: NetworkCluster, route: str, rate: int) -> Rates:
         targets.append(Target(f"{server}/{found.container}", found.state, CAPACITY, late))
     rates = solve_flow(rate, skip_refusing(targets))
     host, _, path = route.partition("/")
-    request = AppRequest(port, f"/{path}", headers={"host": host})
+    request = AppRequest(port, f"/{path}", headers={"host": host}, scheme=HTTP)
     for target, served in rates.pods:
         reply = docker_requests.send_from_outside(cluster, target.partition("/")[0], request).reply
-        if reply.response is None or reply.response.code >= SERVER_ERROR:
+        if reply.response is not None and reply.response.is_tls_mismatch:
+            rates = _with_failures(rates, TLS_MISMATCH, served)
+        elif reply.response is None or reply.response.code >= SERVER_ERROR:
             cause = APP_HANGS if reply.error == TIMED_OUT else APP_ERROR
             rates = _with_failures(rates, cause, served)
     return rates

@@ -33,6 +33,7 @@ from simulation.kubectl.cmd.util.subresource import get_subresource
 from simulation.kubectl.errors import refusal_text
 from simulation.kubectl.kustomize.objects import pod_specs
 from simulation.kubectl.printers.field_order import EMPTY_STRUCT_FIELDS, prints_typed_objects
+from simulation.kubectl.printers.notes import object_note
 from simulation.kubectl.printers.output import format_objects, format_value
 from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
@@ -162,7 +163,9 @@ def plan_patch(
     if call.dry_run:
         session.say(world.now, said)
     else:
-        session.act("patch", live, said, context, word=word, note=call.verb == "scale", patch=patch)
+        has_new_note = object_note(resource, outcome.object) != object_note(resource, live)
+        note = call.verb == "scale" or has_new_note
+        session.act("patch", live, said, context, word=word, note=note, patch=patch)
 
 
 def _as_written(session: Session, call: ParsedCommand, live: AnyObject) -> dict[str, Any]:

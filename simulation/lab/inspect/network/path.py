@@ -84,6 +84,7 @@ OUTCOMES = {
     "hop-api-responded": "responded",
     "hop-app-hangs": "hangs",
     "hop-app-closes": "closes",
+    "hop-tls-failed": "no-tls",
     "hop-refused": "refused",
     "hop-too-slow": "slow",
     "hop-read-timeout": "slow",
@@ -471,6 +472,8 @@ class _Path:
             self.add(step, "responded", about, is_direct=self.controller is not None, **facts)
         elif self.outcome == "refused" and pod is not None and connection.pod:
             self._explain_refusal(pod, facts)
+        elif self.outcome == "no-tls":
+            self.add("tls", "http-only", about, state=FAILED, port=connection.port)
         elif self.outcome == "silent" and pod is not None:
             node = pod.spec.node_name
             reason = "cut-off" if self.world.is_up(node) else "node-down"

@@ -6,9 +6,10 @@ annotations. Follows internal/ingress/annotations in ingress-nginx.
 
 import base64
 import binascii
+import re
 
 from simulation.kernel.records import Record
-from simulation.kernel.units import SECOND, Duration
+from simulation.kernel.units import MIB, SECOND, Bytes, Duration
 from simulation.kube.network.ingress.annotations import urls
 from simulation.kube.network.ingress.annotations.cors import CorsConfig, parse_cors
 from simulation.kube.network.ingress.annotations.parser import (
@@ -29,6 +30,10 @@ MOVED, FOUND, REDIRECTED = 301, 302, 308
 REDIRECTS = range(300, 309)
 EVERY_ENDPOINT = 2**31
 COOKIE = "INGRESSCOOKIE"
+BODY_SIZE = "proxy-body-size"
+SIZE_PATTERN = re.compile(r"([0-9]{1,15})([bkmg]?)", re.IGNORECASE)
+SIZE_UNITS = {"k": 1_024, "m": MIB, "g": 1_024 * MIB}
+UNSIMULATED_PROTOCOLS = ("FCGI", "GRPC", "GRPCS")
 
 
 class Login(Record):
@@ -87,6 +92,17 @@ class Options(Record):
     """0 for as long as the browser runs."""
     new_prefix: str = ""
     """Replaces the matched prefix in a path. Only frozen proxy caches from before engine 10 have it."""
+    backend_protocol: str = "HTTP"
+    upstream_host: str = ""
+    forwarded_prefix: str = ""
+    body_size: Bytes = MIB
+    """The largest request body. 0 means no limit."""
+
+    def scheme_for(self, client_scheme: str) -> str:
+        """Return the scheme of requests to the backend, or "" if the lab doesn't simulate its protocol."""
+        if self.backend_protocol in UNSIMULATED_PROTOCOLS:
+            return ""
+        return {"HTTPS": "https", "AUTO_HTTP": client_scheme}.get(self.backend_protocol, "http")
 
 
 class Canary(Record):
@@ -109,7 +125,7 @@ DEFAULT_OPTIONS = Options()
 def parse_options(ingress: Ingress, sources: AnnotationResolver) -> Options:
     """Parse the annotations of an Ingress into options."""
     given = Annotations(ingress.metadata.annotations)
-    if not given.given:
+    if not given.given and BODY_SIZE not in sources.settings:
         return DEFAULT_OPTIONS
     redirect_to, redirect_code = _redirect(given)
     namespace = ingress.metadata.namespace
@@ -147,7 +163,22 @@ def parse_options(ingress: Ingress, sources: AnnotationResolver) -> Options:
         hash_by=given.text("upstream-hash-by"),
         cookie_attributes=cookie_attributes(given) if is_sticky else "",
         cookie_lasts=given.number("session-cookie-expires") * SECOND if is_sticky else 0,
+        backend_protocol=given.text("backend-protocol").upper() or "HTTP",
+        upstream_host=_literal(given.text("upstream-vhost")),
+        forwarded_prefix=_literal(given.text("x-forwarded-prefix")),
+        body_size=_size(given.text(BODY_SIZE), sources.settings.get(BODY_SIZE, "")),
     )
+
+
+def _literal(text: str) -> str:
+    """Return a value unless it uses nginx variables, which the lab doesn't expand here."""
+    return "" if "$" in text else text
+
+
+def _size(*texts: str) -> Bytes:
+    """Return the first valid size, or nginx's default."""
+    found = next(filter(None, map(SIZE_PATTERN.fullmatch, texts)), None)
+    return int(found[1]) * SIZE_UNITS.get(found[2].lower(), 1) if found else MIB
 
 
 def _statuses(text: str) -> tuple[int, ...]:

@@ -6,6 +6,7 @@ annotation that the lab ignores needs a warning, because a real controller would
 
 from simulation.formats.regex import InvalidPattern, UnsupportedPattern
 from simulation.kernel.messages import message
+from simulation.kube.network.ingress.annotations.options import UNSIMULATED_PROTOCOLS
 from simulation.kube.network.ingress.annotations.parser import FALSE, INTEGER_PATTERN, PREFIX, TRUE
 from simulation.kube.network.ingress.annotations.rewrite import compile_path
 from simulation.kube.objects.service import Ingress
@@ -43,29 +44,11 @@ FOLLOWED = (
         limit-whitelist permanent-redirect proxy-next-upstream rewrite-target satisfy
         server-alias session-cookie-domain session-cookie-name session-cookie-path
         session-cookie-samesite temporal-redirect upstream-hash-by
-        whitelist-source-range
+        whitelist-source-range backend-protocol proxy-body-size upstream-vhost x-forwarded-prefix
         """
     ),
 )
 """What a lab does as ingress-nginx does it."""
-
-WITHOUT_EFFECT = _words(
-    """
-    affinity-canary-behavior affinity-mode auth-always-set-cookie
-    auth-cache-duration auth-cache-key auth-keepalive auth-keepalive-requests
-    auth-keepalive-share-vars auth-keepalive-timeout auth-method
-    auth-proxy-set-headers auth-request-redirect auth-response-headers
-    backend-protocol client-body-buffer-size connection-proxy-header
-    enable-access-log enable-global-auth enable-rewrite-log http2-push-preload
-    limit-rate limit-rate-after load-balance proxy-body-size proxy-buffer-size
-    proxy-buffering proxy-buffers-number proxy-busy-buffers-size proxy-http-version
-    proxy-max-temp-file-size proxy-next-upstream-timeout proxy-request-buffering
-    proxy-send-timeout session-cookie-change-on-failure
-    session-cookie-conditional-samesite-none ssl-ciphers
-    ssl-prefer-server-ciphers upstream-vhost x-forwarded-prefix
-    """
-)
-"""What changes nothing that can be seen here: requests carry no bodies, and programs look at no headers."""
 
 SNIPPETS = _words(
     """
@@ -77,18 +60,27 @@ PASSTHROUGH = "ssl-passthrough"
 
 ELSEWHERE = _words(
     """
-    auth-signin-redirect-param auth-tls-error-page auth-tls-match-cn
+    affinity-canary-behavior affinity-mode auth-always-set-cookie auth-cache-duration
+    auth-cache-key auth-keepalive auth-keepalive-requests auth-keepalive-share-vars
+    auth-keepalive-timeout auth-method auth-proxy-set-headers auth-request-redirect
+    auth-response-headers auth-signin-redirect-param auth-tls-error-page auth-tls-match-cn
     auth-tls-pass-certificate-to-upstream auth-tls-secret auth-tls-verify-client
-    auth-tls-verify-depth disable-proxy-intercept-errors enable-modsecurity
-    enable-opentelemetry enable-owasp-core-rules fastcgi-index
+    auth-tls-verify-depth client-body-buffer-size connection-proxy-header
+    disable-proxy-intercept-errors enable-access-log enable-global-auth enable-modsecurity
+    enable-opentelemetry enable-owasp-core-rules enable-rewrite-log fastcgi-index
     fastcgi-params-configmap global-rate-limit global-rate-limit-ignored-cidrs
-    global-rate-limit-key global-rate-limit-window mirror-host mirror-request-body
-    mirror-target modsecurity-transaction-id opentelemetry-operation-name
-    opentelemetry-trust-incoming-span proxy-cookie-domain proxy-cookie-path
-    proxy-redirect-from proxy-redirect-to proxy-ssl-ciphers proxy-ssl-name
-    proxy-ssl-protocols proxy-ssl-secret proxy-ssl-server-name proxy-ssl-verify
-    proxy-ssl-verify-depth relative-redirects
-    upstream-hash-by-subset upstream-hash-by-subset-size use-port-in-redirects
+    global-rate-limit-key global-rate-limit-window http2-push-preload limit-rate
+    limit-rate-after load-balance mirror-host mirror-request-body mirror-target
+    modsecurity-transaction-id opentelemetry-operation-name
+    opentelemetry-trust-incoming-span proxy-buffer-size proxy-buffering proxy-buffers-number
+    proxy-busy-buffers-size proxy-cookie-domain proxy-cookie-path proxy-http-version
+    proxy-max-temp-file-size proxy-next-upstream-timeout proxy-redirect-from
+    proxy-redirect-to proxy-request-buffering proxy-send-timeout proxy-ssl-ciphers
+    proxy-ssl-name proxy-ssl-protocols proxy-ssl-secret proxy-ssl-server-name
+    proxy-ssl-verify proxy-ssl-verify-depth relative-redirects
+    session-cookie-change-on-failure session-cookie-conditional-samesite-none ssl-ciphers
+    ssl-prefer-server-ciphers upstream-hash-by-subset upstream-hash-by-subset-size
+    use-port-in-redirects
     """
 )
 """What is real and not simulated."""
@@ -103,7 +95,10 @@ def check_annotations(ingress: Ingress) -> list[str]:
     }
     said = []
     for names, key in (
-        ([name for name in given if name in ELSEWHERE], "note-annotations-not-simulated"),
+        (
+            [name for name in given if _is_ignored(name, given[name])],
+            "note-annotations-not-simulated",
+        ),
         ([name for name in given if name in SNIPPETS], "note-annotations-snippets"),
         ([name for name in given if name == PASSTHROUGH], "note-annotations-passthrough"),
         ([name for name in given if not _is_known(name)], "note-annotations-unknown"),
@@ -122,8 +117,14 @@ def check_annotations(ingress: Ingress) -> list[str]:
     return said + _patterns(ingress, given)
 
 
+def _is_ignored(name: str, value: str) -> bool:
+    if name == "backend-protocol":
+        return value.strip().upper() in UNSIMULATED_PROTOCOLS
+    return name in ELSEWHERE or (name in ("upstream-vhost", "x-forwarded-prefix") and "$" in value)
+
+
 def _is_known(name: str) -> bool:
-    known = (FOLLOWED, WITHOUT_EFFECT, SNIPPETS, (PASSTHROUGH,), ELSEWHERE)
+    known = (FOLLOWED, SNIPPETS, (PASSTHROUGH,), ELSEWHERE)
     return any(name in each for each in known)
 
 
