@@ -61,7 +61,7 @@ COMMON = {
         ("Files in the terminal's home directory", "terminal.HOME_FILES_MAX", ""),
         ("Backends in an HTTPRoute rule", "kube.ROUTE_BACKENDS_MAX", ""),
         ("Workers that a chaos test tries", "chaos.CHAOS_NODES_MAX", ""),
-        ("Rollouts that a chaos test tries", "chaos.CHAOS_ROLLOUTS_MAX", ""),
+        ("Rollouts that a lab's chaos test tries", "chaos.CHAOS_ROLLOUTS_MAX", ""),
     ),
     "Private tasks": (
         ("Tasks per instructor", "authoring.AUTHORED_TASKS_MAX", ""),

@@ -68,7 +68,7 @@ def _is_meant(each: Json, about: Json) -> bool:
     """Return whether a target selects an object. Its names are regular expressions."""
     metadata = each.get("metadata") or {}
     group, _, version = str(each.get("apiVersion")).rpartition("/")
-    fields = {
+    fields: dict[str, list[Any]] = {
         "kind": [each.get("kind")],
         "name": [object_name(each), each.get(FIRST_NAME)],
         "namespace": [metadata.get("namespace") or "default", each.get(FIRST_NAMESPACE)],

@@ -177,7 +177,7 @@ export interface AppRow {
   name: string;
   wanted: number;
   status: string;
-  groups: { name: string; image: string; wanted: number; revision: number }[];
+  groups: { name: string; image: string; wanted: number; revision: number; pods: unknown[] }[];
 }
 
 /** A node's row has the first two fields, and a workload's row has the others. */
