@@ -59,7 +59,7 @@ def _row(world: TerminalWorld, action: Entry, step: Step) -> tuple[str, str, str
         name: str(value).removeprefix("default/") for name, value in entry.reason.params.items()
     }
     if isinstance(since := entry.reason.params.get("since"), int):
-        params["since"] = f"{(since - action.at) / SECOND:+.0f}s"
+        params["since"] = f"{round((since - action.at) / SECOND):+}s"
     kind, _, name = entry.subject.partition("/")
     subject = f"{kind}/{name.removeprefix('default/')}" if name and kind != "Session" else "-"
     text = template.format_map(params) + (f" (x{step.times})" if step.times > 1 else "")
