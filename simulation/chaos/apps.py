@@ -90,9 +90,10 @@ def workloads_by_service(world: World) -> dict[str, list[Workload]]:
 
 def read_problems(world: World) -> Iterator[tuple[str, Reason, bool]]:
     """Yield the app or object of each problem in the lab, its explanation, and whether it's an error."""
+    own = {each.key for each in user_workloads(world) if each.namespace in SYSTEM_NAMESPACES}
     for row in ProblemTable().read(world, DirtySet(is_all=True)).values():
         namespace, _, name = row["object"]["key"].rpartition("/")
-        if namespace and namespace not in SYSTEM_NAMESPACES:
+        if namespace and (namespace not in SYSTEM_NAMESPACES or row["app"] in own):
             key = row["app"] or f"{namespace}/{row['object']['kind']}/{name}"
             yield key, Reason(**row["reason"]), row["level"] == BAD
 

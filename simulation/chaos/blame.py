@@ -47,7 +47,7 @@ class Blame:
 
     def find_harm(self, app: App) -> Iterator[Harm]:
         """Yield what's wrong with an app. Without traffic, a lack of pods has the nominal rate 1."""
-        if not self._has_live_pod(app) and not app.routes:
+        if not self._has_live_pod(app) and not app.routes and not self._is_covered(app):
             yield self._assign(app, "no-endpoints", 1)
         if app.quorum > 1 and (cause := explain_lost_quorum(self._world, self._kind, app)):
             self.down.add(app.key)
@@ -62,6 +62,11 @@ class Blame:
                 known = rates, list(self._split(app, name, dict(rates.failed)))
                 self._known[app.key, name] = known
             yield from known[1]
+
+    def _is_covered(self, app: App) -> bool:
+        return app.has_stand_ins and all(
+            any(map(self._has_live_pod, self._by_service[each])) for each in app.services
+        )
 
     def _split(self, app: App, route: str, failed: dict[str, MilliRate]) -> Iterator[Harm]:
         if rate := self._take_ingress_share(route, failed):

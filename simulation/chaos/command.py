@@ -102,6 +102,9 @@ def try_manifests(
     _show_progress("Starting your apps…")
     try:
         start, plan = plan_manifests(documents, scenario, Rules(kinds, is_limited=False), skipped)
+        for app in plan.apps:
+            if app.broken and app.broken.key.startswith("chaos-bad-"):
+                raise BadInput(f"{source}: {app.key}: {Wording().sentence(app.broken)}")
         if not plan.apps and not plan.untested:
             raise BadInput(f"{source}: {Wording().sentence(reason('no-apps'))}")
         return Wording().table(plan, list(_run_failures(start, plan)))

@@ -2,13 +2,16 @@
 
 import re
 from collections.abc import Collection, Iterator
+from typing import NamedTuple
 
 from simulation.chaos.configuration import environment_of
 from simulation.chaos.report import App
 from simulation.kube.objects.pod import Pod
 from simulation.kube.world import World
 
-HOST = re.compile(r"(?<![\w.-])(?P<before>(?<=//)|(?<=@))?(?P<name>[a-z][a-z0-9.-]*)(?P<port>:\d)?")
+HOST = re.compile(
+    r"(?<![\w.-])(?P<before>(?<=://)|(?<=@))?(?P<name>[a-z][a-z0-9.-]*)(?::(?P<port>\d{1,5})\b)?"
+)
 HOLDS_A_HOST = re.compile(
     r"HOST|ADDR|UR[IL]|SERVER|SERVICES?$|SVC|ENDPOINT|BROKER|BACKEND|UPSTREAM|DSN|CONN|SEEDS|NODES|_API$",
     re.IGNORECASE,
@@ -16,18 +19,30 @@ HOLDS_A_HOST = re.compile(
 """In other variables, a bare word is more likely to be the name of a user, a database or the app itself."""
 
 
-def named_services(world: World, pod: Pod, services: Collection[str]) -> set[str]:
-    """Return the keys of the Services that a pod names."""
-    found: set[str] = set()
+class Address(NamedTuple):
+    """Something in a pod's configuration that may be a Service's address."""
+
+    service: str
+    port: int
+    is_certain: bool
+    """Whether it can only be a host in the cluster, as in `http://api` or `api.shop.svc`."""
+
+
+def list_addresses(world: World, pod: Pod) -> Iterator[Address]:
+    """Yield the addresses that a pod names."""
     for container in pod.spec.containers:
         arguments = (("", each) for each in (*container.command, *container.args))
         for variable, value in (*environment_of(world, pod, container).items(), *arguments):
             for host in HOST.finditer(value):
-                is_address = host["before"] is not None or host["port"] or ".svc" in host["name"]
-                if is_address or HOLDS_A_HOST.search(variable):
-                    keys = _service_keys(host["name"], pod.metadata.namespace)
-                    found.update(each for each in keys if each in services)
-    return found
+                name, is_in_url = host["name"], host["before"] is not None
+                is_named = bool(HOLDS_A_HOST.search(variable))
+                is_host = is_in_url or (is_named and (host["port"] or variable.endswith("HOST")))
+                is_certain = ".svc" in name or bool(
+                    is_host and "." not in name and name != "localhost"
+                )
+                if is_in_url or is_named or is_certain or host["port"]:
+                    for key in _service_keys(name, pod.metadata.namespace):
+                        yield Address(key, int(host["port"] or 0), is_certain)
 
 
 def _service_keys(host: str, namespace: str) -> Iterator[str]:

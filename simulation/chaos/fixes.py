@@ -38,7 +38,8 @@ _CHANGES = {
     "no-budget overloaded-drain quorum-drain": Change("spec.maxUnavailable", "1", "new-budget"),
     "loose-budget strict-budget": Change("spec.maxUnavailable", "1", "budget"),
     "two-budgets": Change("spec.maxUnavailable", "1", "one-budget"),
-    "waiting-budget": Change(f"{POD}.nodeSelector", "", "room"),
+    "waiting-budget": Change(f"{POD}.affinity", "", "room"),
+    "two-writers": Change("spec.strategy.type", "Recreate"),
     "drain-slow": Change(f"{POD}.terminationGracePeriodSeconds", "60"),
     "recreate": Change("spec.strategy.type", "RollingUpdate"),
     "max-unavailable overloaded-rollout": _ROLLING._replace(value="0"),
@@ -52,14 +53,20 @@ _CHANGES = {
 }
 CHANGES = {key: change for keys, change in _CHANGES.items() for key in keys.split()}
 ONE_POD = ("only-pod", "drain-only-pod", "rollout-only-pod", "recreate")
+NO_SPARE = ("bare-pod", "max-unavailable", "stuck-rollout")
+TOGETHER = ("no-budget", "one-node", "one-zone-app", "stuck-rollout", "waiting-budget")
 
 
 def suggest(app: App, cause: Reason) -> Change | None:
     """Return the change that removes a cause, if there's a usual one."""
     key, params = cause.key.removeprefix("chaos-"), cause.params
-    if (app.has_data or app.has_claim) and app.wanted == 1 and key in (*ONE_POD, "stuck-rollout"):
+    if (app.has_data or app.has_claim) and app.wanted == 1 and key in (*ONE_POD, *NO_SPARE):
         # A second replica would have its own data, or would wait for the first one's disk.
-        return Change(ACCEPT, "all", "replicate")
+        return Change(ACCEPT, "", "replicate")
+    if app.shared_disk and key in TOGETHER:
+        return Change("volumeClaimTemplates", app.shared_disk, "own-claim")
+    if app.is_pinned and key in (*TOGETHER, *ONE_POD[:3]):
+        return Change(f"{POD}.nodeSelector", "kubernetes.io/hostname", "unpin")
     if key in ONE_POD[:3] or (app.wanted == 1 and key in ("strict-budget", "max-unavailable")):
         return Change("spec.replicas", "2")
     total = int(params.get("total", app.ready))
@@ -93,7 +100,18 @@ def list_fixes(apps: list[App], rows: list[tuple[Failure, Result]]) -> dict[str,
                 key = change or (causes[0].key if is_own else "", causes[0].params.get("app"))
                 fix = found.setdefault(app.key, {}).setdefault(key, Fix(change, causes, []))
                 fix.failures.extend([] if failure in fix.failures else [failure])
-    return {key: sorted(fixes.values(), key=lambda e: not e.change) for key, fixes in found.items()}
+    return {
+        key: sorted(map(_name_kinds, fixes.values()), key=lambda each: not each.change)
+        for key, fixes in found.items()
+    }
+
+
+def _name_kinds(fix: Fix) -> Fix:
+    """Only suggest accepting the kinds of failure that an app can't survive."""
+    if not fix.change or fix.change.field != ACCEPT:
+        return fix
+    kinds = ",".join(dict.fromkeys(each.kind for each in fix.failures))
+    return fix._replace(change=fix.change._replace(value=kinds))
 
 
 def _split(causes: list[Reason]) -> list[list[Reason]]:

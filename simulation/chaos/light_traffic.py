@@ -7,6 +7,7 @@ from itertools import islice
 
 from simulation.chaos.apps import workloads_by_service
 from simulation.chaos.limits import CHAOS_ROUTES_MAX
+from simulation.chaos.report import Rules
 from simulation.kube.network.endpoints import capacity_of
 from simulation.kube.network.ingress.routing import match_rule
 from simulation.kube.network.ingress.tables import build_ingress_tables
@@ -22,7 +23,7 @@ PLAIN_PATH = re.compile(r"/(?:[\w/~%@:=,-]|\.(?=\w))*", re.ASCII)
 """The part of a rule's path that comes before any regular expression."""
 
 
-def choose_light_traffic(world: World, is_limited: bool = True) -> dict[str, int]:
+def choose_light_traffic(world: World, rules: Rules) -> dict[str, int]:
     """Return requests per second by route. One pod alone can serve all that its Service gets."""
     pods = {
         service: workloads[0].pods[0]
@@ -30,7 +31,7 @@ def choose_light_traffic(world: World, is_limited: bool = True) -> dict[str, int
         if workloads and workloads[0].pods
     }
     quiet = (each for each in _list_quiet_routes(world) if each[1] in pods)
-    services = dict(islice(quiet, CHAOS_ROUTES_MAX if is_limited else None))
+    services = dict(islice(quiet, CHAOS_ROUTES_MAX if rules.is_limited else None))
     sharing = Counter(key_of(pods[service]) for service in services.values())
     rates, sent = {}, Counter[str]()
     for route, service in services.items():
@@ -38,6 +39,9 @@ def choose_light_traffic(world: World, is_limited: bool = True) -> dict[str, int
         capacity = capacity_of(world, pod) // 1_000
         # A real pod without a limit could use idle CPU, so made-up traffic mustn't overload it.
         has_limit = any(each.resources.limits.cpu for each in pod.spec.containers)
+        # What a request costs an unknown image is a guess.
+        is_guess = any(world.images.profile(each.image).is_assumed for each in pod.spec.containers)
+        has_limit = has_limit and (rules.is_graded or not is_guess)
         capacity, key = capacity if has_limit else capacity // SURGE, key_of(pod)
         rates[route] = min(LIGHT_RPS, max(capacity // sharing[key], 1), capacity - sent[key])
         sent[key] += rates[route]

@@ -1,80 +1,86 @@
 """Works out what each app needs in order to work: a quorum, its data and other Services."""
 
-from collections.abc import Iterator
-
 from msgspec.structs import replace
 
 from simulation.chaos import apps
 from simulation.chaos.annotations import apply_annotations
-from simulation.chaos.data_loss import is_cache, list_data_volumes
-from simulation.chaos.dependencies import named_services
+from simulation.chaos.data_stores import is_cache, list_data_volumes
+from simulation.chaos.dependencies import list_addresses
 from simulation.chaos.quorum import is_quorum_system, majority_of
 from simulation.chaos.report import DATA_LOSS, App, reason
 from simulation.kernel.reasons import Reason
-from simulation.kube.objects.policy import PodDisruptionBudget
-from simulation.kube.objects.service import Service
-from simulation.kube.rules.pods import matches_selector
+from simulation.kube.objects.config import PersistentVolumeClaim
+from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.workload import Deployment
+from simulation.kube.rules.volumes import claim_names
 from simulation.kube.world import World
-from simulation.lab.workloads import list_workloads
+from simulation.lab.workloads import Workload
+
+ON_ONE_NODE = ("kubernetes.io/hostname", "metadata.name")
 
 
 def add_needs(world: World, found: list[App], is_graded: bool, notes: list[Reason]) -> list[App]:
-    """Return the apps with their needs. In a grade, a learner can't excuse an app with its configuration."""
+    """Return the apps with their needs. In a grade, only a task's own rules can excuse an app or add to them."""
     services, caches, described = {each for app in found for each in app.services}, [], []
     for app in found:
-        workload = apps.find_workload(world, app.key)
-        if app.broken or not workload:
-            described.append(app)
-            continue
-        pod, wanted = workload.pods[0], apps.wanted_pods(workload)
-        is_exempt = not is_graded and is_cache(world, pod)
-        caches += [app.name] if is_exempt else []
-        app = replace(
-            app,
-            wanted=wanted,
-            quorum=majority_of(wanted) if is_quorum_system(world, workload) else 0,
-            has_data=any(list_data_volumes(world, pod)),
-            accepts=(DATA_LOSS,) if is_exempt else (),
-            has_claim=any("persistentVolumeClaim" in e for e in pod.spec.rest.get("volumes") or ()),
-            needs=tuple(sorted(named_services(world, pod, services) - set(app.services))),
-        )
-        annotations = workload.template.metadata.annotations | workload.obj.metadata.annotations
-        described.append(app if is_graded else apply_annotations(app, annotations))
+        workload = None if app.broken else apps.find_workload(world, app.key)
+        if workload:
+            app = _describe(world, app, workload, services)
+        if workload and not is_graded:
+            if is_cache(world, workload.pods[0]):
+                caches.append(app.name)
+                app = replace(app, accepts=(DATA_LOSS,))
+            annotations = workload.template.metadata.annotations | workload.obj.metadata.annotations
+            app = apply_annotations(_check_writers(world, app, workload), annotations)
+            app = replace(app, has_stand_ins=bool(app.services) and not app.has_data)
+        described.append(app)
     notes += [reason("caches", apps=", ".join(caches))] if caches else []
     return described
 
 
-def list_warnings(world: World) -> Iterator[Reason]:
-    """Yield the mistakes that may not make any failure fail."""
-    labels: dict[str, list[dict[str, str]]] = {}
-    for workload in list_workloads(world.store):
-        labels.setdefault(workload.namespace, []).extend(workload.label_sets)
-    for budget in world.store.list(PodDisruptionBudget):
-        candidates = labels.get(budget.metadata.namespace, ())
-        if not any(matches_selector(budget.spec.selector, each) for each in candidates):
-            yield reason("dead-budget", budget=budget.metadata.name)
-    yield from _list_undeclared_ports(world)
-    unsized = [
-        workload.name
-        for workload in apps.tested_workloads(world)
-        for pod in workload.pods[:1]
-        if pod.status.qos_class == "BestEffort"
-    ]
-    if unsized:
-        yield reason("no-requests", apps=", ".join(unsized))
+def _describe(world: World, app: App, workload: Workload, services: set[str]) -> App:
+    pod, wanted, spec = workload.pods[0], apps.wanted_pods(workload), workload.template.spec
+    named = {each.service for each in list_addresses(world, pod)}
+    placement = f"{spec.node_selector} {(spec.affinity or {}).get('nodeAffinity')}"
+    return replace(
+        app,
+        wanted=wanted,
+        quorum=majority_of(wanted) if is_quorum_system(world, workload) else 0,
+        has_data=any(list_data_volumes(world, pod)),
+        has_claim=bool(claim_names(pod)),
+        shared_disk=next(
+            (e for e in _shared_claims(workload) if _is_on_one_node(world, pod, e)), ""
+        ),
+        is_pinned=any(each in placement for each in ON_ONE_NODE),
+        needs=tuple(sorted((named & services) - set(app.services))),
+    )
 
 
-def _list_undeclared_ports(world: World) -> Iterator[Reason]:
-    """An unknown image answers on any port, which would hide a wrong `targetPort`."""
-    for key, workloads in apps.workloads_by_service(world).items():
-        service = world.store.get(Service, key)
-        assert service is not None
-        for workload in workloads:
-            containers = workload.template.spec.containers
-            declared = {port.container_port for each in containers for port in each.ports}
-            targets = {each.target_port for each in service.spec.ports}
-            is_unknown = any(world.images.profile(each.image).is_assumed for each in containers)
-            if is_unknown and declared and targets and declared.isdisjoint(targets):
-                for port in sorted(each for each in targets if isinstance(each, int))[:1]:
-                    name = service.metadata.name
-                    yield reason("undeclared-port", service=name, port=port, app=workload.name)
+def _shared_claims(workload: Workload) -> list[str]:
+    """Return the claims that every pod of a workload mounts."""
+    volumes = workload.template.spec.rest.get("volumes") or ()
+    return [claim["claimName"] for each in volumes if (claim := each.get("persistentVolumeClaim"))]
+
+
+def _is_on_one_node(world: World, pod: Pod, name: str) -> bool:
+    claim = world.store.get(PersistentVolumeClaim, f"{pod.metadata.namespace}/{name}")
+    return claim is not None and "Many" not in str(claim.spec.get("accessModes"))
+
+
+def _check_writers(world: World, app: App, workload: Workload) -> App:
+    """The lab's databases don't lock their files, so it can't show what two of them do to one directory."""
+    pod, obj, shared = workload.pods[0], workload.obj, _shared_claims(workload)
+    if "subPathExpr" in str([each.rest.get("volumeMounts") for each in pod.spec.containers]):
+        return app
+    for data in (each for each in list_data_volumes(world, pod) if each.has_one_writer):
+        claim = (data.volume.get("persistentVolumeClaim") or {}).get("claimName")
+        if claim in shared and app.wanted > 1:
+            return replace(app, broken=reason("shared-data", app=app.name, claim=claim))
+        if claim in shared and isinstance(obj, Deployment) and _surges(obj):
+            return replace(app, overlaps_in=data.path)
+    return app
+
+
+def _surges(deployment: Deployment) -> bool:
+    rolling = deployment.spec.strategy.rolling_update
+    return rolling is not None and rolling.max_surge not in (0, "0%")

@@ -1,6 +1,6 @@
 """Prepares a copy of a lab for a chaos test, and plans the test."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 
 from msgspec.structs import replace
 
@@ -9,6 +9,7 @@ from simulation.chaos.baseline import find_unstable_apps
 from simulation.chaos.failures import list_failures, load_command
 from simulation.chaos.light_traffic import choose_light_traffic, list_node_port_services
 from simulation.chaos.report import App, Plan, Rules, reason
+from simulation.chaos.warnings import list_warnings
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MINUTE, SECOND, Duration
 from simulation.kube.objects.config import PersistentVolumeClaim
@@ -48,13 +49,16 @@ def plan_test(snapshot: Snapshot, rules: Rules) -> tuple[Snapshot, Plan]:
     plan = Plan(found, [], notes, apps.list_assumptions(world), setup, is_graded=rules.is_graded)
     if unknown := _list_unknown_images(world):
         plan.stand_ins.append(reason("unknown-images", images=", ".join(unknown)))
-    plan.warnings.extend(() if rules.is_graded else needs.list_warnings(world))
     working = [each for each in found if not each.broken]
+    plan.warnings.extend(() if rules.is_graded else _distinct(list_warnings(world, working)))
     failures = list_failures(world, plan, rules) if working else []
     failures = [replace(each, commands=(*rules.during, *each.commands)) for each in failures]
     notes += _list_notes(world, working) if found else [reason("no-apps")]
-    distinct = [*{repr(each): each for each in notes}.values()]
-    return start, replace(plan, failures=failures, notes=distinct)
+    return start, replace(plan, failures=failures, notes=_distinct(notes))
+
+
+def _distinct(reasons: Iterable[Reason]) -> list[Reason]:
+    return [*{repr(each): each for each in reasons}.values()]
 
 
 def _list_notes(world: World, working: list[App]) -> Iterator[Reason]:
@@ -62,9 +66,11 @@ def _list_notes(world: World, working: list[App]) -> Iterator[Reason]:
         ("judged-by-pods", [e.name for e in working if not e.routes and e.quorum < 2]),
         ("quorum", [f"{e.name} ({e.quorum}/{e.wanted})" for e in working if e.quorum > 1]),
         ("dependencies", [f"{e.name} → {s.partition('/')[2]}" for e in working for s in e.needs]),
-        ("no-probe", [e.name for e in working if e.routes and not _has_probe(world, e)]),
         ("storage", [each.name for each in working if _has_local_claim(world, each)]),
-        ("replicated-data", [e.name for e in working if e.ready > 1 and e.has_data]),
+        (
+            "replicated-data",
+            [e.name for e in working if e.ready > 1 and e.has_data and e.quorum < 2],
+        ),
         ("batch", [each.name for each in apps.user_workloads(world) if apps.is_batch(each)]),
     ):
         if names:
@@ -86,10 +92,6 @@ def _apply_rules(found: list[App], rules: Rules, notes: list[Reason]) -> list[Ap
         # Requests count wherever they go, or a learner could route them past the judged apps.
         if not rules.apps or name in rules.apps or app.routes or app.broken
     ]
-
-
-def _has_probe(world: World, app: App) -> bool:
-    return any(each.readiness_probe for each in apps.pods_of(world, app.key)[0].spec.containers)
 
 
 def _has_local_claim(world: World, app: App) -> bool:
@@ -145,7 +147,7 @@ def _send_light_traffic(runner: Runner, rules: Rules, notes: list[Reason]) -> li
     if exposed := [] if rules.is_graded else list_node_port_services(world):
         play([add_load_balancer(each) for each in exposed])
         notes.append(reason("node-ports", services=", ".join(e.metadata.name for e in exposed)))
-    routes, chosen = world.traffic.state.routes, choose_light_traffic(world, rules.is_limited)
+    routes, chosen = world.traffic.state.routes, choose_light_traffic(world, rules)
     send({name: rps for name, rps in chosen.items() if rps})
     if any("certificate" in routes[name].rates.failed for name in chosen if name in routes):
         # Something like cert-manager would have issued the certificate, so use plain HTTP instead.
@@ -175,5 +177,8 @@ def _allow_http(ingress: Ingress) -> str:
 
 def _list_unknown_images(world: World) -> list[str]:
     workloads = apps.tested_workloads(world)
-    images = {each.image for workload in workloads for each in workload.template.spec.containers}
+    started = (
+        each for each in workloads if any(pod.status.phase == "Running" for pod in each.pods)
+    )
+    images = {each.image for workload in started for each in workload.template.spec.containers}
     return sorted(each for each in images if world.images.profile(each).is_assumed)

@@ -54,6 +54,13 @@ class App(Record):
     """How many pods it needs, if one isn't enough."""
     has_data: bool = False
     has_claim: bool = False
+    shared_disk: str = ""
+    """A claim that all of its pods mount, and that only one node can use."""
+    overlaps_in: str = ""
+    """A data directory that its old and new pods would both open during a rollout."""
+    is_pinned: bool = False
+    has_stand_ins: bool = False
+    """Whether other workloads behind its Services can take its place."""
     needs: tuple[str, ...] = ()
     """The Services that it names, and is assumed to depend on."""
 

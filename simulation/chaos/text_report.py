@@ -74,6 +74,8 @@ def _conclude(table: Json) -> Iterator[str]:
         yield f"Already broken, and not tested: {broken}."
     if table["not_tested"]:
         yield 'Some workloads weren’t tested. See "Not tested" above.'
+    if table["warnings"]:
+        yield 'The test can’t show every weakness. See "Warnings" above.'
     subject = "The other apps" if broken or table["not_tested"] else "Your apps"
     tested = sum(row["status"] != NOT_TESTED for row in rows)
     yield (

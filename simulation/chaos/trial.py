@@ -80,7 +80,9 @@ class _Trial:
                 return Result(self._failure.id, NOT_TESTED, why_not_tested=why)
         monitor.measure()
         self._end, self._problems = create_mark(world, world.now), self._read_problems()
-        self._down_dependencies = find_down_dependencies(self._apps, monitor.blame.down)
+        self._down_dependencies = find_down_dependencies(
+            [*self._apps, *self._broken], {*monitor.blame.down, *(e.key for e in self._broken)}
+        )
         cells = {app.key: self._judge(app) for app in self._apps}
         cells |= {each.key: Cell(BROKEN) for each in self._broken}
         weaknesses = [e[0] for _, tally in monitor.tallies.values() for e in tally.explanations()]
@@ -135,15 +137,16 @@ class _Trial:
         is_hurt = failed > excused or bool(own.outages)
         lost = max(failed // PARTS, int(is_hurt and failed > 0))
         data_loss = explain_data_loss(world, app, self._data[app.key])
-        # The other members still have the data.
-        if app.quorum > 1 and app.key not in self._monitor.blame.down:
-            data_loss = None
         failures, accepted = self._sort_causes(app, is_hurt, data_loss)
         status = FAILED if failures else SURVIVED
         ready = sum(is_live(world, each) for each in pods_of(world, app.key))
         causes = failures or accepted or self._list_warnings(app, ready)
-        if len(causes) == 1 and (own.current or causes[0].key == "chaos-fewer-pods"):
-            causes += self._problems.get(app.key, [])
+        problems = self._problems.get(app.key, [])
+        if len(causes) == 1 and own.current:
+            causes += problems
+        elif len(causes) == 1 and causes[0].key == "chaos-fewer-pods":
+            # A member that waits for its node is expected, and force-deleting it would be risky advice.
+            causes += [each for each in problems if each.key != "problem-stuck-terminating"]
         outages = [*cluster.outages, *own.outages]
         return Cell(
             status,
@@ -172,6 +175,8 @@ class _Trial:
         longest = max((each.end - each.start for each in own.outages), default=0)
         is_short = not own.current and 0 < app.allowed_outage >= longest
         found: tuple[list[Reason], list[Reason]] = [], []
+        if app.overlaps_in and self._failure.id == f"rollout/{app.key}":
+            found[False].append(reason("two-writers", app=app.name, path=app.overlaps_in))
         found[is_accepted].extend(self._stuck.get(app.key, []))
         found[DATA_LOSS in app.accepts].extend([data_loss] if data_loss else [])
         found[is_accepted or is_short].extend(outage)

@@ -20,6 +20,7 @@ from clusterlab.content.tasks.picked_checks import (
 from clusterlab.content.tasks.sandbox import open_sandbox
 from simulation.chaos.apps import is_batch, user_workloads, wanted_pods
 from simulation.chaos.light_traffic import choose_light_traffic
+from simulation.chaos.report import Rules
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
@@ -40,7 +41,9 @@ def list_options(start: Snapshot, solved: Snapshot | None = None) -> dict[str, A
         if each.metadata.namespace not in SYSTEM_NAMESPACES and each.metadata.name != "kubernetes"
         for port in each.spec.ports
     ][:most]
-    names = sorted({*world.traffic.state.routes, *choose_light_traffic(world)})[:most]
+    names = sorted(
+        {*world.traffic.state.routes, *choose_light_traffic(world, Rules(is_graded=True))}
+    )[:most]
     routes = [each if "://" in each else f"http://{each}" for each in names]
 
     def suits(pick: Pick) -> bool:

@@ -20,6 +20,9 @@ from simulation.scenarios.script import ScriptError
 
 DEFINITION = "CustomResourceDefinition"
 APPLIED_FIRST = ("Namespace", DEFINITION)
+OUTDATED = (
+    "Check the kind's spelling and its apiVersion. Kubernetes has removed most beta versions."
+)
 
 
 def apply_manifests(runner: Runner, documents: list[Document], skipped: list[str]) -> None:
@@ -35,6 +38,7 @@ def apply_manifests(runner: Runner, documents: list[Document], skipped: list[str
         if is_unknown or (error and kind_of(content) == DEFINITION):
             skipped.append(label_of(content))
         elif error:
+            error = error.replace("ensure CRDs are installed first", OUTDATED)
             raise BadInput(f"{document.file}:{_line_of(document, error)}: {error}")
 
 

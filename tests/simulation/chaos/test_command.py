@@ -180,3 +180,9 @@ def test_a_large_definition_and_concatenated_json_are_accepted(chaos, tmp_path):
     crd = apps.write(tmp_path, [apps.manifest(version, "CustomResourceDefinition", spec)])
     objects = "\n".join(json.dumps(each, indent=2) for each in apps.site())
     assert chaos(crd, "-", stdin=objects.encode())[0] == 0
+
+
+def test_an_annotation_that_cannot_be_read_exits_with_2(chaos):
+    workload = apps.named(apps.deployment(), "app", annotations={"clusterlab/accept-outage": "yes"})
+    status, _, error = chaos("-", stdin=json.dumps(workload).encode())
+    assert (status, "default/Deployment/app: The annotation" in error) == (2, True)

@@ -25,7 +25,8 @@ SLOW = {"image": apps.SLOW_START, "container": {"readinessProbe": None}}
 )
 def test_two_members_lose_their_quorum_and_three_do_not(run, image, container, annotations):
     def members(count):
-        return [apps.stateful_set(count, image, container, annotations=annotations)]
+        accepted = annotations | {ACCEPT: "data-loss"}
+        return [apps.stateful_set(count, image, container, annotations=accepted)]
 
     two = run(members(2), "rollout")
     assert causes(two) == {"quorum-small"}
@@ -39,9 +40,9 @@ def test_three_members_need_three_zones(run):
     pod = {
         "affinity": {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": required}}
     }
-    assert causes(run([apps.stateful_set(3, "bitnami/etcd:3.5", pod=pod)], "zone")) == {
-        "quorum-zone"
-    }
+    assert causes(
+        run([apps.stateful_set(3, UNKNOWN, pod=pod, annotations={QUORUM: "2"})], "zone")
+    ) == {"quorum-zone"}
 
 
 def test_a_system_that_only_votes_in_some_modes_needs_no_quorum_in_the_others(run):
@@ -64,6 +65,8 @@ def test_a_claim_is_followed_to_a_host_path(run):
         (UNKNOWN, {"volumeMounts": [{"name": "d", "mountPath": "/tmp"}]}, set()),
         ("example/orders-db:1", {"ports": [{"containerPort": 27017}]}, {"data-lost"}),
         ("example/pgbouncer:1", {"ports": [{"containerPort": 5432}]}, set()),
+        ("mirror.example.com/library/rabbitmq:3", {}, {"data-lost"}),
+        ("example/postgres:1", {"command": ["sleep", "1d"], "ports": []}, set()),
         ("redis:7", {"args": ["--save", ""]}, set()),
         ("redis:7", {"args": ["--save", "", "--appendonly", "yes"]}, {"data-lost"}),
     ],
@@ -164,7 +167,6 @@ def test_a_workload_that_was_left_out_is_not_tested_unless_it_accepts_that(run, 
         ("node,data-loss", "failed"),
         ("5m,data-loss", "survived"),
         ("1ms,data-loss", "failed"),
-        ("yes", "broken"),
     ],
 )
 def test_an_annotation_accepts_only_what_it_names(run, value, status):
@@ -186,3 +188,67 @@ def test_a_grade_ignores_annotations_and_suggests_no_fixes(is_graded, status):
 def test_a_port_that_an_unknown_image_does_not_declare_gets_a_warning(run):
     objects = [apps.deployment(image=UNKNOWN), apps.service(ports=[{"port": 80}])]
     assert "Check `targetPort`" in run(objects, "rollout")["warnings"][0]
+
+
+def database(replicas=1, image="example/mongo:7", path="/data/db", container={}, **spec):
+    mounts = {"readinessProbe": None, "volumeMounts": [{"name": "d", "mountPath": path}]}
+    pod = {"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "app"}}]}
+    return [apps.deployment(replicas, image, mounts | container, pod, **spec), apps.CLAIM]
+
+
+def test_two_database_pods_cannot_share_a_directory(run):
+    assert "only one database process" in run(database(2), "rollout")["apps"][0]["broken"]
+    rolled = run(database(), "rollout")
+    assert rolled["fixes"][0]["changes"][0]["text"] == "Set `spec.strategy.type: Recreate`."
+    recreated = run(database(strategy={"type": "Recreate"}), "rollout")
+    assert recreated["fixes"][0]["changes"][0]["value"] == "rollout"
+
+
+@pytest.mark.parametrize(
+    ("image", "path", "container"),
+    [
+        ("example/etcd:3", "/var/lib/etcd", {"args": ["--data-dir=/run/etcd"]}),
+        (
+            "postgres:16",
+            "/var/lib/postgresql",
+            {"env": [{"name": "POSTGRES_PASSWORD", "value": "x"}]},
+        ),
+    ],
+)
+def test_a_claim_that_misses_the_data_directory_does_not_protect_it(run, image, path, container):
+    assert causes(run(database(1, image, path, container), "rollout")) == {"data-lost"}
+
+
+def test_pods_on_one_disk_are_not_told_to_spread_out(run):
+    [fix] = run(database(2, UNKNOWN, "/files"), "node")["fixes"]
+    assert [each["field"] for each in fix["changes"]] == ["volumeClaimTemplates"]
+
+
+def policy(kind):
+    spec = {"podSelector": {}, "policyTypes": [kind]}
+    return [apps.manifest("networking.k8s.io/v1", "NetworkPolicy", spec)]
+
+
+@pytest.mark.parametrize(
+    ("url", "more", "warning"),
+    [
+        ("http://app:8080/v1", [], "has no such port"),
+        ("http://apq", [], "no such Service"),
+        ("http://app", policy("Ingress"), "blocks its calls"),
+        ("http://app", policy("Egress"), "blocks DNS"),
+        ("http://app", [], "no `preStop` sleep"),
+        ("https://example.com:8443", [], None),
+    ],
+)
+def test_a_call_that_cannot_work_gets_a_warning(run, url, more, warning):
+    table = run([apps.deployment(), apps.service(), *caller("front", API=url), *more], "traffic")
+    assert warning in table["warnings"][0] if warning else table["warnings"] == []
+
+
+def test_the_callers_of_a_broken_app_get_a_warning(run):
+    objects = [
+        apps.deployment(image="nginx:0.0"),
+        apps.service(),
+        *caller("front", API="http://app"),
+    ]
+    assert causes(run(objects, "rollout"), "survived") == {"assumed-dependency"}

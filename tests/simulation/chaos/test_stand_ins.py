@@ -112,3 +112,14 @@ def test_a_database_does_not_fail_on_the_file_system_of_an_assumed_disk(run):
 def test_a_server_that_is_not_a_scripts_last_program_keeps_running(run, image, script):
     workload = apps.deployment(2, image, {"command": ["sh", "-c", script]})
     assert run([workload], "rollout")["status"] == "survived"
+
+
+def test_made_up_traffic_does_not_overload_an_unknown_image(run):
+    small = {"resources": {"limits": {"cpu": "20m"}}}
+    objects = apps.site(replicas=2, image="ghcr.io/example/own:1", container=small)
+    assert run(objects, "traffic")["status"] == "survived"
+
+
+def test_two_versions_behind_one_service_cover_for_each_other(run):
+    canary = apps.deployment(1, pod=apps.ONE_PER_NODE) | {"metadata": {"name": "canary"}}
+    assert run([apps.deployment(1), canary, apps.service()], "node")["status"] == "survived"

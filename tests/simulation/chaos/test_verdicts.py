@@ -102,9 +102,9 @@ def test_scaling_a_database_gets_a_warning(run, replicas, warns):
 
 def test_what_light_traffic_cannot_show_gets_a_note(run):
     container = {"readinessProbe": None, "resources": {}}
-    notes = " ".join(run(apps.site(apps.autoscaler(5), container=container), "traffic")["notes"])
-    assert "no readiness probe" in notes
-    assert "has no `cpu` request" in notes
+    table = run(apps.site(apps.autoscaler(5), container=container), "traffic")
+    assert "no readiness probe" in " ".join(table["warnings"])
+    assert "has no `cpu` request" in " ".join(table["notes"])
 
 
 def test_a_drain_that_a_broken_app_blocks_is_not_tested(run):

@@ -1,0 +1,124 @@
+"""Recognizes the containers that store data, and finds the volume that holds it."""
+
+import re
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from simulation.chaos.configuration import image_name, mounts_of, settings_of
+from simulation.kube.objects.pod import Container, Pod
+from simulation.kube.world import World
+from simulation.projection.problems.data_directories import data_directory
+
+TEMPORARY_VOLUMES = {"configMap", "downwardAPI", "emptyDir", "ephemeral", "projected", "secret"}
+POSTGRES = "/var/lib/postgresql/data"
+STORES = {
+    "postgres(ql)?|postgis|timescaledb|pgvector": POSTGRES,
+    "mysql(-server)?|mariadb(-galera)?|percona(-server|-xtradb-cluster)?": "/var/lib/mysql",
+    "mongo(db)?(-community-server)?": "/data/db",
+    "rabbitmq": "/var/lib/rabbitmq",
+    "cassandra": "/var/lib/cassandra",
+    "etcd": "/var/lib/etcd",
+    "kafka|redpanda": "/var/lib/kafka/data",
+    "elasticsearch": "/usr/share/elasticsearch/data",
+    "opensearch": "/usr/share/opensearch/data",
+    "clickhouse(-server)?": "/var/lib/clickhouse",
+    "cockroach(db)?": "/cockroach/cockroach-data",
+    "couchdb": "/opt/couchdb/data",
+    "influxdb": "/var/lib/influxdb2",
+    "minio|neo4j|zookeeper|redis|valkey": "/data",
+}
+"""Patterns for the end of an image's name, and where such an image keeps its data by default."""
+DIRECTORY_BY_PORT = {
+    1433: "/var/opt/mssql",
+    3306: "/var/lib/mysql",
+    5432: POSTGRES,
+    27017: "/data/db",
+}
+"""For an image that is only named "db", "database" or "server"."""
+USUAL_DIRECTORY = re.compile(
+    rf"(/var/lib|/var/opt|/bitnami)/({'|'.join(STORES)}|influxdb2|mssql|pgsql|scylla)(/(data|pgdata|\d+/docker))?/"
+    r"|/data/db/|/cassandra_data/|(/usr/share/(elastic|open)search|/vault|/consul|/kafka)/data/"
+)
+DIRECTORY_SETTING = re.compile(
+    r"(?:^|[\s_-])(?:data[._-]?dir|dbpath|kafka_(?:cfg_)?log_dirs|path\.data|pgdata)[= ](/[\w./-]+)(?!\S)",
+    re.IGNORECASE,
+)
+NO_SNAPSHOTS = re.compile(r"""(?:^|--)\s*save\s+(?:""|'')""", re.MULTILINE)
+APPEND_ONLY = re.compile(r"^[^#\n]*appendonly\W+yes", re.MULTILINE)
+EVICTS_ANY_KEY = re.compile(r"(?:^|--)\s*maxmemory-policy\W+allkeys", re.MULTILINE)
+REDIS = re.compile("redis|valkey")
+
+
+class DataVolume(NamedTuple):
+    """A data directory and its volume, which is empty if it has none."""
+
+    path: str
+    volume: dict[str, Any]
+    has_one_writer: bool
+    """Whether a second process can't safely use the same directory."""
+    is_certain: bool = True
+
+
+def is_temporary(volume: dict[str, Any]) -> bool:
+    """Return whether a volume only lasts as long as its pod."""
+    return volume.keys() <= {"name", *TEMPORARY_VOLUMES}
+
+
+def is_cache(world: World, pod: Pod) -> bool:
+    """Return whether a pod runs a Redis that is meant to forget its data."""
+    for container in pod.spec.containers:
+        if REDIS.fullmatch(image_name(container)):
+            settings = settings_of(world, pod, container)
+            is_unsaved = NO_SNAPSHOTS.search(settings) and not APPEND_ONLY.search(settings)
+            return bool(is_unsaved or EVICTS_ANY_KEY.search(settings))
+    return False
+
+
+def list_data_volumes(world: World, pod: Pod) -> Iterator[DataVolume]:
+    """Yield each data directory of a pod."""
+    for container in pod.spec.containers:
+        mounts, default = mounts_of(pod, container), _default_directory(container)
+        usual = [path[:-1] for path in mounts if USUAL_DIRECTORY.fullmatch(path)]
+        lasting = [path[:-1] for path, volume in mounts.items() if not is_temporary(volume)]
+        has_one_writer = bool(default or usual) and not REDIS.fullmatch(image_name(container))
+        path = data_directory(world, pod.metadata.namespace, container)
+        if (
+            not path
+            and default
+            and (given := DIRECTORY_SETTING.findall(settings_of(world, pod, container)))
+        ):
+            path = given[0].rstrip("/")
+        if path:
+            yield DataVolume(path, _volume_at(world, container, mounts, path), has_one_writer)
+        elif lasting and (default or not set(usual).isdisjoint(lasting)):
+            likely = [each for each in lasting if each in (*usual, default)]
+            path = (likely or lasting)[0]
+            yield DataVolume(
+                path, mounts[f"{path}/"], has_one_writer and bool(likely), bool(likely)
+            )
+        elif not lasting and (default or usual):
+            # Wherever it keeps its data, that isn't on a volume that lasts.
+            yield DataVolume(max(usual, key=len, default=default), {}, has_one_writer)
+
+
+def _default_directory(container: Container) -> str:
+    """Return "" unless a container runs a store's server. The same image often runs a client or a Sentinel."""
+    name, words = image_name(container), " ".join((*container.command, *container.args))
+    if (
+        container.command and not container.ports
+    ) or "sentinel" in f"{name} {container.name} {words}":
+        return ""
+    found = [path for names, path in STORES.items() if re.fullmatch(rf"(.*[-_])?({names})", name)]
+    if re.fullmatch(r"(.*[-_])?(db|database|server)", name):
+        found += filter(None, (DIRECTORY_BY_PORT.get(e.container_port) for e in container.ports))
+    return found[0] if found else ""
+
+
+def _volume_at(
+    world: World, container: Container, mounts: dict[str, dict[str, Any]], path: str
+) -> dict[str, Any]:
+    deepest = max(filter(f"{path}/".startswith, mounts), key=len, default="")
+    # Up to version 17, the image declares its own volume there, which hides one that is mounted above it.
+    is_official = world.images.profile(container.image).entry.server == "postgres"
+    is_hidden = is_official and path == POSTGRES and deepest != f"{path}/"
+    return {} if is_hidden else mounts.get(deepest, {})

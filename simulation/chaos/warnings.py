@@ -1,0 +1,125 @@
+"""Finds the weaknesses that no failure shows, because the lab doesn't run an app's code."""
+
+import re
+from collections.abc import Iterator
+
+from simulation.chaos import apps
+from simulation.chaos.configuration import mounts_of
+from simulation.chaos.data_stores import list_data_volumes
+from simulation.chaos.dependencies import Address, list_addresses
+from simulation.chaos.report import DATA_LOSS, App, reason
+from simulation.kernel.reasons import Reason
+from simulation.kube.network.policies import PacketFilter
+from simulation.kube.objects.pod import Container, Pod
+from simulation.kube.objects.policy import PodDisruptionBudget
+from simulation.kube.objects.service import Service
+from simulation.kube.rules.pods import matches_selector
+from simulation.kube.world import World
+from simulation.lab.workloads import Workload, list_workloads
+
+LOOKS_LIKE_DATA = re.compile(r"(data|database|db|storage|uploads?|wp-content)/$")
+DNS = "kube-system/Deployment/coredns"
+
+
+def list_warnings(world: World, working: list[App]) -> Iterator[Reason]:
+    """Yield the warnings for a lab's apps."""
+    yield from _check_budgets(world)
+    backends, called = apps.workloads_by_service(world), {s for app in working for s in app.needs}
+    lists: dict[str, list[str]] = {}
+    for app in working:
+        pod = apps.pods_of(world, app.key)[0]
+        for key in _name_gaps(world, app, pod, is_called=not called.isdisjoint(app.services)):
+            lists.setdefault(key, []).append(app.name)
+        yield from _check_data(world, app, pod)
+        yield from _check_ports(world, app, pod)
+        for address in dict.fromkeys(list_addresses(world, pod)):
+            if address.service not in app.services:
+                yield from _check_call(world, app, pod, address, backends.get(address.service, []))
+    yield from (reason(key, apps=", ".join(names)) for key, names in lists.items())
+
+
+def _check_budgets(world: World) -> Iterator[Reason]:
+    labels: dict[str, list[dict[str, str]]] = {}
+    for workload in list_workloads(world.store):
+        labels.setdefault(workload.namespace, []).extend(workload.label_sets)
+    for budget in world.store.list(PodDisruptionBudget):
+        candidates = labels.get(budget.metadata.namespace, ())
+        if not any(matches_selector(budget.spec.selector, each) for each in candidates):
+            yield reason("dead-budget", budget=budget.metadata.name)
+
+
+def _name_gaps(world: World, app: App, pod: Pod, is_called: bool) -> Iterator[str]:
+    containers = pod.spec.containers
+    if pod.status.qos_class == "BestEffort":
+        yield "no-requests"
+    if (is_called or app.routes) and not any(each.readiness_probe for each in containers):
+        yield "no-probe"
+    has_hook = any("preStop" in (each.rest.get("lifecycle") or ()) for each in containers)
+    is_untried = is_called or (app.routes and any(_is_unknown(world, e) for e in containers))
+    if is_untried and not has_hook and not app.has_data:
+        yield "no-pre-stop"
+
+
+def _is_unknown(world: World, container: Container) -> bool:
+    return world.images.profile(container.image).is_assumed
+
+
+def _check_data(world: World, app: App, pod: Pod) -> Iterator[Reason]:
+    for each in (e for e in list_data_volumes(world, pod) if not e.is_certain):
+        yield reason("unknown-data", app=app.name, path=each.path)
+    for container in () if app.has_data or DATA_LOSS in app.accepts else pod.spec.containers:
+        for path, volume in mounts_of(pod, container).items():
+            if LOOKS_LIKE_DATA.search(path) and volume.keys() & {"emptyDir", "hostPath"}:
+                yield reason("maybe-data", app=app.name, path=path[:-1])
+
+
+def _check_ports(world: World, app: App, pod: Pod) -> Iterator[Reason]:
+    """An unknown image answers on any port, which would hide a wrong one."""
+    declared = {port.container_port for each in pod.spec.containers for port in each.ports}
+    unknown = [each for each in pod.spec.containers if _is_unknown(world, each)]
+    if not declared or not unknown:
+        return
+    for service in filter(None, (world.store.get(Service, each) for each in app.services)):
+        targets = [each.target_port for each in service.spec.ports]
+        if targets and all(isinstance(each, int) and each not in declared for each in targets):
+            name = service.metadata.name
+            yield reason("undeclared-port", service=name, port=str(targets[0]), app=app.name)
+    probes = (
+        p for e in unknown for p in (e.readiness_probe, e.liveness_probe, e.startup_probe) if p
+    )
+    for probe in probes:
+        port = (
+            probe.http_get.port
+            if probe.http_get
+            else (probe.rest.get("tcpSocket") or {}).get("port")
+        )
+        if isinstance(port, int) and port not in declared:
+            yield reason("undeclared-probe", app=app.name, port=port)
+
+
+def _check_call(
+    world: World, app: App, pod: Pod, address: Address, backends: list[Workload]
+) -> Iterator[Reason]:
+    service, name = world.store.get(Service, address.service), address.service.partition("/")[2]
+    if service is None:
+        if address.is_certain:
+            yield reason("call-missing", app=app.name, service=name)
+        return
+    ports = [each for each in service.spec.ports if address.port in (0, each.port)]
+    if not ports and service.spec.cluster_ip not in ("", "None"):
+        yield reason("call-port", app=app.name, service=name, port=address.port)
+    guard = PacketFilter(world, pod)
+    dns = [guard.to_pod(each, 53, "UDP") for each in apps.pods_of(world, DNS)]
+    targets = [each for workload in backends for each in workload.pods[:1]]
+    calls = [guard.to_pod(e, _port_number(e, port.target_port)) for e in targets for port in ports]
+    if dns and all(dns):
+        yield reason("call-dns", app=app.name)
+    elif calls and all(calls):
+        yield reason("call-blocked", app=app.name, service=name)
+
+
+def _port_number(pod: Pod, target: int | str | None) -> int:
+    named = (
+        p.container_port for each in pod.spec.containers for p in each.ports if p.name == target
+    )
+    return target if isinstance(target, int) else next(named, 0)
