@@ -41,6 +41,9 @@ class Courses(Protocol):
     def roster_name(self, request: HttpRequest, room: Classroom) -> str | None:
         """Return the visitor's name, if they're signed in as a student of the class's course."""
 
+    def roster_names(self, room: Classroom) -> dict[int, str]:
+        """Return the names of the students in the class's course, by person."""
+
     def needs_code(self, request: HttpRequest, room: Classroom) -> bool:
         """Return whether a signed-in student still has to enter the class's code to be marked present."""
 

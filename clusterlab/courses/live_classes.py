@@ -61,6 +61,11 @@ class CourseClasses:
         student = signed_in_students(request).filter(course__meetings__room=room).first()
         return student.name if student else None
 
+    def roster_names(self, room: Classroom) -> dict[int, str]:
+        """Return the names of the students in the class's course, by person."""
+        students = Student.objects.filter(course__meetings__room=room, person__isnull=False)
+        return dict(students.order_by().values_list("person", "name"))
+
     def needs_code(self, request: HttpRequest, room: Classroom) -> bool:
         """Return whether a signed-in student still has to enter the class's code to be marked present."""
         meeting = Meeting.objects.filter(room=room, course__needs_class_code=True).first()

@@ -11,6 +11,7 @@ from django.utils.translation import gettext, gettext_noop
 
 from clusterlab.classroom.live import polls
 from clusterlab.classroom.members import student_work
+from clusterlab.classroom.members.real_names import names_for_staff
 from clusterlab.classroom.members.student_work import DISRUPTED, Work
 from clusterlab.classroom.models import Classroom, Member, Question, Vote
 from clusterlab.classroom.results import csv_export
@@ -100,7 +101,9 @@ def _spread(tally: dict[str, int], answers: dict[str, str]) -> list[Fields]:
 def _members(room: Classroom, questions: list[Fields]) -> Fields:
     sheet = load_sheet(room)
     steps = sheet.steps
-    members = list(room.members.order_by("name"))
+    members = list(room.members.all())
+    names = names_for_staff(room, members)
+    members.sort(key=lambda each: names[each.pk].casefold())
     found = Run.objects.filter(lesson=sheet.lesson, person__in=[each.person_id for each in members])
     runs = {run.person_id: run for run in found}
     work = student_work.load_work(room, sheet, members)
@@ -115,6 +118,7 @@ def _members(room: Classroom, questions: list[Fields]) -> Fields:
     for member in members:
         own = work[member.pk]
         row = {
+            "name": names[member.pk],
             **_attendance(room, member),
             **_position(runs.get(member.person_id), steps, own),
             **_answers(questions, [votes.get((member.pk, each["id"]), {}) for each in questions]),
@@ -151,7 +155,6 @@ def describe_challenge(outcome: str) -> str:
 def _attendance(room: Classroom, member: Member) -> Fields:
     late = int((member.joined_at - (room.started_at or member.joined_at)).total_seconds() // 60)
     return {
-        "name": member.name,
         "seat": member.seat,
         "removed": member.removed,
         "joined": member.joined_at,

@@ -14,6 +14,7 @@ from django.utils import timezone
 from clusterlab.classroom import limits
 from clusterlab.classroom.live import goals, lab_control, self_paced
 from clusterlab.classroom.members import presence, student_work
+from clusterlab.classroom.members.real_names import names_for_staff
 from clusterlab.classroom.models import Classroom, Member, Question
 from clusterlab.classroom.screens import learner_screen
 from clusterlab.content.lessons.registry import Lesson
@@ -66,7 +67,8 @@ def build_rows(
 ) -> list[Row]:
     """Return a row for each learner. `votes` holds the answers to the current question, by member."""
     seen = _look(room, sheet, members, votes)
-    return [_row(room, sheet, each, seen) for each in members]
+    names = names_for_staff(room, members)
+    return [_row(room, sheet, each, seen) | {"name": names[each.pk]} for each in members]
 
 
 def _look(
@@ -158,7 +160,6 @@ def _row(room: Classroom, sheet: Sheet, member: Member, seen: DashboardData) -> 
     is_disrupted = run is not None and run.pk in seen.disrupted
     return {
         "id": member.pk,
-        "name": member.name,
         "seat": member.seat,
         "here": is_here,
         "left": None if is_here else int(last),

@@ -10,6 +10,7 @@ from typing import Any
 from clusterlab.classroom.actions import cue_actions
 from clusterlab.classroom.live import bookmarks, goals, polls, self_paced
 from clusterlab.classroom.members import returns
+from clusterlab.classroom.members.real_names import names_for_staff
 from clusterlab.classroom.models import Classroom, Member, Question
 from clusterlab.classroom.permissions import ASSISTANT, INSTRUCTOR, ROLES, STAFF
 from clusterlab.classroom.screens import cue_views, stops
@@ -68,6 +69,9 @@ def build_states(room: Classroom, sheet: Sheet) -> dict[str, Fields]:
     }
     asked = _question(question, people) if question else None
     for_instructor = _for_instructor(room, sheet, current, told)
+    if room.lead:
+        name = names_for_staff(room, [room.lead])[room.lead.pk]
+        for_instructor["lead"] = {"id": room.lead.pk, "name": name}
     # The projector's link would let an assistant advance the class.
     extras = {
         INSTRUCTOR: for_instructor,

@@ -5,6 +5,7 @@ from django.http import HttpRequest, HttpResponse
 from django.utils.translation import gettext
 
 from clusterlab.accounts import visitors
+from clusterlab.classroom.members.real_names import names_for_staff
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.kubeapi import views as kubeconfigs
 from clusterlab.runtime.models import Link
@@ -25,9 +26,13 @@ def create_kubeconfig(request: HttpRequest, lab_id: str) -> HttpResponse:
 def list_kubeconfigs(request: HttpRequest, lab_id: str) -> HttpResponse:
     """List a lab's kubeconfigs. An instructor also sees which student holds each one."""
     link = kubeconfigs.find_link(request, lab_id)
-    names = Member.objects.filter(room__link=link).values_list("person", "name") if link else ()
+    holders: dict[int, str] = {}
+    for room in Classroom.objects.filter(link=link) if link else ():
+        members = list(room.members.all())
+        names = names_for_staff(room, members)
+        holders |= {each.person_id: names[each.pk] for each in members}
     in_class = _find_student(request, link) is not None
-    return kubeconfigs.list_kubeconfigs(request, lab_id, in_class, dict(names))
+    return kubeconfigs.list_kubeconfigs(request, lab_id, in_class, holders)
 
 
 def _find_student(request: HttpRequest, link: Link | None) -> Member | None:

@@ -10,7 +10,9 @@ from django.utils import timezone
 from clusterlab.accounts.models import Person
 from clusterlab.classroom import retention
 from clusterlab.classroom.members import transfer
-from clusterlab.classroom.models import Classroom, Member
+from clusterlab.classroom.models import Classroom, Member, ReturnRequest
+from clusterlab.classroom.permissions import STAFF
+from clusterlab.classroom.screens.snapshots import take_snapshot
 from clusterlab.courses.models import ASSISTANT, Attendance, Change, Meeting, Staff, Student
 from clusterlab.lessons.models import Run
 from tests.clusterlab.classroom.school import Hall
@@ -100,6 +102,39 @@ def test_nicknames_hide_roster_names_and_a_locked_class_counts_nobody(course, in
     assert enroll(course, "Student 02")[1].get(f"/join/{room.code}").status_code == 403
     assert "Student" not in room.members.get().name
     assert attended() == ["Student 01"]
+
+
+def test_only_staff_see_the_roster_names_behind_nicknames(course, instructor):
+    assert 'name="names"' in instructor.get("/teach").text
+    assert 'name="names"' not in instructor.get(f"/teach?course={course.id}").text
+    room = open_class(course, instructor, names="")
+    for name in ("Ana Kim", "Bo Lee", "Bo Lee"):
+        enroll(course, name)[1].get(f"/join/{room.code}")
+    Client().post(f"/join/{room.code}", {"name": "Guest"})
+    ana, one, other, _ = room.members.order_by("pk")
+    Classroom.objects.update(lead=ana)
+
+    snapshot = take_snapshot(room.id, has_wall=True)
+
+    names = {"Ana Kim", f"Bo Lee ({one.name})", f"Bo Lee ({other.name})", "Guest"}
+    assert {row["name"] for row in snapshot.rows.values()} == names
+    for role, state in snapshot.states.items():
+        assert ("Ana Kim" in str(state)) == (role in STAFF)
+    assert "Ana Kim" not in str(snapshot.yous)
+    assert "Ana Kim" not in instructor.get(f"/class/{room.id}/projector?k={room.secret}").text
+    for path in ("results", "results.csv"):
+        assert "Ana Kim" in instructor.get(f"/class/{room.id}/{path}").text
+
+
+def test_a_student_keeps_their_roster_name_in_another_browser(course, instructor):
+    room, (student, browser) = open_class(course, instructor, names=""), enroll(course)
+    browser.get(f"/join/{room.code}")
+    person = Person.new()[0]
+    moved = transfer.transfer_member(room, "a-node-dies", Member.objects.get(), person)
+    approval = {"status": ReturnRequest.APPROVED, "number": 1, "expires_at": 0}
+    room.returns.create(person=person, previous=student.person, match=moved, **approval)
+
+    assert student.name in instructor.get(f"/class/{room.id}/results.csv").text
 
 
 @pytest.mark.parametrize("keeps_progress", [True, False])
