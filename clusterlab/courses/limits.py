@@ -62,6 +62,8 @@ ROSTER_TITLE_ROWS_MAX = 50
 """Rows at the top of a roster file that are searched for its header."""
 ROSTER_BATCH_MAX = 200
 """Imported students that are saved in one transaction, while other writers wait."""
+IMPORT_UNDO_DAYS = 30
+"""How long a roster import can be undone."""
 ROSTER_COLUMNS_MAX = 200
 """Columns of a roster file that are searched for names, IDs and email addresses."""
 ROSTER_ROW_LINES_MAX = 50

@@ -89,6 +89,7 @@ urlpatterns = [
     path(f"{STAFF}/people", people.people),
     path(f"{STAFF}/people/add", people.add_student),
     path(f"{STAFF}/people/import", roster_import.import_roster),
+    path(f"{STAFF}/people/import/undo", roster_import.undo_import),
     path(f"{STAFF}/people/links.csv", people.download_links),
     path(f"{STAFF}/people/reissue", people.reissue_all_links),
     path(f"{STAFF}/people/keep-links", people.keep_links),

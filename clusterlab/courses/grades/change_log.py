@@ -10,6 +10,8 @@ EXTRA_TIME, ATTENDANCE, SIGN_IN_LINK = "extra-time", "attendance", "sign-in-link
 ADDED_TIME, EXTRA_ATTEMPT, ADMITTED = "added-time", "extra-attempt", "admitted"
 """Actions that concern one student."""
 ALL_SIGN_IN_LINKS = "all-sign-in-links"
+IMPORTED, IMPORT_UNDONE = "imported", "import-undone"
+"""Roster imports. The entries only have counts and dates, so they name no student."""
 REMOVED = "removed"
 """A student was removed. The entry must not say who, because their data is deleted."""
 DUE_DATE, POINTS, ITEMS, MINUTES = "due-date", "points", "items", "minutes"

@@ -44,6 +44,8 @@ SENTENCES = {
     log.SIGN_IN_LINK: gettext_noop("{author} issued {student} a new sign-in link."),
     log.ALL_SIGN_IN_LINKS: gettext_noop("{author} issued every student a new sign-in link."),
     log.REMOVED: gettext_noop("{author} removed a student from the course."),
+    log.IMPORTED: gettext_noop("{author} imported a roster: {after}."),
+    log.IMPORT_UNDONE: gettext_noop("{author} undid the roster import of {before}."),
     log.DROPPED: gettext_noop("{author} marked {student} as dropped."),
     log.MERGED: gettext_noop("{author} merged the duplicate entry “{before}” into {student}."),
     log.TRASHED: gettext_noop("{author} moved “{subject}” to Recently deleted."),
@@ -113,12 +115,14 @@ def _sentence(change: Change, course: Course) -> str:
 def _value(action: str, value: Any, course: Course) -> str:
     if value is None or (action == log.ATTEMPTS and not value):
         return gettext("(none)")
-    if action in (log.OPENING_DATE, log.DUE_DATE, log.EXTENSION):
+    if action in (log.OPENING_DATE, log.DUE_DATE, log.EXTENSION, log.IMPORT_UNDONE):
         return dates.format_time(datetime.fromtimestamp(value, UTC), course.zone)
     if action in (log.EXTRA_TIME, log.LATE_PENALTY):
         return f"{value}%"
     if action == log.CATEGORY:
         return categories.label(value)
+    if action == log.IMPORTED:
+        return str(gettext("%(new)s added, %(updated)s updated") % value)
     if action == log.WEIGHTS:
         return f"({categories.describe_weights(value)})"
     if isinstance(value, list):

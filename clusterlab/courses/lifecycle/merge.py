@@ -125,6 +125,8 @@ def _merge_records(staff: Staff, student: Student, duplicate: Student) -> dict[i
             )
         )
     duplicate.changes.update(student=student)
+    # Undoing an import must not delete an entry that now stands for both.
+    student.imported_rows.filter(before__isnull=True).delete()
     _move(duplicate.attendance.all(), student, "meeting")
     for record in _move(duplicate.lesson_records.all(), student, "lesson"):
         _merge_lesson(student.lesson_records.get(lesson=record.lesson), record)

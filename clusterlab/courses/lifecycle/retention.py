@@ -9,6 +9,7 @@ from django.db.models import Max
 from clusterlab.courses import dates, private_tasks
 from clusterlab.courses.lifecycle import removal, trash
 from clusterlab.courses.models import Adjustment, Assignment, Course
+from clusterlab.courses.roster import import_undo
 
 FOREVER_DAYS = 365_000
 """A longer period would overflow a date."""
@@ -38,6 +39,7 @@ def forget_courses() -> None:
     for assignment in Assignment.objects.filter(deleted_at__lte=trash.cutoff()):
         removal.delete_assignment(assignment)
     private_tasks.purge_unused()
+    import_undo.forget_expired()
     period = _period()
     if period is None:
         return

@@ -13,13 +13,20 @@ HEADINGS = {
     "first": "firstname givenname givennames forename first",
     "last": "lastname surname familyname last 성",
     "school_id": "studentid studentnumber studentno studentidnumber 학번 idnumber id번호 sisuserid "
-    "orgdefinedid schoolid matriculationnumber rollnumber rollno sid 학생번호 사번 id 아이디",
+    "orgdefinedid schoolid campusid universityid "
+    "matriculationnumber rollnumber rollno sid 학생번호 사번 id 아이디",
     "email": "email emailaddress studentemail mail 이메일 이메일주소 메일 메일주소 전자우편",
 }
-"""In order of preference, and written as `_simplify` returns them."""
+"""In order of preference, and written as `simplify` returns them."""
 CANVAS_COLUMNS = ("ID", "SIS User ID", "SIS Login ID", "Section")
 EMAIL = re.compile(r"[^\s@]+@[^\s@]+")
 STUDENT_ID = re.compile(r"[^\s@\d]*\d[^\s@]*")
+SOMEONE_ELSE = re.compile(
+    "parent|guardian|mother|father|emergency|advis|instructor|teacher|professor|faculty|tutor"
+    "|supervisor|manager|sponsor|보호자|부모|비상|교수|강사|담당|조교"
+)
+"""An address in such a column must never receive a student's sign-in link."""
+PERSONAL = re.compile("personal|private|home|alternat|secondary|other|개인|보조")
 HANGUL = re.compile("[가-힣]+")
 
 
@@ -28,7 +35,7 @@ def from_header(cells: list[str]) -> Columns:
     cells = cells[: limits.ROSTER_COLUMNS_MAX]
     if any(EMAIL.fullmatch(cell) or re.fullmatch(r"\w{0,3}\d{5,}", cell) for cell in cells):
         return {}
-    headings = [_simplify(cell) for cell in cells]
+    headings = [simplify(cell) for cell in cells]
     columns = {}
     for field, known in HEADINGS.items():
         if found := next((each for each in known.split() if each in headings), None):
@@ -46,7 +53,22 @@ def has_name(columns: Columns) -> bool:
     return bool(columns.keys() & {"name", "first", "last"})
 
 
-def _simplify(heading: str) -> str:
+def find_email(header: list[str], rows: list[list[str]]) -> Columns:
+    """Return a column such as "Campus Email" that holds the students' addresses, if there is one."""
+    headings = [cell[:100].casefold() for cell in header[: limits.ROSTER_COLUMNS_MAX]]
+    found = [
+        index
+        for index, heading in enumerate(headings)
+        if re.search("mail|메일", heading)
+        and not SOMEONE_ELSE.search(heading)
+        and any(EMAIL.fullmatch(row[index]) for row in rows if index < len(row))
+    ]
+    found.sort(key=lambda index: bool(PERSONAL.search(headings[index])))
+    return {"email": found[0]} if found else {}
+
+
+def simplify(heading: str) -> str:
+    """Return a heading in lowercase, without spaces, punctuation or remarks in parentheses."""
     plain = heading[:100].casefold().replace("#", "number")
     plain = re.sub(r"name\s*\((first|last)\)", r"\1name", plain)
     return re.sub(r"\([^()]*\)|[\W_]", "", plain)

@@ -4,7 +4,7 @@ import csv
 import io
 import re
 import unicodedata
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import islice
 from typing import NamedTuple
@@ -22,6 +22,15 @@ KOREAN_WORD = re.compile("[가-힣]{2}")
 """Accented letters can decode as a CP949 syllable, but not as two in a row. This test, unlike the one for
 lesson files, accepts the Hanja and symbols that Korean rosters often have."""
 SEPARATOR_LINE = re.compile(r'"?sep=([^\w"\r\n])"?[,;\t]*\s*', re.IGNORECASE)
+
+
+class Sheet(NamedTuple):
+    """A CSV file, pasted cells, or one sheet of a workbook."""
+
+    text: str
+    hidden_rows: Sequence[int] = ()
+    lacks_styles: bool = False
+    """It's from a workbook whose number formats, errors and hidden rows couldn't be read."""
 
 
 class Row(NamedTuple):

@@ -1,6 +1,7 @@
 """Turns the rows of a roster file into students' details, and notes what's wrong with each row."""
 
 import re
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from django.core.exceptions import ValidationError
@@ -11,7 +12,9 @@ from clusterlab.courses.roster import columns as roster_columns
 from clusterlab.courses.roster.columns import CANVAS_COLUMNS, EMAIL, STUDENT_ID, Columns
 from clusterlab.courses.roster.csv_file import Row, read_rows
 from clusterlab.courses.roster.forms import field_problem
+from clusterlab.courses.roster.header_rows import join_header
 from clusterlab.courses.roster.student_ids import unformat
+from clusterlab.courses.roster.withdrawals import find_withdrawn
 
 ROUNDED_NUMBER = re.compile(r"\d([.,]\d+)?E\+\d+", re.IGNORECASE)
 SUMMARY = re.compile(r"(total|count|합계|총원|총)\b.*|.*:.*", re.IGNORECASE)
@@ -74,12 +77,14 @@ def find_header(rows: list[Row]) -> tuple[Row | None, Columns]:
     )
 
 
-def read_roster(text: str, layout: Layout | None = None) -> Roster:
+def read_roster(text: str, layout: Layout | None = None, hidden_rows: Sequence[int] = ()) -> Roster:
     """Find the students in a file's text. Raise ValidationError if there are none.
 
     The result has no entries if the instructor still has to say which column has the names.
     """
     rows = read_rows(text)
+    if header := find_header(rows)[0]:
+        rows = join_header(rows, header)
     top = rows[: limits.ROSTER_TITLE_ROWS_MAX]
     header, columns = find_header(rows)
     if layout:
@@ -88,6 +93,7 @@ def read_roster(text: str, layout: Layout | None = None) -> Roster:
     if header:
         rows = [row for row in rows if row.number > header.number and row.cells != header.cells]
         canvas = _canvas_columns(header, rows)
+        columns = roster_columns.find_email(header.cells, [row.cells for row in rows]) | columns
         _adjust_for_canvas(columns, canvas, rows)
     else:
         columns = roster_columns.guess([row.cells for row in top])
@@ -97,6 +103,7 @@ def read_roster(text: str, layout: Layout | None = None) -> Roster:
     entries = [_entry(row, columns, canvas) for row in rows]
     if header:
         entries = [_check_width(*pair, header) for pair in zip(entries, rows, strict=True)]
+    entries = _flag_absent(entries, set(hidden_rows), find_withdrawn(rows, header, columns))
     if canvas:
         entries = [each for each in entries if not _is_canvas_extra(each)]
     formatted = {
@@ -166,10 +173,10 @@ def _entry(row: Row, columns: Columns, canvas: Columns) -> Entry:
         problem = gettext(
             "Excel rounded this ID. In the original file, format the column as a number with no decimals, and save it again."
         )
-    if ERROR_VALUE.fullmatch(school_id) or ERROR_VALUE.fullmatch(name):
+    if error := next(filter(ERROR_VALUE.fullmatch, (name, first, last, school_id, email)), None):
         problem = gettext(
-            "This row has a spreadsheet error in place of a name or an ID. Fix or clear that cell."
-        )
+            "This row has a spreadsheet error (%(error)s) in place of a name, an ID or an email address. Fix or clear that cell."
+        ) % {"error": error[:20]}
     if not email and (
         name.casefold() in TOTALS or (SUMMARY.fullmatch(name[:100]) and not school_id)
     ):
@@ -187,6 +194,19 @@ def _check_width(entry: Entry, row: Row, header: Row) -> Entry:
         "This row has more cells than the header. If a name contains a comma, put it in quotation marks."
     )
     return entry._replace(problem=problem)
+
+
+def _flag_absent(entries: list[Entry], hidden: set[int], withdrawn: dict[int, str]) -> list[Entry]:
+    """Flag the students who are in the file, but probably not in the course."""
+    is_hidden = gettext(
+        "This row is hidden or filtered out in the workbook. To import it, unhide it and upload the file again."
+    )
+    has_left = gettext(
+        "The file lists this student as “%(status)s”. If they’re already on the roster, mark them as dropped on their page."
+    )
+    problems = dict.fromkeys(hidden, is_hidden)
+    problems |= {row: has_left % {"status": status} for row, status in withdrawn.items()}
+    return [each._replace(problem=problems.get(each.row, each.problem)) for each in entries]
 
 
 def _flag_titles(entries: list[Entry]) -> None:

@@ -13,6 +13,7 @@ from clusterlab.courses import limits
 from clusterlab.courses.models import Staff
 from clusterlab.courses.roster import csv_file, workbook
 from clusterlab.courses.roster.columns import HEADINGS
+from clusterlab.courses.roster.csv_file import Sheet
 from clusterlab.courses.roster.entries import Layout, Roster, find_header, read_roster
 
 
@@ -20,12 +21,13 @@ class ImportForm(forms.Form):
     """A roster as a file, as pasted text, or as an earlier preview carries it."""
 
     roster: Roster
-    sheets: dict[str, str]
+    sheets: dict[str, Sheet]
     sheet: str
+    lacks_styles: bool
 
     def __init__(self, staff: Staff, *data: Any) -> None:
         super().__init__(*data)
-        self.staff, self.salt = staff, f"roster-source-{staff.course_id}"
+        self.staff, self.salt = staff, f"roster-sheets-{staff.course_id}"
         self.fields["file"] = forms.FileField(
             label=gettext("Excel or CSV file"),
             help_text=gettext("From Excel, Google Sheets, Moodle or Canvas. Up to 2 MB."),
@@ -47,9 +49,8 @@ class ImportForm(forms.Form):
             if self.sheet not in self.sheets:
                 self.sheet = max(self.sheets, key=self._count_headings)
             is_same_sheet = self.data.get("shown_sheet") == self.sheet
-            self.roster = read_roster(
-                self.sheets[self.sheet], self._layout() if is_same_sheet else None
-            )
+            text, hidden_rows, self.lacks_styles = self.sheets[self.sheet]
+            self.roster = read_roster(text, self._layout() if is_same_sheet else None, hidden_rows)
         except ValidationError as error:
             self.add_error("text" if self.data.get("text") and not self.files else "file", error)
 
@@ -57,11 +58,11 @@ class ImportForm(forms.Form):
         """Return the sheets for the page to carry, so that choosing columns needs no second upload."""
         return str(signing.dumps(self.sheets, salt=self.salt, compress=True))
 
-    def _read_sheets(self) -> dict[str, str]:
+    def _read_sheets(self) -> dict[str, Sheet]:
         if file := self.cleaned_data.get("file"):
             content = file.read()
             if not workbook.is_workbook(content):
-                return {"": csv_file.decode(content)}
+                return {"": Sheet(csv_file.decode(content))}
             if not try_consume_as(
                 f"user-{self.staff.user_id}", "workbook", limits.WORKBOOKS_PER_HOUR
             ):
@@ -70,15 +71,16 @@ class ImportForm(forms.Form):
                         "You’ve uploaded too many workbooks this hour. Copy the cells and paste them below."
                     )
                 )
-            return workbook.read_sheets(content) or {"": ""}
+            return workbook.read_sheets(content) or {"": Sheet("")}
         if text := self.cleaned_data["text"]:
-            return {"": text}
+            return {"": Sheet(text)}
         with suppress(signing.BadSignature):
-            return dict(signing.loads(self.data.get("source", ""), salt=self.salt))
+            sheets = signing.loads(self.data.get("source", ""), salt=self.salt)
+            return {name: Sheet(*fields) for name, fields in sheets.items()}
         raise ValidationError(gettext("Choose a file, or paste the list below."))
 
     def _count_headings(self, sheet: str) -> int:
-        top = self.sheets[sheet].splitlines(keepends=True)[: limits.ROSTER_TITLE_ROWS_MAX]
+        top = self.sheets[sheet].text.splitlines(keepends=True)[: limits.ROSTER_TITLE_ROWS_MAX]
         return len(find_header(csv_file.read_rows("".join(top)))[1])
 
     def _layout(self) -> Layout:

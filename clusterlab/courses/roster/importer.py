@@ -1,5 +1,6 @@
 """Matches a file's students with a course's roster, and saves the result. It never removes anyone."""
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass, field
@@ -10,9 +11,11 @@ from django.db.models import Count, Max
 from django.utils.translation import gettext
 
 from clusterlab.courses import limits
-from clusterlab.courses.models import Course, Student
+from clusterlab.courses.grades import change_log
+from clusterlab.courses.models import Course, Staff, Student
 from clusterlab.courses.roster import names, revocation, student_ids
 from clusterlab.courses.roster.entries import Entry
+from clusterlab.courses.roster.import_records import ImportedRow, RosterImport
 
 PROBLEM, UPDATED, NEW, UNCHANGED = OUTCOMES = ("problem", "updated", "new", "unchanged")
 FIELDS = ("name", "school_id", "email", "lms_columns")
@@ -46,6 +49,7 @@ def plan_import(course: Course, entries: list[Entry]) -> list[Step]:
     _match(steps, students, lambda each: each.lms_columns.get("ID"))
     _match(steps, students, lambda each: each.email.casefold())
     _match(steps, students, lambda each: each.school_id and (_bare_id(each), _bare_name(each)))
+    _match(steps, [each for each in students if each.school_id.isdecimal()], _digits_and_name)
     _match_names(steps, students)
     _flag_similar_ids(steps, students)
     room = limits.STUDENTS_MAX - len(students)
@@ -54,15 +58,24 @@ def plan_import(course: Course, entries: list[Entry]) -> list[Step]:
             _compare(step, step.student)
         elif not step.problem and (room := room - 1) < 0:
             step.problem = course_is_full()
+    # The preview links a skipped row to its student, such as one who has withdrawn.
+    by_id = {each.school_id: each for each in students if each.school_id}
+    for step in steps:
+        if step.entry.problem:
+            step.student = by_id.get(step.entry.school_id)
     return steps
 
 
-def apply_import(course: Course, entries: list[Entry]) -> Counter[str]:
-    """Save the rows that have no problem, and count the outcomes."""
+def apply_import(staff: Staff, entries: list[Entry]) -> Counter[str]:
+    """Save and log the rows that have no problem, and count the outcomes."""
+    course, record = staff.course, RosterImport(course=staff.course)
     version, steps = _version(course), plan_import(course, entries)
     counts = Counter(step.outcome for step in steps)
-    while not _save(course, steps, version):
+    while not _save(staff, record, steps, version):
         version, steps = _version(course), plan_import(course, entries)
+    if not record.pk and unverified(steps):
+        # The file confirms the students who joined by link, even though their details are right.
+        _begin(staff, record, steps)
     return counts
 
 
@@ -89,18 +102,37 @@ def _version(course: Course) -> object:
     return course.all_students.aggregate(Count("id"), Max("id"))
 
 
-def _save(course: Course, steps: list[Step], version: object) -> bool:
+@transaction.atomic
+def _begin(staff: Staff, record: RosterImport, steps: list[Step]) -> None:
+    """Log an import. The first one turns off the join link, which would let anyone add to the school's list."""
+    if not staff.course.imports.exists():
+        Course.objects.filter(pk=staff.course_id).update(is_open=False)
+    record.save()
+    counts = Counter(step.outcome for step in steps)
+    change_log.record(
+        staff, change_log.IMPORTED, after={NEW: counts[NEW], UPDATED: counts[UPDATED]}
+    )
+
+
+def _save(staff: Staff, record: RosterImport, steps: list[Step], version: object) -> bool:
     """Save in short transactions. Stop and return False if someone else changes the roster."""
+    course = staff.course
     for outcome in (UPDATED, NEW):
-        waiting = (_student(course, step) for step in steps if step.outcome == outcome)
+        waiting = (step for step in steps if step.outcome == outcome)
         while batch := list(islice(waiting, limits.ROSTER_BATCH_MAX)):
             with transaction.atomic():
                 lock_roster(course)
                 if _version(course) != version:
                     return False
+                if not record.pk:
+                    _begin(staff, record, steps)
+                students = [_student(course, step) for step in batch]
                 # An upsert is many times faster than bulk_update.
                 Student.objects.bulk_create(
-                    batch, update_conflicts=True, unique_fields=["id"], update_fields=FIELDS
+                    students, update_conflicts=True, unique_fields=["id"], update_fields=FIELDS
+                )
+                ImportedRow.objects.bulk_create(
+                    _imported_row(record, *pair) for pair in zip(batch, students, strict=True)
                 )
                 version = _version(course)
     return True
@@ -109,6 +141,14 @@ def _save(course: Course, steps: list[Step], version: object) -> bool:
 def _student(course: Course, step: Step) -> Student:
     details = {name: getattr(step.student or step.entry, name) for name in FIELDS} | step.changes
     return Student(pk=step.student and step.student.pk, course_id=course.pk, **details)
+
+
+def _imported_row(record: RosterImport, step: Step, saved: Student) -> ImportedRow:
+    row = ImportedRow(roster_import=record, student_id=saved.pk, after=step.changes)
+    if step.student:
+        row.before = {name: getattr(step.student, name) for name in step.changes}
+        row.was_self_enrolled = step.student.is_self_enrolled
+    return row
 
 
 def lock_roster(course: Course) -> None:
@@ -128,6 +168,12 @@ def _bare_id(person: Entry | Student) -> str:
 
 def _bare_name(person: Entry | Student) -> str:
     return names.name_key(person.name)
+
+
+def _digits_and_name(person: Entry | Student) -> tuple[str, str] | None:
+    """Return a key that matches S0001234 with 1234, the same cell without its number format."""
+    digits = re.sub(r"\D", "", person.school_id).lstrip("0")
+    return (digits, _bare_name(person)) if digits else None
 
 
 def _unmatched(steps: list[Step]) -> list[Step]:
@@ -196,6 +242,10 @@ def _compare(step: Step, student: Student) -> None:
             )
         elif entry.school_id and student.school_id and not is_same_id:
             step.problem = gettext("Another student already has this email address.")
+        elif entry.email and student.email and entry.email.casefold() != student.email.casefold():
+            step.problem = gettext(
+                "This ID belongs to a student with a different name and email address. If it’s the same person, correct their name on their page, and import again."
+            )
     if student.dropped_at:
         step.problem = gettext(
             "This student is marked as dropped. To bring them back, reinstate them on their page."

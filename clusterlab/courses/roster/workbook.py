@@ -1,16 +1,19 @@
-"""Reads the sheets of an .xlsx or .xls file, within limits on size, memory and time."""
+"""Reads the sheets of a workbook, within limits on size, memory and time."""
 
 import io
 import json
 import subprocess
 import sys
 import zipfile
+from pathlib import Path
 
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext
 
+import clusterlab
 from clusterlab.courses import limits
 from clusterlab.courses.roster import workbook_reader
+from clusterlab.courses.roster.csv_file import Sheet
 
 XLSX, XLS = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
 """The first bytes of each format."""
@@ -21,8 +24,8 @@ def is_workbook(content: bytes) -> bool:
     return content.startswith((XLSX, XLS))
 
 
-def read_sheets(content: bytes) -> dict[str, str]:
-    """Return each visible sheet that has cells as CSV text, by name. Raise ValidationError if that fails."""
+def read_sheets(content: bytes) -> dict[str, Sheet]:
+    """Return each visible sheet that has cells, by name. Raise ValidationError if that fails."""
     if content.startswith(XLSX) and _unpacked_bytes(content) > limits.WORKBOOK_UNPACKED_BYTES_MAX:
         raise _too_large()
     budget = (
@@ -30,18 +33,23 @@ def read_sheets(content: bytes) -> dict[str, str]:
         limits.WORKBOOK_CHARACTERS_MAX,
         limits.WORKBOOK_SHEETS_MAX,
     )
-    command = [sys.executable, "-P", workbook_reader.__file__, *map(str, budget)]
+    command = [sys.executable, "-m", workbook_reader.__name__, *map(str, budget)]
     try:
         result = subprocess.run(
-            command, input=content, capture_output=True, timeout=limits.WORKBOOK_READ_S, check=False
+            command,
+            input=content,
+            capture_output=True,
+            timeout=limits.WORKBOOK_READ_S,
+            cwd=Path(clusterlab.__file__).parent.parent,
+            check=False,
         )
-    except subprocess.TimeoutExpired:
-        raise _too_large() from None
-    if result.returncode < 0 or result.returncode == workbook_reader.TOO_LARGE:
-        raise _too_large()
-    if result.returncode:
-        raise _unreadable()
-    return dict(json.loads(result.stdout))
+        output, status = result.stdout, result.returncode
+    except subprocess.TimeoutExpired as timeout:
+        output, status = timeout.stdout or b"", workbook_reader.TOO_LARGE
+    # The plain values come first, so they're usable even if the reader failed on the styles.
+    if lines := output.split(b"\n")[:-1]:
+        return {name: Sheet(*fields) for name, fields in json.loads(lines[-1]).items()}
+    raise _too_large() if status < 0 or status == workbook_reader.TOO_LARGE else _unreadable()
 
 
 def _unpacked_bytes(content: bytes) -> int:

@@ -15,7 +15,7 @@ from clusterlab.courses.access import for_instructors, for_staff
 from clusterlab.courses.grades import change_log, scoring
 from clusterlab.courses.lifecycle import removal, trash
 from clusterlab.courses.models import Course, Staff, Student
-from clusterlab.courses.roster import names, revocation
+from clusterlab.courses.roster import import_undo, names, revocation
 from clusterlab.courses.roster.forms import StudentForm, labels
 from clusterlab.courses.roster.importer import course_is_full, lock_roster
 from clusterlab.courses.views.exam_confirmation import protects_running_exams
@@ -42,6 +42,7 @@ def people(request: HttpRequest, staff: Staff) -> HttpResponse:
     if staff.is_instructor:
         link = absolute_url(request, f"/enroll/{staff.course.join_secret}")
         context["join_link"] = link
+        context["last_import"] = import_undo.undoable(staff.course)
         if join_url.site_url(request):
             context["qr_code"] = join_url.render_qr_code(link)
         else:

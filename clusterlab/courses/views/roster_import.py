@@ -1,4 +1,4 @@
-"""The pages that preview and import a roster."""
+"""The pages that preview and import a roster, and undo an import."""
 
 from collections import Counter
 from typing import Any
@@ -7,13 +7,13 @@ from django.core import signing
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext
-from django.views.decorators.http import require_http_methods
+from django.views.decorators.http import require_http_methods, require_POST
 
 from clusterlab.classroom.views import flash
 from clusterlab.courses import limits
 from clusterlab.courses.access import for_instructors
-from clusterlab.courses.models import Staff
-from clusterlab.courses.roster import importer
+from clusterlab.courses.models import Course, Staff
+from clusterlab.courses.roster import import_undo, importer
 from clusterlab.courses.roster.entries import Entry, Roster
 from clusterlab.courses.roster.import_forms import ColumnsForm, ImportForm
 from clusterlab.courses.views.pages import render_staff_page
@@ -33,6 +33,28 @@ def import_roster(request: HttpRequest, staff: Staff) -> HttpResponse:
     return render_staff_page(request, staff, "roster_import.html", context, status)
 
 
+@require_POST
+@for_instructors
+def undo_import(request: HttpRequest, staff: Staff) -> HttpResponse:
+    """Undo the latest import. The form names it, so that a second click doesn't undo the one before."""
+    record = import_undo.undoable(staff.course)
+    if record is None or request.POST.get("import") != str(record.pk):
+        message = gettext(
+            "That import was already undone, has expired, or is no longer the latest one."
+        )
+        flash.add(request, message, True)
+        return redirect(f"{staff.course.url}/people")
+    counts = import_undo.undo(staff, record)
+    message = gettext("Import undone: %(removed)s removed, %(restored)s restored.")
+    flash.add(request, message % counts)
+    if counts["kept"]:
+        message = gettext(
+            "Some students were kept (%(kept)s), because they’ve signed in, have records, or their details have changed since. Check the roster, and drop anyone who doesn’t belong."
+        )
+        flash.add(request, message % counts)
+    return redirect(f"{staff.course.url}/people")
+
+
 def _salt(staff: Staff) -> str:
     return f"roster-{staff.course_id}"
 
@@ -46,7 +68,6 @@ def _preview(staff: Staff, roster: Roster) -> dict[str, Any]:
         is_sampled = outcome in (importer.NEW, importer.UNCHANGED)
         group = [step for step in steps if step.outcome == outcome]
         shown += group[: limits.PEOPLE_PER_PAGE_MAX] if is_sampled else group
-    # calamine reads a cell with an error, such as #N/A, as an empty one.
     without_id = [step.entry.row for step in steps if not step.problem and not step.entry.school_id]
     return {
         "roster": roster,
@@ -69,11 +90,16 @@ def _confirm(request: HttpRequest, staff: Staff) -> HttpResponse:
         flash.add(request, gettext("That preview is no longer valid. Choose the file again."), True)
         return redirect(request.path)
     entries = [Entry(*row) for row in rows]
-    counts = importer.apply_import(staff.course, entries)
+    counts = importer.apply_import(staff, entries)
     message = gettext(
         "Roster imported: %(new)s added, %(updated)s updated, %(unchanged)s unchanged, %(problem)s skipped."
     )
     flash.add(request, message % counts)
+    if staff.course.is_open and Course.objects.filter(pk=staff.course_id, is_open=False).exists():
+        message = gettext(
+            "The join link is now off, so only students on the roster can sign in. You can turn it on in Settings."
+        )
+        flash.add(request, message)
     if "new_links" in request.POST and importer.replace_unverified_links(staff.course, entries):
         message = gettext(
             "The students who joined by link were signed out. Download the sign-in links, and send each student their new link."

@@ -56,6 +56,7 @@ def _collect(student: Student) -> dict[str, Any]:
         "changes": student.changes.values(
             "at", "author", "action", "subject", "before", "after", "note"
         ),
+        "imports": student.imported_rows.values("before", "after", at=F("roster_import__at")),
         "lessons": student.lesson_records.values(
             "lesson",
             "completed_at",

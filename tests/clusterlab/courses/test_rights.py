@@ -90,6 +90,7 @@ RIGHTS = {
     f"POST {C}/people/keep-links": INSTRUCTORS,
     f"GET POST {C}/people/add": INSTRUCTORS,
     f"GET POST {C}/people/import": INSTRUCTORS,
+    f"POST {C}/people/import/undo": INSTRUCTORS,
     f"POST {C}/people/<student_id>/edit": INSTRUCTORS,
     f"POST {C}/people/<student_id>/reissue": INSTRUCTORS,
     f"POST {C}/people/<student_id>/remove": INSTRUCTORS,

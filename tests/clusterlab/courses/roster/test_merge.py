@@ -39,7 +39,7 @@ def pair():
 def test_a_merge_accounts_for_every_table_that_refers_to_a_student():
     assert {each.name for each in Student._meta.related_objects} == {
         *("adjustments", "attendance", "changes", "lesson_records", "submissions"),
-        *("sign_ins", "ended_sign_ins", "lti_member"),
+        *("sign_ins", "ended_sign_ins", "lti_member", "imported_rows"),
     }
 
 

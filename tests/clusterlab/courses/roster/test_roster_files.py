@@ -154,3 +154,50 @@ def test_a_row_with_too_many_cells_is_reported():
 @pytest.mark.parametrize("footer", ["Total: 1 student", "총 1명", "Printed: Dec 27"])
 def test_a_footer_is_not_a_student(footer):
     assert list(problems(f"Name;ID\nStudent 01;001\n{footer};")) == [3]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "ID,Name,,Email\n,Last,First,\n7,Kim,Ana,a@b.edu",
+        "ID,Student Name,,,Email\n,Given,Middle,Family,\n7,Ana,B,Kim,a@b.edu",
+        "Student,,,Contact\nID,Last,First,Email\n7,Kim,Ana,a@b.edu",
+        "학번,학생 정보,\n,성명,이메일\n7,Ana Kim,a@b.edu",
+        "명단\n학번,성명,,이메일\n,영문,한글,\n7,Other,Ana Kim,a@b.edu\n학번,성명,,이메일\n,영문,한글,",
+        "ID,Name,Email,\n,,Personal,Campus\n7,Ana Kim,a@home.com,a@b.edu",
+        "학번,성명,이메일,출석,\n,,,1주,2주\n7,Ana Kim,a@b.edu,O,O",
+        "Name,Campus ID,Advisor Email,Personal Email,Campus Email\nAna Kim,7,p@b.edu,a@home.com,a@b.edu",
+        "성명,학번,보호자 이메일,메일 수신,학교 이메일\nAna Kim,7,p@b.edu,Y,a@b.edu",
+    ],
+)
+def test_registrars_headers(text):
+    assert students(text) == [("Ana Kim", "7", "a@b.edu")]
+    assert not problems(text)
+
+
+@pytest.mark.parametrize("row", ["Sid,,", "Ana,7,Student", "Ana,,English"])
+def test_the_first_student_is_not_taken_for_a_second_header_row(row):
+    assert len(students(f"Name,ID,\n{row}\nBo,8,")) == 2
+
+
+@pytest.mark.parametrize(
+    ("heading", "gone", "staying"),
+    [
+        ("Status", "Withdrawn", "Enrolled"),
+        ("Registration Status", "**Web Drop**", "Not withdrawn"),
+        ("Enrollment", "W", "Waitlisted"),
+        ("Notes", "Dropped 2026-03-09", "Dropped a laptop"),
+        ("학적상태", "휴학", "휴학 후 복학"),
+        ("비고", "수강 철회", "재수강"),
+        ("철회 여부", "Y", "N"),
+    ],
+)
+def test_withdrawn_students_are_flagged(heading, gone, staying):
+    text = f"Name,ID,{heading},Section\nA,1,{gone},\nB,2,{staying},W"
+
+    assert "mark them as dropped" in problems(text)[2]
+    assert students(text) == [("B", "2", "")]
+
+
+def test_an_error_in_part_of_a_name_is_flagged():
+    assert "#REF!" in problems("First name,Last name\nAna,#REF!")[2]

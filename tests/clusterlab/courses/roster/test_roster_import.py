@@ -2,6 +2,7 @@
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.test import Client
 
 from clusterlab.courses import limits
 from clusterlab.courses.roster import importer
@@ -56,11 +57,11 @@ def test_an_import_that_another_one_overtakes_adds_nobody_twice(site, monkeypatc
     def plan_and_fall_behind(*arguments):
         steps = plan(*arguments)
         monkeypatch.setattr(importer, "plan_import", plan)
-        importer.apply_import(site.course, entries[:1])
+        importer.apply_import(site.course.staff.get(), entries[:1])
         return steps
 
     monkeypatch.setattr(importer, "plan_import", plan_and_fall_behind)
-    importer.apply_import(site.course, entries)
+    importer.apply_import(site.course.staff.get(), entries)
 
     assert site.roster() == [("A", "", ""), ("B", "", "")]
 
@@ -97,6 +98,45 @@ def test_an_email_address_does_not_turn_one_student_into_another(site):
     assert "Another student" in site.run("Name,ID,Email\nB,2,a@x.edu")[2]
     assert "row 3" in site.run("Name,ID,Email\nB,2,a@x.edu\nA,1,")[2]
     assert site.roster() == [("A", "1", "a@x.edu")]
+
+
+def test_a_known_id_with_another_name_and_email_is_skipped(site):
+    site.run("Name,ID,Email\nAna,1,a@x.edu\nBo,2,b@x.edu\nCy,3,c@x.edu")
+
+    outcomes = site.run("Name,ID,Email\nZoe,1,z@x.edu\nBob,2,B@x.edu\nCy,3,cy@x.edu")
+
+    assert "different name and email" in outcomes[2]
+    assert outcomes[3] == outcomes[4] == "updated"
+    assert site.roster()[0] == ("Ana", "1", "a@x.edu")
+
+
+def test_a_withdrawn_student_on_the_roster_is_linked_but_not_dropped(site):
+    student, _ = enroll(site.course, "Ana", "1")
+
+    preview = site.preview("Name,ID,Status\nAna,1,Withdrawn")
+    site.confirm(preview)
+
+    assert f'/people/{student.pk}"' in preview.text
+    assert site.roster() == [("Ana", "1", "")]
+
+
+@pytest.mark.parametrize("has_joined", [False, True])
+def test_only_the_first_import_turns_off_the_join_link(site, has_joined):
+    if has_joined:
+        site.course.students.create(name="Ana", is_self_enrolled=True)
+
+    def can_join(name):
+        Client().post(f"/enroll/{site.course.join_secret}", {"name": name})
+        return site.course.students.filter(name=name).exists()
+
+    site.run("Name\nAna")
+    assert "join link is now off" in site.client.get(f"{site.course.url}/people").text
+    assert not can_join("Stranger")
+
+    settings = {"title": "Course", "time_zone": "UTC", "is_open": "on"}
+    site.client.post(f"{site.course.url}/settings", settings)
+    site.run("Name\nBo")
+    assert can_join("Auditor")
 
 
 def test_typing_an_id_does_not_earn_its_identity(site):

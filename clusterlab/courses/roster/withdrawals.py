@@ -1,0 +1,39 @@
+"""Recognizes the students whom a registrar's list marks as no longer taking the course."""
+
+import re
+
+from clusterlab.courses import limits
+from clusterlab.courses.roster.columns import Columns, simplify
+from clusterlab.courses.roster.csv_file import Row
+
+STATUS_HEADING = re.compile(
+    "status|enrol|registration|remark|note|comment|상태|학적|수강|비고|구분"
+)
+WITHDRAWN = re.compile(
+    r"(course|student|web|late|officially)?"
+    r"(withdr(awn?|ew|awal)|drop(ped)?(out|delete|course)?|cancell?ed|inactive|suspended"
+    r"|(not|un|dis)enrolled|(not|de|un)registered|leaveofabsence|onleave)"
+    r"|(수강|수강신청|등록|일반|군|군입대|입대|질병|미등록)?(철회|취소|포기|휴학|자퇴|제적|퇴학)(생|중|함|됨|완료)?"
+)
+"""A whole cell, as `simplify` returns it and without dates. "Not withdrawn" and "휴학 후 복학" don't match."""
+CODES = ("w", "wd")
+"""These only count under a heading, because they could also be a section."""
+YES = ("y", "yes", "true", "x", "o", "예", "네")
+
+
+def find_withdrawn(rows: list[Row], header: Row | None, used: Columns) -> dict[int, str]:
+    """Return the status of each student who has withdrawn, as the file words it, by row number."""
+    headings = [simplify(cell) for cell in header.cells] if header else []
+    found = {}
+    for index in set(range(limits.ROSTER_COLUMNS_MAX)) - set(used.values()):
+        heading = headings[index] if index < len(headings) else ""
+        is_yes_or_no = WITHDRAWN.fullmatch(heading.removesuffix("여부"))
+        if header and not is_yes_or_no and not STATUS_HEADING.search(heading):
+            continue
+        for row in (row for row in rows if index < len(row.cells)):
+            word = re.sub(r"\d", "", simplify(row.cells[index]))
+            if WITHDRAWN.fullmatch(word) or (header and word in CODES):
+                found[row.number] = row.cells[index][:60]
+            elif header and is_yes_or_no and word in YES:
+                found[row.number] = header.cells[index][:60]
+    return found
