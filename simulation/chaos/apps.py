@@ -7,6 +7,7 @@ from simulation.chaos.report import App, reason
 from simulation.kernel.messages import Message
 from simulation.kernel.reasons import Reason
 from simulation.kube.kubelet.assumptions import assumptions_of
+from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
@@ -58,6 +59,15 @@ def wanted_pods(workload: Workload) -> int:
     return getattr(workload.obj.spec, "replicas", scheduled)
 
 
+def find_autoscaler(world: World, workload: Workload) -> HorizontalPodAutoscaler | None:
+    """Return the autoscaler that sets a workload's replicas."""
+    for each in world.store.list(HorizontalPodAutoscaler):
+        target = each.spec.scale_target_ref
+        if f"{each.metadata.namespace}/{target.kind}/{target.name}" == workload.key:
+            return each
+    return None
+
+
 def user_workloads(world: World) -> list[Workload]:
     """Return the workloads that don't belong to the cluster itself."""
     return [
@@ -102,12 +112,15 @@ def find_apps(world: World, notes: list[Reason]) -> list[App]:
     """Return the table's columns. A broken route that leads to no workload gets its own column."""
     workloads = {each.key: each for each in tested_workloads(world)}
     errors: dict[str, Reason] = {}
+    waits: dict[str, Reason] = {}
     for key, problem, is_error in read_problems(world):
         # A route without pods is only a warning while it has no traffic.
         if problem.key == "problem-no-replicas" or (is_error and problem.key not in MISSING_ADDONS):
             errors.setdefault(key, problem)
         else:
             notes.append(problem)
+            waits |= {key: problem} if problem.key == "problem-init-waiting" else {}
+    errors |= {key: why for key, why in waits.items() if key in errors}
     services: dict[str, list[str]] = {key: [] for key in workloads}
     for service, selected in workloads_by_service(world).items():
         for each in selected:

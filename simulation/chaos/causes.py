@@ -1,10 +1,9 @@
 """Explains why an app is failing, from the state of its lab at that moment."""
 
-from simulation.chaos.apps import find_workload, is_live, pods_of, wanted_pods
+from simulation.chaos.apps import find_autoscaler, find_workload, is_live, pods_of, wanted_pods
 from simulation.chaos.report import DRAIN, NODE, ROLLOUT, TRAFFIC, ZONE, App, reason
 from simulation.kernel.reasons import Reason
 from simulation.kube.network.traffic import endpoint_gaps
-from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import PodDisruptionBudget
 from simulation.kube.objects.workload import Deployment
@@ -58,7 +57,7 @@ def _explain_no_pods(world: World, kind: str, app: App, workload: Workload) -> R
     if kind == DRAIN:
         if app.ready == 1:
             return reason("drain-only-pod", app=name)
-        budgets = _budgets(world, workload.pods[0]) if workload.pods else []
+        budgets = budgets_of(world, workload.pods[0]) if workload.pods else []
         if budgets:
             return reason("loose-budget", app=name, budget=budgets[0].metadata.name)
         return reason("no-budget", app=name)
@@ -71,10 +70,8 @@ def _explain_no_pods(world: World, kind: str, app: App, workload: Workload) -> R
 
 
 def _explain_surge(world: World, name: str, workload: Workload, live: int) -> Reason:
-    for autoscaler in world.store.list(HorizontalPodAutoscaler):
-        target, most = autoscaler.spec.scale_target_ref, autoscaler.spec.max_replicas
-        if f"{autoscaler.metadata.namespace}/{target.kind}/{target.name}" != workload.key:
-            continue
+    if autoscaler := find_autoscaler(world, workload):
+        most = autoscaler.spec.max_replicas
         if any(not each.spec.node_name for each in workload.pods):
             return reason("no-room", app=name)
         if live >= most:
@@ -90,7 +87,7 @@ def explain_blocked_drain(world: World, app: App, node: str) -> Reason | None:
     pod = next((each for each in pods if each.spec.node_name == node), None)
     if pod is None:
         return None
-    budgets = _budgets(world, pod)
+    budgets = budgets_of(world, pod)
     if not is_active(pod) or not budgets:
         return reason("drain-slow", app=app.name, node=node)
     status, names = budgets[0].status, ", ".join(each.metadata.name for each in budgets)
@@ -98,7 +95,8 @@ def explain_blocked_drain(world: World, app: App, node: str) -> Reason | None:
     return reason("two-budgets" if budgets[1:] else key, app=app.name, node=node, budget=names)
 
 
-def _budgets(world: World, pod: Pod) -> list[PodDisruptionBudget]:
+def budgets_of(world: World, pod: Pod) -> list[PodDisruptionBudget]:
+    """Return the budgets that select a pod."""
     return [
         each
         for each in world.store.list(PodDisruptionBudget)

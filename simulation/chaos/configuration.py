@@ -12,9 +12,10 @@ from simulation.kube.world import World
 
 
 def image_name(container: Container) -> str:
-    """Return the last part of an image's repository, such as "etcd"."""
+    """Return the last part of an image's repository, such as "etcd", or "mssql-server" for mssql/server."""
     reference = parse_reference(container.image)
-    return reference.path.rpartition("/")[2] if reference else ""
+    *above, name = reference.path.split("/") if reference else [""]
+    return f"{above[-1]}-{name}" if name == "server" and above else name
 
 
 def environment_of(world: World, pod: Pod, container: Container) -> dict[str, str]:

@@ -25,7 +25,11 @@ STORES = {
     "cockroach(db)?": "/cockroach/cockroach-data",
     "couchdb": "/opt/couchdb/data",
     "influxdb": "/var/lib/influxdb2",
-    "minio|neo4j|zookeeper|redis|valkey": "/data",
+    "jenkins": "/var/jenkins_home",
+    "prometheus": "/prometheus",
+    "nexus3": "/nexus-data",
+    "uptime-kuma": "/app/data",
+    "forgejo|gitea|minio|neo4j|redis|valkey|vaultwarden(-server)?|zookeeper": "/data",
 }
 """Patterns for the end of an image's name, and where such an image keeps its data by default."""
 DIRECTORY_BY_PORT = {
@@ -46,6 +50,10 @@ DIRECTORY_SETTING = re.compile(
 NO_SNAPSHOTS = re.compile(r"""(?:^|--)\s*save\s+(?:""|'')""", re.MULTILINE)
 APPEND_ONLY = re.compile(r"^[^#\n]*appendonly\W+yes", re.MULTILINE)
 EVICTS_ANY_KEY = re.compile(r"(?:^|--)\s*maxmemory-policy\W+allkeys", re.MULTILINE)
+RUNS_A_CLIENT = re.compile(r"dump|-cli\b|psql|mongosh|kafka-(console|topics)|\bsleep\b")
+RUNS_A_SERVER = re.compile(
+    r"\b(mysqld|mariadbd|mongod|etcd|(redis|valkey|rabbitmq|minio)[ -]server)\s|entrypoint"
+)
 REDIS = re.compile("redis|valkey")
 
 
@@ -104,8 +112,9 @@ def list_data_volumes(world: World, pod: Pod) -> Iterator[DataVolume]:
 def _default_directory(container: Container) -> str:
     """Return "" unless a container runs a store's server. The same image often runs a client or a Sentinel."""
     name, words = image_name(container), " ".join((*container.command, *container.args))
+    is_other = container.command and (not container.ports or RUNS_A_CLIENT.search(words))
     if (
-        container.command and not container.ports
+        is_other and not RUNS_A_SERVER.search(f"{words} ")
     ) or "sentinel" in f"{name} {container.name} {words}":
         return ""
     found = [path for names, path in STORES.items() if re.fullmatch(rf"(.*[-_])?({names})", name)]

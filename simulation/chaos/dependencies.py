@@ -26,6 +26,8 @@ class Address(NamedTuple):
     port: int
     is_certain: bool
     """Whether it can only be a host in the cluster, as in `http://api` or `api.shop.svc`."""
+    pod: str = ""
+    """One pod of a headless Service, as in `db-0.db`."""
 
 
 def list_addresses(world: World, pod: Pod) -> Iterator[Address]:
@@ -40,17 +42,17 @@ def list_addresses(world: World, pod: Pod) -> Iterator[Address]:
                 is_certain = ".svc" in name or bool(
                     is_host and "." not in name and name != "localhost"
                 )
-                if is_in_url or is_named or is_certain or host["port"]:
-                    for key in _service_keys(name, pod.metadata.namespace):
-                        yield Address(key, int(host["port"] or 0), is_certain)
+                is_pattern = value[host.end("name") :][:1] in ("$", "{", "%", "*")
+                if (is_in_url or is_named or is_certain or host["port"]) and not is_pattern:
+                    for key, member in _service_keys(name, pod.metadata.namespace):
+                        yield Address(key, int(host["port"] or 0), is_certain, member)
 
 
-def _service_keys(host: str, namespace: str) -> Iterator[str]:
+def _service_keys(host: str, namespace: str) -> Iterator[tuple[str, str]]:
     labels = host.partition(".svc")[0].rstrip(".").split(".")
-    # One pod of a headless Service, such as db-0.db
-    labels = labels[1:] if len(labels) > 1 and re.search(r"-\d+$", labels[0]) else labels
+    pod = labels.pop(0) if len(labels) > 1 and re.search(r"-\d+$", labels[0]) else ""
     if len(labels) <= 2:
-        yield f"{labels[1] if labels[1:] else namespace}/{labels[0]}"
+        yield f"{labels[1] if labels[1:] else namespace}/{labels[0]}", pod
 
 
 def find_down_dependencies(apps: list[App], down: Collection[str]) -> dict[str, str]:

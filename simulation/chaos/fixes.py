@@ -53,13 +53,15 @@ _CHANGES = {
 }
 CHANGES = {key: change for keys, change in _CHANGES.items() for key in keys.split()}
 ONE_POD = ("only-pod", "drain-only-pod", "rollout-only-pod", "recreate")
-NO_SPARE = ("bare-pod", "max-unavailable", "stuck-rollout")
+NO_SPARE = ("bare-pod", "max-unavailable")
 TOGETHER = ("no-budget", "one-node", "one-zone-app", "stuck-rollout", "waiting-budget")
 
 
 def suggest(app: App, cause: Reason) -> Change | None:
     """Return the change that removes a cause, if there's a usual one."""
     key, params = cause.key.removeprefix("chaos-"), cause.params
+    if key == "stuck-rollout" and app.shared_disk and app.wanted == 1:
+        return CHANGES["two-writers"]
     if (app.has_data or app.has_claim) and app.wanted == 1 and key in (*ONE_POD, *NO_SPARE):
         # A second replica would have its own data, or would wait for the first one's disk.
         return Change(ACCEPT, "", "replicate")
@@ -68,16 +70,22 @@ def suggest(app: App, cause: Reason) -> Change | None:
     if app.is_pinned and key in (*TOGETHER, *ONE_POD[:3]):
         return Change(f"{POD}.nodeSelector", "kubernetes.io/hostname", "unpin")
     if key in ONE_POD[:3] or (app.wanted == 1 and key in ("strict-budget", "max-unavailable")):
-        return Change("spec.replicas", "2")
+        return _replicas(app, 2)
     total = int(params.get("total", app.ready))
     computed = {
-        "overloaded": Change("spec.replicas", str(2 * total - int(params.get("live", 0)))),
+        "overloaded": _replicas(app, 2 * total - int(params.get("live", 0))),
         "no-autoscaler": Change("spec.maxReplicas", str(4 * total), "new-autoscaler"),
         "max-replicas": Change("spec.maxReplicas", str(2 * total), "autoscaler"),
         "data-lost": Change("mountPath", str(params.get("path")), "claim"),
         "data-left-behind": Change("mountPath", str(params.get("path")), "claim"),
     }
     return computed.get(key) or CHANGES.get(key)
+
+
+def _replicas(app: App, count: int) -> Change:
+    if app.is_autoscaled:
+        return Change("spec.minReplicas", str(count), "autoscaler")
+    return Change("spec.replicas", str(count))
 
 
 class Fix(NamedTuple):

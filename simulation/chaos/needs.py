@@ -51,6 +51,8 @@ def _describe(world: World, app: App, workload: Workload, services: set[str]) ->
         shared_disk=next(
             (e for e in _shared_claims(workload) if _is_on_one_node(world, pod, e)), ""
         ),
+        is_autoscaled=apps.find_autoscaler(world, workload) is not None,
+        surges=isinstance(workload.obj, Deployment) and _surges(workload.obj),
         is_pinned=any(each in placement for each in ON_ONE_NODE),
         needs=tuple(sorted((named & services) - set(app.services))),
     )
@@ -69,14 +71,14 @@ def _is_on_one_node(world: World, pod: Pod, name: str) -> bool:
 
 def _check_writers(world: World, app: App, workload: Workload) -> App:
     """The lab's databases don't lock their files, so it can't show what two of them do to one directory."""
-    pod, obj, shared = workload.pods[0], workload.obj, _shared_claims(workload)
+    pod, shared = workload.pods[0], _shared_claims(workload)
     if "subPathExpr" in str([each.rest.get("volumeMounts") for each in pod.spec.containers]):
         return app
     for data in (each for each in list_data_volumes(world, pod) if each.has_one_writer):
         claim = (data.volume.get("persistentVolumeClaim") or {}).get("claimName")
         if claim in shared and app.wanted > 1:
             return replace(app, broken=reason("shared-data", app=app.name, claim=claim))
-        if claim in shared and isinstance(obj, Deployment) and _surges(obj):
+        if claim in shared and app.surges:
             return replace(app, overlaps_in=data.path)
     return app
 

@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from simulation.chaos import apps, limits, needs
 from simulation.chaos.baseline import find_unstable_apps
+from simulation.chaos.causes import budgets_of
 from simulation.chaos.failures import list_failures, load_command
 from simulation.chaos.light_traffic import choose_light_traffic, list_node_port_services
 from simulation.chaos.report import App, Plan, Rules, reason
@@ -21,6 +22,8 @@ from simulation.scenarios.script import ScriptError
 
 STARTS_WITHIN: Duration = 5 * MINUTE
 STARTS_SLOWLY_WITHIN: Duration = 30 * MINUTE
+SCALE_DOWN = "wait 7m"
+"""An autoscaler keeps the replicas that it finds for five minutes, which would hide its usual number."""
 TURNED_AWAY = {"certificate", "denied", "not-found", "redirects"}
 """Errors that only show that the test's made-up request isn't one that a real user would send."""
 
@@ -42,6 +45,9 @@ def plan_test(snapshot: Snapshot, rules: Rules) -> tuple[Snapshot, Plan]:
     except ScriptError as problem:
         return snapshot, Plan([], [], [reason("command-failed", error=problem.text)])
     setup += _send_light_traffic(runner, rules, notes)
+    if not rules.is_graded and _may_scale_down(lab.world):
+        setup.append(SCALE_DOWN)
+        runner.run([SCALE_DOWN])
     world, start = lab.world, Snapshot.of(lab)
     found = _apply_rules(apps.find_apps(world, notes), rules, notes)
     found = needs.add_needs(world, found, rules.is_graded, notes)
@@ -57,6 +63,11 @@ def plan_test(snapshot: Snapshot, rules: Rules) -> tuple[Snapshot, Plan]:
     return start, replace(plan, failures=failures, notes=_distinct(notes))
 
 
+def _may_scale_down(world: World) -> bool:
+    pairs = ((e, apps.find_autoscaler(world, e)) for e in apps.tested_workloads(world))
+    return any(hpa and apps.wanted_pods(e) > (hpa.spec.min_replicas or 1) for e, hpa in pairs)
+
+
 def _distinct(reasons: Iterable[Reason]) -> list[Reason]:
     return [*{repr(each): each for each in reasons}.values()]
 
@@ -66,6 +77,8 @@ def _list_notes(world: World, working: list[App]) -> Iterator[Reason]:
         ("judged-by-pods", [e.name for e in working if not e.routes and e.quorum < 2]),
         ("quorum", [f"{e.name} ({e.quorum}/{e.wanted})" for e in working if e.quorum > 1]),
         ("dependencies", [f"{e.name} → {s.partition('/')[2]}" for e in working for s in e.needs]),
+        ("unspread", [e.name for e in working if e.ready > 1 and not _is_spread(world, e)]),
+        ("unbudgeted", [e.name for e in working if e.ready > 1 and not _has_budget(world, e)]),
         ("storage", [each.name for each in working if _has_local_claim(world, each)]),
         (
             "replicated-data",
@@ -92,6 +105,16 @@ def _apply_rules(found: list[App], rules: Rules, notes: list[Reason]) -> list[Ap
         # Requests count wherever they go, or a learner could route them past the judged apps.
         if not rules.apps or name in rules.apps or app.routes or app.broken
     ]
+
+
+def _is_spread(world: World, app: App) -> bool:
+    spec = apps.pods_of(world, app.key)[0].spec
+    rules = spec.topology_spread_constraints, (spec.affinity or {}).get("podAntiAffinity")
+    return "/DaemonSet/" in app.key or "zone" in str(rules)
+
+
+def _has_budget(world: World, app: App) -> bool:
+    return "/DaemonSet/" in app.key or bool(budgets_of(world, apps.pods_of(world, app.key)[0]))
 
 
 def _has_local_claim(world: World, app: App) -> bool:

@@ -12,6 +12,8 @@ QUORUM_SYSTEMS = {
     r"(.*-)?kafka|cp-server": r"process[._]roles\W+[\w,]*controller",
     r"(.*-)?mongo(db)?(-.*server)?": r"--replSet|replSetName|REPLICA_SET_(NAME|MODE)",
     r"elasticsearch(-oss)?|opensearch": r"initial_(master|cluster_manager)_nodes",
+    r"minio": r"\{\d+\.\.\.\d+\}\.",
+    r"rabbitmq": r"pause_minority|default_queue_type\W+quorum",
     r"nats": r"jetstream\W*\{|\s(-js|--jetstream)\b",
     r"openbao|vault(-enterprise)?": r"storage\W+raft|RAFT_NODE_ID",
     r"redis(-sentinel)?|valkey(-sentinel)?": r"redis-sentinel|valkey-sentinel|--sentinel|sentinel monitor",

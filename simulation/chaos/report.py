@@ -59,6 +59,8 @@ class App(Record):
     overlaps_in: str = ""
     """A data directory that its old and new pods would both open during a rollout."""
     is_pinned: bool = False
+    is_autoscaled: bool = False
+    surges: bool = False
     has_stand_ins: bool = False
     """Whether other workloads behind its Services can take its place."""
     needs: tuple[str, ...] = ()

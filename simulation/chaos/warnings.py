@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 
 from simulation.chaos import apps
-from simulation.chaos.configuration import mounts_of
+from simulation.chaos.configuration import image_name, mounts_of
 from simulation.chaos.data_stores import list_data_volumes
 from simulation.chaos.dependencies import Address, list_addresses
 from simulation.chaos.report import DATA_LOSS, App, reason
@@ -18,12 +18,21 @@ from simulation.kube.world import World
 from simulation.lab.workloads import Workload, list_workloads
 
 LOOKS_LIKE_DATA = re.compile(r"(data|database|db|storage|uploads?|wp-content)/$")
+KEEPS_FILES = {
+    "grafana": "/var/lib/grafana",
+    "nextcloud": "/var/www/html",
+    "wordpress": "/var/www/html",
+}
+"""These are sometimes run without a volume on purpose."""
+PRE_STOP_SLEEP = re.compile(r"sleep\W+(?:seconds\W+)?(\d{1,9})")
+ON_LOOPBACK = re.compile(r"(?:--(?:host|bind|listen)|runserver)[= ](?:127\.0\.0\.1|localhost)\b")
 DNS = "kube-system/Deployment/coredns"
 
 
 def list_warnings(world: World, working: list[App]) -> Iterator[Reason]:
     """Yield the warnings for a lab's apps."""
     yield from _check_budgets(world)
+    yield from _check_webhooks(world)
     backends, called = apps.workloads_by_service(world), {s for app in working for s in app.needs}
     lists: dict[str, list[str]] = {}
     for app in working:
@@ -32,9 +41,13 @@ def list_warnings(world: World, working: list[App]) -> Iterator[Reason]:
             lists.setdefault(key, []).append(app.name)
         yield from _check_data(world, app, pod)
         yield from _check_ports(world, app, pod)
-        for address in dict.fromkeys(list_addresses(world, pod)):
-            if address.service not in app.services:
-                yield from _check_call(world, app, pod, address, backends.get(address.service, []))
+        addresses = [e for e in list_addresses(world, pod) if e.service not in app.services]
+        for address in dict.fromkeys(addresses):
+            yield from _check_call(world, app, pod, address, backends.get(address.service, []))
+        for service in app.needs:
+            members = {each.pod for each in addresses if each.service == service}
+            if len(members) == 1 and (member := members.pop()):
+                yield reason("call-one-pod", app=app.name, pod=member)
     yield from (reason(key, apps=", ".join(names)) for key, names in lists.items())
 
 
@@ -48,6 +61,13 @@ def _check_budgets(world: World) -> Iterator[Reason]:
             yield reason("dead-budget", budget=budget.metadata.name)
 
 
+def _check_webhooks(world: World) -> Iterator[Reason]:
+    for kind in ("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"):
+        for each in world.store.list(kind):
+            if any(e.get("failurePolicy") != "Ignore" for e in each.rest.get("webhooks") or ()):
+                yield reason("webhook", name=each.metadata.name)
+
+
 def _name_gaps(world: World, app: App, pod: Pod, is_called: bool) -> Iterator[str]:
     containers = pod.spec.containers
     if pod.status.qos_class == "BestEffort":
@@ -58,6 +78,18 @@ def _name_gaps(world: World, app: App, pod: Pod, is_called: bool) -> Iterator[st
     is_untried = is_called or (app.routes and any(_is_unknown(world, e) for e in containers))
     if is_untried and not has_hook and not app.has_data:
         yield "no-pre-stop"
+    if max(map(_sleep_seconds, containers)) >= (pod.spec.termination_grace_period_seconds or 0):
+        yield "short-grace"
+    if app.shared_disk and app.surges and app.wanted == 1 and not app.overlaps_in:
+        yield "surge-on-disk"
+    words = " ".join((*containers[0].command, *containers[0].args))
+    if app.services and len(containers) == 1 and ON_LOOPBACK.search(words):
+        yield "loopback"
+
+
+def _sleep_seconds(container: Container) -> int:
+    found = PRE_STOP_SLEEP.search(str((container.rest.get("lifecycle") or {}).get("preStop")))
+    return int(found[1]) if found else 0
 
 
 def _is_unknown(world: World, container: Container) -> bool:
@@ -68,6 +100,8 @@ def _check_data(world: World, app: App, pod: Pod) -> Iterator[Reason]:
     for each in (e for e in list_data_volumes(world, pod) if not e.is_certain):
         yield reason("unknown-data", app=app.name, path=each.path)
     for container in () if app.has_data or DATA_LOSS in app.accepts else pod.spec.containers:
+        if (usual := KEEPS_FILES.get(image_name(container))) and not app.has_claim:
+            yield reason("maybe-data", app=app.name, path=usual)
         for path, volume in mounts_of(pod, container).items():
             if LOOKS_LIKE_DATA.search(path) and volume.keys() & {"emptyDir", "hostPath"}:
                 yield reason("maybe-data", app=app.name, path=path[:-1])

@@ -21,6 +21,7 @@ from simulation.kube.world import World
 LOCAL, SHARED = "rancher.io/local-path", "nfs.csi.k8s.io"
 STATIC = "kubernetes.io/no-provisioner"
 STAYS_ON_A_NODE = re.compile(r"local|host-?path|lvm")
+BLOCK_DISK = re.compile(r"ebs|^pd\.|gce-pd|disk|cinder|hetzner|dobs")
 FOLLOWS_ITS_POD = re.compile(r"nfs|efs|file|ceph|rbd|longhorn|gluster|portworx")
 PASSWORD_VARIABLES = ("MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD", "POSTGRES_PASSWORD")
 """A database gets these from a whole Secret whose keys nothing lists."""
@@ -50,12 +51,16 @@ def storage_classes(world: World, objects: list[Json]) -> Iterator[Json]:
     given = {name_of(each): each for each in of_kind(objects, "StorageClass")}
     for name, obj in given.items():
         if obj.get("provisioner") not in (None, LOCAL, SHARED, STATIC, ZONAL_DISK):
-            obj |= _provision(f"{name} {obj['provisioner']}", name in shared)
+            is_shared = name in shared and not BLOCK_DISK.search(str(obj["provisioner"]))
+            obj |= _provision(f"{name} {obj['provisioner']}", is_shared)
             obj.pop("allowedTopologies", None)
             yield obj
     wanted = {e["storageClassName"] for e in claims if isinstance(e.get("storageClassName"), str)}
     for name in sorted(wanted - static - given.keys() - {""}):
-        if world.store.get("StorageClass", name) is None:
+        is_typo = any(sorted(name) == sorted(each) for each in given) or get_close_matches(
+            name, given.keys() - wanted, cutoff=TYPO_SIMILARITY
+        )
+        if world.store.get("StorageClass", name) is None and not is_typo:
             yield new_object(
                 "storage.k8s.io/v1", "StorageClass", name, **_provision(name, name in shared)
             )

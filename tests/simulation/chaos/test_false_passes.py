@@ -67,6 +67,17 @@ def test_a_claim_is_followed_to_a_host_path(run):
         ("example/pgbouncer:1", {"ports": [{"containerPort": 5432}]}, set()),
         ("mirror.example.com/library/rabbitmq:3", {}, {"data-lost"}),
         ("example/postgres:1", {"command": ["sleep", "1d"], "ports": []}, set()),
+        (
+            "redis:7",
+            {"command": ["sh", "-c", "while :; do redis-cli -h x ping; sleep 99; done"]},
+            set(),
+        ),
+        ("vaultwarden/server:1", {}, {"data-lost"}),
+        (
+            "minio/minio",
+            {"command": ["sh", "-c", "minio server /data"], "ports": []},
+            {"data-lost"},
+        ),
         ("redis:7", {"args": ["--save", ""]}, set()),
         ("redis:7", {"args": ["--save", "", "--appendonly", "yes"]}, {"data-lost"}),
     ],
@@ -237,6 +248,8 @@ def policy(kind):
         ("http://app", policy("Ingress"), "blocks its calls"),
         ("http://app", policy("Egress"), "blocks DNS"),
         ("http://app", [], "no `preStop` sleep"),
+        ("http://app-0.app", [], "only the pod `app-0`"),
+        ("http://app-{0...3}.example.com", [], None),
         ("https://example.com:8443", [], None),
     ],
 )
@@ -252,3 +265,51 @@ def test_the_callers_of_a_broken_app_get_a_warning(run):
         *caller("front", API="http://app"),
     ]
     assert causes(run(objects, "rollout"), "survived") == {"assumed-dependency"}
+
+
+def test_an_autoscaler_is_given_time_to_reach_its_minimum(run):
+    [fix] = run(apps.site(apps.autoscaler(5), replicas=2), "node")["fixes"]
+    assert [(each["field"], each["value"]) for each in fix["changes"]] == [
+        ("spec.minReplicas", "2")
+    ]
+
+
+WEBHOOK = {
+    "apiVersion": "admissionregistration.k8s.io/v1",
+    "kind": "ValidatingWebhookConfiguration",
+    "metadata": {"name": "policy"},
+    "webhooks": [
+        {
+            "name": "policy.example.com",
+            "clientConfig": {"service": {"name": "app", "namespace": "default"}},
+            "admissionReviewVersions": ["v1"],
+            "sideEffects": "None",
+        }
+    ],
+}
+
+
+@pytest.mark.parametrize(
+    ("objects", "warning"),
+    [
+        ([apps.deployment(), WEBHOOK], "doesn’t call the webhooks"),
+        (
+            [apps.deployment(container=apps.PRE_STOP, pod={"terminationGracePeriodSeconds": 5})],
+            "time to stop",
+        ),
+        (database(1, UNKNOWN, "/files"), "`Recreate` strategy"),
+        ([apps.deployment(1, "grafana/grafana:11.1.0")], "/var/lib/grafana"),
+        (
+            apps.site(image=UNKNOWN, container={"args": ["--host", "127.0.0.1"]}),
+            "only on localhost",
+        ),
+    ],
+)
+def test_a_weakness_that_the_lab_cannot_show_gets_a_warning(run, objects, warning):
+    assert warning in " ".join(run(objects, "control-plane")["warnings"])
+
+
+def test_a_pass_that_depends_on_luck_gets_a_note(run):
+    notes = " ".join(run(apps.site(), "control-plane")["notes"])
+    assert "No rule spreads" in notes
+    assert "no PodDisruptionBudget" in notes

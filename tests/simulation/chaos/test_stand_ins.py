@@ -123,3 +123,17 @@ def test_made_up_traffic_does_not_overload_an_unknown_image(run):
 def test_two_versions_behind_one_service_cover_for_each_other(run):
     canary = apps.deployment(1, pod=apps.ONE_PER_NODE) | {"metadata": {"name": "canary"}}
     assert run([apps.deployment(1), canary, apps.service()], "node")["status"] == "survived"
+
+
+@pytest.mark.parametrize(
+    "claim",
+    [{"storageClassName": "fsat"}, {"storageClassName": "fast", "accessModes": ["ReadWriteMany"]}],
+)
+def test_a_claim_that_the_given_class_cannot_serve_is_broken(run, claim):
+    given = {
+        "apiVersion": "storage.k8s.io/v1",
+        "kind": "StorageClass",
+        "metadata": {"name": "fast"},
+    }
+    objects = [*with_claim(**claim), given | {"provisioner": "ebs.csi.aws.com"}]
+    assert run(objects, "rollout")["status"] == "broken"
