@@ -6,7 +6,7 @@ import yaml
 from django.utils.translation import get_language, gettext
 from msgspec.structs import replace
 
-from clusterlab.authoring import limits
+from clusterlab.authoring import limits, shortcuts
 from clusterlab.content import variants
 from clusterlab.content.files import TASK_FILE, MemoryFolder
 from clusterlab.content.lessons.lab_setup import LOCAL_FILE_PREFIX
@@ -28,7 +28,7 @@ UNTOUCHED, SOLUTION = ("checks",), ("solution",)
 
 
 def find_problems(folder: MemoryFolder, before_trial: Callable[[], None]) -> list[Problem]:
-    """Return the problems of the first variant that has any."""
+    """Return the problems of the first variant that has any, or else the warnings about the last one."""
     try:
         problems = _prove(folder, before_trial)
     except InvalidContent as invalid:
@@ -57,8 +57,8 @@ def _prove(folder: MemoryFolder, before_trial: Callable[[], None]) -> list[Probl
             for place, sentence in _explain(task, trial, text, grades.get(trial)):
                 reader.wrong(f"{sentence}\n({variant})" if variant else sentence, *place)
         if reader.problems:
-            break
-    return reader.problems
+            return reader.problems
+    return shortcuts.find_shortcuts(task, before_trial)
 
 
 def cover_variables(general: Definition) -> Iterator[dict[str, str]]:

@@ -8,7 +8,7 @@ from typing import Any
 import yaml
 from django.utils.translation import get_language, gettext
 
-from clusterlab.authoring import recording
+from clusterlab.authoring import recording, still_working
 from clusterlab.authoring.outline import Outline, write_checks, write_text
 from clusterlab.content.files import TASK_FILE
 from clusterlab.content.problems import Problem, warning
@@ -48,6 +48,7 @@ def generate_files(
     sandbox = open_sandbox(Snapshot.of(new_lab(archive.genesis_of(lab)).universe), {})
     setup = _keep_working(sandbox, recording.write_script(steps, 0, start), warnings)
     sandbox.settle()
+    at_start = still_working.find_working(sandbox)
     removals, rewrites = _withhold_files(sandbox, outline, solution)
     setup += _keep_working(sandbox, removals, warnings)
     routes = sandbox.lab.world.traffic.state.routes
@@ -60,6 +61,10 @@ def generate_files(
     # A student may submit right after the last command, so the solution has to pass from there.
     if lines and is_wait(lines[-1]):
         lines.pop()
+    lines = _keep_working(sandbox, lines, warnings)
+    sandbox.settle()
+    if requirement := still_working.write_requirement(at_start, sandbox):
+        checks[still_working.NAME] = requirement
     definition: dict[str, Any] = {
         "topic": outline.topic,
         "level": outline.level,
@@ -69,7 +74,7 @@ def generate_files(
         "lab": {"scenario": lab.scenario, "adds": f"./{CLUSTER_FILE}"},
         "setup": setup,
         "checks": {name: each.fields for name, each in checks.items()},
-        "solution": _keep_working(sandbox, lines, warnings),
+        "solution": lines,
     }
     if apps := sorted({app for each in checks.values() for app in each.survivors}):
         # A student could otherwise survive by turning the traffic down.
@@ -78,7 +83,7 @@ def generate_files(
         TASK_FILE: yaml.dump(
             definition, Dumper=_Dumper, sort_keys=False, allow_unicode=True, width=1000
         ),
-        f"{get_language()}.md": write_text(outline),
+        f"{get_language()}.md": write_text(outline, checks),
         CLUSTER_FILE: "settings: {load_balancers: true}\n",
     }
     return files, warnings

@@ -97,6 +97,6 @@ def _check(id: str, job_id: str, recorded: Recorded | None) -> str:
         each._asdict() | {"text": each.text[:2000].replace("\0", "")} for each in shown
     ]
     revision.save(update_fields=("problems",))
-    if not problems:
+    if all(each.severity == "warning" for each in problems):
         storage.publish(revision)
     return ""

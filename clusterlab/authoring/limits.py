@@ -25,6 +25,12 @@ PROOF_WORK_MAX = 20_000_000
 PROOF_CPU_S = 120
 """The work budget of one Check, and the CPU time after which it stops anyway."""
 
+STILL_WORKING_MAX = 20
+"""Apps, routes and Services that a task from a lab requires to keep working."""
+
+DELETIONS_TRIED_MAX = 10
+"""Apps that Check deletes, one at a time, to see whether the task notices."""
+
 PROBLEMS_SHOWN_MAX = 20
 """Problems that one Check reports."""
 

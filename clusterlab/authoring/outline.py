@@ -35,10 +35,10 @@ def write_checks(outline: Outline) -> dict[str, WrittenCheck]:
     """Return the checks by name, or raise AuthoringError."""
     if (
         not any(each.points for each in outline.picks)
-        or len(outline.picks) > limits.TASK_CHECKS_MAX
+        or len(outline.picks) > limits.PICKED_CHECKS_MAX
     ):
         message = gettext("Add 1 to {most} checks, and give at least one of them points.")
-        raise AuthoringError(message.format(most=limits.TASK_CHECKS_MAX))
+        raise AuthoringError(message.format(most=limits.PICKED_CHECKS_MAX))
     checks = {}
     for number, pick in enumerate(outline.picks, 1):
         try:
@@ -54,10 +54,10 @@ def write_checks(outline: Outline) -> dict[str, WrittenCheck]:
     return checks
 
 
-def write_text(outline: Outline) -> str:
+def write_text(outline: Outline, checks: dict[str, WrittenCheck]) -> str:
     """Return the task's Markdown file in the active language, or raise AuthoringError."""
     require_size(len(outline.instructions + outline.hints + outline.explanation))
-    checks, title = write_checks(outline), " ".join(outline.title.split())
+    title = " ".join(outline.title.split())
     paragraphs = _paragraphs(outline.instructions)
     if not (title and paragraphs):
         raise AuthoringError(gettext("Enter a title and instructions."))
@@ -67,7 +67,8 @@ def write_text(outline: Outline) -> str:
     # Students can see the summary before an exam starts, so it doesn't quote the instructions.
     lines = [f"# {title}", gettext("A task written for this course."), "", "## task"]
     lines += [f"{each}\n" for each in paragraphs]
-    lines += [f"- {each.expected}" for each in checks.values()]
+    # The page itself lists the requirement that ClusterLab adds, which has no points.
+    lines += [f"- {each.expected}" for each in checks.values() if "points" in each.fields]
     lines += ["", "## hints", *(f"- {each}" for each in hints), "", "## checks"]
     for name, check in checks.items():
         lines += ["", f"### {name}", check.expected, "#### found", check.found]

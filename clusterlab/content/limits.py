@@ -27,8 +27,11 @@ column."""
 ID_LETTERS_MAX = 50
 """Length of a step or stop ID. It has to fit the database column."""
 
-TASK_CHECKS_MAX = 5
+TASK_CHECKS_MAX = 6
 """Checks in a task. Each one costs a copy of the lab whenever the task is graded."""
+
+PICKED_CHECKS_MAX = TASK_CHECKS_MAX - 1
+"""Checks that an instructor picks for a task from a lab. ClusterLab adds one more."""
 
 CHECK_POINTS_MAX = 100
 """Points for one check of a task. The bundled tasks use 1 to 4."""

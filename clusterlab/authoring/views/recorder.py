@@ -8,7 +8,7 @@ from django.views.decorators.http import require_POST, require_safe
 
 from clusterlab.authoring import jobs, recording
 from clusterlab.authoring.models import AuthoredTask
-from clusterlab.authoring.outline import Outline, write_text
+from clusterlab.authoring.outline import Outline, write_checks, write_text
 from clusterlab.authoring.storage import AuthoringError, require_size
 from clusterlab.authoring.views.access import for_author, read_body
 from clusterlab.classroom.views.check_options import start_listing
@@ -51,7 +51,7 @@ def show_lab(request: HttpRequest, task: AuthoredTask) -> HttpResponse:
         "url": task.url,
         "outline": task.outline,
         "has_edits": latest is not None and not latest.is_recorded,
-        "checks_max": limits.TASK_CHECKS_MAX,
+        "checks_max": limits.PICKED_CHECKS_MAX,
         "topics": {name: gettext(label) for name, label in TOPICS.items()},
         "levels": {name: gettext(label) for name, label in LEVELS.items()},
     }
@@ -111,7 +111,7 @@ def save_recording(request: HttpRequest, task: AuthoredTask) -> HttpResponse:
     if rb"\u0000" in request.body:
         raise AuthoringError(gettext("Remove the control characters from the text."))
     # Report mistakes in the form now, instead of after the wait for a worker.
-    write_text(outline)
+    write_text(outline, write_checks(outline))
     task.outline = msgspec.json.decode(request.body)
     task.save(update_fields=("outline",))
     jobs.start_check(task, (outline, start, _end(task, outline.end_seq)))

@@ -7,6 +7,7 @@ from django.utils.translation import gettext
 from msgspec.structs import asdict, replace
 
 from clusterlab.content import limits
+from clusterlab.content.tasks.changed_fields import list_changed_fields
 from clusterlab.content.tasks.picked_checks import (
     ANSWERS,
     BLOCKED,
@@ -35,16 +36,7 @@ def list_options(start: Snapshot, solved: Snapshot | None = None) -> dict[str, A
     before, after = _settled(start), _settled(solved) if solved else None
     world, most = (after or before).lab.world, limits.CHECK_OPTIONS_MAX
     apps = [_describe(world, each) for each in user_workloads(world) if not is_batch(each)][:most]
-    services = [
-        f"{_name(each.metadata.namespace, each.metadata.name)}:{port.port}"
-        for each in world.store.list(Service)
-        if each.metadata.namespace not in SYSTEM_NAMESPACES and each.metadata.name != "kubernetes"
-        for port in each.spec.ports
-    ][:most]
-    names = sorted(
-        {*world.traffic.state.routes, *choose_light_traffic(world, Rules(is_graded=True))}
-    )[:most]
-    routes = [each if "://" in each else f"http://{each}" for each in names]
+    services, routes = list_services(world), list_routes(world)
 
     def suits(pick: Pick) -> bool:
         return not _passes(before, pick) and (after is None or _passes(after, pick))
@@ -58,16 +50,40 @@ def list_options(start: Snapshot, solved: Snapshot | None = None) -> dict[str, A
     for app in apps:
         app["is_ready"] = _passes(before, Pick(READY, app=app["name"], count=app["count"]))
     found = (next(filter(suits, each), None) for each in _candidates(apps, routes, services))
+    fields = list_changed_fields(before, after) if after else []
+    # A check of behavior accepts more solutions, so fields are the last resort.
+    suggested = [tighten(each) for each in found if each] or [each[0] for each in fields]
     return {
         "apps": apps,
+        "fields": [asdict(pick) for each in fields for pick in each],
         "files": sorted(each for each in before.lab.world.outside.files if not each.endswith("/")),
         "services": services,
         "routes": routes,
         "working_routes": [url for url in routes if _passes(before, Pick(ANSWERS, url=url))],
         "service_urls": _urls(services),
         "failures": {kind: gettext(label) for kind, label in FAILURES.items()},
-        "suggested": [asdict(tighten(each)) for each in found if each],
+        "suggested": [asdict(each) for each in suggested],
     }
+
+
+def list_services(world: World) -> list[str]:
+    """Return the ports of the user's Services, such as pay:80."""
+    return [
+        f"{short_name(each.metadata.namespace, each.metadata.name)}:{port.port}"
+        for each in world.store.list(Service)
+        if each.metadata.namespace not in SYSTEM_NAMESPACES and each.metadata.name != "kubernetes"
+        for port in each.spec.ports
+    ][: limits.CHECK_OPTIONS_MAX]
+
+
+def list_routes(world: World) -> list[str]:
+    """Return the URLs that customers can request."""
+    names = sorted(
+        {*world.traffic.state.routes, *choose_light_traffic(world, Rules(is_graded=True))}
+    )
+    return [each if "://" in each else f"http://{each}" for each in names][
+        : limits.CHECK_OPTIONS_MAX
+    ]
 
 
 def _candidates(
@@ -103,7 +119,8 @@ def _passes(sandbox: Runner, pick: Pick) -> bool:
         return False
 
 
-def _name(namespace: str, name: str) -> str:
+def short_name(namespace: str, name: str) -> str:
+    """Return an object's name as a picked check has it."""
     return f"{namespace}/{name}".removeprefix("default/")
 
 
@@ -112,7 +129,7 @@ def _describe(world: World, workload: Workload) -> dict[str, Any]:
     container = spec.get("template", {"spec": spec})["spec"]["containers"][0]
     mounts = container.get("volumeMounts") or ()
     return {
-        "name": _name(workload.namespace, workload.obj.metadata.name),
+        "name": short_name(workload.namespace, workload.obj.metadata.name),
         "count": max(1, wanted_pods(workload)),
         "image": container["image"],
         "paths": [each["mountPath"] for each in mounts if not each.get("readOnly")],

@@ -56,7 +56,7 @@ class Diagnosis:
 
     def __init__(self, task: Task, start: Snapshot, final: Runner) -> None:
         self._task, self._start, self._final = task, start, final
-        self._objects = _list_objects(final)
+        self._objects = list_objects(final)
 
     def explain(self, check: Check, found: str, after: Runner) -> Mistake | None:
         """Return why a check failed, or None if its own text says it best. `after` is the check's copy of the lab."""
@@ -91,13 +91,13 @@ class Diagnosis:
     @cached_property
     def _misplaced(self) -> dict[Ref, dict[str, str]]:
         """The objects that the learner created in the wrong namespace, by where they belong."""
-        before = _list_objects(open_sandbox(self._start, {}))
+        before = list_objects(open_sandbox(self._start, {}))
         created = [ref for ref in self._objects if ref not in before]
         if not created:
             return {}
         files, solution = tuple(self._task.files.items()), tuple(self._task.definition.solution)
         wanted = _changed_by_solution(self._start, files, solution)
-        done = _changed(before, self._objects)
+        done = changed_objects(before, self._objects)
         return {
             target: _describe(stray) | {"wanted": target[1]}
             for target in wanted
@@ -135,15 +135,15 @@ def _changed_by_solution(
     start: Snapshot, files: tuple[tuple[str, str], ...], solution: tuple[str, ...]
 ) -> tuple[Ref, ...]:
     sandbox = open_sandbox(start, dict(files))
-    before = _list_objects(sandbox)
+    before = list_objects(sandbox)
     try:
         sandbox.run(list(solution))
     except (ScriptError, TooMuchWork):
         return ()
-    return tuple(_changed(before, _list_objects(sandbox)))
+    return tuple(changed_objects(before, list_objects(sandbox)))
 
 
-def _list_objects(sandbox: Runner) -> dict[Ref, AnyObject]:
+def list_objects(sandbox: Runner) -> dict[Ref, AnyObject]:
     """Return the namespaced objects that don't belong to a controller."""
     store = sandbox.lab.world.store
     return {
@@ -154,7 +154,9 @@ def _list_objects(sandbox: Runner) -> dict[Ref, AnyObject]:
     }
 
 
-def _changed(before: dict[Ref, AnyObject], after: dict[Ref, AnyObject]) -> list[Ref]:
+def changed_objects(before: dict[Ref, AnyObject], after: dict[Ref, AnyObject]) -> list[Ref]:
+    """Return the objects that were created or edited."""
+
     def version(obj: AnyObject) -> tuple[str, int]:
         return obj.metadata.uid, obj.metadata.generation or obj.metadata.resource_version
 

@@ -10,8 +10,10 @@ from django.utils.translation import gettext, gettext_noop
 from clusterlab.content import limits
 from simulation.chaos import report
 from simulation.kernel.records import Record
+from simulation.kubectl.cli.resources import resolve_resource
 from simulation.lab.browser import InvalidRequest, parse_address
 from simulation.lab.conditions.facts import key_of
+from simulation.shell.errors import CommandError
 
 READY, ANSWERS, BLOCKED, KEEPS_DATA, SURVIVES = (
     "ready",
@@ -20,7 +22,11 @@ READY, ANSWERS, BLOCKED, KEEPS_DATA, SURVIVES = (
     "keeps-data",
     "survives",
 )
+HAS_VALUE = "has-value"
 NAME = r"(?:[a-z0-9][a-z0-9-]*/)?[a-z0-9][a-z0-9.-]*"
+FIELD_PATH = r'[\w-]+(?:\.[\w-]+|\[(?:\d{1,3}|\*|"[\w./-]+")\])*'
+CODE_TEXT = r"(?!\{[^{}]*\}$)[^`\x00-\x1f]*"
+"""Text that can appear between backticks without being taken for a variable."""
 FAILURES = {
     report.NODE: gettext_noop("Any one node fails"),
     report.ZONE: gettext_noop("A whole zone fails"),
@@ -52,6 +58,10 @@ class Pick(Record):
     """A Service's name and port, such as db:5432."""
     path: str = ""
     failure: str = ""
+    object: str = ""
+    """A kind and a name, such as ConfigMap/settings."""
+    field: str = ""
+    value: str = ""
 
 
 class WrittenCheck(NamedTuple):
@@ -72,7 +82,7 @@ def write_check(pick: Pick) -> WrittenCheck:
         raise InvalidPick(gettext("Choose what to check."))
     if not 0 <= pick.points <= limits.CHECK_POINTS_MAX:
         raise InvalidPick(gettext("Use 0 to {most} points.").format(most=limits.CHECK_POINTS_MAX))
-    if pick.app or pick.kind != ANSWERS:
+    if pick.app or pick.kind not in (ANSWERS, HAS_VALUE):
         _require(NAME, pick.app, "web")
     written = WRITERS[pick.kind](pick)
     # A correct fix may have to wait out a container's restart backoff.
@@ -118,12 +128,17 @@ def _ready(pick: Pick) -> WrittenCheck:
         "values": {"good": f"{pods}.filter(p, {is_good}).size()", "all": f"{pods}.size()"},
     }
     expected = expected.format(app=pick.app, count=pick.count, image=pick.image)
-    return WrittenCheck(fields, expected, gettext("Pods that qualify: {good} of {all}."))
+    found = (
+        gettext("Pods needed: {count}. Pods found: {all}. Ready with this image: {good}.")
+        if pick.image
+        else gettext("Pods needed: {count}. Pods found: {all}. Ready: {good}.")
+    )
+    return WrittenCheck(fields, expected, found.replace("{count}", str(pick.count)))
 
 
 def _answers(pick: Pick) -> WrittenCheck:
     _require(r"(?:https?|tcp)://[\w./:?=&%~+-]+", pick.url, "http://shop.local/")
-    _require(r"(?!\{[^{}]*\}$)[^`\x00-\x1f]*", pick.contains, "Welcome")
+    _require(CODE_TEXT, pick.contains, "Welcome")
     url = re.sub("^tcp", "http", pick.url)
     try:
         parse_address(url)
@@ -202,6 +217,26 @@ def _keeps_data(pick: Pick) -> WrittenCheck:
     return WrittenCheck(fields, expected.format(app=pick.app, path=pick.path), found)
 
 
+def _has_value(pick: Pick) -> WrittenCheck:
+    _require(rf"[A-Za-z][\w.]*/{NAME}", pick.object, "ConfigMap/settings")
+    _require(FIELD_PATH, pick.field, "data.MODE")
+    value = pick.value.strip()
+    _require(f"(?=.){CODE_TEXT}", value, "production")
+    kind, _, name = pick.object.partition("/")
+    try:
+        kind = resolve_resource(kind).kind
+    except CommandError:
+        raise _invalid(pick.object, "ConfigMap/settings") from None
+    values = f'fieldValues("{kind}", "{name}", {json.dumps(pick.field, ensure_ascii=False)})'
+    expect = f"{json.dumps(value, ensure_ascii=False)} in {values}"
+    expected = gettext("In the {kind} `{name}`, `{field}` is `{value}`.")
+    return WrittenCheck(
+        {"expect": expect, "values": {"actual": values}},
+        expected.format(kind=kind, name=name, field=pick.field, value=value),
+        gettext("Value found: {actual}."),
+    )
+
+
 def _survives(pick: Pick) -> WrittenCheck:
     _require("|".join(FAILURES), pick.failure, report.NODE)
     expected = gettext("{failure}, but `{app}` and every app with outside traffic keep working.")
@@ -219,4 +254,5 @@ WRITERS: dict[str, Callable[[Pick], WrittenCheck]] = {
     BLOCKED: _blocked,
     KEEPS_DATA: _keeps_data,
     SURVIVES: _survives,
+    HAS_VALUE: _has_value,
 }

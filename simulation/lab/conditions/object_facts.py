@@ -1,5 +1,7 @@
 """Condition functions that read any API object, and what users are allowed to do."""
 
+import json
+import re
 from collections.abc import Callable
 from typing import Any
 
@@ -18,6 +20,7 @@ from simulation.shell.errors import CommandError
 
 SECTIONS = ("metadata", "spec", "status")
 ENCODING_WORK = 100
+PATH_STEP = re.compile(r'\["([^"]+)"\]|\[(\d+|\*)\]|([\w-]+)')
 
 
 def _resource(word: str) -> Resource:
@@ -63,6 +66,27 @@ def list_objects(
     return [_describe(facts, each) for each in found]
 
 
+def field_values(facts: Facts, kind: str, name: str, path: str) -> list[str]:
+    """Return the values at a path such as `spec.ports[*].port` or `data["app.conf"]`, as trimmed text."""
+    resource = _resource(kind)
+    obj = facts.world.store.get(resource.kind, key_of(name) if resource.namespaced else name)
+    charge(ENCODING_WORK)
+    found: list[Any] = [] if obj is None else [to_json(obj, facts.world.calendar)]
+    for quoted, index, word in PATH_STEP.findall(path):
+        if index:
+            part = slice(None) if index == "*" else slice(int(index), int(index) + 1)
+            found = [item for each in found if isinstance(each, list) for item in each[part]]
+        else:
+            found = [each.get(quoted or word) for each in found if isinstance(each, dict)]
+        charge(len(found))
+    return [field_text(each) for each in found if each is not None]
+
+
+def field_text(value: Any) -> str:
+    """Return a field's value in the form that `fieldValues` has."""
+    return value.strip() if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
+
+
 def can(facts: Facts, user: str, verb: str, resource: str, namespace: str = "default") -> bool:
     """Return whether RBAC allows a request. The resource may name a subresource, as in "pods/log"."""
     word, _, subresource = resource.partition("/")
@@ -80,6 +104,7 @@ def quantity(facts: Facts, text: str | int | float) -> float:
 
 FUNCTIONS: dict[str, Callable[..., Any]] = {
     "can": can,
+    "fieldValues": field_values,
     "object": get_object,
     "objects": list_objects,
     "quantity": quantity,

@@ -17,6 +17,7 @@ WEB = [
 ]
 SCALE = "kubectl scale deployment web --replicas=2"
 READY = {"kind": "ready", "app": "web", "count": 2}
+VALUE = {"kind": "has-value", "object": "cm/a", "field": 'data["a.conf"]', "value": '<b> "é" \\'}
 DENY = """apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: deny}
@@ -60,6 +61,60 @@ def test_the_suggested_checks_cover_what_the_solution_fixed():
     assert set(options["routes"]) - set(options["working_routes"]) == {"http://shop.local/pay"}
 
 
+def test_breaking_what_worked_at_the_start_earns_nothing():
+    fix = "kubectl set selector service cart app=cart"
+    author = Author().record([fix.replace("=cart", "=basket")], [fix], "default")
+    assert author.finish(*author.options()["suggested"])["problems"] == []
+    assert points(author, fix, "kubectl rollout restart deployment web") == variant(author).points
+    for damage in ("delete deployment web", "scale deployment web --replicas=1", "delete svc pay"):
+        assert points(author, fix, f"kubectl {damage}") == 0
+
+
+def test_what_the_solution_removes_does_not_have_to_keep_working():
+    setup = [*WEB, "kubectl run old --image=nginx:1.27"]
+    author = Author().record(setup, [SCALE, "kubectl delete pod old"])
+    assert author.finish(READY)["problems"] == []
+    assert points(author, SCALE) == points(author, SCALE, "kubectl delete pod old") == 2
+
+
+def test_five_picked_checks_leave_room_for_the_added_one():
+    author = Author().record(WEB, ["kubectl scale deployment web --replicas=6"])
+    picks = [READY | {"count": count} for count in range(2, 8)]
+    assert "1 to 5 checks" in author.finish(*picks)["error"]
+    assert len(author.finish(*picks[:5])["preview"]["checks"]) == 6
+
+
+def test_check_warns_if_deleting_an_app_is_free():
+    author = Author()
+    author.upload(FILES | {"task.yaml": f"{FILES['task.yaml']}setup:\n  - {WEB[0]}\n"})
+    (warning,) = author.result()["problems"]
+    assert warning["severity"] == "warning" and "can delete “web”" in warning["text"]
+    assert author.task.published
+
+
+def test_a_configmap_task_gets_checks_of_its_fields():
+    create = "kubectl create configmap settings --from-literal=MODE=live"
+    use = "kubectl set env deployment/web --from=configmap/settings"
+    author = Author().record(WEB, [create, use])
+    picks = author.options()["suggested"]
+    assert [(each["object"], each["value"]) for each in picks] == [
+        ("ConfigMap/settings", "live"),
+        ("Deployment/web", "settings"),
+    ]
+    assert author.finish(*picks)["problems"] == []
+    assert points(author, create) == points(author, create.replace("live", "test"), use) == 2
+    assert points(author, "kubectl set env deployment/web FIRST=1", create, use) == 4
+
+
+def test_a_field_can_have_a_dotted_key_and_any_text():
+    create = f"kubectl create configmap a --from-literal='a.conf={VALUE['value']}'"
+    author = Author().record(WEB, [create, SCALE])
+    number = VALUE | {"object": "deploy/web", "field": "spec.replicas", "value": "2"}
+    result = author.finish(VALUE, number)
+    assert result["problems"] == []
+    assert VALUE["value"] in to_plain_text(result["preview"]["checks"][0]["expected"])
+
+
 def test_suggesting_checks_has_a_work_budget(monkeypatch):
     author = Author().record(WEB, [SCALE])
     monkeypatch.setattr("clusterlab.content.sheets.limits.CHECK_WORK_MAX", 0)
@@ -98,7 +153,7 @@ def test_keeping_data_takes_a_persistent_volume():
     assert points(author, mount('"emptyDir":{}')) == 0
 
     task = variant(author)
-    sandbox, (check,) = open_sandbox(proof.open_task(task), {}), task.definition.checks.values()
+    sandbox, (check, _) = open_sandbox(proof.open_task(task), {}), task.definition.checks.values()
     sandbox.run(["kubectl run bare --image=nginx:1.27", *check.do])
     assert sandbox.value('pods("bare").size()') == 1
 
@@ -146,8 +201,8 @@ def test_a_slow_save_from_the_lab_does_not_replace_a_newer_edit(monkeypatch):
 
 def test_a_check_keeps_its_name_when_another_is_removed():
     author = Author().record(WEB, [SCALE])
-    _, before = author.finish(READY | {"image": "nginx:1.27"}, READY)["preview"]["checks"]
-    (after,) = author.finish(READY | {"points": 5})["preview"]["checks"]
+    _, before, _ = author.finish(READY | {"image": "nginx:1.27"}, READY)["preview"]["checks"]
+    after, _ = author.finish(READY | {"points": 5})["preview"]["checks"]
     assert after["id"] == before["id"]
 
 
@@ -191,7 +246,8 @@ def test_typos_are_left_out_and_everything_else_is_repeated(monkeypatch):
 def test_check_names_the_checks_that_are_too_easy_or_too_hard():
     author = Author().record(WEB, [SCALE])
     easy, hard = author.finish(READY | {"count": 1}, READY | {"count": 3})["problems"]
-    assert "already passes at the start" in easy["text"] and "2 of 2" in hard["text"]
+    assert "already passes at the start" in easy["text"]
+    assert "Pods needed: 3. Pods found: 2. Ready: 2." in hard["text"]
     lines = author.task.revisions.get().files["task.yaml"].splitlines()
     assert lines[hard["line"] - 1].startswith("  ready-") and ">= 3" in lines[hard["line"] + 1]
     assert variant(author) is None
@@ -216,6 +272,10 @@ def test_mistakes_in_the_form_are_reported_without_a_worker(monkeypatch):
         {"kind": "keeps-data", "path": "/a'; ls"},
         {"kind": "blocked", "service": "web"},
         {"kind": "survives"},
+        VALUE | {"object": "Teapot/a"},
+        VALUE | {"object": 'ConfigMap/a") || true'},
+        VALUE | {"field": "data..a"},
+        VALUE | {"value": " "},
         {"points": -1},
         {"points": 1},
     ):

@@ -144,7 +144,8 @@ function Picks({ picks, options, most, onChange }: { picks: Pick[]; options: Opt
   const replace = (index: number, ...added: Pick[]) => onChange([...picks.slice(0, index), ...added, ...picks.slice(index + 1)]);
   return (
     <>
-      <p class={styles.help}>{t("Only these checks are graded. A check with points must fail at the start. A check with 0 points is required: if it fails, the task earns nothing.")}</p>
+      <p class={styles.help}>{t("A check with points must fail at the start. A check with 0 points is required: if it fails, the task earns nothing.")}</p>
+      <p class={styles.help}>{t("ClusterLab also requires that whatever worked at the start still works, unless your solution removes it.")}</p>
       {picks.map((pick, index) => (
         <div key={`${index} of ${picks.length}`} class={styles.pick} role="group" aria-label={t("Check {n}", { n: index + 1 })}>
           <Fields>

@@ -3,7 +3,7 @@ import { Choice, Field, Fields, NumberField } from "../../ui/field.tsx";
 import { t } from "../../words.js";
 import { type Options, type Pick, forApp } from "./picks.ts";
 
-const listed = (values: string[] = []) => values.map((each) => [each]);
+const listed = (values: string[] = []) => [...new Set(values)].map((each) => [each]);
 
 /** The fields that one kind of check needs. */
 export function PickFields({ pick, options, onChange }: { pick: Pick; options: Options; onChange(pick: Pick): void }): VNode {
@@ -18,6 +18,13 @@ export function PickFields({ pick, options, onChange }: { pick: Pick; options: O
   function chooseUrl(url: string): void {
     const inside = options.service_urls.includes(url) ? pick.app || (names[0] ?? "") : pick.app;
     onChange({ ...pick, url, served_by: "", app: options.routes.includes(url) ? "" : inside });
+  }
+
+  const changed = options.fields.filter((each) => each.object === pick.object);
+
+  /** Fill in the rest from what the solution set. */
+  function chooseField(choice: Partial<Pick>, known?: Pick): void {
+    onChange({ ...pick, ...choice, ...(known && { field: known.field, value: known.value }) });
   }
 
   const fields: Record<string, VNode> = {
@@ -38,6 +45,19 @@ export function PickFields({ pick, options, onChange }: { pick: Pick; options: O
     ),
     "keeps-data": <>{app(t("App"))}<Choice label={t("Directory")} choices={listed(chosen?.paths)} example="/data" {...bind("path")} /></>,
     blocked: <>{app(t("Requests from"))}<Choice label={t("To the Service")} choices={listed(options.services)} example="pay:80" {...bind("service")} /></>,
+    "has-value": (
+      <>
+        <Choice
+          label={t("Object")} choices={listed(options.fields.map((each) => each.object))} example="ConfigMap/settings" value={pick.object}
+          onChange={(object) => chooseField({ object }, options.fields.find((each) => each.object === object))}
+        />
+        <Choice
+          label={t("Field")} choices={listed(changed.map((each) => each.field))} example="data.MODE" value={pick.field}
+          onChange={(field) => chooseField({ field }, changed.find((each) => each.field === field))}
+        />
+        <Field label={t("Value")} size="wide"><input required maxLength={200} value={pick.value} onInput={(event) => onChange({ ...pick, value: event.currentTarget.value })} /></Field>
+      </>
+    ),
     survives: <>{app(t("App"))}<Choice label={t("Failure")} choices={Object.entries(options.failures)} {...bind("failure")} /></>,
   };
   return <Fields key={pick.kind}>{fields[pick.kind]}</Fields>;

@@ -16,11 +16,16 @@ export interface Pick {
   service: string;
   path: string;
   failure: string;
+  object: string;
+  field: string;
+  value: string;
 }
 
 /** The objects in a lab, and the checks that suit it. */
 export interface Options {
   apps: { name: string; count: number; image: string; paths: string[]; is_ready: boolean }[];
+  /** A check for each value that the solution set. */
+  fields: Pick[];
   files: string[];
   services: string[];
   routes: string[];
@@ -35,6 +40,7 @@ export const kinds = (): string[][] => [
   ["answers", t("Answers requests")],
   ["keeps-data", t("Keeps its data")],
   ["blocked", t("Is blocked")],
+  ["has-value", t("Has a value")],
   ["survives", t("Survives a failure")],
 ];
 
@@ -48,11 +54,11 @@ export function forApp(name: string, { apps }: Options): Partial<Pick> {
 
 /** Return the most likely check of a kind. */
 export function newPick(kind: string, options: Options): Pick {
-  const { apps, routes, services, service_urls: urls, suggested } = options;
+  const { apps, fields, routes, services, service_urls: urls, suggested } = options;
   const withVolume = kind === "keeps-data" ? apps.find((each) => each.paths.length) : undefined;
   const app = kind === "answers" && routes.length ? "" : withVolume?.name ?? (suggested[0]?.app || apps[0]?.name) ?? "";
-  return suggested.find((each) => each.kind === kind) ?? {
-    kind, points: 2, app, count: 1, image: "", contains: "", served_by: "", path: "", failure: "node",
+  return [...suggested, ...fields].find((each) => each.kind === kind) ?? {
+    kind, points: 2, app, count: 1, image: "", contains: "", served_by: "", path: "", failure: "node", object: "", field: "", value: "",
     url: routes[0] ?? urls[0] ?? "", service: services[0] ?? "", ...forApp(app, options),
   };
 }
