@@ -28,6 +28,7 @@ app.autodiscover_tasks(
         "clusterlab.classroom.live.goals",
         "clusterlab.classroom.retention",
         "clusterlab.courses.assignments.unchecked_work",
+        "clusterlab.courses.grades.regrades",
         "clusterlab.courses.lifecycle.retention",
         "clusterlab.jobs.worker",
         "clusterlab.lessons.runs.jobs",

@@ -14,6 +14,7 @@ from clusterlab.accounts.rate_limits import TOO_MANY, admit_lab, try_consume, tr
 from clusterlab.chaos import jobs, limits, storage
 from clusterlab.kubeapi.views import error
 from clusterlab.labs.translations import UnicodeJSONEncoder
+from clusterlab.practice.check_limit import may_run_chaos_test
 from clusterlab.runtime.labs import recordings
 from clusterlab.runtime.labs.what_if import fork_at
 from clusterlab.runtime.models import Link
@@ -42,6 +43,8 @@ def chaos_test(request: HttpRequest, lab_id: str) -> HttpResponse:
     if request.method == "DELETE":
         jobs.cancel_test(lab)
     elif request.method == "POST":
+        if not may_run_chaos_test(link):
+            return error(gettext("In this homework, the chaos test only runs with a check."), 403)
         if not (
             try_consume_as(lab, "chaos", limits.CHAOS_TESTS_PER_HOUR)
             and try_consume(request, "chaos", limits.CHAOS_TESTS_PER_ADDRESS_PER_HOUR)

@@ -30,6 +30,8 @@ EXAM_MINUTES_MAX = 1_440
 """An exam's time limit, before any extra time."""
 ATTEMPTS_MAX = 100
 """The highest limit on attempts that homework can have."""
+CHECKS_MAX = 100
+"""The highest limit on checks per attempt that homework can have."""
 ADDED_MINUTES_MAX = 60
 """The time that an instructor can add to a running exam at once."""
 REOPENED_MINUTES_MIN = 5

@@ -230,6 +230,8 @@ class Assignment(models.Model):
     """An exam's time limit."""
     attempts_max = models.IntegerField(default=0, db_default=0)
     """How often a student can start each homework task, or 0 for no limit."""
+    checks_max = models.IntegerField(default=0, db_default=0)
+    """How many checks a student can ask for in each attempt, or 0 for no limit (practice/check_limit.py)."""
     hides_solutions = models.BooleanField(default=False, db_default=False)
     """See assignments/withheld_solutions.py."""
     room_code = models.CharField(max_length=20, default="", db_default="", blank=True)

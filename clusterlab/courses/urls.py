@@ -68,6 +68,7 @@ urlpatterns = [
         assignments.delete_assignment,
         name="course-assignment-delete",
     ),
+    path(f"{STAFF}/assignments/<int:assignment_id>/regrade", assignments.regrade_assignment),
     path(f"{STAFF}/assignments/<int:exam_id>/release", assignments.release_results),
     path(f"{STAFF}/assignments/<int:exam_id>/live", live_exam.show_exam),
     path(f"{STAFF}/assignments/<int:exam_id>/time", live_exam.add_time),

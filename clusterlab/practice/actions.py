@@ -8,13 +8,13 @@ import msgspec
 from django.conf import settings
 from django.db import transaction
 from django.http import HttpRequest
-from django.utils.translation import get_language, gettext
+from django.utils.translation import gettext
 
 from clusterlab import clock
 from clusterlab.accounts.models import Person
 from clusterlab.accounts.rate_limits import TOO_MANY, try_consume, try_consume_as
 from clusterlab.labs.threads import serialize_writes
-from clusterlab.practice import attempts, coursework, grading, limits, task_labs
+from clusterlab.practice import attempts, check_limit, coursework, grading, limits, task_labs
 from clusterlab.practice.models import PRACTICE, Attempt, AttemptTask
 from clusterlab.runtime.failover.ownership import has_capacity
 from clusterlab.runtime.messaging import mailbox
@@ -35,6 +35,8 @@ class Action(msgspec.Struct):
     on: bool = True
     line: str = ""
     file: str | None = None
+    is_automatic: bool = False
+    """The page sent this check on its own, which it can do until it learns of a new limit."""
 
 
 def require_no_exam(person: Person | None) -> None:
@@ -89,7 +91,8 @@ def apply_action(request: HttpRequest, attempt: Attempt, number: int, action: Ac
             row.is_flagged = action.on
             row.save(update_fields=("is_flagged",))
         elif action.do == "hint":
-            row.hints = min(row.hints + 1, len(row.task.texts[get_language()].hints.items))
+            hints = check_limit.list_hints(row, coursework.hooks.find(attempt))
+            row.hints = min(row.hints + 1, len(hints))
             row.save(update_fields=("hints",))
         else:
             _act_on_lab(request, row, action)
@@ -98,6 +101,8 @@ def apply_action(request: HttpRequest, attempt: Attempt, number: int, action: Ac
 def _protect_on_time_work(row: AttemptTask) -> None:
     """Refuse to replace a waiting request for a grade with one that would be late."""
     assigned = coursework.hooks.find(row.attempt) if row.attempt.mode == PRACTICE else None
+    if assigned and row.is_held and assigned.is_past_due():
+        grading.release_grade(row)
     if assigned and assigned.is_awaiting_on_time_grade(row):
         message = gettext(
             "The work that you did before the due date is still being checked. Try again in a moment."
@@ -111,10 +116,7 @@ def _act_on_lab(request: HttpRequest, row: AttemptTask, action: Action) -> None:
     if action.do == "command":
         _record_command(row, action)
     elif action.do == "check":
-        if not try_consume_as(f"person-{row.attempt.person_id}", "check", limits.CHECKS_PER_HOUR):
-            message = gettext("You've run too many checks this hour. Try again later.")
-            raise Refusal(message, TOO_MANY)
-        grading.request_grade(row, even_if_unchanged=True)
+        _check(row, action.is_automatic)
     elif action.do == "reset":
         require_room(request)
         task_labs.start_lab(row)
@@ -123,6 +125,23 @@ def _act_on_lab(request: HttpRequest, row: AttemptTask, action: Action) -> None:
             coursework.attempt_changed.send(AttemptTask, attempt=row.attempt)
     else:
         _fast_forward(row.link.lab_id, row.link.actor)
+
+
+def _check(row: AttemptTask, is_automatic: bool) -> None:
+    left = check_limit.checks_left(row, coursework.hooks.find(row.attempt))
+    if is_automatic and left is not None:
+        return
+    if left == 0:
+        message = gettext(
+            "You’ve used all of this attempt’s checks. You can keep working, and your cluster is graded when you end the attempt."
+        )
+        raise Refusal(message, 403)
+    if not try_consume_as(f"person-{row.attempt.person_id}", "check", limits.CHECKS_PER_HOUR):
+        message = gettext("You've run too many checks this hour. Try again later.")
+        raise Refusal(message, TOO_MANY)
+    if grading.request_grade(row, even_if_unchanged=True) and left is not None:
+        row.checks_used += 1
+        row.save(update_fields=("checks_used",))
 
 
 def _record_command(row: AttemptTask, action: Action) -> None:

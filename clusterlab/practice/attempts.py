@@ -18,7 +18,7 @@ from clusterlab.accounts.models import Person
 from clusterlab.content.tasks.check_text import describe_checks, describe_cost
 from clusterlab.content.tasks.schema import Task
 from clusterlab.lessons import solutions
-from clusterlab.practice import coursework, grading, limits, task_labs, timing
+from clusterlab.practice import check_limit, coursework, grading, limits, task_labs, timing
 from clusterlab.practice.models import (
     EXAM,
     FAILED,
@@ -162,6 +162,7 @@ def finish(attempt: Attempt) -> None:
     attempt.outage_s += timing.current_outage_s(attempt)
     attempt.stopped_at = None
     attempt.save(update_fields=("used_s", "finished_at", "outage_s", "stopped_at"))
+    attempt.tasks.filter(is_held=True).update(is_held=False)
     for row in attempt.tasks.exclude(link=None).select_related("link").defer("variant", "commands"):
         grading.request_grade(row)
     without_lab = attempt.tasks.filter(status=UNOPENED)
@@ -191,11 +192,13 @@ def state(attempt_task: AttemptTask, language: str) -> dict[str, Any]:
     row, attempt = attempt_task, attempt_task.attempt
     link = None if attempt.finished_at else row.link
     has_help = attempt.mode == PRACTICE and not running_exam(attempt.person)
-    hints = row.task.texts[language].hints.items if has_help else []
-    grade = row.grade if has_help else None
     assigned = coursework.hooks.find(attempt) if has_help else None
+    checks_left = check_limit.checks_left(row, assigned)
+    grade = (row.grade if checks_left is None else row.checked_grade) if has_help else None
+    shows_grading = has_help and not row.is_held
     lab_error = check_error = ""
     with override(language):
+        hints = check_limit.list_hints(row, assigned) if has_help else []
         cost = describe_cost(row.task, grade) if has_help else None
         credit = assigned.describe_credit(row) if assigned else ""
         withheld = solutions.why_withheld(attempt.person_id, row.task) if has_help else ""
@@ -204,9 +207,9 @@ def state(attempt_task: AttemptTask, language: str) -> dict[str, Any]:
             lab_error = gettext(
                 "ClusterLab couldn't set up this task's lab. The task won't be graded."
             )
-        elif row.status == FAILED and has_help:
+        elif row.status == FAILED and shows_grading:
             check_error = gettext("ClusterLab couldn't check your work. It will try again.")
-        elif row.status == NOT_GRADED and has_help:
+        elif row.status == NOT_GRADED and shows_grading:
             check_error = gettext(
                 "Not graded: your lab is too busy to check. Remove pods, jobs or traffic that the task doesn’t need, and check again."
             )
@@ -230,9 +233,10 @@ def state(attempt_task: AttemptTask, language: str) -> dict[str, Any]:
         "lab_error": lab_error,
         "hints": hints[: row.hints],
         "hints_left": len(hints[row.hints :]),
-        "is_checking": has_help and row.status == PENDING,
+        "is_checking": shows_grading and row.status == PENDING,
+        "checks_left": checks_left,
         "check_error": check_error,
-        "checks": describe_checks(row.task, row.grade, language) if has_help else [],
+        "checks": describe_checks(row.task, grade, language) if has_help else [],
         "points": grade and grade.points,
         "max_points": row.max_points,
         "credit": credit,

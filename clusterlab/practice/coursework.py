@@ -26,6 +26,8 @@ class Assigned(Protocol):
     """The assignment's page. A POST to `url`/start with a `task` starts another variant of that task."""
     limit_s: int
     """The time that the student is allowed now, or 0 without a clock."""
+    checks_max: int
+    """How many checks the student can ask for, or 0 for no limit."""
     hides_results: bool
     """Whether the student only gets their score, because the instructor hasn't released the results."""
 
@@ -40,6 +42,9 @@ class Assigned(Protocol):
 
     def describe_attempts(self, name: str) -> str:
         """Return a sentence about the attempts that are left at a task, or "" if there's no limit."""
+
+    def is_past_due(self) -> bool:
+        """Return whether the student's own due date has passed."""
 
     def is_awaiting_on_time_grade(self, row: AttemptTask) -> bool:
         """Return whether the due date has passed while a task was waiting for its grade."""

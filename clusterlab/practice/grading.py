@@ -28,20 +28,27 @@ class Superseded(Exception):
 
 
 def request_grade(
-    row: AttemptTask, even_if_unchanged: bool = False, is_awaited: bool = True
-) -> None:
-    """Queue a task's current state for grading, if it has changed. The attempt must be locked."""
+    row: AttemptTask,
+    even_if_unchanged: bool = False,
+    is_awaited: bool = True,
+    is_held: bool = False,
+) -> bool:
+    """Queue a task's current state for grading if it has changed, and return whether it was queued.
+
+    The attempt must be locked.
+    """
     if row.link is None:
-        return
+        return False
     cutoff = snapshots.take_cutoff(row.link.lab_id)
     seq = cutoff.seq + len(cutoff.waiting)
-    is_unchanged = seq == row.graded_seq and cutoff.lab == row.lab_id
+    is_unchanged = seq == row.graded_seq and cutoff.lab == row.lab_id and is_held == row.is_held
     if is_unchanged and row.status == PENDING:
-        return
+        return False
     if is_unchanged and not even_if_unchanged and not _has_waited(row, cutoff):
-        return
+        return False
     AttemptTask.objects.filter(pk=row.pk).update(
         status=PENDING,
+        is_held=is_held,
         points=None,
         revision=F("revision") + 1,
         requested_at=clock.time(),
@@ -52,6 +59,14 @@ def request_grade(
     )
     queued = AttemptTask.objects.select_related("attempt").get(pk=row.pk)
     _enqueue(queued, is_awaited and queued.attempt.mode == PRACTICE)
+    return True
+
+
+def release_grade(row: AttemptTask) -> None:
+    """Let a held grade count. The attempt must be locked."""
+    row.is_held = False
+    row.save(update_fields=("is_held",))
+    coursework.attempt_changed.send(AttemptTask, attempt=row.attempt)
 
 
 def _has_waited(row: AttemptTask, cutoff: snapshots.Cutoff) -> bool:
@@ -95,6 +110,8 @@ def grade_task(pk: int = 0, revision: int = 0) -> None:
 
     @transaction.atomic
     def finish(**fields: object) -> None:
+        if row.checks_used and not row.is_held:
+            fields["checked_result"] = fields["result"]
         if unfinished.update(grade_at=None, tries=lease.tries(), **fields):
             coursework.attempt_changed.send(AttemptTask, attempt=row.attempt)
 

@@ -113,6 +113,12 @@ class AttemptTask(models.Model):
     status = models.CharField(max_length=10, default=UNOPENED)
     result = models.JSONField(null=True)
     """The latest grade."""
+    is_held = models.BooleanField(default=False, db_default=False)
+    """The latest grade is a background grade, which the learner can't see and which doesn't count yet."""
+    checks_used = models.IntegerField(default=0, db_default=0)
+    """How many checks the learner has asked for while checks were limited."""
+    checked_result = models.JSONField(null=True)
+    """The grade from the last of those checks."""
     points = models.IntegerField(null=True)
     max_points = models.IntegerField()
     revision = models.IntegerField(default=0)
@@ -148,6 +154,11 @@ class AttemptTask(models.Model):
     def grade(self) -> Grade | None:
         """The latest grade, if there is one."""
         return msgspec.convert(self.result, Grade | None)
+
+    @property
+    def checked_grade(self) -> Grade | None:
+        """The grade that the learner can see while checks are limited."""
+        return msgspec.convert(self.checked_result, Grade | None)
 
 
 class SavedWork(models.Model):

@@ -68,6 +68,7 @@ def start_lab(row: AttemptTask) -> None:
     else:
         link = lifecycle.create_links(lab)
     cleared = dict.fromkeys(("prepare_at", "result", "points", "graded_seq", "cutoff", "grade_at"))
+    cleared |= {"checked_result": None, "is_held": False}
     this.update(link=link, lab=lab, status=UNOPENED, revision=F("revision") + 1, **cleared)
     SavedWork.objects.filter(task=row).update(final=None, journal=None)
     # Lock the old lab, so that its host can't add a row to it while it's being deleted.

@@ -193,8 +193,13 @@ def test_a_term_from_the_roster_to_the_exported_grades(visit: Visit) -> None:
     check_on_a_phone(laptop)
     laptop.page.get_by_role("button", name="Start").click()
     namespace, app = read_variant(laptop)
+    # The Inspector's diagnosis is a hint, and checks wait until the student asks for one.
+    laptop.page.locator(f'[data-kind=Service][data-key="{namespace}/{app}"]').first.click()
+    expect(laptop.page.locator(".net-warning")).to_have_text("Requests to this Service fail.")
+    laptop.page.get_by_role("tab", name="Task", exact=True).click()
     fix_selector(laptop, namespace, app)
-    expect(laptop.page.locator(".task-foot")).to_contain_text("2 of 4 points so far")
+    press(laptop.page, "Check now (5 left)")
+    expect(laptop.page.locator(".task-foot")).to_contain_text("2 of 4 points. Checks left: 4.")
     laptop.page.close()
 
     # Another device continues in the same cluster, so one more command solves the task.
@@ -203,6 +208,8 @@ def test_a_term_from_the_roster_to_the_exported_grades(visit: Visit) -> None:
     desktop.page.get_by_role("button", name="Continue").click()
     assert read_variant(desktop) == (namespace, app)
     desktop.enter_command(f"kubectl -n {namespace} patch service {app} {FIX_PORT}")
+    desktop.wait_for_output("patched")
+    press(desktop.page, "Check now (4 left)")
     expect(desktop.page.locator(".task-foot")).to_contain_text("Solved! All checks pass.")
     press(desktop.page, "Finish")
     desktop.page.wait_for_url("**/results")

@@ -27,6 +27,7 @@ class AssignedWork:
         is_exam = assignment.kind == EXAM
         self.limit_s = assigned_work.exam_seconds(student, assignment) if is_exam else 0
         self.limit_s += 60 * work.added_minutes
+        self.checks_max = assignment.checks_max
         self.hides_results = is_exam and not assignment.is_released
 
     def may_open(self, request: HttpRequest) -> bool:
@@ -51,6 +52,10 @@ class AssignedWork:
         due_at = assigned_work.due_date(self.student, self.assignment)
         return self.assignment.kind == TASKS and scoring.accepts_work(self.assignment, due_at)
 
+    def is_past_due(self) -> bool:
+        """Return whether the student's own due date has passed."""
+        return clock.time() > self._deadline()
+
     def is_awaiting_on_time_grade(self, row: AttemptTask) -> bool:
         """Return whether the due date has passed while a task was waiting for its grade."""
         is_waiting = row.grade_at is not None
@@ -61,18 +66,24 @@ class AssignedWork:
         assignment, scores = self.assignment, self.submission.scores.get(row.name)
         if row.name not in assignment.items:
             return gettext("This task is no longer part of the assignment.")
-        is_late = clock.time() > self._deadline()
+        is_late = self.is_past_due()
         if is_late and not assignment.accepts_late:
             return gettext("The due date has passed, so new checks don’t change your grade.")
         if scores:
             adjustment = assignment.adjustments.filter(student=self.student).first()
             earned, worth = assigned_work.item_points(assignment, adjustment, row.name, scores)
-            points = {"points": scoring.format_points(earned), "most": scoring.format_points(worth)}
-            text = (
-                gettext(
-                    "Saved to your grade: %(points)s of %(most)s assignment points, from your best check."
+            text = gettext(
+                "Saved to your grade: %(points)s of %(most)s points for this task, from your best result."
+            ) % {"points": scoring.format_points(earned), "most": scoring.format_points(worth)}
+            if len(assignment.items) > 1:
+                whole = gettext(
+                    "The whole assignment has %(n)s tasks and is worth %(total)s points."
                 )
-                % points
+                total = scoring.format_points(assignment.points)
+                text += " " + whole % {"n": len(assignment.items), "total": total}
+        elif self.checks_max:
+            text = gettext(
+                "Your cluster is also graded when you end the attempt or it’s due. Your best result counts."
             )
         else:
             text = gettext("Check as often as you like. Only your best score counts.")

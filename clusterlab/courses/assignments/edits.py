@@ -12,6 +12,7 @@ LOGGED_FIELDS = {
     "accepts_late": change_log.ACCEPTS_LATE,
     "late_penalty_percent": change_log.LATE_PENALTY,
     "attempts_max": change_log.ATTEMPTS,
+    "checks_max": change_log.CHECKS,
     "hides_solutions": change_log.HIDES_SOLUTIONS,
     "room_code": change_log.ROOM_CODE,
     "is_roster_only": change_log.ROSTER_ONLY,

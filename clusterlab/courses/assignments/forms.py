@@ -10,7 +10,7 @@ from django.utils.translation import gettext
 from clusterlab.authoring.registry import unchanged_copies
 from clusterlab.content.tasks.registry import all_tasks
 from clusterlab.courses import limits
-from clusterlab.courses.assignments import content, rules
+from clusterlab.courses.assignments import content, reuse, rules
 from clusterlab.courses.form_fields import TitleField, day_field, number_field, with_error
 from clusterlab.courses.grades import lesson_rules, scoring
 from clusterlab.courses.models import EXAM, LESSONS, TASKS, Assignment, Course, LessonRecord
@@ -154,6 +154,18 @@ class AssignmentForm(forms.Form):
         names = solutions.public_solutions(all_tasks())
         names |= unchanged_copies(self.catalogs[TASKS], names)
         return [item for name, item in self.catalogs[TASKS].items() if name in names]
+
+    def reused_tasks(self) -> dict[str, list[tuple[content.Item, list[str]]]]:
+        """Return the tasks that homework or an exam would share with the other kind, and where they are."""
+        others, items = self.course.assignments.exclude(pk=self.instance.pk), self.catalogs[TASKS]
+        return {
+            kind: [
+                (items[name], titles)
+                for name, titles in reuse.conflicting_uses(kind, others).items()
+                if name in items
+            ]
+            for kind in reuse.COUNTERPARTS
+        }
 
     def has_public_challenges(self) -> bool:
         """Return whether anyone can read the solutions of the bundled lessons' challenges."""

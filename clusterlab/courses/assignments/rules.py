@@ -9,7 +9,7 @@ from clusterlab.courses.models import EXAM, LESSONS, TASKS, Assignment
 
 DEFAULT_RULES: dict[str, dict[str, object]] = {
     LESSONS: {"hides_solutions": True},
-    TASKS: {"hides_solutions": True, "attempts_max": 3},
+    TASKS: {"hides_solutions": True, "attempts_max": 3, "checks_max": 5},
     EXAM: {
         "hides_solutions": True,
         "room_code": "",
@@ -39,6 +39,12 @@ def form_fields() -> dict[str, forms.Field]:
             1,
             limits.ATTEMPTS_MAX,
             gettext("Leave blank for no limit."),
+        ),
+        "checks_max": number_field(
+            gettext("Checks per attempt"),
+            1,
+            limits.CHECKS_MAX,
+            gettext("Leave blank to show results after every change, which lets students guess."),
         ),
         "hides_solutions": forms.BooleanField(label=gettext("Hide solutions"), required=False),
         "room_code": with_error(

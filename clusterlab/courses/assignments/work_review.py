@@ -93,6 +93,7 @@ def task_cards(student: Student, assignment: Assignment) -> list[dict[str, Any]]
         task_card(each)
         | {"id": each.pk, "attempt": each.attempt, "has_lab": each.pk in saved or _is_live(each)}
         | {"outage_minutes": outage_minutes(each.attempt), "hints": each.hints}
+        | {"checks_used": each.checks_used, "is_held": each.is_held}
         for each in tasks
     ]
 
@@ -113,7 +114,7 @@ def best_scores(student: Student, assignment: Assignment) -> list[tuple[str, flo
 
 
 def conduct(student: Student, assignment: Assignment) -> dict[str, Any]:
-    """Return the hints and solutions that a student opened, and when their exam changed devices."""
+    """Return the hints, checks and solutions that a student used, and when their exam changed devices."""
     if assignment.kind == LESSONS:
         records = student.lesson_records.filter(lesson__in=assignment.items)
         hints = sum(each.hints for each in records)
@@ -129,6 +130,7 @@ def conduct(student: Student, assignment: Assignment) -> dict[str, Any]:
     flagged = flags.load_flags([student], [assignment]).get((student.pk, assignment.pk), ())
     return {
         "hints": hints,
+        "checks": sum(attempt_tasks(student, assignment).values_list("checks_used", flat=True)),
         "solutions": [
             (at, catalog[name].title if name in catalog else name) for at, name in sorted(seen)
         ],

@@ -31,6 +31,16 @@ SENTENCES = {
     log.ATTEMPTS: gettext_noop(
         "{author} changed the attempt limit for “{subject}” from {before} to {after}."
     ),
+    log.CHECKS: gettext_noop(
+        "{author} changed the check limit for “{subject}” from {before} to {after}."
+    ),
+    log.REGRADE: gettext_noop("{author} started a regrade of “{subject}”."),
+    log.REGRADED: gettext_noop(
+        "{author}’s regrade changed {student}’s computed grade for “{subject}” from {before} to {after}."
+    ),
+    log.NOT_REGRADED: gettext_noop(
+        "One of {student}’s tasks in “{subject}” couldn’t be regraded, so it keeps its score."
+    ),
     log.HIDES_SOLUTIONS: gettext_noop("{author} hid the solutions for “{subject}”."),
     log.ROOM_CODE: gettext_noop("{author} changed the room code for “{subject}”."),
     log.ROSTER_ONLY: gettext_noop("{author} limited “{subject}” to students on the roster."),
@@ -113,7 +123,7 @@ def _sentence(change: Change, course: Course) -> str:
 
 
 def _value(action: str, value: Any, course: Course) -> str:
-    if value is None or (action == log.ATTEMPTS and not value):
+    if value is None or (action in (log.ATTEMPTS, log.CHECKS) and not value):
         return gettext("(none)")
     if action in (log.OPENING_DATE, log.DUE_DATE, log.EXTENSION, log.IMPORT_UNDONE):
         return dates.format_time(datetime.fromtimestamp(value, UTC), course.zone)

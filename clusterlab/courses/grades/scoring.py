@@ -140,7 +140,7 @@ def load_grades(
     lessons = _load_completions(**scope)
     challenges = {each.pk: lesson_rules.with_challenges(each.challenges) for each in assignments}
     waiting = AttemptTask.objects.filter(
-        attempt__assigned__submission=OuterRef("pk"), grade_at__isnull=False
+        attempt__assigned__submission=OuterRef("pk"), grade_at__isnull=False, is_held=False
     )
     # This has to be one query, or a grade that arrives between two of them would be in neither.
     submissions = Submission.objects.filter(**scope).annotate(

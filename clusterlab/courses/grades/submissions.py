@@ -28,7 +28,7 @@ def tasks_of(submission: Submission) -> list[AttemptTask]:
 def waiting_tasks(submission: Submission) -> set[str]:
     """Return the names of the tasks whose best score may rise, because they're waiting for a grade."""
     rows = AttemptTask.objects.filter(attempt__assigned__submission=submission.pk)
-    names = rows.exclude(grade_at=None).values_list("name", flat=True)
+    names = rows.filter(grade_at__isnull=False, is_held=False).values_list("name", flat=True)
     return {name for name in names if best_share(submission, name) < 1}
 
 
@@ -85,7 +85,7 @@ def _record_homework(submission: Submission, lowered: AttemptTask | None = None)
         ]
     rows = tasks_of(submission)
     for row in rows:
-        if row.status == GRADED:
+        if row.status == GRADED and not row.is_held:
             _add_score(submission, row.name, _share(row), row.requested_at or 0)
             _add_failed_checks(submission, row)
     handed_in = {row.name for row in rows if row.attempt.finished_at and not never_started(row)}

@@ -56,9 +56,14 @@ def copy_course(user: User, course: Course, title: str, days: int) -> Course:
     return copy
 
 
+def new_room_code() -> str:
+    """Return a code that is easy to announce."""
+    return str(get_random_string(6, "0123456789"))
+
+
 def replace_room_code(copy: Assignment) -> None:
     """Give a copied exam its own code, because another class has heard the original's."""
-    copy.room_code = copy.room_code and get_random_string(6, "0123456789")
+    copy.room_code = copy.room_code and new_room_code()
 
 
 def _shift(moment: datetime | None, days: int, zone: ZoneInfo) -> datetime | None:

@@ -8,7 +8,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('courses', '0006_lab_copies'),
+        ('courses', '0007_check_limit'),
     ]
 
     operations = [

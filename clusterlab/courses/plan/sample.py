@@ -1,7 +1,7 @@
 """The sample 15-week plan. A test compares it with the table in docs/teaching-a-course.md."""
 
 from collections.abc import Iterator
-from datetime import date, datetime, timedelta
+from datetime import date, datetime, time, timedelta
 from typing import NamedTuple
 
 from django.utils.translation import gettext, gettext_noop
@@ -10,6 +10,7 @@ from clusterlab.courses.assignments import content
 from clusterlab.courses.assignments.forms import DEFAULT_TIMES
 from clusterlab.courses.assignments.rules import DEFAULT_RULES
 from clusterlab.courses.grades import lesson_rules
+from clusterlab.courses.lifecycle.creation import new_room_code
 from clusterlab.courses.models import EXAM, LESSONS, TASKS, Assignment, Course
 
 
@@ -25,6 +26,8 @@ class Week(NamedTuple):
 
 
 WEIGHTS: dict[str, float] = {LESSONS: 15, TASKS: 25, "project": 10, EXAM: 20, "final": 30}
+EXAM_TIMES = {"opens": time(9), "due": time(9, 30)}
+"""When students can start an exam."""
 WEEKS = (
     Week(
         gettext_noop("Containers and images"),
@@ -38,28 +41,28 @@ WEEKS = (
     Week(
         gettext_noop("Deployments and pods"),
         "you-only-say-how-many two-programs-one-address",
-        "deploy-an-app roll-back-a-release",
+        "deploy-an-app",
     ),
-    Week(gettext_noop("Services"), "one-name-for-many", "expose-an-app fix-a-service"),
+    Week(gettext_noop("Services"), "one-name-for-many", "expose-an-app"),
     Week(
         gettext_noop("Ingress and autoscaling"),
         "the-way-in-from-outside it-scales-itself",
-        "route-with-an-ingress scale-with-demand",
+        "survive-a-flash-sale",
     ),
     Week(gettext_noop("Project"), "project", "build-an-image", category="project"),
     Week(
         gettext_noop("Midterm"),
-        exam="deploy-an-app roll-back-a-release fix-a-service route-with-an-ingress scale-with-demand",
+        exam="roll-back-a-release fix-a-service route-with-an-ingress scale-with-demand",
     ),
     Week(
         gettext_noop("Manifests and debugging"),
         "apply-a-manifest debug-a-pod",
-        "start-a-stuck-pod find-the-error-in-the-logs",
+        "find-the-error-in-the-logs",
     ),
     Week(
         gettext_noop("Configuration"),
         "change-a-configmap who-can-read-a-secret",
-        "move-settings-to-a-configmap fix-a-secret",
+        "move-settings-to-a-configmap",
     ),
     Week(
         gettext_noop("Probes and resources"),
@@ -84,7 +87,7 @@ WEEKS = (
     Week(
         gettext_noop("Final exam"),
         exam="fix-a-cronjob give-each-replica-a-volume update-without-downtime start-a-stuck-pod "
-        "fix-a-secret grant-least-privilege expose-an-app survive-a-node-failure",
+        "fix-a-secret grant-least-privilege fix-an-egress-policy survive-a-node-failure",
         category="final",
     ),
 )
@@ -107,12 +110,15 @@ def outline() -> Iterator[tuple[Week, dict[str, list[content.Item]]]]:
 
 
 def build(course: Course, start: date) -> Iterator[Assignment]:
-    """Yield the plan's assignments, unsaved. Work is open for its week, and an exam for the week's first day."""
+    """Yield the plan's assignments, unsaved. Work is open for its week, and an exam on the week's first day."""
     for index, (week, work) in enumerate(outline()):
         first_day = start + timedelta(weeks=index)
         for kind, items in work.items():
             weights = {each.name: each.weight for each in items}
             last_day = first_day + timedelta(days=0 if kind == EXAM else 6)
+            times, rules = DEFAULT_TIMES, DEFAULT_RULES[kind]
+            if kind == EXAM:
+                times, rules = EXAM_TIMES, rules | {"room_code": new_room_code()}
             yield Assignment(
                 course=course,
                 kind=kind,
@@ -122,11 +128,11 @@ def build(course: Course, start: date) -> Iterator[Assignment]:
                 weights=weights,
                 challenges=lesson_rules.with_challenges(weights) if kind == LESSONS else [],
                 points=sum(weights.values()),
-                opens_at=datetime.combine(first_day, DEFAULT_TIMES["opens"], course.zone),
-                due_at=datetime.combine(last_day, DEFAULT_TIMES["due"], course.zone),
+                opens_at=datetime.combine(first_day, times["opens"], course.zone),
+                due_at=datetime.combine(last_day, times["due"], course.zone),
                 accepts_late=kind == LESSONS,
                 minutes=sum(each.minutes for each in items) if kind == EXAM else 0,
-                **DEFAULT_RULES[kind],
+                **rules,
             )
 
 

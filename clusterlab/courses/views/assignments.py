@@ -10,9 +10,9 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from clusterlab.classroom.views import flash
 from clusterlab.courses import dates, limits
 from clusterlab.courses.access import for_instructors, for_staff
-from clusterlab.courses.assignments import content, edits
+from clusterlab.courses.assignments import content, edits, reuse
 from clusterlab.courses.assignments.forms import AssignmentForm
-from clusterlab.courses.grades import change_log, scoring
+from clusterlab.courses.grades import change_log, regrades, scoring
 from clusterlab.courses.lifecycle import trash
 from clusterlab.courses.models import EXAM, LESSONS, TASKS, Assignment, Course, Staff
 from clusterlab.courses.views.exam_confirmation import protects_running_exams
@@ -142,6 +142,21 @@ def release_results(request: HttpRequest, staff: Staff, exam_id: int) -> HttpRes
     return _back_to_list(request, staff, message, exam)
 
 
+@for_instructors
+@require_POST
+def regrade_assignment(request: HttpRequest, staff: Staff, assignment_id: int) -> HttpResponse:
+    """Grade an assignment's attempts again, with its tasks' current checks."""
+    assignment = get_object_or_404(staff.course.assignments.exclude(kind=LESSONS), pk=assignment_id)
+    if not regrades.start(staff, assignment):
+        message = gettext("“%(title)s” has no graded work to regrade.")
+        return _back_to_list(request, staff, message, assignment)
+    message = gettext(
+        "Regrading “%(title)s”. This can take a few minutes. Each grade that changes appears in this log."
+    )
+    flash.add(request, message % {"title": assignment.title})
+    return redirect(f"{staff.course.url}/log")
+
+
 def _still_to_take(exam: Assignment) -> int:
     """Count the students who are taking an exam, or who may still start it."""
     students = list(exam.course.students.all())
@@ -163,6 +178,8 @@ def _saved(request: HttpRequest, staff: Staff, assignment: Assignment) -> HttpRe
             "Students who joined by link can’t start this exam yet. To admit them, choose “Monitor the exam”."
         )
         flash.add(request, message)
+    if warning := reuse.describe_reuse(assignment, staff.course.assignments.all()):
+        flash.add(request, warning, is_error=True)
     if assignment.due_at and assignment.due_at < dates.now():
         warning = gettext(
             "The due date, %(when)s, has already passed. Everyone who hasn’t started counts as missing and gets 0 points. If that’s a mistake, edit the due date."

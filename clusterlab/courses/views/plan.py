@@ -13,6 +13,7 @@ from clusterlab.classroom.views import flash
 from clusterlab.content.tasks.registry import all_tasks
 from clusterlab.courses import dates, limits
 from clusterlab.courses.access import for_instructors
+from clusterlab.courses.assignments import reuse
 from clusterlab.courses.grades import categories
 from clusterlab.courses.models import EXAM, Assignment, Course, Staff
 from clusterlab.courses.plan import sample
@@ -70,7 +71,7 @@ def add_sample_plan(request: HttpRequest, staff: Staff) -> HttpResponse:
             flash.add(
                 request,
                 gettext(
-                    "Your plan is ready. Check the weights, and set the times of the two exams. Their sample tasks are public, so replace them with your own."
+                    "Your plan is ready. Check the weights, and move the two exams to your class time. Each has a room code. Their sample tasks are public, so replace them with your own."
                 ),
             )
             _warn_if_past(request, (each.due_at for each in added))
@@ -98,6 +99,11 @@ def _render(request: HttpRequest, staff: Staff, grid: Grid, start: StartForm) ->
         "unweighted": [categories.label(name) for name in sorted(used - set(weights)) if weights],
         "unused": [
             categories.label(name) for name in weights if name not in {*used, categories.ATTENDANCE}
+        ],
+        "reuse_warnings": [
+            warning
+            for each in assignments
+            if each.kind == EXAM and (warning := reuse.describe_reuse(each, assignments))
         ],
         "public_exams": [
             each for each in assignments if each.kind == EXAM and public & set(each.items)

@@ -14,7 +14,7 @@ from clusterlab.courses.assignments.student_summary import opened_grades
 from clusterlab.courses.models import AssignedAttempt, Assignment, Student
 from clusterlab.lessons.pages.review import collect_notes
 from clusterlab.practice import attempts
-from clusterlab.practice.models import EXAM, AttemptTask
+from clusterlab.practice.models import EXAM, FAILED, PENDING, AttemptTask
 
 ROSTER_FIELDS = (
     "name",
@@ -119,7 +119,7 @@ def _attempts(student: Student) -> list[dict[str, Any]]:
     rows = AttemptTask.objects.filter(attempt__assigned__submission__student=student)
     rows = rows.exclude(attempt__mode=EXAM, attempt__finished_at=None)
     rows = rows.exclude(attempt__assigned__submission__assignment__in=_unreleased(student))
-    return list(
+    found = list(
         rows.order_by("attempt__started_at", "number").values(
             "status",
             "points",
@@ -127,6 +127,9 @@ def _attempts(student: Student) -> list[dict[str, Any]]:
             "solution_seen_at",
             "solution_rereads",
             "hints",
+            "checks_used",
+            "checked_result",
+            "is_held",
             "commands",
             title=F("attempt__assigned__submission__assignment__title"),
             task=F("name"),
@@ -135,3 +138,9 @@ def _attempts(student: Student) -> list[dict[str, Any]]:
             finished_at=F("attempt__finished_at"),
         )
     )
+    for each in found:
+        # Before a check's grade arrives, `checks` can still be a background grade.
+        is_waiting = each["checks_used"] and each["status"] in (PENDING, FAILED)
+        if each.pop("is_held") or is_waiting:
+            each |= {"status": PENDING, "points": None, "checks": each["checked_result"]}
+    return found

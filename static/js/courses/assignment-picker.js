@@ -11,7 +11,7 @@ for (const picker of document.querySelectorAll(".assignment-fields .picker")) {
       .replace("{points}", sum("points"))
       .replace("{minutes}", sum("minutes"));
     if (!picker.matches(".for-tasks")) return;
-    for (const row of document.querySelectorAll(".public-solutions li")) {
+    for (const row of document.querySelectorAll(".public-solutions li, .reused-tasks li")) {
       row.hidden = !checked.some((box) => box.value === row.dataset.task);
     }
   };

@@ -65,7 +65,7 @@ const PANELS = {
 export function inspector(store, actions, now, { explains = true, hasOverview = true, extra, taught } = {}) {
   const { kind, key } = store.selection ?? {};
   const draw = kind && (PANELS[kind] ?? object);
-  const content = draw?.(store, actions, key, now);
+  const content = draw?.(store, actions, key, now, explains);
   if (!content) return hasOverview ? overview(store, actions, now, kind ? key : "") : null;
   const sections = isApiObject(kind) ? withCommonSections(store, actions, now, content, extra, explains) : content;
   return h("section", { class: "inspector", "aria-label": t("Inspector") },

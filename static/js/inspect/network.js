@@ -62,7 +62,7 @@ function traffic(store, actions, isShown = () => true) {
   ];
 }
 
-export function service(store, actions, key) {
+export function service(store, actions, key, _now, explains = true) {
   const row = store.table("service")[key];
   const header = objectHeader(key, t("Service"), "service");
   if (!row) return [header, h("p", { class: "net-warning" }, t("This Service doesn’t exist."))];
@@ -86,7 +86,7 @@ export function service(store, actions, key) {
       ports.length > 0 && [t("Ports"), [h("ul", null, ports), object && h("small", { class: "net-note" }, t("Service port → pod’s target port"))]],
       type !== "ExternalName" && [t("Selector"), selector.length ? codeList(selector) : "–", "selector"]),
     type === "LoadBalancer" && facts && pendingNote(object, facts),
-    type !== "ExternalName" && endpoints(actions, row, facts),
+    type !== "ExternalName" && endpoints(actions, row, facts, explains),
     traffic(store, actions, (route) => route.service === key),
   ];
 }
@@ -101,14 +101,14 @@ const servicePort = ({ name, port, targetPort, nodePort, protocol }) => h("li", 
   h("code", null, `${port} → ${targetPort ?? port}`),
   [name, protocol !== "TCP" && protocol, nodePort && t("node port {port}", { port: nodePort })].filter(Boolean).map((detail) => ` · ${detail}`));
 
-function endpoints(actions, row, facts) {
+function endpoints(actions, row, facts, explains) {
   const listed = (row.endpoints ?? []).map((pod) => ({ pod }));
   const { first, count } = facts?.ready ?? { first: listed, count: row.listed ?? listed.length };
   const { empty, not_ready: waiting } = facts ?? {};
   return [
     section(h("span", { "data-term": "endpoint" }, t("Ready endpoints ({n})", { n: number(count) })),
       count ? podList(actions, first, count) : h("p", { class: "net-warning" },
-        empty ? sentence(NO_ENDPOINTS[empty.reason](empty), { ...empty, pod: splitKey(empty.pod ?? "")[1], names: codeList(empty.names ?? []) })
+        empty && explains ? sentence(NO_ENDPOINTS[empty.reason](empty), { ...empty, pod: splitKey(empty.pod ?? "")[1], names: codeList(empty.names ?? []) })
           : t("Requests to this Service fail."))),
     waiting?.count > 0 && section(t("Endpoints that aren’t ready ({n})", { n: number(waiting.count) }),
       h("p", null, t("They get no new requests until they’re ready.")), podList(actions, waiting.first, waiting.count)),

@@ -37,6 +37,11 @@ export class Attempt {
     return this.state.left_s === null ? null : Math.max(0, Math.ceil((this.deadline - Date.now()) / 1_000));
   }
 
+  /** Whether checks only run when the learner asks for one. */
+  get hasCheckLimit() {
+    return typeof this.state.checks_left === "number";
+  }
+
   get isChecking() {
     return this.isStale || this.state.is_checking || this.pending.includes("check");
   }
@@ -78,7 +83,7 @@ export class Attempt {
 
   update() {
     this.schedule();
-    if (this.isCheckDue && !this.state.is_checking && !this.pending.includes("check")) this.check();
+    if (this.isCheckDue && !this.state.is_checking && !this.pending.includes("check")) this.check(true);
     this.page.changed();
   }
 
@@ -108,16 +113,21 @@ export class Attempt {
     return Boolean(answer?.mode);
   }
 
-  check() {
+  check(isAutomatic = false) {
     clearTimeout(this.checkTimer);
     this.isStale = this.isCheckDue = false;
-    this.onCheck?.();
-    this.act("check");
+    // With a limit, the server only runs the chaos test after it has counted the check.
+    if (!this.hasCheckLimit) this.onCheck?.();
+    this.act("check", { is_automatic: isAutomatic }).then((isAccepted) => {
+      if (!isAccepted || !this.hasCheckLimit) return;
+      this.onCheck?.();
+      this.page.changed();
+    });
   }
 
   /** In practice mode, run the checks once the learner pauses and any earlier run has finished. */
   checkSoon() {
-    if (this.state.mode !== "practice") return;
+    if (this.state.mode !== "practice" || this.hasCheckLimit) return;
     this.isStale = true;
     clearTimeout(this.checkTimer);
     this.checkTimer = setTimeout(() => {

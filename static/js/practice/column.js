@@ -50,7 +50,7 @@ function tools(attempt, confirm) {
     state.mode !== "practice" && actionButton([flagIcon(), t("Flag")], () => attempt.act("flag", { on: !isFlagged }), pending.includes("flag"), { "aria-pressed": String(isFlagged) }),
     actionButton(t("Reset this task"), () => confirm("reset"), !state.lab, { "aria-haspopup": "dialog" }),
     actionButton(t("Fast-forward"), fastForward, !state.lab || pending.includes("fast-forward"), { title: t("Fast-forward the cluster by one minute") }),
-    state.mode === "practice" && !isSolved(attempt) && actionButton(state.withheld ? t("End this attempt") : t("Solution"), () => confirm("submit"), false, { "aria-haspopup": "dialog" }));
+    state.mode === "practice" && !isSolved(attempt) && actionButton(state.withheld || attempt.hasCheckLimit ? t("End this attempt") : t("Solution"), () => confirm("submit"), false, { "aria-haspopup": "dialog" }));
 }
 
 function nextStep(attempt, confirm) {

@@ -17,7 +17,7 @@ function question(attempt, action) {
   if (action === "reset") {
     return { title: t("Reset this task?"), label: t("Reset"), text: t("The cluster goes back to how it was when the task started. You’ll lose your changes and files in this task.") };
   }
-  if (withheld || attemptsNote) {
+  if (withheld || attemptsNote || attempt.hasCheckLimit) {
     const text = [t("Your cluster is graded as it is now."), attemptsNote, withheld].filter(Boolean).join(" ");
     return { title: t("End this attempt?"), label: withheld ? t("End this attempt") : t("See the solution"), text };
   }

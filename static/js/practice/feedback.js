@@ -27,7 +27,7 @@ export function hints(attempt, language) {
   return h("section", { class: "task-hints" },
     h("header", null, h("h2", null, t("Hints")), actionButton(label, showNext, !left || attempt.pending.includes("hint"))),
     h("ol", { "aria-live": "polite", lang: language }, seen.map((hint) => h("li", null, copyable(hint)))),
-    !left && h("p", { class: "task-note" }, t("The Apps view now explains any problems that it finds.")));
+    !left && !attempt.hasCheckLimit && h("p", { class: "task-note" }, t("The Apps view now explains any problems that it finds.")));
 }
 
 function chaosLinks(attempt, { failure, lesson }) {
@@ -47,14 +47,15 @@ function checkRow(attempt, check, language) {
 
 export function checks(attempt, language) {
   const { state, isChecking } = attempt;
-  const isBlocked = !state.lab || state.is_checking || attempt.pending.includes("check");
+  const isBlocked = !state.lab || state.is_checking || attempt.pending.includes("check") || state.checks_left === 0;
+  const label = attempt.hasCheckLimit ? t("Check now ({n} left)", { n: state.checks_left }) : t("Check now");
   const isZeroed = state.checks.some((check) => !check.points && check.passed === false);
   const checkNow = () => {
     attempt.check();
     attempt.showChaosTest?.();
   };
   return h("section", { class: "task-checks", "aria-busy": String(isChecking) },
-    h("header", null, h("h2", null, t("Checks")), actionButton(t("Check now"), checkNow, isBlocked)),
+    h("header", null, h("h2", null, t("Checks")), actionButton(label, checkNow, isBlocked)),
     h("ul", null, state.checks.map((check) => checkRow(attempt, check, language))),
     h("p", { class: "task-note" }, t("Checks run on a fast-forwarded copy of your cluster, so they can be ahead of what you see.")),
     isZeroed && h("p", { class: "task-note" }, t("You won’t earn points for this task until all required checks pass.")));
@@ -65,6 +66,10 @@ function scoreSentence(attempt) {
   if (attempt.isChecking) return t("Running the checks…");
   if (error) return error;
   if (isSolved(attempt)) return t("Solved! All checks pass.");
+  if (attempt.hasCheckLimit) {
+    const left = t("Checks left: {n}.", { n: attempt.state.checks_left });
+    return points === null ? left : `${t("Last check: {points} of {max} points.", { points, max })} ${left}`;
+  }
   return points === null ? t("Checks run after each change.") : t("{points} of {max} points so far", { points, max });
 }
 

@@ -15,6 +15,7 @@ from clusterlab.courses.grades import categories
 from clusterlab.courses.lifecycle import creation
 from clusterlab.courses.models import EXAM, LESSONS, TASKS, Adjustment
 from clusterlab.courses.plan import sample
+from clusterlab.lessons.solutions import challenge_tasks
 from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
@@ -72,7 +73,33 @@ def test_the_guide_describes_exactly_the_plan_that_is_created(plan):
     assert f"The weights are {categories.describe_weights(course.category_weights)}." in guide
     assert set(map(categories.category_of, course.assignments.all())) == set(sample.WEIGHTS)
     for kind, rules in DEFAULT_RULES.items():
-        assert not course.assignments.filter(kind=kind).exclude(**rules).exists()
+        shared = {name: value for name, value in rules.items() if name != "room_code"}
+        assert not course.assignments.filter(kind=kind).exclude(**shared).exists()
+
+
+def test_the_sample_exams_are_unseen_and_supervised(plan):
+    assignments = plan.start().course.assignments
+    homework = {name for each in assignments.filter(kind=TASKS) for name in each.items}
+    midterm, final = assignments.filter(kind=EXAM)
+    assert not {*midterm.items, *final.items} & {*homework, *challenge_tasks()}
+    assert not set(midterm.items) & set(final.items)
+    for exam in (midterm, final):
+        assert len(exam.room_code) == 6 and exam.due_at - exam.opens_at == timedelta(minutes=30)
+    assert "shares a task" not in plan.client.get(plan.url).text
+
+
+@pytest.mark.parametrize(("existing", "added"), [(TASKS, EXAM), (EXAM, TASKS)])
+def test_every_form_warns_of_a_task_in_both_homework_and_an_exam(plan, existing, added):
+    (task,) = assign(plan.course, existing, title="<Earlier>").items
+    url = f"{plan.course.url}/assignments/new"
+    form = plan.client.get(url, {"task": task}).text
+    assert f'reused-tasks for-{added}"' in form and f'reused-tasks for-{existing}"' not in form
+    assert f'"{task}">Fix a Service (&lt;Earlier&gt;)' in form
+    same = plan.client.post(url, {"kind": existing, "tasks": [task]}, follow=True)
+    assert "shares a task" not in same.text
+    saved = plan.client.post(url, {"kind": added, "tasks": [task]}, follow=True)
+    assert "shares a task with “&lt;Earlier&gt;”" in saved.text
+    assert "shares a task" in plan.client.get(plan.url).text
 
 
 @pytest.mark.parametrize("day", ["", "soon", "2099-12-01"])

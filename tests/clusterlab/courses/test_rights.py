@@ -72,6 +72,7 @@ RIGHTS = {
     f"GET POST {C}/assignments/new": INSTRUCTORS,
     f"GET POST {C}/assignments/<assignment_id>": INSTRUCTORS,
     f"POST {C}/assignments/<assignment_id>/delete": INSTRUCTORS,
+    f"POST {C}/assignments/<assignment_id>/regrade": INSTRUCTORS,
     f"POST {C}/assignments/<exam_id>/release": INSTRUCTORS,
     f"GET {C}/assignments/<exam_id>/live": STAFF,
     f"POST {C}/assignments/<exam_id>/time": INSTRUCTORS,

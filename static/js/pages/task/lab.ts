@@ -52,7 +52,7 @@ export function openLab(attempt: Attempt, view: string): LabSession {
 
 /** Make a task's checks and its Chaos test view run together. */
 export function connectChaosTest(attempt: Attempt, session: LabSession): void {
-  const driver: Driver = { test: "due", failure: "", run: () => attempt.check() };
+  const driver: Driver = { test: attempt.hasCheckLimit ? "" : "due", failure: "", run: () => attempt.check() };
   session.chaosDriver = driver;
 
   function showChaosTest(failure = ""): void {
@@ -62,5 +62,5 @@ export function connectChaosTest(attempt: Attempt, session: LabSession): void {
 
   Object.assign(attempt, { onCheck: () => (driver.test = "due"), showChaosTest, showSurvival: () => showChaosTest(ANY_SURVIVED) });
   // The first check finds the starting cost and the first weakness.
-  if (attempt.state.points === null) queueMicrotask(driver.run);
+  if (attempt.state.points === null && !attempt.hasCheckLimit) queueMicrotask(driver.run);
 }

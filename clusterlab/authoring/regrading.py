@@ -1,0 +1,74 @@
+"""Grades past work on a task again, with the task's current checks."""
+
+import msgspec
+from django.db import transaction
+from django.db.models import F, Q, QuerySet
+from msgspec.structs import replace
+
+from clusterlab.authoring.registry import find_task, is_authored
+from clusterlab.content.tasks.grader import Grade, grade
+from clusterlab.content.tasks.schema import Task
+from clusterlab.practice import coursework
+from clusterlab.practice.models import GRADED, PRACTICE, AttemptTask
+
+
+class NotRegraded(Exception):
+    """A task keeps its score. The message is for an administrator."""
+
+
+def regradable() -> QuerySet[AttemptTask]:
+    """Return the tasks whose saved work counts toward a result."""
+    # Homework earns points with every check, even if the student never finishes the attempt.
+    homework = coursework.hooks.all_assigned().filter(mode=PRACTICE)
+    counts = Q(attempt__finished_at__isnull=False) | Q(attempt__in=homework)
+    return AttemptTask.objects.filter(counts, cutoff=None, work__final__isnull=False)
+
+
+def grade_again(row: AttemptTask) -> tuple[Task, Grade]:
+    """Return a row's task with the current checks, and the grade that its saved work gets."""
+    current = find_task(row.name, row.task.seed, row.task.variables)
+    if current is None:
+        raise NotRegraded("The task no longer works with this attempt's variables.")
+    task, work = _with_checks(row.task, current), row.work
+    assert work.final_snapshot is not None
+    return task, grade(task, work.start_snapshot, work.final_snapshot)
+
+
+@transaction.atomic
+def save(row: AttemptTask, task: Task, result: Grade) -> None:
+    """Replace a row's checks and grade, unless the student has changed it since it was loaded."""
+    is_checked = row.checks_used and not row.is_held
+    is_saved = AttemptTask.objects.filter(pk=row.pk, revision=row.revision).update(
+        variant=msgspec.to_builtins(task),
+        result=msgspec.to_builtins(result),
+        checked_result=msgspec.to_builtins(result) if is_checked else None,
+        points=result.points,
+        max_points=task.points,
+        status=GRADED,
+        # A worker may be retrying this task with the old checks.
+        revision=F("revision") + 1,
+        grade_at=None,
+    )
+    if not is_saved:
+        raise NotRegraded("The student changed this task in the meantime. Run the command again.")
+    is_lower = result.points * row.max_points < (row.points or 0) * task.points
+    lowered = AttemptTask.objects.get(pk=row.pk) if is_lower else None
+    coursework.attempt_changed.send(AttemptTask, attempt=row.attempt, lowered=lowered)
+
+
+def _with_checks(task: Task, current: Task) -> Task:
+    """Return a task with the current checks, their texts, and the files that their commands use."""
+    checks = current.definition.checks
+    lines = [line for check in checks.values() for line in check.do]
+    files = {
+        name: text for name, text in current.files.items() if any(name in each for each in lines)
+    }
+    texts = {
+        language: replace(text, checks=current.texts[language].checks)
+        for language, text in task.texts.items()
+    }
+    definition = replace(task.definition, checks=checks)
+    if is_authored(task.name):
+        # "Survives a failure" keeps its app there.
+        definition = replace(definition, chaos=current.definition.chaos)
+    return replace(task, definition=definition, texts=texts, files=task.files | files)

@@ -1,0 +1,53 @@
+"""Regrading an assignment from the browser."""
+
+import pytest
+
+from clusterlab.authoring.models import AuthoredTask
+from clusterlab.courses.models import Change
+from tests.clusterlab.authoring.author import DEFINITION, Author
+from tests.clusterlab.courses.assignments.test_assigned_work import Learner
+from tests.clusterlab.courses.school import staff_client
+from tests.clusterlab.practice.candidate import run_jobs
+
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+
+
+def hand_in(task, line):
+    learner = Learner(items=[task.name]).start(task.name).open()
+    learner.run(line)
+    learner.act("submit")
+    run_jobs("tasks")
+    return learner
+
+
+def regrade(learner):
+    """Press Regrade twice, and return the change log."""
+    course = learner.student.course
+    staff, url = staff_client(course), f"{course.url}/assignments/{learner.assignment.pk}"
+    pages = [staff.post(f"{url}/regrade", follow=True) for _ in range(2)]
+    run_jobs("tasks")
+    return pages[0].text + staff.get(f"{course.url}/log").text
+
+
+def test_a_regrade_uses_the_corrected_checks_in_one_assignment_only():
+    author = Author()
+    author.upload()
+    mine, other = (hand_in(author.task, "kubectl create configmap coffee") for _ in range(2))
+    author.edit({"task.yaml": DEFINITION.replace("tea", "coffee")})
+    assert mine.grade.points == 0
+    assert regrade(mine).count("“Homework” from 0 to 10") == 1
+    assert (mine.grade.points, other.grade.points) == (10, 0)
+
+
+def test_work_that_cannot_be_regraded_keeps_its_score():
+    author = Author()
+    author.upload()
+    learner = hand_in(author.task, "kubectl create configmap tea")
+    AuthoredTask.objects.update(published=None)
+    assert "couldn’t be regraded" in regrade(learner)
+    assert learner.grade.points == 10
+
+
+def test_an_assignment_without_work_has_nothing_to_regrade():
+    assert "no graded work" in regrade(Learner())
+    assert not Change.objects.exists()
