@@ -15,6 +15,7 @@ from clusterlab.content.tasks.picked_checks import (
     write_check,
 )
 from simulation.chaos.apps import tested_workloads, wanted_pods
+from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
 from simulation.lab.conditions.expressions import ExpressionError
 from simulation.scenarios.runner import Runner
 
@@ -35,7 +36,7 @@ def find_working(sandbox: Runner) -> list[Part]:
     world, parts = sandbox.lab.world, []
     scaled = {
         (each.metadata.namespace, each.spec.scale_target_ref.name)
-        for each in world.store.list("HorizontalPodAutoscaler")
+        for each in world.store.list(HorizontalPodAutoscaler)
     }
     for app in tested_workloads(world):
         key = app.namespace, app.obj.metadata.name

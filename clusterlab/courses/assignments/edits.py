@@ -1,6 +1,7 @@
 """What follows from editing an assignment, in its own form or in the term plan."""
 
-from clusterlab.courses.grades import categories, change_log
+from clusterlab.courses import change_log
+from clusterlab.courses.grades import categories
 from clusterlab.courses.models import Assignment, Staff
 
 LOGGED_FIELDS = {

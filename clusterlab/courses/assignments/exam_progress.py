@@ -9,10 +9,9 @@ from django.db.models import F
 from django.utils.translation import gettext
 
 from clusterlab.accounts.models import Person
-from clusterlab.courses import limits
+from clusterlab.courses import change_log, limits
 from clusterlab.courses.assignments.assigned_work import exam_seconds
 from clusterlab.courses.assignments.exam_entry import needs_admission
-from clusterlab.courses.grades import change_log
 from clusterlab.courses.models import AssignedAttempt, Assignment, Staff, Student, Submission
 from clusterlab.practice import attempts, timing
 from clusterlab.practice.actions import Refusal

@@ -7,8 +7,8 @@ from django import forms
 from django.db import transaction
 from django.utils.translation import gettext
 
-from clusterlab.courses import limits
-from clusterlab.courses.grades import change_log, scoring
+from clusterlab.courses import change_log, limits
+from clusterlab.courses.grades import scoring
 from clusterlab.courses.models import Adjustment, Assignment, Staff, Student
 
 

@@ -6,9 +6,9 @@ from typing import Any
 
 from django.utils.translation import gettext, gettext_noop
 
+from clusterlab.courses import change_log as log
 from clusterlab.courses import dates
 from clusterlab.courses.grades import categories, scoring
-from clusterlab.courses.grades import change_log as log
 from clusterlab.courses.models import Change, Course
 
 SENTENCES = {

@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 from django.db.models import F
 from django.utils.translation import gettext_noop
 
-from clusterlab.courses.grades import change_log
+from clusterlab.courses import change_log
 from clusterlab.courses.models import (
     LESSONS,
     AssignedAttempt,

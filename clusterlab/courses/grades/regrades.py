@@ -5,7 +5,8 @@ import logging
 from django.db import transaction
 
 from clusterlab.authoring import regrading
-from clusterlab.courses.grades import change_log, scoring
+from clusterlab.courses import change_log
+from clusterlab.courses.grades import scoring
 from clusterlab.courses.models import Assignment, Staff, Submission
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import GRADING

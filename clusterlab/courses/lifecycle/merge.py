@@ -16,8 +16,8 @@ from django.utils.translation import gettext
 
 from clusterlab.accounts import ownership
 from clusterlab.accounts.models import Person
-from clusterlab.courses import dates
-from clusterlab.courses.grades import adjustments, change_log, lesson_credit, scoring, submissions
+from clusterlab.courses import change_log, dates
+from clusterlab.courses.grades import adjustments, lesson_credit, scoring, submissions
 from clusterlab.courses.models import (
     EXAM,
     Adjustment,

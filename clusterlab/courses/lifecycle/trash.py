@@ -15,8 +15,8 @@ from clusterlab.classroom.commands import Command
 from clusterlab.classroom.members.revocation import replace_class_links
 from clusterlab.classroom.models import Classroom
 from clusterlab.classroom.sheet_loader import load_sheet
-from clusterlab.courses import dates, limits
-from clusterlab.courses.grades import change_log, lesson_credit
+from clusterlab.courses import change_log, dates, limits
+from clusterlab.courses.grades import lesson_credit
 from clusterlab.courses.models import Assignment, Course, Staff, Student
 from clusterlab.courses.roster import revocation
 from clusterlab.practice import attempts

@@ -8,9 +8,9 @@ from typing import Any, NamedTuple
 from django.db import transaction
 from django.utils.translation import gettext
 
-from clusterlab.courses import dates
+from clusterlab.courses import change_log, dates
 from clusterlab.courses.assignments import edits
-from clusterlab.courses.grades import categories, change_log
+from clusterlab.courses.grades import categories
 from clusterlab.courses.lifecycle import trash
 from clusterlab.courses.models import Assignment, Course, Staff
 from clusterlab.courses.plan.forms import DATES, RowForm, ShiftForm, WeightsForm

@@ -7,8 +7,7 @@ from datetime import datetime, timedelta
 from django.db import transaction
 from django.db.models import Count, Q, QuerySet
 
-from clusterlab.courses import dates, limits
-from clusterlab.courses.grades import change_log
+from clusterlab.courses import change_log, dates, limits
 from clusterlab.courses.models import Course, Staff, Student
 from clusterlab.courses.roster.import_records import ImportedRow, RosterImport
 from clusterlab.courses.roster.importer import lock_roster

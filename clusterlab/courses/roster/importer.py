@@ -10,8 +10,7 @@ from django.db import transaction
 from django.db.models import Count, Max
 from django.utils.translation import gettext
 
-from clusterlab.courses import limits
-from clusterlab.courses.grades import change_log
+from clusterlab.courses import change_log, limits
 from clusterlab.courses.models import Course, Staff, Student
 from clusterlab.courses.roster import names, revocation, student_ids
 from clusterlab.courses.roster.entries import Entry

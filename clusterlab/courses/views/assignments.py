@@ -8,11 +8,11 @@ from django.utils.translation import gettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from clusterlab.classroom.views import flash
-from clusterlab.courses import dates, limits
+from clusterlab.courses import change_log, dates, limits
 from clusterlab.courses.access import for_instructors, for_staff
 from clusterlab.courses.assignments import content, edits, reuse
 from clusterlab.courses.assignments.forms import AssignmentForm
-from clusterlab.courses.grades import change_log, regrades, scoring
+from clusterlab.courses.grades import regrades, scoring
 from clusterlab.courses.lifecycle import trash
 from clusterlab.courses.models import EXAM, LESSONS, TASKS, Assignment, Course, Staff
 from clusterlab.courses.views.exam_confirmation import protects_running_exams

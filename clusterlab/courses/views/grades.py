@@ -13,9 +13,10 @@ from django.utils.translation import gettext, gettext_noop
 from django.views.decorators.http import require_POST, require_safe
 
 from clusterlab.classroom.views import flash
+from clusterlab.courses import change_log
 from clusterlab.courses.access import View, for_instructors, for_staff
 from clusterlab.courses.assignments import assigned_work, exam_progress, work_review
-from clusterlab.courses.grades import change_log, scoring
+from clusterlab.courses.grades import scoring
 from clusterlab.courses.grades.adjustments import ExtensionForm, OverrideForm, adjust
 from clusterlab.courses.grades.change_text import describe_changes
 from clusterlab.courses.models import EXAM, LESSONS, Assignment, Staff, Student, Submission

@@ -8,11 +8,11 @@ from django.utils.translation import gettext
 from django.views.decorators.http import require_POST, require_safe
 
 from clusterlab.classroom.views import flash
-from clusterlab.courses import limits
+from clusterlab.courses import change_log, limits
 from clusterlab.courses.access import for_instructors, for_staff
 from clusterlab.courses.assignments import exam_progress
 from clusterlab.courses.form_fields import number_field
-from clusterlab.courses.grades import change_log, scoring
+from clusterlab.courses.grades import scoring
 from clusterlab.courses.models import EXAM, Assignment, Staff
 from clusterlab.courses.views.pages import render_staff_page
 from clusterlab.practice.actions import Refusal

@@ -9,8 +9,8 @@ from django.views.decorators.http import require_POST, require_safe
 
 from clusterlab.classroom import retention
 from clusterlab.classroom.views import flash
+from clusterlab.courses import change_log
 from clusterlab.courses.access import for_instructors, for_staff
-from clusterlab.courses.grades import change_log
 from clusterlab.courses.models import Attendance, Staff
 from clusterlab.courses.views.pages import render_staff_page
 

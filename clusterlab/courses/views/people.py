@@ -10,9 +10,9 @@ from django.utils.translation import gettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from clusterlab.classroom.views import flash, join_url
-from clusterlab.courses import limits
+from clusterlab.courses import change_log, limits
 from clusterlab.courses.access import for_instructors, for_staff
-from clusterlab.courses.grades import change_log, scoring
+from clusterlab.courses.grades import scoring
 from clusterlab.courses.lifecycle import removal, trash
 from clusterlab.courses.models import Course, Staff, Student
 from clusterlab.courses.roster import import_undo, names, revocation

@@ -11,9 +11,8 @@ from django.utils.translation import gettext
 from django.views.decorators.http import require_POST
 
 from clusterlab.classroom.views import flash
-from clusterlab.courses import dates, limits
+from clusterlab.courses import change_log, dates, limits
 from clusterlab.courses.access import for_instructors, for_staff
-from clusterlab.courses.grades import change_log
 from clusterlab.courses.models import ASSISTANT, INSTRUCTOR, Course, Staff
 
 ROLES = (INSTRUCTOR, ASSISTANT)

@@ -8,9 +8,8 @@ from django.utils.translation import gettext
 from django.views.decorators.http import require_POST
 
 from clusterlab.classroom.views import flash
-from clusterlab.courses import dates, limits
+from clusterlab.courses import change_log, dates, limits
 from clusterlab.courses.access import for_instructors
-from clusterlab.courses.grades import change_log
 from clusterlab.courses.lifecycle import removal, trash
 from clusterlab.courses.models import INSTRUCTOR, Assignment, Course, Staff, Student
 from clusterlab.courses.roster.importer import lock_roster

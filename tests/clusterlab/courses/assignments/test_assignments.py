@@ -5,10 +5,9 @@ from datetime import UTC, datetime
 import pytest
 
 from clusterlab.content.tasks.registry import all_tasks
-from clusterlab.courses import limits
+from clusterlab.courses import change_log, limits
 from clusterlab.courses.assignments import content
 from clusterlab.courses.assignments.forms import AssignmentForm
-from clusterlab.courses.grades import change_log
 from clusterlab.courses.models import (
     ASSISTANT,
     EXAM,

@@ -11,8 +11,8 @@ from django.test.utils import CaptureQueriesContext
 from clusterlab.accounts.models import Person
 from clusterlab.classroom.models import Classroom, Member, Question, Vote
 from clusterlab.content.lessons.registry import all_lessons
-from clusterlab.courses import dates, limits
-from clusterlab.courses.grades import change_log, change_text
+from clusterlab.courses import change_log, dates, limits
+from clusterlab.courses.grades import change_text
 from clusterlab.courses.models import (
     ASSISTANT,
     EXAM,

@@ -10,8 +10,7 @@ from clusterlab.accounts import visitors
 from clusterlab.accounts.models import OwnedLab, Person
 from clusterlab.accounts.retention import delete_stale_persons
 from clusterlab.classroom.models import Classroom, Question
-from clusterlab.courses import dates
-from clusterlab.courses.grades import change_log
+from clusterlab.courses import change_log, dates
 from clusterlab.courses.lifecycle import removal
 from clusterlab.courses.models import AssignedAttempt, Meeting, Student
 from clusterlab.lessons.models import Run

@@ -1,4 +1,4 @@
-"""The log of changes that affect grades."""
+"""The log of changes that affect grades or the roster."""
 
 from datetime import datetime
 
