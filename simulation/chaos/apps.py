@@ -28,6 +28,8 @@ MISSING_ADDONS = (
     "problem-autoscaler-metrics",
 )
 """Problems that the app's real cluster may not have, because something there provides what's missing."""
+SYMPTOMS = ("chaos-already-failing", "chaos-never-ready", "problem-rollout-stuck")
+"""Ways to be broken that don't say why."""
 SAID_OF_EVERY_IMAGE = (
     "image-assumed-present",
     "image-assumed-running",
@@ -112,15 +114,14 @@ def find_apps(world: World, notes: list[Reason]) -> list[App]:
     """Return the table's columns. A broken route that leads to no workload gets its own column."""
     workloads = {each.key: each for each in tested_workloads(world)}
     errors: dict[str, Reason] = {}
-    waits: dict[str, Reason] = {}
+    hints: dict[str, Reason] = {}
     for key, problem, is_error in read_problems(world):
         # A route without pods is only a warning while it has no traffic.
         if problem.key == "problem-no-replicas" or (is_error and problem.key not in MISSING_ADDONS):
             errors.setdefault(key, problem)
         else:
             notes.append(problem)
-            waits |= {key: problem} if problem.key == "problem-init-waiting" else {}
-    errors |= {key: why for key, why in waits.items() if key in errors}
+            hints |= {key: problem} if is_serious(problem) else {}
     services: dict[str, list[str]] = {key: [] for key in workloads}
     for service, selected in workloads_by_service(world).items():
         for each in selected:
@@ -132,6 +133,10 @@ def find_apps(world: World, notes: list[Reason]) -> list[App]:
         ready = sum(is_live(world, pod) for pod in workload.pods)
         broken = errors.pop(key, None) or _find_failing_route(world, routes)
         broken = broken or (None if ready else reason("never-ready", app=names[key]))
+        if broken:
+            broken = _find_unit_mistake(workload) or (
+                hints.get(key, broken) if broken.key in SYMPTOMS else broken
+            )
         apps.append(App(key, names[key], ready, tuple(services[key]), routes, broken))
     apps += [App(key, names[key], broken=problem) for key, problem in errors.items()]
     # Any other problem is a better explanation than a route that fails.
@@ -139,6 +144,20 @@ def find_apps(world: World, notes: list[Reason]) -> list[App]:
         failing = {name: _find_failing_route(world, (name,)) for name in busy}
         apps += [App(f"/Route/{name}", name, broken=why) for name, why in failing.items() if why]
     return sorted(apps, key=lambda app: (-sum(busy[name].rps for name in app.routes), app.name))
+
+
+def is_serious(problem: Reason) -> bool:
+    """Return whether one of the lab's warnings is enough to keep an app from working."""
+    return problem.key == "problem-init-waiting" or (
+        problem.key.startswith("problem-") and "-port" in problem.key
+    )
+
+
+def _find_unit_mistake(workload: Workload) -> Reason | None:
+    limits = (each.resources.limits.memory for each in workload.template.spec.containers)
+    return (
+        reason("tiny-memory", app=workload.name) if any(e and e < 100_000 for e in limits) else None
+    )
 
 
 def _find_failing_route(world: World, routes: tuple[str, ...]) -> Reason | None:

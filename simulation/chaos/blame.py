@@ -39,6 +39,8 @@ class Blame:
         self._down_because: dict[str, Harm] = {}
         self.down: set[str] = set()
         """The apps that have had no live pod, or no quorum, at some point."""
+        self.lost_first_pod: set[str] = set()
+        """The replicated databases whose first pod, usually the primary, has been down."""
         self._known: dict[tuple[str, str], tuple[Rates, list[Harm]]] = {}
         self._by_service: dict[str, list[App]] = {}
         for app in apps:
@@ -52,6 +54,8 @@ class Blame:
         if app.quorum > 1 and (cause := explain_lost_quorum(self._world, self._kind, app)):
             self.down.add(app.key)
             yield Harm(1, (cause,))
+        if app.first_pod and not is_live(self._world, self._world.store.get(Pod, app.first_pod)):
+            self.lost_first_pod.add(app.key)
         for name in app.routes:
             # Rates lag behind the API, so they're explained as soon as they have been computed.
             rates, known = (

@@ -40,13 +40,14 @@ def settings_of(world: World, pod: Pod, container: Container) -> str:
     """Return everything that configures a container as one text, in which to look for a setting."""
     words = (each or '""' for each in (*container.command, *container.args))
     variables = (f"{name}={value}" for name, value in environment_of(world, pod, container).items())
-    text = "\n".join((" ".join(words), *variables, *_mounted_files(world, pod, container)))
+    text = "\n".join((" ".join(words), *variables, *_config_files(world, pod)))
     charge_text(text)
     return text
 
 
-def _mounted_files(world: World, pod: Pod, container: Container) -> Iterator[str]:
-    for volume in mounts_of(pod, container).values():
+def _config_files(world: World, pod: Pod) -> Iterator[str]:
+    """An init container often copies these to where the app reads them."""
+    for volume in pod.spec.rest.get("volumes") or ():
         if name := (volume.get("configMap") or {}).get("name"):
             key = f"{pod.metadata.namespace}/{name}"
             yield from get_config_data(View(world.store), "ConfigMap", key).values()

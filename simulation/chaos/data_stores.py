@@ -25,6 +25,7 @@ STORES = {
     "cockroach(db)?": "/cockroach/cockroach-data",
     "couchdb": "/opt/couchdb/data",
     "influxdb": "/var/lib/influxdb2",
+    "rqlite": "/rqlite/file",
     "jenkins": "/var/jenkins_home",
     "prometheus": "/prometheus",
     "nexus3": "/nexus-data",

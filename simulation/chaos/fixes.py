@@ -53,16 +53,17 @@ _CHANGES = {
 }
 CHANGES = {key: change for keys, change in _CHANGES.items() for key in keys.split()}
 ONE_POD = ("only-pod", "drain-only-pod", "rollout-only-pod", "recreate")
-NO_SPARE = ("bare-pod", "max-unavailable")
 TOGETHER = ("no-budget", "one-node", "one-zone-app", "stuck-rollout", "waiting-budget")
 
 
 def suggest(app: App, cause: Reason) -> Change | None:
     """Return the change that removes a cause, if there's a usual one."""
     key, params = cause.key.removeprefix("chaos-"), cause.params
+    if key == "bare-pod" and (app.has_data or app.has_claim):
+        return Change("kind", "StatefulSet")
     if key == "stuck-rollout" and app.shared_disk and app.wanted == 1:
         return CHANGES["two-writers"]
-    if (app.has_data or app.has_claim) and app.wanted == 1 and key in (*ONE_POD, *NO_SPARE):
+    if (app.has_data or app.has_claim) and app.wanted == 1 and key in (*ONE_POD, "max-unavailable"):
         # A second replica would have its own data, or would wait for the first one's disk.
         return Change(ACCEPT, "", "replicate")
     if app.shared_disk and key in TOGETHER:
@@ -85,7 +86,7 @@ def suggest(app: App, cause: Reason) -> Change | None:
 def _replicas(app: App, count: int) -> Change:
     if app.is_autoscaled:
         return Change("spec.minReplicas", str(count), "autoscaler")
-    return Change("spec.replicas", str(count))
+    return Change("spec.replicas", str(count), "spare" if app.wanted == 1 else "set")
 
 
 class Fix(NamedTuple):

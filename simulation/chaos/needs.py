@@ -10,6 +10,7 @@ from simulation.chaos.quorum import is_quorum_system, majority_of
 from simulation.chaos.report import DATA_LOSS, App, reason
 from simulation.kernel.reasons import Reason
 from simulation.kube.objects.config import PersistentVolumeClaim
+from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import Deployment
 from simulation.kube.rules.volumes import claim_names
@@ -33,6 +34,8 @@ def add_needs(world: World, found: list[App], is_graded: bool, notes: list[Reaso
             annotations = workload.template.metadata.annotations | workload.obj.metadata.annotations
             app = apply_annotations(_check_writers(world, app, workload), annotations)
             app = replace(app, has_stand_ins=bool(app.services) and not app.has_data)
+            if workload.kind == "StatefulSet" and app.has_data and app.quorum < 2 <= app.ready:
+                app = replace(app, first_pod=min(map(key_of, workload.pods)))
         described.append(app)
     notes += [reason("caches", apps=", ".join(caches))] if caches else []
     return described

@@ -1,5 +1,6 @@
 """Prepares a copy of a lab for a chaos test, and plans the test."""
 
+from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
 
 from msgspec.structs import replace
@@ -57,6 +58,9 @@ def plan_test(snapshot: Snapshot, rules: Rules) -> tuple[Snapshot, Plan]:
         plan.stand_ins.append(reason("unknown-images", images=", ".join(unknown)))
     working = [each for each in found if not each.broken]
     plan.warnings.extend(() if rules.is_graded else _distinct(list_warnings(world, working)))
+    if not rules.is_graded:
+        plan.warnings.extend(_distinct(filter(apps.is_serious, notes)))
+        notes[:] = [each for each in notes if not apps.is_serious(each)]
     failures = list_failures(world, plan, rules) if working else []
     failures = [replace(each, commands=(*rules.during, *each.commands)) for each in failures]
     notes += _list_notes(world, working) if found else [reason("no-apps")]
@@ -73,12 +77,14 @@ def _distinct(reasons: Iterable[Reason]) -> list[Reason]:
 
 
 def _list_notes(world: World, working: list[App]) -> Iterator[Reason]:
+    sharing = Counter(service for each in working for service in each.services)
+    redundant = [e for e in working if e.ready > 1 or any(sharing[s] > 1 for s in e.services)]
     for key, names in (
         ("judged-by-pods", [e.name for e in working if not e.routes and e.quorum < 2]),
         ("quorum", [f"{e.name} ({e.quorum}/{e.wanted})" for e in working if e.quorum > 1]),
         ("dependencies", [f"{e.name} → {s.partition('/')[2]}" for e in working for s in e.needs]),
-        ("unspread", [e.name for e in working if e.ready > 1 and not _is_spread(world, e)]),
-        ("unbudgeted", [e.name for e in working if e.ready > 1 and not _has_budget(world, e)]),
+        ("unspread", [e.name for e in redundant if not _is_spread(world, e)]),
+        ("unbudgeted", [e.name for e in redundant if not _has_budget(world, e)]),
         ("storage", [each.name for each in working if _has_local_claim(world, each)]),
         (
             "replicated-data",

@@ -58,6 +58,8 @@ class App(Record):
     """A claim that all of its pods mount, and that only one node can use."""
     overlaps_in: str = ""
     """A data directory that its old and new pods would both open during a rollout."""
+    first_pod: str = ""
+    """The key of a replicated database's first pod, if the database doesn't elect a leader."""
     is_pinned: bool = False
     is_autoscaled: bool = False
     surges: bool = False

@@ -22,6 +22,7 @@ def format_report(table: Json) -> Iterator[str]:
         for app, cell in row["cells"].items():
             if cell["status"] == SURVIVED and cell["cause"]:
                 (accepted if cell["accepted"] else warnings).append((row, app, cell["cause"]))
+    warnings.sort(key=lambda each: each[0]["cells"][each[1]]["ready"])
     sections = {
         "Warnings": table["warnings"] + _group(warnings),
         "Accepted outages": _group(accepted),
@@ -74,6 +75,8 @@ def _conclude(table: Json) -> Iterator[str]:
         yield f"Already broken, and not tested: {broken}."
     if table["not_tested"]:
         yield 'Some workloads weren’t tested. See "Not tested" above.'
+    if accepted := sum(any(e["accepted"] for e in row["cells"].values()) for row in rows):
+        yield f"Failures with an accepted outage or data loss: {accepted}."
     if table["warnings"]:
         yield 'The test can’t show every weakness. See "Warnings" above.'
     subject = "The other apps" if broken or table["not_tested"] else "Your apps"

@@ -80,9 +80,10 @@ class _Trial:
                 return Result(self._failure.id, NOT_TESTED, why_not_tested=why)
         monitor.measure()
         self._end, self._problems = create_mark(world, world.now), self._read_problems()
-        self._down_dependencies = find_down_dependencies(
-            [*self._apps, *self._broken], {*monitor.blame.down, *(e.key for e in self._broken)}
-        )
+        self._lost = {e.key: explain_data_loss(world, e, self._data[e.key]) for e in self._apps}
+        down = {*monitor.blame.down, *monitor.blame.lost_first_pod, *(e.key for e in self._broken)}
+        down |= {e.key for e in self._apps if self._lost[e.key] and DATA_LOSS not in e.accepts}
+        self._down_dependencies = find_down_dependencies([*self._apps, *self._broken], down)
         cells = {app.key: self._judge(app) for app in self._apps}
         cells |= {each.key: Cell(BROKEN) for each in self._broken}
         weaknesses = [e[0] for _, tally in monitor.tallies.values() for e in tally.explanations()]
@@ -136,7 +137,7 @@ class _Trial:
         # Traffic is a rate, so a brief outage of a quiet route costs a fraction of a request.
         is_hurt = failed > excused or bool(own.outages)
         lost = max(failed // PARTS, int(is_hurt and failed > 0))
-        data_loss = explain_data_loss(world, app, self._data[app.key])
+        data_loss = self._lost[app.key]
         failures, accepted = self._sort_causes(app, is_hurt, data_loss)
         status = FAILED if failures else SURVIVED
         ready = sum(is_live(world, each) for each in pods_of(world, app.key))
@@ -186,6 +187,8 @@ class _Trial:
         world, workload = self._world, find_workload(self._world, app.key)
         if service := self._down_dependencies.get(app.key):
             return [reason("assumed-dependency", app=app.name, service=service.partition("/")[2])]
+        if app.key in self._monitor.blame.lost_first_pod:
+            return [reason("first-pod", app=app.name, pod=app.first_pod.partition("/")[2])]
         if workload is None or workload.kind == "DaemonSet" or not can_have_quorum(world):
             return []
         wanted = min(app.ready, wanted_pods(workload))

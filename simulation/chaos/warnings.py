@@ -13,6 +13,7 @@ from simulation.kube.network.policies import PacketFilter
 from simulation.kube.objects.pod import Container, Pod
 from simulation.kube.objects.policy import PodDisruptionBudget
 from simulation.kube.objects.service import Service
+from simulation.kube.objects.workload import StatefulSet
 from simulation.kube.rules.pods import matches_selector
 from simulation.kube.world import World
 from simulation.lab.workloads import Workload, list_workloads
@@ -41,6 +42,7 @@ def list_warnings(world: World, working: list[App]) -> Iterator[Reason]:
             lists.setdefault(key, []).append(app.name)
         yield from _check_data(world, app, pod)
         yield from _check_ports(world, app, pod)
+        yield from _check_members(world, app)
         addresses = [e for e in list_addresses(world, pod) if e.service not in app.services]
         for address in dict.fromkeys(addresses):
             yield from _check_call(world, app, pod, address, backends.get(address.service, []))
@@ -97,6 +99,14 @@ def _is_unknown(world: World, container: Container) -> bool:
 
 
 def _check_data(world: World, app: App, pod: Pod) -> Iterator[Reason]:
+    mounted = {
+        e.get("name")
+        for each in (*pod.spec.init_containers, *pod.spec.containers)
+        for e in mounts_of(pod, each).values()
+    }
+    for volume in pod.spec.rest.get("volumes") or ():
+        if "persistentVolumeClaim" in volume and volume.get("name") not in mounted:
+            yield reason("unmounted", app=app.name, volume=volume["name"])
     for each in (e for e in list_data_volumes(world, pod) if not e.is_certain):
         yield reason("unknown-data", app=app.name, path=each.path)
     for container in () if app.has_data or DATA_LOSS in app.accepts else pod.spec.containers:
@@ -107,6 +117,20 @@ def _check_data(world: World, app: App, pod: Pod) -> Iterator[Reason]:
                 yield reason("maybe-data", app=app.name, path=path[:-1])
 
 
+def _check_members(world: World, app: App) -> Iterator[Reason]:
+    """The lab's pods become ready without finding each other."""
+    workload = apps.find_workload(world, app.key)
+    if not workload or not isinstance(workload.obj, StatefulSet) or app.ready < 2:
+        return
+    name, (one, other, *_) = workload.obj.spec.service_name, workload.pods
+    service = world.store.get(Service, f"{workload.namespace}/{name}")
+    if (app.quorum > 1 or app.has_data) and not (service and service.spec.cluster_ip == "None"):
+        yield reason("no-peer-names", app=app.name)
+    ports = [port.container_port for each in other.spec.containers for port in each.ports] or [0]
+    if app.quorum > 1 and all(PacketFilter(world, one).to_pod(other, each) for each in ports):
+        yield reason("peers-blocked", app=app.name)
+
+
 def _check_ports(world: World, app: App, pod: Pod) -> Iterator[Reason]:
     """An unknown image answers on any port, which would hide a wrong one."""
     declared = {port.container_port for each in pod.spec.containers for port in each.ports}
@@ -114,10 +138,10 @@ def _check_ports(world: World, app: App, pod: Pod) -> Iterator[Reason]:
     if not declared or not unknown:
         return
     for service in filter(None, (world.store.get(Service, each) for each in app.services)):
-        targets = [each.target_port for each in service.spec.ports]
-        if targets and all(isinstance(each, int) and each not in declared for each in targets):
-            name = service.metadata.name
-            yield reason("undeclared-port", service=name, port=str(targets[0]), app=app.name)
+        for target in (each.target_port for each in service.spec.ports):
+            if isinstance(target, int) and target not in declared:
+                name = service.metadata.name
+                yield reason("undeclared-port", service=name, port=target, app=app.name)
     probes = (
         p for e in unknown for p in (e.readiness_probe, e.liveness_probe, e.startup_probe) if p
     )

@@ -137,6 +137,7 @@ class Wording:
                 warning.key == "chaos-fewer-pods",
                 reason("cell-pods", live=cell.ready, total=app.ready),
             ),
+            (warning.key == "chaos-first-pod", reason("cell-first-pod", **warning.params)),
             (warning.key == "chaos-assumed-dependency", reason("cell-needs", **warning.params)),
             (
                 cell.lost and has_survived and not lost,

@@ -21,7 +21,7 @@ ROUTE_KINDS = ("HTTPProxy", "Ingress", "Mapping", "VirtualServer", "VirtualServi
 
 
 def ingress_classes(world: World, objects: list[Json], others: set[str]) -> list[Json]:
-    """Return classes with which ingress-nginx serves every Ingress. Add the ones it stands in for to `others`."""
+    """Return classes with which ingress-nginx serves every Ingress. Add the classes that it replaces to `others`."""
     given = {
         mapping(each, "metadata").get("name"): each for each in of_kind(objects, "IngressClass")
     }

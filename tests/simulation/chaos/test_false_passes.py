@@ -274,6 +274,7 @@ def test_an_autoscaler_is_given_time_to_reach_its_minimum(run):
     ]
 
 
+PORT = {"name": "a", "port": 80, "targetPort": 8080}
 WEBHOOK = {
     "apiVersion": "admissionregistration.k8s.io/v1",
     "kind": "ValidatingWebhookConfiguration",
@@ -298,6 +299,23 @@ WEBHOOK = {
             "time to stop",
         ),
         (database(1, UNKNOWN, "/files"), "`Recreate` strategy"),
+        (database(1, UNKNOWN, container={"volumeMounts": []}), "nothing is saved there"),
+        ([apps.stateful_set(3, "example/etcd:3")], "headless Service"),
+        ([apps.stateful_set(3, "example/etcd:3"), *policy("Ingress")], "between the members"),
+        (
+            [
+                apps.deployment(image=UNKNOWN),
+                apps.service(ports=[PORT, PORT | {"name": "b", "port": 81, "targetPort": 81}]),
+            ],
+            "port 81",
+        ),
+        (
+            [
+                apps.deployment(),
+                apps.service(ports=[PORT, PORT | {"name": "b", "port": 81, "targetPort": "web"}]),
+            ],
+            "the name `web`",
+        ),
         ([apps.deployment(1, "grafana/grafana:11.1.0")], "/var/lib/grafana"),
         (
             apps.site(image=UNKNOWN, container={"args": ["--host", "127.0.0.1"]}),
@@ -313,3 +331,29 @@ def test_a_pass_that_depends_on_luck_gets_a_note(run):
     notes = " ".join(run(apps.site(), "control-plane")["notes"])
     assert "No rule spreads" in notes
     assert "no PodDisruptionBudget" in notes
+
+
+def test_losing_a_databases_first_pod_is_a_warning_for_it_and_its_callers(run):
+    members = apps.stateful_set(
+        2, "example/mysql:8", {"volumeMounts": [{"name": "d", "mountPath": "/var/lib/mysql"}]}
+    )
+    members["spec"]["volumeClaimTemplates"] = [
+        {"metadata": {"name": "d"}, "spec": apps.CLAIM["spec"]}
+    ]
+    objects = [members, apps.service(clusterIP="None"), *caller("front", DB_HOST="app-0.app")]
+    assert causes(run(objects, "rollout"), "survived") == {"first-pod", "assumed-dependency"}
+
+
+def test_a_quorum_setting_is_found_in_a_file_that_an_init_container_copies(run):
+    config = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "app"}}
+    pod = {"volumes": [{"name": "config", "configMap": {"name": "app"}}]}
+    objects = [
+        apps.stateful_set(2, "example/rabbitmq:4", pod=pod),
+        config | {"data": {"a": "x = pause_minority"}},
+    ]
+    assert "app (2/2)" in " ".join(run(objects, "control-plane")["notes"])
+
+
+def test_a_memory_limit_in_the_wrong_unit_is_named(run):
+    workload = apps.deployment(container={"resources": {"limits": {"memory": "512m"}}})
+    assert "Check its unit" in run([workload], "rollout")["apps"][0]["broken"]

@@ -202,6 +202,6 @@
   startup_time: 5s
   stop_time: 1500ms
   requests_per_core: 20000
-  ports: 5672
+  ports: 5672 4369 25672
   by_tag:
-    "*management*": {ports: 5672 15672}
+    "*management*": {ports: 5672 4369 15672 25672}
