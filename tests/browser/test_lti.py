@@ -130,9 +130,13 @@ def test_a_task_goes_from_the_lms_to_a_student_and_its_score_comes_back(
     namespace, _, _, app = task.locator(".task-text > p code").all_inner_texts()
 
     window.enter_command(f"kubectl -n {namespace} set selector service {app} app={app}")
+    window.wait_for_output("selector updated")
+    window.page.get_by_role("button", name="Check now (5 left)").click()
     wait_until(lambda: lms.grades() == {"student-01": ["50%"]}, WAIT_MAX_S)
     patch = '[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 80}]'
     window.enter_command(f"kubectl -n {namespace} patch service {app} --type=json -p '{patch}'")
+    window.wait_for_output("patched")
+    window.page.get_by_role("button", name="Check now (4 left)").click()
     wait_until(lambda: lms.grades() == {"student-01": ["100%"]}, WAIT_MAX_S)
     page.goto(f"{course}/gradebook")
     expect(page.get_by_role("row", name="student-01")).to_contain_text("100%")
