@@ -2,14 +2,14 @@
 
 from msgspec.structs import replace
 
-from simulation.chaos import limits
 from simulation.chaos.apps import pods_of, read_problems
 from simulation.chaos.monitor import Monitor
 from simulation.chaos.report import App, reason
+from simulation.chaos.trial import open_copy
 from simulation.kernel.reasons import Reason
 from simulation.kube.rules.pods import max_container_restarts
 from simulation.kube.world import World
-from simulation.scenarios.runner import Runner, Snapshot
+from simulation.scenarios.runner import Snapshot
 
 STEP, STEPS = "wait 15s", 40
 """Ten minutes, like most failures. The lab only explains a crash for a while, so the test looks often."""
@@ -17,7 +17,7 @@ STEP, STEPS = "wait 15s", 40
 
 def find_unstable_apps(start: Snapshot, apps: list[App]) -> list[App]:
     """Return the apps, with those marked as broken that restart or lose requests. Raise TooMuchWork."""
-    runner = Runner(start.thaw(limits.CHAOS_EVENTS_MAX, limits.CHAOS_WORK_MAX))
+    runner = open_copy(start)
     world, working = runner.lab.world, [each for each in apps if not each.broken]
     monitor, before = Monitor(world, "", working), _count_restarts(world, working)
     symptoms: dict[str, Reason] = {}

@@ -5,12 +5,13 @@ from collections.abc import Collection, Iterable, Iterator
 
 from msgspec.structs import replace
 
-from simulation.chaos import apps, limits, needs
+from simulation.chaos import apps, needs
 from simulation.chaos.baseline import find_unstable_apps
 from simulation.chaos.causes import budgets_of
 from simulation.chaos.failures import list_failures, load_command
 from simulation.chaos.light_traffic import choose_light_traffic, list_node_port_services
 from simulation.chaos.report import App, Plan, Rules, reason
+from simulation.chaos.trial import open_copy
 from simulation.chaos.warnings import list_warnings
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MINUTE, SECOND, Duration
@@ -31,7 +32,7 @@ TURNED_AWAY = {"certificate", "denied", "not-found", "redirects"}
 
 def plan_test(snapshot: Snapshot, rules: Rules) -> tuple[Snapshot, Plan]:
     """Return the checkpoint that every failure starts from, and the plan. Raise TooMuchWork."""
-    runner = Runner(snapshot.thaw(limits.CHAOS_EVENTS_MAX, limits.CHAOS_WORK_MAX))
+    runner = open_copy(snapshot)
     lab, notes = runner.lab, list[Reason]()
     if lab.world.servers():
         return snapshot, Plan([], [], [reason("no-cluster")])
@@ -57,8 +58,8 @@ def plan_test(snapshot: Snapshot, rules: Rules) -> tuple[Snapshot, Plan]:
     if unknown := _list_unknown_images(world):
         plan.stand_ins.append(reason("unknown-images", images=", ".join(unknown)))
     working = [each for each in found if not each.broken]
-    plan.warnings.extend(() if rules.is_graded else _distinct(list_warnings(world, working)))
     if not rules.is_graded:
+        plan.warnings.extend(_distinct(list_warnings(world, working)))
         plan.warnings.extend(_distinct(filter(apps.is_serious, notes)))
         notes[:] = [each for each in notes if not apps.is_serious(each)]
     failures = list_failures(world, plan, rules) if working else []

@@ -131,7 +131,7 @@ SENTENCES = {
     # What stood in for the user's own cluster
     "chaos-assumed-workers": "The cluster has {count} workers with {cpu} CPUs and {memory} GiB each, so that your pods fit.",
     "chaos-assumed-labels": "Workers in every zone provide these: `{objects}`.",
-    "chaos-assumed-places": "The lab’s nodes and zones stand in for yours: `{objects}`.",
+    "chaos-assumed-places": "The test used the lab’s nodes and zones instead of yours: `{objects}`.",
     "chaos-assumed-storage": "These StorageClasses exist. Each provides a disk in one zone, unless its name or its claims suggest a local or a shared volume: `{objects}`.",
     "chaos-assumed-priorities": "These PriorityClasses exist, with the default priority: `{objects}`.",
     "chaos-assumed-secrets": "Something creates these Secrets, which your files use but don’t fill: `{objects}`.",

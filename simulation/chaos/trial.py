@@ -37,7 +37,7 @@ PROGRESS_DEADLINE = 10 * MINUTE
 def run_failure(start: Snapshot, apps: list[App], failure: Failure, budgets: int = 1) -> Result:
     """Return what a failure does to each app. One that can't be played within the work budgets is not tested."""
     try:
-        return _Trial(_open(start, budgets), apps, failure).run()
+        return _Trial(open_copy(start, budgets), apps, failure).run()
     except TooMuchWork:
         why = reason("too-much-work")
     except ScriptError as problem:
@@ -49,7 +49,7 @@ def record_failure(
     start: Snapshot, failure: Failure, result: Result, topics: Collection[str] = ()
 ) -> Recording:
     """Play a failure again, and return what its lab showed. Raise TooMuchWork."""
-    runner = _open(start)
+    runner = open_copy(start)
     # An outage can be shorter than the time between two frames.
     starts = {each.start for cell in result.cells.values() for each in cell.outages[:5]}
     recorder = runner.record(topics, [runner.lab.now + each for each in starts])
@@ -57,7 +57,8 @@ def record_failure(
     return recorder.finish()
 
 
-def _open(start: Snapshot, budgets: int = 1) -> Runner:
+def open_copy(start: Snapshot, budgets: int = 1) -> Runner:
+    """Return a runner for a copy of a lab, which raises TooMuchWork at the test's limits."""
     return Runner(start.thaw(budgets * limits.CHAOS_EVENTS_MAX, budgets * limits.CHAOS_WORK_MAX))
 
 

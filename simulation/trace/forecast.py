@@ -9,7 +9,7 @@ def mark_forecast(trace: Json, present: Instant) -> None:
     elapsed, is_forecast = max(present - trace["at"], 0), False
     times: list[int] = []
     for step in trace["steps"]:
-        # The ending has no time of its own, and follows the last step.
+        # The ending has no timestamp, so it follows the last step.
         is_forecast = step["ms"] > elapsed if "ms" in step else is_forecast
         step["is_forecast"] = is_forecast
         step["is_partly_forecast"] = not is_forecast and step.get("last_ms", 0) > elapsed
