@@ -157,6 +157,17 @@ test("the blue button stays pressed until the class has moved on", async (contex
   assert.equal(room.isAsked("next"), false);
 });
 
+test("the blue button works as soon as the class has moved on, even if the last press has no response yet", (context) => {
+  const { room, socket } = openRoom(context);
+  room.next();
+  room.next();
+  socket.receive({ t: "state", n: 5 });
+
+  room.next();
+
+  assert.deepEqual(socket.sent.map(({ n }) => n), [4, 5]);
+});
+
 test("going offline is noticed immediately, and the next connection resends what had no response", (context) => {
   const { room, socket, sockets, emit } = openRoom(context);
   room.act("hand", { up: true, text: "Why?" });

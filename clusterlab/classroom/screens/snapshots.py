@@ -35,12 +35,20 @@ class ClassSnapshot(msgspec.Struct):
 
 def take_snapshot(room_id: str, has_wall: bool) -> ClassSnapshot | None:
     """Sync a class with its shared lab and return a snapshot, or None if the class was deleted."""
-    room = _room(room_id)
-    if room is not None and lab_sync.needs_sync(room):
-        lab_sync.sync_with_lab(room_id)
-        room = _room(room_id)
-    if room is None:
-        return None
+    while room := _room(room_id):
+        if lab_sync.needs_sync(room):
+            lab_sync.sync_with_lab(room_id)
+            if (room := _room(room_id)) is None:
+                break
+        snapshot = _read_class(room, has_wall)
+        # If the class advanced during those queries, screens would show the new step with the old
+        # step's number, and the next press would be refused as stale.
+        if Classroom.objects.filter(id=room_id, number=room.number).exists():
+            return snapshot
+    return None
+
+
+def _read_class(room: Classroom, has_wall: bool) -> ClassSnapshot:
     sheet = load_sheet(room)
     members = list(room.members.filter(removed=False).select_related("link"))
     visits.end_expired_visits(room, sheet.lesson, members)

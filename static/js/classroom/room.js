@@ -113,7 +113,10 @@ export class Room {
 
   /** Whether something was asked, and is not seen yet. */
   isAsked(what) {
-    return (what === "next" && this.left === this.state.n) || this.socket.pending.some((message) => message.do === what);
+    const pending = this.socket.pending.filter((message) => message.do === what);
+    if (what !== "next") return pending.length > 0;
+    // The next step can arrive before the response to the press that led to it.
+    return this.left === this.state.n || pending.some(({ n }) => n === this.state.n);
   }
 }
 
