@@ -21,7 +21,7 @@ HELP_PAGES = {
     "/lesson/": "course.md",
     "/lab/": "lab.md",
     "/tasks": "course.md#hands-on-tasks",
-    "/teach/tasks": "tasks.md#write-a-task-in-the-browser",
+    "/teach/tasks": "tasks.md",
     "/teach/courses": "teaching-a-course.md",
     "/lti/": "lti.md",
     "/teach": "teaching.md",

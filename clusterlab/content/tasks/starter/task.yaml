@@ -1,4 +1,4 @@
-# docs/tasks.md describes every key.
+# docs/task-files.md describes every key.
 topic: deployment
 level: easy
 kind: build

@@ -36,7 +36,7 @@ OF_THE_SITE = (
 class Command(BaseCommand):
     """Begin a lesson, see it while writing, and prove it."""
 
-    help = "Create, preview and test lessons and tasks. See docs/writing.md for a tutorial, and docs/tasks.md for tasks."
+    help = "Create, preview and test lessons and tasks. See docs/writing.md for a tutorial, and docs/task-files.md for tasks."
     requires_system_checks: list[str] = []
     # Django's own flags are of no use to a teacher.
     suppressed_base_arguments = {
