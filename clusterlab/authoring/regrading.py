@@ -59,9 +59,10 @@ def save(row: AttemptTask, task: Task, result: Grade) -> None:
 def _with_checks(task: Task, current: Task) -> Task:
     """Return a task with the current checks, their texts, and the files that their commands use."""
     checks = current.definition.checks
-    lines = [line for check in checks.values() for line in check.do]
     files = {
-        name: text for name, text in current.files.items() if any(name in each for each in lines)
+        name: text
+        for name, text in current.files.items()
+        if any(check.uses_file(name) for check in checks.values())
     }
     texts = {
         language: replace(text, checks=current.texts[language].checks)

@@ -120,7 +120,7 @@ def _open_for_check(task: Task, check: Check, settled: Snapshot) -> Runner:
     sandbox = open_sandbox(settled, {})
     sandbox.marks[OPENED] = TotalsSnapshot(at=0)
     # A learner's file must not replace one that the check uses.
-    named = {name for name in task.files if any(name in line for line in check.do)}
+    named = {name for name in task.files if check.uses_file(name)}
     for name in named - set(task.definition.files):
         sandbox.lab.world.outside.files[name] = task.files[name]
     with suppress(ScriptError):

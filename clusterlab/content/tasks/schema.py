@@ -68,6 +68,10 @@ class Check(Record):
     before: list[str] = []
     """Commands that run first, and that the check's replay leaves out."""
 
+    def uses_file(self, name: str) -> bool:
+        """Return whether one of the check's commands names a file."""
+        return any(name in line for line in (*self.before, *self.do))
+
 
 class ChaosSetup(Record):
     """How the chaos test runs for a task. See `simulation.chaos.report.Rules`."""

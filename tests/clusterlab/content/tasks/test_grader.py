@@ -7,7 +7,7 @@ from clusterlab.content import limits
 from clusterlab.content.tasks import proof, registry
 from clusterlab.content.tasks.grader import grade
 from clusterlab.content.tasks.sandbox import open_sandbox
-from clusterlab.content.tasks.schema import Task
+from clusterlab.content.tasks.schema import Check, Task
 from simulation.scenarios.runner import Snapshot, TooMuchWork
 
 pytestmark = pytest.mark.slow
@@ -88,6 +88,17 @@ def test_a_command_that_is_still_running_gets_to_finish(task, start):
 
 def test_the_setup_files_are_hidden_from_the_learner(start):
     assert "setup.yaml" not in open_sandbox(start, {}).lab.world.outside.files
+
+
+@pytest.mark.parametrize("key", ["before", "do"])
+def test_a_checks_commands_can_use_the_tasks_files(task, start, key):
+    probe = "{apiVersion: v1, kind: ConfigMap, metadata: {name: probe}, data: {mode: fast}}"
+    expect = 'object("ConfigMap", "probe").data.mode == "fast"'
+    check = Check(points=1, expect=expect, **{key: ["kubectl apply -f probe.yaml"]})
+    definition = msgspec.structs.replace(task.definition, checks={"request": check})
+    probing = msgspec.structs.replace(task, definition=definition, files={"probe.yaml": probe})
+
+    assert grade(probing, start, start).points == 1
 
 
 def test_a_stored_variant_gives_the_same_grade(task, start):
