@@ -43,11 +43,17 @@ COMMON = {
         ("Students in a course", "courses.STUDENTS_MAX", ""),
         ("Assignments in a course", "courses.ASSIGNMENTS_MAX", ""),
         ("Lessons or tasks in an assignment", "courses.ASSIGNMENT_ITEMS_MAX", ""),
+        ("Time to restore a deleted course or assignment", "courses.TRASH_DAYS", "days"),
+        ("Size of a roster upload", "labs.ROSTER_BODY_BYTES_MAX", "KiB"),
     ),
     "Lessons": (
         ("Lessons that a school can add", "content.SCHOOL_LESSONS_MAX", ""),
         ("Text of a lesson step in English", "content.TEXT_WORDS_MAX", "words"),
-        ("Text of a lesson step in Korean", "content.TEXT_LETTERS_MAX", "characters"),
+        (
+            "Text of a lesson step in Korean, without spaces",
+            "content.TEXT_LETTERS_MAX",
+            "characters",
+        ),
     ),
     "Labs": (
         ("Control plane nodes", "raft.MEMBERS_MAX", ""),
@@ -60,8 +66,8 @@ COMMON = {
         ("Output of one command", "terminal.OUTPUT_BYTES_MAX", "KB"),
         ("Files in the terminal's home directory", "terminal.HOME_FILES_MAX", ""),
         ("Backends in an HTTPRoute rule", "kube.ROUTE_BACKENDS_MAX", ""),
-        ("Workers that a chaos test tries", "chaos.CHAOS_NODES_MAX", ""),
-        ("Rollouts that a lab's chaos test tries", "chaos.CHAOS_ROLLOUTS_MAX", ""),
+        ("Workers that a chaos test powers off or drains", "chaos.CHAOS_NODES_MAX", ""),
+        ("Workloads that a lab's chaos test rolls out", "chaos.CHAOS_ROLLOUTS_MAX", ""),
     ),
     "Private tasks": (
         ("Tasks per instructor", "authoring.AUTHORED_TASKS_MAX", ""),
@@ -86,7 +92,7 @@ COMMON = {
         ("Wrong transfer codes per IP address", "accounts.CODES_PER_HOUR", "per hour"),
         ("Lesson labs opened per IP address", "labs.LESSON_LABS_PER_HOUR", "per hour"),
         ("Time until a lab with no viewers is unloaded", "runtime.IDLE_S", "seconds"),
-        ("Memory at which a long-running worker is replaced", "runtime.HOST_BYTES_MAX", "GiB"),
+        ("Memory at which a long-running host restarts", "runtime.HOST_BYTES_MAX", "GiB"),
     ),
 }
 """The limits that users meet, by topic: description, directory.NAME, unit."""
