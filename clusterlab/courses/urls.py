@@ -56,7 +56,7 @@ urlpatterns = [
     path(f"{STAFF}/plan/sample", plan.add_sample_plan),
     path(f"{STAFF}/assignments/<int:assignment_id>/restore", trash.restore_assignment),
     path(f"{STAFF}/assignments/<int:assignment_id>/erase", trash.erase_assignment),
-    path(f"{STAFF}/assignments", assignments.assignment_list, name="course-assignments"),
+    path(f"{STAFF}/assignments", plan.show_plan, name="course-assignments"),
     path(f"{STAFF}/assignments/new", assignments.new_assignment, name="course-assignment-new"),
     path(
         f"{STAFF}/assignments/<int:assignment_id>",

@@ -99,7 +99,7 @@ def assign(page: Page, kind: str, item: str, fields: dict[str, str]) -> None:
             page.get_by_label("Accept late work").check()
         page.get_by_label(label, exact=True).fill(value)
     press(page, "Create assignment")
-    expect(page.get_by_role("heading", name=fields["Title"])).to_be_visible()
+    expect(page.get_by_label(f"Title: {fields['Title']}")).to_be_visible()
 
 
 def open_assignment(student: Visitor, title: str) -> None:

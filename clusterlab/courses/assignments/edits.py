@@ -1,4 +1,4 @@
-"""What follows from editing an assignment, in its own form or in the term plan."""
+"""What follows from editing an assignment, in its own form or on the Assignments tab."""
 
 from clusterlab.courses import change_log
 from clusterlab.courses.grades import categories

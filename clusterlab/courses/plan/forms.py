@@ -1,4 +1,4 @@
-"""The forms that make up the term plan's page."""
+"""The forms that make up the Assignments tab."""
 
 import json
 from contextlib import suppress
@@ -9,6 +9,7 @@ from django import forms
 from django.utils.translation import gettext
 
 from clusterlab.courses import limits
+from clusterlab.courses.assignments.content import Item
 from clusterlab.courses.form_fields import (
     FIRST_DAY,
     LAST_DAY,
@@ -145,8 +146,12 @@ class LocalTimeField(forms.Field):
 class RowForm(TrackedForm):
     """One assignment in the grid. Once it's valid, `changes` has the fields to save."""
 
-    def __init__(self, data: Any, assignment: Assignment, shift: ShiftForm) -> None:
+    def __init__(
+        self, data: Any, assignment: Assignment, shift: ShiftForm, catalog: dict[str, Item]
+    ) -> None:
         self.assignment, self.shift, self.zone = assignment, shift, assignment.course.zone
+        self.titles = [catalog[name].title for name in assignment.items if name in catalog]
+        self.missing = [name for name in assignment.items if name not in catalog]
         self.changes: dict[str, Any] = {}
         initial = {
             "title": assignment.title,
@@ -217,7 +222,7 @@ class RowForm(TrackedForm):
                 self.add_error(
                     name,
                     gettext(
-                        "This date has changed since you opened the page. Open the term plan again."
+                        "This date has changed since you opened the page. Open the Assignments tab again."
                     ),
                 )
         elif name in self.changes:

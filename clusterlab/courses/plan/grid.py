@@ -9,10 +9,10 @@ from django.db import transaction
 from django.utils.translation import gettext
 
 from clusterlab.courses import change_log, dates
-from clusterlab.courses.assignments import edits
+from clusterlab.courses.assignments import content, edits
 from clusterlab.courses.grades import categories
 from clusterlab.courses.lifecycle import trash
-from clusterlab.courses.models import Assignment, Course, Staff
+from clusterlab.courses.models import LESSONS, TASKS, Assignment, Course, Staff
 from clusterlab.courses.plan.forms import DATES, RowForm, ShiftForm, WeightsForm
 from clusterlab.courses.roster.importer import lock_roster
 
@@ -29,7 +29,7 @@ class Week(NamedTuple):
 
 
 class Grid:
-    """The forms of the plan's page."""
+    """The forms of the Assignments tab."""
 
     def __init__(self, course: Course, data: Any = None) -> None:
         self.course = course
@@ -46,12 +46,19 @@ class Grid:
         ]
         self.shift = ShiftForm(data if data and "shift" in data else None, choices)
         self.weights = WeightsForm(data, course)
-        self.rows = [RowForm(data, each, self.shift) for each in assignments]
+        names = [name for each in assignments for name in each.items]
+        lessons, tasks = content.catalog(LESSONS), content.catalog(TASKS, assigned=names)
+        self.rows = [
+            RowForm(data, each, self.shift, lessons if each.kind == LESSONS else tasks)
+            for each in assignments
+        ]
         if self.shift.is_valid():
             self._refuse_overlap()
 
     def weeks(self) -> list[Week]:
-        """Group the rows by the week in which they're due."""
+        """Group the rows by the week in which they're due. A course without a plan has one untitled group."""
+        if not self.course.starts_on:
+            return [Week("", "", False, self.rows)]
         groups = defaultdict(list)
         for row in self.rows:
             due_at = row.assignment.due_at

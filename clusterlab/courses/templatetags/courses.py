@@ -7,7 +7,7 @@ from django import template
 from clusterlab.courses import dates
 from clusterlab.courses.grades import categories, scoring
 from clusterlab.courses.lifecycle import trash
-from clusterlab.courses.models import Assignment, Course
+from clusterlab.courses.models import Course
 
 register = template.Library()
 register.filter("points", scoring.format_points)
@@ -28,10 +28,3 @@ def day_in(moment: datetime, course: Course) -> str:
 def time_in(moment: datetime, course: Course) -> str:
     """Format a date and time in a course's time zone."""
     return dates.format_time(moment, course.zone)
-
-
-@register.filter
-def weighted_category(assignment: Assignment) -> str:
-    """Name an assignment's category with the category's weight."""
-    name = categories.category_of(assignment)
-    return categories.describe_weights({name: assignment.course.category_weights.get(name, 0)})

@@ -1,16 +1,16 @@
-"""The pages on which instructors list, create, edit and delete assignments."""
+"""The pages on which instructors create, edit and delete assignments."""
 
 from django.db import transaction
 from django.forms import model_to_dict
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django.views.decorators.http import require_http_methods, require_POST
 
 from clusterlab.classroom.views import flash
 from clusterlab.courses import change_log, dates, limits
-from clusterlab.courses.access import for_instructors, for_staff
-from clusterlab.courses.assignments import content, edits, reuse
+from clusterlab.courses.access import for_instructors
+from clusterlab.courses.assignments import edits, reuse
 from clusterlab.courses.assignments.forms import AssignmentForm
 from clusterlab.courses.grades import regrades, scoring
 from clusterlab.courses.lifecycle import trash
@@ -18,24 +18,6 @@ from clusterlab.courses.models import EXAM, LESSONS, TASKS, Assignment, Course, 
 from clusterlab.courses.views.exam_confirmation import protects_running_exams
 from clusterlab.courses.views.pages import render_staff_page
 from clusterlab.courses.views.trash import warn_of_new_exams
-
-
-@for_staff
-@require_safe
-def assignment_list(request: HttpRequest, staff: Staff) -> HttpResponse:
-    """List a course's assignments."""
-    assignments = staff.course.assignments.all()
-    names = [name for each in assignments for name in each.items]
-    lessons, tasks = content.catalog(LESSONS), content.catalog(TASKS, assigned=names)
-    rows = []
-    for each in assignments:
-        catalog = lessons if each.kind == LESSONS else tasks
-        titles = [catalog[name].title for name in each.items if name in catalog]
-        missing = [name for name in each.items if name not in catalog]
-        rows.append((each, titles, missing))
-    deleted = staff.course.all_assignments.filter(deleted_at__gt=trash.cutoff())
-    context = {"tab": "assignments", "rows": rows, "deleted": deleted}
-    return render_staff_page(request, staff, "assignment_list.html", context)
 
 
 @for_instructors

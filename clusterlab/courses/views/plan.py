@@ -1,4 +1,4 @@
-"""The term plan's page."""
+"""The Assignments tab, which lists a course's work and lets instructors edit it."""
 
 from collections.abc import Iterable
 from datetime import datetime
@@ -7,14 +7,15 @@ from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext
-from django.views.decorators.http import require_http_methods, require_POST
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from clusterlab.classroom.views import flash
 from clusterlab.content.tasks.registry import all_tasks
 from clusterlab.courses import dates, limits
-from clusterlab.courses.access import for_instructors
+from clusterlab.courses.access import for_instructors, for_staff
 from clusterlab.courses.assignments import reuse
 from clusterlab.courses.grades import categories
+from clusterlab.courses.lifecycle import trash
 from clusterlab.courses.models import EXAM, Assignment, Course, Staff
 from clusterlab.courses.plan import sample
 from clusterlab.courses.plan.forms import StartForm
@@ -23,16 +24,25 @@ from clusterlab.courses.views.exam_confirmation import protects_running_exams
 from clusterlab.courses.views.pages import render_staff_page
 
 
+@for_staff
+@require_safe
+def show_plan(request: HttpRequest, staff: Staff) -> HttpResponse:
+    """Show the grid. Assistants get text instead of fields."""
+    return _render(request, staff, Grid(staff.course), StartForm())
+
+
 @for_instructors
 @require_http_methods(["GET", "HEAD", "POST"])
 @protects_running_exams
 def edit_plan(request: HttpRequest, staff: Staff) -> HttpResponse:
-    """Show or save the grid."""
-    grid = Grid(staff.course, request.POST if request.method == "POST" else None)
-    if request.method != "POST" or grid.has_errors():
+    """Save the grid."""
+    if request.method != "POST":
+        return redirect(f"{staff.course.url}/assignments")
+    grid = Grid(staff.course, request.POST)
+    if grid.has_errors():
         return _render(request, staff, grid, StartForm())
     grid.save(staff)
-    message = gettext("The plan was saved.")
+    message = gettext("Your changes were saved.")
     if grid.shift.is_bound and (last := staff.course.assignments.exclude(due_at=None).last()):
         message = gettext(
             "The dates were moved, and the last due date is now %(when)s. To undo this, shift the same weeks back."
@@ -40,11 +50,11 @@ def edit_plan(request: HttpRequest, staff: Staff) -> HttpResponse:
     flash.add(request, message)
     if deleted := grid.deleted():
         message = gettext(
-            "Assignments deleted: %(n)s. You can restore them on the Assignments tab."
+            "Assignments deleted: %(n)s. You can restore them under Recently deleted."
         )
         flash.add(request, message % {"n": len(deleted)})
     _warn_if_past(request, (row.changes.get("due_at") for row in grid.rows))
-    return redirect(request.path)
+    return redirect(f"{staff.course.url}/assignments")
 
 
 @for_instructors
@@ -75,7 +85,7 @@ def add_sample_plan(request: HttpRequest, staff: Staff) -> HttpResponse:
                 ),
             )
             _warn_if_past(request, (each.due_at for each in added))
-    return redirect(f"{course.url}/plan")
+    return redirect(f"{course.url}/assignments")
 
 
 def _warn_if_past(request: HttpRequest, due_dates: Iterable[datetime | None]) -> None:
@@ -91,9 +101,10 @@ def _render(request: HttpRequest, staff: Staff, grid: Grid, start: StartForm) ->
     used = set(map(categories.category_of, assignments))
     public = {name for name, task in all_tasks().items() if task.definition.listed}
     context = {
-        "tab": "plan",
+        "tab": "assignments",
         "grid": grid,
-        "start": None if grid.rows and staff.course.starts_on else start,
+        "start": start,
+        "deleted": staff.course.all_assignments.filter(deleted_at__gt=trash.cutoff()),
         "sample_weeks": sample.WEEKS,
         "sample_weights": sample.WEIGHTS,
         "unweighted": [categories.label(name) for name in sorted(used - set(weights)) if weights],

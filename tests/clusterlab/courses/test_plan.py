@@ -1,4 +1,4 @@
-"""The term plan: the sample, the grid and weighted totals."""
+"""The Assignments tab: the sample, the grid and weighted totals."""
 
 import csv
 import re
@@ -13,7 +13,7 @@ from clusterlab.courses.assignments import content
 from clusterlab.courses.assignments.rules import DEFAULT_RULES
 from clusterlab.courses.grades import categories
 from clusterlab.courses.lifecycle import creation
-from clusterlab.courses.models import EXAM, LESSONS, TASKS, Adjustment
+from clusterlab.courses.models import ASSISTANT, EXAM, LESSONS, TASKS, Adjustment
 from clusterlab.courses.plan import sample
 from clusterlab.lessons.solutions import challenge_tasks
 from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
@@ -25,10 +25,10 @@ GUIDE = Path(__file__).parents[3] / "docs/teaching-a-course.md"
 class Planner:
     def __init__(self, course=None):
         self.course = course or new_course(time_zone="America/New_York")
-        self.client, self.url = staff_client(self.course), f"{self.course.url}/plan"
+        self.client, self.url = staff_client(self.course), f"{self.course.url}/assignments"
 
     def start(self, day="2090-02-06"):
-        self.client.post(f"{self.url}/sample", {"start": day})
+        self.client.post(f"{self.course.url}/plan/sample", {"start": day})
         self.course.refresh_from_db()
         return self
 
@@ -42,7 +42,7 @@ class Planner:
         }
 
     def save(self, edits, page=None):
-        response = self.client.post(self.url, (page or self.page()) | edits)
+        response = self.client.post(f"{self.course.url}/plan", (page or self.page()) | edits)
         self.course.refresh_from_db()
         return response
 
@@ -230,3 +230,31 @@ def test_a_copy_keeps_the_weeks_and_weights_but_not_the_trash(plan):
     copy.refresh_from_db()
     assert (copy.starts_on, copy.category_weights) == (date(2090, 2, 13), sample.WEIGHTS)
     assert (copy.all_assignments.count(), copy.assignments.last().category) == (24, "final")
+
+
+def test_the_plans_address_leads_to_the_assignments_tab(plan: Planner) -> None:
+    assert plan.client.get(f"{plan.course.url}/plan").url == plan.url
+    assert plan.save({}).url == plan.url
+
+
+def test_work_is_grouped_by_week_only_once_there_is_a_plan(plan: Planner) -> None:
+    page = plan.client.get(plan.url).text
+    assert "Create the plan" in page and "Save changes" not in page
+    assign(plan.course, due_in_days=1)
+    assign(plan.course, due_in_days=30)
+    page = plan.client.get(plan.url).text
+    assert "Add the 15-week plan" in page and "<h2>Week" not in page
+    assert "Nothing is due" not in page
+    page = plan.start().client.get(plan.url).text
+    assert "<h2>Week 15" in page and "Create the plan" not in page
+
+
+def test_assistants_see_the_work_without_the_controls(plan: Planner) -> None:
+    assistant = staff_client(plan.course, ASSISTANT)
+    assert "Create the plan" not in assistant.get(plan.url).text
+    plan.start().save({f"{plan.course.assignments.first().pk}-delete": "on"})
+    own, read_only = plan.client.get(plan.url).text, assistant.get(plan.url).text
+    for shown in ("Week 15", "Fix a CronJob", "No late work", "Monitor the exam", "Exams 20%"):
+        assert shown in own and shown in read_only
+    for control in ("Save changes", "Shift weeks", "Release results", "Recently deleted", "-title"):
+        assert control in own and control not in read_only

@@ -1,4 +1,4 @@
-// The term plan: shows each assignment's share of the total, and marks unsaved edits.
+// The Assignments tab: shows each assignment's share of the total, and marks unsaved edits.
 
 type Field = HTMLInputElement | HTMLSelectElement;
 
@@ -42,6 +42,10 @@ function watch(form: HTMLFormElement) {
     form.querySelector("#unsaved")?.toggleAttribute("hidden", !fields.some(isEdited));
     showShares(form);
   });
+  // A browser can't point out an invalid field that is folded away.
+  const unfold = ({ target }: Event) =>
+    (target as Field).closest("details")?.setAttribute("open", "");
+  form.addEventListener("invalid", unfold, true);
   form.addEventListener("submit", () => (isSaving = true));
   form.querySelector<HTMLElement>("[name=amount]")?.addEventListener("keydown", (event) => {
     if (event.key !== "Enter") return;
