@@ -3,6 +3,7 @@
 from playwright.sync_api import expect
 
 from tests.browser.test_term import check_on_a_phone, follow, press
+from tests.browser.visitor import Visit
 
 ROSTER = "Called,Student ID\nStudent 01,20260001.0\nNickname,20260002.0"
 
@@ -59,3 +60,27 @@ def test_plan_a_term_and_undo_mistakes(visit, site):
     expect(page.get_by_text("1 student", exact=True)).to_be_visible()
     follow(page, "Grades")
     check_on_a_phone(instructor)
+
+
+def test_the_gradebook_shows_ten_students_on_a_small_laptop(visit: Visit) -> None:
+    instructor = visit(width=1366, height=650, scheme="light")
+    page = instructor.page
+    instructor.sign_in_to_teach()
+    follow(page, "Your courses")
+    page.get_by_label("Course title").fill("Full class")
+    press(page, "Create course")
+    follow(page, "Import a roster")
+    roster = "".join(f"\nStudent {n:02},2090{n:04}" for n in range(1, 41))
+    page.get_by_label("Or paste the list").fill(f"Name,Student ID{roster}")
+    press(page, "Preview")
+    press(page, "Import 40 students")
+    follow(page, "Assignments")
+    page.get_by_label("First day of class").fill("2090-03-06")
+    press(page, "Create the plan")
+    follow(page, "Grades")
+
+    expect(page.get_by_role("rowheader", name="Student 10")).to_be_in_viewport(ratio=0.99)
+    page.locator("tbody tr:last-child td:nth-last-child(2) a").focus()
+    page.evaluate("scrollTo(0, document.body.scrollHeight)")
+    expect(page.get_by_role("rowheader", name="Student 40")).to_be_in_viewport(ratio=0.9)
+    expect(page.get_by_role("columnheader", name="Final exam")).to_be_in_viewport(ratio=0.9)

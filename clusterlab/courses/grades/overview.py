@@ -45,6 +45,5 @@ def due_next(assignments: Sequence[Assignment], rows: Sequence[Row]) -> dict[str
                 "done": states[scoring.DONE],
                 "started": states[scoring.STARTED] + states[scoring.GRADING],
                 "not_started": states[scoring.NOT_STARTED],
-                "students": len(rows) - states[scoring.EXCUSED],
             }
     return None

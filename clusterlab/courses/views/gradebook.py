@@ -27,9 +27,6 @@ from clusterlab.courses.views.pages import render_staff_page
 from clusterlab.practice.models import NOT_GRADED
 from clusterlab.practice.timing import outage_minutes
 
-SMALL_CLASS = 3
-"""With more students than this, one student's mistake isn't worth a summary card."""
-
 
 @require_safe
 @for_staff
@@ -46,14 +43,11 @@ def gradebook(request: HttpRequest, staff: Staff) -> HttpResponse:
     page = Paginator(shown, limits.GRADEBOOK_ROWS_MAX).get_page(request.GET.get("page"))
     attendance = Attendance.objects.filter(student__in=[row.student.id for row in page])
     present = set(attendance.values_list("student", "meeting"))
-    findings = misconceptions.most_common(course, 1)
-    is_small = len(rows) <= SMALL_CLASS
     ungraded = _find_ungraded(course, assignments, rows)
     context = {
         "tab": "grades",
         "has_assignments": bool(assignments),
         "due": overview.due_next(assignments, rows),
-        "findings": [each for each in findings if each.students > 1 or is_small],
         "ungraded": ungraded,
         "behind": len(behind),
         "is_behind_only": is_behind_only,

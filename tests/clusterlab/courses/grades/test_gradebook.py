@@ -102,16 +102,6 @@ def test_students_and_staff_see_the_same_total(course):
     assert "69.2%" in read(client, f"{course.url}/people/{student.pk}")
 
 
-def test_one_slip_is_only_worth_teaching_again_in_a_small_class(course):
-    client = staff_client(course)
-    submit(enroll(course)[0], assign(course), 1, failed_checks={TASK: ["request"]})
-    assert "1 of 1 missed this" in read(client, course.url)
-    for _ in range(3):
-        enroll(course)
-    assert "missed this" not in read(client, course.url)
-    assert "1 of 1 missed this" in read(client, f"{course.url}/insights")
-
-
 def test_search_sorting_and_pages(course, monkeypatch):
     tasks, client = assign(course), staff_client(course)
     for name, share in (("Ann", 0.5), ("Bo", None), ("Cy", 1), ("Dan", 0.2)):
@@ -133,6 +123,7 @@ def test_who_is_falling_behind(course):
     submit(enroll(course, "Low score")[0], first, 0.4)
     submit(enroll(course, "Good start")[0], first, 1)
     assert names(client, f"{course.url}?show=behind") == ["Absent", "Low score"]
+    assert 'href="?show=behind">Falling behind (2)' in client.get(course.url).text
     assign(course, due_in_days=-1, title="Quiz 1", points=1)
     page = read(client, f"{course.url}/insights")
     assert "Absent 0% Never signed in · Week 1 missing · Quiz 1 missing" in page
@@ -195,11 +186,10 @@ def test_misconceptions_come_from_predictions_and_checks(course):
     assert (
         "They answered: No, the Service only knows the old pod Correct answer: Yes, as soon" in page
     )
-    assert "3 of 4 missed this on the first try: Fix a Service. Expected:" in read(
-        client, course.url
-    )
-    assert f'name="what" value="lesson:{LESSON}"' in client.get(course.url).text
-    assert "Show it in class" not in read(staff_client(course, ASSISTANT), course.url)
+    assert "3 of 4 missed this on the first try Fix a Service Expected:" in page
+    insights = f"{course.url}/insights"
+    assert f'name="what" value="lesson:{LESSON}"' in client.get(insights).text
+    assert "Show it in class" not in read(staff_client(course, ASSISTANT), insights)
 
 
 def test_show_it_in_class_opens_a_class_whose_wrong_votes_are_counted(course):
