@@ -40,6 +40,13 @@ def test_plan_a_term_and_undo_mistakes(visit, site):
     press(page, "Hide results Midterm")
     expect(page.get_by_role("button", name="Release results Midterm")).to_be_visible()
 
+    follow(page, "New assignment")
+    page.locator("[name=kind][value=exam]").check()
+    expect(page.get_by_label("Category")).to_have_value("exam")
+    page.get_by_label("Category").select_option("quiz")
+    page.locator("[name=kind][value=tasks]").check()
+    expect(page.get_by_label("Category")).to_have_value("quiz")
+
     follow(page, "People")
     follow(page, "Import a roster")
     page.get_by_label("Or paste the list").fill(ROSTER)

@@ -12,7 +12,7 @@ from clusterlab.content.tasks.registry import all_tasks
 from clusterlab.courses import limits
 from clusterlab.courses.assignments import content, reuse, rules
 from clusterlab.courses.form_fields import TitleField, day_field, number_field, with_error
-from clusterlab.courses.grades import lesson_rules, scoring
+from clusterlab.courses.grades import categories, lesson_rules, scoring
 from clusterlab.courses.models import EXAM, LESSONS, TASKS, Assignment, Course, LessonRecord
 from clusterlab.lessons import solutions
 from clusterlab.practice.selection import pick_exam
@@ -45,6 +45,7 @@ class AssignmentForm(forms.Form):
         if instance:
             self._load(instance)
         self._add_content_fields()
+        self._add_category_field()
         self._add_date_fields()
         self.fields |= rules.form_fields()
         if instance and has_started(instance):
@@ -62,6 +63,7 @@ class AssignmentForm(forms.Form):
             "kind": assignment.kind,
             picker: assignment.items,
             "title": assignment.title,
+            "category": categories.category_of(assignment),
             "points": scoring.format_points(assignment.points),
             "minutes": assignment.minutes or None,
             _late_field_for(assignment.kind): assignment.accepts_late,
@@ -108,6 +110,22 @@ class AssignmentForm(forms.Form):
         self.fields["points"] = with_error(
             points, gettext("Enter a number from 0.01 to %(most)s.") % {"most": most}
         )
+
+    def _add_category_field(self) -> None:
+        weights = self.course.category_weights
+        field = forms.ChoiceField(
+            label=gettext("Category"),
+            help_text=gettext(
+                "A category’s assignments share its weight by points. A category at 0% doesn’t count."
+            ),
+            required=False,
+            initial=self.initial["kind"],
+            choices=[
+                (name, categories.describe_weights({name: weights.get(name, 0)}))
+                for name in categories.LABELS
+            ],
+        )
+        self.fields["category"] = with_error(field, gettext("Choose a category from the list."))
 
     def _add_date_fields(self) -> None:
         for name, day_label, time_label in (
@@ -259,6 +277,8 @@ class AssignmentForm(forms.Form):
         if set(weights) != set(assignment.items):
             assignment.items = list(weights)
         assignment.course, assignment.kind, assignment.weights = self.course, kind, weights
+        if data["category"] not in ("", categories.category_of(assignment)):
+            assignment.category = data["category"]
         assignment.title = data["title"] or content.default_title(kind, items)
         points = data["points"] or min(sum(weights.values()), limits.ASSIGNMENT_POINTS_MAX)
         assignment.points = round(points, 2)

@@ -258,3 +258,17 @@ def test_assistants_see_the_work_without_the_controls(plan: Planner) -> None:
         assert shown in own and shown in read_only
     for control in ("Save changes", "Shift weeks", "Release results", "Recently deleted", "-title"):
         assert control in own and control not in read_only
+
+
+def test_the_form_shows_and_saves_the_category_once_there_are_weights(plan: Planner) -> None:
+    url, quiz = f"{plan.url}/new", {"kind": EXAM, "tasks": ["fix-a-service"], "title": "Quiz"}
+    assert 'name="category"' not in plan.client.get(url).text
+    form = plan.start().client.get(url, {"task": "fix-a-service"}).text
+    assert "selected>Homework 25%" in form and "Quizzes 0%" in form
+    assert "Choose a category" in plan.client.post(url, quiz | {"category": "attendance"}).text
+
+    plan.client.post(url, quiz | {"category": "quiz"})
+    url = f"{plan.url}/{plan.course.assignments.get(title='Quiz').pk}"
+    plan.client.post(url, quiz)
+
+    assert "selected>Quizzes 0%" in plan.client.get(url).text
