@@ -218,7 +218,7 @@ class Assignment(models.Model):
     challenges: Any = models.JSONField(default=list, db_default=[])
     """The lessons that had a challenge when they were assigned (grades/lesson_rules.py)."""
     weights: Any = models.JSONField(default=dict)
-    """Each task's points when it was assigned. A lesson has a weight of 1."""
+    """Each task's points when it was assigned. A lesson has 1 for each milestone (grades/milestones.py)."""
     points = models.FloatField()
     """What the whole assignment is worth."""
     opens_at = models.DateTimeField(null=True)
@@ -334,6 +334,8 @@ class LessonRecord(models.Model):
     """They have reached the end, possibly with help."""
     tasks: Any = models.JSONField(default=dict)
     """The best outcome of each goal and challenge by step, as in classroom/members/student_work.py."""
+    milestones: Any = models.JSONField(default=dict, db_default={})
+    """The Unix time at which they first solved each milestone before the challenge, by its number."""
     wrong_answers: Any = models.JSONField(default=dict)
     """Their first answer to each prediction that they got wrong, by step. It never affects a grade."""
     commands: Any = models.JSONField(default=list)

@@ -13,6 +13,7 @@ from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.tasks.registry import all_tasks
 from clusterlab.content.tasks.schema import AUTHORED, LEVELS, SCHOOL, SURVIVAL_TITLE, TOPICS, Task
 from clusterlab.courses import limits, private_tasks
+from clusterlab.courses.grades import milestones
 from clusterlab.courses.models import EXAM, LESSONS, Course
 
 GROUPS = {SCHOOL: gettext_noop("Your school’s tasks"), AUTHORED: gettext_noop("Private tasks")}
@@ -79,7 +80,8 @@ def _ranges(numbers: list[int]) -> str:
 def _lesson_item(lesson: Lesson) -> Item:
     group = courses.title(lesson.course) if lesson.course else gettext("Your school’s lessons")
     title = lesson.words[translation.get_language()].title
-    return Item(lesson.name, title, group, lesson.structure.minutes, number=lesson.number)
+    weight = milestones.count(lesson.name)
+    return Item(lesson.name, title, group, lesson.structure.minutes, weight, lesson.number)
 
 
 def _task_item(task: Task) -> Item:

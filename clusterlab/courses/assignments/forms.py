@@ -57,7 +57,7 @@ class AssignmentForm(forms.Form):
         # Assigned items keep their weights, so that editing a task's file doesn't change grades.
         for name in assignment.items:
             item = self.catalogs[picker].get(name) or content.missing_item(name)
-            weight = assignment.weights.get(name, item.weight)
+            weight = assignment.weights.get(name, 1 if picker == LESSONS else item.weight)
             self.catalogs[picker][name] = item._replace(weight=weight)
         self.initial |= {
             "kind": assignment.kind,
@@ -101,7 +101,7 @@ class AssignmentForm(forms.Form):
         points = forms.FloatField(
             label=gettext("Total points"),
             help_text=gettext(
-                "Leave blank for 1 point per lesson, or the sum of the tasks’ points."
+                "Leave blank for 1 point per lesson or project milestone, or the sum of the tasks’ points."
             ),
             required=False,
             min_value=0.01,

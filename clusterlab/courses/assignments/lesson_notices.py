@@ -106,9 +106,12 @@ def _notice(student: Student, assignment: Assignment, standing: Standing) -> dic
         title = gettext("This lesson doesn’t count toward “%(title)s” yet")
         text = _next_step(standing)
         redo = redo_button(standing)
+    title %= {"title": assignment.title}
+    if standing.milestones and not completed_at:
+        title = f"{assignment.title} · {standing.milestones}"
     return {
         "counts": counts,
-        "title": title % {"title": assignment.title},
+        "title": title,
         "text": text,
         "redo": redo,
         "label": gettext("Back to the assignment"),
@@ -117,6 +120,10 @@ def _notice(student: Student, assignment: Assignment, standing: Standing) -> dic
 
 
 def _next_step(standing: Standing) -> str:
+    if standing.milestones:
+        return gettext(
+            "Each milestone that you solve yourself earns an equal share of the points. Passing the challenge, without opening its solution, earns all of them."
+        )
     if standing.needs_challenge:
         return gettext("To get credit, pass the challenge yourself, without opening its solution.")
     steps = list(standing.remaining)

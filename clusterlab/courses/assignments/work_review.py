@@ -44,6 +44,7 @@ def lesson_cards(student: Student, assignment: Assignment) -> list[dict[str, Any
                 "title": lesson.words[get_language()].title if lesson else name,
                 "record": record,
                 "completed_at": standing.completed_at,
+                "milestones": standing.milestones,
                 "needs_challenge": standing.needs_challenge,
                 "challenge": record
                 and challenge

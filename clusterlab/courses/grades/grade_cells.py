@@ -7,7 +7,7 @@ from typing import NamedTuple
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext, pgettext
 
-from clusterlab.courses.grades import flags
+from clusterlab.courses.grades import flags, milestones
 from clusterlab.courses.grades import scoring as grades
 from clusterlab.courses.grades.scoring import Grade
 from clusterlab.courses.models import EXAM, LESSONS, Assignment, Course, Meeting, Student
@@ -70,7 +70,7 @@ class CellWriter:
     def _score(self, assignment: Assignment, grade: Grade) -> str:
         if grade.is_overridden:
             return f"{grades.format_points(grade.points)} {self.overridden}"
-        is_lessons = assignment.kind == LESSONS
+        is_lessons = assignment.kind == LESSONS and not milestones.graded_by_milestone(assignment)
         if is_lessons:
             score = f"{grade.completed}/{len(assignment.items)}"
         else:

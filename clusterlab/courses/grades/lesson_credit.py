@@ -15,7 +15,7 @@ from django.forms import model_to_dict
 
 from clusterlab.classroom.members import student_work
 from clusterlab.content.lessons.registry import Lesson, all_lessons
-from clusterlab.courses.grades import lesson_rules
+from clusterlab.courses.grades import lesson_rules, milestones
 from clusterlab.courses.models import LessonRecord, Student
 from clusterlab.courses.roster.sign_in import signed_in
 from clusterlab.lessons import limits
@@ -71,6 +71,7 @@ def _update_record(student_id: int, run: Run, lesson: Lesson) -> None:
     # A run keeps its outcomes when it changes editions, so they may name steps that neither edition has.
     recorded = {id: each[0] for id, each in run.task_outcomes.items() if not id.startswith("/")}
     record.tasks = record.tasks | recorded | student_work.best_outcomes(run, unsolved) | solved
+    record.milestones = milestones.reached(record, run)
     record.is_finished = record.is_finished or run.done_at is not None
     record.wrong_answers = _wrong_answers(run, edition) | record.wrong_answers
     record.commands = list(dict.fromkeys([*record.commands, *run.commands]))[-limits.COMMANDS_MAX :]

@@ -8,9 +8,12 @@ from collections.abc import Iterable
 from datetime import datetime
 from typing import NamedTuple
 
+from django.utils.translation import gettext
+
 from clusterlab.content.lessons.archive import FIRST_EDITION, FORMER_EDITION
 from clusterlab.content.lessons.registry import Lesson, all_lessons, find_edition
 from clusterlab.content.lessons.schema import Step, step_numbers
+from clusterlab.courses.grades import milestones
 from clusterlab.courses.models import Assignment, LessonRecord, Student
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import progress
@@ -29,6 +32,8 @@ class Standing(NamedTuple):
     steps: dict[int, Step]
     """The graded steps, by their numbers in that edition."""
     needs_challenge: bool
+    milestones: str = ""
+    """How many milestones they've completed, in words, if the assignment gives partial credit for them."""
 
     @property
     def remaining(self) -> dict[int, Step]:
@@ -79,4 +84,11 @@ def load_standing(student: Student, assignment: Assignment, name: str) -> Standi
     edition = progress.edition_of(run, lesson) if run else lesson
     steps = None if is_required else graded_steps(lesson, edition)
     challenge = lesson.structure.challenge_step
+    if name in milestones.graded_by_milestone(assignment):
+        done, total = len(record.milestones) if record else 0, milestones.count(name)
+        text = gettext("Milestones completed: %(n)s of %(total)s") % {
+            "n": total if completed_at else done,
+            "total": total,
+        }
+        return Standing(record, run, completed_at, edition, challenge, _goals(edition), True, text)
     return Standing(record, run, completed_at, edition, challenge, steps or {}, steps is None)

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from django.db.models import Count, OuterRef, Subquery
 
 from clusterlab.courses import dates
-from clusterlab.courses.grades import categories, lesson_rules
+from clusterlab.courses.grades import categories, lesson_rules, milestones
 from clusterlab.courses.models import (
     EXAM,
     LESSONS,
@@ -182,17 +182,16 @@ def last_worked_at(student: Student, assignment: Assignment, grade: Grade) -> fl
     return max((at for at in times if at <= deadline), default=None)
 
 
-Completions = dict[str, tuple[datetime | None, datetime | None]]
-"""When a student completed each lesson that they started, and when they passed its challenge."""
+Completions = dict[str, tuple[datetime | None, datetime | None, dict[str, float]]]
+"""When a student completed each lesson that they started, passed its challenge, and reached its milestones."""
 
 
 def _load_completions(**scope: object) -> dict[int, Completions]:
     found: dict[int, Completions] = defaultdict(dict)
-    fields = "student", "lesson", "completed_at", "passed_at"
-    for student, lesson, completed_at, passed_at in LessonRecord.objects.filter(
-        **scope
-    ).values_list(*fields):
-        found[student][lesson] = completed_at, passed_at
+    fields = "student", "lesson", "completed_at", "passed_at", "milestones"
+    records = LessonRecord.objects.filter(**scope).values_list(*fields)
+    for student, lesson, completed_at, passed_at, reached in records:
+        found[student][lesson] = completed_at, passed_at, reached
     return found
 
 
@@ -202,11 +201,14 @@ def _lesson_work(
     started = {}
     for name in assignment.items:
         if name in completions:
-            completed_at, passed_at = completions[name]
+            completed_at, passed_at, _ = completions[name]
             started[name] = passed_at if name in challenges else completed_at
     scores: dict[str, Sequence[Sequence[float]]] = {
         name: [(1, at.timestamp())] for name, at in started.items() if at
     }
+    for name in milestones.graded_by_milestone(assignment):
+        if name in started and (partial := milestones.scores(name, completions[name][2])):
+            scores[name] = [*partial, *scores.get(name, ())]
     return Work(scores, is_finished=False) if started else None
 
 

@@ -156,6 +156,8 @@ def _merge_lesson(own: LessonRecord, other: LessonRecord) -> None:
     own.is_finished, own.hints = own.is_finished or other.is_finished, max(own.hints, other.hints)
     solved = {step: outcome for step, outcome in other.tasks.items() if outcome == SOLVED}
     own.tasks = other.tasks | own.tasks | solved
+    for number, at in other.milestones.items():
+        own.milestones[number] = min(at, own.milestones.get(number, at))
     own.wrong_answers = other.wrong_answers | own.wrong_answers
     own.commands = list(dict.fromkeys(other.commands + own.commands))[-lesson_limits.COMMANDS_MAX :]
     own.save()

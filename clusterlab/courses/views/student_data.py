@@ -65,6 +65,7 @@ def _collect(student: Student) -> dict[str, Any]:
             "solution_seen_at",
             "is_finished",
             "tasks",
+            "milestones",
             "wrong_answers",
             "commands",
         ),
