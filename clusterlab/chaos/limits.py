@@ -11,3 +11,6 @@ CHAOS_KEPT_S = 3_600
 
 CHAOS_TRIES_MAX = 3
 """Tries of a job that never finishes, such as one that kills its worker. Its failure is then not tested."""
+
+CHAOS_VERDICTS_CACHED = 4096
+"""How many verdicts a web process remembers for the progress of its classes."""

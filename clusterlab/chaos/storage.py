@@ -1,6 +1,8 @@
 """Keeps each lab's current and previous chaos test."""
 
 import secrets
+from collections.abc import Iterable
+from functools import lru_cache
 from typing import NamedTuple
 
 import msgspec
@@ -13,7 +15,7 @@ from clusterlab.chaos.models import StoredTest
 from clusterlab.content.tasks.schema import Budget
 from clusterlab.practice.snapshots import Cutoff
 from clusterlab.runtime.models import Lab
-from simulation.chaos.report import Plan, Result, Rules
+from simulation.chaos.report import SURVIVED, Plan, Result, Rules, overall_status
 from simulation.scenarios.runner import Snapshot
 
 
@@ -71,6 +73,27 @@ def _decode(row: StoredTest) -> ChaosTest:
 def load(lab: str) -> Tests:
     """Return a lab's tests."""
     return Tests(*map(_decode, _rows(lab)[:2]))
+
+
+def find_passed(labs: Iterable[str]) -> set[str]:
+    """Return the labs whose latest complete test survived every failure within its budget."""
+    rows = StoredTest.objects.filter(lab__in=labs, is_canceled=False).order_by("number")
+    verdicts = (
+        (lab, _verdict(id, step)) for lab, id, step in rows.values_list("lab", "id", "step")
+    )
+    latest = {lab: verdict for lab, verdict in verdicts if verdict is not None}
+    return {lab for lab, has_passed in latest.items() if has_passed}
+
+
+@lru_cache(maxsize=limits.CHAOS_VERDICTS_CACHED)
+def _verdict(id: str, step: int) -> bool | None:
+    """Return whether a test passed, or None while it runs. A test only changes with its step."""
+    row = StoredTest.objects.filter(id=id, step=step).defer("start").first()
+    test = _decode(row) if row else None
+    if test is None or test.plan is None or len(test.results) < len(test.plan.failures):
+        return None
+    is_over_budget = test.budget is not None and (test.cost or 0) > test.budget.limit
+    return overall_status(test.plan, test.results) == SURVIVED and not is_over_budget
 
 
 def load_start(lab: str, id: str) -> Snapshot | None:

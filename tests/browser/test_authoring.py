@@ -142,11 +142,11 @@ def test_a_demo_pauses_for_a_question_and_counts_who_finishes_a_hand_out(visit, 
     room.press("Cancel question")
     expect(paused).not_to_be_attached()
 
-    room.press("Give everyone a copy")
+    room.press("Start self-paced work")
     page.get_by_role("combobox", name="Goal").select_option("ready")
     expect(page.get_by_role("combobox", name="App")).to_have_value("hello")
     page.get_by_label("Task (optional)").fill("Fix it")
-    room.press("Hand out copies")
+    room.press("Start")
     expect(page.locator("#prompter")).to_contain_text("0 of 1 finished")
     student.page.wait_for_url("**/lab/**")
     expect(student.page.locator("#class-bar")).to_contain_text("Goal: hello")

@@ -169,7 +169,8 @@ def test_the_instructor_can_inject_faults_help_learners_and_export_results(room:
         expect(page.locator("[data-node=worker-2]")).to_have_attribute("data-look", "off")
 
     # In self-paced mode, each learner has a lab.
-    room.press("Self-paced")
+    room.press("Start self-paced work")
+    room.press("Start")
     for learner in (tern, hare):
         learner.page.wait_for_url("**/lesson/a-node-dies")
     tern.page.get_by_role("button", name="Raise hand").click()
@@ -190,10 +191,10 @@ def test_the_instructor_can_inject_faults_help_learners_and_export_results(room:
     popup.value.close()
     expect(bar).not_to_contain_text("Your instructor is controlling")
 
-    room.press("Freeze all labs")
+    room.press("Pause all labs")
     expect(hare.page.locator("#class-bar")).to_contain_text("모든 실험실을 일시 정지했어요")
     expect(projector.locator(".under.held")).to_contain_text("All labs are paused")
-    room.press("Resume all labs")
+    room.press("Resume")
     expect(hare.page.locator("#class-bar")).not_to_contain_text("모든 실험실을 일시 정지했어요")
 
     # A learner who closed the page rejoins under the same name.
@@ -201,7 +202,7 @@ def test_the_instructor_can_inject_faults_help_learners_and_export_results(room:
     expect(room.page.locator("#wall .away")).to_contain_text("회색 토끼")
     hare.page.goto(f"{room.site.url}/join/{room.code}")
     expect(room.page.locator("#wall .away")).to_have_count(0)
-    room.press("Together")
+    room.press("Bring everyone back")
     tern.page.wait_for_url("**/class/*")
 
     room.press("End class")
@@ -299,10 +300,12 @@ def test_axe_finds_no_violations_in_a_class(
     learner.page.locator("#foot .hand").click()
     room.page.locator("#wall .who.hand .name").click()
     assert teacher.axe_violations() == []
-    room.page.locator(".tool-button").nth(1).click()
+    room.page.locator(".tool-button").first.click()
     assert teacher.axe_violations() == []
     room.page.keyboard.press("Escape")
-    room.page.locator(".modes button").nth(1).click()
+    room.page.locator("#pacing").click()
+    assert teacher.axe_violations() == []
+    room.page.locator("dialog .main").click()
     learner.page.wait_for_url("**/lesson/a-node-dies")
     expect(learner.page.locator("#class-bar .hand")).to_be_visible()
     assert learner.axe_violations() == []
@@ -384,9 +387,7 @@ def test_a_learner_whose_lab_is_still_loading_follows_the_class(visit: Visit, si
     tern.wait_until(lambda: bool(held), lambda: "the page never asked for its script")
 
     room.next("Bring everyone back and continue")
-    expect(room.page.get_by_role("button", name="Together")).to_have_attribute(
-        "aria-pressed", "true"
-    )
+    expect(room.page.locator("#pacing")).to_have_text("Start self-paced work")
     held[0].continue_()
 
     tern.page.wait_for_url("**/class/*")

@@ -86,3 +86,41 @@ def test_a_rehearsal_fast_forwards_a_cue_without_starting_the_next(
     room.next("End rehearsal")
     page.locator("dialog .main").click()
     page.wait_for_url(lambda url: "/teach" in url)
+
+
+def test_one_control_pauses_and_one_sends_students_to_their_labs(visit: Visit, site: Site) -> None:
+    room = Classroom(visit, site, start='[value="demo:default"]')
+    page, projector, student = room.page, room.project("en"), room.enter("Mina", "en").page
+    projector.set_viewport_size({"width": 1280, "height": 720})
+    room.next("Show the lab")
+    pause, footer = page.locator("#pause"), projector.locator(".under")
+    place = pause.bounding_box()
+
+    room.press("Pause shared lab")
+    expect(footer).to_contain_text("Paused")
+    page.get_by_role("tab", name="Class").click()
+    assert pause.bounding_box() == place
+    page.get_by_label("More ways to pause").click()
+    page.get_by_role("button", name="Pause all labs").click()
+    expect(footer).to_contain_text("All labs are paused")
+    expect(page.get_by_label("More ways to pause")).to_have_count(0)
+    room.press("Resume")
+    expect(pause).to_have_text("Pause shared lab")
+
+    room.press("Start self-paced work")
+    page.get_by_label("Task (optional)").fill("Scale web")
+    room.press("Start")
+    student.wait_for_url("**/lab/**")
+    copy = student.url
+    expect(pause).to_have_text("Pause all labs")
+    expect(projector.locator(".class-progress")).to_have_text("1 of 1 working")
+    expect(projector.locator(".board-picture")).to_be_hidden()
+
+    room.press("Bring everyone back")
+    expect(projector.locator(".board-picture")).to_be_visible()
+    student.wait_for_url("**/class/*")
+    room.press("Start self-paced work")
+    page.get_by_label("The copies they already have").check()
+    room.press("Start")
+    student.wait_for_url("**/lab/**")
+    assert student.url == copy

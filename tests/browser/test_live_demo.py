@@ -92,7 +92,7 @@ def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(v
         expect(screen.locator(".shows-apps")).to_be_visible()
         expect(screen.locator(".spot").first).to_be_attached()
 
-    room.press("Give everyone a copy")
+    room.press("Start self-paced work")
     page.locator("[name=task]").fill(TASK)
     page.locator("#sheet .main").click()
     for student in students:

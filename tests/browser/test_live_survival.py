@@ -20,9 +20,10 @@ def test_the_class_follows_the_chaos_test_and_sees_a_students_design(visit, site
             lab.locator("#replay time").inner_text()
         )
 
-    room.press("Give everyone a copy")
+    room.press("Start self-paced work")
     page.locator("#sheet .main").click()
     expect(projector.locator(".poll")).to_contain_text("1250m")
+    expect(projector.locator(".poll")).to_contain_text("0 of 1 passed the chaos test")
     student.page.wait_for_url("**/lab/**")
     student.wait_for_lab()
     expect(student.page.get_by_role("listitem").filter(has_text="1250m")).to_be_visible()
@@ -36,6 +37,7 @@ def test_the_class_follows_the_chaos_test_and_sees_a_students_design(visit, site
         expect(screen.locator("#chaos")).to_contain_text("Mina · Your apps survive 3 of 3")
         expect(screen.locator("#chaos")).to_contain_text("Over budget")
 
+    room.press("Bring everyone back")
     lab.get_by_role("tab", name="Nodes").click()
     lab.get_by_role("button", name="Power off worker-1").click()
     expect(lab.locator("#story")).to_contain_text("worker-1 was powered off")

@@ -51,7 +51,7 @@ test("the blue button says what it does next", () => {
 test("a cue that has no words is listed by what happens in it", () => {
   const brief = (cue) => briefOf({ about: {}, lines: [], ...cue })[0][1];
 
-  assert.equal(brief({ kind: "own" }), "Self-paced");
+  assert.equal(brief({ kind: "own" }), "Self-paced work");
   assert.equal(brief({ kind: "run" }), "Run the lab");
   assert.equal(brief({ kind: "act", shown: words("power-off worker-3") }), "power-off worker-3");
   assert.equal(brief({ kind: "own", shown: words("Now you"), about: words("A speaker note") }), "Now you");

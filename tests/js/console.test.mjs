@@ -3,6 +3,7 @@ import { test } from "node:test";
 
 import { describeScreens } from "../../static/js/classroom/audience.js";
 import { briefOf, nextOf } from "../../static/js/classroom/next.js";
+import { pauseChoices } from "../../static/js/classroom/pause.ts";
 
 const demo = { demo: true, started: true, mode: "together", next: { do: "end" }, cue: { show: {} }, picture: { view: "nodes" }, question: null };
 const cue = { do: "go", about: {}, lines: [] };
@@ -13,7 +14,7 @@ test("a demo's blue button finishes what the instructor started, and never ends 
 
   assert.equal(act({}), "lab");
   assert.equal(act({ poster: true }), "poster");
-  assert.equal(act({ mode: "own" }), "together");
+  assert.equal(act({ mode: "own" }), "lab");
   assert.equal(act({ question: { stage: "shown" } }, true), "run");
   assert.equal(act({ question: { stage: "shown" } }, false), "score");
   assert.equal(act({ question: { stage: "decided" } }, true), "dismiss");
@@ -52,4 +53,29 @@ test("a reveal isn't mistaken for its question, or for a plain wait", () => {
   const shown = { en: [[["text", "Why?"]]] };
   assert.notDeepEqual(briefOf({ ...cue, kind: "recall", shown }), briefOf({ ...cue, kind: "ask", shown }));
   assert.equal(nextOf(scripted({ kind: "run", reveal: true })).label, "Show the correct answer");
+});
+
+const pauses = (more, isPaused = false, isPausedHere = false) => pauseChoices({ ...demo, ...more }, isPaused, isPausedHere).map(({ actions }) => actions.join(" "));
+
+test("Pause stops the labs that the students are in, and its menu has the other scope", () => {
+  assert.deepEqual(pauses({}), ["pause-shared", "pause-all"]);
+  assert.deepEqual(pauses({ mode: "own" }), ["pause-all", "pause-shared"]);
+  assert.deepEqual(pauses({ mode: "own", demo: false }, true), ["pause-all", "resume-shared"]);
+  assert.deepEqual(pauses({ mode: "own", rehearsal: true }), ["pause-shared"]);
+});
+
+test("one press resumes what the instructor paused, but not a lab that waits for a vote or a cue", () => {
+  const voting = { question: { stage: "asking" }, next: { do: "close" } };
+  assert.equal(pauses({}, true)[0], "resume-shared");
+  assert.equal(pauses({ mode: "own" }, true, true)[0], "resume-shared");
+  assert.deepEqual(pauses({ frozen: true }, true), ["resume-all resume-shared"]);
+  assert.deepEqual(pauses({ frozen: true, ...voting }, true), ["resume-all"]);
+  assert.deepEqual(pauses({ frozen: true, demo: false, next: { do: "go" } }, true), ["resume-all"]);
+  assert.equal(pauses(voting, true)[0], "pause-all");
+});
+
+test("the projector shows progress during self-paced work, until the instructor shows something", () => {
+  const own = { ...demo, mode: "own" };
+  assert.equal(describeScreens(own, { view: "apps", panel: "" }).text, "Task and progress");
+  assert.equal(describeScreens(own, { panel: "terminal", terminal: [] }).text, "Nodes view + Terminal + Class task");
 });

@@ -1,4 +1,4 @@
-"""Goals for "Give everyone a copy". While a console is open, a worker grades the copies that have changed."""
+"""Goals for copies of the shared lab. While a console or a projector is open, a worker grades the copies that have changed."""
 
 import logging
 from typing import Any

@@ -92,7 +92,10 @@ class ScreenGroup:
         if has_wall and clock.monotonic() - self.listened_at > limits.LISTEN_PERIOD_S:
             self.listened_at = clock.monotonic()
             await in_thread(snapshots.request_lab_reports)(self.id)
-        picture = await in_thread(snapshots.take_snapshot)(self.id, self._is_wall_due(now))
+        has_progress = any(each.role != LEARNER for each in self.sockets)
+        picture = await in_thread(snapshots.take_snapshot)(
+            self.id, self._is_wall_due(now), has_progress
+        )
         # The snapshot may hold links that replace someone's revoked ones, so this check comes after it.
         sockets = await self._check_access(picture)
         # Made once for each role, and not for each of two hundred learners.

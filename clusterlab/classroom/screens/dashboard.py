@@ -71,14 +71,19 @@ def build_rows(
     return [_row(room, sheet, each, seen) | {"name": names[each.pk]} for each in members]
 
 
-def _look(
-    room: Classroom, sheet: Sheet, members: list[Member], votes: dict[int, str]
-) -> DashboardData:
+def load_runs(sheet: Sheet, members: list[Member]) -> dict[int, Run]:
+    """Return the lesson runs by person, except for learners who are in a copy of the shared lab."""
     persons = [each.person_id for each in members if each.link is None]
     found = Run.objects.filter(lesson=sheet.lesson, person__in=persons).select_related("link")
     # What was answered and read on the way is much, and the wall shows none of it.
     found = found.only(*READ_OF_RUNS)
-    runs = {run.person_id: run for run in found} if sheet.lesson else {}
+    return {run.person_id: run for run in found} if sheet.lesson else {}
+
+
+def _look(
+    room: Classroom, sheet: Sheet, members: list[Member], votes: dict[int, str]
+) -> DashboardData:
+    runs = load_runs(sheet, members)
     question = Question.objects.filter(room=room, key=room.on_screen).first()
     knows = question is not None and question.stage not in Question.OPEN
     here = presence.last_seen(room.id)
@@ -86,13 +91,14 @@ def _look(
     times = limits.STUCK_TIMES * median(idle) if idle else 0
     slow = min(max(limits.STUCK_AFTER_S, times), limits.STUCK_AT_LATEST_S)
     disrupted = class_control.disrupted_runs(runs.values())
-    reports, assignment = status_reports.load_reports(room.id), _assignment(room, sheet)
+    reports, assignment = status_reports.load_reports(room.id), find_assignment(room, sheet)
     return DashboardData(
         sheet.steps, runs, disrupted, here, reports, votes, knows, slow, assignment
     )
 
 
-def _assignment(room: Classroom, sheet: Sheet) -> Assignment:
+def find_assignment(room: Classroom, sheet: Sheet) -> Assignment:
+    """Return the part of the lesson that the class is working on."""
     places = [f"{step.id}/{phase}" for step in sheet.steps for phase in step.phases()]
     positions = {place: index for index, place in enumerate(places)}
     first = f"{self_paced.step_at_cue(sheet, room.cue)}/"
@@ -104,7 +110,7 @@ def _assignment(room: Classroom, sheet: Sheet) -> Assignment:
     return Assignment(positions, end, tasks, any(each.endswith("/challenge") for each in assigned))
 
 
-def _completion(run: Run | None, steps: list[Step], assignment: Assignment) -> Row:
+def completion(run: Run | None, steps: list[Step], assignment: Assignment) -> Row:
     """Return whether a learner has solved the assignment's tasks, and whether they have finished it at all.
 
     Someone who skips a task can finish without solving it.
@@ -168,7 +174,7 @@ def _row(room: Classroom, sheet: Sheet, member: Member, seen: DashboardData) -> 
         "need": _need(room, member, run if is_here and not is_disrupted else None, seen.slow_s),
         "disrupted": is_disrupted,
         **_place(run, seen.steps),
-        **_completion(run, seen.steps, seen.assignment),
+        **completion(run, seen.steps, seen.assignment),
         **({"solved": True, "finished": True} if goals.has_finished(room, member) else {}),
         "challenge": _challenge(run) if run and seen.assignment.has_challenge else None,
         "answered": member.pk in seen.votes,

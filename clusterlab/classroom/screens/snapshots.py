@@ -15,7 +15,7 @@ from clusterlab.classroom import permissions
 from clusterlab.classroom.live import goals, visits
 from clusterlab.classroom.models import Classroom, Member, Question, Vote
 from clusterlab.classroom.permissions import Visitor
-from clusterlab.classroom.screens import dashboard, lab_sync, state
+from clusterlab.classroom.screens import dashboard, lab_sync, progress, state
 from clusterlab.classroom.sheet_loader import load_sheet
 from simulation.kernel.reasons import Refused
 
@@ -33,8 +33,11 @@ class ClassSnapshot(msgspec.Struct):
     """Of the wall, if anybody looks at it."""
 
 
-def take_snapshot(room_id: str, has_wall: bool) -> ClassSnapshot | None:
-    """Sync a class with its shared lab and return a snapshot, or None if the class was deleted."""
+def take_snapshot(room_id: str, has_wall: bool, has_progress: bool = False) -> ClassSnapshot | None:
+    """Sync a class with its shared lab and return a snapshot, or None if the class was deleted.
+
+    `has_wall` adds the dashboard's rows and the class's progress, and `has_progress` adds only the progress.
+    """
     while room := _room(room_id):
         if lab_sync.needs_sync(room):
             lab_sync.sync_with_lab(room_id)
@@ -48,7 +51,7 @@ def take_snapshot(room_id: str, has_wall: bool) -> ClassSnapshot | None:
     return None
 
 
-def _read_class(room: Classroom, has_wall: bool) -> ClassSnapshot:
+def _read_class(room: Classroom, has_wall: bool, has_progress: bool = False) -> ClassSnapshot:
     sheet = load_sheet(room)
     members = list(room.members.filter(removed=False).select_related("link"))
     visits.end_expired_visits(room, sheet.lesson, members)
@@ -61,8 +64,13 @@ def _read_class(room: Classroom, has_wall: bool) -> ClassSnapshot:
         for member, you in yous.items():
             you["score"] = {"correct": correct.get(member, 0), "of": scored}
     found = ClassSnapshot(state.build_states(room, sheet), yous)
-    if has_wall:
+    if has_wall or has_progress:
         goals.request_grades(room)
+        if room.mode == Classroom.OWN:
+            counts = progress.count_progress(room, sheet, members)
+            for role in found.states.keys() - {permissions.LEARNER}:
+                found.states[role]["progress"] = counts
+    if has_wall:
         rows = dashboard.build_rows(room, sheet, members, votes)
         found.rows = {row["id"]: row for row in rows}
     return found

@@ -8,7 +8,7 @@ different ones.
 from typing import Any
 
 from clusterlab.classroom.actions import cue_actions
-from clusterlab.classroom.live import bookmarks, goals, polls, self_paced
+from clusterlab.classroom.live import bookmarks, goals, lab_control, polls, self_paced
 from clusterlab.classroom.members import returns
 from clusterlab.classroom.members.real_names import names_for_staff
 from clusterlab.classroom.models import Classroom, Member, Question
@@ -194,6 +194,7 @@ def _for_instructor(
         "next": {"do": do, **({} if place is None else _coming(room, place, sheet))},
         "returns": returns.describe_requests(room),
         "before": sheet.cues[room.cue].note if room.scene >= 0 else {},
+        "has_own_labs": lab_control.SELF_PACED_PIN in room.pins,
         "skipping": room.is_skipping,
         "moments": bookmarks.describe_moments(room),
         "right": question.right if question else "",

@@ -1,7 +1,7 @@
 // Describes what the class sees right now, for the console's toolbar. Pure.
 
 import { t } from "../words.js";
-import { follow } from "./following.js";
+import { follow, showsProgress } from "./following.js";
 import { shownOf } from "./shown.js";
 
 const PANEL_NAMES = { terminal: () => t("Terminal"), file: () => "YAML", browser: () => t("App") };
@@ -15,6 +15,7 @@ const HIDE_LABELS = { terminal: () => t("Hide terminal"), file: () => t("Hide YA
  */
 export function describeScreens(state, mirror, typed) {
   if (state.poster) return { text: t("Join code"), hide: "" };
+  if (showsProgress(state, mirror)) return { text: t("Task and progress"), hide: "" };
   const { picture: { view, figures }, panel, overlay, past = null } = follow(state, mirror, typed);
   const picture = figures?.length ? t("Diagram") : view === "apps" ? t("Apps view") : t("Nodes view");
   return {

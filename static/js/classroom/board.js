@@ -6,10 +6,11 @@ import { Live } from "../core/signals.ts";
 import { paragraphs, pressed } from "../workspace/text/prose.tsx";
 import { language, clock, lasting, many, number, t } from "../words.js";
 import { boardLayout, boardSize } from "./board-layout.js";
-import { follow } from "./following.js";
+import { follow, showsProgress } from "./following.js";
 import { essentials, objectCard } from "./object-card.js";
 import { PanelView } from "./panel.js";
 import { Picture } from "./picture.js";
+import { ClassProgress } from "./progress.tsx";
 import { answersOf, said, shownOf, signOf, spaced, typed } from "./shown.js";
 import { Typed } from "./typed.js";
 
@@ -55,11 +56,14 @@ export class Board {
     const shown = follow(state, mirror, this.typed.command);
     const { panel, overlay, selection, picture: { view, figures, explains } } = shown;
     const card = selection && store?.loaded && essentials(store, selection, explains);
-    const words = state.ended ? "text" : { lab: "", door: "", question: "question" }[shownOf(state, overlay)] ?? "text";
+    const hasProgress = showsProgress(state, mirror);
+    // The progress takes the picture's place, so it needs no column.
+    const words = state.ended ? "text" : hasProgress ? "" : { lab: "", door: "", question: "question" }[shownOf(state, overlay)] ?? "text";
     const { hasCard } = this.arrange({ words, panel, hasSelection: Boolean(card), picture: figures.length ? "figures" : view });
+    element.classList.toggle("has-progress", hasProgress);
     element.classList.toggle("has-poster", state.poster);
     render(state.poster ? poster(state, this.join) : null, find(".poster"));
-    render(state.poster ? null : beside(state, overlay), find(".poll"));
+    render(state.poster ? null : beside(state, overlay, hasProgress), find(".poll"));
     render(hasCard && objectCard(card), find(".board-card"));
     this.panel.element.hidden = !panel;
     this.fitText(find(".poll"));
@@ -120,13 +124,13 @@ export function poster({ code, locked, people, rehearsal }, join) {
   ];
 }
 
-function beside(state, overlay) {
+function beside(state, overlay, hasProgress) {
   if (state.ended) return [h("h2", { class: "sentence" }, t("The class has ended")), h("p", { class: "more" }, t("Your lab and progress are saved."))];
   const shown = shownOf(state, overlay);
   if (shown === "stop") return spoken(state, state.stop);
   if (shown === "question") return question(state);
   if (shown === "words") return spoken(state, state.cue.show);
-  if (shown === "own") return own(state);
+  if (shown === "own") return own(state, hasProgress);
   return null;
 }
 
@@ -134,10 +138,11 @@ function beside(state, overlay) {
 export const besides = ({ cue }) => cue.beside && said(cue.show)?.map((text) => h("p", { class: "more besides" }, pressed(text)));
 
 /** While they are on their own the task stays in sight: who looks up has lost it. */
-function own(state) {
+function own(state, hasProgress) {
+  const progress = hasProgress && h(ClassProgress, { progress: state.progress });
   const hand = h("p", { class: "more" }, t("Stuck? Raise your hand on your screen."));
-  if (!state.task) return [h("h2", { class: "sentence" }, t("Continue at your own pace.")), hand];
-  return [h("p", { class: "call" }, t("On your own")), spoken(state, state.task), hand];
+  if (!state.task) return [h("h2", { class: "sentence" }, t("Continue at your own pace.")), progress, hand];
+  return [h("p", { class: "call" }, t("On your own")), spoken(state, state.task), progress, hand];
 }
 
 function question(state) {

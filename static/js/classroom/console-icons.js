@@ -3,9 +3,9 @@
 import { h } from "preact";
 
 const PATHS = {
-  bookmark: "M4 2.5h8v11l-4-3-4 3z",
   down: "M4 6.5l4 4 4-4",
   forward: "M2 4l5.5 4L2 12zM8.5 4 14 8l-5.5 4z",
+  pause: "M5 3v10M11 3v10",
   pencil: "M2.5 13.5l.7-3.2 7.6-7.6 2.5 2.5-7.6 7.6z",
   play: "M4.5 3l8 5-8 5z",
   screen: "M1.5 3h13v8h-13zM5.5 14h5M8 11v3",

@@ -5,13 +5,14 @@ import { isWithin } from "../core/clock.ts";
 import { keepDrawn } from "../core/draw.ts";
 import { startTooltips } from "../panels/tooltip.js";
 import { lasting } from "../storage.js";
+import { closeMenusOnLeave } from "../ui/menu.ts";
 import { because, many, t } from "../words.js";
 import { banner, wrong } from "./banner.js";
 import { Board, poster } from "./board.js";
 import { head, name, tabs } from "./console-head.js";
 import { toolbar } from "./console-toolbar.js";
 import { mountLab } from "./lab-frame.js";
-import { beside, later, modes, notes, now, onScreen, steps } from "./lead.js";
+import { beside, later, notes, now, onScreen, steps } from "./lead.js";
 import { prompter } from "./prompter.js";
 import { returnRequests } from "./returns.js";
 import { Room } from "./room.js";
@@ -51,8 +52,6 @@ const page = {
   tab: isAssistant ? "class" : { "#lab": "lab", "#class": "class" }[location.hash] ?? (room.state.demo ? "lab" : "class"),
   /** Whether the Lab tab shows the projector preview. */
   hasPreview: room.state.rehearsal || lasting.getItem(PREVIEW_KEY) === "on",
-  /** Since when the lab has been paused in the middle of a cue, or null. */
-  stalledAt: null,
   get title() {
     return said(room.state.title) || data.title;
   },
@@ -127,7 +126,6 @@ function draw() {
     // Someone whose role has changed gets the console for their new role.
     fetch(location.href, { method: "HEAD" }).then((response) => response.ok && location.replace(response.url), () => {});
   }
-  page.stalledAt = page.isPaused && state.next.do === "wait" ? page.stalledAt ?? performance.now() : null;
   drawFrame(state);
   const isLab = page.tab === "lab";
   if (isLab) mountLab($("lab-place"), data.id, room);
@@ -173,15 +171,12 @@ function drawFrame({ rehearsal, mode }) {
   $("preview").hidden = isLab && !page.hasPreview;
 }
 
-/** Before it begins: how to join, who has come, and how the class works. */
+/** Before it begins: how to join, and who has come. */
 function door(state) {
   const rows = [...room.rows.values()];
   render([
     returnRequests(page),
     h("p", { class: "title", "aria-hidden": true }, page.title),
-    h("h2", null, t("Class pacing")),
-    modes(page),
-    h("p", { class: "more" }, state.mode === "together" ? t("Everyone stays on the same step, and you open each question.") : t("Students work at their own pace, and you see who’s stuck.")),
     h("h2", null, t("Join link")),
     data.join ? h("p", { class: "more" }, h("b", null, typed(data.join))) : unreachable(data),
     h("h2", null, t("Projector setup")),
@@ -207,4 +202,5 @@ document.addEventListener("keydown", (event) => {
   else return;
   event.preventDefault();
 });
+closeMenusOnLeave();
 startTooltips();

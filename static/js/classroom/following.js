@@ -1,6 +1,16 @@
 // What the projector and the students' screens show: what the instructor is doing, or else what the cue asks for. Pure.
 
+import { shownOf } from "./shown.js";
+
 const ALL_COLUMNS = ["sources", "services", "uses"];
+/** The mirror while the instructor shows nothing in particular. */
+export const NOTHING_SHOWN = { overlay: null, panel: "", selection: null, highlight: null, past: null };
+
+/** Return whether the instructor is showing the class something in the shared lab. */
+export const isShowingLab = (mirror) => Object.entries(NOTHING_SHOWN).some(([field, nothing]) => (mirror?.[field] ?? nothing) !== nothing);
+
+/** Return whether the task and the class's progress replace the projector's picture. */
+export const showsProgress = (state, mirror) => shownOf(state) === "own" && !state.poster && !state.ended && !isShowingLab(mirror);
 
 /**
  * @typedef {{kind: string, key: string}} Target

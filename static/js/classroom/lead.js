@@ -12,10 +12,10 @@ import { said, shownOf } from "./shown.js";
 
 const AHEAD = 3;
 
-/** Draw the class's progress and its pacing switch. */
+/** Draw the class's progress through its cues. */
 export function now(page) {
   const { room } = page;
-  return h("div", { class: "when" }, minute(room), minutes(room.state, passedOf(room)), !page.isAssistant && modes(page));
+  return h("div", { class: "when" }, minute(room), minutes(room.state, passedOf(room)));
 }
 
 /**
@@ -56,19 +56,11 @@ function minutes({ cues, minutes: all, cue: { n: at } }, passed) {
     h("u", { style: `left:${Math.min(100, (100 * passed) / all)}%` }));
 }
 
-/** One switch: is the class together, or is everybody on their own? */
-export function modes({ room }) {
-  const { mode } = room.state;
-  const one = (name, text) => h("button", { type: "button", "aria-pressed": String(mode === name), onclick: () => mode === name || room.act("mode", { mode: name }) }, text);
-  return h("div", { class: "modes", role: "group", "aria-label": t("Class pacing") }, one("together", t("Together")), one("own", t("Self-paced")));
-}
-
 /** For each kind of press, the class action that it sends and that action's fields. */
 const PRESSES = {
   poster: ["poster", { on: false }],
   run: ["run", { on: true }],
   dismiss: ["dismiss", {}],
-  together: ["mode", { mode: "together" }],
 };
 
 /** Draw the blue button and what it will do. While a cue runs, the button fast-forwards it. */
@@ -119,14 +111,12 @@ export function beside(page) {
 }
 
 function tools(page) {
-  const { room, isPaused } = page;
-  const { frozen, lead, mode, until, rehearsal } = room.state;
+  const { room } = page;
+  const { lead, mode, until, rehearsal } = room.state;
   const tool = (text, more, press, isOn) => h("button", { type: "button", class: "tool-button", "aria-pressed": isOn === undefined ? undefined : String(isOn), onclick: press }, h("b", null, text), h("small", null, more));
   return h("div", { class: "tools" },
-    !rehearsal && tool(frozen ? t("Resume") : t("Freeze"), t("all labs"), () => room.act("freeze", { on: !frozen }), frozen),
     tool(t("Inject a fault"), t("in one, some, or all labs"), () => page.ask("fault")),
     !rehearsal && tool(t("Send a hint"), t("to one, some, or all"), () => page.ask("hint")),
-    tool(isPaused ? t("Start the clock") : t("Stop the clock"), t("in the shared lab"), () => room.act("run", { on: isPaused })),
     lead && tool(t("Take back the shared lab"), t("{name} has control", { name: lead.name }), () => room.act("lead", { member: null }), true),
     mode === "own" && until && tool(t("Unlock the next steps"), t("students now stop after this task"), () => room.act("until", { place: "" })));
 }

@@ -9,7 +9,7 @@ import { said } from "./shown.js";
  * @property {string} when above it, small
  * @property {any} about a text of the class, or a sentence
  * @property {string} label of the button; empty while there is nothing to press
- * @property {"next" | "end" | "skip" | "poster" | "run" | "score" | "dismiss" | "together" | "lab"} act what a press does. "score" does nothing until the instructor picks an answer
+ * @property {"next" | "end" | "skip" | "poster" | "run" | "score" | "dismiss" | "lab"} act what a press does. "score" does nothing until the instructor picks an answer
  */
 
 /**
@@ -28,7 +28,7 @@ export function nextOf(state, isPaused = false) {
 }
 
 /** A demo has no cues, so the button finishes whatever the instructor has started. */
-function inDemo({ poster, question, recalled, mode }, isPaused) {
+function inDemo({ poster, question, recalled }, isPaused) {
   if (poster) return { act: "poster", when: t("The projector shows the join code"), about: t("Latecomers can still join."), label: t("Show the lab") };
   if (isRevealed(question) && !recalled) {
     if (question.stage !== "shown") return { act: "dismiss", when: t("Next"), about: t("Take the question off every screen."), label: t("Dismiss question") };
@@ -36,7 +36,6 @@ function inDemo({ poster, question, recalled, mode }, isPaused) {
       ? { act: "run", when: t("The lab is paused"), about: t("Run the lab to see what happens."), label: t("Run the lab") }
       : { act: "score", when: t("No correct answer yet"), about: t("Choose what happened to score the question."), label: t("The lab is running") };
   }
-  if (mode === "own") return { act: "together", when: t("When they’re done"), about: t("Students return to the shared lab and keep their copies."), label: t("Bring everyone back") };
   return { act: "lab", when: t("Live demo"), about: t("The projector follows what you do in the lab."), label: t("Open lab") };
 }
 
@@ -98,10 +97,10 @@ function commandOf(next, when, fallback) {
 export const firstOf = ({ about }) => said(about)?.[0] ?? [];
 
 const KINDS = {
-  own: () => t("Self-paced"),
+  own: () => t("Self-paced work"),
   reveal: () => t("Show the correct answer"),
   dismiss: () => t("Dismiss question"),
-  copy: () => t("Give everyone a copy"),
+  copy: () => t("Hand out copies"),
   bookmark: (cue) => t("Add the bookmark “{name}”", { name: cue.bookmark }),
   revisit: (cue) => t("Return to “{name}”", { name: cue.revisit }),
 };

@@ -5,17 +5,17 @@ import { pressed } from "../workspace/text/prose.tsx";
 import { t } from "../words.js";
 import { minute, nextButton, notes, onScreen } from "./lead.js";
 import { nextOf } from "./next.js";
+import { ClassProgress } from "./progress.tsx";
 import { isImprovised, questionPanel } from "./question-panel.js";
 import { unreachable } from "./sheets.js";
 import { said } from "./shown.js";
-import { classProgress } from "./wall.js";
 
 /** Draw the strip. A demo has none until there is something to do, which leaves the room to the lab. */
 export function prompter(page) {
   const { state } = page.room;
   const { act } = nextOf(state, page.isPaused);
-  if (act === "lab") return null;
-  return [h("div", { class: "prompts" }, state.started && !state.demo && minute(page.room), prompts(page, act)), nextButton(page)];
+  if (act === "lab" && state.mode !== "own") return null;
+  return [h("div", { class: "prompts" }, state.started && !state.demo && minute(page.room), prompts(page, act)), act !== "lab" && nextButton(page)];
 }
 
 function prompts(page, act) {
@@ -23,10 +23,10 @@ function prompts(page, act) {
   if (act === "poster" || !state.started) return setup(page);
   const question = questionPanel(page);
   if (question && isImprovised(state.question)) return question;
-  if (act === "together") {
+  if (act === "lab") {
     return [h("section", { class: "setup" }, h("h2", null, t("Students are working in their own copies")),
       said(state.task)?.map((text) => h("p", { class: "task" }, pressed(text)))),
-    state.has_goal && classProgress([...page.room.rows.values()], true)];
+    h(ClassProgress, { progress: state.progress })];
   }
   const [running, now, later] = notes(state, { tabindex: 0 });
   // The text at a stop is meant to be read with the class, so it goes before the notes.

@@ -2,10 +2,10 @@
 
 import { h } from "preact";
 import { t } from "../words.js";
-import { addBookmark, bookmarkList } from "./bookmarks.js";
 import { cause } from "./fault.js";
-import { GoalField } from "./goal-field.tsx";
+import { NOTHING_SHOWN } from "./following.js";
 import { visitedCues } from "./lead.js";
+import { SelfPacedFields } from "./self-paced-fields.tsx";
 
 /**
  * Draw the dialog that is open.
@@ -66,27 +66,15 @@ const SHEETS = {
     ],
     go: (said) => ask(page, said.get("text"), said.getAll("answer").filter((each) => each.trim())),
   }),
-  bookmarks: (page) => ({
-    title: t("Bookmarks"),
-    label: t("Add bookmark"),
-    body: [bookmarkList(page), field(t("Name for a new bookmark (optional)"), "name", { maxlength: 60, autofocus: true })],
-    go: (said) => addBookmark(page, said.get("name")),
-  }),
   back: (page) => ({
     title: t("Go back or replay"),
     body: [h("p", { class: "more" }, t("The shared lab returns to the start of the cue, and the cue runs again right away.")), visitedCues(page)],
   }),
-  copy: ({ room, close, data }) => ({
-    title: t("Give everyone a copy"),
-    label: t("Hand out copies"),
-    body: [
-      h("p", { class: "more" }, t("Each student gets their own copy of the lab as it is now. The task stays on their screen while they work.")),
-      field(t("Task (optional)"), "task", { maxlength: 200, placeholder: t("Scale web to five pods, then delete one.") }),
-      h(GoalField, { url: `/class/${data.id}/goals` }),
-      room.state.copies > 0 && room.state.mode === "together" && h("p", null,
-        h("button", { type: "button", class: "small", onclick: async () => (await room.act("mode", { mode: "own" })) && close() }, t("Send students back to their earlier copies"))),
-    ],
-    go: (said) => said.has("goal") && room.act("copy", { task: said.get("task"), goal: JSON.parse(said.get("goal")) }),
+  own: ({ room, data }) => ({
+    title: t("Start self-paced work"),
+    label: t("Start"),
+    body: h(SelfPacedFields, { goalsUrl: `/class/${data.id}/goals`, hasLesson: Boolean(room.state.lesson), hasCopies: room.state.has_own_labs }),
+    go: (said) => startSelfPaced(room, said),
   }),
   rename: ({ room, title }) => ({
     title: t("Rename class"),
@@ -111,6 +99,14 @@ const SHEETS = {
     go: () => room.act("end"),
   }),
 };
+
+/** Send students to their own labs, and clear the projector for their progress. */
+async function startSelfPaced(room, said) {
+  const isStarted = said.get("work") === "continue" ? await room.act("mode", { mode: "own" })
+    : said.has("goal") && await room.act("copy", { task: said.get("task"), goal: JSON.parse(said.get("goal")) });
+  if (isStarted) room.send("mirror", NOTHING_SHOWN);
+  return isStarted;
+}
 
 /** Send a question. From then on, the lab stays paused until the question is dismissed. */
 async function ask({ room, sheet: opened }, text, answers) {

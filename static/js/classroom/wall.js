@@ -5,6 +5,7 @@ import { pressed, written } from "../workspace/text/prose.tsx";
 import { lasting, many, number, span, t } from "../words.js";
 import { lookIn } from "./lookin.js";
 import { palm } from "./notices.js";
+import { ClassProgress } from "./progress.tsx";
 import { returnRequests } from "./returns.js";
 import { answersOf, byNeed, said, signOf, steady } from "./shown.js";
 
@@ -45,7 +46,7 @@ function needs(page, rows) {
   const isSelfPaced = state.mode === "own";
   const everyoneElse = isSelfPaced && rows.length <= TILES_MAX ? h("div", { class: "needs" }, rest.map((row) => tile(page, row))) : chips(page, rest);
   return [
-    isSelfPaced && classProgress(rows, page.room.state.has_goal),
+    isSelfPaced && h(ClassProgress, { progress: state.progress }),
     title(t("Need help"), needy.length),
     needy.length ? h("div", { class: "needs" }, shown.map((row) => tile(page, row)))
       : h("p", { class: "aside" }, t("No raised hands, and no one is stuck.")),
@@ -56,17 +57,6 @@ function needs(page, rows) {
       : rest.length > 0 && [title(t("Everyone else"), rest.length), everyoneElse],
     !isSelfPaced && h("p", { class: "aside" }, t("Students are following your lab."), rows.some(hasSeat) && [" ", t("Numbers indicate seats.")]),
   ];
-}
-
-/** Count who has finished, or who has started if the work has no goal. */
-export function classProgress(rows, hasGoal) {
-  const hasEnd = hasGoal || rows.some((row) => row.of);
-  const isChallenge = rows.some((row) => row.challenge);
-  const count = rows.filter((row) => (isChallenge ? row.solved : hasEnd ? row.finished : row.last)).length;
-  const counts = { n: number(count), of: number(rows.length) };
-  const text = isChallenge ? t("{n} of {of} passed the challenge", counts) : hasEnd ? t("{n} of {of} finished", counts) : t("{n} of {of} started", counts);
-  return h("div", { class: "class-progress" }, h("b", { class: "num" }, text),
-    h("span", { "aria-hidden": true }, h("i", { style: { width: `${(100 * count) / (rows.length || 1)}%` } })));
 }
 
 /** A step that failed after the instructor's own fault isn't a call for help. */

@@ -10,7 +10,7 @@ from clusterlab import clock
 from clusterlab.classroom import creation
 from clusterlab.classroom.actions import dispatcher
 from clusterlab.classroom.models import Classroom
-from clusterlab.classroom.permissions import INSTRUCTOR, LEARNER, Visitor
+from clusterlab.classroom.permissions import INSTRUCTOR, LEARNER, PROJECTOR, Visitor
 from clusterlab.classroom.screens import snapshots
 from clusterlab.content.sheets import registry
 from clusterlab.runtime.host.loop import Host
@@ -99,6 +99,13 @@ class Hall:
 
     def state(self, role: str = INSTRUCTOR) -> dict[str, Any]:
         return self.picture().states[role]
+
+    def progress(self) -> dict[str, Any]:
+        """Return the counts that the projector gets while the console is closed."""
+        found = snapshots.take_snapshot(self.id, has_wall=False, has_progress=True)
+        assert found is not None and "progress" not in found.states[LEARNER]
+        counts: dict[str, Any] = found.states[PROJECTOR]["progress"]
+        return counts
 
     # --- the shared lab
 

@@ -4,6 +4,7 @@ import pytest
 
 from clusterlab.classroom import limits
 from clusterlab.classroom.live import lab_control
+from clusterlab.classroom.members import presence
 from clusterlab.classroom.screens import dashboard
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.content.lessons.registry import all_lessons
@@ -61,7 +62,7 @@ def test_a_generated_class_ends_with_the_challenge_and_has_no_optional_part():
     assert taught(hall) == []
 
 
-def test_the_projector_names_the_challenge_beside_the_previous_picture(hall):
+def test_the_projector_names_the_challenge_and_keeps_a_picture_for_the_instructor(hall):
     state = hall.state("projector")
 
     assert "heartbeats worker-3 pay" in state["picture"]["figures"]
@@ -83,6 +84,8 @@ def test_the_dashboard_and_the_results_show_who_passed_and_who_is_stuck(hall, mo
         "Bo": (False, False, "stuck"),
         "Cy": (False, True, ""),
     }
+    presence.mark_present(hall.id, {hall.member(name) for name in ("Ada", "Bo", "Cy")})
+    assert hall.progress() == {"goal": "challenge", "done": 1, "working": 1, "of": 3}
     assert rows(hall)["Bo"]["challenge"] == {"result": "", "tests": 1, "passed": 2, "of": 4}
     ada.act("next")
     ada.client.post(f"/class/{hall.id}/own")

@@ -6,6 +6,7 @@ import pytest
 
 from clusterlab.classroom import limits
 from clusterlab.classroom.live import goals
+from clusterlab.classroom.members import presence
 from clusterlab.jobs.limits import LEASE_S
 from tests.clusterlab.authoring.author import run_in_lab
 from tests.clusterlab.classroom.school import Hall, an_instructor
@@ -50,6 +51,21 @@ def test_the_console_counts_who_reached_the_goal_of_the_latest_copy(clock):
     assert hall.browser.get(f"/class/{hall.id}/results").text.count("Goals reached: 1") == 2
     table = hall.browser.get(f"/class/{hall.id}/results.csv").text.splitlines()
     assert [row.split(",")[-1] for row in table] == ["Goals reached", "1", "1"]
+
+
+def test_the_projector_counts_progress_while_the_console_is_closed(clock):
+    hall = Hall("cue\n")
+    mina, sam, _ = (hall.join(name) for name in ("Mina", "Sam", "Absent"))
+    hall.do("copy", task="", goal=GOAL)
+    work(hall, mina, "kubectl run hello --image=nginx:1.27")
+    work(hall, sam)
+    presence.mark_present(hall.id, {hall.member("Mina"), hall.member("Sam")})
+    assert hall.progress() == {"goal": "task", "done": 0, "working": 2, "of": 3}
+    run_jobs("tasks")
+    assert hall.progress() == {"goal": "task", "done": 1, "working": 1, "of": 3}
+
+    hall.do("copy", task="")
+    assert hall.progress() == {"goal": "", "done": 0, "working": 0, "of": 3}
 
 
 def test_a_copy_is_graded_again_after_its_worker_stopped(clock, monkeypatch):

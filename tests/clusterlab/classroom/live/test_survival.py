@@ -52,6 +52,23 @@ def test_the_class_sees_a_design_and_its_cost_without_a_link_to_its_lab():
     assert HEADER in LibraryFile.objects.get().text
 
 
+def test_the_projector_counts_designs_that_survive_within_the_budget():
+    hall = Hall(HEADER)
+    mina = hall.join("Mina")
+    hall.do("copy")
+    copy = copy_of(hall, mina)
+    link = hall.room.members.get().link
+
+    for replicas, done in ((4, 0), (2, 1)):
+        hall.do("fault", line=f"kubectl scale deployment web pay --replicas={replicas}", to="all")
+        for _ in range(2):
+            hall.host._serve([copy])
+        mina.post(f"/lab/{link.lab_id}/chaos?k={link.secret}")
+        assert hall.progress()["done"] == 0
+        run_jobs("tasks")
+        assert (hall.progress()["goal"], hall.progress()["done"]) == ("chaos", done)
+
+
 @pytest.mark.parametrize(
     ("text", "error"),
     [
