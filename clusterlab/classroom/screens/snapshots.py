@@ -43,7 +43,7 @@ def take_snapshot(room_id: str, has_wall: bool, has_progress: bool = False) -> C
             lab_sync.sync_with_lab(room_id)
             if (room := _room(room_id)) is None:
                 break
-        snapshot = _read_class(room, has_wall)
+        snapshot = _read_class(room, has_wall, has_progress)
         # If the class advanced during those queries, screens would show the new step with the old
         # step's number, and the next press would be refused as stale.
         if Classroom.objects.filter(id=room_id, number=room.number).exists():
@@ -51,7 +51,7 @@ def take_snapshot(room_id: str, has_wall: bool, has_progress: bool = False) -> C
     return None
 
 
-def _read_class(room: Classroom, has_wall: bool, has_progress: bool = False) -> ClassSnapshot:
+def _read_class(room: Classroom, has_wall: bool, has_progress: bool) -> ClassSnapshot:
     sheet = load_sheet(room)
     members = list(room.members.filter(removed=False).select_related("link"))
     visits.end_expired_visits(room, sheet.lesson, members)

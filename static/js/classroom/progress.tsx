@@ -20,14 +20,14 @@ const HEADLINES = {
 export function ClassProgress({ progress }: { progress?: Progress }): VNode | null {
   if (!progress?.of) return null;
   const { goal, done, working, of } = progress;
-  const width = (count: number) => ({ width: `${(100 * count) / of}%` });
+  const count = goal ? done : working;
   return (
     <div class="class-progress">
       <p>
-        <b class="num">{HEADLINES[goal]({ n: number(goal ? done : working), of: number(of) })}</b>{" "}
+        <b class="num">{HEADLINES[goal]({ n: number(count), of: number(of) })}</b>{" "}
         {goal && working > 0 && <small class="num">{t("{n} still working", { n: number(working) })}</small>}
       </p>
-      <span aria-hidden="true"><i style={width(done)} /><u style={width(working)} /></span>
+      <span aria-hidden="true"><i style={{ width: `${(100 * count) / of}%` }} /></span>
     </div>
   );
 }

@@ -54,16 +54,16 @@ def test_the_class_sees_a_design_and_its_cost_without_a_link_to_its_lab():
 
 def test_the_projector_counts_designs_that_survive_within_the_budget():
     hall = Hall(HEADER)
-    mina = hall.join("Mina")
     hall.do("copy")
-    copy = copy_of(hall, mina)
-    link = hall.room.members.get().link
 
-    for replicas, done in ((4, 0), (2, 1)):
-        hall.do("fault", line=f"kubectl scale deployment web pay --replicas={replicas}", to="all")
+    for name, replicas, done in (("Sam", 4, 0), ("Mina", 2, 1)):
+        student = hall.join(name)
+        copy, link = copy_of(hall, student), hall.room.members.get(name=name).link
+        line = f"kubectl scale deployment web pay --replicas={replicas}"
+        hall.do("fault", line=line, to=[hall.member(name)])
         for _ in range(2):
             hall.host._serve([copy])
-        mina.post(f"/lab/{link.lab_id}/chaos?k={link.secret}")
+        student.post(f"/lab/{link.lab_id}/chaos?k={link.secret}")
         assert hall.progress()["done"] == 0
         run_jobs("tasks")
         assert (hall.progress()["goal"], hall.progress()["done"]) == ("chaos", done)
