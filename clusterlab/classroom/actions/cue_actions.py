@@ -54,7 +54,7 @@ def _start_cue(room: Classroom, sheet: Sheet) -> None:
     cue = sheet.cues[room.cue]
     moment = bookmarks.find_moment(room, "name", cue.revisit) if cue.revisit else None
     if moment is not None:
-        lab_control.return_to_pin(room, moment["lab"], moment["pin"])
+        bookmarks.return_to_moment(room, moment)
     elif cue.restart is not None:
         lab_control.switch_shared_lab(room, lab_control.open_lab(sheet, cue.restart).lab)
     if cue.bookmark:

@@ -15,17 +15,25 @@ def _bookmark(command: Command) -> None:
         command.room,
         command.text("name", sheet_limits.BOOKMARK_LETTERS_MAX, is_needed=False),
     )
+    if "time" in command.fields:
+        bookmarks.add_past_moment(room, name, command.fields["time"])
+        return
     bookmarks.check_room_for_moment(room)
     recording.record(room, "bookmark", moment=bookmarks.add_moment(room, name)["id"])
 
 
 def _revisit(command: Command) -> None:
-    room = command.room
-    moment = bookmarks.find_moment(room, "id", command.fields.get("moment"))
+    """Return to a bookmark, or to any earlier lab time, which gets a bookmark."""
+    room, fields = command.room, command.fields
+    moment = (
+        bookmarks.add_past_moment(room, "", fields["time"])
+        if "time" in fields
+        else bookmarks.find_moment(room, "id", fields.get("moment"))
+    )
     if moment is None:
         raise Refused("bookmark-unknown")
     recording.record(room, "revisit", moment=moment["id"])
-    lab_control.return_to_pin(room, moment["lab"], moment["pin"])
+    bookmarks.return_to_moment(room, moment)
     # A cue that was running belongs to the lab that the class has just left.
     room.scene, room.stop, room.read, room.is_skipping = -1, "", [], False
 

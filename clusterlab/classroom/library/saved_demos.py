@@ -8,6 +8,7 @@ improvised is inserted between its cues.
 from collections import defaultdict
 from collections.abc import Iterator
 from itertools import pairwise
+from operator import itemgetter
 from typing import Any, NamedTuple
 
 from django.db.models import QuerySet
@@ -70,20 +71,33 @@ def _events(room: Classroom) -> Iterator[Event]:
     journals: dict[str, list[JournalEntry]] = defaultdict(list)
     # Commands from the cue sheet are already in it, and a sheet can't repeat a real client's requests.
     entries = _journal(room).exclude(actor=actors.CLASS_ACTOR).exclude(command__do="api")
+    copied = {fork: n for each in room.moments for fork, n in each.get("forks", {}).items()}
     for entry in entries.order_by("-seq"):
-        journals[entry.lab_id].append(entry)
+        if entry.seq > copied.get(entry.lab_id, 0):
+            journals[entry.lab_id].append(entry)
+    late = sorted((each for each in room.moments if not each["pin"]), key=itemgetter("time"))
 
-    def commands(lab_id: str, seq: int) -> Iterator[Event]:
+    def late_bookmarks(lab_id: str, before: int) -> Iterator[Event]:
+        """Yield the bookmarks that were set afterward, as if they had been set at their time."""
+        for moment in [each for each in late if each["lab"] == lab_id and each["time"] < before]:
+            late.remove(moment)
+            yield Event("bookmark", {"moment": moment["id"]}, moment["time"] // SECOND)
+
+    def commands(lab_id: str, seq: int, until: int) -> Iterator[Event]:
         journal = journals[lab_id]
         while journal and journal[-1].seq <= seq:
             entry = journal.pop()
+            yield from late_bookmarks(lab_id, entry.at)
             yield Event("command", entry.command, entry.at // SECOND)
+        yield from late_bookmarks(lab_id, until)
 
     for step in steps:
-        yield from commands(step.lab, step.seq)
+        # A return may lead to the very time at which it happens.
+        yield from commands(step.lab, step.seq, step.at + (step.kind == "revisit"))
         yield Event(step.kind, step.fields, step.at // SECOND)
-    yield from commands(lab.id, lab.head)
-    yield Event("end", {}, recording.lab_time(lab) // SECOND)
+    end = recording.lab_time(lab)
+    yield from commands(lab.id, lab.head, end + 1)
+    yield Event("end", {}, end // SECOND)
 
 
 def _without_repeats(events: list[Event]) -> Iterator[Event]:

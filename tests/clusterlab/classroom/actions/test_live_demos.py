@@ -142,6 +142,59 @@ def test_bookmarks_are_limited(monkeypatch):
     monkeypatch.setattr(limits, "BOOKMARKS_MAX", 1)
     hall = Hall()
     assert [hall.do("bookmark"), hall.do("bookmark")] == ["", "too-many-bookmarks"]
+    assert hall.do("revisit", time=hall.hosted.universe.now) == "too-many-bookmarks"
+
+
+def on_timeline(hall):
+    return [each["name"] for each in hall.state()["moments"] if each["on_timeline"]]
+
+
+def test_the_timeline_has_the_bookmarks_that_led_to_the_present_and_the_others_stay_usable():
+    hall = Hall()
+    hall.serve(seconds=1)
+    hall.do("bookmark", name="before")
+    hall.serve(seconds=1)
+    unmarked = hall.hosted.universe.now
+    hall.serve(seconds=1)
+    hall.do("fault", line="power-off worker-1", to="shared")
+    hall.do("bookmark", name="after")
+
+    assert not hall.do("revisit", time=unmarked)
+    assert (hall.hosted.universe.now, is_on(hall, "worker-1")) == (unmarked, True)
+    assert on_timeline(hall) == ["before", ""]
+    assert not hall.do("revisit", time=unmarked)
+    assert len(hall.state()["moments"]) == 3
+
+    hall.do("revisit", moment=1)
+    assert on_timeline(hall) == ["before"]
+    hall.do("revisit", moment=2)
+    assert on_timeline(hall) == ["before", "after", ""]
+    assert not is_on(hall, "worker-1")
+    retention.delete_class(hall.room)
+    assert not Lab.objects.exists()
+
+
+def test_a_cue_sheets_bookmark_is_just_before_its_commands_and_stays_behind_in_its_lab():
+    hall = Hall("cue\nbookmark calm\npower-off worker-1\n\ncue\nstart-over\nshow Again\n")
+    (moment,) = hall.wait()["moments"]
+    assert moment["on_timeline"]
+    hall.serve(seconds=1)
+    assert moment["time"] < hall.room.link.lab.journal.get().at
+
+    hall.do("next")
+    assert on_timeline(hall) == []
+    assert not hall.do("revisit", moment=moment["id"])
+    assert on_timeline(hall) == ["calm"]
+
+
+def test_only_the_instructor_returns_to_a_time_and_never_to_the_future():
+    hall = Hall()
+    now = hall.hosted.universe.now
+    assert hall.do("revisit", hall.join("Mina"), time=now) == "not-allowed"
+    for time in (None, "5", 1.5, True, -1):
+        assert hall.do("revisit", time=time) == "message-malformed"
+    assert not hall.do("revisit", time=10**30)
+    assert hall.hosted.universe.now == now
 
 
 @pytest.mark.parametrize("sheet", ["cue\n", "# lesson: a-node-dies\ncue\nquote friday/say\n"])

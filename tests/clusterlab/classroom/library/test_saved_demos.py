@@ -101,6 +101,35 @@ def test_a_saved_demo_leads_to_the_same_cluster():
     assert again.state()["task"] == {"en": [[["text", "Fix worker-2"]]]}
 
 
+def test_a_saved_demo_repeats_returns_to_moments_that_had_no_bookmark():
+    hall = Hall()
+
+    def create(name):
+        press(hall, {"do": "kubectl", "argv": ["kubectl", "create", "configmap", name]})
+        return hall.hosted.universe.now - 1000
+
+    def return_to(**moment):
+        assert not hall.do("revisit", **moment)
+        hall.do("run", on=True)
+
+    first, second, _ = create("first"), create("second"), create("undone")
+    return_to(time=second)
+    hall.do("bookmark", time=create("third"))
+    return_to(time=first)
+    create("abandoned")
+    return_to(moment=2)
+    create("last")
+
+    text = save(hall)
+    again, _ = teach(text)
+
+    line = "kubectl get configmaps -o name"
+    names = {each.removeprefix("configmap/") for each in output(again, line).split()}
+    assert output(again, line) == output(hall, line), text
+    assert names >= {"first", "second", "third", "last"} and not names & {"undone", "abandoned"}
+    assert text.count("create configmap first") == 1
+
+
 def test_a_scripted_class_keeps_its_cues_and_drops_what_it_went_back_from():
     hall = Hall(
         "# title: Nodes\n\ncue 0\nshow Hi\n\ncue 5\npower-off worker-1\n\ncue 9\nshow Bye\n"
