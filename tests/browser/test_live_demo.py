@@ -27,6 +27,13 @@ class ConsoleLab:
     def __init__(self, page):
         self.page, self.frame = page, page.frame_locator("#lab-frame")
         expect(self.frame.locator("body.lab:not(.loading)")).to_be_attached()
+        self.marks = self.frame.get_by_role("button", name=re.compile(r"^Bookmark \S"))
+
+    def switch(self, button):
+        """Press a button that takes the class to another lab, and return that lab."""
+        with self.page.expect_event("framenavigated"):
+            self.frame.get_by_role("button", name=button).click()
+        return ConsoleLab(self.page)
 
     def run(self, line, until):
         self.frame.locator("[data-tab=terminal]").click()
@@ -53,6 +60,30 @@ def check_the_class_follows_the_timeline(lab, screens):
         expect(screen.locator("[data-node=worker-2]")).to_have_attribute("data-look", "off")
 
 
+def test_an_instructor_returns_to_a_moment_without_a_bookmark_and_then_to_the_branch_they_left(
+    visit, site
+):
+    room = Classroom(visit, site, start='[value="demo:default"]')
+    lab = ConsoleLab(room.page)
+    worker = lab.frame.locator("[data-node=worker-2]").first
+    lab.run("kubectl scale deployment web --replicas=7", until="web scaled")
+    lab.run("power-off worker-2", until="done")
+    lab.frame.get_by_role("button", name="Add bookmark").click()
+    expect(lab.marks).to_have_count(1)
+
+    lab.frame.get_by_role("slider", name="Timeline").press("Home")
+    expect(worker).not_to_have_attribute("data-look", "off")
+    lab = lab.switch("Return here")
+    expect(lab.frame.get_by_role("button", name="Play", exact=True)).to_be_visible()
+    expect(worker).not_to_have_attribute("data-look", "off")
+    expect(lab.marks).to_have_count(1)
+
+    lab.frame.get_by_label("Bookmarks (2)").click()
+    lab = lab.switch("Switch to this branch")
+    expect(worker).to_have_attribute("data-look", "off")
+    expect(lab.marks).to_have_count(2)
+
+
 def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(visit, site):
     room = Classroom(visit, site, start='[value="demo:default"]')
     page, projector = room.page, room.project("en")
@@ -76,13 +107,15 @@ def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(v
     for screen in screens:
         expect(screen.locator("[data-node=worker-2]")).to_have_attribute("data-look", "off")
     check_the_class_follows_the_timeline(lab, screens)
-    room.press("Bookmark")
-    expect(page.locator("#toast")).to_have_text("Bookmark added.")
+    lab.frame.get_by_role("button", name="Add bookmark").click()
+    expect(lab.marks).to_have_count(1)
     lab.run("kubectl delete deployment cart", until="deleted")
-    page.get_by_role("button", name="Bookmarks").click()
-    with page.expect_event("framenavigated"):
-        room.press("Return here")
-    lab = ConsoleLab(page)
+    lab.marks.press("Enter")
+    for screen in screens:
+        expect(screen.locator(".past-tag")).to_be_in_viewport()
+    lab = lab.switch("Return here")
+    for screen in screens:
+        expect(screen.locator(".past-tag")).to_have_count(0)
     pods = lab.pod_names()
     assert {name.partition("-")[0] for name in pods} >= {"cart", "hello"}
 

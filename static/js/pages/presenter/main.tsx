@@ -15,6 +15,7 @@ import { FreeLab } from "../../workspace/lab/free-lab.tsx";
 import { LabSession } from "../../workspace/lab/session.ts";
 import { startPage } from "../../workspace/page.tsx";
 import { report } from "../../workspace/tools.tsx";
+import { Bookmarks, followBookmarks } from "./bookmarks.tsx";
 import "./presenter.css";
 
 const LAST_LAB_KEY = `clusterlab.last-lab.${location.pathname}`;
@@ -25,7 +26,7 @@ startPage(() => lab, () => (
   <>
     <Banner lab={lab} />
     <PastReport at={store.past.moment?.at ?? null} />
-    <FreeLab session={session} buttons={<div ref={mount(highlightButtons)} />} />
+    <FreeLab session={session} buttons={<div ref={mount(highlightButtons)} />} timelineLayer={(scale) => <Bookmarks store={store} scale={scale} />} />
   </>
 ));
 const lab: Lab = new Lab(dataset.ws!, { role: dataset.role, moved: () => location.reload() });
@@ -107,6 +108,7 @@ function keepEdits(): void {
 
 reportToClass();
 followClass();
+followBookmarks();
 keepEdits();
 startTooltips();
 startManifestMenu(tools.editor.extraButtons, session.actions.write);

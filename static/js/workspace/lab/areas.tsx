@@ -17,6 +17,7 @@ import { t } from "../../words.js";
 import { Inspector } from "../inspector/inspector.tsx";
 import { ChaosView, TraceView } from "../overlays.ts";
 import { Clients, TimeBar } from "../time/time-bar.tsx";
+import type { TimelineLayer } from "../time/timeline.tsx";
 import type { Panel, WorkspaceProps } from "../workspace.tsx";
 import styles from "./lab.module.css";
 import { ProblemMenu } from "./problem-menu.tsx";
@@ -31,12 +32,13 @@ interface Options {
   mentioned?: string[];
   /** More buttons for the bar above the picture. */
   buttons?: ComponentChildren;
+  timelineLayer?: TimelineLayer;
   hasChaosTest?: boolean;
   /** Adds the Trace view and What if. */
   hasHistory?: boolean;
 }
 
-export function labAreas(session: LabSession, { panels: [first, ...others], explains = true, mentioned, buttons, hasChaosTest, hasHistory }: Options): WorkspaceProps {
+export function labAreas(session: LabSession, { panels: [first, ...others], explains = true, mentioned, buttons, timelineLayer, hasChaosTest, hasHistory }: Options): WorkspaceProps {
   const { lab, lab: { store }, actions, tools } = session;
   const isCluster = store.loaded && !hasServers(store);
   const wanted = session.isInspecting && store.selection ? "inspector" : session.tab;
@@ -61,7 +63,7 @@ export function labAreas(session: LabSession, { panels: [first, ...others], expl
           <Clients {...time} />
         </>
       ) : store.connection !== "gone" && !store.trouble && <Waiting>{document.getElementById("main")!.dataset.loading}</Waiting>,
-      footer: store.loaded && <TimeBar {...time} status={() => paceSentence(store, store.now())} hasWhatIf={hasHistory && store.mayEver} />,
+      footer: store.loaded && <TimeBar {...time} status={() => paceSentence(store, store.now())} hasWhatIf={hasHistory && store.mayEver} layer={timelineLayer} />,
     },
   };
 }

@@ -15,12 +15,13 @@ import { storage } from "../../storage.js";
 import { isMany } from "../../tiles/size.js";
 import { IconButton } from "../../ui/button.tsx";
 import { t } from "../../words.js";
+import type { TimelineLayer } from "../time/timeline.tsx";
 import { type Panel, Workspace } from "../workspace.tsx";
 import { labAreas } from "./areas.tsx";
 import styles from "./lab.module.css";
 import type { LabSession } from "./session.ts";
 
-export function FreeLab({ session, buttons }: { session: LabSession; buttons?: ComponentChildren }): VNode {
+export function FreeLab({ session, buttons, timelineLayer }: { session: LabSession; buttons?: ComponentChildren; timelineLayer?: TimelineLayer }): VNode {
   const { lab: { store }, actions } = session;
   const isCluster = store.loaded && !hasServers(store);
   const events = store.loaded && (
@@ -38,7 +39,7 @@ export function FreeLab({ session, buttons }: { session: LabSession; buttons?: C
   if (isCluster && store.mayEver) {
     panels.push({ id: "experiments", label: t("Experiments"), content: session.tab === "experiments" && <div class={styles.cards} data-scrolls><Live draw={() => experiments(store, actions)} /></div> });
   }
-  const areas = labAreas(session, { panels, buttons, hasChaosTest: true, hasHistory: true });
+  const areas = labAreas(session, { panels, buttons, timelineLayer, hasChaosTest: true, hasHistory: true });
   const isStoryCovered = areas.guide.shown !== "story" || (phone.matches && Boolean(session.tools.shown));
   const hasClocks = isCluster && isStoryCovered && !session.tools.isExpanded && store.clocks?.over_at === null;
   const footer = hasClocks && <div id="outage" class={styles.outage}><Live draw={() => ongoingClocks(store, store.now())} /></div>;

@@ -12,7 +12,7 @@ import { Button, IconButton } from "../../ui/button.tsx";
 import { clock, t } from "../../words.js";
 import type { TimeActions } from "../actions.ts";
 import styles from "./time.module.css";
-import { type History, Timeline } from "./timeline.tsx";
+import { type History, Timeline, type TimelineLayer } from "./timeline.tsx";
 
 const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 4, 8, 12, 30, 60, 100];
 
@@ -27,12 +27,13 @@ interface Props {
   /** False hides the timeline. */
   history?: (() => History) | false;
   hasWhatIf?: boolean;
+  layer?: TimelineLayer;
 }
 
 /** A lab has no time until its first frame arrives. */
 export const labClock = (store: Store): string => (store.loaded ? clock(store.now()) : "--:--:--");
 
-export function TimeBar({ store, actions, status, mayPause, hasSpeed, history, hasWhatIf }: Props): VNode {
+export function TimeBar({ store, actions, status, mayPause, hasSpeed, history, hasWhatIf, layer }: Props): VNode {
   const isPaused = store.pace?.paused ?? true;
   return (
     <section id="controls" class={styles.bar} aria-label={t("Lab time")}>
@@ -41,7 +42,7 @@ export function TimeBar({ store, actions, status, mayPause, hasSpeed, history, h
         disabled={!mayPause} title={hasSpeed && !mayPause ? whyNot(store) : undefined} onClick={() => actions.pace({ paused: !isPaused })}
       />
       <span id="labclock" class={styles.clock} data-term="lab-time"><Live draw={() => labClock(store)} /></span>
-      {history !== false && <Timeline store={store} actions={actions} history={history} />}
+      {history !== false && <Timeline store={store} actions={actions} history={history} layer={layer} />}
       <p id="pace" class={styles.status} role={store.isPast ? "status" : undefined}><Live draw={() => explained(store.isPast ? pastSentence(store) : status())} /></p>
       {hasSpeed && (
         <div class={styles.steps}>

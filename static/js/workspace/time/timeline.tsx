@@ -21,14 +21,24 @@ export interface History {
   marks: Mark[];
 }
 
+/** The earliest time on the timeline, and the position of a time in percent. */
+export interface Scale {
+  from: number;
+  x(at: number): number;
+}
+
+/** Draws controls over the timeline. They can't be inside it, because a slider hides its children from screen readers. */
+export type TimelineLayer = (scale: Scale) => VNode;
+
 interface Props {
   store: Store;
   actions: TimeActions;
   /** A whole history to show, instead of the lab's last few minutes. */
   history?(): History;
+  layer?: TimelineLayer;
 }
 
-export function Timeline({ store, actions, history }: Props): VNode {
+export function Timeline({ store, actions, history, layer }: Props): VNode {
   const { past, settings: { opened }, history: { samples } } = store;
   const now = store.liveNow();
   // The range only grows during one look back, so the marks don't slide away from the pointer.
@@ -58,7 +68,7 @@ export function Timeline({ store, actions, history }: Props): VNode {
     event.stopPropagation();
   }
 
-  return (
+  const track = (
     <div
       id="timeline" class={styles.timeline} role="slider" tabIndex={0} onPointerDown={onPointer} onPointerMove={onPointer} onKeyDown={onKeyDown}
       aria-label={t("Timeline of requests and events. Red diamonds mark problems, green triangles mark recoveries, and purple squares mark other events.")}
@@ -73,4 +83,5 @@ export function Timeline({ store, actions, history }: Props): VNode {
       <u data-playhead style={{ left: `${x(shown)}%` }} />
     </div>
   );
+  return <>{track}{layer?.({ from, x })}</>;
 }
