@@ -21,7 +21,6 @@ import { said, typed, whyNot } from "./shown.js";
 import { wall } from "./wall.js";
 
 const AIMING_MS = 4_000;
-const TOAST_MS = 4_000;
 const PREVIEW_KEY = "clusterlab.preview";
 
 const $ = (id) => document.getElementById(id);
@@ -35,8 +34,6 @@ const board = new Board($("board"), room, { join: data.join, changed });
 /** When the pointer moved over the wall last: it may be about to press. A resting one keeps nobody in place. */
 let aimedAt = -Infinity;
 $("wall").addEventListener("pointermove", () => (aimedAt = performance.now()));
-
-let toastTimer = 0;
 
 /** What the parts of this page share. */
 const page = {
@@ -84,12 +81,6 @@ const page = {
   togglePreview() {
     this.turn("hasPreview");
     lasting.setItem(PREVIEW_KEY, this.hasPreview ? "on" : "off");
-  },
-  /** Briefly confirm an action that has no other visible effect. */
-  notify(text) {
-    $("toast").textContent = text;
-    clearTimeout(toastTimer);
-    toastTimer = setTimeout(() => ($("toast").textContent = ""), TOAST_MS);
   },
   ask(name, to = []) {
     // A running lab would reveal the answer while the instructor writes the question.
