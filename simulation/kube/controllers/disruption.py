@@ -12,7 +12,9 @@ from msgspec.structs import replace
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MINUTE, Duration, Instant
 from simulation.kube.api.registry import disruption_budgets
+from simulation.kube.controllers.framework.causes import Causes
 from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
+from simulation.kube.controllers.framework.workqueue import NAMESPACE
 from simulation.kube.objects.meta import Condition, LabelSelector
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import PodDisruptionBudget
@@ -29,8 +31,6 @@ from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
 
-NAMESPACE = "namespace:"
-"""A key that stands for all budgets of a namespace: a pod of it changed."""
 POD = "pod:"
 """A key that stands for a pod with the condition DisruptionTarget."""
 STALE_AFTER: Duration = 2 * MINUTE
@@ -95,9 +95,20 @@ class DisruptionController:
             budgets = [budget] if budget is not None else []
         writes: list[Write] = []
         waits: list[Duration] = []
+        causes: list[int] = []
         for budget in budgets:
             _sync(budget, is_asked, view, now, tools, writes, waits)
-        return SyncResult((tuple(writes),), min(waits) if waits else None)
+            if not is_asked and len(writes) > len(causes):
+                causes.append(_find_cause(budget, view, tools.causes))
+        return SyncResult((tuple(writes),), min(waits) if waits else None, causes=tuple(causes))
+
+
+def _find_cause(budget: PodDisruptionBudget, view: View, causes: Causes) -> int:
+    """Return the change of a pod that the budget covers, or else of one that was deleted or relabeled."""
+    pods = {each: view.get(Pod, each.removeprefix("Pod/")) for each in causes.by_subject}
+    own = (each for each, pod in pods.items() if pod and disruption_budgets.covers_pod(budget, pod))
+    deleted = (each for each, pod in pods.items() if pod is None)
+    return causes.oldest(own) or causes.oldest(deleted) or causes.oldest(pods)
 
 
 def _sync(

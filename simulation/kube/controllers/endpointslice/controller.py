@@ -21,6 +21,7 @@ from simulation.kube.controllers.endpointslice.cache import (
     ServiceCache,
     is_managed,
 )
+from simulation.kube.controllers.endpointslice.causes import find_cause
 from simulation.kube.controllers.endpointslice.reconciler import (
     DesiredEndpoint,
     Ports,
@@ -29,6 +30,7 @@ from simulation.kube.controllers.endpointslice.reconciler import (
     reconcile_slices,
 )
 from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
+from simulation.kube.controllers.framework.workqueue import NAMESPACE
 from simulation.kube.objects.meta import ObjectMeta, OwnerReference
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Container, Pod
@@ -59,9 +61,6 @@ RESERVED = (SERVICE_NAME_LABEL, SLICE_MANAGED_BY_LABEL, HEADLESS_LABEL)
 NEAR = ("PreferClose", "PreferSameZone", "PreferSameNode")
 """Values of trafficDistribution that keep requests close."""
 _IS_READY = attrgetter("conditions.ready")
-
-NAMESPACE = "namespace:"
-"""A key that stands for all Services of a namespace: a pod of it changed."""
 
 
 def _of_pod(change: Change) -> Iterable[str]:
@@ -105,8 +104,9 @@ class EndpointSliceController:
     def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Compare the slices there are with the endpoints there should be."""
         if key.startswith(NAMESPACE):
-            namespace = key.removeprefix(NAMESPACE)
-            return SyncResult((tuple(_in_namespace(namespace, view, tools)),))
+            writes = tuple(_in_namespace(key.removeprefix(NAMESPACE), view, tools))
+            causes = tuple(find_cause(each, view, tools.causes) for each in writes)
+            return SyncResult((writes,), causes=causes)
         service = view.get(Service, key)
         if service is None:
             gone = _managed_slices(view, key)

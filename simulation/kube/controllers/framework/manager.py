@@ -20,16 +20,23 @@ from simulation.kube.api.admission.namespace_lifecycle import is_namespace_termi
 from simulation.kube.api.server import Reply
 from simulation.kube.api.watches import Watches, WatchesCluster
 from simulation.kube.controllers.framework import pod_control
+from simulation.kube.controllers.framework.causes import Causes
 from simulation.kube.controllers.framework.heartbeats import CONTROLLER, Heartbeats
 from simulation.kube.controllers.framework.preconditions import with_preconditions
 from simulation.kube.controllers.framework.predicates import WatchFilter
-from simulation.kube.controllers.framework.workqueue import InFlightWrites, Note, QueueState
+from simulation.kube.controllers.framework.workqueue import (
+    NAMESPACE,
+    InFlightWrites,
+    Note,
+    QueueState,
+)
 from simulation.kube.limits import VISITS_PER_TURN_MAX
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules.autoscaling.decision import Decision
 from simulation.kube.rules.autoscaling.metric_sources import MetricsClient
 from simulation.kube.settings import Settings
 from simulation.kube.store.events import Recurrence
+from simulation.kube.store.ledger import Ledger, unique
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Committed, Refused, Result, Write
@@ -75,6 +82,8 @@ class SyncResult(Record):
     """Whether the later batches are caused by what the first has changed."""
     decisions: dict[str, Decision | None] = {}
     """What an autoscaler made of its look; None forgets."""
+    causes: tuple[int, ...] = ()
+    """The cause of each write, or 0. Only for a namespace's key, whose writes are one batch."""
 
 
 class SyncContext(Record):
@@ -106,6 +115,8 @@ class SyncContext(Record):
     """Gets an object from the API by kind and key. Unlike the view, it finds built-in objects that aren't stored."""
     story: Callable[..., object] = _unheard
     """Records a decision that writes nothing, with this sync's causes."""
+    causes: Causes = Causes(Ledger())
+    """The changes that queued this key."""
 
 
 class Reconciler(Protocol):
@@ -296,7 +307,9 @@ class ControllerManager:
         outcome = self.reconcilers[name].reconcile(key, view, cluster.now, tools)
         queue.remember(outcome.notes, outcome.decisions)
         if outcome.again_in is not None:
-            self._queue(cluster, name, (key,), waiting.causes, max(outcome.again_in, 1))
+            # Changes that are handled must not explain later writes in their namespace.
+            kept_causes = () if key.startswith(NAMESPACE) else waiting.causes
+            self._queue(cluster, name, (key,), kept_causes, max(outcome.again_in, 1))
         if outcome.also:
             self._queue(cluster, name, outcome.also, waiting.causes, 0)
         batches = tuple(tuple(map(with_preconditions, each)) for each in outcome.batches if each)
@@ -304,8 +317,9 @@ class ControllerManager:
             queue.failures.pop(key, None)
             return
         queue.visits += 1
+        causes = outcome.causes + unique(waiting.causes) if outcome.causes else waiting.causes
         flight = InFlightWrites(
-            batches, attempt=queue.visits, causes=waiting.causes, follows=outcome.follows
+            batches, attempt=queue.visits, causes=causes, follows=outcome.follows
         )
         queue.flights[key] = flight
         self._send(cluster, name, key, flight)
@@ -341,7 +355,10 @@ class ControllerManager:
             return
         write = flight.batches[flight.index][number]
         reply = Reply("manager/answer", name, (self.state.term, key, int(attempt), number))
-        cluster.api.send(cluster, name, self.state.holder, (write,), reply, flight.causes)
+        causes = flight.causes
+        if key.startswith(NAMESPACE):
+            causes = unique(causes[number : number + 1])
+        cluster.api.send(cluster, name, self.state.holder, (write,), reply, causes)
 
     def answer(
         self,
@@ -445,6 +462,7 @@ def _tools(
         repeat,
         cluster.lookup,
         partial(cluster.story, causes=causes),
+        Causes(cluster.ledger, causes),
     )
 
 

@@ -3,19 +3,21 @@
 Holds deduplicated keys and the time at which each may be synced again. It is level-triggered, like
 client-go's work queue: a key that is queued twice is synced once, and a key is never synced while its last
 write is still waiting for a response. Each key remembers the oldest change that queued it, which is the
-cause of its next sync.
+cause of its next sync. A key for a whole namespace remembers every change, because each write has its own cause.
 """
 
 from typing import TypeVar
 
 from simulation.kernel.records import State
 from simulation.kernel.units import Instant
-from simulation.kube.limits import REQUEUE_BACKOFF_MAX
+from simulation.kube.limits import LEDGER_ENTRIES_MAX, REQUEUE_BACKOFF_MAX
 from simulation.kube.rules.autoscaling.decision import Decision
 from simulation.kube.store.writes import Write
 
 BACKOFF_FIRST = 5
 """client-go's default item back-off: 5 ms, doubling up to REQUEUE_BACKOFF_MAX."""
+NAMESPACE = "namespace:"
+"""Prefix of a key that stands for all of a controller's objects in a namespace, where a pod changed."""
 
 
 T = TypeVar("T")
@@ -39,6 +41,7 @@ class InFlightWrites(State):
     failed: bool = False
     attempt: int = 0
     causes: tuple[int, ...] = ()
+    """For a namespace's key: each write's cause in order, followed by the changes that queued the key."""
     follows: bool = False
     """Whether the later batches are caused by what the first has changed."""
 
@@ -64,13 +67,16 @@ class QueueState(State):
     """By autoscaler: its latest look, with all that led to the result."""
 
     def add(self, key: str, due: Instant, causes: tuple[int, ...] = ()) -> None:
-        """Queue a key; the oldest causes and the earliest instant win."""
+        """Queue a key. The earliest instant wins, and so do the oldest causes unless the key is a namespace's."""
         waiting = self.queued.get(key)
         if waiting is None:
             self.queued[key] = Queued(due, causes)
         else:
             waiting.due = min(waiting.due, due)
-            waiting.causes = waiting.causes or causes
+            if key.startswith(NAMESPACE):
+                waiting.causes = (waiting.causes + causes)[-LEDGER_ENTRIES_MAX:]
+            else:
+                waiting.causes = waiting.causes or causes
 
     def remember(
         self, notes: dict[str, Note | None], decisions: dict[str, Decision | None] = {}
