@@ -15,9 +15,9 @@ STEP, STEPS = "wait 15s", 40
 """Ten minutes, like most failures. The lab only explains a crash for a while, so the test looks often."""
 
 
-def find_unstable_apps(start: Snapshot, apps: list[App]) -> list[App]:
+def find_unstable_apps(start: Snapshot, apps: list[App], budgets: int) -> list[App]:
     """Return the apps, with those marked as broken that restart or lose requests. Raise TooMuchWork."""
-    runner = open_copy(start)
+    runner = open_copy(start, budgets)
     world, working = runner.lab.world, [each for each in apps if not each.broken]
     monitor, before = Monitor(world, "", working), _count_restarts(world, working)
     symptoms: dict[str, Reason] = {}

@@ -68,7 +68,7 @@ class Blame:
             yield from known[1]
 
     def _is_covered(self, app: App) -> bool:
-        return app.has_stand_ins and all(
+        return app.is_replaceable and all(
             any(map(self._has_live_pod, self._by_service[each])) for each in app.services
         )
 

@@ -14,7 +14,7 @@ from simulation.chaos.manifests.planning import plan_manifests, select_objects
 from simulation.chaos.manifests.reading import read_manifests
 from simulation.chaos.report import KINDS, SURVIVED, Plan, Result, Rules, reason
 from simulation.chaos.text_report import format_report
-from simulation.chaos.trial import run_failure
+from simulation.chaos.trial import count_budgets, run_failure
 from simulation.chaos.wording import Wording
 from simulation.kernel.records import Json
 from simulation.scenarios import catalogue
@@ -22,8 +22,6 @@ from simulation.scenarios.encodings import escape_unencodable_output
 from simulation.scenarios.runner import Snapshot, TooMuchWork
 
 BAD_INPUT = 2
-APPS_PER_BUDGET = 10
-"""The work budget protects a server. Here it only has to stop an endless loop, so it grows with the input."""
 CELLS_IN_ONE_PROCESS = 150
 """A smaller table is finished before other processes would have started."""
 
@@ -116,7 +114,7 @@ def try_manifests(
 
 def _run_failures(start: Snapshot, plan: Plan) -> Iterator[Result]:
     """Yield each failure's result. A large test uses every core."""
-    budgets = 1 + len(plan.apps) // APPS_PER_BUDGET
+    budgets = count_budgets(len(plan.apps))
     total, play = len(plan.failures), partial(run_failure, start, plan.apps, budgets=budgets)
     is_large = total * len(plan.apps) > CELLS_IN_ONE_PROCESS
     _show_progress(f"Tried 0 of {total} failures…")

@@ -6,6 +6,9 @@ CHAOS_EVENTS_MAX = 300_000
 CHAOS_WORK_MAX = 40_000_000
 """Work that apps, commands and measurements may do in one failure. One unit is about a microsecond."""
 
+CHAOS_APPS_PER_BUDGET = 10
+"""`clusterlab chaos` adds one of each budget above per this many apps. It only has to stop an endless loop."""
+
 CHAOS_NODES_MAX = 8
 """Workers that are powered off or drained, and zones that are powered off. A larger cluster gets a sample."""
 

@@ -4,8 +4,9 @@ from msgspec.structs import replace
 
 from simulation.chaos import apps
 from simulation.chaos.annotations import apply_annotations
-from simulation.chaos.data_stores import is_cache, list_data_volumes
-from simulation.chaos.dependencies import list_addresses
+from simulation.chaos.app_settings import AppSettings
+from simulation.chaos.data_stores import DataVolume, is_cache
+from simulation.chaos.placement_rules import selects_nodes_by_name
 from simulation.chaos.quorum import is_quorum_system, majority_of
 from simulation.chaos.report import DATA_LOSS, App, reason
 from simulation.kernel.reasons import Reason
@@ -17,23 +18,28 @@ from simulation.kube.rules.volumes import claim_names
 from simulation.kube.world import World
 from simulation.lab.workloads import Workload
 
-ON_ONE_NODE = ("kubernetes.io/hostname", "metadata.name")
 
-
-def add_needs(world: World, found: list[App], is_graded: bool, notes: list[Reason]) -> list[App]:
+def add_needs(
+    world: World,
+    found: list[App],
+    settings: dict[str, AppSettings],
+    is_graded: bool,
+    notes: list[Reason],
+) -> list[App]:
     """Return the apps with their needs. In a grade, only a task's own rules can excuse an app or add to them."""
     services, caches, described = {each for app in found for each in app.services}, [], []
     for app in found:
         workload = None if app.broken else apps.find_workload(world, app.key)
         if workload:
-            app = _describe(world, app, workload, services)
+            app = _describe(world, app, workload, settings[app.key], services)
         if workload and not is_graded:
             if is_cache(world, workload.pods[0]):
                 caches.append(app.name)
                 app = replace(app, accepts=(DATA_LOSS,))
             annotations = workload.template.metadata.annotations | workload.obj.metadata.annotations
-            app = apply_annotations(_check_writers(world, app, workload), annotations)
-            app = replace(app, has_stand_ins=bool(app.services) and not app.has_data)
+            app = _check_writers(app, workload, settings[app.key].data_volumes)
+            app = apply_annotations(app, annotations)
+            app = replace(app, is_replaceable=bool(app.services) and not app.has_data)
             if workload.kind == "StatefulSet" and app.has_data and app.quorum < 2 <= app.ready:
                 app = replace(app, first_pod=min(map(key_of, workload.pods)))
         described.append(app)
@@ -41,22 +47,23 @@ def add_needs(world: World, found: list[App], is_graded: bool, notes: list[Reaso
     return described
 
 
-def _describe(world: World, app: App, workload: Workload, services: set[str]) -> App:
+def _describe(
+    world: World, app: App, workload: Workload, settings: AppSettings, services: set[str]
+) -> App:
     pod, wanted, spec = workload.pods[0], apps.wanted_pods(workload), workload.template.spec
-    named = {each.service for each in list_addresses(world, pod)}
-    placement = f"{spec.node_selector} {(spec.affinity or {}).get('nodeAffinity')}"
+    named = {each.service for each in settings.addresses}
     return replace(
         app,
         wanted=wanted,
         quorum=majority_of(wanted) if is_quorum_system(world, workload) else 0,
-        has_data=any(list_data_volumes(world, pod)),
+        has_data=bool(settings.data_volumes),
         has_claim=bool(claim_names(pod)),
         shared_disk=next(
             (e for e in _shared_claims(workload) if _is_on_one_node(world, pod, e)), ""
         ),
         is_autoscaled=apps.find_autoscaler(world, workload) is not None,
         surges=isinstance(workload.obj, Deployment) and _surges(workload.obj),
-        is_pinned=any(each in placement for each in ON_ONE_NODE),
+        is_pinned=selects_nodes_by_name(spec),
         needs=tuple(sorted((named & services) - set(app.services))),
     )
 
@@ -72,12 +79,12 @@ def _is_on_one_node(world: World, pod: Pod, name: str) -> bool:
     return claim is not None and "Many" not in str(claim.spec.get("accessModes"))
 
 
-def _check_writers(world: World, app: App, workload: Workload) -> App:
+def _check_writers(app: App, workload: Workload, volumes: list[DataVolume]) -> App:
     """The lab's databases don't lock their files, so it can't show what two of them do to one directory."""
     pod, shared = workload.pods[0], _shared_claims(workload)
     if "subPathExpr" in str([each.rest.get("volumeMounts") for each in pod.spec.containers]):
         return app
-    for data in (each for each in list_data_volumes(world, pod) if each.has_one_writer):
+    for data in (each for each in volumes if each.has_one_writer):
         claim = (data.volume.get("persistentVolumeClaim") or {}).get("claimName")
         if claim in shared and app.wanted > 1:
             return replace(app, broken=reason("shared-data", app=app.name, claim=claim))

@@ -6,10 +6,12 @@ from collections.abc import Collection, Iterable, Iterator
 from msgspec.structs import replace
 
 from simulation.chaos import apps, needs
+from simulation.chaos.app_settings import read_app_settings
 from simulation.chaos.baseline import find_unstable_apps
 from simulation.chaos.causes import budgets_of
 from simulation.chaos.failures import list_failures, load_command
 from simulation.chaos.light_traffic import choose_light_traffic, list_node_port_services
+from simulation.chaos.placement_rules import spreads_across_zones
 from simulation.chaos.report import App, Plan, Rules, reason
 from simulation.chaos.trial import open_copy
 from simulation.chaos.warnings import list_warnings
@@ -30,9 +32,9 @@ TURNED_AWAY = {"certificate", "denied", "not-found", "redirects"}
 """Errors that only show that the test's made-up request isn't one that a real user would send."""
 
 
-def plan_test(snapshot: Snapshot, rules: Rules) -> tuple[Snapshot, Plan]:
+def plan_test(snapshot: Snapshot, rules: Rules, budgets: int = 1) -> tuple[Snapshot, Plan]:
     """Return the checkpoint that every failure starts from, and the plan. Raise TooMuchWork."""
-    runner = open_copy(snapshot)
+    runner = open_copy(snapshot, budgets)
     lab, notes = runner.lab, list[Reason]()
     if lab.world.servers():
         return snapshot, Plan([], [], [reason("no-cluster")])
@@ -52,14 +54,15 @@ def plan_test(snapshot: Snapshot, rules: Rules) -> tuple[Snapshot, Plan]:
         runner.run([SCALE_DOWN])
     world, start = lab.world, Snapshot.of(lab)
     found = _apply_rules(apps.find_apps(world, notes), rules, notes)
-    found = needs.add_needs(world, found, rules.is_graded, notes)
-    found = found if rules.is_graded else find_unstable_apps(start, found)
+    settings = read_app_settings(world, found)
+    found = needs.add_needs(world, found, settings, rules.is_graded, notes)
+    found = found if rules.is_graded else find_unstable_apps(start, found, budgets)
     plan = Plan(found, [], notes, apps.list_assumptions(world), setup, is_graded=rules.is_graded)
     if unknown := _list_unknown_images(world):
-        plan.stand_ins.append(reason("unknown-images", images=", ".join(unknown)))
+        plan.setup_assumptions.append(reason("unknown-images", images=", ".join(unknown)))
     working = [each for each in found if not each.broken]
     if not rules.is_graded:
-        plan.warnings.extend(_distinct(list_warnings(world, working)))
+        plan.warnings.extend(_distinct(list_warnings(world, working, settings)))
         plan.warnings.extend(_distinct(filter(apps.is_serious, notes)))
         notes[:] = [each for each in notes if not apps.is_serious(each)]
     failures = list_failures(world, plan, rules) if working else []
@@ -115,9 +118,7 @@ def _apply_rules(found: list[App], rules: Rules, notes: list[Reason]) -> list[Ap
 
 
 def _is_spread(world: World, app: App) -> bool:
-    spec = apps.pods_of(world, app.key)[0].spec
-    rules = spec.topology_spread_constraints, (spec.affinity or {}).get("podAntiAffinity")
-    return "/DaemonSet/" in app.key or "zone" in str(rules)
+    return "/DaemonSet/" in app.key or spreads_across_zones(apps.pods_of(world, app.key)[0].spec)
 
 
 def _has_budget(world: World, app: App) -> bool:

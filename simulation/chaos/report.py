@@ -1,5 +1,7 @@
 """The plan of a chaos test and its results. They're plain data, in no particular language."""
 
+from msgspec import field
+
 from simulation.kernel.messages import Message
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
@@ -63,7 +65,7 @@ class App(Record):
     is_pinned: bool = False
     is_autoscaled: bool = False
     surges: bool = False
-    has_stand_ins: bool = False
+    is_replaceable: bool = field(default=False, name="has_stand_ins")
     """Whether other workloads behind its Services can take its place."""
     needs: tuple[str, ...] = ()
     """The Services that it names, and is assumed to depend on."""
@@ -91,7 +93,7 @@ class Plan(Record):
     untested: list[Reason] = []
     """The workloads that were left out, in whole or in part."""
     warnings: list[Reason] = []
-    stand_ins: list[Reason] = []
+    setup_assumptions: list[Reason] = field(default_factory=list, name="stand_ins")
     """What the test assumed about unknown images, and about the user's own cluster."""
     is_graded: bool = False
 

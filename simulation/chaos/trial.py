@@ -57,6 +57,11 @@ def record_failure(
     return recorder.finish()
 
 
+def count_budgets(apps: int) -> int:
+    """Return how many work budgets the command line gives each copy of a lab with this many apps."""
+    return 1 + apps // limits.CHAOS_APPS_PER_BUDGET
+
+
 def open_copy(start: Snapshot, budgets: int = 1) -> Runner:
     """Return a runner for a copy of a lab, which raises TooMuchWork at the test's limits."""
     return Runner(start.thaw(budgets * limits.CHAOS_EVENTS_MAX, budgets * limits.CHAOS_WORK_MAX))

@@ -4,9 +4,10 @@ import re
 from collections.abc import Iterator
 
 from simulation.chaos import apps
+from simulation.chaos.app_settings import AppSettings
 from simulation.chaos.configuration import image_name, mounts_of
-from simulation.chaos.data_stores import list_data_volumes
-from simulation.chaos.dependencies import Address, list_addresses
+from simulation.chaos.data_stores import DataVolume
+from simulation.chaos.dependencies import Address
 from simulation.chaos.report import DATA_LOSS, App, reason
 from simulation.kernel.reasons import Reason
 from simulation.kube.network.policies import PacketFilter
@@ -30,7 +31,9 @@ ON_LOOPBACK = re.compile(r"(?:--(?:host|bind|listen)|runserver)[= ](?:127\.0\.0\
 DNS = "kube-system/Deployment/coredns"
 
 
-def list_warnings(world: World, working: list[App]) -> Iterator[Reason]:
+def list_warnings(
+    world: World, working: list[App], settings: dict[str, AppSettings]
+) -> Iterator[Reason]:
     """Yield the warnings for a lab's apps."""
     yield from _check_budgets(world)
     yield from _check_webhooks(world)
@@ -40,10 +43,10 @@ def list_warnings(world: World, working: list[App]) -> Iterator[Reason]:
         pod = apps.pods_of(world, app.key)[0]
         for key in _name_gaps(world, app, pod, is_called=not called.isdisjoint(app.services)):
             lists.setdefault(key, []).append(app.name)
-        yield from _check_data(world, app, pod)
+        yield from _check_data(app, pod, settings[app.key].data_volumes)
         yield from _check_ports(world, app, pod)
         yield from _check_members(world, app)
-        addresses = [e for e in list_addresses(world, pod) if e.service not in app.services]
+        addresses = [e for e in settings[app.key].addresses if e.service not in app.services]
         for address in dict.fromkeys(addresses):
             yield from _check_call(world, app, pod, address, backends.get(address.service, []))
         for service in app.needs:
@@ -98,7 +101,7 @@ def _is_unknown(world: World, container: Container) -> bool:
     return world.images.profile(container.image).is_assumed
 
 
-def _check_data(world: World, app: App, pod: Pod) -> Iterator[Reason]:
+def _check_data(app: App, pod: Pod, volumes: list[DataVolume]) -> Iterator[Reason]:
     mounted = {
         e.get("name")
         for each in (*pod.spec.init_containers, *pod.spec.containers)
@@ -107,7 +110,7 @@ def _check_data(world: World, app: App, pod: Pod) -> Iterator[Reason]:
     for volume in pod.spec.rest.get("volumes") or ():
         if "persistentVolumeClaim" in volume and volume.get("name") not in mounted:
             yield reason("unmounted", app=app.name, volume=volume["name"])
-    for each in (e for e in list_data_volumes(world, pod) if not e.is_certain):
+    for each in (e for e in volumes if not e.is_certain):
         yield reason("unknown-data", app=app.name, path=each.path)
     for container in () if app.has_data or DATA_LOSS in app.accepts else pod.spec.containers:
         if (usual := KEEPS_FILES.get(image_name(container))) and not app.has_claim:

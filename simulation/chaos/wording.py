@@ -67,7 +67,7 @@ class Wording:
             ],
             "notes": [self.sentence(each) for each in (reason("simulation"), *plan.notes)],
             "assumptions": [
-                *map(self.sentence, plan.stand_ins),
+                *map(self.sentence, plan.setup_assumptions),
                 *map(self.sentence, plan.assumptions),
             ],
         }

@@ -7,11 +7,13 @@ from simulation.chaos.manifests.objects import (
     containers_of,
     kind_of,
     mapping,
+    mappings,
     name_of,
     namespace_of,
     of_kind,
     pod_spec,
 )
+from simulation.chaos.placement_rules import HOST, REQUIRED, place_label
 from simulation.chaos.report import reason
 from simulation.formats.quantities import milli_value
 from simulation.kernel.reasons import Reason
@@ -78,5 +80,5 @@ def _count_replicas(obj: Json, objects: list[Json]) -> int:
 
 def _needs_own_node(obj: Json) -> bool:
     rules = mapping(pod_spec(obj), "affinity", "podAntiAffinity")
-    is_apart = "hostname" in str(rules.get("requiredDuringSchedulingIgnoredDuringExecution"))
+    is_apart = any(place_label(e.get("topologyKey")) == HOST for e in mappings(rules, REQUIRED))
     return is_apart or "hostPort" in str(containers_of(obj))

@@ -5,6 +5,7 @@ survives. Any other label that the lab lacks is assumed to be on every worker.
 """
 
 from simulation.chaos.manifests.objects import containers_of, mapping, mappings, pod_spec, walk
+from simulation.chaos.placement_rules import HOST, REQUIRED, place_label
 from simulation.chaos.report import reason
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Json
@@ -12,7 +13,7 @@ from simulation.kube.objects.node import Node
 from simulation.kube.world import World
 from simulation.machines.machine import WORKER
 
-HOST, ZONE, OS = "kubernetes.io/hostname", "topology.kubernetes.io/zone", "kubernetes.io/os"
+OS = "kubernetes.io/os"
 
 
 class Placement:
@@ -45,17 +46,16 @@ class Placement:
             spec["nodeName"] = self._rename(HOST, spec["nodeName"])
         selector = mapping(spec, "nodeSelector")
         for key, value in [each for each in selector.items() if isinstance(each[1], str)]:
-            if place := _place_label(key):
+            if place := place_label(key):
                 del selector[key]
                 selector[place] = self._rename(place, value)
             elif self._is_assumed(key, [value]):
                 del selector[key]
-        required = "requiredDuringSchedulingIgnoredDuringExecution"
-        self._adapt_terms(mapping(spec, "affinity", "nodeAffinity"), required)
+        self._adapt_terms(mapping(spec, "affinity", "nodeAffinity"), REQUIRED)
         for rule in walk([spec.get("affinity"), spec.get("topologySpreadConstraints")]):
             if isinstance(label := rule.get("topologyKey"), str) and label not in self._values:
                 # A rack or a capacity type isn't something that the test powers off, but it has separate nodes.
-                rule["topologyKey"] = _place_label(label) or HOST
+                rule["topologyKey"] = place_label(label) or HOST
                 self._assumed.add(label)
         for field in ("runtimeClassName", "schedulerName"):
             if spec.get(field) not in (None, "", "default-scheduler"):
@@ -70,7 +70,7 @@ class Placement:
                     rule.get("values"),
                 )
                 values = list(map(str, values)) if isinstance(values, list) else []
-                if (place := _place_label(key)) and operator == "In":
+                if (place := place_label(key)) and operator == "In":
                     rule.update(key=place, values=[self._rename(place, each) for each in values])
                 elif operator in ("In", "Exists", "Gt", "Lt") and self._is_assumed(key, values):
                     rule.update(key=OS, operator="Exists", values=[])
@@ -97,9 +97,3 @@ class Placement:
             return value
         taken = sum(each == label for each, _ in self._renamed)
         return self._renamed.setdefault((label, value), known[taken % len(known)])
-
-
-def _place_label(key: str) -> str:
-    """Return the lab's label for a node or a zone, if a label means either of them."""
-    last = str(key).rpartition("/")[2]
-    return HOST if last == "hostname" else ZONE if last in ("zone", "zone-id") else ""

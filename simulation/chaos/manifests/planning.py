@@ -5,15 +5,24 @@ import json
 from msgspec.structs import replace
 
 from simulation.chaos import limits
+from simulation.chaos.apps import tested_workloads
 from simulation.chaos.manifests import coverage, entry_points, stand_ins
 from simulation.chaos.manifests.applying import apply_manifests
 from simulation.chaos.manifests.cluster_size import size_cluster
 from simulation.chaos.manifests.exports import clean_exports, is_generated
 from simulation.chaos.manifests.images import assume_images
-from simulation.chaos.manifests.objects import kind_of, label_of, mapping, name_of, namespace_of
+from simulation.chaos.manifests.objects import (
+    kind_of,
+    label_of,
+    mapping,
+    name_of,
+    namespace_of,
+    pod_spec,
+)
 from simulation.chaos.manifests.placement import Placement
 from simulation.chaos.planning import add_load_balancer, plan_test
 from simulation.chaos.report import Plan, Rules, reason
+from simulation.chaos.trial import count_budgets
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Json
 from simulation.kube.api.serialization.loader import Document
@@ -72,7 +81,8 @@ def plan_manifests(
     runner.run(["wait 5s"])
     backends = entry_points.list_unserved_backends(world, objects)
     runner.run([add_load_balancer(each) for each in backends])
-    start, plan = plan_test(Snapshot.of(runner.lab), rules)
+    budgets = count_budgets(len(tested_workloads(world)))
+    start, plan = plan_test(Snapshot.of(runner.lab), rules, budgets)
     lists = {
         "other-classes": sorted(classes),
         "other-gateways": [each.metadata.name for each in backends],
@@ -81,7 +91,10 @@ def plan_manifests(
     notes = [reason(key, objects=", ".join(names)) for key, names in lists.items() if names]
     untested = [*plan.untested, *coverage.list_untested(world, objects)]
     plan = replace(
-        plan, notes=[*plan.notes, *notes], untested=untested, stand_ins=[*assumed, *plan.stand_ins]
+        plan,
+        notes=[*plan.notes, *notes],
+        untested=untested,
+        setup_assumptions=[*assumed, *plan.setup_assumptions],
     )
     made_up = {(namespace_of(each), name_of(each)) for each in supplied["assumed-secrets"]}
     users = (each for each in objects if made_up & stand_ins.secrets_used_by(each).keys())
@@ -99,4 +112,5 @@ def _open_lab(objects: list[Json], scenario: str | None, assumed: list[Reason]) 
     content = with_school_images(content, assume_images(objects, images))
     assumed += [reason("assumed-images", objects=", ".join(sorted(images)))] if images else []
     cluster = first_snapshot(Genesis(SEED, name, content, CREATED_AT))
-    return Runner(cluster.thaw(limits.CHAOS_EVENTS_MAX))
+    budgets = count_budgets(sum(bool(pod_spec(each)) for each in objects))
+    return Runner(cluster.thaw(budgets * limits.CHAOS_EVENTS_MAX))

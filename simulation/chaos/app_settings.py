@@ -1,0 +1,26 @@
+"""Reads each app's addresses and data directories once, for its needs and its warnings."""
+
+from typing import NamedTuple
+
+from simulation.chaos.apps import pods_of
+from simulation.chaos.data_stores import DataVolume, list_data_volumes
+from simulation.chaos.dependencies import Address, list_addresses
+from simulation.chaos.report import App
+from simulation.kube.world import World
+
+
+class AppSettings(NamedTuple):
+    """What the configuration of an app's first pod names."""
+
+    addresses: list[Address]
+    data_volumes: list[DataVolume]
+
+
+def read_app_settings(world: World, apps: list[App]) -> dict[str, AppSettings]:
+    """Return the settings of each working app, by its key."""
+    return {
+        app.key: AppSettings([*list_addresses(world, pod)], [*list_data_volumes(world, pod)])
+        for app in apps
+        if not app.broken
+        for pod in pods_of(world, app.key)[:1]
+    }

@@ -1,0 +1,35 @@
+"""Reads where a pod's placement rules let it run."""
+
+from simulation.kube.objects.pod import PodSpec
+
+HOST, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
+REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
+PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
+
+
+def place_label(key: object) -> str:
+    """Return the lab's label for a node or a zone, if a label means either of them."""
+    last = str(key).rpartition("/")[2]
+    return HOST if last == "hostname" else ZONE if last in ("zone", "zone-id") else ""
+
+
+def spreads_across_zones(spec: PodSpec) -> bool:
+    """Return whether a spread constraint or an anti-affinity rule keeps pods in different zones."""
+    apart = (spec.affinity or {}).get("podAntiAffinity") or {}
+    preferred = (each.get("podAffinityTerm") or {} for each in apart.get(PREFERRED) or ())
+    rules = (*spec.topology_spread_constraints, *(apart.get(REQUIRED) or ()), *preferred)
+    return any(place_label(each.get("topologyKey")) == ZONE for each in rules)
+
+
+def selects_nodes_by_name(spec: PodSpec) -> bool:
+    """Return whether a node selector or a node affinity rule names individual nodes."""
+    affinity = (spec.affinity or {}).get("nodeAffinity") or {}
+    required = (affinity.get(REQUIRED) or {}).get("nodeSelectorTerms") or ()
+    preferred = (each.get("preference") or {} for each in affinity.get(PREFERRED) or ())
+    keys = {
+        rule.get("key")
+        for term in (*required, *preferred)
+        for field in ("matchExpressions", "matchFields")
+        for rule in term.get(field) or ()
+    }
+    return HOST in (spec.node_selector or ()) or not keys.isdisjoint((HOST, "metadata.name"))
