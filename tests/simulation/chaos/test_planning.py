@@ -86,3 +86,12 @@ def test_a_stored_plan_keeps_its_field_names():
     saved = Plan([App("a", "a", is_replaceable=True)], [], setup_assumptions=assumed)
     stored = msgspec.to_builtins(saved)
     assert stored["stand_ins"] and stored["apps"][0]["has_stand_ins"]
+
+
+@pytest.mark.parametrize("replicas", [400, 450, 1_500, 5_000])
+def test_many_small_pods_get_enough_workers_for_an_address_each(replicas):
+    fields = size_cluster([apps.deployment(replicas)], [])
+
+    per_worker = fields["settings"]["max_pods_per_node"]
+    assert per_worker <= 253
+    assert per_worker * len(fields["workers"]) * 2 // 3 >= replicas
