@@ -102,7 +102,7 @@ def _timeline(room: Classroom) -> dict[str, float]:
     returns = {fork: each["time"] for each in room.moments for fork in each.get("forks", ())}
     ends: dict[str, float] = {}
     end = inf
-    while lab in origins:
+    while lab is not None and lab in origins:
         parent, begins_at = origins[lab]
         ends[lab] = end
         lab, end = parent, min(end, returns.get(lab, begins_at))
