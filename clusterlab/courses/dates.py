@@ -25,16 +25,18 @@ def format_day(moment: datetime, zone: tzinfo) -> str:
     return _format(moment, zone, DAY_FORMATS)
 
 
-def format_time(moment: datetime, zone: tzinfo) -> str:
+def format_time(moment: datetime, zone: tzinfo, has_year: bool = False) -> str:
     """Return a time such as "Fri, Mar 4, 11:59 PM" in the active language."""
-    return _format(moment, zone, TIME_FORMATS)
+    return _format(moment, zone, TIME_FORMATS, has_year)
 
 
-def _format(moment: datetime, zone: tzinfo, formats: dict[str, tuple[str, str]]) -> str:
+def _format(
+    moment: datetime, zone: tzinfo, formats: dict[str, tuple[str, str]], has_year: bool = False
+) -> str:
     local = moment.astimezone(zone)
     short, with_year = formats[translation.get_language()]
     is_this_year = local.year == now().astimezone(zone).year
-    return str(dateformat.format(local, short if is_this_year else with_year))
+    return str(dateformat.format(local, short if is_this_year and not has_year else with_year))
 
 
 def zone_name(zone: tzinfo) -> str:

@@ -126,7 +126,7 @@ def _value(action: str, value: Any, course: Course) -> str:
     if value is None or (action in (log.ATTEMPTS, log.CHECKS) and not value):
         return gettext("(none)")
     if action in (log.OPENING_DATE, log.DUE_DATE, log.EXTENSION, log.IMPORT_UNDONE):
-        return dates.format_time(datetime.fromtimestamp(value, UTC), course.zone)
+        return dates.format_time(datetime.fromtimestamp(value, UTC), course.zone, has_year=True)
     if action in (log.EXTRA_TIME, log.LATE_PENALTY):
         return f"{value}%"
     if action == log.CATEGORY:

@@ -1,4 +1,4 @@
-"""Asks before an edit ends, shortens or devalues a running exam.
+"""Asks before an edit harms a running exam, or moves the due date of started work into the past.
 
 The edit is tried in a transaction and judged by its outcome, so no form has to know which of its fields matter.
 """
@@ -11,9 +11,10 @@ from django.http import HttpRequest, HttpResponse
 from django.utils.translation import gettext, gettext_noop
 
 from clusterlab.classroom.views import flash
+from clusterlab.courses import dates
 from clusterlab.courses.access import View
-from clusterlab.courses.assignments import exam_terms
-from clusterlab.courses.models import Staff
+from clusterlab.courses.assignments import due_dates, exam_terms
+from clusterlab.courses.models import Assignment, Staff
 from clusterlab.courses.views.pages import render_staff_page
 
 CONFIRMED = "confirmed_exams"
@@ -33,17 +34,20 @@ WARNINGS = {
 
 
 def protects_running_exams(view: View) -> View:
-    """Undo a staff view's POST and ask first if it harms a running exam. The view may only change the database."""
+    """Undo a staff view's POST and ask first if it harms students' work. The view may only change the database."""
 
     @wraps(view)
     def guarded(request: HttpRequest, staff: Staff, **ids: int) -> HttpResponse:
-        before = exam_terms.load_terms(staff.course) if request.method == "POST" else {}
-        if not before:
+        if request.method != "POST":
+            return view(request, staff, **ids)
+        before, due = exam_terms.load_terms(staff.course), due_dates.load_due_dates(staff.course)
+        if not before and not due:
             return view(request, staff, **ids)
         with transaction.atomic():
             response = view(request, staff, **ids)
             harms = exam_terms.find_harms(before, exam_terms.load_terms(staff.course))
-            names = {f"{harm}:{pk}" for harm, pk in harms}
+            backdated = due_dates.find_backdated(staff.course, due)
+            names = {f"{harm}:{pk}" for harm, pk in harms} | {f"due:{e.pk}" for e in backdated}
             if names.issubset(request.POST.get(CONFIRMED, "").split()):
                 return response
             transaction.set_rollback(True)
@@ -54,12 +58,20 @@ def protects_running_exams(view: View) -> View:
         context = {
             "tab": "assignments",
             "fields": fields.items(),
+            "has_running_exams": bool(harms),
             "warnings": [
-                gettext(text) % {"n": counts[harm]}
-                for harm, text in WARNINGS.items()
-                if counts[harm]
+                *(gettext(WARNINGS[e]) % {"n": counts[e]} for e in WARNINGS if counts[e]),
+                *map(_describe_backdating, backdated),
             ],
         }
         return render_staff_page(request, staff, "exam_confirmation.html", context)
 
     return guarded
+
+
+def _describe_backdating(assignment: Assignment) -> str:
+    when = dates.format_time(assignment.due_at, assignment.course.zone, has_year=True)
+    message = gettext(
+        "“%(title)s” would be due %(when)s, which is in the past. Work done since then could lose its points, and hidden solutions could become visible. Students who have started it: %(n)s."
+    )
+    return str(message % {"title": assignment.title, "when": when, "n": assignment.started})

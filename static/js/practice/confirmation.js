@@ -19,7 +19,7 @@ function question(attempt, action) {
   }
   if (withheld || attemptsNote || attempt.hasCheckLimit) {
     const text = [t("Your cluster is graded as it is now."), attemptsNote, withheld].filter(Boolean).join(" ");
-    return { title: t("End this attempt?"), label: withheld ? t("End this attempt") : t("See the solution"), text };
+    return { title: t("End this attempt?"), label: t("End this attempt"), text };
   }
   if (mode === "practice") {
     return { title: t("Stop and see the solution?"), label: t("See the solution"), text: t("This ends the attempt and grades your cluster as it is now. You can try another variant afterward.") };

@@ -1,0 +1,49 @@
+"""Moving a due date into the past asks first, once students have started the work."""
+
+import html
+import re
+
+import pytest
+
+from clusterlab.courses.models import TASKS
+from tests.clusterlab.courses.assignments.test_assigned_work import Learner
+from tests.clusterlab.courses.school import staff_client
+
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+
+
+def move(learner, due_at):
+    assignment = learner.assignment
+    row = {"title": "Homework", "category": TASKS, "points": "10", "opens_at": "", "due_at": due_at}
+    form = {f"{assignment.pk}-{name}": value for name, value in row.items()}
+    response = staff_client(assignment.course).post(f"{assignment.course.url}/plan", form)
+    assignment.refresh_from_db()
+    return response
+
+
+def test_a_mistyped_year_is_only_saved_once_it_is_confirmed():
+    learner = Learner().start()
+    assignment, due_at = learner.assignment, learner.assignment.due_at
+
+    question = move(learner, "2021-01-05T23:59")
+
+    assert "Jan 5, 2021, 11:59 PM, which is in the past" in question.text
+    assert "Students who have started it: 1" in question.text
+    assert assignment.due_at == due_at
+
+    fields = re.findall(r'type="hidden" name="(.+?)" value="(.*?)"', question.text)
+    form = {name: html.unescape(value) for name, value in fields}
+    question.client.post(f"{assignment.course.url}/plan", form)
+    assignment.refresh_from_db()
+
+    assert assignment.due_at.year == 2021
+    log = question.client.get(f"{assignment.course.url}/log").text
+    assert re.search(rf"from \w+, \w+ \d+, {due_at.year}, .* to Tue, Jan 5, 2021", log)
+    assert move(learner, "2021-02-05T23:59").status_code == 302
+
+
+def test_work_that_nobody_has_started_can_be_moved_without_a_question():
+    learner = Learner()
+
+    assert move(learner, "2021-01-05T23:59").status_code == 302
+    assert learner.assignment.due_at.year == 2021
