@@ -14,7 +14,7 @@ from clusterlab.courses.roster.csv_file import Row, read_rows
 from clusterlab.courses.roster.forms import field_problem
 from clusterlab.courses.roster.header_rows import join_header
 from clusterlab.courses.roster.student_ids import unformat
-from clusterlab.courses.roster.withdrawals import find_withdrawn
+from clusterlab.courses.roster.withdrawals import find_provisional, find_withdrawn
 
 ROUNDED_NUMBER = re.compile(r"\d([.,]\d+)?E\+\d+", re.IGNORECASE)
 SUMMARY = re.compile(r"(total|count|합계|총원|총)\b.*|.*:.*", re.IGNORECASE)
@@ -34,6 +34,11 @@ class Entry(NamedTuple):
     email: str
     lms_columns: dict[str, str]
     problem: str = ""
+    """Why the row is skipped."""
+    warning: str = ""
+    """What to check in a row that is imported anyway."""
+    withdrawn_as: str = ""
+    """The file's word for a student who has left."""
 
 
 class Roster(NamedTuple):
@@ -104,6 +109,7 @@ def read_roster(text: str, layout: Layout | None = None, hidden_rows: Sequence[i
     if header:
         entries = [_check_width(*pair, header) for pair in zip(entries, rows, strict=True)]
     entries = _flag_absent(entries, set(hidden_rows), find_withdrawn(rows, header, columns))
+    entries = _warn_of_status(entries, find_provisional(rows, header, columns))
     if canvas:
         entries = [each for each in entries if not _is_canvas_extra(each)]
     formatted = {
@@ -164,18 +170,18 @@ def _entry(row: Row, columns: Columns, canvas: Columns) -> Entry:
         key: _cell(row, index)[: limits.LMS_COLUMN_CHARACTERS_MAX].replace("\0", "")
         for key, index in canvas.items()
     }
-    problem = (
-        field_problem("name", name)
-        or field_problem("school_id", school_id)
-        or field_problem("email", email)
-    )
+    warning = ""
+    if field_problem("email", email):
+        message = gettext("“%(email)s” isn’t a valid email address, so it’s left out.")
+        warning, email = message % {"email": email[:60].replace("\0", "")}, ""
+    problem = field_problem("name", name) or field_problem("school_id", school_id)
     if ROUNDED_NUMBER.fullmatch(school_id):
         problem = gettext(
             "Excel rounded this ID. In the original file, format the column as a number with no decimals, and save it again."
         )
-    if error := next(filter(ERROR_VALUE.fullmatch, (name, first, last, school_id, email)), None):
+    if error := next(filter(ERROR_VALUE.fullmatch, (name, first, last, school_id)), None):
         problem = gettext(
-            "This row has a spreadsheet error (%(error)s) in place of a name, an ID or an email address. Fix or clear that cell."
+            "This row has a spreadsheet error (%(error)s) in place of a name or an ID. Fix or clear that cell."
         ) % {"error": error[:20]}
     if not email and (
         name.casefold() in TOTALS or (SUMMARY.fullmatch(name[:100]) and not school_id)
@@ -183,7 +189,7 @@ def _entry(row: Row, columns: Columns, canvas: Columns) -> Entry:
         problem = gettext("This looks like a total or a note, not a student.")
     if problem:
         name, school_id, email = name[:60], school_id[:60], email[:60]
-    return Entry(row.number, name, school_id, email, lms_columns, problem)
+    return Entry(row.number, name, school_id, email, lms_columns, problem, warning)
 
 
 def _check_width(entry: Entry, row: Row, header: Row) -> Entry:
@@ -201,12 +207,26 @@ def _flag_absent(entries: list[Entry], hidden: set[int], withdrawn: dict[int, st
     is_hidden = gettext(
         "This row is hidden or filtered out in the workbook. To import it, unhide it and upload the file again."
     )
-    has_left = gettext(
-        "The file lists this student as “%(status)s”. If they’re already on the roster, mark them as dropped on their page."
-    )
+    has_left = gettext("The file lists this student as “%(status)s”, so this row is skipped.")
     problems = dict.fromkeys(hidden, is_hidden)
     problems |= {row: has_left % {"status": status} for row, status in withdrawn.items()}
-    return [each._replace(problem=problems.get(each.row, each.problem)) for each in entries]
+    return [
+        each._replace(
+            problem=problems.get(each.row, each.problem), withdrawn_as=withdrawn.get(each.row, "")
+        )
+        for each in entries
+    ]
+
+
+def _warn_of_status(entries: list[Entry], statuses: dict[int, str]) -> list[Entry]:
+    message = gettext(
+        "The file lists this student as “%(status)s”. To leave them out, delete the row."
+    )
+    warnings = {row: message % {"status": status} for row, status in statuses.items()}
+    return [
+        each._replace(warning=f"{warnings.get(each.row, '')} {each.warning}".strip())
+        for each in entries
+    ]
 
 
 def _flag_titles(entries: list[Entry]) -> None:

@@ -119,5 +119,13 @@ class ColumnsForm(forms.Form):
         ):
             self._add(name, label, [("", gettext("(none)")), *columns])
 
+    def summary(self) -> str:
+        """Return the choices in one line, such as "Full name (2: Student) · Email (5: E-mail)"."""
+        return " · ".join(
+            f"{field.label} ({dict(field.choices).get(self.initial[name], '')})"
+            for name, field in self.fields.items()
+            if name in self.initial and name != "header_row"
+        )
+
     def _add(self, name: str, label: str, choices: list[Any]) -> None:
         self.fields[name] = forms.ChoiceField(label=label, choices=choices, required=False)

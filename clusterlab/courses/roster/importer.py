@@ -38,6 +38,13 @@ class Step:
             return NEW
         return UPDATED if self.changes else UNCHANGED
 
+    @property
+    def details(self) -> dict[str, object]:
+        """The student's details after the import, or the file's if the row is skipped."""
+        if self.problem or self.student is None:
+            return {name: getattr(self.entry, name) for name in FIELDS}
+        return {name: getattr(self.student, name) for name in FIELDS} | self.changes
+
 
 def plan_import(course: Course, entries: list[Entry]) -> list[Step]:
     """Decide what to do with each row, without saving anything."""
@@ -57,12 +64,18 @@ def plan_import(course: Course, entries: list[Entry]) -> list[Step]:
             _compare(step, step.student)
         elif not step.problem and (room := room - 1) < 0:
             step.problem = course_is_full()
-    # The preview links a skipped row to its student, such as one who has withdrawn.
-    by_id = {each.school_id: each for each in students if each.school_id}
-    for step in steps:
-        if step.entry.problem:
-            step.student = by_id.get(step.entry.school_id)
+    _identify_skipped(steps, students)
     return steps
+
+
+def find_absent(course: Course, steps: list[Step]) -> list[tuple[Student, str]]:
+    """Return the enrolled students who have withdrawn, with their status, and then those who aren't in the file."""
+    matched = [(step.student.pk, step.entry.withdrawn_as) for step in steps if step.student]
+    # A student who changed sections can have a row of each kind.
+    present, statuses = {pk for pk, status in matched if not status}, dict(matched)
+    students = course.students.only("name", "school_id", "course")
+    absent = [(each, statuses.get(each.pk, "")) for each in students if each.pk not in present]
+    return sorted(absent, key=lambda pair: not pair[1])
 
 
 def apply_import(staff: Staff, entries: list[Entry]) -> Counter[str]:
@@ -138,8 +151,7 @@ def _save(staff: Staff, record: RosterImport, steps: list[Step], version: object
 
 
 def _student(course: Course, step: Step) -> Student:
-    details = {name: getattr(step.student or step.entry, name) for name in FIELDS} | step.changes
-    return Student(pk=step.student and step.student.pk, course_id=course.pk, **details)
+    return Student(pk=step.student and step.student.pk, course_id=course.pk, **step.details)
 
 
 def _imported_row(record: RosterImport, step: Step, saved: Student) -> ImportedRow:
@@ -230,6 +242,22 @@ def _flag_similar_ids(steps: list[Step], students: list[Student]) -> None:
             step.problem = message % {"id": known[key]}
 
 
+def _identify_skipped(steps: list[Step], students: list[Student]) -> None:
+    """Find the students of skipped rows, so that the preview links to them and doesn't call them missing."""
+    by_id = {_bare_id(each): each for each in students if _bare_id(each)}
+    by_email = {each.email.casefold(): each for each in students if each.email}
+    by_name = defaultdict(list)
+    for each in students:
+        by_name[_bare_name(each)].append(each)
+    for step in steps:
+        if step.problem and not step.student:
+            entry = step.entry
+            step.student = by_id.get(_bare_id(entry)) or by_email.get(entry.email.casefold())
+            if not step.student and len(namesakes := by_name[_bare_name(entry)]) == 1:
+                is_someone_else = entry.withdrawn_as and entry.school_id and namesakes[0].school_id
+                step.student = None if is_someone_else else namesakes[0]
+
+
 def _compare(step: Step, student: Student) -> None:
     """Note what a row changes. An empty cell never erases anything."""
     entry = step.entry
@@ -253,5 +281,7 @@ def _compare(step: Step, student: Student) -> None:
         value = getattr(entry, name)
         if value and value != getattr(student, name):
             step.changes[name] = value
+    if names.is_reordering(entry.name, student.name):
+        step.changes.pop("name", None)
     if is_same_id and len(entry.school_id) < len(student_ids.unformat(student.school_id)):
         step.changes.pop("school_id", None)

@@ -19,6 +19,11 @@ def name_key(name: str) -> str:
     return " ".join(sorted(re.sub("[,.-]", " ", joined).split()))
 
 
+def is_reordering(name: str, other: str) -> bool:
+    """Return whether two names are spelled the same, such as "Kim, Ana" and "Ana Kim"."""
+    return sorted(name.replace(",", " ").split()) == sorted(other.replace(",", " ").split())
+
+
 def _fold(text: str) -> str:
     plain = ACCENTS.sub("", unicodedata.normalize("NFKD", text).casefold())
     return unicodedata.normalize("NFC", plain).translate(PLAIN_LETTERS)

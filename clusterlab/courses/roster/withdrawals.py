@@ -1,6 +1,7 @@
-"""Recognizes the students whom a registrar's list marks as no longer taking the course."""
+"""Recognizes the students whom a registrar's list marks as withdrawn, waitlisted or auditing."""
 
 import re
+from collections.abc import Sequence
 
 from clusterlab.courses import limits
 from clusterlab.courses.roster.columns import Columns, simplify
@@ -18,21 +19,39 @@ WITHDRAWN = re.compile(
 """A whole cell, as `simplify` returns it and without dates. "Not withdrawn" and "휴학 후 복학" don't match."""
 CODES = ("w", "wd")
 """These only count under a heading, because they could also be a section."""
+PROVISIONAL = re.compile(
+    r"(on)?wait(ing)?list(ed)?|waiting|audit(or|ing)?|(수강|수강신청)?(대기|청강)(생|자|중)?"
+)
 YES = ("y", "yes", "true", "x", "o", "예", "네")
 
 
 def find_withdrawn(rows: list[Row], header: Row | None, used: Columns) -> dict[int, str]:
     """Return the status of each student who has withdrawn, as the file words it, by row number."""
+    return _find(WITHDRAWN, CODES, rows, header, used)
+
+
+def find_provisional(rows: list[Row], header: Row | None, used: Columns) -> dict[int, str]:
+    """Return the status of each student who is waitlisted or auditing, by row number."""
+    return _find(PROVISIONAL, ("wl", "au"), rows, header, used)
+
+
+def _find(
+    status: re.Pattern[str],
+    codes: Sequence[str],
+    rows: list[Row],
+    header: Row | None,
+    used: Columns,
+) -> dict[int, str]:
     headings = [simplify(cell) for cell in header.cells] if header else []
     found = {}
     for index in set(range(limits.ROSTER_COLUMNS_MAX)) - set(used.values()):
         heading = headings[index] if index < len(headings) else ""
-        is_yes_or_no = WITHDRAWN.fullmatch(heading.removesuffix("여부"))
+        is_yes_or_no = status.fullmatch(heading.removesuffix("여부"))
         if header and not is_yes_or_no and not STATUS_HEADING.search(heading):
             continue
         for row in (row for row in rows if index < len(row.cells)):
             word = re.sub(r"\d", "", simplify(row.cells[index]))
-            if WITHDRAWN.fullmatch(word) or (header and word in CODES):
+            if status.fullmatch(word) or (header and word in codes):
                 found[row.number] = row.cells[index][:60]
             elif header and is_yes_or_no and word in YES:
                 found[row.number] = header.cells[index][:60]

@@ -62,12 +62,12 @@ def _salt(staff: Staff) -> str:
 def _preview(staff: Staff, roster: Roster) -> dict[str, Any]:
     steps = importer.plan_import(staff.course, roster.entries)
     counts = Counter(step.outcome for step in steps)
-    shown = []
-    for outcome in importer.OUTCOMES:
-        # New and unchanged rows are only a sample. Problems and updates need to be read.
-        is_sampled = outcome in (importer.NEW, importer.UNCHANGED)
-        group = [step for step in steps if step.outcome == outcome]
-        shown += group[: limits.PEOPLE_PER_PAGE_MAX] if is_sampled else group
+    # Problems, warnings and updates need to be read. Other rows are only a sample.
+    shown = [step for step in steps if step.problem]
+    shown += [step for step in steps if step.entry.warning and not step.problem]
+    for outcome in (importer.UPDATED, importer.NEW, importer.UNCHANGED):
+        group = [step for step in steps if step.outcome == outcome and not step.entry.warning]
+        shown += group if outcome == importer.UPDATED else group[: limits.PEOPLE_PER_PAGE_MAX]
     without_id = [step.entry.row for step in steps if not step.problem and not step.entry.school_id]
     return {
         "roster": roster,
@@ -76,6 +76,7 @@ def _preview(staff: Staff, roster: Roster) -> dict[str, Any]:
         "counts": {outcome: counts[outcome] for outcome in importer.OUTCOMES},
         "ready": counts[importer.NEW] + counts[importer.UPDATED],
         "unverified": len(importer.unverified(steps)),
+        "absent": importer.find_absent(staff.course, steps),
         "steps": shown,
         "hidden": len(steps) - len(shown),
         # The page carries the rows, so nothing is stored unless the instructor confirms.

@@ -111,14 +111,13 @@ Student 10,10,nowhere
         9: "Excel rounded",
         10: "quotation mark",
         12: "invisible",
-        13: "email address should",
     }
 
     found = problems(text)
 
     assert found.keys() == expected.keys()
     assert all(words in found[row] for row, words in expected.items())
-    assert [name for name, *_ in students(text)] == ["Student 01", "08, Student"]
+    assert [name for name, *_ in students(text)] == ["Student 01", "08, Student", "Student 10"]
 
 
 @pytest.mark.parametrize(
@@ -195,7 +194,7 @@ def test_the_first_student_is_not_taken_for_a_second_header_row(row):
 def test_withdrawn_students_are_flagged(heading, gone, staying):
     text = f"Name,ID,{heading},Section\nA,1,{gone},\nB,2,{staying},W"
 
-    assert "mark them as dropped" in problems(text)[2]
+    assert "this row is skipped" in problems(text)[2]
     assert students(text) == [("B", "2", "")]
 
 

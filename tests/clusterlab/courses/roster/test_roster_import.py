@@ -4,7 +4,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from clusterlab.courses import limits
+from clusterlab.courses import dates, limits
 from clusterlab.courses.roster import importer
 from clusterlab.courses.roster.entries import read_roster
 from clusterlab.labs import limits as web_limits
@@ -110,14 +110,53 @@ def test_a_known_id_with_another_name_and_email_is_skipped(site):
     assert site.roster()[0] == ("Ana", "1", "a@x.edu")
 
 
-def test_a_withdrawn_student_on_the_roster_is_linked_but_not_dropped(site):
-    student, _ = enroll(site.course, "Ana", "1")
+def test_withdrawn_and_missing_students_are_linked_but_not_dropped(site):
+    site.run("Name,ID\nAna,001\nBo,002\nCy,003\nDi,004\nEd,005\nFay,\nGus,007")
+    site.course.students.filter(name="Gus").update(dropped_at=dates.now())
+    before = site.roster()
+    rows = "Bo,2,Dropped\nCy,3,\nCy,3,Dropped\nDi,#N/A,\nEd,5,\nFay,,Withdrawn\nAna,9,Withdrawn"
 
-    preview = site.preview("Name,ID,Status\nAna,1,Withdrawn")
+    preview = site.preview(f"Name,ID,Status\n{rows}")
     site.confirm(preview)
 
-    assert f'/people/{student.pk}"' in preview.text
-    assert site.roster() == [("Ana", "1", "")]
+    absent = preview.context["absent"]
+    assert [(each.name, status) for each, status in absent] == [
+        ("Bo", "Dropped"),
+        ("Fay", "Withdrawn"),
+        ("Ana", ""),
+    ]
+    assert all(f'/people/{each.pk}" target' in preview.text for each, _ in absent)
+    assert site.roster() == before
+
+
+def test_the_preview_shows_the_name_and_id_that_are_kept(site):
+    site.run('Name,ID\n"Kim, Ana",00012300\n"Kim, Chloe",2')
+    text = "ID,Last Name,First Name\n12300,Kim,Ana\n2,Kim,Chloé"
+
+    page = site.preview(text).text
+
+    assert "<td>00012300</td>" in page and '"row">Kim, Ana</th>' in page
+    assert site.run(text) == {2: "unchanged", 3: "updated"}
+
+
+@pytest.mark.parametrize("status", ["Waitlisted", "Wait List", "Audit", "청강", "수강 대기"])
+def test_waitlisted_and_auditing_students_are_flagged_first_and_imported(site, status):
+    preview = site.preview(f"Name,Status\nAna,Enrolled\nBo,{status}")
+    site.confirm(preview)
+
+    assert preview.text.index(f"as “{status}”") < preview.text.index('"row">Ana')
+    assert len(site.roster()) == 2
+
+
+@pytest.mark.parametrize("email", ["nowhere", "#N/A", "a@b.edu; c@d.edu"])
+def test_a_bad_email_address_is_left_out_but_its_student_is_not(site, email):
+    site.run("Name,ID,Email\nAna,1,a@x.edu")
+
+    preview = site.preview(f"Name,ID,Email\nAna,1,{email}\nBo,2,{email}")
+    site.confirm(preview)
+
+    assert f"“{email}” isn’t a valid email address" in preview.text
+    assert site.roster() == [("Ana", "1", "a@x.edu"), ("Bo", "2", "")]
 
 
 @pytest.mark.parametrize("has_joined", [False, True])
