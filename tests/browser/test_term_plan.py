@@ -42,7 +42,7 @@ def test_plan_a_term_and_undo_mistakes(visit, site):
 
     follow(page, "New assignment")
     page.locator("[name=kind][value=exam]").check()
-    expect(page.get_by_label("Category")).to_have_value("exam")
+    expect(page.get_by_label("Category")).to_have_value("")
     page.get_by_label("Category").select_option("quiz")
     page.locator("[name=kind][value=tasks]").check()
     expect(page.get_by_label("Category")).to_have_value("quiz")

@@ -63,7 +63,7 @@ class AssignmentForm(forms.Form):
             "kind": assignment.kind,
             picker: assignment.items,
             "title": assignment.title,
-            "category": categories.category_of(assignment),
+            "category": assignment.category,
             "points": scoring.format_points(assignment.points),
             "minutes": assignment.minutes or None,
             _late_field_for(assignment.kind): assignment.accepts_late,
@@ -119,8 +119,8 @@ class AssignmentForm(forms.Form):
                 "A category’s assignments share its weight by points. A category at 0% doesn’t count."
             ),
             required=False,
-            initial=self.initial["kind"],
-            choices=[
+            choices=[("", gettext("Match the assignment’s type"))]
+            + [
                 (name, categories.describe_weights({name: weights.get(name, 0)}))
                 for name in categories.LABELS
             ],
@@ -277,7 +277,7 @@ class AssignmentForm(forms.Form):
         if set(weights) != set(assignment.items):
             assignment.items = list(weights)
         assignment.course, assignment.kind, assignment.weights = self.course, kind, weights
-        if data["category"] not in ("", categories.category_of(assignment)):
+        if self.add_prefix("category") in self.data:
             assignment.category = data["category"]
         assignment.title = data["title"] or content.default_title(kind, items)
         points = data["points"] or min(sum(weights.values()), limits.ASSIGNMENT_POINTS_MAX)

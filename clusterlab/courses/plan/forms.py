@@ -29,7 +29,7 @@ DATES = ("opens_at", "due_at")
 
 
 class StartForm(forms.Form):
-    """The day on which the sample plan starts."""
+    """The day on which the sample plan starts, and the time at which the class meets."""
 
     def __init__(self, data: Any = None) -> None:
         super().__init__(data)
@@ -38,6 +38,15 @@ class StartForm(forms.Form):
         )
         self.fields["start"] = day_field(gettext("First day of class"), hint)
         self.fields["start"].required = True
+        field = forms.TimeField(
+            label=gettext("Class time"),
+            help_text=gettext("The two exams open at this time."),
+            required=False,
+            initial=sample.CLASS_TIME,
+            input_formats=["%H:%M"],
+            widget=forms.TimeInput({"type": "time"}, "%H:%M"),
+        )
+        self.fields["time"] = with_error(field, gettext("Enter a time such as 23:59."))
 
     def clean(self) -> None:
         """Check that the last week is in range too."""
@@ -115,7 +124,7 @@ class WeightsForm(TrackedForm):
     @property
     def weights(self) -> dict[str, float]:
         """The weights that aren't zero."""
-        entered = {name: round(self.cleaned_data[name] or 0, 2) for name in categories.WEIGHTED}
+        entered = {name: round(self.cleaned_data.get(name) or 0, 2) for name in categories.WEIGHTED}
         return {name: weight for name, weight in entered.items() if weight}
 
     def clean(self) -> None:

@@ -1,7 +1,7 @@
 """The sample 15-week plan. A test compares it with the table in docs/teaching-a-course.md."""
 
 from collections.abc import Iterator
-from datetime import date, datetime, time, timedelta
+from datetime import UTC, date, datetime, time, timedelta
 from typing import NamedTuple
 
 from django.utils.translation import gettext, gettext_noop
@@ -26,8 +26,9 @@ class Week(NamedTuple):
 
 
 WEIGHTS: dict[str, float] = {LESSONS: 15, TASKS: 25, "project": 10, EXAM: 20, "final": 30}
-EXAM_TIMES = {"opens": time(9), "due": time(9, 30)}
-"""When students can start an exam."""
+CLASS_TIME = time(9)
+EXAM_WINDOW = timedelta(minutes=30)
+"""For how long after the class begins students can start an exam."""
 WEEKS = (
     Week(
         gettext_noop("Containers and images"),
@@ -109,16 +110,20 @@ def outline() -> Iterator[tuple[Week, dict[str, list[content.Item]]]]:
         yield week, {kind: items for kind, items in work.items() if items}
 
 
-def build(course: Course, start: date) -> Iterator[Assignment]:
+def build(course: Course, start: date, class_time: time = CLASS_TIME) -> Iterator[Assignment]:
     """Yield the plan's assignments, unsaved. Work is open for its week, and an exam on the week's first day."""
     for index, (week, work) in enumerate(outline()):
         first_day = start + timedelta(weeks=index)
         for kind, items in work.items():
             weights = {each.name: each.weight for each in items}
-            last_day = first_day + timedelta(days=0 if kind == EXAM else 6)
-            times, rules = DEFAULT_TIMES, DEFAULT_RULES[kind]
+            opens_at = datetime.combine(first_day, DEFAULT_TIMES["opens"], course.zone)
+            due_at = datetime.combine(
+                first_day + timedelta(days=6), DEFAULT_TIMES["due"], course.zone
+            )
+            rules = DEFAULT_RULES[kind]
             if kind == EXAM:
-                times, rules = EXAM_TIMES, rules | {"room_code": new_room_code()}
+                opens_at = datetime.combine(first_day, class_time, course.zone).astimezone(UTC)
+                due_at, rules = opens_at + EXAM_WINDOW, rules | {"room_code": new_room_code()}
             yield Assignment(
                 course=course,
                 kind=kind,
@@ -128,8 +133,8 @@ def build(course: Course, start: date) -> Iterator[Assignment]:
                 weights=weights,
                 challenges=lesson_rules.with_challenges(weights) if kind == LESSONS else [],
                 points=sum(weights.values()),
-                opens_at=datetime.combine(first_day, times["opens"], course.zone),
-                due_at=datetime.combine(last_day, times["due"], course.zone),
+                opens_at=opens_at,
+                due_at=due_at,
                 accepts_late=kind == LESSONS,
                 minutes=sum(each.minutes for each in items) if kind == EXAM else 0,
                 **rules,

@@ -64,7 +64,8 @@ def add_sample_plan(request: HttpRequest, staff: Staff) -> HttpResponse:
     course, form = staff.course, StartForm(request.POST)
     if not form.is_valid():
         return _render(request, staff, Grid(course), form)
-    added = list(sample.build(course, form.cleaned_data["start"]))
+    class_time = form.cleaned_data["time"] or sample.CLASS_TIME
+    added = list(sample.build(course, form.cleaned_data["start"], class_time))
     with transaction.atomic():
         course.refresh_from_db(from_queryset=Course.objects.select_for_update())
         existing = course.assignments.count()
@@ -81,7 +82,7 @@ def add_sample_plan(request: HttpRequest, staff: Staff) -> HttpResponse:
             flash.add(
                 request,
                 gettext(
-                    "Your plan is ready. Check the weights, and move the two exams to your class time. Each has a room code. Their sample tasks are public, so replace them with your own."
+                    "Your plan is ready. Check the weights and the dates of the two exams. Each exam has a room code. Their sample tasks are public, so replace them with your own."
                 ),
             )
             _warn_if_past(request, (each.due_at for each in added))
@@ -97,13 +98,16 @@ def _warn_if_past(request: HttpRequest, due_dates: Iterable[datetime | None]) ->
 
 
 def _render(request: HttpRequest, staff: Staff, grid: Grid, start: StartForm) -> HttpResponse:
-    weights, assignments = staff.course.category_weights, [row.assignment for row in grid.rows]
+    # After a refused save, the page describes the weights that were entered.
+    weights = grid.weights.weights if grid.has_errors() else staff.course.category_weights
+    assignments = [row.assignment for row in grid.rows]
     used = set(map(categories.category_of, assignments))
     public = {name for name, task in all_tasks().items() if task.definition.listed}
     context = {
         "tab": "assignments",
         "grid": grid,
         "start": start,
+        "shown_weights": weights,
         "deleted": staff.course.all_assignments.filter(deleted_at__gt=trash.cutoff()),
         "sample_weeks": sample.WEEKS,
         "sample_weights": sample.WEIGHTS,

@@ -1,14 +1,4 @@
-/** The assignment form's choices: its category, its lists' totals, and the buttons that select several items. */
-
-for (const category of document.querySelectorAll(".assignment-fields [name=category]")) {
-  const kinds = document.querySelector(".assignment-fields .kinds");
-  let kind = kinds.querySelector(":checked").value;
-  // Each kind is also a category. It stays selected until the instructor chooses another one.
-  kinds.addEventListener("change", ({ target }) => {
-    if (category.value === kind) category.value = target.value;
-    kind = target.value;
-  });
-}
+/** The assignment form's choices: its lists' totals, and the buttons that select several items. */
 
 for (const picker of document.querySelectorAll(".assignment-fields .picker")) {
   const boxes = [...picker.querySelectorAll("input")];

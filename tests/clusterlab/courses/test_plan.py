@@ -264,7 +264,7 @@ def test_the_form_shows_and_saves_the_category_once_there_are_weights(plan: Plan
     url, quiz = f"{plan.url}/new", {"kind": EXAM, "tasks": ["fix-a-service"], "title": "Quiz"}
     assert 'name="category"' not in plan.client.get(url).text
     form = plan.start().client.get(url, {"task": "fix-a-service"}).text
-    assert "selected>Homework 25%" in form and "Quizzes 0%" in form
+    assert "selected>Match the assignment’s type" in form and "Quizzes 0%" in form
     assert "Choose a category" in plan.client.post(url, quiz | {"category": "attendance"}).text
 
     plan.client.post(url, quiz | {"category": "quiz"})
@@ -272,3 +272,42 @@ def test_the_form_shows_and_saves_the_category_once_there_are_weights(plan: Plan
     plan.client.post(url, quiz)
 
     assert "selected>Quizzes 0%" in plan.client.get(url).text
+
+
+def test_the_category_follows_the_type_unless_one_is_chosen(plan: Planner) -> None:
+    untouched = plan.start().client.get(f"{plan.url}/new").context["form"]["category"].value()
+    quiz = {"kind": EXAM, "tasks": ["fix-a-service"], "title": "Quiz", "category": untouched or ""}
+    plan.client.post(f"{plan.url}/new", quiz)
+    work = plan.course.assignments.get(title="Quiz")
+    assert categories.category_of(work) == EXAM
+
+    for edits, expected in (({"category": "quiz"}, "quiz"), ({"kind": TASKS}, TASKS)):
+        plan.client.post(f"{plan.url}/{work.pk}", quiz | edits)
+        work.refresh_from_db()
+        assert categories.category_of(work) == expected
+    assert "from Quizzes to Homework" in plan.client.get(f"{plan.course.url}/log").text
+
+
+@pytest.mark.parametrize(
+    ("sent", "expected"),
+    [({}, "09:00 09:30"), ({"time": "13:30"}, "13:30 14:00"), ({"time": "23:45"}, "23:45 00:15")],
+)
+def test_the_exams_open_at_the_class_time(
+    plan: Planner, sent: dict[str, str], expected: str
+) -> None:
+    url, zone = f"{plan.course.url}/plan/sample", plan.course.zone
+    assert "Enter a time" in plan.client.post(url, {"start": "2090-02-06", "time": "25:00"}).text
+    plan.client.post(url, {"start": "2090-02-06"} | sent)
+
+    exams = plan.course.assignments.filter(kind=EXAM).values_list("opens_at", "due_at")
+    times = [" ".join(f"{at.astimezone(zone):%H:%M}" for at in exam) for exam in exams]
+    assert times == [expected, expected]
+
+
+def test_a_refused_save_describes_the_weights_that_were_entered(plan: Planner) -> None:
+    assign(plan.start().course, category="quiz")
+
+    page = plan.save({"weight-quiz": "10"}).text
+
+    assert "add up to 110" in page and "Quizzes 10%" in page and "have no weight" not in page
+    assert plan.save({"weight-quiz": "x"}).status_code == 400
