@@ -38,6 +38,17 @@ def former_student(request: HttpRequest, course_id: str) -> Student | None:
     return students.exclude(dropped_at=None, course__deleted_at=None).first()
 
 
+def explain_departure(former: Student) -> str:
+    """Return why a former student can't open their course."""
+    if former.dropped_at:
+        return str(
+            gettext(
+                "You’re no longer enrolled in this course. If that’s a mistake, contact your instructor."
+            )
+        )
+    return str(gettext("This course was deleted. If that’s a mistake, contact your instructor."))
+
+
 def explain_sign_outs(request: HttpRequest) -> dict[str, str]:
     """Return why a browser was signed out of its courses, by course ID."""
     token = request.COOKIES.get(visitors.COOKIE)
@@ -103,7 +114,7 @@ def for_students(view: View) -> View:
             return render(
                 request,
                 "courses/former_student.html",
-                {"former": former, "can_download": True},
+                {"former": former, "message": explain_departure(former), "can_download": True},
                 status=404,
             )
         message = explain_sign_outs(request).get(course_id) or gettext(

@@ -25,6 +25,7 @@ REGRADED, NOT_REGRADED = "regraded", "not-regraded"
 """What a regrade did for one student."""
 TRASHED, CATEGORY, WEIGHTS = "trashed", "category", "weights"
 """Changes to the trash and the term plan."""
+STAFF_INVITED, STAFF_JOINED, STAFF_ROLE = "staff-invited", "staff-joined", "staff-role"
 STAFF_REMOVED, CLASS_CODE = "staff-removed", "class-code"
 """Actions that concern the whole course."""
 

@@ -34,6 +34,10 @@ from clusterlab.practice.timing import seconds_left as seconds_left
 from clusterlab.runtime.models import ID_PATTERN, Link
 
 
+class AccessEnded(Http404):
+    """An attempt's owner can no longer open it. The message is a translated explanation."""
+
+
 class OnAnotherDevice(Http404):
     """An exam is open in another browser. The page at `url` can move it to this one."""
 
@@ -77,7 +81,8 @@ def find_attempt(request: HttpRequest, id: str) -> Attempt:
     if attempt is None:
         raise Http404
     if (assigned := coursework.hooks.find(attempt)) and not assigned.may_open(request):
-        raise Http404
+        explanation = assigned.explain_refusal(request)
+        raise AccessEnded(explanation) if explanation else Http404
     enforce_deadline(attempt)
     if assigned and not attempt.finished_at and assigned.is_on_another_device(request):
         raise OnAnotherDevice(assigned.url)

@@ -34,6 +34,9 @@ class Assigned(Protocol):
     def may_open(self, request: HttpRequest) -> bool:
         """Return whether this browser is signed in as the student."""
 
+    def explain_refusal(self, request: HttpRequest) -> str:
+        """Return why this browser can no longer open the attempt, or "" if there's nothing to say."""
+
     def is_on_another_device(self, request: HttpRequest) -> bool:
         """Return whether the attempt is limited to one browser, which isn't this one."""
 

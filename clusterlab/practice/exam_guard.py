@@ -5,7 +5,7 @@ from collections.abc import Callable
 import msgspec
 from django.dispatch import receiver
 from django.http import HttpRequest, HttpResponse, JsonResponse
-from django.shortcuts import redirect
+from django.shortcuts import redirect, render
 from django.utils.translation import gettext
 
 from clusterlab.accounts import visitors
@@ -61,7 +61,9 @@ class ExamGuard:
         return disable_caching(resume_exam_page(request, exam, 409))
 
     def process_exception(self, request: HttpRequest, problem: Exception) -> HttpResponse | None:
-        """Send a browser whose exam is open elsewhere to the page that can move it back."""
+        """Explain a loss of access, or send a browser whose exam is open elsewhere to the page that can move it back."""
+        if isinstance(problem, attempts.AccessEnded):
+            return render(request, "courses/former_student.html", {"message": problem}, status=404)
         if not isinstance(problem, attempts.OnAnotherDevice):
             return None
         if request.resolver_match.url_name in ("attempt-state", "attempt-act"):

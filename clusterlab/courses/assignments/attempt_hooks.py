@@ -36,6 +36,11 @@ class AssignedWork:
             return False
         return bool(access.signed_in_students(request).filter(pk=self.student.pk).exists())
 
+    def explain_refusal(self, request: HttpRequest) -> str:
+        """Return why this browser can no longer open the attempt, or "" if there's nothing to say."""
+        former = access.former_student(request, self.assignment.course_id)
+        return access.explain_departure(former) if former else ""
+
     def is_on_another_device(self, request: HttpRequest) -> bool:
         """Return whether the attempt is limited to one browser, which isn't this one."""
         return exam_entry.is_on_another_device(request, self.assignment, self.work)

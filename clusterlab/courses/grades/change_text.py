@@ -9,7 +9,7 @@ from django.utils.translation import gettext, gettext_noop
 from clusterlab.courses import change_log as log
 from clusterlab.courses import dates
 from clusterlab.courses.grades import categories, scoring
-from clusterlab.courses.models import Change, Course
+from clusterlab.courses.models import INSTRUCTOR, Change, Course
 
 SENTENCES = {
     log.OVERRIDE: gettext_noop(
@@ -45,6 +45,9 @@ SENTENCES = {
     log.ROOM_CODE: gettext_noop("{author} changed the room code for “{subject}”."),
     log.ROSTER_ONLY: gettext_noop("{author} limited “{subject}” to students on the roster."),
     log.SINGLE_DEVICE: gettext_noop("{author} limited “{subject}” to one device at a time."),
+    log.STAFF_INVITED: gettext_noop("{author} created an invitation with the role {after}."),
+    log.STAFF_JOINED: gettext_noop("{author} joined the staff with the role {after}."),
+    log.STAFF_ROLE: gettext_noop("{author} changed {subject}’s role to {after}."),
     log.STAFF_REMOVED: gettext_noop("{author} removed {subject} from the staff."),
     log.CLASS_CODE: gettext_noop("{author} required the class code for attendance."),
     log.EXTRA_TIME: gettext_noop(
@@ -53,7 +56,7 @@ SENTENCES = {
     log.ATTENDANCE: gettext_noop("{author} marked {student} as present at “{subject}”."),
     log.SIGN_IN_LINK: gettext_noop("{author} issued {student} a new sign-in link."),
     log.ALL_SIGN_IN_LINKS: gettext_noop("{author} issued every student a new sign-in link."),
-    log.REMOVED: gettext_noop("{author} removed a student from the course."),
+    log.REMOVED: gettext_noop("{author} permanently erased a student’s data."),
     log.IMPORTED: gettext_noop("{author} imported a roster: {after}."),
     log.IMPORT_UNDONE: gettext_noop("{author} undid the roster import of {before}."),
     log.DROPPED: gettext_noop("{author} marked {student} as dropped."),
@@ -129,6 +132,8 @@ def _value(action: str, value: Any, course: Course) -> str:
         return dates.format_time(datetime.fromtimestamp(value, UTC), course.zone, has_year=True)
     if action in (log.EXTRA_TIME, log.LATE_PENALTY):
         return f"{value}%"
+    if action in (log.STAFF_INVITED, log.STAFF_JOINED, log.STAFF_ROLE):
+        return gettext("Instructor") if value == INSTRUCTOR else gettext("Teaching assistant")
     if action == log.CATEGORY:
         return categories.label(value)
     if action == log.IMPORTED:

@@ -12,7 +12,7 @@ from django.views.decorators.http import require_http_methods
 
 from clusterlab.accounts import rate_limits
 from clusterlab.accounts.sign_in import BACKEND, FirstAccountForm
-from clusterlab.courses import dates, limits
+from clusterlab.courses import change_log, dates, limits
 from clusterlab.courses.access import refusal_page
 from clusterlab.courses.models import INSTRUCTOR, Course, Invitation, Staff
 
@@ -51,9 +51,10 @@ def accept(invitation: Invitation, user: User) -> bool:
             return False
         if user.pk is None:
             user.save()
-        Staff.objects.update_or_create(
+        member, _ = Staff.objects.update_or_create(
             course=invitation.course, user=user, defaults={"role": invitation.role}
         )
+        change_log.record(member, change_log.STAFF_JOINED, after=member.role)
     return True
 
 

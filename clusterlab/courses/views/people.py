@@ -157,7 +157,7 @@ def remove_student(request: HttpRequest, staff: Staff, student_id: int) -> HttpR
             return redirect(_url(student))
         removal.remove_student(student)
         change_log.record(staff, change_log.REMOVED)
-        flash.add(request, gettext("The student and their work were removed."))
+        flash.add(request, gettext("The student’s data was permanently erased."))
     return redirect(f"{staff.course.url}/people")
 
 

@@ -13,7 +13,7 @@ from django.views.decorators.http import require_http_methods
 from clusterlab.accounts import visitors
 from clusterlab.accounts.rate_limits import TOO_MANY, TooManyAttempts, attempt, try_consume
 from clusterlab.courses import limits
-from clusterlab.courses.access import refusal_page, signed_in_students
+from clusterlab.courses.access import explain_departure, refusal_page, signed_in_students
 from clusterlab.courses.models import Course, Student
 from clusterlab.courses.roster import sign_in
 from clusterlab.courses.roster.enrollment import JoinForm
@@ -36,7 +36,8 @@ def sign_in_page(request: HttpRequest, secret: str) -> HttpResponse:
         return refusal_page(request, message, 404)
     course = student.course
     if student.dropped_at or course.deleted_at:
-        return render(request, "courses/former_student.html", {"former": student}, status=404)
+        context = {"message": explain_departure(student)}
+        return render(request, "courses/former_student.html", context, status=404)
     if sign_in.is_staff_browser(request, course.id):
         return _staff_page(request, course)
     current = signed_in_students(request).filter(course=course).first()

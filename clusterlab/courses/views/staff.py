@@ -41,6 +41,7 @@ def invite(request: HttpRequest, staff: Staff) -> HttpResponse:
             return _refuse(request, staff, message)
         expires_at = dates.now() + timedelta(days=limits.INVITATION_DAYS)
         invitations.create(role=role, expires_at=expires_at)
+        change_log.record(staff, change_log.STAFF_INVITED, after=role)
     return redirect(f"{staff.course.url}/people#staff")
 
 
@@ -93,9 +94,10 @@ def _set_role(request: HttpRequest, staff: Staff, staff_id: int, role: str | Non
         if role is None:
             member.delete()
             change_log.record(staff, change_log.STAFF_REMOVED, subject=member.name[:200])
-        else:
+        elif member.role != role:
             member.role = role
             member.save(update_fields=["role"])
+            change_log.record(staff, change_log.STAFF_ROLE, after=role, subject=member.name[:200])
     if role is None and staff_id == staff.pk:
         flash.add(request, gettext("You’ve left “%(title)s”.") % {"title": course.title})
         return redirect("courses")

@@ -103,3 +103,17 @@ def test_a_dropped_student_keeps_their_id_and_records_until_they_are_erased():
     assert Attempt.objects.exists()
     scene.post("people/{student}/remove")
     assert not course.all_students.exists() and not Attempt.objects.exists()
+
+
+@pytest.mark.parametrize(
+    ("name", "reason"), [("student", "no longer enrolled"), ("course", "course was deleted")]
+)
+def test_open_homework_says_why_it_has_closed(name, reason):
+    scene = Scene()
+    url = f"/tasks/attempts/{scene.attempt.id}/1"
+    scene.post(REMOVALS[name][0])
+
+    page = scene.browser.get(url)
+
+    assert page.status_code == 404 and reason in page.text
+    assert reason not in Client().get(url).text

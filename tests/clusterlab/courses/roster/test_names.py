@@ -50,7 +50,7 @@ def test_a_removal_is_logged_without_the_name():
     student, client = enroll(course, "Student 01", "id-001")[0], staff_client(course)
     for _ in range(2):
         client.post(f"{course.url}/people/{student.pk}/remove")
-    assert client.get(f"{course.url}/log").text.count("removed a student from the course") == 1
+    assert client.get(f"{course.url}/log").text.count("permanently erased a student’s data") == 1
     stored = str(course.changes.values().get())
     assert student.name not in stored
     assert student.school_id not in stored

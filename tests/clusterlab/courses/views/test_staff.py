@@ -120,3 +120,16 @@ def test_another_courses_staff_is_out_of_reach(course, instructor):
     instructor.post(f"{course.url}/staff/{other.staff.latest('id').pk}/remove")
     instructor.post(f"{course.url}/staff/invitations/{other.invitations.get().pk}/revoke")
     assert (other.staff.count(), other.invitations.count()) == (2, 1)
+
+
+def test_the_log_shows_how_long_someone_had_which_role(course, instructor, client):
+    client.post(invite(instructor, course), ACCOUNT)
+    member = course.staff.get(role=ASSISTANT)
+    for _ in range(2):
+        instructor.post(f"{course.url}/staff/{member.pk}/role", {"role": INSTRUCTOR})
+
+    log = instructor.get(f"{course.url}/log").text
+
+    assert "created an invitation with the role Teaching assistant" in log
+    assert "colleague joined the staff with the role Teaching assistant" in log
+    assert log.count("changed colleague’s role to Instructor") == 1
