@@ -225,3 +225,15 @@ def test_the_log_describes_every_action(course, monkeypatch):
     assert "grade for “Homework” from 7.5 to 0." in page
     assert "marked {author} as absent from “Homework”." in page
     assert "from (none) to Wed, Mar 4, 2020, 11:59 PM." in read(client, f"{course.url}/log?page=2")
+
+
+def test_a_students_page_agrees_with_the_gradebook(course):
+    student, client = enroll(course)[0], staff_client(course)
+    assign(course, due_in_days=-1, title="Week 1")
+    submit(student, assign(course, title="Week 2"), 0.6)
+    student.submissions.update(is_finished=False)
+
+    page = read(client, f"{course.url}/people/{student.pk}")
+
+    assert table(client, course.url)[0][1:] == ["missing", "6 so far", "0%"]
+    assert "Week 1 Missing 0 / 10 Week 2 In progress · not in the total yet 6 / 10" in page
