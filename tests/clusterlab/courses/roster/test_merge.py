@@ -8,7 +8,7 @@ from django.test import Client
 from clusterlab.courses import dates
 from clusterlab.courses.assignments import assigned_work
 from clusterlab.courses.grades import scoring
-from clusterlab.courses.models import EXAM, Meeting, Student
+from clusterlab.courses.models import EXAM, LESSONS, Meeting, Student
 from clusterlab.practice import attempts
 from clusterlab.practice.actions import Refusal
 from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
@@ -136,3 +136,19 @@ def test_the_preview_warns_of_a_drop_an_override_and_a_lost_retake(pair):
     assert all(each in page for each in ("stays dropped", "has an override", "unused retake"))
     pair.send()
     assert Student.objects.get().dropped_at
+
+
+def test_a_merge_keeps_the_earlier_time_of_each_project_milestone(pair):
+    project = assign(pair.course, LESSONS, ["project"], -1, weights={"project": 4}, points=4)
+    due = project.due_at.timestamp()
+    early, late = due - 60, due + 60
+    pair.kept.lesson_records.create(lesson="project", milestones={"1": early, "2": late})
+    pair.duplicate.lesson_records.create(
+        lesson="project", milestones={"1": late, "2": early, "3": early}
+    )
+    assert scoring.load_grade(pair.kept, project).points == 1
+
+    pair.send()
+
+    assert pair.kept.lesson_records.get().milestones == dict.fromkeys("123", early)
+    assert scoring.load_grade(pair.kept, project).points == 3
