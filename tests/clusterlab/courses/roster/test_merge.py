@@ -139,7 +139,8 @@ def test_the_preview_warns_of_a_drop_an_override_and_a_lost_retake(pair):
 
 
 def test_a_merge_keeps_the_earlier_time_of_each_project_milestone(pair):
-    project = assign(pair.course, LESSONS, ["project"], -1, weights={"project": 4}, points=4)
+    rules = {"weights": {"project": 4}, "points": 4, "accepts_late": False}
+    project = assign(pair.course, LESSONS, ["project"], -1, **rules)
     due = project.due_at.timestamp()
     early, late = due - 60, due + 60
     pair.kept.lesson_records.create(lesson="project", milestones={"1": early, "2": late})
