@@ -32,6 +32,6 @@ def record_edit(staff: Staff, stored: Assignment, assignment: Assignment) -> Non
         before, after = getattr(stored, field), getattr(assignment, field)
         if before != after:
             change_log.record(staff, action, before, after, assignment=assignment)
-    if stored.category != assignment.category:
-        before, after = map(categories.category_of, (stored, assignment))
+    before, after = map(categories.category_of, (stored, assignment))
+    if stored.category != assignment.category and before != after:
         change_log.record(staff, change_log.CATEGORY, before, after, assignment=assignment)

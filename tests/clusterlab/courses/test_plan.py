@@ -285,7 +285,9 @@ def test_the_category_follows_the_type_unless_one_is_chosen(plan: Planner) -> No
         plan.client.post(f"{plan.url}/{work.pk}", quiz | edits)
         work.refresh_from_db()
         assert categories.category_of(work) == expected
-    assert "from Quizzes to Homework" in plan.client.get(f"{plan.course.url}/log").text
+    plan.client.post(f"{plan.url}/{work.pk}", quiz | {"kind": TASKS, "category": TASKS})
+    log = plan.client.get(f"{plan.course.url}/log").text
+    assert "from Quizzes to Homework" in log and "from Homework to Homework" not in log
 
 
 @pytest.mark.parametrize(
