@@ -32,14 +32,18 @@ class AssignedWork:
 
     def may_open(self, request: HttpRequest) -> bool:
         """Return whether this browser is signed in as the student."""
-        if self.assignment.deleted_at:
-            return False
-        return bool(access.signed_in_students(request).filter(pk=self.student.pk).exists())
+        return not self.assignment.deleted_at and self._is_signed_in(request)
 
     def explain_refusal(self, request: HttpRequest) -> str:
         """Return why this browser can no longer open the attempt, or "" if there's nothing to say."""
-        former = access.former_student(request, self.assignment.course_id)
-        return access.explain_departure(former) if former else ""
+        if former := access.former_student(request, self.assignment.course_id):
+            return access.explain_departure(former)
+        if self.assignment.deleted_at and self._is_signed_in(request):
+            return str(gettext("Your instructor removed this assignment. Your work is saved."))
+        return ""
+
+    def _is_signed_in(self, request: HttpRequest) -> bool:
+        return bool(access.signed_in_students(request).filter(pk=self.student.pk).exists())
 
     def is_on_another_device(self, request: HttpRequest) -> bool:
         """Return whether the attempt is limited to one browser, which isn't this one."""

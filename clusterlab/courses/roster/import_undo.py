@@ -33,6 +33,12 @@ def undoable(course: Course) -> RosterImport | None:
     return found
 
 
+def list_added(record: RosterImport) -> list[str]:
+    """Return the names of the students that an import added."""
+    added = record.rows.filter(before__isnull=True).order_by("pk")
+    return list(added.values_list("student__name", flat=True))
+
+
 def forget_expired() -> None:
     """Delete the old details that are no longer needed."""
     ImportedRow.objects.filter(roster_import__at__lte=_cutoff()).delete()

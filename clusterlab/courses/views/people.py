@@ -42,7 +42,8 @@ def people(request: HttpRequest, staff: Staff) -> HttpResponse:
     if staff.is_instructor:
         link = absolute_url(request, f"/enroll/{staff.course.join_secret}")
         context["join_link"] = link
-        context["last_import"] = import_undo.undoable(staff.course)
+        context["last_import"] = last = import_undo.undoable(staff.course)
+        context["imported_names"] = import_undo.list_added(last) if last else []
         if join_url.site_url(request):
             context["qr_code"] = join_url.render_qr_code(link)
         else:

@@ -55,7 +55,10 @@ function watch(form: HTMLFormElement) {
   addEventListener("beforeunload", (event) => {
     if (!isSaving && ("rejected" in form.dataset || fields.some(isEdited))) event.preventDefault();
   });
-  form.querySelector<Field>("[aria-invalid]")?.focus();
+  const invalid = form.querySelector<Field>("[aria-invalid]");
+  invalid?.focus();
+  // Its error is below it, where the Save bar could cover it.
+  invalid?.scrollIntoView({ block: "center" });
   showShares(form);
 }
 

@@ -106,7 +106,12 @@ def test_a_dropped_student_keeps_their_id_and_records_until_they_are_erased():
 
 
 @pytest.mark.parametrize(
-    ("name", "reason"), [("student", "no longer enrolled"), ("course", "course was deleted")]
+    ("name", "reason"),
+    [
+        ("student", "no longer enrolled"),
+        ("assignment", "removed this assignment"),
+        ("course", "course was deleted"),
+    ],
 )
 def test_open_homework_says_why_it_has_closed(name, reason):
     scene = Scene()

@@ -37,6 +37,7 @@ def test_imports_are_logged_and_undone_one_at_a_time(site, monkeypatch):
         site.run("Name,ID,Email\nZoe,1,\nBo,2,bo@x.edu\nStranger,3,\nOther,4,\nThird,5,")
     wrong = offered(site)
 
+    assert "Added: Stranger; Other; Third" in site.client.get(f"{site.course.url}/people").text
     assert "3 removed, 2 restored" in undo(site)
     assert "already undone" in undo(site, wrong)
 
