@@ -1,6 +1,7 @@
 """The required check that every task from a lab gets: whatever worked at the start still works."""
 
 import json
+import re
 from typing import NamedTuple
 
 from django.utils.translation import gettext
@@ -20,6 +21,7 @@ from simulation.lab.conditions.expressions import ExpressionError
 from simulation.scenarios.runner import Runner
 
 NAME = "still-works"
+TAG_OR_DIGEST = re.compile(r"[:@][^/]*$")
 
 
 class Part(NamedTuple):
@@ -28,7 +30,9 @@ class Part(NamedTuple):
     name: str
     condition: str
     pods: int = 0
-    """How many ready pods an app needs, if that's more than one."""
+    """How many ready pods an app needs."""
+    repositories: frozenset[str] = frozenset()
+    """The images that an app's pods run, without their tags."""
 
 
 def find_working(sandbox: Runner) -> list[Part]:
@@ -40,11 +44,12 @@ def find_working(sandbox: Runner) -> list[Part]:
     }
     for app in tested_workloads(world):
         key = app.namespace, app.obj.metadata.name
-        ready = f'pods("{short_name(*key)}").filter(p, p.ready && p.running).size()'
+        name = short_name(*key)
+        repositories = _running_repositories(sandbox, name)
         # The cluster decides how many pods these have.
         if wanted_pods(app) > 1 and key not in scaled and app.kind != "DaemonSet":
-            parts.append(Part(short_name(*key), f"{ready} >= {wanted_pods(app)}", wanted_pods(app)))
-        parts.append(Part(short_name(*key), f"{ready} > 0"))
+            parts.append(_app_part(name, wanted_pods(app), repositories))
+        parts.append(_app_part(name, 1, repositories))
     for url in list_routes(world):
         try:
             parts.append(Part(url, write_check(Pick(ANSWERS, url=url)).fields["expect"]))
@@ -59,6 +64,9 @@ def write_requirement(at_start: list[Part], solved: Runner) -> WrittenCheck | No
     """Return a check of the parts that the solution leaves working, or None if there are none."""
     kept: dict[str, Part] = {}
     for part in at_start:
+        if part.pods:
+            repositories = part.repositories | _running_repositories(solved, part.name)
+            part = _app_part(part.name, part.pods, repositories)
         if len(kept) < limits.STILL_WORKING_MAX and _holds(solved, part.condition):
             kept.setdefault(part.name, part)
     parts = list(kept.values())
@@ -68,21 +76,33 @@ def write_requirement(at_start: list[Part], solved: Runner) -> WrittenCheck | No
     if not parts:
         return None
     broken = ", ".join(f'{each.condition} ? "" : {json.dumps(each.name)}' for each in parts)
-    names = [
-        gettext("`{app}` ({count} pods)").format(app=each.name, count=each.pods)
-        if each.pods
-        else f"`{each.name}`"
-        for each in parts
-    ]
     fields = {
         "expect": " && ".join(each.condition for each in parts),
         "within": "5m",
         "values": {"broken": f"[{broken}]"},
     }
-    expected = gettext("What worked at the start still works: {names}.")
     return WrittenCheck(
-        fields, expected.format(names=", ".join(names)), gettext("No longer working: {broken}.")
+        fields,
+        gettext(
+            "Don’t break, scale down or replace anything that the task doesn’t ask you to change."
+        ),
+        gettext("Broken, scaled down or replaced: {broken}."),
     )
+
+
+def _app_part(name: str, pods: int, repositories: frozenset[str]) -> Part:
+    """Any version of an app's image passes, but another app's image doesn't."""
+    images = " || ".join(f"p.image.contains({json.dumps(each)})" for each in sorted(repositories))
+    ready = f'pods("{name}").filter(p, p.ready && p.running && ({images or "false"}))'
+    return Part(name, f"{ready}.size() >= {pods}", pods, repositories)
+
+
+def _running_repositories(sandbox: Runner, app: str) -> frozenset[str]:
+    try:
+        images = sandbox.value(f'pods("{app}").filter(p, p.ready && p.running).map(p, p.image)')
+    except ExpressionError:
+        return frozenset()
+    return frozenset(TAG_OR_DIGEST.sub("", each) for each in images)
 
 
 def _holds(sandbox: Runner, condition: str) -> bool:

@@ -49,7 +49,14 @@ def list_options(start: Snapshot, solved: Snapshot | None = None) -> dict[str, A
 
     for app in apps:
         app["is_ready"] = _passes(before, Pick(READY, app=app["name"], count=app["count"]))
-    found = (next(filter(suits, each), None) for each in _candidates(apps, routes, services))
+    start_apps = (
+        _describe(before.lab.world, each)
+        for each in user_workloads(before.lab.world)
+        if not is_batch(each)
+    )
+    start_images = {app["name"]: app["image"] for app in start_apps}
+    candidates = _candidates(apps, start_images, routes, services)
+    found = (next(filter(suits, each), None) for each in candidates)
     fields = list_changed_fields(before, after) if after else []
     # A check of behavior accepts more solutions, so fields are the last resort.
     suggested = [tighten(each) for each in found if each] or [each[0] for each in fields]
@@ -87,12 +94,14 @@ def list_routes(world: World) -> list[str]:
 
 
 def _candidates(
-    apps: list[dict[str, Any]], routes: list[str], services: list[str]
+    apps: list[dict[str, Any]], start_images: dict[str, str], routes: list[str], services: list[str]
 ) -> Iterator[list[Pick]]:
     """Yield groups of similar checks, of which at most one is suggested."""
     for app in apps:
-        name, count = app["name"], app["count"]
-        yield [Pick(READY, app=name, count=count, image=each) for each in ("", app["image"])]
+        name, count, image = app["name"], app["count"], app["image"]
+        # If the solution chose the image, a student mustn't pass with any image that starts.
+        images = ("", image) if start_images.get(name) == image else (image, "")
+        yield [Pick(READY, app=name, count=count, image=each) for each in images]
     urls = [Pick(ANSWERS, url=each) for each in routes]
     yield urls + [Pick(ANSWERS, app=a["name"], url=url) for url in _urls(services) for a in apps]
     for service in services:

@@ -164,7 +164,8 @@ def _answers(pick: Pick) -> WrittenCheck:
         _require(NAME, pick.served_by, "web")
         expect += f' && {request}.pod in pods("{pick.served_by}").map(p, p.name)'
         expected += " " + gettext("The response comes from `{app}`.").format(app=pick.served_by)
-        values["pod"], found = f"{request}.pod", f"{found} {gettext('Pod: {pod}')}"
+        values["pod"] = f"{request}.pod"
+        found += " " + gettext("Pods that answered: {pod}.")
     return WrittenCheck({"expect": expect, "holds": "10s", "values": values}, expected, found)
 
 

@@ -70,6 +70,19 @@ def test_breaking_what_worked_at_the_start_earns_nothing():
         assert points(author, fix, f"kubectl {damage}") == 0
 
 
+def test_another_apps_image_does_not_repair_an_app():
+    fix, swap = (
+        "kubectl rollout undo deployment/web",
+        "kubectl set image deployment/web *=httpd:2.4",
+    )
+    author = Author().record([*WEB, "kubectl set image deployment/web *=nginx:nope"], [fix])
+    (pick,) = author.options()["suggested"]
+    assert pick["image"] == "nginx:1.27"
+    assert author.finish(pick | {"image": ""})["problems"] == []
+    assert points(author, swap) == 0
+    assert points(author, "kubectl set image deployment/web *=nginx:1.26") == 2
+
+
 def test_what_the_solution_removes_does_not_have_to_keep_working():
     setup = [*WEB, "kubectl run old --image=nginx:1.27"]
     author = Author().record(setup, [SCALE, "kubectl delete pod old"])
