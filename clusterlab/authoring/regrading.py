@@ -24,6 +24,12 @@ def regradable() -> QuerySet[AttemptTask]:
     return AttemptTask.objects.filter(counts, cutoff=None, work__final__isnull=False)
 
 
+def has_old_checks(row: AttemptTask) -> bool:
+    """Return whether a row's task has been given other checks since the row was graded."""
+    current = find_task(row.name, row.task.seed, row.task.variables)
+    return current is not None and current.definition.checks != row.task.definition.checks
+
+
 def grade_again(row: AttemptTask) -> tuple[Task, Grade]:
     """Return a row's task with the current checks, and the grade that its saved work gets."""
     current = find_task(row.name, row.task.seed, row.task.variables)
@@ -45,6 +51,7 @@ def save(row: AttemptTask, task: Task, result: Grade) -> None:
         points=result.points,
         max_points=task.points,
         status=GRADED,
+        is_regraded=row.is_regraded or task.definition.checks != row.task.definition.checks,
         # A worker may be retrying this task with the old checks.
         revision=F("revision") + 1,
         grade_at=None,
@@ -72,4 +79,8 @@ def _with_checks(task: Task, current: Task) -> Task:
     if is_authored(task.name):
         # "Survives a failure" keeps its app there.
         definition = replace(definition, chaos=current.definition.chaos)
+        # The requirements restate the checks. The paragraphs describe the start, which stays as it was.
+        for language, text in texts.items():
+            section = replace(text.task, items=current.texts[language].task.items)
+            texts[language] = replace(text, task=section)
     return replace(task, definition=definition, texts=texts, files=task.files | files)

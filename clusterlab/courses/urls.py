@@ -73,6 +73,7 @@ urlpatterns = [
     path(f"{STAFF}/assignments/<int:exam_id>/live", live_exam.show_exam),
     path(f"{STAFF}/assignments/<int:exam_id>/time", live_exam.add_time),
     path(f"{STAFF}/assignments/<int:exam_id>/admit", live_exam.admit),
+    path(f"{STAFF}/assignments/<int:exam_id>/room-code", live_exam.change_room_code),
     path(f"{STAFF}/assignments/<int:exam_id>/reopen", live_exam.reopen),
     # Grades.
     path(STAFF, gradebook.gradebook, name="course-grades"),

@@ -26,7 +26,12 @@ from clusterlab.labs.base_consumer import SequentialConsumer
 from clusterlab.labs.close_codes import ACK_TIMEOUT, BACKEND_UNAVAILABLE, MOVED, NOT_FOUND
 from clusterlab.labs.example_downloads import attach_downloads
 from clusterlab.labs.hub import LabFeed, get_hub
-from clusterlab.labs.protocol import build_host_message, message_bucket, parse_frame
+from clusterlab.labs.protocol import (
+    build_host_message,
+    check_terminal_only,
+    message_bucket,
+    parse_frame,
+)
 from clusterlab.labs.threads import in_thread
 from clusterlab.labs.wire import DirectWriter, OutgoingMessage, text_message
 from clusterlab.runtime.failover.ownership import stop_reason
@@ -50,6 +55,12 @@ def find_link(lab: str, secret: str) -> Link | None:
         with contextlib.suppress(DatabaseError):
             record_visit(link.lab_id)
     return link
+
+
+@in_thread
+def is_terminal_only(link: Link) -> bool:
+    """Return whether a lab's owner has to make changes in the terminal or the editor."""
+    return any(reply for _, reply in check_terminal_only.send(Link, link=link))
 
 
 class LabConsumer(SequentialConsumer):
@@ -92,6 +103,9 @@ class LabConsumer(SequentialConsumer):
         await self.accept()
         try:
             link = await find_link(self.lab, query.get("k", [""])[0])
+            self.is_terminal_only = bool(
+                link and link.role == Link.OWNER and await is_terminal_only(link)
+            )
         except DatabaseError as problem:
             log.warning("Closing a lab socket because the database is unavailable: %s", problem)
             await self.close(BACKEND_UNAVAILABLE)
@@ -164,7 +178,7 @@ class LabConsumer(SequentialConsumer):
         if "restart" in message:
             await self._restart(id)
             return
-        wish = build_host_message(message, self.role, self.actor, self.name)
+        wish = build_host_message(message, self.role, self.actor, self.name, self.is_terminal_only)
         if wish.kind == "command":
             wish = replace(wish, body=await attach_downloads(wish.body))
         if wish.kind != "query":

@@ -3,16 +3,20 @@
 from typing import Any
 
 import msgspec
+from django.dispatch import Signal
 
 from clusterlab.labs import examinee, limits
 from clusterlab.runtime.messaging.mailbox import Message
 from clusterlab.runtime.models import Link
 from clusterlab.runtime.token_bucket import TokenBucket
 from simulation.kernel.reasons import Refused
+from simulation.lab.commands import BUTTONS
 
 MAY_COMMAND = (Link.OWNER, Link.OPERATOR, Link.EXAMINEE)
 WITH_FILES = ("kubectl", "apply", "mirror", "save-file")
 """Messages that carry manifests."""
+check_terminal_only = Signal()
+"""Sent with an owner's `link`. A receiver returns True if the lab refuses the buttons that stand in for kubectl."""
 
 
 def parse_frame(text: str | None, raw: bytes | None) -> dict[str, Any]:
@@ -50,11 +54,15 @@ def _has_nul(message: Any) -> bool:
     return False
 
 
-def build_host_message(message: dict[str, Any], role: str, actor: str, socket: str) -> Message:
+def build_host_message(
+    message: dict[str, Any], role: str, actor: str, socket: str, is_terminal_only: bool = False
+) -> Message:
     """Convert a client's message into one for the lab's host. Raise Refused if it's forbidden or malformed."""
     converted = _convert(message, role, actor, socket)
     if role == Link.EXAMINEE:
         examinee.check_allowed(converted)
+    if is_terminal_only and converted.kind == "command" and converted.body["do"] in BUTTONS:
+        raise Refused("homework-terminal-only")
     return converted
 
 

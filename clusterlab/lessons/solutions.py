@@ -14,6 +14,8 @@ check_withheld = Signal()
 
 A receiver returns a reason for each task name. An empty reason allows the solution.
 """
+check_on_exam = Signal()
+"""Sent with a `task` name. A receiver returns True if a running exam withholds that task's hints."""
 
 
 def why_withheld(person_id: int, task: Task, lesson: Lesson | None = None) -> str:
@@ -29,6 +31,14 @@ def why_each_withheld(person_id: int, tasks: list[Task]) -> list[str]:
     lessons = challenge_tasks()
     reasons = _course_reasons(person_id, {task.name: lessons.get(task.name, []) for task in tasks})
     return [_site_reason(task) or reasons.get(task.name, "") for task in tasks]
+
+
+def why_hints_withheld(task: Task, lesson: Lesson | None = None) -> str:
+    """Return why nobody can see a task's hints now, or "" if they can. Pass `lesson` for a challenge."""
+    name = _shared_task(lesson) if lesson else task.name
+    if name and any(reply for _, reply in check_on_exam.send(None, task=name)):
+        return str(gettext("This task’s hints aren’t available right now. Try again later."))
+    return ""
 
 
 def public_solutions(tasks: dict[str, Task]) -> set[str]:

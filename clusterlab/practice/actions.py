@@ -14,6 +14,7 @@ from clusterlab import clock
 from clusterlab.accounts.models import Person
 from clusterlab.accounts.rate_limits import TOO_MANY, try_consume, try_consume_as
 from clusterlab.labs.threads import serialize_writes
+from clusterlab.lessons import solutions
 from clusterlab.practice import attempts, check_limit, coursework, grading, limits, task_labs
 from clusterlab.practice.models import PRACTICE, Attempt, AttemptTask
 from clusterlab.runtime.failover.ownership import has_capacity
@@ -35,6 +36,8 @@ class Action(msgspec.Struct):
     on: bool = True
     line: str = ""
     file: str | None = None
+    is_button: bool = False
+    """A button or a form ran the command."""
     is_automatic: bool = False
     """The page sent this check on its own, which it can do until it learns of a new limit."""
 
@@ -91,6 +94,8 @@ def apply_action(request: HttpRequest, attempt: Attempt, number: int, action: Ac
             row.is_flagged = action.on
             row.save(update_fields=("is_flagged",))
         elif action.do == "hint":
+            if reason := solutions.why_hints_withheld(row.task):
+                raise Refusal(reason, 403)
             hints = check_limit.list_hints(row, coursework.hooks.find(attempt))
             row.hints = min(row.hints + 1, len(hints))
             row.save(update_fields=("hints",))
@@ -149,7 +154,10 @@ def _record_command(row: AttemptTask, action: Action) -> None:
     line = action.line.replace("\0", "")[: limits.RECORDED_LINE_CHARACTERS_MAX]
     file = (action.file or "").replace("\0", "")[: limits.RECORDED_FILE_CHARACTERS_MAX]
     at = int(clock.time() - (row.opened_at or clock.time()))
-    kept = [*row.commands, {"at": at, "line": line, "file": file}][-limits.RECORDED_COMMANDS_MAX :]
+    entry = {"at": at, "line": line, "file": file} | (
+        {"is_button": True} if action.is_button else {}
+    )
+    kept = [*row.commands, entry][-limits.RECORDED_COMMANDS_MAX :]
     while sum(len(each["line"] + each["file"]) for each in kept) > limits.RECORDED_CHARACTERS_MAX:
         del kept[0]
     row.commands = kept

@@ -207,6 +207,8 @@ def state(attempt_task: AttemptTask, language: str) -> dict[str, Any]:
         cost = describe_cost(row.task, grade) if has_help else None
         credit = assigned.describe_credit(row) if assigned else ""
         withheld = solutions.why_withheld(attempt.person_id, row.task) if has_help else ""
+        # An exam that withholds the hints always withholds the solution too.
+        hints_withheld = withheld and solutions.why_hints_withheld(row.task)
         attempts_note = assigned.describe_attempts(row.name) if assigned else ""
         if row.status == FAILED and row.graded_seq is None:
             lab_error = gettext(
@@ -236,12 +238,17 @@ def state(attempt_task: AttemptTask, language: str) -> dict[str, Any]:
         ),
         "lab": link and {"id": link.lab_id, "ws": f"/ws/lab/{link.lab_id}?k={link.secret}"},
         "lab_error": lab_error,
-        "hints": hints[: row.hints],
+        "hints": [] if hints_withheld else hints[: row.hints],
+        "hints_withheld": hints_withheld,
         "hints_left": len(hints[row.hints :]),
         "is_checking": shows_grading and row.status == PENDING,
         "checks_left": checks_left,
         "check_error": check_error,
         "checks": describe_checks(row.task, grade, language) if has_help else [],
+        # A regrade can change the requirements while the page is open.
+        "requirements": row.task.texts[language].task.items
+        if has_help and row.is_regraded
+        else None,
         "points": grade and grade.points,
         "max_points": row.max_points,
         "credit": credit,

@@ -4,9 +4,11 @@ Unchecked work is still graded in the background, so that it's on time. That gra
 or the work is due. Each one replaces the last, or a student could earn the points by trying every answer in turn.
 """
 
+from django.dispatch import receiver
 from django.utils.translation import get_language, gettext
 
 from clusterlab.content.texts import Text
+from clusterlab.labs.protocol import check_terminal_only
 from clusterlab.practice import coursework, snapshots
 from clusterlab.practice.models import AttemptTask
 from clusterlab.runtime.models import Link
@@ -26,6 +28,13 @@ def list_hints(row: AttemptTask, assigned: coursework.Assigned | None) -> list[T
         return hints
     last = gettext("The Inspector and the Apps view now explain any problems that they find.")
     return [*hints, [["text", last]]]
+
+
+@receiver(check_terminal_only)
+def has_limit(link: Link, **_: object) -> bool:
+    """Return whether a link opens homework with a limit, where no button makes changes for the student."""
+    row = link.attempt_tasks.filter(attempt__finished_at=None).defer("variant", "commands").first()
+    return row is not None and checks_left(row, coursework.hooks.find(row.attempt)) is not None
 
 
 def may_run_chaos_test(link: Link) -> bool:

@@ -109,7 +109,10 @@ class AttemptTask(models.Model):
     solution_rereads = models.JSONField(default=list, db_default=[])
     """The Unix times at which they were shown it again."""
     commands = models.JSONField(default=list)
-    """What the learner did: {"at": seconds since the lab opened, "line": text, "file": applied text or ""}."""
+    """What the learner did: {"at": seconds since the lab opened, "line": text, "file": applied text or ""}.
+
+    A button's entry also has "is_button".
+    """
     status = models.CharField(max_length=10, default=UNOPENED)
     result = models.JSONField(null=True)
     """The latest grade."""
@@ -119,6 +122,8 @@ class AttemptTask(models.Model):
     """How many checks the learner has asked for while checks were limited."""
     checked_result = models.JSONField(null=True)
     """The grade from the last of those checks."""
+    is_regraded = models.BooleanField(default=False, db_default=False)
+    """A regrade has changed the checks since the attempt started."""
     points = models.IntegerField(null=True)
     max_points = models.IntegerField()
     revision = models.IntegerField(default=0)

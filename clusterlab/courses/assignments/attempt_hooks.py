@@ -71,7 +71,12 @@ class AssignedWork:
         return is_waiting and (row.requested_at or 0) <= self._deadline() < clock.time()
 
     def describe_credit(self, row: AttemptTask) -> str:
-        """Return a sentence about what a homework task has earned."""
+        """Return a sentence about what a homework task has earned, and say if it was regraded."""
+        note = gettext("This task’s checks were corrected, and your work was regraded.")
+        earned = self._describe_earned(row)
+        return f"{note} {earned}" if row.is_regraded else earned
+
+    def _describe_earned(self, row: AttemptTask) -> str:
         assignment, scores = self.assignment, self.submission.scores.get(row.name)
         if row.name not in assignment.items:
             return gettext("This task is no longer part of the assignment.")

@@ -32,6 +32,8 @@ class Item(NamedTuple):
     """A built-in lesson's number."""
     level: str = ""
     summary: str = ""
+    is_copy: bool = False
+    """A private task that has a public task's title."""
 
 
 def catalog(
@@ -43,9 +45,11 @@ def catalog(
     """
     if kind == LESSONS:
         return {name: _lesson_item(lesson) for name, lesson in all_lessons().items()}
-    private = private_tasks.available(course, assigned)
-    tasks = [*private, *sorted(all_tasks().values(), key=_task_order)]
-    return {task.name: _task_item(task) for task in tasks}
+    public = [_task_item(task) for task in sorted(all_tasks().values(), key=_task_order)]
+    titles = {item.title for item in public}
+    private = map(_task_item, private_tasks.available(course, assigned))
+    marked = [item._replace(is_copy=item.title in titles) for item in private]
+    return {item.name: item for item in (*marked, *public)}
 
 
 def missing_item(name: str, weight: int = 1) -> Item:

@@ -44,7 +44,9 @@ def form_fields() -> dict[str, forms.Field]:
             gettext("Checks per attempt"),
             1,
             limits.CHECKS_MAX,
-            gettext("Leave blank to show results after every change, which lets students guess."),
+            gettext(
+                "With a limit, students make changes in the terminal and the editor. Leave blank to allow buttons too and show results after every change, which lets students guess."
+            ),
         ),
         "hides_solutions": forms.BooleanField(label=gettext("Hide solutions"), required=False),
         "room_code": with_error(

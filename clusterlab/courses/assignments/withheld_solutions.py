@@ -2,13 +2,13 @@
 
 Homework and lessons withhold theirs from each student until that student's due date, wherever the task appears.
 An open exam withholds every task's solution from the students who have yet to take it, since withholding only its
-own would reveal its tasks. While someone is taking it, it also withholds its own from everyone, because a student
-can open a private window.
+own would reveal its tasks. While someone is taking it, it also withholds its own solutions and hints from everyone,
+because a student can open a private window.
 """
 
 from datetime import datetime
 
-from django.db.models import Exists, OuterRef, Q, Subquery
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 from django.dispatch import receiver
 from django.utils.translation import gettext
 
@@ -24,7 +24,7 @@ from clusterlab.courses.models import (
     Student,
     Submission,
 )
-from clusterlab.lessons.solutions import check_withheld
+from clusterlab.lessons.solutions import check_on_exam, check_withheld
 from clusterlab.practice.models import ON_THE_CLOCK, Attempt
 
 
@@ -33,6 +33,19 @@ def explain(person_id: int, tasks: dict[str, list[str]], **_: object) -> dict[st
     """Return, for each task, why an assignment withholds its solution from a person, or ""."""
     assignments = _load_assignments(person_id)
     return {task: _reason(assignments, person_id, task, lessons) for task, lessons in tasks.items()}
+
+
+@receiver(check_on_exam)
+def is_on_running_exam(task: str, **_: object) -> bool:
+    """Return whether someone is taking an exam that hides its solutions, and that has a task or a copy of it."""
+    exams = Assignment.active.filter(hides_solutions=True, pk__in=_running_exam_ids())
+    names = {name for items in exams.values_list("items", flat=True) for name in items}
+    return bool(names) and not names.isdisjoint(private_tasks.with_copies(task))
+
+
+def _running_exam_ids() -> QuerySet[Attempt]:
+    running = Attempt.objects.filter(ON_THE_CLOCK, assigned__isnull=False)
+    return running.values("assigned__submission__assignment")
 
 
 def _reason(assignments: list[Assignment], person_id: int, task: str, lessons: list[str]) -> str:
@@ -57,10 +70,9 @@ def _load_assignments(person_id: int) -> list[Assignment]:
     """Return a person's assignments and all running exams, latest first. Workspaces poll, so it's one query."""
     cell = {"assignment": OuterRef("pk"), "student__person": person_id}
     adjustments = Adjustment.objects.filter(**cell)
-    running = Attempt.objects.filter(ON_THE_CLOCK, assigned__isnull=False)
     rows = Assignment.active.filter(hides_solutions=True).annotate(
         is_own=Q(course__in=Student.active.filter(person=person_id).values("course")),
-        is_running=Q(pk__in=running.values("assigned__submission__assignment")),
+        is_running=Q(pk__in=_running_exam_ids()),
         is_done=Exists(Submission.objects.filter(is_finished=True, **cell))
         | Exists(adjustments.filter(is_excused=True)),
         extended_to=Subquery(adjustments.values("due_at")),

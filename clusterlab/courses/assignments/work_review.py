@@ -116,12 +116,17 @@ def best_scores(student: Student, assignment: Assignment) -> list[tuple[str, flo
 
 def conduct(student: Student, assignment: Assignment) -> dict[str, Any]:
     """Return the hints, checks and solutions that a student used, and when their exam changed devices."""
+    fully_hinted = set()
     if assignment.kind == LESSONS:
         records = student.lesson_records.filter(lesson__in=assignment.items)
         hints = sum(each.hints for each in records)
         seen = [(each.solution_seen_at, each.lesson) for each in records if each.solution_seen_at]
     else:
         hints = sum(attempt_tasks(student, assignment).values_list("hints", flat=True))
+        for row in attempt_tasks(student, assignment).filter(hints__gt=0):
+            text = row.task.texts[get_language()]
+            if row.hints >= len(text.hints.items):
+                fully_hinted.add(text.title)
         views = flags.solution_views([student])
         seen = [(at, name) for name in assignment.items for at in views.get((student.pk, name), ())]
     catalog = content.catalog(assignment.kind, assigned=assignment.items)
@@ -131,6 +136,7 @@ def conduct(student: Student, assignment: Assignment) -> dict[str, Any]:
     flagged = flags.load_flags([student], [assignment]).get((student.pk, assignment.pk), ())
     return {
         "hints": hints,
+        "fully_hinted": sorted(fully_hinted),
         "checks": sum(attempt_tasks(student, assignment).values_list("checks_used", flat=True)),
         "solutions": [
             (at, catalog[name].title if name in catalog else name) for at, name in sorted(seen)

@@ -3,6 +3,7 @@
 import logging
 
 from django.db import transaction
+from django.db.models import Min, QuerySet
 
 from clusterlab.authoring import regrading
 from clusterlab.courses import change_log
@@ -11,6 +12,7 @@ from clusterlab.courses.models import Assignment, Staff, Submission
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import GRADING
 from clusterlab.jobs.worker import OUTAGES
+from clusterlab.practice.models import AttemptTask
 
 log = logging.getLogger(__name__)
 
@@ -18,15 +20,36 @@ log = logging.getLogger(__name__)
 @transaction.atomic
 def start(staff: Staff, assignment: Assignment) -> bool:
     """Queue the assignment's graded work behind new grades, and return whether it has any."""
-    rows = regrading.regradable().filter(
-        attempt__assigned__submission__assignment=assignment, name__in=assignment.items
-    )
-    pks = list(rows.values_list("pk", flat=True))
+    pks = list(_graded_work(assignment).values_list("pk", flat=True))
     for pk in pks:
         regrade_task.enqueue(pk, staff.pk, priority=2)
     if pks:
         change_log.record(staff, change_log.REGRADE, assignment=assignment)
     return bool(pks)
+
+
+def find_outdated(regraded: Assignment) -> list[Assignment]:
+    """Return the course's other assignments that graded one of an assignment's tasks with its old checks."""
+    outdated = []
+    for other in regraded.course.assignments.exclude(pk=regraded.pk):
+        if shared := set(other.items) & set(regraded.items):
+            # A task's first attempt has its oldest checks.
+            first = (
+                _graded_work(other)
+                .filter(name__in=shared)
+                .values("name")
+                .annotate(id_min=Min("pk"))
+            )
+            rows = AttemptTask.objects.filter(pk__in=[each["id_min"] for each in first.order_by()])
+            if any(map(regrading.has_old_checks, rows)):
+                outdated.append(other)
+    return outdated
+
+
+def _graded_work(assignment: Assignment) -> QuerySet[AttemptTask]:
+    return regrading.regradable().filter(
+        attempt__assigned__submission__assignment=assignment, name__in=assignment.items
+    )
 
 
 @job("courses.regrade", GRADING)

@@ -129,6 +129,12 @@ def release_results(request: HttpRequest, staff: Staff, exam_id: int) -> HttpRes
 def regrade_assignment(request: HttpRequest, staff: Staff, assignment_id: int) -> HttpResponse:
     """Grade an assignment's attempts again, with its tasks' current checks."""
     assignment = get_object_or_404(staff.course.assignments.exclude(kind=LESSONS), pk=assignment_id)
+    if outdated := regrades.find_outdated(assignment):
+        message = gettext(
+            "These assignments graded the same task with its old checks: %(titles)s. Edit each one, and select Regrade."
+        )
+        titles = ", ".join(f"“{each.title}”" for each in outdated)
+        flash.add(request, message % {"titles": titles}, is_error=True)
     if not regrades.start(staff, assignment):
         message = gettext("“%(title)s” has no graded work to regrade.")
         return _back_to_list(request, staff, message, assignment)

@@ -1,4 +1,4 @@
-"""The page on which staff follow an exam, add time, reopen it and admit students."""
+"""The page on which staff follow an exam, add time, reopen it, admit students and change its room code."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -13,6 +13,7 @@ from clusterlab.courses.access import for_instructors, for_staff
 from clusterlab.courses.assignments import exam_progress
 from clusterlab.courses.form_fields import number_field
 from clusterlab.courses.grades import scoring
+from clusterlab.courses.lifecycle.creation import new_room_code
 from clusterlab.courses.models import EXAM, Assignment, Staff
 from clusterlab.courses.views.pages import render_staff_page
 from clusterlab.practice.actions import Refusal
@@ -107,6 +108,19 @@ def admit(request: HttpRequest, staff: Staff, exam_id: int) -> HttpResponse:
                 student.save(update_fields=["is_self_enrolled"])
                 change_log.record(staff, change_log.ADMITTED, student=student)
     return _back(request, exam, gettext("Admitted. They can now start this course’s exams."))
+
+
+@for_instructors
+@require_POST
+def change_room_code(request: HttpRequest, staff: Staff, exam_id: int) -> HttpResponse:
+    """Replace the room code with a random one."""
+    exam = _find_exam(staff, exam_id)
+    before, exam.room_code = exam.room_code, new_room_code()
+    with transaction.atomic():
+        exam.save(update_fields=["room_code"])
+        change_log.record(staff, change_log.ROOM_CODE, before, exam.room_code, assignment=exam)
+    message = gettext("The old room code no longer works. Running exams continue.")
+    return _back(request, exam, message)
 
 
 def _find_exam(staff: Staff, exam_id: int) -> Assignment:

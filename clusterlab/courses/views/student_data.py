@@ -129,6 +129,7 @@ def _attempts(student: Student) -> list[dict[str, Any]]:
             "solution_rereads",
             "hints",
             "checks_used",
+            "is_regraded",
             "checked_result",
             "is_held",
             "commands",

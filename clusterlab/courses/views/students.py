@@ -75,6 +75,9 @@ def _assignment_page(
     row = student_summary.Row(assignment, scoring.load_grade(student, assignment), adjustment)
     submission = assignment.submissions.filter(student=student).first()
     context: dict[str, Any] = {"course": student.course, "assignment": assignment, "row": row}
+    context["is_regraded"] = (
+        submission and submission.attempts.filter(attempt__tasks__is_regraded=True).exists()
+    )
     if assignment.kind == LESSONS:
         context["lessons"] = lessons = _lessons(student, assignment)
         context["has_challenges"] = any(each["challenge"] for each in lessons)

@@ -37,7 +37,8 @@ def describe_challenge(run: Run, lesson: Lesson, language: str) -> dict[str, Any
         return _describe_broken(mistakes)
     text, view = task.texts[language], fill(lesson.structure.view_of(step), task)
     is_requested = attempt.saw_solution or attempt.has_passed
-    is_offered = is_requested or attempt.hints >= len(text.hints.items)
+    no_hints = solutions.why_hints_withheld(task, lesson)
+    is_offered = is_requested or no_hints or attempt.hints >= len(text.hints.items)
     withheld = solutions.why_withheld(run.person_id, task, lesson) if is_offered else ""
     solution = {
         "text": [*text.solution.text, *text.solution.items],
@@ -57,8 +58,8 @@ def describe_challenge(run: Run, lesson: Lesson, language: str) -> dict[str, Any
         "tests": attempt.tests,
         "is_unchanged": attempt.is_unchanged,
         "passed": attempt.has_passed,
-        "hints": text.hints.items[: attempt.hints],
-        "hint_count": len(text.hints.items),
+        "hints": [[["text", no_hints]]] if no_hints else text.hints.items[: attempt.hints],
+        "hint_count": 1 if no_hints else len(text.hints.items),
         "outcome": attempt.outcome,
         "solution": solution if is_requested and not withheld else None,
         "withheld": withheld,

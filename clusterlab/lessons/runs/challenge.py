@@ -71,6 +71,14 @@ def may_reveal(run: Run, lesson: Lesson) -> bool:
         return False
 
 
+def has_hints(run: Run, lesson: Lesson) -> bool:
+    """Return whether the learner can open a hint now."""
+    try:
+        return not solutions.why_hints_withheld(get_task(run, lesson), lesson)
+    except InvalidContent:
+        return False
+
+
 def fill_variables(part: Part, run: Run, lesson: Lesson) -> Part:
     """Fill a run's variant into a part of its lesson. A challenge that doesn't load leaves the part as it is."""
     try:

@@ -35,7 +35,7 @@ def apply_action(run: Run, lesson: Lesson, step: Step, name: str, n: int, check:
         run_labs.rewind(run, step.id)
         challenge.update(run, grade=None)
         progress.begin_phase(run, lesson, step, "challenge", pin=step.id)
-    elif name == "hint":
+    elif name == "hint" and challenge.has_hints(run, lesson):
         skippable = len(step.challenge.hints_done) if step.challenge else 0
         challenge.update(run, hints=max(attempt.hints, min(n, max(attempt.hints, skippable) + 1)))
     elif name == "solution" and challenge.may_reveal(run, lesson):

@@ -11,7 +11,7 @@ export function appsTools(store, actions) {
   const rows = Object.values(store.table("app")).filter((row) => row.is_workload && !row.system).length;
   const button = (label, onclick, disabled) => h("button", { type: "button", class: "tool", disabled, onclick }, label);
   return [
-    button(t("Add an app"), () => actions.select("NewApp", "form"), !store.mayCommand),
+    !store.isTerminalOnly && button(t("Add an app"), () => actions.select("NewApp", "form"), !store.mayCommand),
     button(t("Follow a request"), () => actions.trace(), store.isPast),
     button(t("Download as YAML"), () => download(actions), store.isPast),
     (rows >= SEARCH_FROM_ROWS || store.search) && h("input", {

@@ -8,6 +8,8 @@ import { tracked } from "./signals.ts";
 const KEPT_MS = { asked: Infinity, waiting: Infinity, applied: 8_000, refused: 8_000, failed: 30_000 };
 /** A lab that holds commands back repeats that every two seconds. */
 const HELD_MS = 5_000;
+/** These buttons run kubectl, which may have to wait for the API server. */
+export const KUBECTL_VERBS = ["apply", "delete", "delete-pod", "kubectl", "scale"];
 
 export interface SentCommand {
   /** Where on the page its outcome is shown. */

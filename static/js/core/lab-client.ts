@@ -5,7 +5,7 @@
 import { effect } from "@preact/signals";
 import { learnDetail } from "./detail.js";
 import { apply } from "../state/fold.js";
-import type { Progress, SentCommand } from "./commands.ts";
+import { KUBECTL_VERBS, type Progress, type SentCommand } from "./commands.ts";
 import { invalidate } from "./draw.ts";
 import type { Pace, Reason } from "./lab.ts";
 import type { EtcdMessage, State } from "./rows.ts";
@@ -22,8 +22,6 @@ const RESYNC_INTERVAL_MS = 1_000;
 /** The time to read that a lab is gone, before the page moves on. */
 const GONE_NOTICE_MS = 3_000;
 const PROGRESS_POLL_MS = 500;
-/** These buttons run kubectl, which may have to wait for the API server. */
-const KUBECTL_VERBS = ["apply", "delete", "delete-pod", "kubectl", "scale"];
 
 /** What the lab reports about the goals of a lesson's step. */
 export type Watch = {

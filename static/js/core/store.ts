@@ -81,6 +81,8 @@ export class Store {
   @tracked accessor tried = -Infinity;
   /** The user's predictions. Only pages with experiments have them. */
   trials: Trials | null = null;
+  /** Hides the forms and buttons that stand in for kubectl. Set it before the first frame. */
+  isTerminalOnly = false;
   /** The replica count that undoes the scaling experiment. */
   usualSize: number | null = null;
   /** The Deployment that the replicas chart stays with. */

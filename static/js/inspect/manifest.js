@@ -11,7 +11,7 @@ export function manifest(store, actions) {
   const { kind, key } = store.selection;
   const whenPast = store.isPast && { disabled: true, title: t("Go back to now to see the YAML.") };
   // A pod's panel has its own delete button.
-  const isDeletable = store.mayEver && kind !== "Pod" && (key.includes("/") || kind === "Namespace");
+  const isDeletable = store.mayEver && !store.isTerminalOnly && kind !== "Pod" && (key.includes("/") || kind === "Namespace");
   return h("div", { class: "manifest", key: "manifest" },
     h("button", { class: "tool", onclick: () => actions.edit(kind, key), ...whenPast }, store.mayEver ? t("Edit YAML") : t("View YAML")),
     h("button", { class: "tool", onclick: () => download(actions, { kind, key }), ...whenPast }, t("Download as YAML")),

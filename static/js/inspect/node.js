@@ -70,6 +70,7 @@ export function node(store, actions, name, now) {
 }
 
 function maintenance(store, actions, name, row) {
+  if (store.isTerminalOnly) return [];
   const place = `cordon ${name}`;
   const button = (verb, label, disabled) => act(store, actions, {
     place, label, disabled, term: "cordon", command: `kubectl ${verb} ${name}`, body: { do: "kubectl", argv: ["kubectl", verb, name] },

@@ -120,7 +120,7 @@ function suggestedRule(store, actions, policy, { yaml, scope }) {
   return h("div", { class: "suggested-rule" },
     h("p", null, sentence(RULE_SCOPES[scope]())),
     h("pre", { tabindex: 0 }, yaml),
-    h("button", { class: "act", disabled: !store.mayCommand, title: whyNot(store), onclick: () => actions.edit(policy.kind, policy.key, { rule: yaml }) },
+    !store.isTerminalOnly && h("button", { class: "act", disabled: !store.mayCommand, title: whyNot(store), onclick: () => actions.edit(policy.kind, policy.key, { rule: yaml }) },
       t("Add this rule in the editor")));
 }
 

@@ -20,6 +20,7 @@ const FRAME_LAG_MS = 1_000;
 export function scaler(store, actions, row, { hasCount = true, where = "" } = {}) {
   const place = `scale ${where} ${row.ns}/${row.kind}/${row.name}`;
   const target = requestedReplicas(store, row);
+  if (store.isTerminalOnly) return hasCount && count(store, row, target);
   const button = (step, sign, label) => h("button", {
     class: `act ${(target - row.wanted) * step > 0 ? "waiting" : ""}`,
     disabled: !store.mayCommand,

@@ -18,6 +18,7 @@ function kubectl(w, label, ...words) {
 }
 
 export function workloadActions(store, actions, w) {
+  if (store.isTerminalOnly) return null;
   // A Job's pod template is immutable, and a Deployment would replace a ReplicaSet that was changed.
   if (w.kind === "Job" || w.owner?.kind === "Deployment") return null;
   const buttons = w.kind === "CronJob" ? cronJobButtons(w) : HAS_ROLLOUTS.includes(w.kind) ? rolloutButtons(w) : [];

@@ -63,7 +63,7 @@ function readWorkload(store, kind, key) {
 function replicas(store, actions, w) {
   return h("div", { class: "replicas" },
     h("div", { class: "line big" }, h("span", { "data-term": "replicas" }, t("Replicas (ready / desired)")), scaler(store, actions, w, { where: "panel" })),
-    h("code", { class: "command" }, wholeWords(scaleCommand(w, w.wanted + 1))),
+    !store.isTerminalOnly && h("code", { class: "command" }, wholeWords(scaleCommand(w, w.wanted + 1))),
     w.owner?.kind === "Deployment" && h("p", { class: "quiet" }, t("The {name} Deployment controls this count, so scale the Deployment instead.", { name: w.owner.name })));
 }
 

@@ -3,6 +3,7 @@
 // around it: somebody may be about to press there.
 
 import { h } from "preact";
+import { KUBECTL_VERBS } from "../core/commands.ts";
 import { because, t } from "../words.js";
 
 /** So long after a press another one may be the second half of a double click. */
@@ -16,6 +17,7 @@ export const DOUBLE_CLICK_MS = 700;
  *   disabled?: boolean, aria?: string, bare?: boolean, term?: string, icon?: any, also?: () => void}} act
  */
 export function act(store, actions, act) {
+  if (store.isTerminalOnly && KUBECTL_VERBS.includes(act.body.do)) return null;
   const { asked, waiting, onclick } = press(store, actions, act);
   return h("button", {
     class: `act ${act.danger ? "danger" : ""} ${act.icon ? "icon" : ""} ${waiting ? "waiting" : ""}`,

@@ -23,7 +23,8 @@ function numbers(attempt) {
   }));
 }
 
-function statement(task, { mode, number, tasks, max_points: points }) {
+function statement(task, { mode, number, tasks, max_points: points, requirements: regraded }) {
+  const requirements = regraded ?? task.requirements;
   const facts = [
     mode !== "practice" && t("Task {number} of {count}", { number, count: tasks.length }),
     mode === "practice" && task.survival && t("Challenge {number}", { number: task.survival }),
@@ -34,7 +35,7 @@ function statement(task, { mode, number, tasks, max_points: points }) {
     h("p", { class: "task-note" }, facts.filter(Boolean).join(" · ")),
     h("h1", { id: "task-title", lang: task.language }, task.title),
     task.paragraphs.map((text) => h("p", { lang: task.language }, copyable(text))),
-    task.requirements.length > 0 && h("ul", { lang: task.language }, task.requirements.map((text) => h("li", null, copyable(text)))),
+    requirements.length > 0 && h("ul", { lang: task.language }, requirements.map((text) => h("li", null, copyable(text)))),
     h("p", { class: "task-note" }, t("Click a name to copy it."), " ", mode !== "practice" && t("Each task has its own cluster and terminal, so variables and aliases don’t carry over.")));
 }
 

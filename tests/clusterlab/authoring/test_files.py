@@ -252,3 +252,11 @@ def test_a_lab_with_its_own_work_limit_also_charges_the_check():
     # The sandbox's own limit mustn't be mistaken for the check's, which a trial can't catch.
     with pytest.raises(TooMuchWork), Meter(10_000).running(), suppress(TooMuchWork):
         sandbox.lab.advance(sandbox.lab.now + 120_000)
+
+
+def test_the_picker_tells_a_private_copy_from_its_original():
+    author = Author()
+    author.upload()
+    author.upload(FILES | {"en.md": FILES["en.md"].replace("Secret recipe", "Fix a Service")})
+    form = author.client.get(f"{author.course.url}/assignments/new").text
+    assert form.count("(private copy)") == form.count("Fix a Service (private copy)") == 1

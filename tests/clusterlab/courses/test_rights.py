@@ -77,6 +77,7 @@ RIGHTS = {
     f"GET {C}/assignments/<exam_id>/live": STAFF,
     f"POST {C}/assignments/<exam_id>/time": INSTRUCTORS,
     f"POST {C}/assignments/<exam_id>/admit": INSTRUCTORS,
+    f"POST {C}/assignments/<exam_id>/room-code": INSTRUCTORS,
     f"POST {C}/assignments/<exam_id>/reopen": INSTRUCTORS,
     f"POST {C}/classes/code": INSTRUCTORS,
     f"GET {C}/classes": STAFF,

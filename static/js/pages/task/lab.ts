@@ -1,10 +1,10 @@
 // Connects a task to its lab: records the learner's commands, and keeps their work.
 
 import { Lab } from "../../core/lab-client.ts";
-import { scaleCommand } from "../../inspect/scaler.js";
 import type { Attempt } from "../../practice/attempt.js";
 import { ANY_SURVIVED, type Driver } from "../../workspace/chaos/driver.ts";
 import { LabSession } from "../../workspace/lab/session.ts";
+import { type ButtonCommand, buttonLine } from "./button-line.ts";
 import { guardUnsavedEdits } from "./save-guard.ts";
 
 const ignore = () => {};
@@ -15,12 +15,12 @@ export function openLab(attempt: Attempt, view: string): LabSession {
   Object.assign(document.body.dataset, { lab: id, ws });
   const checkSoon = () => attempt.checkSoon();
   const lab = new Lab(ws, { moved: () => location.reload(), gone: () => attempt.poll(), pressed: recordButton });
+  lab.store.isTerminalOnly = attempt.hasCheckLimit;
 
-  function recordButton({ do: verb, kind, key = "", replicas }: { do: string; kind?: string; key?: string; replicas?: number }): void {
-    const [ns, name] = key.split("/");
-    if (verb === "scale") recordChange(scaleCommand({ kind, ns, name }, replicas), "");
-    else if (verb === "add-worker") recordChange(verb, "");
-    else checkSoon();
+  function recordButton(command: ButtonCommand): void {
+    // A traffic slider sends every position, which would crowd out the other commands.
+    if (command.do !== "load") attempt.act("command", { line: buttonLine(command), file: Object.values(command.files ?? {}).join("---\n"), is_button: true });
+    checkSoon();
   }
 
   function recordChange(line: string, file: string): void {

@@ -62,7 +62,7 @@ function AddButtons({ view: { store, controls } }: { view: View }): VNode {
   const { waiting, onclick } = press(store, controls, { place: ADD_NODE, label: t("Add a worker"), body: { do: "add-worker" } });
   return (
     <span class={styles.add}>
-      <button type="button" aria-label={t("Add an app")} onClick={(event) => controls!.select("NewApp", "form", event.detail === 0)}>{t("+ App")}</button>
+      {!store.isTerminalOnly && <button type="button" aria-label={t("Add an app")} onClick={(event) => controls!.select("NewApp", "form", event.detail === 0)}>{t("+ App")}</button>}
       <button
         type="button" class={classes(waiting && "waiting")} aria-label={t("Add a node")} disabled={!store.mayCommand} title={whyNot(store)}
         data-term="add-worker" data-command="add-worker" onClick={onclick}

@@ -35,7 +35,7 @@ export function CardView({ view, placed, parent, children }: { view: View; place
         {table && <table><tbody>{table.map(([heading, ...cells]) => <tr key={heading}><th scope="row">{heading}</th>{cells.map((cell, i) => <td key={i}>{cell}</td>)}</tr>)}</tbody></table>}
         {children}
       </Box>
-      {workload && <div class={styles.stepper} onClick={keepSelection}>{scaler(store, controls, workload, { where: "picture", hasCount: false })}</div>}
+      {workload && !store.isTerminalOnly && <div class={styles.stepper} onClick={keepSelection}>{scaler(store, controls, workload, { where: "picture", hasCount: false })}</div>}
     </Box>
   );
 }

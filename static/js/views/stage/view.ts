@@ -23,6 +23,7 @@ export interface PictureStore extends Tables {
   isPast: boolean;
   mayEver: boolean;
   mayCommand: boolean;
+  isTerminalOnly?: boolean;
   pace: { paused: boolean; running_at?: number } | null;
   /** The lab time of the tables. */
   readAt: number;

@@ -3,12 +3,17 @@
 from datetime import timedelta
 
 import pytest
+from asgiref.sync import async_to_sync
 
 from clusterlab.courses.assignments.unchecked_work import grade_unchecked_work
 from clusterlab.courses.models import TASKS, Adjustment
+from clusterlab.labs.protocol import build_host_message
+from clusterlab.practice.check_limit import has_limit
+from clusterlab.runtime.models import Link
 from tests.clusterlab.courses.assignments.test_assigned_work import DAY_S, OTHER, Learner
 from tests.clusterlab.courses.assignments.test_rules import form_for, saved_rules, staff_pages
 from tests.clusterlab.courses.school import enroll
+from tests.clusterlab.labs.test_consumer import first_answer
 from tests.clusterlab.practice.candidate import TASK, run_jobs
 from tests.clusterlab.practice.test_grading import DELETE, PORT, SELECTOR
 
@@ -138,3 +143,16 @@ def test_a_task_s_points_are_set_apart_from_the_assignment_s():
     learner.solve()
     credit = check(learner)["credit"]
     assert "4 of 4 points for this task" in credit and "2 tasks and is worth 8 points" in credit
+
+
+def test_the_lab_refuses_the_buttons_that_stand_in_for_kubectl():
+    link = Learner(checks_max=1).start().open().row.link
+    for verb in ("apply", "delete", "delete-pod", "scale"):
+        answer = async_to_sync(first_answer)(link, {"do": verb, "id": verb})
+        assert answer["reason"]["key"] == "homework-terminal-only"
+    assert not has_limit(Learner().start().open().row.link)
+
+
+@pytest.mark.parametrize("verb", ["kubectl", "save-file", "visit", "power-on", "add-worker"])
+def test_the_terminal_and_the_faults_still_work(verb):
+    assert build_host_message({"do": verb, "id": "a"}, Link.OWNER, "", "", is_terminal_only=True)

@@ -78,6 +78,16 @@ def test_starting_and_moving_need_the_room_code():
     assert AssignedAttempt.objects.get().moves == []
 
 
+def test_the_monitor_page_changes_the_room_code():
+    exam = Examinee(room_code="oak")
+    assert "Change the code" in exam.live_page()
+    exam.staff.post(f"{exam.exam_url}/room-code")
+    code = exam.course.assignments.get().room_code
+    assert code in exam.live_page()
+    assert [exam.enter(room_code=each).status_code for each in ("oak", code)] == [403, 302]
+    assert "changed the room code" in exam.staff.get(f"{exam.course.url}/log").text
+
+
 def test_guessing_the_room_code_only_locks_out_the_guesser(monkeypatch, clock):
     monkeypatch.setattr(limits, "WRONG_ROOM_CODES_PER_HOUR", 1)
     exam = Examinee(room_code="1234")

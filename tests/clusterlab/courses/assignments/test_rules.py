@@ -6,6 +6,7 @@ from datetime import timedelta
 import pytest
 from django.db import connection
 from django.forms import model_to_dict
+from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
 from clusterlab.content.lessons import registry
@@ -15,6 +16,7 @@ from clusterlab.courses import dates, limits
 from clusterlab.courses.assignments.forms import AssignmentForm
 from clusterlab.courses.assignments.rules import ALL_RULES, DEFAULT_RULES
 from clusterlab.courses.models import EXAM, LESSONS, TASKS, Adjustment
+from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs.progress import current_position
 from clusterlab.lessons.runs.task_outcomes import CHALLENGE, REVEALED
 from clusterlab.lessons.solutions import why_withheld
@@ -155,6 +157,34 @@ def test_a_private_window_gets_no_solution_during_an_exam():
     assert sees_solution(stranger)
 
 
+def test_a_private_window_gets_no_hints_during_an_exam():
+    stranger, unrelated = Candidate(), Candidate(task=OTHER)
+    stranger.act("hint")
+    learner = Learner(kind=EXAM, minutes=30, hides_solutions=True).start()
+
+    assert stranger.state()["hints"] == [] and stranger.state()["hints_withheld"]
+    assert "aren’t available" in stranger.act("hint", 403)["error"]
+    assert unrelated.act("hint")["hints"]
+    learner.act("submit")
+    assert len(stranger.act("hint")["hints"]) == 2
+
+
+def test_the_grade_says_when_every_hint_was_opened():
+    learner = Learner().start()
+    for _ in learner.row.task.texts["en"].hints.items:
+        assert "every hint" not in staff_pages(learner.student, learner.assignment)[1]
+        learner.act("hint")
+    assert "every hint for “Fix a Service”" in staff_pages(learner.student, learner.assignment)[1]
+
+
+def test_the_grade_marks_what_was_done_with_a_button():
+    learner = Learner().start().open()
+    learner.act("command", line="kubectl get pods")
+    learner.act("command", line="kubectl delete pod web", is_button=True)
+    grade = staff_pages(learner.student, learner.assignment)[1]
+    assert grade.count("with a button") == 1 and "kubectl delete pod web" in grade
+
+
 @pytest.mark.parametrize("looks_first", [True, False])
 def test_the_grade_shows_hints_and_flags_points_that_follow_a_solution(clock, looks_first):
     learner = Learner().start()
@@ -259,6 +289,15 @@ def test_a_task_that_is_also_a_challenge_is_public_but_withheld_from_students(
     assert "our-task" in [each.name for each in form_for(TASKS).public_tasks()]
     assert challenge_solution(lesson="our-lesson")
     assert challenge_solution(learner.client, "our-lesson") is None
+
+    visitor = Client()
+    challenge_solution(visitor, "our-lesson")
+    Learner(kind=EXAM, items=["our-task"], minutes=30, hides_solutions=True).start()
+    run = Run.objects.latest("pk")
+    action = {"do": "hint", "n": 1, "at": current_position(run)}
+    state = visitor.post("/lesson/our-lesson/act", action, "application/json").json()
+    (hint,) = state["challenge"]["hints"]
+    assert "aren’t available" in str(hint)
 
 
 def test_the_form_warns_about_public_solutions_unless_the_site_hides_them(settings):

@@ -4,9 +4,9 @@ import pytest
 
 from clusterlab.authoring.models import AuthoredTask
 from clusterlab.courses.models import Change
-from tests.clusterlab.authoring.author import DEFINITION, Author
+from tests.clusterlab.authoring.author import DEFINITION, TEXT, Author
 from tests.clusterlab.courses.assignments.test_assigned_work import Learner
-from tests.clusterlab.courses.school import staff_client
+from tests.clusterlab.courses.school import assign, staff_client
 from tests.clusterlab.practice.candidate import run_jobs
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -37,6 +37,42 @@ def test_a_regrade_uses_the_corrected_checks_in_one_assignment_only():
     assert mine.grade.points == 0
     assert regrade(mine).count("“Homework” from 0 to 10") == 1
     assert (mine.grade.points, other.grade.points) == (10, 0)
+
+
+def test_an_open_attempt_gets_the_new_requirements_and_a_note():
+    author, text = Author(), TEXT.replace("## hints", "\n- Name it tea.\n\n## hints")
+    author.upload({"task.yaml": DEFINITION, "en.md": text})
+    learner = Learner(items=[author.task.name]).start(author.task.name).open()
+    learner.run("kubectl create configmap tea")
+    learner.act("check")
+    run_jobs("tasks")
+    regrade(learner)
+    assert "regraded" not in learner.state()["credit"] + learner.read(learner.page)
+
+    author.edit(
+        {"task.yaml": DEFINITION.replace("tea", "milk"), "en.md": text.replace("tea.", "milk.")}
+    )
+    regrade(learner)
+
+    assert "Name it milk." in str(learner.state()["requirements"])
+    assert "Name it tea." not in learner.read(f"{learner.url}/1")
+    assert "regraded" in learner.state()["credit"]
+    assert "regraded" in learner.read(learner.page)
+
+
+def test_a_regrade_names_the_assignments_that_still_have_the_old_checks():
+    author = Author()
+    author.upload()
+    learner = hand_in(author.task, "kubectl create configmap tea")
+    first, course = learner.assignment, learner.student.course
+    learner.assignment = second = assign(course, items=[author.task.name])
+    assert "old checks" not in regrade(learner)
+    author.edit({"task.yaml": DEFINITION.replace("tea", "coffee")})
+    assert f"old checks: “{first.title}”." in regrade(learner)
+    learner.assignment = first
+    assert "old checks" not in regrade(learner)
+    learner.assignment = second
+    assert "old checks" not in regrade(learner)
 
 
 def test_work_that_cannot_be_regraded_keeps_its_score():
