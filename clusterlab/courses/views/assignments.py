@@ -15,7 +15,7 @@ from clusterlab.courses.assignments.forms import AssignmentForm
 from clusterlab.courses.grades import regrades, scoring
 from clusterlab.courses.lifecycle import trash
 from clusterlab.courses.models import EXAM, LESSONS, TASKS, Assignment, Course, Staff
-from clusterlab.courses.views.exam_confirmation import protects_running_exams
+from clusterlab.courses.views.edit_confirmation import confirms_harmful_edits
 from clusterlab.courses.views.pages import render_staff_page
 from clusterlab.courses.views.trash import warn_of_new_exams
 
@@ -56,7 +56,7 @@ def _create(form: AssignmentForm) -> None:
 
 @for_instructors
 @require_http_methods(["GET", "HEAD", "POST"])
-@protects_running_exams
+@confirms_harmful_edits
 def edit_assignment(request: HttpRequest, staff: Staff, assignment_id: int) -> HttpResponse:
     """Edit an assignment, and log the changes that affect grades."""
     assignments = staff.course.assignments

@@ -20,7 +20,7 @@ from clusterlab.courses.grades import scoring
 from clusterlab.courses.grades.adjustments import ExtensionForm, OverrideForm, adjust
 from clusterlab.courses.grades.change_text import describe_changes
 from clusterlab.courses.models import EXAM, LESSONS, Assignment, Staff, Student, Submission
-from clusterlab.courses.views.exam_confirmation import protects_running_exams
+from clusterlab.courses.views.edit_confirmation import confirms_harmful_edits
 from clusterlab.courses.views.pages import render_staff_page
 from clusterlab.labs import views as labs
 from clusterlab.practice.actions import Refusal, require_room
@@ -151,7 +151,7 @@ def excuse(request: HttpRequest, cell: Cell) -> HttpResponse:
 
 @require_POST
 @for_instructors
-@protects_running_exams
+@confirms_harmful_edits
 @_with_cell
 def extend(request: HttpRequest, cell: Cell) -> HttpResponse:
     """Give a student a later due date, or remove it."""

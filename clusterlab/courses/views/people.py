@@ -18,7 +18,7 @@ from clusterlab.courses.models import Course, Staff, Student
 from clusterlab.courses.roster import import_undo, names, revocation
 from clusterlab.courses.roster.forms import StudentForm, labels
 from clusterlab.courses.roster.importer import course_is_full, lock_roster
-from clusterlab.courses.views.exam_confirmation import protects_running_exams
+from clusterlab.courses.views.edit_confirmation import confirms_harmful_edits
 from clusterlab.courses.views.exports import csv_download
 from clusterlab.courses.views.pages import absolute_url, render_staff_page
 from clusterlab.courses.views.trash import warn_of_new_exams
@@ -85,7 +85,7 @@ def student_page(request: HttpRequest, staff: Staff, student_id: int) -> HttpRes
 
 @require_POST
 @for_instructors
-@protects_running_exams
+@confirms_harmful_edits
 def edit_student(request: HttpRequest, staff: Staff, student_id: int) -> HttpResponse:
     """Change a student's details or extra time."""
     student = get_object_or_404(staff.course.all_students, pk=student_id)

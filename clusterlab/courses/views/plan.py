@@ -20,7 +20,7 @@ from clusterlab.courses.models import EXAM, Assignment, Course, Staff
 from clusterlab.courses.plan import sample
 from clusterlab.courses.plan.forms import StartForm
 from clusterlab.courses.plan.grid import Grid
-from clusterlab.courses.views.exam_confirmation import protects_running_exams
+from clusterlab.courses.views.edit_confirmation import confirms_harmful_edits
 from clusterlab.courses.views.pages import render_staff_page
 
 
@@ -33,7 +33,7 @@ def show_plan(request: HttpRequest, staff: Staff) -> HttpResponse:
 
 @for_instructors
 @require_http_methods(["GET", "HEAD", "POST"])
-@protects_running_exams
+@confirms_harmful_edits
 def edit_plan(request: HttpRequest, staff: Staff) -> HttpResponse:
     """Save the grid."""
     if request.method != "POST":

@@ -33,7 +33,7 @@ WARNINGS = {
 }
 
 
-def protects_running_exams(view: View) -> View:
+def confirms_harmful_edits(view: View) -> View:
     """Undo a staff view's POST and ask first if it harms students' work. The view may only change the database."""
 
     @wraps(view)
@@ -64,7 +64,7 @@ def protects_running_exams(view: View) -> View:
                 *map(_describe_backdating, backdated),
             ],
         }
-        return render_staff_page(request, staff, "exam_confirmation.html", context)
+        return render_staff_page(request, staff, "edit_confirmation.html", context)
 
     return guarded
 
