@@ -281,7 +281,7 @@ WEB: dict[str, str] = {
     "class-went-on": "The class has already moved on; check the screen and try again",
     "cue-unknown": "That cue doesn’t exist, or the class hasn’t reached it yet",
     "frame-too-large": "The update is too large to send ({size} bytes; the limit is {limit})",
-    "lab-frozen": "Your instructor paused this lab, but your work is saved",
+    "lab-frozen": "All labs are paused until the instructor clicks Resume. Your work is saved",
     "lab-gone": "This lab no longer exists",
     "lab-held": "Your instructor is controlling this lab right now",
     "lab-stopped": "This lab stopped because of an internal error, but its history is saved",

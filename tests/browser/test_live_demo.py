@@ -68,20 +68,48 @@ def test_an_instructor_returns_to_a_moment_without_a_bookmark_and_then_to_the_br
     worker = lab.frame.locator("[data-node=worker-2]").first
     lab.run("kubectl scale deployment web --replicas=7", until="web scaled")
     lab.run("power-off worker-2", until="done")
-    lab.frame.get_by_role("button", name="Add bookmark").click()
-    expect(lab.marks).to_have_count(1)
 
     lab.frame.get_by_role("slider", name="Timeline").press("Home")
     expect(worker).not_to_have_attribute("data-look", "off")
-    lab = lab.switch("Return here")
+    lab.run("kubectl get deployments", until="UP-TO-DATE")
+    expect(worker).to_have_attribute("data-look", "off")
+
+    lab.frame.get_by_role("slider", name="Timeline").press("Home")
+    expect(worker).not_to_have_attribute("data-look", "off")
+    lab = lab.switch("Rewind the lab")
     expect(lab.frame.get_by_role("button", name="Play", exact=True)).to_be_visible()
     expect(worker).not_to_have_attribute("data-look", "off")
     expect(lab.marks).to_have_count(1)
 
     lab.frame.get_by_label("Bookmarks (2)").click()
-    lab = lab.switch("Switch to this branch")
+    lab = lab.switch("Before rewinding")
     expect(worker).to_have_attribute("data-look", "off")
     expect(lab.marks).to_have_count(2)
+
+
+def test_a_phone_folds_a_closed_question_and_is_dimmed_while_all_labs_are_paused(visit, site):
+    room = Classroom(visit, site, start='[value="demo:default"]')
+    phone = room.enter("Mina", "en", width=390, height=664).page
+    room.press("Ask a question")
+    room.press("Yes or no")
+    phone.locator(".answer").first.click()
+    main = room.page.locator("#next")
+    for label in ("Close", "Show"):
+        expect(main).to_contain_text(label)
+        main.click()
+    expect(phone.locator(".answer .num").first).to_be_in_viewport()
+    room.press("Run the lab")
+    expect(phone.locator(".answer").first).not_to_be_in_viewport()
+
+    room.press("Start self-paced work")
+    room.page.locator("[name=task]").fill("Make pay survive the loss of any one worker. " * 3)
+    room.page.locator("#sheet .main").click()
+    task = phone.locator("#class-bar .task")
+    expect(task).to_be_visible()
+    assert task.evaluate("task => task.scrollHeight - task.clientHeight") <= 1
+    room.press("Pause all labs")
+    expect(phone.get_by_text("Look at the projector.")).to_be_in_viewport()
+    expect(phone.locator("#class-bar")).not_to_have_css("box-shadow", "none")
 
 
 def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(visit, site):
@@ -113,7 +141,7 @@ def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(v
     lab.marks.press("Enter")
     for screen in screens:
         expect(screen.locator(".past-tag")).to_be_in_viewport()
-    lab = lab.switch("Return here")
+    lab = lab.switch("Rewind the lab")
     for screen in screens:
         expect(screen.locator(".past-tag")).to_have_count(0)
     pods = lab.pod_names()

@@ -190,7 +190,7 @@ def arrive(room: Classroom, sheet: Sheet) -> None:
         cue.recall if polls.revealed_questions(room).filter(key=cue.recall).exists() else ""
     )
     if cue.together:
-        room.mode = Classroom.TOGETHER
+        self_paced.bring_back(room, sheet)
     if cue.is_copy:
         self_paced.hand_out_copies(room, "")
     elif cue.own is not None:
@@ -199,7 +199,7 @@ def arrive(room: Classroom, sheet: Sheet) -> None:
 
 def _mode(command: Command) -> None:
     if command.fields.get("mode") == Classroom.TOGETHER:
-        command.room.mode = Classroom.TOGETHER
+        self_paced.bring_back(command.room, command.sheet)
         recording.record(command.room, "together")
     elif command.fields.get("mode") == Classroom.OWN:
         self_paced.put_question_away(command.room)

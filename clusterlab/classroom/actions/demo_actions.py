@@ -32,6 +32,7 @@ def _revisit(command: Command) -> None:
     )
     if moment is None:
         raise Refused("bookmark-unknown")
+    bookmarks.keep_present(room)
     recording.record(room, "revisit", moment=moment["id"])
     bookmarks.return_to_moment(room, moment)
     # A cue that was running belongs to the lab that the class has just left.

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from clusterlab.classroom import limits
 from clusterlab.classroom.commands import Command
-from clusterlab.classroom.live import lab_control, recording, visits
+from clusterlab.classroom.live import lab_control, recording, self_paced, visits
 from clusterlab.classroom.members import returns, revocation, student_work
 from clusterlab.classroom.models import Member
 from clusterlab.lessons.runs import class_control
@@ -19,16 +19,7 @@ from simulation.scenarios import script
 
 
 def _freeze(command: Command) -> None:
-    room = command.room
-    room.frozen = command.is_on
-    lab_control.update_shared_access(room)
-    members = list(command.members())
-    class_control.set_frozen(
-        command.sheet.lesson, [each.person_id for each in members], room.frozen
-    )
-    labs = lab_control.learner_labs(command.sheet.lesson, members)
-    for each in members:
-        lab_control.update_learner_access(room, labs.get(each.pk), each)
+    self_paced.set_all_paused(command.room, command.sheet, command.is_on)
 
 
 def _fault(command: Command) -> None:

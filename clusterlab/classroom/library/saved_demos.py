@@ -75,7 +75,9 @@ def _events(room: Classroom) -> Iterator[Event]:
     for entry in entries.order_by("-seq"):
         if entry.seq > copied.get(entry.lab_id, 0):
             journals[entry.lab_id].append(entry)
-    late = sorted((each for each in room.moments if not each["pin"]), key=itemgetter("time"))
+    # An automatic bookmark only needs a cue if the class returned to it.
+    needed = [each for each in room.moments if "is_automatic" not in each or each["forks"]]
+    late = sorted((each for each in needed if not each["pin"]), key=itemgetter("time"))
 
     def late_bookmarks(lab_id: str, before: int) -> Iterator[Event]:
         """Yield the bookmarks that were set afterward, as if they had been set at their time."""

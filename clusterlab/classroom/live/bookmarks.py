@@ -4,26 +4,30 @@ A bookmark of the present is a pin. One that is set afterward has a lab `time` i
 journal. Returning forks the lab either way, so the same bookmark can be used any number of times.
 """
 
+from itertools import dropwhile
 from math import inf
 from typing import Any
 
 from django.db.models import Q
+from django.utils.text import Truncator
 
 from clusterlab import clock
-from clusterlab.classroom.live import lab_control
+from clusterlab.classroom.live import journal_lines, lab_control
 from clusterlab.classroom.models import Classroom
 from clusterlab.content.sheets import limits
 from clusterlab.runtime.labs import forks, what_if
-from clusterlab.runtime.models import Lab, Pin
+from clusterlab.runtime.models import JournalEntry, Lab, Pin
 from simulation.kernel.reasons import Refused
+from simulation.kernel.units import SECOND
 
 Moment = dict[str, Any]
 
 
 def add_moment(room: Classroom, name: str) -> Moment:
     """Bookmark the shared lab as it is now."""
+    assert room.link is not None
     lab, pin = lab_control.send_pin(room, "bookmark")
-    return _add(room, name=name, lab=lab, pin=pin)
+    return _add(room, name=name, lab=lab, pin=pin, head=room.link.lab.head)
 
 
 def add_past_moment(room: Classroom, name: str, time: object) -> Moment:
@@ -40,10 +44,43 @@ def add_past_moment(room: Classroom, name: str, time: object) -> Moment:
     return _add(room, name=name, lab=lab, pin="", time=time, forks={})
 
 
+def keep_present(room: Classroom) -> None:
+    """Bookmark the state that the class is about to leave, unless it has a bookmark or the limit is reached."""
+    assert room.link is not None
+    lab = room.link.lab
+    now = forks.present_time(lab)
+
+    def is_present(moment: Moment, shown: Moment) -> bool:
+        is_here = moment["lab"] == lab.id
+        head = moment.get("head") if is_here else moment.get("forks", {}).get(lab.id, 0)
+        return bool(shown["on_timeline"] and now - shown["time"] <= SECOND and head == lab.head)
+
+    is_kept = any(map(is_present, room.moments, describe_moments(room)))
+    if not is_kept and len(room.moments) < limits.BOOKMARKS_MAX:
+        _add(
+            room, name="", lab=lab.id, pin="", time=now, forks={}, head=lab.head, is_automatic=True
+        )
+
+
 def _add(room: Classroom, **fields: Any) -> Moment:
-    moment = {"id": len(room.moments) + 1, "at": clock.time(), **fields}
+    after = _last_command(room, fields["lab"], fields.get("time"))
+    moment = {"id": len(room.moments) + 1, "at": clock.time(), "after": after, **fields}
     room.moments = [*room.moments, moment]
     return moment
+
+
+def _last_command(room: Classroom, lab_id: str, time: int | None) -> str:
+    """Return the last command on the timeline up to a time in a lab, or up to now."""
+    for id, end in dropwhile(lambda each: each[0] != lab_id, _timeline(room).items()):
+        entries = JournalEntry.objects.filter(lab=id).exclude(command__do="api").order_by("-seq")
+        if id != lab_id:
+            entries = entries.filter(at__lt=end)
+        if time is not None:
+            entries = entries.filter(at__lte=time)
+        for command in entries.values_list("command", flat=True).iterator():
+            if line := journal_lines.summary(command):
+                return Truncator(line).chars(limits.BOOKMARK_LETTERS_MAX)
+    return ""
 
 
 def check_room_for_moment(room: Classroom) -> None:
@@ -89,6 +126,7 @@ def describe_moments(room: Classroom) -> list[Moment]:
             # A command that follows a pin often has the same lab time, and the timeline would show its effect.
             time -= 1
         fields = {key: moment[key] for key in ("id", "name", "at")}
+        fields |= {"after": moment.get("after", ""), "is_automatic": "is_automatic" in moment}
         return fields | {"time": time, "on_timeline": is_on_timeline}
 
     return [describe(each) for each in room.moments]

@@ -36,6 +36,17 @@ def command_lines(journaled: dict[str, Any]) -> list[str]:
     return _terminal_lines(command) if isinstance(command, Kubectl) else []
 
 
+def summary(journaled: dict[str, Any]) -> str:
+    """Return the first line of a terminal command or a fault, and nothing for other commands."""
+    try:
+        command = commands.parse(journaled)
+    except Refused:
+        return ""
+    if isinstance(command, Kubectl):
+        return typed_line(command.argv).partition("\n")[0]
+    return command_lines(journaled)[0] if isinstance(command, Fault) else ""
+
+
 def _save_lines(command: SaveFile) -> list[str]:
     if command.text is None:
         return []

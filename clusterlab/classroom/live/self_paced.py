@@ -36,6 +36,24 @@ def hand_out_copies(room: Classroom, task: str, goal: dict[str, Any] | None = No
     room.goal = goal
 
 
+def bring_back(room: Classroom, sheet: Sheet) -> None:
+    """End self-paced work. A pause that got the learners' attention ends too, so the class can go on."""
+    if room.mode == Classroom.OWN and room.frozen:
+        set_all_paused(room, sheet, False)
+    room.mode = Classroom.TOGETHER
+
+
+def set_all_paused(room: Classroom, sheet: Sheet, is_paused: bool) -> None:
+    """Pause or resume the shared lab and every learner's lab."""
+    room.frozen = is_paused
+    lab_control.update_shared_access(room)
+    members = list(room.members.filter(removed=False))
+    class_control.set_frozen(sheet.lesson, [each.person_id for each in members], is_paused)
+    labs = lab_control.learner_labs(sheet.lesson, members)
+    for each in members:
+        lab_control.update_learner_access(room, labs.get(each.pk), each)
+
+
 def put_question_away(room: Classroom) -> None:
     """Take the question off the screens, unless learners are still answering it."""
     question = polls.current_question(room)

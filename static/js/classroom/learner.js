@@ -32,6 +32,7 @@ const phone = matchMedia("(max-width: 700px)");
 let shown = "";
 let isLeaving = false;
 let isAside = false;
+let hasFolded = false;
 /** The answer that was chosen here and is on its way, with the question's round. */
 let chosen = { at: "", letter: "" };
 
@@ -41,7 +42,7 @@ function draw() {
   document.body.classList.toggle("loading", !picture.store?.loaded);
   document.body.classList.toggle("at-door", at === "door" || at === "ended");
   document.body.classList.toggle("no-text", at === "lab");
-  document.body.classList.toggle("put-aside", isAside);
+  foldText(state, at);
   render([grip(), h("div", { class: "phase", key: momentOf(state, at) }, SCREENS[at](state, you))], $("column"));
   render(notices(room), $("notices"));
   render(state.ended ? null : [hand(room), state.started && stillTag(picture.store), state.started && !picture.store?.isPast && lookAround(state)], $("foot"));
@@ -49,6 +50,14 @@ function draw() {
   banner(room.connection === "gone" ? t("You’re no longer in this class.") : wrong(room, picture));
   tell(momentOf(state, at));
   if (isOnTheirOwn(state) && !isLeaving && room.connection === "open") goOn();
+}
+
+/** New text unfolds. A closed question folds once when the lab runs, so that a phone shows what happens. */
+function foldText(state, at) {
+  if (momentOf(state, at) !== shown) isAside = hasFolded = false;
+  const isWatching = at === "question" && ["closed", "shown"].includes(state.question.stage) && picture.store?.pace?.paused === false;
+  if (isWatching && !hasFolded) isAside = hasFolded = true;
+  document.body.classList.toggle("put-aside", isAside);
 }
 
 /** Draw what the projector shows of the lab. On a phone, text or a panel leaves no room for the selected object's card. */
@@ -166,7 +175,6 @@ const momentOf = ({ cue, question: asked, stop }, at) => [at, cue.n, at === "que
 function tell(moment) {
   if (moment === shown) return;
   shown = moment;
-  isAside = false;
   $("column").scrollTop = 0;
   $("told").textContent = $("column").querySelector(".sentence")?.textContent ?? "";
 }

@@ -15,7 +15,7 @@ export function notices(room) {
   const isNew = hint && hint.n > Number(storage.getItem(`${READ}.${you.id}`) ?? 0);
   return [
     refused && notice("is-bad", whyNot(refused)),
-    state.frozen && notice("is-held", t("Your instructor paused all labs. Your work is saved.")),
+    state.frozen && notice("is-held all-paused", [h("b", null, t("Look at the projector.")), " ", t("Your instructor paused all labs. Your work is saved.")]),
     you.help === "looking" && notice("is-seen", t("Your instructor is viewing your lab.")),
     you.help === "taken" && notice("is-held", t("Your instructor is controlling your lab. You can watch until you get control back.")),
     you.lead && notice("is-seen", t("You’re controlling the shared lab. Everyone can see what you do there."), h("a", { class: "small", href: you.lab.page, target: "_blank", rel: "noopener" }, t("Open lab"))),

@@ -80,7 +80,7 @@ function taskText(state) {
   return isCopy || (!isElsewhere && JSON.stringify(state.task) === JSON.stringify(state.cue.show)) ? text : null;
 }
 
-/** A phone shows the first three lines, and the rest on a tap. */
+/** A phone shows the first lines, and the rest on a tap. */
 function task(state, text) {
   return h("p", { class: `task ${isTaskExpanded ? "expanded" : ""}`, role: "status", onclick: () => {
     isTaskExpanded = !isTaskExpanded;

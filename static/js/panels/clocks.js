@@ -165,7 +165,7 @@ function counting(fault, last, now) {
   }
   return between(last, fault.noticed) / 1000 > looks + 1
     ? t("No heartbeat for {silence}. Another controller manager took over and restarted the {limit} s timeout. It will mark the node NotReady in {left}.", words)
-    : t("No heartbeat for {silence}. The node controller checks every {looks} s and allows {limit} s. It will mark the node NotReady in {left}.", words);
+    : t("No heartbeat for {silence}. The node controller allows {limit} s, plus up to {delay} s because it only checks every {looks} s. It will mark the node NotReady in {left}.", { ...words, delay: 2 * looks });
 }
 
 function usersClock(store, fault, now) {

@@ -67,6 +67,7 @@ function createHost(tools: Tools, getLab: () => Lab, options: ToolOptions) {
     },
     say,
     ask: <Answer,>(question: object) => getLab().ask<Answer>(question),
+    leavePast: (): void => getLab().store.past.leave(),
     play: () => getLab().order({ pace: { paused: false } }).catch(report),
     now: (): number => getLab().store.now(),
     table: (name: string) => Reflect.get(getLab().store.live, name) ?? {},

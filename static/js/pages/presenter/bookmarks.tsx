@@ -1,4 +1,4 @@
-// The instructor's bookmarks on the timeline, and Return here. The console passes them on (classroom/bookmark-relay.ts).
+// The instructor's bookmarks on the timeline, and the button that rewinds the lab. The console passes them on (classroom/bookmark-relay.ts).
 
 import { signal } from "@preact/signals";
 import type { VNode } from "preact";
@@ -15,6 +15,10 @@ interface Bookmark {
   id: number;
   name: string;
   time: number;
+  /** The last command before it, if any. */
+  after: string;
+  /** Whether it keeps a state that the class left by rewinding. */
+  is_automatic: boolean;
   /** False for a bookmark in another lab, or in a future that the class has returned from. */
   on_timeline: boolean;
 }
@@ -22,6 +26,13 @@ interface Bookmark {
 const bookmarks = signal<Bookmark[]>([]);
 const send = (action: "bookmark" | "revisit", fields: object) => parent.postMessage({ [action]: fields }, location.origin);
 const ribbon = () => <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M4 2h8v12l-4-3-4 3z" /></svg>;
+
+function describe({ name, after, is_automatic }: Bookmark): string {
+  if (is_automatic) return t("Before rewinding");
+  // A lesson's bookmarks only have numbers, which mean nothing to the instructor.
+  if (/\D/.test(name)) return name;
+  return after && t("After {command}", { command: after });
+}
 
 export function followBookmarks(): void {
   addEventListener("message", ({ source, data }) => {
@@ -36,8 +47,7 @@ export function Bookmarks({ store, scale: { from, x } }: { store: Store; scale: 
   const [chosenId, setChosenId] = useState(0);
   const menu = useRef<HTMLDetailsElement>(null);
   const timeOf = ({ time }: Bookmark) => Math.max(store.settings.opened, time - (time % RESOLUTION_MS));
-  // A lesson's bookmarks only have numbers, which mean nothing to the instructor.
-  const nameOf = (each: Bookmark) => (/\D/.test(each.name) ? each.name : clock(timeOf(each)));
+  const nameOf = (each: Bookmark) => [clock(timeOf(each)), describe(each)].filter(Boolean).join(" · ");
   const selected = all.find((each) => each.id === chosenId && timeOf(each) === past.at);
 
   function show(bookmark: Bookmark): void {
@@ -63,18 +73,15 @@ export function Bookmarks({ store, scale: { from, x } }: { store: Store; scale: 
             {ribbon()}
           </button>
         ))}
-        {past.place !== null && (
-          <p style={{ left: `${x(past.place)}%` }}>
-            {selected && <b>{nameOf(selected)}</b>}
-            <Button
-              look="filled" title={t("Rewind the shared lab to this moment and pause it. To keep its current state, bookmark that first.")}
-              onClick={() => send("revisit", selected ? { moment: selected.id } : { time: past.place })}
-            >
-              {t("Return here")}
-            </Button>
-          </p>
-        )}
       </div>
+      {past.place !== null && (
+        <Button
+          class={styles.rewind} look="filled" title={t("Rewind the shared lab to this moment and pause it. A bookmark keeps its current state.")}
+          onClick={() => send("revisit", selected ? { moment: selected.id } : { time: past.place })}
+        >
+          {t("Rewind the lab")}
+        </Button>
+      )}
       <Button class={styles.add} aria-label={t("Add bookmark")} title={t("Add bookmark")} onClick={() => selected || send("bookmark", past.place === null ? {} : { time: past.place })}>
         {ribbon()}+
       </Button>
@@ -83,7 +90,7 @@ export function Bookmarks({ store, scale: { from, x } }: { store: Store; scale: 
         <summary aria-label={t("Bookmarks ({n})", { n: all.length })} title={t("Bookmarks")}>{all.length}</summary>
         <div>
           {all.map((each) => (
-            <button key={each.id} type="button" onClick={() => choose(each)}>
+            <button key={each.id} type="button" title={nameOf(each)} onClick={() => choose(each)}>
               <b>{nameOf(each)}</b> <span>{each.on_timeline ? t("Show") : t("Switch to this branch")}</span>
             </button>
           ))}

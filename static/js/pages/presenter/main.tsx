@@ -42,6 +42,8 @@ function PastReport({ at }: { at: number | null }): null {
   const reported = useRef(at);
   useLayoutEffect(() => {
     if (at !== reported.current) send({ past: at });
+    // The terminal's output is from another time.
+    if (at !== null && reported.current === null) reporter.closed("terminal");
     reported.current = at;
   }, [at]);
   return null;

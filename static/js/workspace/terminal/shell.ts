@@ -192,6 +192,8 @@ export class Shell {
     if (line === "clear") this.clear();
     if (!line || line === "clear" || (!this.unfinished && line.startsWith("#"))) return false;
     if (this.remote && /^(exit|logout)\b/.test(line)) return this.#exit(command, this.remote);
+    // A command runs in the present, so a picture of the past would contradict its output.
+    host.leavePast();
     this.#loadingTranslator ??= loadTranslator().then((translate) => (this.#translate = translate), () => (this.#loadingTranslator = null));
     for (const warning of await host.files.save(line)) if (!this.unfinished) this.#print(command, warning, "error");
     const response = await host.ask<LineResponse>({ ask: "line", line, status: this.#status, ...(this.remote && { inside: this.remote.argv }) });

@@ -145,6 +145,44 @@ def test_bookmarks_are_limited(monkeypatch):
     assert hall.do("revisit", time=hall.hosted.universe.now) == "too-many-bookmarks"
 
 
+def test_rewinding_keeps_the_present_so_that_it_can_be_undone():
+    hall = Hall()
+    hall.do("fault", line="power-off worker-1", to="shared")
+    hall.serve(seconds=1)
+    hall.do("bookmark")
+    hall.serve(seconds=1)
+    hall.do("fault", line="power-off worker-2", to="shared")
+    hall.serve(seconds=1)
+    hall.do("revisit", moment=1)
+    assert is_on(hall, "worker-2")
+
+    assert not hall.do("revisit", moment=2)
+    assert not is_on(hall, "worker-2")
+    assert [(each["after"], each["is_automatic"]) for each in hall.state()["moments"]] == [
+        ("power-off worker-1", False),
+        ("power-off worker-2", True),
+    ]
+
+
+def test_rewinding_works_at_the_bookmark_limit(monkeypatch):
+    monkeypatch.setattr(limits, "BOOKMARKS_MAX", 1)
+    hall = Hall()
+    hall.do("bookmark")
+    hall.do("fault", line="power-off worker-1", to="shared")
+    hall.serve()
+    assert not hall.do("revisit", moment=1)
+    assert len(hall.state()["moments"]) == 1
+
+
+def test_bringing_everyone_back_resumes_all_labs():
+    hall = Hall()
+    hall.do("copy")
+    hall.do("freeze", on=True)
+    hall.do("mode", mode="together")
+    assert not hall.state()["frozen"]
+    assert not hall.hosted.pace.frozen
+
+
 def on_timeline(hall):
     return [each["name"] for each in hall.state()["moments"] if each["on_timeline"]]
 
@@ -157,6 +195,7 @@ def test_the_timeline_has_the_bookmarks_that_led_to_the_present_and_the_others_s
     unmarked = hall.hosted.universe.now
     hall.serve(seconds=1)
     hall.do("fault", line="power-off worker-1", to="shared")
+    hall.serve()
     hall.do("bookmark", name="after")
 
     assert not hall.do("revisit", time=unmarked)

@@ -117,8 +117,10 @@ def test_a_saved_demo_repeats_returns_to_moments_that_had_no_bookmark():
     hall.do("bookmark", time=create("third"))
     return_to(time=first)
     create("abandoned")
-    return_to(moment=2)
+    return_to(moment=3)
     create("last")
+    return_to(time=first)
+    return_to(moment=hall.state()["moments"][-1]["id"])
 
     text = save(hall)
     again, _ = teach(text)
