@@ -27,6 +27,12 @@ test("a press that brings students back from their own labs says so", () => {
   assert.equal(nextOf(scripted({ kind: "ask", together: false })).label, "Ask");
 });
 
+test("a cue that didn't get its result warns the instructor", () => {
+  const label = (failed) => nextOf({ ...scripted({ do: "go-on" }), cue_failed: failed }).label;
+
+  assert.deepEqual([label(true), label(false)], ["Continue anyway", "Continue"]);
+});
+
 test("cues that copy, bookmark or revisit say what they do", () => {
   assert.equal(nextOf(scripted({ kind: "own", copy: true })).label, "Hand out copies");
   assert.equal(nextOf(scripted({ kind: "say", bookmark: "calm" })).when, "Next: add the bookmark “calm”");

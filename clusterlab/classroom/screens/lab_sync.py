@@ -14,7 +14,7 @@ from clusterlab.classroom.live import lab_control
 from clusterlab.classroom.models import Classroom, Question
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.content.lessons.registry import Lesson
-from clusterlab.content.lessons.scenes import END, GOAL, LATE, RETRY, extract_values, true_answer
+from clusterlab.content.lessons.scenes import END, GOAL, RETRY, extract_values, true_answer
 from clusterlab.content.sheets.cues import CuePart, Sheet
 from simulation.kernel.units import SECOND
 
@@ -36,7 +36,7 @@ def sync_with_lab(room_id: str) -> None:
         if name in (END, GOAL):
             _note(room, sheet, part, came)
             lab_control.play_cue(room, sheet, room.scene + 1)
-        elif room.is_skipping and name in (LATE, RETRY):
+        elif room.is_skipping and name == RETRY:
             # The part isn't going to end, so it decides nothing.
             lab_control.play_cue(room, sheet, room.scene + 1)
         elif name == RETRY:

@@ -15,6 +15,7 @@ from clusterlab.classroom.models import Classroom, Member, Question
 from clusterlab.classroom.permissions import ASSISTANT, INSTRUCTOR, ROLES, STAFF
 from clusterlab.classroom.screens import cue_views, stops
 from clusterlab.content.languages import LANGUAGES
+from clusterlab.content.lessons.scenes import LATE
 from clusterlab.content.sheets.cues import Cue, LocalizedText, Sheet
 from clusterlab.content.sheets.language.draft import parse_inline
 from clusterlab.content.sheets.values import fill_values
@@ -196,6 +197,7 @@ def _for_instructor(
         "before": sheet.cues[room.cue].note if room.scene >= 0 else {},
         "has_own_labs": lab_control.SELF_PACED_PIN in room.pins,
         "skipping": room.is_skipping,
+        "cue_failed": room.stop == LATE,
         "moments": bookmarks.describe_moments(room),
         "right": question.right if question else "",
         "cues": [_brief(room, number, sheet) for number in range(len(sheet.cues))],

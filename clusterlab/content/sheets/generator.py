@@ -39,7 +39,7 @@ DEFAULT_NOTES = {
     "rule": gettext_noop("Ask a student to put this in their own words."),
     END: gettext_noop("Ask students what surprised them most."),
 }
-"""The notes for a lesson that has none."""
+"""The notes for a lesson that has none. Any closing cue without a note gets its default too."""
 
 Paragraphs = dict[str, list[str]]
 """Lines of text by language."""
@@ -182,7 +182,7 @@ class ClassPlanner:
         self.next_actions = []
 
     def _spoken(self, kind: str, notes: CueNotes) -> Paragraphs:
-        if self.lesson.notes:
+        if self.lesson.notes and (kind != END or "note" in notes.texts):
             return notes.texts.get("note", {})
         found = {}
         for language in LANGUAGES:

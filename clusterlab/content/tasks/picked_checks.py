@@ -240,7 +240,9 @@ def _has_value(pick: Pick) -> WrittenCheck:
 
 def _survives(pick: Pick) -> WrittenCheck:
     _require("|".join(FAILURES), pick.failure, report.NODE)
-    expected = gettext("{failure}, but `{app}` and every app with outside traffic keep working.")
+    expected = gettext(
+        "`{app}` and every app with outside traffic survive this failure: {failure}."
+    )
     return WrittenCheck(
         {"survives": [pick.failure]},
         expected.format(failure=gettext(FAILURES[pick.failure]), app=pick.app),

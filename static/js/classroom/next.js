@@ -54,7 +54,9 @@ const kindOf = ({ kind, copy, revisit, bookmark, reveal, dismiss, lines }) => {
 
 const STEPS = {
   start: () => ({ when: t("Next"), about: t("Start when everyone’s here. Latecomers can still join."), label: t("Start class") }),
-  "go-on": () => ({ when: t("The lab paused automatically"), about: t("Read the screen with the class, then continue."), label: t("Continue") }),
+  "go-on": ({ cue_failed }) => (cue_failed
+    ? { when: t("This cue didn’t get its expected result"), about: t("If a command failed or you changed the lab, go back to an earlier cue to reset it."), label: t("Continue anyway") }
+    : { when: t("The lab paused automatically"), about: t("Read the screen with the class, then continue."), label: t("Continue") }),
   close: () => ({ when: t("The question is open"), about: t("Close voting. You’ll see the results before the class does."), label: t("Close question") }),
   talk: () => ({ when: t("Next: discuss for two minutes, then vote again"), about: t("Ask neighbors who disagree to convince each other."), label: t("Discuss and revote") }),
   show: () => ({ when: t("Next"), about: t("Show everyone how the class answered."), label: t("Show answers") }),

@@ -281,3 +281,13 @@ def test_fast_forwarding_pauses_where_the_lesson_has_something_to_show():
 
     state = hall.wait()
     assert (state["next"]["do"], state["skipping"]) == ("go-on", False)
+
+
+def test_fast_forwarding_stops_and_warns_if_a_cue_misses_its_result():
+    hall = Hall("# lesson: change-a-configmap\ncue\ndo create with kubectl create cm wrong\n")
+    hall.do("skip", cue=0)
+
+    state = hall.wait()
+    assert (state["next"]["do"], state["cue_failed"]) == ("go-on", True)
+    hall.do("next")
+    assert not hall.state()["cue_failed"]

@@ -193,5 +193,5 @@ function recovery(store: Tables, now: number): Finding | undefined {
 function calm(store: Tables): Finding {
   const running = appPods(store).filter((pod) => pod.ready).length;
   if (!running && !Object.keys(store.table("tile")).length) return { level: "", happened: t("The cluster is ready, but runs no apps yet.") };
-  return { level: "", happened: t("Every app has the pods that it asked for."), next: t("Each colored box is a pod, and the dots are traffic.") };
+  return { level: "", happened: t("All apps are healthy."), next: t("Each colored box is a pod, and the dots are traffic.") };
 }
