@@ -145,6 +145,20 @@ test("the stage grows to fill its space, and a projector's smallest text has 18 
   assert.ok(stage(store, PHONE).layout.fits);
 });
 
+test("beside a terminal, a projector's text stays large, and the Services stay on the left", () => {
+  const { layout } = stage(lab(SHOP, { cores: [2, 2, 2, 2], dead: "worker-2" }), { width: 1120, height: 1016 }, { isProjected: true });
+  assert.ok(layout.fits && layout.fontPx >= 28 && !layout.isNarrow);
+});
+
+test("a Service counts pods at every size, and no line starts with a separator", () => {
+  for (const size of [LAPTOP, PHONE, PROJECTOR, { width: 700, height: 900 }]) {
+    for (const dead of ["", "worker-2"]) {
+      const lines = stage(lab(SHOP, { dead }), size).layout.traffic.flatMap(({ card }) => card.lines.map((line) => line.map(({ text }) => textAt(text, NOW)).join(" ")));
+      assert.deepEqual(lines.filter((line) => /^·|endpoint/.test(line)), []);
+    }
+  }
+});
+
 test("a request to a dead pod is retried on another, or fails at the dead worker if there's none", () => {
   const { wires, layout: { rows }, block } = stage(lab(SHOP, { dead: "worker-2" }));
   const streams = Object.fromEntries(requestStreams(wires.routes).map((each) => [each.key, { ...each, last: each.legs.at(-1).points.at(-1) }]));

@@ -11,10 +11,7 @@ import { has } from "./stage/view.ts";
 /** The room for the button that leads from an opened worker back to the tiles. */
 const BACK_ROW_PX = 72;
 
-export interface MachinesProps extends StageProps {
-  /** The worker that an instructor is pointing at. */
-  pointedAt?: string;
-}
+export type MachinesProps = StageProps;
 
 export function MachinesView(view: MachinesProps): VNode {
   const hasTiles = isMany(view.store) && has(view, "workers") && !view.setup.cards;

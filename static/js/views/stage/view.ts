@@ -87,6 +87,8 @@ export interface View {
   /** Cuts or repairs the cable between two buildings. */
   toggleCable?(): void;
   isProjected?: boolean;
+  /** The node that an instructor is pointing at. */
+  pointedAt?: string;
 }
 
 export const has = ({ setup }: Pick<View, "setup">, ...layers: Layer[]): boolean => layers.some((layer) => setup.layers.includes(layer));

@@ -42,6 +42,8 @@ interface Density {
   /** Whatever is idle or optional gives up its room. */
   isTight: boolean;
   columns: number;
+  /** A healthy control plane shrinks to one line, as it does on a phone. */
+  isEnlarged?: boolean;
 }
 
 const DENSITIES: Density[] = [
@@ -51,9 +53,12 @@ const DENSITIES: Density[] = [
   { isSlim: true, isTight: true, columns: 1 },
   { isSlim: true, isTight: true, columns: 2 },
 ];
+const ENLARGED: Density = { isSlim: false, isTight: true, columns: 1, isEnlarged: true };
 
 /** A projector's small text is at least 18px. It shrinks below that only to keep every worker in view. */
 const FONT_PX = { desk: { min: 13, max: 22 }, projector: { min: 20.5, max: 36 }, phone: 12.5, crowdedProjector: 14 };
+/** If a whole lab's text would be smaller than `below` on a projector, the stage gives up detail to reach `max`. */
+const ENLARGED_PX = { below: 28, max: 29 };
 /** The default lab is comfortable in this many em. Without workers, less is enough. */
 const COMFORTABLE = { map: { width: 57, height: 34 }, projector: { width: 50, height: 26 }, plane: { width: 46, height: 22 } };
 const NARROW_WIDTH = 38;
@@ -73,7 +78,14 @@ export function fontSize({ width, height }: Size, { rows, isProjected }: Pick<Sc
 }
 
 export function layOut(scene: Scene, size: Size, isSelected: (card: Card) => boolean = () => false): Layout {
-  for (let fontPx = fontSize(size, scene); ; fontPx--) {
+  const comfortablePx = fontSize(size, scene);
+  if (scene.isProjected && scene.hasLegend && comfortablePx < ENLARGED_PX.below) {
+    for (let fontPx = Math.min(ENLARGED_PX.max, Math.floor(size.width / NARROW_WIDTH)); fontPx > comfortablePx; fontPx--) {
+      const layout = arrange(scene, size.width / fontPx, size.height / fontPx, ENLARGED, isSelected);
+      if (layout?.fits) return { ...layout, fontPx };
+    }
+  }
+  for (let fontPx = comfortablePx; ; fontPx--) {
     const attempts: Layout[] = [];
     for (const density of DENSITIES.filter(({ isTight }) => isTight || !scene.isProjected)) {
       const layout = arrange(scene, size.width / fontPx, size.height / fontPx, density, isSelected);
@@ -84,7 +96,7 @@ export function layOut(scene: Scene, size: Size, isSelected: (card: Card) => boo
   }
 }
 
-function arrange(scene: Scene, width: number, height: number, { isSlim, isTight, columns }: Density, isSelected: (card: Card) => boolean): Omit<Layout, "fontPx"> | undefined {
+function arrange(scene: Scene, width: number, height: number, { isSlim, isTight, columns, isEnlarged = false }: Density, isSelected: (card: Card) => boolean): Omit<Layout, "fontPx"> | undefined {
   const { now, rows, traffic } = scene;
   const isNarrow = width < NARROW_WIDTH;
   const pad = isNarrow ? 0.35 : 0.6;
@@ -109,7 +121,7 @@ function arrange(scene: Scene, width: number, height: number, { isSlim, isTight,
   const scale = Math.min(barWidth / largest, (barStart + barWidth - queueStart) / (waiting || 1e-9));
   const barEnd = columns > 1 ? width : Math.max(barStart + largest * scale, queueStart + waiting * scale);
 
-  const band = placeBand(scene, { x: pad, y: pad, w: width - 2 * pad }, { ...style, scale, barEnd });
+  const band = placeBand(scene, { x: pad, y: pad, w: width - 2 * pad }, { ...style, isNarrow: isNarrow || isEnlarged, scale, barEnd });
   let top = band ? bottom(band) + pad : pad;
   const line = traffic && !hasColumn ? placeLine(traffic, { x: pad, y: top, w: width - 2 * pad - gutter }, style) : undefined;
   if (line) top += line.h + (rows.length ? 0.85 : pad);
@@ -122,7 +134,7 @@ function arrange(scene: Scene, width: number, height: number, { isSlim, isTight,
   const room = height - captionHeight(captionLines) - (hasFooter && !isNarrow ? FOOTER_HEIGHT : 0);
   const end = room - (hasFooter && !isNarrow ? 0.1 : pad);
   const stack = (barHeight: number) => stackRows(scene, { x: rowsX, y: top, w: width - pad - rowsX - gutter }, columns, rowWidth + gutter + 0.4,
-    { now, isSlim, labelWidth, scale, barHeight, widthMin: Math.min(rowWidth, 17), overhangEnd: rowsX + inset.label + rowWidth + gutter + pad / 2, skipsLoneKey: isTight && scene.hasLegend });
+    { now, isSlim, labelWidth, scale, barHeight, widthMin: Math.min(rowWidth, 17), overhangEnd: rowsX + inset.label + rowWidth + gutter + pad / 2, skipsLoneKey: isTight && scene.hasLegend && !scene.isProjected });
   const stacked = tallestThatFits(stack, BAR_HEIGHT[isSlim ? "slim" : "tall"], end, Math.ceil(rows.length / columns));
   const needed = Math.max(stacked.end, hasColumn ? top + columnHeight(traffic!, column, style) : 0);
   const fits = needed <= end + 0.01;

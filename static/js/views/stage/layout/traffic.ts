@@ -20,7 +20,7 @@ interface Style extends Fitting {
 /** A Service's number of endpoints moves up beside its traffic, if it fits there. */
 function withoutDetail(card: Card): Card {
   const [title, traffic, [detail] = []] = card.lines;
-  return !detail || detail.look === "code" ? card : { ...card, lines: [title, [...traffic, { ...detail, text: detail.brief ?? detail.text, isOptional: true }]] };
+  return detail?.brief ? { ...card, lines: [title, [...traffic, { ...detail, text: `· ${detail.brief}`, brief: undefined, isOptional: true }]] } : card;
 }
 
 function entranceOf({ customers, ingress }: Traffic, w: number, style: Style): { card: Card; h: number }[] {

@@ -35,7 +35,7 @@ export function buildPlane(given: View): { plane: Plane; cards: Card[] } {
   const plane: Plane = {
     isBlocked, isOpen,
     title: titleCard(view),
-    isCalm: !isOpen && has(view, "leaders") && members.every((name) => !nodeStatus(store, name).real && !view.powerButton?.(name)) && !isBlocked,
+    isCalm: !isOpen && has(view, "leaders") && members.every((name) => !nodeStatus(store, name).real && !view.powerButton?.(name) && name !== view.pointedAt) && !isBlocked,
     api: has(view, "api") ? apiCard(store) : undefined,
     hasDragControl: has(view, "sites") && Boolean(view.dragControl?.()),
     ...groupsOf(view, isOpen, has(view, "votes") ? change : null),

@@ -65,8 +65,7 @@ function detailsOf(view: View, pod: PodRow, status: PodStatus, resource: Resourc
     has(view, "usage") && pod.cpu && pod.used_cpu > BURSTING * pod.cpu && t("busy: {n}%", { n: Math.round((100 * pod.used_cpu) / pod.cpu) }),
     ...has(view, "requests") && request ? [request, resource === "cpu" && String(units(resource, pod.cpu, Math.ceil))] : [],
     !pod.owner && has(view, "recovery") && t("no owner"),
-    // A projector only has them where a lesson asks for them.
-    has(view, "suffixes") && !(view.isProjected && has(view, "usage")) && pod.owner && !isNumbered(pod) && nameSuffix(pod.name),
+    has(view, "suffixes") && pod.owner && !isNumbered(pod) && nameSuffix(pod.name),
   );
 }
 

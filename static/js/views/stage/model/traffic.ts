@@ -112,10 +112,12 @@ function serviceCard(view: View, key: string, rates?: Rates): Card {
   const level = (!endpoints.length || problem ? "bad" : health.level) as Level;
   const retried = health.level === "warn" && dead > 0 && view.explains && t("{n}% retried", { n: percent(rates!.slow, rates!.rps) });
   const traffic = health.level === "ok" ? t("{n}/s", { n: number(rates!.rps) }) : retried || (health.brief ?? health.text);
-  const listed = !row ? t("doesn’t exist") : endpoints.length ? many("{n} endpoint", "{n} endpoints", endpoints.length) : t("no ready pods");
+  const pods = many("{n} pod", "{n} pods", endpoints.length);
+  // Lessons teach the term. The whole lab says "pods", which fits at every size.
+  const listed = !row ? t("doesn’t exist") : !endpoints.length ? t("no ready pods") : has(view, "usage") ? pods : many("{n} endpoint", "{n} endpoints", endpoints.length);
   const detail = (has(view, "labels") && Object.entries(row?.selector ?? {})[0]?.join("=")) || (has(view, "addresses") && row?.cluster_ip);
   const isPlain = has(view, "plain");
-  const count: Span = { text: dead && view.explains ? t("{dead} of {all} pods dead", { dead, all: endpoints.length }) : listed, brief: `· ${many("{n} pod", "{n} pods", endpoints.length)}`, term: "endpoint" };
+  const count: Span = { text: dead && view.explains ? t("{dead} of {all} pods dead", { dead, all: endpoints.length }) : listed, brief: pods, term: "endpoint" };
   return {
     key, level, width: 7,
     target: { kind: "Service", key },
