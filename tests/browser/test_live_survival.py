@@ -34,7 +34,7 @@ def test_the_class_follows_the_chaos_test_and_sees_a_students_design(visit, site
     page.locator("#wall").get_by_role("button", name="Mina").click()
     room.press("Chaos test on the projector")
     for screen in (projector, lab):
-        expect(screen.locator("#chaos")).to_contain_text("Mina · Your apps survive 3 of 3")
+        expect(screen.locator("#chaos")).to_contain_text("Mina · The apps survive 3 of 3")
         expect(screen.locator("#chaos")).to_contain_text("Over budget")
 
     room.press("Bring everyone back")

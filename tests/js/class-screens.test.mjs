@@ -2,13 +2,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { CODE_SIZES, boardLayout, boardSize, fitCode } from "../../static/js/classroom/board-layout.js";
-import { fileRows, terminalRows, yamlTokens } from "../../static/js/classroom/code-rows.js";
+import { fileRows, statusTokens, terminalRows, yamlTokens } from "../../static/js/classroom/code-rows.js";
 import { follow } from "../../static/js/classroom/following.js";
+import { QuestionFocus } from "../../static/js/classroom/question-focus.ts";
 import { Typed } from "../../static/js/classroom/typed.js";
 
-const { poster } = await import("../../static/js/classroom/board.js");
+const { own, poster } = await import("../../static/js/classroom/board.js");
 const { essentials } = await import("../../static/js/classroom/object-card.js");
-const { standIns } = await import("../../static/js/classroom/pointer.js");
+const { placeLabel, standIns } = await import("../../static/js/classroom/pointer.js");
 
 const WIDE_PODS = `NAME                    READY   STATUS    RESTARTS      AGE   IP           NODE       NOMINATED NODE   READINESS GATES
 cart-6b7f9c5d84-x2k9p   1/1     Running   0             12m   10.244.1.4   worker-1   <none>           <none>
@@ -59,8 +60,16 @@ test("a cue's command is asked once for each lab, and not at all if the mirror h
   assert.equal(await outputOf("/ws/3", true, { terminal: [command("kubectl get pods")] }), undefined);
 });
 
+const textOf = (node) => (node?.props ? textOf(node.props.children) : Array.isArray(node) ? node.map(textOf).join("") : node || "");
+
+test("the projector stops offering help once everyone has finished", () => {
+  const after = (done) => textOf(own({ progress: { goal: "task", done, working: 2 - done, of: 2 } }, true));
+
+  assert.match(after(1), /Stuck/);
+  assert.doesNotMatch(after(2), /Stuck/);
+});
+
 test("a rehearsal has no join code", () => {
-  const textOf = (node) => (node?.props ? textOf(node.props.children) : Array.isArray(node) ? node.map(textOf).join("") : node || "");
   const [real, rehearsed] = [false, true].map((rehearsal) => textOf(poster({ code: "ABCDEF", people: 0, rehearsal }, "")));
 
   assert.match(real, /ABC DEF/);
@@ -95,9 +104,54 @@ test("earlier commands fill the rows that are left, and what's being typed comes
 });
 
 test("a table never wraps, and keeps each pod's status and node longest", () => {
-  const rows = texts(terminalRows(terminal([command("get", WIDE_PODS)]), { columns: 50, rows: 10 }));
+  const rows = texts(terminalRows(terminal([command("get", WIDE_PODS)]), { columns: 40, rows: 10 }));
 
-  assert.deepEqual(rows.slice(1, 3), ["NAME                   READY  STATUS   NODE", "cart-6b7f9c5d84-x2k9p  1/1    Running  worker-1"]);
+  assert.deepEqual(rows.slice(1, 3), ["NAME          READY  STATUS   NODE", "cart-…-x2k9p  1/1    Running  worker-1"]);
+});
+
+test("a pod whose name is shortened can still be marked", () => {
+  const { rows } = terminalRows(terminal([command("get", WIDE_PODS)], { mark: "pay-5d8c7b6f49" }), { columns: 40, rows: 10 });
+
+  assert.match(rows.find((row) => row.isMarked).text, /^pay-…-m4q7z/);
+});
+
+test("statuses have colors, and a condition's name doesn't", () => {
+  const tones = (text) => statusTokens({ text }).filter(([tone]) => tone);
+
+  assert.deepEqual(tones("worker-3  NotReady,SchedulingDisabled"), [["error", "NotReady"], ["warning", "SchedulingDisabled"]]);
+  assert.deepEqual(tones("  Ready    False"), []);
+});
+
+test("an earlier table makes way for a new one, except on a screen that scrolls", () => {
+  const panel = terminal([command("one", numbered(8)), command("two", numbered(8))]);
+
+  assert.deepEqual([30, Infinity].map((rows) => texts(terminalRows(panel, { columns: 40, rows }))[0]), ["$ two", "$ one"]);
+});
+
+test("a pod's description gives up its IDs and volumes before its variables", () => {
+  const variable = "      BANNER:  <set to the key 'BANNER' of config map 'sale'>";
+  const output = `Name:  mail\nContainers:\n  mail:\n    Container ID:  ${"f".repeat(76)}\n    Environment:\n${variable}\nVolumes:\n${numbered(30, "  volume")}\nEvents:  <none>`;
+
+  const rows = texts(terminalRows(terminal([command("describe", output)], { typing: null }), { columns: 70, rows: 10 }));
+
+  assert.deepEqual(rows.slice(1), ["Name:  mail", "Containers:", "  mail:", "    Environment:", variable, "Events:  <none>", "Some fields not shown"]);
+});
+
+test("a command's font is small enough to keep its words whole", () => {
+  const flag = "--sort-by=.metadata.creationTimestamp";
+
+  assert.ok(texts(fitCode(terminal([command(`kubectl get pods -l app=web ${flag}`)]), { width: 780, height: 600 })).some((text) => text.includes(flag)));
+});
+
+test("a description of several pods shows one of them, with its containers' states", () => {
+  const describe = (name, state, event) =>
+    `Name:  ${name}\n${numbered(20)}\nContainers:\n  cart:\n${numbered(9, "    field")}\n    State:  ${state}\n${numbered(20)}\nEvents:\n  ${event}\n\n`;
+  const output = describe("healthy", "Running", "Normal  Started") + describe("broken", "Waiting", "Warning  Failed") + describe("other", "Running", "Normal  Started");
+
+  const shown = texts(terminalRows(terminal([command("describe", output)]), { columns: 50, rows: 16 })).join("\n");
+
+  assert.match(shown, /Name: {2}broken.*cart:.*State: {2}Waiting.*Warning {2}Failed\nOther objects not shown/s);
+  assert.doesNotMatch(shown, /healthy|Running|Started/);
 });
 
 test("after a short command, an earlier table stays as it was or goes entirely", () => {
@@ -144,12 +198,12 @@ test("a long file shows every marked line, with its number", () => {
   assert.deepEqual(rows.filter((row) => row.isMarked).map((row) => row.number), [5, 70]);
 });
 
-test("YAML's colors survive a line break", () => {
+test("a wrapped line of YAML keeps its colors and stays indented", () => {
   const { rows } = fileRows({ text: "  - image: a.io/web:1.5#x # the newest\n    replicas: 3", lines: [] }, { columns: 30, rows: 9 });
 
   assert.deepEqual(rows.map(yamlTokens), [
     [["plain", "  - "], ["key", "image"], ["plain", ":"], ["value", " a.io/web:1.5#x"]],
-    [["comment", "# the newest"]],
+    [["plain", "      "], ["comment", "# the newest"]],
     [["plain", "    "], ["key", "replicas"], ["plain", ":"], ["literal", " 3"]],
   ]);
 });
@@ -165,17 +219,36 @@ test("text keeps its share of the height on a 4:3 projector, which stacks what a
   assert.deepEqual([HD, XGA].map((board) => layoutOf(board, { words: "text" }).arrangement), ["beside", "banner"]);
 });
 
-test("a terminal takes only the room that its latest command needs", () => {
-  const after = (output, typing = "") => {
-    const { side, bottom } = layoutOf(HD, { panel: terminal([command("earlier", numbered(40)), command("kubectl", output)], { typing }) });
-    return [side, bottom];
+test("short output takes a strip, and longer output a column that stays put and leaves the picture most of the screen", () => {
+  const after = (outputs, words = "") => {
+    const { arrangement, side, bottom } = layoutOf(HD, { words, panel: terminal(outputs.map((output) => command("kubectl", output))) });
+    return arrangement === "below" ? ["strip", bottom] : ["column", side];
   };
 
-  assert.deepEqual(after("ok"), [0, 150]);
-  assert.deepEqual(after(numbered(25)), [700, 0]);
-  assert.deepEqual(after(numbered(25, "x".repeat(60))), [1_020, 0]);
-  assert.deepEqual(after(numbered(8, "x".repeat(110))), [0, 340]);
-  assert.deepEqual(after("ok", numbered(12)), [700, 0]);
+  for (const words of ["", "result"]) assert.deepEqual(after(["ok", "done"], words), ["strip", 190]);
+  for (const outputs of [[WIDE_PODS + WIDE_PODS], [numbered(25, "x".repeat(110))], [numbered(25), "ok"]]) {
+    for (const words of ["", "question", "result"]) assert.deepEqual(after(outputs, words), ["column", 800]);
+  }
+});
+
+test("a revealed question stays large until the lab runs or a panel is used, and again when it's decided", () => {
+  const [before, after] = [terminal([]), terminal([command("power-off worker-3")])];
+  const replay = (...moments) => {
+    const focus = new QuestionFocus();
+    return moments.map(([stage, panel, isRunning]) => focus.hasMovedOn({ text: "When?", stage }, panel, isRunning));
+  };
+
+  assert.deepEqual(replay(["asking", before], ["asking", after], ["shown", after], ["shown", after]), [false, false, false, false]);
+  assert.deepEqual(replay(["shown", before], ["shown", after], ["decided", after]), [false, true, false]);
+  assert.deepEqual(replay(["shown", null, false], ["shown", null, true], ["shown", null, false]), [false, true, true]);
+});
+
+test("a pod's label starts after its node's name", () => {
+  const name = { x: 380, y: 200, width: 200, height: 70 };
+
+  const { x, along } = placeLabel({ x: 470, y: 255, width: 190, height: 110 }, { width: 1_360, em: 30 }, [name]);
+
+  assert.ok(along === 0 && x > 560 && x < 660);
 });
 
 test("on a 4:3 projector, a figure gets most of the width beside a question, a short command or a narrow file", () => {

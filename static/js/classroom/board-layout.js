@@ -15,7 +15,9 @@ export const CODE_SIZES = [36, 32, 28, 24];
 export const CELL = { width: 0.6, height: 1.34 };
 const PADDING = { x: 48, y: 32 };
 /** How much of a column the text, a question or an object's card can take when a full panel is below it. */
-const ABOVE_PANEL = { text: 370, question: 520, card: 130 };
+const ABOVE_PANEL = { text: 370, question: 520, result: 220, card: 170 };
+/** On a wide screen, a demo has a strip below the picture or a column beside it. Each has one size, so the picture holds still. */
+const DEMO = { strip: 190, column: 800 };
 /** Text gives up some of that for a file of more lines than this. */
 const LONG_FILE_LINES = 17;
 const ABOVE_LONG_FILE = 300;
@@ -25,8 +27,8 @@ const SHORT_PANEL = 270;
 const SLIM_COLUMN = { words: 540, file: 630 };
 /** The heights of a strip across the screen that holds one command, its output and the prompt. */
 const STRIPS = [150, 190, 270, 310];
-/** The widths and heights that longer output can have, if there's no text beside it. */
-const STEPS = { side: [700, 860, 1_020], bottom: [340, 420] };
+/** The heights that longer output can have on a 4:3 screen, if there's no text beside it. */
+const TALL_STRIPS = [340, 420];
 /** Beside text, a larger terminal has to show this many more lines to be worth the picture's room. */
 const GAIN_MIN = 2;
 
@@ -65,10 +67,23 @@ export function fitCode(panel, box, previous = Infinity) {
  * @property {boolean} hasCard whether there's room for the selected object's card
  */
 
+/** The terminal starts in the strip. Once some output needs the column, it stays there for the commands that follow. */
+function demoLayout(width, { words, panel, hasCard }) {
+  const room = { width: words ? width - DEMO.column : width, height: DEMO.strip };
+  const isShort = (command) => rowsIn({ ...panel, commands: [command], typing: "" }, room, CODE_SIZES[2]).loss < 1;
+  const fitsStrip = !panel || (panel.kind === "terminal" && !panel.typing?.includes("\n") && panel.commands.every(isShort));
+  return fitsStrip && words !== "question" && !hasCard
+    ? { arrangement: "below", side: words && panel ? DEMO.column : 0, bottom: DEMO.strip, hasCard }
+    : { arrangement: "beside", side: DEMO.column, bottom: 0, text: ABOVE_PANEL[words], hasCard };
+}
+
+/** Return whether a revealed question can shrink to make room. Figures need the height that its strip would take. */
+export const hasResultStrip = ({ width }, picture) => width >= WIDE_FROM && picture !== "figures";
+
 /**
  * @param {{width: number, height: number}} board
  * @param {object} content
- * @param {"" | "text" | "question"} content.words
+ * @param {"" | "text" | "question" | "result"} content.words a result is a revealed question in brief
  * @param {import("./following.js").Panel | null} content.panel
  * @param {boolean} content.hasSelection
  * @param {"nodes" | "apps" | "figures"} content.picture the Apps view needs width, and figures need height
@@ -77,6 +92,7 @@ export function fitCode(panel, box, previous = Infinity) {
 export function boardLayout({ width, height }, { words, panel, hasSelection, picture }) {
   const isWide = width >= WIDE_FROM;
   const hasCard = hasSelection && (!words || (words === "text" && !panel && isWide));
+  if (words === "result" || (isWide && panel && words !== "text" && picture !== "figures")) return demoLayout(width, { words, panel, hasCard });
   const beside = (side) => ({ arrangement: "beside", side, bottom: 0, hasCard });
   const column = isWide ? { nodes: 640, apps: 680, figures: 780 }[picture] : SLIM_COLUMN.words;
   if (!panel) {
@@ -89,7 +105,7 @@ export function boardLayout({ width, height }, { words, panel, hasSelection, pic
   if (panel.kind !== "terminal") return narrow;
   const below = { arrangement: "below", side: words ? column : 0, bottom: hasCard || words === "question" ? 420 : 520, hasCard };
   const strip = STRIPS.find((each) => rowsIn({ ...panel, typing: "" }, { width, height: each }, CODE_SIZES[2]).loss < 1);
-  const wantsStrip = picture === "figures" ? !isWide : words ? !isWide && panel.commands.length === 1 : !(isWide && hasCard);
+  const wantsStrip = !isWide && (picture === "figures" || !words || panel.commands.length === 1);
   if (strip && wantsStrip && !panel.typing?.includes("\n")) return { ...below, bottom: strip };
   const broad = { ...narrow, side: isWide ? width - 740 : 790 };
   const isShort = rowsIn({ ...panel, typing: "" }, { width: narrow.side, height: SHORT_PANEL }, CODE_SIZES[2]).loss < 1;
@@ -99,9 +115,7 @@ export function boardLayout({ width, height }, { words, panel, hasSelection, pic
     : { width: side, height: height - FOOTER - (ABOVE_PANEL[words || (hasCard && "card")] ?? 0) }, CODE_SIZES.at(-1)).loss;
   // A figure is the subject of its step, so it gets its room back as soon as it can.
   if (picture === "figures") return lossIn(narrow) - lossIn(broad) >= 2 * GAIN_MIN ? broad : narrow;
-  const columns = [...STEPS.side.filter((side) => side < broad.side).map((side) => ({ ...narrow, side })), broad];
-  const rows = [...STEPS.bottom.map((bottom) => ({ ...below, bottom })), below];
-  const choices = words ? [narrow, broad, below] : isWide ? [...columns, ...rows] : [...rows, ...columns];
+  const choices = words ? [narrow, broad, below] : [...TALL_STRIPS.map((bottom) => ({ ...below, bottom })), below, narrow, broad];
   const losses = choices.map(lossIn);
   return choices[losses.findIndex((loss) => loss - Math.min(...losses) < (words ? GAIN_MIN : 1))];
 }

@@ -2,15 +2,17 @@
 // It has the same size in its own pixels everywhere, and is scaled to fit the projector or the console's preview.
 
 import { h, render } from "preact";
+import { isRunning } from "../core/lab.ts";
 import { Live } from "../core/signals.ts";
 import { paragraphs, pressed } from "../workspace/text/prose.tsx";
 import { language, clock, lasting, many, number, t } from "../words.js";
-import { boardLayout, boardSize } from "./board-layout.js";
+import { boardLayout, boardSize, hasResultStrip } from "./board-layout.js";
 import { follow, showsProgress } from "./following.js";
 import { essentials, objectCard } from "./object-card.js";
 import { PanelView } from "./panel.js";
 import { Picture } from "./picture.js";
 import { ClassProgress } from "./progress.tsx";
+import { isOpen, QuestionFocus } from "./question-focus.ts";
 import { answersOf, said, shownOf, signOf, spaced, typed } from "./shown.js";
 import { Typed } from "./typed.js";
 
@@ -37,6 +39,7 @@ export class Board {
     this.picture = new Picture(element.querySelector(".board-picture"), changed, true);
     this.panel = new PanelView(element.querySelector(".shown-panel"), changed, true);
     this.typed = new Typed(changed);
+    this.focus = new QuestionFocus();
     this.size = boardSize({ width: 1_920, height: 1_080 });
     this.layout = null;
     this.arranged = this.fitted = "";
@@ -57,9 +60,11 @@ export class Board {
     const { panel, overlay, selection, picture: { view, figures, explains } } = shown;
     const card = selection && store?.loaded && essentials(store, selection, explains);
     const hasProgress = showsProgress(state, mirror);
+    const subject = figures.length ? "figures" : view;
+    const isBrief = this.focus.hasMovedOn(state.question, panel, Boolean(store?.loaded) && isRunning(store)) && hasResultStrip(this.size, subject) && !state.cue.beside;
     // The progress takes the picture's place, so it needs no column.
-    const words = state.ended ? "text" : hasProgress ? "" : { lab: "", door: "", question: "question" }[shownOf(state, overlay)] ?? "text";
-    const { hasCard } = this.arrange({ words, panel, hasSelection: Boolean(card), picture: figures.length ? "figures" : view });
+    const words = state.ended ? "text" : hasProgress ? "" : { lab: "", door: "", question: isBrief ? "result" : "question" }[shownOf(state, overlay)] ?? "text";
+    const { hasCard } = this.arrange({ words, panel, hasSelection: Boolean(card), picture: subject });
     element.classList.toggle("has-progress", hasProgress);
     element.classList.toggle("has-poster", state.poster);
     render(state.poster ? poster(state, this.join) : null, find(".poster"));
@@ -138,9 +143,10 @@ function beside(state, overlay, hasProgress) {
 export const besides = ({ cue }) => cue.beside && said(cue.show)?.map((text) => h("p", { class: "more besides" }, pressed(text)));
 
 /** While they are on their own the task stays in sight: who looks up has lost it. */
-function own(state, hasProgress) {
+export function own(state, hasProgress) {
   const progress = hasProgress && h(ClassProgress, { progress: state.progress });
-  const hand = h("p", { class: "more" }, t("Stuck? Raise your hand on your screen."));
+  const { goal, done, of } = state.progress ?? {};
+  const hand = !(goal && of > 0 && done >= of) && h("p", { class: "more" }, t("Stuck? Raise your hand on your screen."));
   if (!state.task) return [h("h2", { class: "sentence" }, t("Continue at your own pace.")), progress, hand];
   return [h("p", { class: "call" }, t("On your own")), spoken(state, state.task), progress, hand];
 }
@@ -148,9 +154,8 @@ function own(state, hasProgress) {
 function question(state) {
   const { question: asked } = state;
   const isTalk = asked.stage === "talking";
-  const isOpen = asked.stage === "asking" || asked.stage === "closed" || isTalk;
   // The instructor knows more than the wall shows: their copy of it must not.
-  const shown = isOpen ? { ...asked, spread: undefined } : asked;
+  const shown = isOpen(asked) ? { ...asked, spread: undefined } : asked;
   return [
     isTalk && h("p", { class: "call" }, t("Talk to your neighbor.")),
     asked.stage === "decided" && asked.took !== null
@@ -161,7 +166,7 @@ function question(state) {
         count !== null && h("u", { style: `width:${(share * 100).toFixed(1)}%` }),
         h("i", null, signOf(letter)), h("span", null, pressed(text)), count !== null && h("b", { class: "num" }, number(count))))),
     besides(state),
-    isOpen && !isTalk && h("p", { class: "count" }, answered(asked)),
+    isOpen(asked) && !isTalk && h("p", { class: "count" }, answered(asked)),
   ];
 }
 

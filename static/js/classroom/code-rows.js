@@ -4,6 +4,8 @@
 // message, wraps. Text that's too long keeps its marked lines, or else its start and end. A note row says what was left out.
 
 import { many, t } from "../words.js";
+import { STATUS_TONES } from "../workspace/terminal/statuses.ts";
+import { isMirrorGap, keyLines, oneObject, withoutMinorFields } from "./described.ts";
 
 /** Hangul, CJK and emoji take two cells. */
 const DOUBLE_WIDTH = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uff00-\uff60\u{1f300}-\u{1faff}]/u;
@@ -16,6 +18,10 @@ const MINOR_COLUMNS = ["RESTARTS", "CONTAINER ID", "CLUSTER-IP", "IP", "TYPE"];
 const MESSAGE_WIDTH = 32;
 /** What comes before the message in an event of `kubectl describe`: the type, reason, age and source. */
 const EVENT_START = /^ *(?:Normal|Warning) {2,}(?:\S+(?: \S+)* {2,}){3}/;
+/** The ReplicaSet's hash in a pod's name. */
+const POD_HASH = /(?<=-)[b-df-hj-np-tv-z\d]{8,10}(?=-[a-z\d]{5}$)/;
+/** A command that takes more rows than this doesn't share the screen with another one that does. */
+const SHORT_ROWS = 4;
 const COLUMN_GAP = 2;
 const HANGING_INDENT = "    ";
 /** The cells that a file's line numbers take. */
@@ -29,6 +35,7 @@ export const GUTTER = 4;
  * @property {boolean} [isOld] it belongs to an earlier command
  * @property {number} [number] a file's line number
  * @property {number} [offset] where the row starts in its line
+ * @property {number} [indent] how many spaces a continued row starts with
  * @property {string} [line] the whole line
  *
  * @typedef {{columns: number, rows: number}} Room infinite rows mean that it scrolls, so tables stay whole
@@ -37,12 +44,12 @@ export const GUTTER = 4;
 
 const linesOf = (text) => (text.trim() ? text.trimEnd().replaceAll("\t", "    ").split(/\r?\n/) : []);
 
-/** Split a line into rows, after a space if there's one nearby. A terminal indents the rows after the first. */
-function wrap(row, columns, indent = row.kind === "code" ? "" : HANGING_INDENT) {
+/** Split a line into rows, after a space if there's one nearby. The rows after the first are indented. */
+function wrap(row, columns, indent = HANGING_INDENT) {
   const rows = [];
   const line = row.text;
   let [offset, end, cells] = [0, 0, 0];
-  const push = (to) => rows.push({ ...row, text: (offset ? indent : "") + line.slice(offset, to), offset, line });
+  const push = (to) => rows.push({ ...row, text: (offset ? indent : "") + line.slice(offset, to), offset, line, indent: offset ? indent.length : 0 });
   while (end < line.length) {
     const character = String.fromCodePoint(line.codePointAt(end));
     cells += DOUBLE_WIDTH.test(character) ? 2 : 1;
@@ -84,13 +91,12 @@ function narrowTable(table, columns) {
   const named = (names) => names.map((name) => fromRight.filter(([heading]) => heading === name));
   const oneByOne = (test) => fromRight.filter(test).map((column) => [column]);
   let kept = table;
+  const isTooWide = (wrapping) => kept.filter((column) => column !== wrapping).reduce((total, column) => total + widthOf(column) + COLUMN_GAP, -COLUMN_GAP) > columns;
   const dropUntilItFits = (groups, wrapping) => {
-    for (const group of groups) {
-      const width = kept.filter((column) => column !== wrapping).reduce((total, column) => total + widthOf(column) + COLUMN_GAP, -COLUMN_GAP);
-      if (width > columns) kept = kept.filter((each) => !group.includes(each));
-    }
+    for (const group of groups) if (isTooWide(wrapping)) kept = kept.filter((each) => !group.includes(each));
   };
   dropUntilItFits([fromRight.filter(isBlank), ...named(SPARE_COLUMNS), ...oneByOne(isUniform)]);
+  if (isTooWide(message) && table[0][0] === "NAME") table[0].forEach((name, i, names) => (names[i] = name.replace(POD_HASH, "…")));
   dropUntilItFits([...named(MINOR_COLUMNS), ...oneByOne(([heading]) => !KEPT_COLUMNS.includes(heading)), ...named(["READY", "STATUS"])], message);
   const widths = kept.map((column) => widthOf(column) + COLUMN_GAP);
   return {
@@ -108,7 +114,7 @@ const gapNote = (n) => ({ kind: "note", text: `⋯ ${many("{n} line not shown", 
 /**
  * Keep the lines that are closest to some others, and replace each gap with a note. `hidden` counts missing and cut lines.
  * @param {Row[][]} lines the rows of each line
- * @param {number[]} focus indexes of lines
+ * @param {number[]} focus indexes of lines, the most important first
  */
 function fold(lines, focus, capacity) {
   if (lines.flat().length <= capacity) return { rows: lines.flat(), hidden: 0 };
@@ -116,7 +122,7 @@ function fold(lines, focus, capacity) {
   const kept = new Map();
   const isGap = (i) => i >= 0 && i < lines.length && !kept.has(i);
   let [used, whole] = [1, 0];
-  for (const i of [...lines.keys()].sort((a, b) => distances[a] - distances[b] || a - b)) {
+  for (const i of [...lines.keys()].sort((a, b) => distances[a] - distances[b] || focus.indexOf(a) - focus.indexOf(b) || a - b)) {
     const notes = isGap(i - 1) + isGap(i + 1) - 1;
     const free = capacity - used - notes;
     const isCut = lines[i].length > free;
@@ -140,29 +146,39 @@ const promptLines = (prompt, text, kind) => text.split("\n").map((line, i) => ({
 
 /** @returns {Fit & {hidden: number}} */
 function fitCommand({ prompt, line, output, failed }, mark, { columns, rows: capacity }) {
-  const printed = linesOf(output);
-  // The mirror replaces the middle of very long output with a note, which isn't one of a table's rows.
-  const gap = printed.findIndex((text) => text.startsWith("… "));
+  const whole = linesOf(output);
+  const fits = (texts) => texts.reduce((total, text) => total + (Math.ceil(squeeze(text, columns).length / columns) || 1), 0) < capacity - 1;
+  const staysWhole = fits(whole) || (mark && whole.some((text) => text.startsWith(mark)));
+  // The start of one object and the end of another would read as one object.
+  const object = !staysWhole && oneObject(whole);
+  const printed = staysWhole ? whole : withoutMinorFields(object || whole, fits);
+  const gap = printed.findIndex(isMirrorGap);
   const table = parseTable(printed.filter((_, i) => i !== gap));
   const outputColumns = table && capacity === Infinity ? Infinity : columns;
   const { lines: texts, dropped, messageStart } = table ? narrowTable(table, outputColumns) : { lines: printed.map((text) => squeeze(text, columns)), dropped: [] };
   if (table && gap >= 0) texts.splice(gap, 0, printed[gap]);
   const command = promptLines(prompt, line, "command");
-  const all = [...command, ...texts.map((text) => ({ kind: failed ? "error" : "output", text, isMarked: Boolean(mark) && text.startsWith(mark) }))];
+  const all = [...command, ...texts.map((text, i) => ({ kind: failed ? "error" : "output", text, isMarked: Boolean(mark) && [text, printed[i]].some((each) => each.startsWith(mark)) }))];
   const lines = all.map((row) => (row.kind === "command" ? wrap(row, columns) : wrapMessage(row, messageStart ?? EVENT_START.exec(row.text)?.[0].length, outputColumns)));
-  const note = dropped.length ? wrap({ kind: "note", text: t("Not shown: {columns}", { columns: dropped.map(([heading]) => heading).join(", ") }) }, columns) : [];
+  const note = [
+    dropped.length > 0 && t("Not shown: {columns}", { columns: dropped.map(([heading]) => heading).join(", ") }),
+    printed.length < (object || whole).length && t("Some fields not shown"),
+    object && t("Other objects not shown"),
+  ].flatMap((text) => (text ? wrap({ kind: "note", text }, columns) : []));
   const marked = [...all.keys()].filter((i) => all[i].isMarked);
   // A table starts with its headings. Events and other output, such as `describe` or `logs`, end with the latest news.
-  const focus = [0, ...(table ? [command.length] : []), ...(marked.length || (table && table.at(-1)[0] !== "MESSAGE") ? marked : [all.length - 1])];
-  const { rows, hidden } = fold(lines, focus, capacity - note.length);
+  const news = [...keyLines(printed).map((i) => command.length + i), all.length - 1];
+  const focus = [0, ...(table ? [command.length] : []), ...(marked.length || (table && table.at(-1)[0] !== "MESSAGE") ? marked : news)];
+  const { rows, hidden: folded } = fold(lines, focus, capacity - note.length);
+  const hidden = folded + whole.length - printed.length;
   const wrapped = lines.slice(command.length).filter((each) => each.length > 1).length;
   const splitWords = lines.filter((each) => each.some((row) => row.offset && row.line[row.offset - 1] !== " ")).length;
   const lostColumns = dropped.filter((each) => !isBlank(each)).map((each) => (SPARE_COLUMNS.includes(each[0]) || isUniform(each) ? 1 : 4));
-  return { rows: [...rows, ...note], hidden, loss: hidden + (wrapped + splitWords) / 2 + lostColumns.reduce((a, b) => a + b, 0) };
+  return { rows: [...rows, ...note], hidden, loss: hidden + wrapped / 2 + splitWords + lostColumns.reduce((a, b) => a + b, 0) };
 }
 
 /**
- * Fit a terminal. The latest command and the prompt come first, and earlier commands stay while all their lines fit.
+ * Fit a terminal. The latest command and the prompt come first, and earlier commands stay while all their lines fit and they don't compete with it.
  * @param {import("./following.js").TerminalPanel} panel
  * @param {Room} room
  * @returns {Fit}
@@ -174,7 +190,7 @@ export function terminalRows({ commands, typing, prompt, mark }, { columns, rows
   for (const command of commands.slice(0, -1).reverse()) {
     const free = capacity - rows.length;
     const earlier = fitCommand(command, "", { columns, rows: free });
-    if (earlier.hidden) break;
+    if (earlier.hidden || (capacity < Infinity && earlier.rows.length > SHORT_ROWS && rows.length - input.length > SHORT_ROWS)) break;
     rows.unshift(...earlier.rows.map((row) => ({ ...row, isOld: true })));
   }
   return { rows, loss: latest.loss };
@@ -190,22 +206,28 @@ export function fileRows({ text, lines: marked }, { columns, rows: capacity }) {
   const texts = linesOf(text);
   // The cursor can be on a blank line at the end.
   while (texts.length < Math.min(Math.max(1, ...marked), text.split("\n").length)) texts.push("");
-  const lines = texts.map((line, i) => wrap({ kind: "code", text: line, number: i + 1, isMarked: marked.includes(i + 1) }, columns - GUTTER));
+  // A row that continued at the left margin would look like broken indentation.
+  const indentOf = (line) => " ".repeat(Math.min(line.search(/[^ -]|$/) + 2, Math.max(0, columns / 3)));
+  const lines = texts.map((line, i) => wrap({ kind: "code", text: line, number: i + 1, isMarked: marked.includes(i + 1) }, columns - GUTTER, indentOf(line)));
   const { rows, hidden } = fold(lines, marked.length ? marked.map((number) => number - 1) : [0], capacity);
   return { rows, loss: hidden + lines.filter((each) => each.length > 1).length };
 }
+
+/** Split a row of output into [tone, text] pairs. Only statuses have a tone, and a field's name isn't one. */
+export const statusTokens = ({ text }) => text.split(/((?<=\S.*[\s,])[A-Za-z]+(?=[\s,]|$))/).map((part, i) => [(i % 2 && STATUS_TONES.get(part)) || "", part]);
 
 const YAML_LINE = /^(\s*(?:- +)*)(?:([^\s#"'{[][^\s]*|"[^"]*")(:)(?=\s|$))?((?:"[^"]*"|'[^']*'|\S#|[^#])*)(.*)$/s;
 const YAML_LITERAL = /^\s*(?:-?\d+(?:\.\d+)?|true|false|null)\s*$/;
 
 /** Split a row of YAML into [kind, text] pairs for syntax colors. */
-export function yamlTokens({ line, offset, text }) {
+export function yamlTokens({ line, offset, text, indent: padding }) {
   const [, indent, key = "", colon = "", value, comment] = YAML_LINE.exec(line);
   const tokens = [["plain", indent], ["key", key], ["plain", colon], [YAML_LITERAL.test(value) ? "literal" : "value", value], ["comment", comment]];
   let start = -offset;
-  return tokens.map(([kind, token]) => {
-    const part = text.slice(Math.max(0, start), Math.max(0, start + token.length));
+  const parts = tokens.map(([kind, token]) => {
+    const part = text.slice(padding).slice(Math.max(0, start), Math.max(0, start + token.length));
     start += token.length;
     return [kind, part];
-  }).filter(([, part]) => part);
+  });
+  return [["plain", text.slice(0, padding)], ...parts].filter(([, part]) => part);
 }

@@ -4,7 +4,7 @@ import { h, render } from "preact";
 import { Figures } from "../views/figures/figures.tsx";
 import { t } from "../words.js";
 import { CELL, fitCode } from "./board-layout.js";
-import { GUTTER, fileRows, terminalRows, yamlTokens } from "./code-rows.js";
+import { GUTTER, fileRows, statusTokens, terminalRows, yamlTokens } from "./code-rows.js";
 
 /** The padding and the scroll bar of a panel that scrolls. */
 const SIDES_PX = 30;
@@ -84,7 +84,7 @@ function code(panel, rows, size) {
 function drawRow(row, i, rows) {
   const content = row.kind === "code"
     ? [h("i", { "aria-hidden": true }, row.offset ? "" : row.number), yamlTokens(row).map(([kind, text]) => h("span", { class: `yaml-${kind}` }, text))]
-    : row.text;
+    : row.kind === "output" && !row.isOld ? statusTokens(row).map(([tone, text]) => (tone ? h("b", { class: `status-${tone}` }, text) : text)) : row.text;
   return h("span", { class: ["code-row", row.kind, row.isMarked && "marked", row.isOld && "old"].filter(Boolean).join(" ") },
     content, row.kind === "typing" && i === rows.length - 1 && h("i", { class: "caret" }), "\n");
 }

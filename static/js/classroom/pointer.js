@@ -11,6 +11,7 @@ const RINGS_MAX = 40;
 /** These are in em of the overlay's font size. */
 const RING_GAP = 0.24;
 const LABEL_HEIGHT = 2.3;
+const LABEL_REACH = 10;
 /** The share of the picture's height that stays in view around the subject. */
 const SCROLL_MARGIN = 0.15;
 
@@ -62,6 +63,7 @@ export class Pointer {
     const named = highlight ?? (hasCard ? null : selection);
     const about = named && essentials(store, named, explains);
     const [anchor] = [...(highlight ? rings : outlines)].sort((a, b) => a.y - b.y || a.x - b.x);
+    const nodeNames = anchor ? [...this.place.querySelectorAll("[data-stage] [data-kind=Node]")].map(frame.boxOf) : [];
     const shapes = (boxes, props) => boxes.map((box) => h("rect", { ...box, rx: frame.em * 0.7, ...props }));
     const everything = { x: 0, y: 0, width: "100%", height: frame.height };
     render([
@@ -71,7 +73,7 @@ export class Pointer {
           rings.length > 0 && h("rect", { ...everything, class: "veil", mask: "url(#spotlight)" }),
         ],
         shapes(outlines, { class: "outline" }), shapes(rings, { class: "spot" })),
-      about && (anchor ? label(about, anchor, frame, Boolean(highlight)) : highlight && caption(about)),
+      about && (anchor ? label(about, placeLabel(anchor, frame, nodeNames), Boolean(highlight)) : highlight && caption(about)),
       this.isProjected && this.hiddenApps(scroller),
     ], this.overlay);
   }
@@ -137,13 +139,21 @@ export class Pointer {
 const caption = ({ label: kind, name, status }) =>
   h("p", { key: "caption", role: "status", class: "pointer-caption" }, h("span", null, h("small", null, kind), " ", name, status && h("small", null, ` · ${status}`)));
 
-/** Draw an object's kind and name above its box, or below it if there's no room, with an arrow to it. */
-function label({ label: kind, name, status, tone }, box, frame, isHighlight) {
-  const isBelow = box.y < frame.em * LABEL_HEIGHT;
-  const x = box.x + box.width / 2;
+/** Place a label above a box, or below it if there's no room. It starts after a node's name that it would cover. Pure. */
+export function placeLabel(box, { width, em }, nodeNames) {
+  const isBelow = box.y < em * LABEL_HEIGHT;
+  const [x, y] = [box.x + box.width / 2, isBelow ? box.y + box.height : box.y];
+  const covered = !isBelow && nodeNames.find((name) => name.y < y - em && name.y + name.height > y - em && name.x < x && x < name.x + name.width + em * LABEL_REACH);
+  // Shifting the label by the arrow's share of the width keeps it inside the picture.
+  if (!covered) return { isBelow, x, y, along: x / width, room: width, hasArrow: true };
+  const start = Math.max(covered.x + covered.width - em * RING_GAP * 2, box.x);
+  return { isBelow, x: start, y, along: 0, room: width - start, hasArrow: start + 1.5 * em < box.x + box.width };
+}
+
+/** Draw an object's kind and name, with an arrow to it. */
+function label({ label: kind, name, status, tone }, { isBelow, x, y, along, room, hasArrow }, isHighlight) {
   return h("p", {
-    key: "label", role: "status", class: `pointer-label ${isBelow ? "below" : ""} ${isHighlight ? "" : "selected"}`,
-    // Shifting the label by the arrow's share of the width keeps it inside the picture.
-    style: { left: `${x}px`, top: `${isBelow ? box.y + box.height : box.y}px`, "--along": `${(100 * x) / frame.width}%` },
+    key: "label", role: "status", class: `pointer-label ${isBelow ? "below" : ""} ${isHighlight ? "" : "selected"} ${hasArrow ? "" : "cornered"}`,
+    style: { left: `${x}px`, top: `${y}px`, maxWidth: `${room}px`, "--along": `${100 * along}%` },
   }, h("span", null, h("small", null, kind), " ", name, tone === "bad" && status && ` · ${status}`));
 }

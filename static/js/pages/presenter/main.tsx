@@ -51,6 +51,7 @@ function PastReport({ at }: { at: number | null }): null {
 
 function reportToClass(): void {
   tools.onShow = (panel) => (panel ? reporter.opened(panel) : reporter.closed("terminal", "editor", "browser"));
+  session.isPresented = true;
   session.onView = (view) => send({ view, overlay: null });
   session.onOverlay = (overlay) => {
     reporter.closed("terminal", "editor", "browser");

@@ -108,7 +108,7 @@ function Headline({ current, previous, place, maySelect }: { current: Report; pr
   }
   const changes = failures.flatMap(({ id, cells }) => apps.map(({ key }) => compare(cellAt(previous, { failure: id, app: key }), cells[key])));
   const [fixed, worse] = ["fixed", "worse"].map((change) => changes.filter((each) => each === change).length);
-  let heading = t("Your apps survive {n} of {total} failures", numbers);
+  let heading = maySelect ? t("Your apps survive {n} of {total} failures", numbers) : t("The apps survive {n} of {total} failures", numbers);
   if (current.is_canceled) heading = t("Test canceled");
   else if (current.status === "broken") heading = t("Something is broken before any failure");
   else if (!numbers.total) heading = t("Nothing was tested");
@@ -118,7 +118,7 @@ function Headline({ current, previous, place, maySelect }: { current: Report; pr
       <p>
         {t("Tested as of {at}.", { at: clock(current.at) })}{" "}
         {fixed + worse > 0 && <b>{t("{fixed} fixed, {worse} worse.", { fixed, worse })} </b>}
-        {maySelect && numbers.done > 0 && t("Select a result to watch it.")}
+        {numbers.done > 0 && (maySelect ? t("Select a result to watch it.") : t("Numbers are lost requests. Those lost by the cluster don’t count against an app."))}
       </p>
       {current.budget && <Cost {...current.budget} />}
     </>

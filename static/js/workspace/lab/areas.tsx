@@ -112,7 +112,9 @@ function ViewBar({ session, explains, overlays, children }: { session: LabSessio
       <Tabs label={t("View")} tabs={views} selected={selected} onSelect={show} />
       {isCluster && <ProblemMenu session={session} explains={explains} />}
       {children}
-      <Button look="plain" id="show-charts" hidden={Boolean(session.overlay)} aria-pressed={session.hasCharts} onClick={() => session.toggleCharts()}>{t("Charts")}</Button>
+      <Button look="plain" id="show-charts" hidden={Boolean(session.overlay)} aria-pressed={session.hasCharts} onClick={() => session.toggleCharts()}>
+        {session.isPresented && session.hasCharts ? t("Charts (only you)") : t("Charts")}
+      </Button>
       {isCluster && <Button look="plain" id="system" hidden={Boolean(session.overlay)} aria-pressed={store.showSystem} onClick={actions.toggleSystem}>{t("System pods")}</Button>}
     </>
   );

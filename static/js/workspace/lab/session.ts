@@ -44,6 +44,8 @@ export class LabSession {
   opening: { url?: string } = {};
   readonly tools: Tools;
   readonly actions;
+  /** Whether a class follows this lab on its screens. */
+  isPresented = false;
   /** The console passes these on to the class. */
   onView: (view: View) => void = () => {};
   onOverlay: (overlay: Overlay) => void = () => {};

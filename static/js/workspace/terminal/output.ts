@@ -4,6 +4,7 @@ import { storage } from "../../storage.js";
 import { t } from "../../words.js";
 import { findAfter } from "./find.ts";
 import { printable } from "./line.ts";
+import { STATUS_TONES } from "./statuses.ts";
 import styles from "./terminal.module.css";
 import { isTableHeading, isTableRow } from "./wrapping.ts";
 
@@ -24,15 +25,8 @@ const FIRST_COLUMN = /^.*? +(?= \S)/;
 const EVIDENCE = "evidence";
 const EVIDENCE_MARGIN_PX = 16;
 const TONES: Record<string, string> = { muted: styles.muted, error: styles.bad, success: styles.ok, warning: styles.warn };
-/** Statuses get the colors that their pods and nodes have in the picture. */
-const STATUSES = new Map(Object.entries({
-  success: "Running Completed Succeeded Active Bound Ready",
-  warning: "Pending ContainerCreating PodInitializing SchedulingDisabled Unknown",
-  error: "CrashLoopBackOff ErrImagePull ImagePullBackOff Error OOMKilled Evicted Failed NotReady",
-  muted: "Terminating",
-}).flatMap(([tone, words]) => words.split(" ").map((word) => [word, TONES[tone]] as const)));
 /** A status, or a short word that the browser would break at a hyphen or a slash. */
-const MARKED = new RegExp(`((?<=\\s)(?:${[...STATUSES.keys()].join("|")})(?=[\\s,])|(?<!\\S)(?=\\S{2,36}(?!\\S))\\S*[-/]\\S*)`);
+const MARKED = new RegExp(`((?<=\\s)(?:${[...STATUS_TONES.keys()].join("|")})(?=[\\s,])|(?<!\\S)(?=\\S{2,36}(?!\\S))\\S*[-/]\\S*)`);
 
 function element(tag: string, className: string, children: (Node | string)[]): HTMLElement {
   const created = Object.assign(document.createElement(tag), { className });
@@ -41,7 +35,7 @@ function element(tag: string, className: string, children: (Node | string)[]): H
 }
 
 function markWords(line: string, hasColors: boolean): (Node | string)[] {
-  return line.split(MARKED).map((part, index) => (index % 2 ? element("span", (hasColors && STATUSES.get(part)) || styles.unbroken, [part]) : part));
+  return line.split(MARKED).map((part, index) => (index % 2 ? element("span", (hasColors && TONES[STATUS_TONES.get(part) ?? ""]) || styles.unbroken, [part]) : part));
 }
 
 /** The style sheet draws the label, so that it's never copied along with a command. */
