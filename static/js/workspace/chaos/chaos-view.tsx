@@ -108,7 +108,7 @@ function Headline({ current, previous, place, maySelect }: { current: Report; pr
   }
   const changes = failures.flatMap(({ id, cells }) => apps.map(({ key }) => compare(cellAt(previous, { failure: id, app: key }), cells[key])));
   const [fixed, worse] = ["fixed", "worse"].map((change) => changes.filter((each) => each === change).length);
-  let heading = maySelect ? t("Your apps survive {n} of {total} failures", numbers) : t("The apps survive {n} of {total} failures", numbers);
+  let heading = maySelect && !byline(current) ? t("Your apps survive {n} of {total} failures", numbers) : t("The apps survive {n} of {total} failures", numbers);
   if (current.is_canceled) heading = t("Test canceled");
   else if (current.status === "broken") heading = t("Something is broken before any failure");
   else if (!numbers.total) heading = t("Nothing was tested");
