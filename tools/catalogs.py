@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-from babel.messages import mofile, pofile
+from babel.messages import Message, mofile, pofile
 
 LOCALE_DIR = Path(__file__).resolve().parents[1] / "locale"
 WORD_JOINER = "\u2060"
@@ -16,6 +16,13 @@ def prevent_line_breaks(text: str) -> str:
     `word-break: keep-all` keeps Korean words whole, but still allows a break next to a parenthesis.
     """
     return BESIDE_BRACKETS.sub(WORD_JOINER, text)
+
+
+def _join_words(message: Message) -> None:
+    if message.pluralizable:
+        message.string = tuple(map(prevent_line_breaks, message.string or ()))
+    elif message.id:
+        message.string = prevent_line_breaks(str(message.string))
 
 
 def compile_catalogs() -> None:
@@ -34,7 +41,6 @@ def compile_catalogs() -> None:
         if merged is not None:
             if folder.parent.name == "ko":
                 for message in merged:
-                    if message.id:
-                        message.string = prevent_line_breaks(str(message.string))
+                    _join_words(message)
             with (folder / "django.mo").open("wb") as target:
                 mofile.write_mo(target, merged)

@@ -22,7 +22,7 @@ IN_TEMPLATE = re.compile(r"""{%\s*trans(?:late)?\s+("[^"]*"|'[^']*')""")
 IN_BLOCK = re.compile(
     r"{%\s*blocktrans(?:late)?\b[^%]*%}(.*?){%\s*endblocktrans(?:late)?\s*%}", re.S
 )
-IN_PYTHON = re.compile(r"""\bgettext(?:_noop)?\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
+IN_PYTHON = re.compile(r"""\bn?gettext(?:_noop)?\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
 VARIABLE = re.compile(r"{{\s*(\w+)\s*}}")
 
 
@@ -33,7 +33,8 @@ def of_templates() -> list[str]:
     for path in sorted([*templates.rglob("*.html"), *templates.rglob("*.txt")]):
         text = path.read_text(encoding="utf-8")
         found.update(unquote(match) for match in IN_TEMPLATE.findall(text))
-        found.update(VARIABLE.sub(r"%(\1)s", match) for match in IN_BLOCK.findall(text))
+        singulars = (match.partition("{% plural %}")[0] for match in IN_BLOCK.findall(text))
+        found.update(VARIABLE.sub(r"%(\1)s", each) for each in singulars)
     return sorted(found)
 
 
@@ -51,8 +52,11 @@ def load_korean_translations() -> dict[str, str]:
     for path in sorted(LOCALE_DIR.glob("ko/LC_MESSAGES/*.po")):
         with path.open("rb") as stream:
             for message in pofile.read_po(stream):
-                if message.id and message.string:
-                    texts[str(message.id)] = str(message.string)
+                english, korean = message.id, message.string
+                if message.pluralizable and korean:
+                    english, korean = english[0], korean[0]
+                if english and korean:
+                    texts[str(english)] = str(korean)
     return texts
 
 

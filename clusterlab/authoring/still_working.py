@@ -86,7 +86,7 @@ def write_requirement(at_start: list[Part], solved: Runner) -> WrittenCheck | No
         gettext(
             "Don’t break, scale down or replace anything that the task doesn’t ask you to change."
         ),
-        gettext("Broken, scaled down or replaced: {broken}."),
+        gettext("Broken, scaled down or running a different app: {broken}."),
     )
 
 

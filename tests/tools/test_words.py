@@ -1,6 +1,7 @@
 """The catalogues: no line ends beside a bracket inside a word, and sentences can go on in others."""
 
 import pytest
+from django.utils import translation
 
 from simulation.kube.reasons import (
     CONTROL_PLANE,
@@ -43,3 +44,9 @@ def test_no_sentence_of_the_story_begins_with_a_name_that_would_lose_its_capital
 
 def test_korean_speaks_in_one_voice() -> None:
     assert [text for text in load_korean_translations().values() if "니다" in text] == []
+
+
+def test_a_sentence_with_a_count_is_translated() -> None:
+    singular = "End and submit the exam that is running now."
+    with translation.override("ko"):
+        assert translation.ngettext(singular, "", 2) == load_korean_translations()[singular]

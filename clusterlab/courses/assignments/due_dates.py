@@ -2,24 +2,26 @@
 
 from datetime import datetime
 
-from django.db.models import Count
-
 from clusterlab.courses import dates
-from clusterlab.courses.models import Assignment, Course
+from clusterlab.courses.models import LESSONS, Assignment, Course
 
 DueDates = dict[int, datetime | None]
 
 
 def load_due_dates(course: Course) -> DueDates:
-    """Return the due date of each assignment that a student has started."""
-    return dict(course.assignments.filter(submissions__isnull=False).values_list("pk", "due_at"))
+    """Return the due date of each assignment."""
+    return dict(course.assignments.values_list("pk", "due_at"))
 
 
-def find_backdated(course: Course, before: DueDates) -> list[Assignment]:
-    """Return those that are now due earlier and in the past, with how many students have `started` each."""
+def find_backdated(course: Course, before: DueDates) -> dict[Assignment, int]:
+    """Return the started assignments that are now due earlier and in the past, with how many students started each."""
     past = course.assignments.filter(pk__in=before, due_at__lt=dates.now())
-    return [
-        each
-        for each in past.annotate(started=Count("submissions"))
-        if (old := before[each.pk]) is None or each.due_at < old
-    ]
+    moved = (each for each in past if (old := before[each.pk]) is None or each.due_at < old)
+    return {each: count for each in moved if (count := _count_started(each))}
+
+
+def _count_started(assignment: Assignment) -> int:
+    if assignment.kind != LESSONS:
+        return int(assignment.submissions.count())
+    students = assignment.course.students.filter(lesson_records__lesson__in=assignment.items)
+    return int(students.values("pk").distinct().count())

@@ -39,6 +39,13 @@ def running_exams(item: Assignment | Course | Student) -> QuerySet[Attempt]:
     return _attempts(item).filter(ON_THE_CLOCK)
 
 
+def count_interrupted_exams(item: Assignment | Course) -> int:
+    """Count the exams that were submitted because this was moved to the trash."""
+    if item.deleted_at is None:
+        return 0
+    return int(_attempts(item).filter(limit_s__gt=0, finished_at__gte=item.deleted_at).count())
+
+
 def drop_student(staff: Staff, student: Student) -> None:
     """Take a student out of the gradebook, and end their access."""
     with transaction.atomic():

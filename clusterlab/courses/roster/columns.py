@@ -13,7 +13,7 @@ HEADINGS = {
     "first": "firstname givenname givennames forename first",
     "last": "lastname surname familyname last 성",
     "school_id": "studentid studentnumber studentno studentidnumber 학번 idnumber id번호 sisuserid "
-    "orgdefinedid schoolid campusid universityid "
+    "orgdefinedid emplid schoolid campusid universityid "
     "matriculationnumber rollnumber rollno sid 학생번호 사번 id 아이디",
     "email": "email emailaddress studentemail mail 이메일 이메일주소 메일 메일주소 전자우편",
 }

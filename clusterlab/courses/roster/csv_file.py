@@ -18,6 +18,9 @@ from simulation.scenarios.encodings import MARKS
 
 MARKUP = re.compile(r"\s*<(\?xml|!doctype|html|head|meta|style|table)\b", re.IGNORECASE)
 """Some school systems save a web page with an .xls name."""
+NOT_A_TABLE = re.compile(rb'\s*(%PDF|%!PS|\{\\rtf|\x89PNG|GIF8[79]a|\xff\xd8\xff|\[?\s*\{\s*")')
+"""The first bytes of documents, images and JSON, which could otherwise pass as a list of names."""
+CONTROL_CHARACTER = re.compile(r"[\x01-\x08\x0e-\x1f]")
 KOREAN_WORD = re.compile("[가-힣]{2}")
 """Accented letters can decode as a CP949 syllable, but not as two in a row. This test, unlike the one for
 lesson files, accepts the Hanja and symbols that Korean rosters often have."""
@@ -43,10 +46,17 @@ class Row(NamedTuple):
 
 def decode(content: bytes) -> str:
     """Return a file's text. Raise ValidationError if it isn't text."""
+    if NOT_A_TABLE.match(content[:100]):
+        raise ValidationError(
+            gettext(
+                "ClusterLab can’t read this file, because it’s a PDF, an image or something else that isn’t a table. Choose an Excel or CSV file, or paste the list below."
+            )
+        )
     for encoding in _likely_encodings(content):
         with suppress(UnicodeDecodeError):
             text = content.decode(encoding)
-            if encoding != "cp949" or KOREAN_WORD.search(text):
+            is_binary = len(CONTROL_CHARACTER.findall(text)) * 20 > len(text)
+            if not is_binary and (encoding != "cp949" or KOREAN_WORD.search(text)):
                 return text
     raise ValidationError(
         gettext("ClusterLab can’t read this file. Save it as CSV UTF-8 and try again.")

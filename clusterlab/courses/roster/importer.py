@@ -78,6 +78,23 @@ def find_absent(course: Course, steps: list[Step]) -> list[tuple[Student, str]]:
     return sorted(absent, key=lambda pair: not pair[1])
 
 
+def find_unpadded(course: Course, steps: list[Step]) -> list[Entry]:
+    """Return the rows whose new ID is shorter than the roster's usual IDs, if those have leading zeros."""
+    ids = [each for each in course.students.values_list("school_id", flat=True) if each.isdecimal()]
+    lengths = Counter(map(len, ids))
+    usual = max(lengths, key=lambda length: (lengths[length], length), default=0)
+    if not any(len(each) == usual and each.startswith("0") for each in ids):
+        return []
+    return [
+        step.entry
+        for step in steps
+        if not step.problem
+        and (step.student is None or "school_id" in step.changes)
+        and re.fullmatch(r"[1-9]\d*", step.entry.school_id)
+        and len(step.entry.school_id) < usual
+    ]
+
+
 def apply_import(staff: Staff, entries: list[Entry]) -> Counter[str]:
     """Save and log the rows that have no problem, and count the outcomes."""
     course, record = staff.course, RosterImport(course=staff.course)

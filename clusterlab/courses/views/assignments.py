@@ -15,7 +15,7 @@ from clusterlab.courses.assignments.forms import AssignmentForm
 from clusterlab.courses.grades import regrades, scoring
 from clusterlab.courses.lifecycle import trash
 from clusterlab.courses.models import EXAM, LESSONS, TASKS, Assignment, Course, Staff
-from clusterlab.courses.views.edit_confirmation import confirms_harmful_edits
+from clusterlab.courses.views.edit_confirmation import confirms_harmful_edits, is_canceled
 from clusterlab.courses.views.pages import render_staff_page
 from clusterlab.courses.views.trash import warn_of_new_exams
 
@@ -63,7 +63,7 @@ def edit_assignment(request: HttpRequest, staff: Staff, assignment_id: int) -> H
     data = request.POST if request.method == "POST" else None
     assignment = get_object_or_404(assignments, pk=assignment_id)
     form = AssignmentForm(data, course=staff.course, instance=assignment)
-    if not form.is_valid():
+    if not form.is_valid() or is_canceled(request):
         return _form_page(request, staff, form)
     with transaction.atomic():
         stored = get_object_or_404(assignments.select_for_update(), pk=assignment_id)
@@ -172,7 +172,7 @@ def _saved(request: HttpRequest, staff: Staff, assignment: Assignment) -> HttpRe
         warning = gettext(
             "The due date, %(when)s, has already passed. Everyone who hasn’t started counts as missing and gets 0 points. If that’s a mistake, edit the due date."
         )
-        when = dates.format_time(assignment.due_at, staff.course.zone)
+        when = dates.format_time(assignment.due_at, staff.course.zone, has_year=True)
         flash.add(request, warning % {"when": when}, is_error=True)
     return response
 

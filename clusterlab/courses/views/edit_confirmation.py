@@ -8,7 +8,7 @@ from functools import wraps
 
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
-from django.utils.translation import gettext, gettext_noop
+from django.utils.translation import gettext, gettext_noop, ngettext
 
 from clusterlab.classroom.views import flash
 from clusterlab.courses import dates
@@ -61,7 +61,7 @@ def confirms_harmful_edits(view: View) -> View:
             "has_running_exams": bool(harms),
             "warnings": [
                 *(gettext(WARNINGS[e]) % {"n": counts[e]} for e in WARNINGS if counts[e]),
-                *map(_describe_backdating, backdated),
+                *(_describe_backdating(*each) for each in backdated.items()),
             ],
         }
         return render_staff_page(request, staff, "edit_confirmation.html", context)
@@ -69,9 +69,16 @@ def confirms_harmful_edits(view: View) -> View:
     return guarded
 
 
-def _describe_backdating(assignment: Assignment) -> str:
+def is_canceled(request: HttpRequest) -> bool:
+    """Return whether the instructor chose Cancel. The view then shows their edits again, unsaved."""
+    return "cancel" in request.POST
+
+
+def _describe_backdating(assignment: Assignment, started: int) -> str:
     when = dates.format_time(assignment.due_at, assignment.course.zone, has_year=True)
-    message = gettext(
-        "“%(title)s” would be due %(when)s, which is in the past. Work done since then could lose its points, and hidden solutions could become visible. Students who have started it: %(n)s."
+    message = ngettext(
+        "“%(title)s” would be due %(when)s, which is in the past. Work done since then could lose its points, and hidden solutions could become visible. %(n)s student has started it.",
+        "“%(title)s” would be due %(when)s, which is in the past. Work done since then could lose its points, and hidden solutions could become visible. %(n)s students have started it.",
+        started,
     )
-    return str(message % {"title": assignment.title, "when": when, "n": assignment.started})
+    return str(message % {"title": assignment.title, "when": when, "n": started})

@@ -20,7 +20,7 @@ from clusterlab.courses.grades import scoring
 from clusterlab.courses.grades.adjustments import ExtensionForm, OverrideForm, adjust
 from clusterlab.courses.grades.change_text import describe_changes
 from clusterlab.courses.models import EXAM, LESSONS, Assignment, Staff, Student, Submission
-from clusterlab.courses.views.edit_confirmation import confirms_harmful_edits
+from clusterlab.courses.views.edit_confirmation import confirms_harmful_edits, is_canceled
 from clusterlab.courses.views.pages import render_staff_page
 from clusterlab.labs import views as labs
 from clusterlab.practice.actions import Refusal, require_room
@@ -115,7 +115,7 @@ def _render(request: HttpRequest, cell: Cell, **invalid_forms: Any) -> HttpRespo
         "extension_form": ExtensionForm(assignment, initial=current),
         **invalid_forms,
     }
-    status = 400 if invalid_forms else 200
+    status = 400 if invalid_forms and not is_canceled(request) else 200
     return render_staff_page(request, cell.staff, "grade.html", context, status)
 
 
@@ -156,12 +156,14 @@ def excuse(request: HttpRequest, cell: Cell) -> HttpResponse:
 def extend(request: HttpRequest, cell: Cell) -> HttpResponse:
     """Give a student a later due date, or remove it."""
     if "remove" in request.POST:
+        if is_canceled(request):
+            return _render(request, cell)
         cell.adjust(change_log.EXTENSION, None)
         return cell.redirect(request, gettext("The extension was removed."))
     if cell.assignment.due_at is None:
         return cell.redirect(request, gettext("This assignment has no due date to extend."), True)
     form = ExtensionForm(cell.assignment, request.POST)
-    if not form.is_valid():
+    if not form.is_valid() or is_canceled(request):
         return _render(request, cell, extension_form=form)
     cell.adjust(change_log.EXTENSION, form.cleaned_data["due_at"])
     return cell.redirect(request, gettext("The extension was saved."))

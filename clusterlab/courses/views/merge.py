@@ -12,7 +12,7 @@ from clusterlab.classroom.views import flash
 from clusterlab.courses.access import for_instructors
 from clusterlab.courses.lifecycle import merge
 from clusterlab.courses.models import Staff
-from clusterlab.courses.roster import names
+from clusterlab.courses.roster import names, student_ids
 from clusterlab.courses.views.pages import render_staff_page
 
 
@@ -46,7 +46,9 @@ def merge_students(request: HttpRequest, staff: Staff, student_id: int) -> HttpR
                 )
             return redirect(url)
         if duplicate:
+            ids = {student_ids.id_key(each.school_id) for each in (student, duplicate)}
             context |= {
+                "has_different_ids": len(ids - {""}) > 1,
                 "pair": (student, duplicate),
                 "outcomes": merge.preview(staff, student, duplicate),
             }

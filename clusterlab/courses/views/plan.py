@@ -6,7 +6,7 @@ from datetime import datetime
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
-from django.utils.translation import gettext
+from django.utils.translation import gettext, ngettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from clusterlab.classroom.views import flash
@@ -20,7 +20,7 @@ from clusterlab.courses.models import EXAM, Assignment, Course, Staff
 from clusterlab.courses.plan import sample
 from clusterlab.courses.plan.forms import StartForm
 from clusterlab.courses.plan.grid import Grid
-from clusterlab.courses.views.edit_confirmation import confirms_harmful_edits
+from clusterlab.courses.views.edit_confirmation import confirms_harmful_edits, is_canceled
 from clusterlab.courses.views.pages import render_staff_page
 
 
@@ -39,7 +39,7 @@ def edit_plan(request: HttpRequest, staff: Staff) -> HttpResponse:
     if request.method != "POST":
         return redirect(f"{staff.course.url}/assignments")
     grid = Grid(staff.course, request.POST)
-    if grid.has_errors():
+    if grid.has_errors() or is_canceled(request):
         return _render(request, staff, grid, StartForm())
     grid.save(staff)
     message = gettext("Your changes were saved.")
@@ -85,21 +85,30 @@ def add_sample_plan(request: HttpRequest, staff: Staff) -> HttpResponse:
                     "Your plan is ready. Check the weights and the dates of the two exams. Each exam has a room code. Their sample tasks are public, so replace them with your own."
                 ),
             )
-            _warn_if_past(request, (each.due_at for each in added))
+            due_dates = [each.due_at for each in added if each.due_at]
+            if max(due_dates) < dates.now():
+                message = gettext(
+                    "All %(n)s due dates are in the past. Is the year right? To fix it, open “Shift weeks” and move all dates from week 1. A year is 52 weeks."
+                )
+                flash.add(request, message % {"n": len(due_dates)}, is_error=True)
+            else:
+                _warn_if_past(request, due_dates)
     return redirect(f"{course.url}/assignments")
 
 
 def _warn_if_past(request: HttpRequest, due_dates: Iterable[datetime | None]) -> None:
     if count := sum(each < dates.now() for each in due_dates if each):
-        message = gettext(
-            "Some of these due dates have already passed (%(n)s). Students who haven’t started that work get 0 points for it."
+        message = ngettext(
+            "%(n)s due date is in the past. Students who haven’t started that work get 0 points for it.",
+            "%(n)s due dates are in the past. Students who haven’t started that work get 0 points for it.",
+            count,
         )
         flash.add(request, message % {"n": count}, is_error=True)
 
 
 def _render(request: HttpRequest, staff: Staff, grid: Grid, start: StartForm) -> HttpResponse:
-    # After a refused save, the page describes the weights that were entered.
-    weights = grid.weights.weights if grid.has_errors() else staff.course.category_weights
+    # After a refused or canceled save, the page describes the weights that were entered.
+    weights = grid.weights.weights if grid.weights.is_bound else staff.course.category_weights
     assignments = [row.assignment for row in grid.rows]
     used = set(map(categories.category_of, assignments))
     public = {name for name, task in all_tasks().items() if task.definition.listed}

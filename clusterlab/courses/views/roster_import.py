@@ -72,6 +72,9 @@ def _preview(staff: Staff, roster: Roster) -> dict[str, Any]:
     return {
         "roster": roster,
         "without_id": without_id if "school_id" in roster.columns else [],
+        "lacks_id_column": bool(roster.entries) and "school_id" not in roster.columns,
+        "unpadded": importer.find_unpadded(staff.course, steps),
+        "has_matches": any(step.student for step in steps),
         "formatted_id": next(iter(roster.formatted_ids.items()), None),
         "counts": {outcome: counts[outcome] for outcome in importer.OUTCOMES},
         "ready": counts[importer.NEW] + counts[importer.UPDATED],

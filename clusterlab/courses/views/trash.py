@@ -4,7 +4,7 @@ from django.contrib.auth.decorators import login_required
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
-from django.utils.translation import gettext
+from django.utils.translation import gettext, ngettext
 from django.views.decorators.http import require_POST
 
 from clusterlab.classroom.views import flash
@@ -82,9 +82,17 @@ def warn_of_new_exams(request: HttpRequest, item: Assignment | Course | Student)
 
 
 def _restore(request: HttpRequest, staff: Staff, item: Assignment | Course) -> None:
+    interrupted = trash.count_interrupted_exams(item)
     trash.restore(staff, item)
     if type(item).active.filter(pk=item.pk).exists():
         flash.add(request, gettext("Restored “%(title)s”.") % {"title": item.title})
+        if interrupted:
+            message = ngettext(
+                "%(n)s running exam was submitted when “%(title)s” was deleted. To reopen it, choose “Monitor the exam” on the Assignments tab.",
+                "%(n)s running exams were submitted when “%(title)s” was deleted. To reopen them, choose “Monitor the exam” on the Assignments tab.",
+                interrupted,
+            )
+            flash.add(request, message % {"n": interrupted, "title": item.title})
     else:
         flash.add(
             request, gettext("“%(title)s” can no longer be restored.") % {"title": item.title}, True

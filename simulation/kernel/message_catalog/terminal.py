@@ -10,6 +10,8 @@ LINES = {
     "help-kubectl": "  kubectl, k       View and change the cluster. Run kubectl help to list its commands.",
     "help-watch": "  watch, trace     Follow changes, as in watch kubectl get pods, or list the last action's steps",
     "help-curl": "  curl, request    Send a request, as in curl http://shop.local/, or trace its hops with request",
+    "help-exam-watch": "  watch            Follow changes, as in watch kubectl get pods",
+    "help-exam-curl": "  curl             Send a request, as in curl http://shop.local/",
     "help-etcdctl": "  etcdctl          Check on etcd: etcdctl endpoint status -w table",
     "help-ssh": "  ssh NODE         Log in to a node to use systemctl, journalctl and crictl",
     "help-build": "  docker           Build an image and push it to a registry: docker build, tag, push, images, rmi",

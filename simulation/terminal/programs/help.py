@@ -16,7 +16,7 @@ def show_help(world: World, words: list[str]) -> Output:
     elif world.servers():
         rows = [*_docker_tools(), *_lab_commands(world, "docker")]
     else:
-        rows = [*_kubernetes_tools(), *_lab_commands(world, "kubernetes")]
+        rows = [*_kubernetes_tools(world), *_lab_commands(world, "kubernetes")]
     return Output("".join(f"{row}\n" for row in rows))
 
 
@@ -25,11 +25,16 @@ def description_key(verb: str) -> str:
     return f"about-{verb}"
 
 
-def _kubernetes_tools() -> list[str]:
-    tools = ("kubectl", "watch", "curl", "etcdctl", "ssh", "build")
+def _kubernetes_tools(world: World) -> list[str]:
+    if world.sessions.state.is_exam is True:
+        # An exam refuses trace and request, and the commands to try could cost points.
+        intro, watch, curl = [], "exam-watch", "exam-curl"
+    else:
+        rows = ("start", "try-get", "try-scale", "try-power-off")
+        intro, watch, curl = [*(message(f"help-{row}") for row in rows), ""], "watch", "curl"
+    tools = ("kubectl", watch, curl, "etcdctl", "ssh", "build")
     return [
-        *(message(f"help-{row}") for row in ("start", "try-get", "try-scale", "try-power-off")),
-        "",
+        *intro,
         *(message(f"help-{row}") for row in ("tools", *tools)),
         message("help-filters", commands="| grep WORD, | head, | jq, | wc -l"),
         message("help-pipes", commands="| kubectl apply -f -, | xargs kubectl delete"),

@@ -299,3 +299,10 @@ def test_mistakes_in_the_form_are_reported_without_a_worker(monkeypatch):
     assert "up to 2 commands" in author.finish(READY)["error"]
     monkeypatch.setattr(content_limits, "CHECK_OPTIONS_MAX", 0)
     assert author.options()["apps"] == []
+
+
+def test_the_added_check_does_not_claim_that_nothing_was_replaced():
+    author = Author().record(WEB, [SCALE])
+    author.finish(READY)
+    text = "".join(author.task.revisions.get().files.values())
+    assert "Broken, scaled down or running a different app:" in text

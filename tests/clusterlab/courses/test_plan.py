@@ -313,3 +313,10 @@ def test_a_refused_save_describes_the_weights_that_were_entered(plan: Planner) -
 
     assert "add up to 110" in page and "Quizzes 10%" in page and "have no weight" not in page
     assert plan.save({"weight-quiz": "x"}).status_code == 400
+
+
+def test_a_plan_that_is_wholly_in_the_past_says_how_to_fix_it():
+    plan = Planner().start("2020-01-06")
+    page = plan.client.get(plan.url).text
+    assert f"All {plan.course.assignments.count()} due dates are in the past" in page
+    assert "open “Shift weeks”" in page

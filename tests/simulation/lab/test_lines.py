@@ -209,3 +209,13 @@ def test_a_line_finds_how_the_one_before_it_ended():
     assert after("echo $?", 3)["stdout"] == "3\n"
     assert after("[ $? -ne 0 ] && kubectl create ns later", 1)["waits"]
     assert after("echo $?", 0)["stdout"] == "0\n"
+
+
+def test_help_in_an_exam_suggests_nothing_that_is_refused_or_could_cost_points():
+    lab = a_lab()
+    lab.sessions.state.is_exam = True
+
+    text = ask("help", lab)["stdout"]
+
+    assert "watch kubectl get pods" in text and "curl http://" in text
+    assert not re.search(r"trace|, request|with request|power-off worker|scale deployment", text)

@@ -36,10 +36,11 @@ function isEdited(field: Field) {
 
 function watch(form: HTMLFormElement) {
   const fields = [...form.querySelectorAll<Field>("[data-weight], [data-cell] > [name]")];
+  const isUnsaved = () => "rejected" in form.dataset || fields.some(isEdited);
   let isSaving = false;
   form.addEventListener("input", () => {
     for (const field of fields) field.toggleAttribute("data-edited", isEdited(field));
-    form.querySelector("#unsaved")?.toggleAttribute("hidden", !fields.some(isEdited));
+    form.querySelector("#unsaved")?.toggleAttribute("hidden", !isUnsaved());
     showShares(form);
   });
   // A browser can't point out an invalid field that is folded away.
@@ -53,7 +54,7 @@ function watch(form: HTMLFormElement) {
     form.requestSubmit(form.querySelector<HTMLElement>("[name=shift]"));
   });
   addEventListener("beforeunload", (event) => {
-    if (!isSaving && ("rejected" in form.dataset || fields.some(isEdited))) event.preventDefault();
+    if (!isSaving && isUnsaved()) event.preventDefault();
   });
   const invalid = form.querySelector<Field>("[aria-invalid]");
   invalid?.focus();

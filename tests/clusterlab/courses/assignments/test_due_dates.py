@@ -5,9 +5,9 @@ import re
 
 import pytest
 
-from clusterlab.courses.models import TASKS
+from clusterlab.courses.models import LESSONS, TASKS
 from tests.clusterlab.courses.assignments.test_assigned_work import Learner
-from tests.clusterlab.courses.school import staff_client
+from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
@@ -28,7 +28,7 @@ def test_a_mistyped_year_is_only_saved_once_it_is_confirmed():
     question = move(learner, "2021-01-05T23:59")
 
     assert "Jan 5, 2021, 11:59 PM, which is in the past" in question.text
-    assert "Students who have started it: 1" in question.text
+    assert "1 student has started it." in question.text
     assert assignment.due_at == due_at
 
     fields = re.findall(r'type="hidden" name="(.+?)" value="(.*?)"', question.text)
@@ -47,3 +47,28 @@ def test_work_that_nobody_has_started_can_be_moved_without_a_question():
 
     assert move(learner, "2021-01-05T23:59").status_code == 302
     assert learner.assignment.due_at.year == 2021
+
+
+@pytest.mark.parametrize("page", ["plan", "assignments/{pk}"])
+def test_a_started_lesson_asks_too_and_cancel_keeps_the_edits(page):
+    course, lessons = new_course(), ["a-node-dies", "project"]
+    work, client = assign(course, LESSONS, lessons), staff_client(course)
+    for name in ("Ana", "Ben"):
+        student = enroll(course, name)[0]
+        for lesson in lessons:
+            student.lesson_records.create(lesson=lesson)
+    form = {"title": "Reading", "category": LESSONS, "points": "120"}
+    if page == "plan":
+        form |= {"opens_at": "", "due_at": "2021-01-05T23:59"}
+        form = {f"{work.pk}-{name}": value for name, value in form.items()}
+    else:
+        form |= {"kind": LESSONS, "lessons": lessons, "due_day": "2021-01-05"}
+    url = f"{course.url}/{page.format(pk=work.pk)}"
+
+    question = client.post(url, form).text
+    assert "2 students have started it." in question and 'name="cancel"' in question
+    shown = client.post(url, form | {"cancel": ""})
+
+    assert shown.status_code == 200 and "Save anyway" not in shown.text
+    assert 'value="120"' in shown.text and 'value="2021-01-05' in shown.text
+    assert course.assignments.values_list("points", "due_at").get() == (10, work.due_at)

@@ -11,7 +11,7 @@ from clusterlab.courses import dates
 from clusterlab.courses.grades import scoring
 from clusterlab.courses.models import EXAM, Adjustment, Assignment, Student
 from clusterlab.practice import attempts
-from clusterlab.practice.models import DRILL
+from clusterlab.practice.models import DRILL, Attempt
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab, Link
 from tests.clusterlab.courses.assignments.test_assigned_work import OTHER
@@ -30,11 +30,11 @@ def edit(exam: Examinee, **fields: object) -> Any:
     return exam.staff.post(exam.exam_url, form | fields)
 
 
-def confirm(exam: Examinee, question: Any) -> Any:
+def confirm(exam: Examinee, question: Any, **button: str) -> Any:
     form: dict[str, list[str]] = {}
     for name, value in re.findall(r'type="hidden" name="(.+?)" value="(.*?)"', question.text):
         form.setdefault(name, []).append(html.unescape(value))
-    return exam.staff.post(question.request["PATH_INFO"], form)
+    return exam.staff.post(question.request["PATH_INFO"], form | button)
 
 
 def reopen(exam: Examinee) -> str:
@@ -89,6 +89,7 @@ def test_an_edit_that_harms_a_running_exam_asks_first(clock: FakeClock, name: st
 
     assert QUESTION in question.text and warning in question.text
     assert "saved." not in question.text and "Saved" not in question.text
+    assert QUESTION not in confirm(exam, question, cancel="").text
     assert stored_rules() == before and not exam.course.changes.exists()
     assert confirm(exam, question).status_code == 302
     assert stored_rules() != before
@@ -107,6 +108,17 @@ def test_a_page_from_before_an_exam_does_not_erase_its_student() -> None:
     url = f"{exam.course.url}/people/{exam.student.pk}/remove"
     exam.staff.post(url, {"has_running_exams": "0"})
     assert not exam.attempt.finished_at
+
+
+def test_restoring_an_exam_points_to_reopening_what_its_deletion_submitted() -> None:
+    exam = Examinee().start()
+    assert "End and submit the exam that is running now." in exam.staff.get(exam.exam_url).text
+    for is_running in (True, False):
+        exam.staff.post(f"{exam.exam_url}/delete")
+        page = exam.staff.post(f"{exam.exam_url}/restore", follow=True).text
+        assert ("1 running exam was submitted" in page) == is_running
+        # Attempts are stamped with the real time, which is ahead of the fake clock.
+        Attempt.objects.update(finished_at=dates.now())
 
 
 def test_a_reopened_exam_continues_with_its_cluster_and_its_time(clock: FakeClock) -> None:

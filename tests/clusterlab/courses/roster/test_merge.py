@@ -153,3 +153,9 @@ def test_a_merge_keeps_the_earlier_time_of_each_project_milestone(pair):
 
     assert pair.kept.lesson_records.get().milestones == dict.fromkeys("123", early)
     assert scoring.load_grade(pair.kept, project).points == 3
+
+
+@pytest.mark.parametrize(("school_id", "is_warned"), [("002", True), ("1", False), ("", False)])
+def test_the_preview_warns_of_different_ids(pair, school_id, is_warned):
+    Student.objects.filter(pk=pair.kept.pk).update(school_id=school_id)
+    assert ("different student IDs" in pair.send("get").text) == is_warned

@@ -54,3 +54,11 @@ def test_a_removal_is_logged_without_the_name():
     stored = str(course.changes.values().get())
     assert student.name not in stored
     assert student.school_id not in stored
+
+
+def test_erasing_names_the_student():
+    course = new_course()
+    student, client = enroll(course, "Ana <b>")[0], staff_client(course)
+    url = f"{course.url}/people/{student.pk}"
+    client.post(f"{url}/drop")
+    assert "This deletes Ana &lt;b&gt;’s grades" in client.get(url).text

@@ -237,3 +237,50 @@ async def test_only_the_import_accepts_a_large_request():
 
     assert (await asked(b"1000000", body, "/teach/courses/a/people/import"))[0] != 413
     assert (await asked(b"1000000", body, "/teach/courses/a/people/add"))[0] == 413
+
+
+@pytest.mark.parametrize(("heading", "is_found"), [("EMPLID", True), ("Banner", False)])
+def test_a_missing_id_column_is_pointed_out(site, heading, is_found):
+    page = site.preview(f"Name,{heading}\nAna,00260001").text
+
+    assert ("00260001" in page.partition("<tbody>")[2]) == is_found
+    assert ("No student ID column" in page) != is_found
+    assert ('class="import-choices" open' in page) != is_found
+
+
+def test_new_ids_without_the_rosters_leading_zeros_are_pointed_out(site):
+    assert "leading zeros" not in site.preview("Name,ID\nAna,260001").text
+    site.run("Name,ID\nAna,00260001")
+
+    page = site.preview("Name,ID\nAna,260001\nBo,260002\nCy,260003\nDi,10260004").text
+
+    assert "2 new IDs, such as “260002” in row 3" in page
+    assert "leading zeros" not in site.preview("Name,ID\nAna,260001\nBo,00260002").text
+
+
+@pytest.mark.parametrize(
+    "content", [b"%PDF-1.4 x", b"{\\rtf1 Ana}", b"GIF89a", b'[{"a": 1}]', b"ab\x01\x02\x03cd"]
+)
+def test_a_file_that_is_not_a_table_is_refused_whatever_its_name_is(site, content):
+    def upload(content):
+        return site.client.post(site.url, {"file": SimpleUploadedFile("a.xlsx", content)}).text
+
+    assert "can’t read this file" in upload(content)
+    assert "Import 1 student" in upload(b"Name,ID\nAna,1")
+
+
+def test_another_courses_file_does_not_suggest_dropping_everyone(site):
+    site.run("Name,ID\nAna,1\nBo,2")
+
+    other, partial = (site.preview(f"Name,ID\n{row}").text for row in ("Cy,3", "Ana,1"))
+
+    assert "None of your 2 students is in this file" in other and "as dropped" not in other
+    assert "1 student on your roster is withdrawn" in partial and "right file" not in partial
+
+
+def test_undoing_an_import_only_mentions_what_it_changes(site):
+    site.run("Name,ID\nAna,1\nBo,2")
+
+    page = site.client.get(f"{site.course.url}/people").text
+
+    assert "This removes the 2 students added on" in page and "restores the details" not in page
