@@ -16,7 +16,7 @@ MAY_COMMAND = (Link.OWNER, Link.OPERATOR, Link.EXAMINEE)
 WITH_FILES = ("kubectl", "apply", "mirror", "save-file")
 """Messages that carry manifests."""
 check_terminal_only = Signal()
-"""Sent with an owner's `link`. A receiver returns True if the lab refuses the buttons that stand in for kubectl."""
+"""Sent with an owner's `link`. A receiver returns True if the lab refuses the buttons that run kubectl."""
 
 
 def parse_frame(text: str | None, raw: bytes | None) -> dict[str, Any]:

@@ -37,7 +37,7 @@ def hand_out_copies(room: Classroom, task: str, goal: dict[str, Any] | None = No
 
 
 def bring_back(room: Classroom, sheet: Sheet) -> None:
-    """End self-paced work. A pause that got the learners' attention ends too, so the class can go on."""
+    """End self-paced work. A pause that got the learners' attention ends too, so the class can continue."""
     if room.mode == Classroom.OWN and room.frozen:
         set_all_paused(room, sheet, False)
     room.mode = Classroom.TOGETHER
