@@ -114,12 +114,14 @@ def test_one_control_pauses_and_one_sends_students_to_their_labs(visit: Visit, s
     copy = student.url
     expect(pause).to_have_text("Pause all labs")
     expect(projector.locator(".class-progress")).to_have_text("1 of 1 working")
+    expect(footer.locator(".right")).to_have_text("1 student")
     expect(projector.locator(".board-picture")).to_be_hidden()
 
     room.press("Bring everyone back")
     expect(projector.locator(".board-picture")).to_be_visible()
     student.wait_for_url("**/class/*")
     room.press("Start self-paced work")
+    expect(page.get_by_label("Task (optional)")).to_have_value("Scale web")
     page.get_by_label("The copies they already have").check()
     room.press("Start")
     student.wait_for_url("**/lab/**")

@@ -92,6 +92,7 @@ def test_a_phone_folds_a_closed_question_and_is_dimmed_while_all_labs_are_paused
     phone = room.enter("Mina", "en", width=390, height=664).page
     room.press("Ask a question")
     room.press("Yes or no")
+    expect(room.page.locator("#prompter .offered")).to_have_text("A Yes B No")
     phone.locator(".answer").first.click()
     main = room.page.locator("#next")
     for label in ("Close", "Show"):

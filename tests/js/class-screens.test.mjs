@@ -8,6 +8,8 @@ import { QuestionFocus } from "../../static/js/classroom/question-focus.ts";
 import { Typed } from "../../static/js/classroom/typed.js";
 
 const { own, poster } = await import("../../static/js/classroom/board.js");
+const { ClassProgress } = await import("../../static/js/classroom/progress.tsx");
+const { newGoal } = await import("../../static/js/workspace/checks/picks.ts");
 const { essentials } = await import("../../static/js/classroom/object-card.js");
 const { placeLabel, standIns } = await import("../../static/js/classroom/pointer.js");
 
@@ -67,6 +69,22 @@ test("the projector stops offering help once everyone has finished", () => {
 
   assert.match(after(1), /Stuck/);
   assert.doesNotMatch(after(2), /Stuck/);
+});
+
+test("the projector says that all labs are paused instead of telling students to work", () => {
+  assert.equal(textOf(own({ frozen: true }, true)), "All labs are paused");
+});
+
+test("only work with a goal has a progress bar", () => {
+  const hasBar = (goal) => ClassProgress({ progress: { goal, done: 0, working: 1, of: 1 } }).props.children.some((child) => child?.type === "span");
+
+  assert.deepEqual(["task", ""].map(hasBar), [true, false]);
+});
+
+test("a goal only starts with an app if the lab has no other", () => {
+  const appOf = (names) => newGoal("ready", { apps: names.map((name) => ({ name, count: 1, paths: [] })), fields: [], routes: [], services: [], service_urls: [], suggested: [] }).app;
+
+  assert.deepEqual([["pay"], ["pay", "web"]].map(appOf), ["pay", ""]);
 });
 
 test("a rehearsal has no join code", () => {
@@ -135,6 +153,22 @@ test("a pod's description gives up its IDs and volumes before its variables", ()
   const rows = texts(terminalRows(terminal([command("describe", output)], { typing: null }), { columns: 70, rows: 10 }));
 
   assert.deepEqual(rows.slice(1), ["Name:  mail", "Containers:", "  mail:", "    Environment:", variable, "Events:  <none>", "Some fields not shown"]);
+});
+
+test("a pod's description gives up its mounts first", () => {
+  const output = `Name:  mail\nPriority:  0\nContainers:\n  mail:\n    Mounts:\n${numbered(9, "      /mount")}\nEvents:  <none>`;
+
+  const rows = texts(terminalRows(terminal([command("describe", output)], { typing: null }), { columns: 70, rows: 10 }));
+
+  assert.deepEqual(rows.slice(1), ["Name:  mail", "Priority:  0", "Containers:", "  mail:", "Events:  <none>", "Some fields not shown"]);
+});
+
+test("every row of a Warning event is colored", () => {
+  const output = "  Normal   Pulling  5s  kubelet  Pulling\n  Warning  Failed   4s  kubelet  Failed to pull the image";
+
+  const { rows } = terminalRows(terminal([command("describe", output)], { typing: null }), { columns: 44, rows: 10 });
+
+  assert.deepEqual(rows.slice(1).map((row) => statusTokens(row)[0][0]), ["", "warning", "warning"]);
 });
 
 test("a command's font is small enough to keep its words whole", () => {

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { labelBlock } from "../../static/js/views/stage/layout/blocks.ts";
 import { bottom, right } from "../../static/js/views/stage/layout/geometry.ts";
 import { layOut } from "../../static/js/views/stage/layout/layout.ts";
 import { routeWires } from "../../static/js/views/stage/layout/wires.ts";
@@ -263,4 +264,10 @@ test("the buildings only tint a control plane node that has no power", () => {
   };
   assert.equal(level({ power: "off" }), "bad");
   assert.equal(level({ stopped: ["kubelet"] }), undefined);
+});
+
+test("a narrow pod that's busy says so instead of showing a check mark", () => {
+  const label = labelBlock({ name: "cart", status: "ok", isBusy: true, details: ["busy: 122%", "busy"] }, { w: 3, h: 2.6 }, NOW);
+
+  assert.deepEqual([label.detail, label.hasIcon], ["busy", false]);
 });

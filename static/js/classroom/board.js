@@ -145,6 +145,7 @@ export const besides = ({ cue }) => cue.beside && said(cue.show)?.map((text) => 
 /** While they are on their own the task stays in sight: who looks up has lost it. */
 export function own(state, hasProgress) {
   const progress = hasProgress && h(ClassProgress, { progress: state.progress });
+  if (state.frozen) return [h("p", { class: "call" }, t("All labs are paused")), state.task && spoken(state, state.task), progress];
   const { goal, done, of } = state.progress ?? {};
   const hand = !(goal && of > 0 && done >= of) && h("p", { class: "more" }, t("Stuck? Raise your hand on your screen."));
   if (!state.task) return [h("h2", { class: "sentence" }, t("Continue at your own pace.")), progress, hand];
@@ -191,6 +192,8 @@ function underRight(state, asked, store) {
   if (isFast(store)) return [t("Fast-forwarding"), " ", h("b", { class: "num" }, h(Live, { draw: () => clock(store.now()) }))];
   if (state.lead) return t("{name} is controlling the shared lab", { name: state.lead.name });
   if (asked?.stage === "asking") return t("Answer on your own screen");
+  // Students' labs keep running, whatever the shared lab's clock does.
+  if (state.mode === "own" && !state.rehearsal) return many("{n} student", "{n} students", state.people);
   if (!store?.loaded) return null;
   return [!state.rehearsal && [many("{n} student", "{n} students", state.people), " · "], stillTag(store) || t("lab"), " ", h("b", { class: "num" }, h(Live, { draw: () => clock(store.now()) }))];
 }

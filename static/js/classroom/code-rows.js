@@ -18,6 +18,7 @@ const MINOR_COLUMNS = ["RESTARTS", "CONTAINER ID", "CLUSTER-IP", "IP", "TYPE"];
 const MESSAGE_WIDTH = 32;
 /** What comes before the message in an event of `kubectl describe`: the type, reason, age and source. */
 const EVENT_START = /^ *(?:Normal|Warning) {2,}(?:\S+(?: \S+)* {2,}){3}/;
+const WARNING_EVENT = /^ *Warning {2}/;
 /** The ReplicaSet's hash in a pod's name. */
 const POD_HASH = /(?<=-)[b-df-hj-np-tv-z\d]{8,10}(?=-[a-z\d]{5}$)/;
 /** A command that takes more rows than this doesn't share the screen with another one that does. */
@@ -32,6 +33,7 @@ export const GUTTER = 4;
  * @property {"command" | "output" | "error" | "typing" | "code" | "note"} kind
  * @property {string} text
  * @property {boolean} [isMarked]
+ * @property {boolean} [isWarning] it belongs to a Warning event
  * @property {boolean} [isOld] it belongs to an earlier command
  * @property {number} [number] a file's line number
  * @property {number} [offset] where the row starts in its line
@@ -158,7 +160,7 @@ function fitCommand({ prompt, line, output, failed }, mark, { columns, rows: cap
   const { lines: texts, dropped, messageStart } = table ? narrowTable(table, outputColumns) : { lines: printed.map((text) => squeeze(text, columns)), dropped: [] };
   if (table && gap >= 0) texts.splice(gap, 0, printed[gap]);
   const command = promptLines(prompt, line, "command");
-  const all = [...command, ...texts.map((text, i) => ({ kind: failed ? "error" : "output", text, isMarked: Boolean(mark) && [text, printed[i]].some((each) => each.startsWith(mark)) }))];
+  const all = [...command, ...texts.map((text, i) => ({ kind: failed ? "error" : "output", text, isWarning: WARNING_EVENT.test(text), isMarked: Boolean(mark) && [text, printed[i]].some((each) => each.startsWith(mark)) }))];
   const lines = all.map((row) => (row.kind === "command" ? wrap(row, columns) : wrapMessage(row, messageStart ?? EVENT_START.exec(row.text)?.[0].length, outputColumns)));
   const note = [
     dropped.length > 0 && t("Not shown: {columns}", { columns: dropped.map(([heading]) => heading).join(", ") }),
@@ -213,8 +215,9 @@ export function fileRows({ text, lines: marked }, { columns, rows: capacity }) {
   return { rows, loss: hidden + lines.filter((each) => each.length > 1).length };
 }
 
-/** Split a row of output into [tone, text] pairs. Only statuses have a tone, and a field's name isn't one. */
-export const statusTokens = ({ text }) => text.split(/((?<=\S.*[\s,])[A-Za-z]+(?=[\s,]|$))/).map((part, i) => [(i % 2 && STATUS_TONES.get(part)) || "", part]);
+/** Split a row of output into [tone, text] pairs. Only statuses and Warning events have a tone, and a field's name isn't one. */
+export const statusTokens = ({ text, isWarning }) => (isWarning ? [["warning", text]]
+  : text.split(/((?<=\S.*[\s,])[A-Za-z]+(?=[\s,]|$))/).map((part, i) => [(i % 2 && STATUS_TONES.get(part)) || "", part]));
 
 const YAML_LINE = /^(\s*(?:- +)*)(?:([^\s#"'{[][^\s]*|"[^"]*")(:)(?=\s|$))?((?:"[^"]*"|'[^']*'|\S#|[^#])*)(.*)$/s;
 const YAML_LITERAL = /^\s*(?:-?\d+(?:\.\d+)?|true|false|null)\s*$/;

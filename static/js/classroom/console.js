@@ -45,6 +45,8 @@ const page = {
   opened: 0,
   isAllShown: false,
   sheet: null,
+  /** The task and goal that self-paced work last started with. */
+  handOut: undefined,
   /** "lab" or "class". The URL's fragment keeps it across reloads. */
   tab: isAssistant ? "class" : { "#lab": "lab", "#class": "class" }[location.hash] ?? (room.state.demo ? "lab" : "class"),
   /** Whether the Lab tab shows the projector preview. */

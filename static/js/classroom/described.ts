@@ -6,9 +6,10 @@ const KEY_FIELD = /^(?:Node|Status|Reason):|^ {4}(?:State|Last State|Restart Cou
 const IN_TROUBLE = /^ +(?:Warning |State: +Waiting)/;
 /** The fields that a pod's description can do without. The least useful group goes first. */
 const MINOR_FIELDS = [
+  /^ {4}Mounts:/,
   /^(?:Priority|Service Account|Start Time|Annotations|IPs):|^ {4}(?:Container ID|Image ID|Host Ports?):|^ {6}(?:Started|Finished):/,
   /^(?:Namespace|Controlled By|Conditions|Volumes|QoS Class|Node-Selectors|Tolerations):/,
-  /^(?:Labels|IP):|^ {4}(?:Ports?|Mounts|Limits|Requests):/,
+  /^(?:Labels|IP):|^ {4}(?:Ports?|Limits|Requests):/,
 ];
 const LATEST_EVENTS = 3;
 

@@ -4,20 +4,20 @@ import { describePlace } from "../core/queue-place.ts";
 import { Choice } from "../ui/field.tsx";
 import { t } from "../words.js";
 import { PickFields } from "../workspace/checks/pick-fields.tsx";
-import { type Options, type Pick, isAlreadyMet, kinds, loadOptions, newPick } from "../workspace/checks/picks.ts";
+import { type Options, type Pick, isAlreadyMet, kinds, loadOptions, newGoal } from "../workspace/checks/picks.ts";
 
 /** The goal of a hand-out. The surrounding form gets it as JSON in the field "goal". */
-export function GoalField({ url }: { url: string }): VNode {
-  const [kind, setKind] = useState("");
+export function GoalField({ url, initial }: { url: string; initial?: Pick | null }): VNode {
+  const [kind, setKind] = useState(initial?.kind ?? "");
   const [options, setOptions] = useState<Options>();
-  const [edited, setEdited] = useState<Pick>();
+  const [edited, setEdited] = useState(initial);
   const [error, setError] = useState("");
   const [place, setPlace] = useState(0);
   useEffect(() => {
     setError("");
     if (kind && !options) loadOptions(url, setPlace).then(setOptions, ({ message }) => setError(message));
   }, [kind]);
-  const pick = kind && options ? (edited?.kind === kind ? edited : newPick(kind, options)) : null;
+  const pick = kind && options ? (edited?.kind === kind ? edited : newGoal(kind, options)) : null;
   const isWaiting = Boolean(kind) && !pick;
   return (
     <>

@@ -30,6 +30,7 @@ function voting({ room }, question) {
       h("p", { class: "tally" }, answered(question)),
       h("div", { class: "bar", "aria-hidden": true }, h("u", { style: `width:${share * 100}%` })),
     ],
+    h("p", { class: "offered" }, said(question.answers).map(([letter, text]) => h("span", null, h("b", null, signOf(letter)), "\u00a0", pressed(text), " "))),
     h("p", { class: "choices-row" }, button(t("Cancel question"), () => room.act("withdraw"))));
 }
 

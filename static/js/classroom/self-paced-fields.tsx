@@ -1,16 +1,19 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { t } from "../words.js";
+import type { Pick } from "../workspace/checks/picks.ts";
 import { GoalField } from "./goal-field.tsx";
 
 interface Props {
   goalsUrl: string;
   hasLesson: boolean;
   hasCopies: boolean;
+  /** What was handed out last time. */
+  previous?: { task: string; goal: Pick | null };
 }
 
 /** What students do in their own labs. The surrounding form's field "work" is "continue", or else they get a new copy. */
-export function SelfPacedFields({ goalsUrl, hasLesson, hasCopies }: Props): VNode {
+export function SelfPacedFields({ goalsUrl, hasLesson, hasCopies, previous }: Props): VNode {
   const [work, setWork] = useState(hasLesson ? "continue" : "copy");
   const option = (value: string, label: string) => (
     <label><input type="radio" name="work" value={value} checked={work === value} onChange={() => setWork(value)} /> {label}</label>
@@ -29,9 +32,9 @@ export function SelfPacedFields({ goalsUrl, hasLesson, hasCopies }: Props): VNod
           <p class="more">{t("Each student gets their own copy of the lab as it is now. The task stays on their screen while they work.")}</p>
           <label class="field">
             <span>{t("Task (optional)")}</span>
-            <input name="task" autocomplete="off" maxLength={200} placeholder={t("Scale web to five pods, then delete one.")} />
+            <input name="task" autocomplete="off" maxLength={200} defaultValue={previous?.task} placeholder={t("Scale web to five pods, then delete one.")} />
           </label>
-          <GoalField url={goalsUrl} />
+          <GoalField url={goalsUrl} initial={previous?.goal} />
         </>
       )}
     </>

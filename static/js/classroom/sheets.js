@@ -70,11 +70,11 @@ const SHEETS = {
     title: t("Go back or replay"),
     body: [h("p", { class: "more" }, t("The shared lab returns to the start of the cue, and the cue runs again right away.")), visitedCues(page)],
   }),
-  own: ({ room, data }) => ({
+  own: (page) => ({
     title: t("Start self-paced work"),
     label: t("Start"),
-    body: h(SelfPacedFields, { goalsUrl: `/class/${data.id}/goals`, hasLesson: Boolean(room.state.lesson), hasCopies: room.state.has_own_labs }),
-    go: (said) => startSelfPaced(room, said),
+    body: h(SelfPacedFields, { goalsUrl: `/class/${page.data.id}/goals`, hasLesson: Boolean(page.room.state.lesson), hasCopies: page.room.state.has_own_labs, previous: page.handOut }),
+    go: (said) => startSelfPaced(page, said),
   }),
   rename: ({ room, title }) => ({
     title: t("Rename class"),
@@ -101,9 +101,11 @@ const SHEETS = {
 };
 
 /** Send students to their own labs, and clear the projector for their progress. */
-async function startSelfPaced(room, said) {
+async function startSelfPaced(page, said) {
+  const { room } = page;
+  if (said.has("goal")) page.handOut = { task: said.get("task"), goal: JSON.parse(said.get("goal")) };
   const isStarted = said.get("work") === "continue" ? await room.act("mode", { mode: "own" })
-    : said.has("goal") && await room.act("copy", { task: said.get("task"), goal: JSON.parse(said.get("goal")) });
+    : said.has("goal") && await room.act("copy", page.handOut);
   if (isStarted) room.send("mirror", NOTHING_SHOWN);
   return isStarted;
 }

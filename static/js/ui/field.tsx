@@ -25,7 +25,7 @@ export function NumberField({ label, value, min, max, onChange }: Props<number> 
 }
 
 /** A menu of values and their labels. With an `example`, the user can also type another value. */
-export function Choice({ label, value, choices, example, onChange }: Props<string> & { choices: string[][]; example?: string }): VNode {
+export function Choice({ label, value, choices, example, isRequired, onChange }: Props<string> & { choices: string[][]; example?: string; isRequired?: boolean }): VNode {
   const [wantsOther, setWantsOther] = useState(false);
   const isOther = wantsOther || !choices.some(([each]) => each === value);
 
@@ -42,7 +42,7 @@ export function Choice({ label, value, choices, example, onChange }: Props<strin
   return (
     <Field label={label}>
       {choices.length > 0 && (
-        <select aria-label={label} value={isOther ? OTHER : value} onChange={(event) => choose(event.currentTarget.value)}>
+        <select aria-label={label} required={isRequired} value={isOther ? OTHER : value} onChange={(event) => choose(event.currentTarget.value)}>
           {choices.map(([each, text]) => <option key={each} value={each}>{text ?? each}</option>)}
           {example && <option value={OTHER}>{t("Something else…")}</option>}
         </select>

@@ -3,14 +3,18 @@
 import type { VNode } from "preact";
 import { Box } from "../../cluster/box.tsx";
 import { t } from "../../words.js";
+import type { Rect } from "./layout/geometry.ts";
 import type { PlacedRow } from "./layout/rows.ts";
-import { shorten, textWidth } from "./layout/text.ts";
+import { LINE, shorten, textWidth } from "./layout/text.ts";
 import { at, BlockView, highlightProps, isSelected, PowerLight, powerButton, selectProps, TagView, Words } from "./parts.tsx";
 import styles from "./row.module.css";
 import type { View } from "./view.ts";
 
 /** The power button and the gaps around the name. */
 const POWER_WIDTH = 2.2;
+
+/** Return whether a label fits in a box. In a tall box, it can break between its words. */
+const fitsIn = (text: string, { w, h }: Rect): boolean => (h >= 2 * LINE ? text.split(" ") : [text]).every((line) => textWidth(line) < w - 0.9);
 
 export function RowView({ view, placed, isSlim }: { view: View; placed: PlacedRow; isSlim: boolean }): VNode {
   const { row, label, note, free, bar, system, wanted } = placed;
@@ -41,7 +45,7 @@ export function RowView({ view, placed, isSlim }: { view: View; placed: PlacedRo
       )}
       {placed.tags.map((each) => <TagView key={each.tag.key} view={view} placed={each} parent={placed} />)}
       {placed.blocks.map((each) => <BlockView key={each.block.key} view={view} placed={each} parent={placed} />)}
-      {wanted && <div class={styles.wanted} style={{ ...at(wanted, placed), "--excess": `${wanted.excess.toFixed(2)}em` }} data-wanted>{textWidth(t("won’t fit")) < wanted.w - 0.9 && <small>{t("won’t fit")}</small>}</div>}
+      {wanted && <div class={styles.wanted} style={{ ...at(wanted, placed), "--excess": `${wanted.excess.toFixed(2)}em` }} data-wanted>{fitsIn(t("won’t fit"), wanted) && <small>{t("won’t fit")}</small>}</div>}
     </Box>
   );
 }

@@ -10,8 +10,9 @@ export function PickFields({ pick, options, onChange }: { pick: Pick; options: O
   const bind = <Key extends keyof Pick>(key: Key) => ({ value: pick[key], onChange: (value: Pick[Key]) => onChange({ ...pick, [key]: value }) });
   const names = options.apps.map((each) => each.name);
   const chosen = options.apps.find((each) => each.name === pick.app);
-  const app = (label: string, more: string[][] = []) => (
-    <Choice label={label} choices={[...more, ...listed(names)]} example="web" value={pick.app} onChange={(name) => onChange({ ...pick, ...forApp(name, options) })} />
+  const unchosen = !pick.app && names.length > 1 ? [["", t("Choose an app")]] : [];
+  const app = (label: string, more?: string[][]) => (
+    <Choice label={label} choices={[...more ?? unchosen, ...listed(names)]} isRequired={!more} example="web" value={pick.app} onChange={(name) => onChange({ ...pick, ...forApp(name, options) })} />
   );
 
   /** A route is reached from outside the cluster, and a Service from inside it. */

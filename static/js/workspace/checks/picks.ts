@@ -63,6 +63,13 @@ export function newPick(kind: string, options: Options): Pick {
   };
 }
 
+/** Return a new goal for a class. If it could be about several apps, the instructor has to choose one. */
+export function newGoal(kind: string, options: Options): Pick {
+  const pick = newPick(kind, options);
+  const needsApp = ["ready", "keeps-data", "blocked", "survives"].includes(kind);
+  return needsApp && options.apps.length > 1 ? { ...pick, app: "", image: "" } : pick;
+}
+
 /** Return whether a check is known to pass before anyone does anything. */
 export function isAlreadyMet(pick: Pick, { apps, working_routes: working }: Options): boolean {
   if (pick.kind === "answers") return working.includes(pick.url) && !pick.app && !pick.contains && !pick.served_by;

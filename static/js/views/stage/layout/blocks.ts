@@ -49,7 +49,7 @@ export function labelBlock(block: Block, { w, h }: Pick<Rect, "w" | "h">, now: n
   const details = !hasBadge && (block.status === "ok" || (block.status === "start" && hasIcon)) ? [block.badge!] : block.details;
   const detail = details.find((each) => textWidth(textAt(each, now)) <= detailRoom);
   // The status matters more than a suffix, so an icon that doesn't fit beside the name goes below it.
-  if (isStacked && !hasIcon && !(block.badge && hasBadge) && (!detail || (block.status === "ok" && !block.badge && !/^[\d.]/.test(textAt(detail, now))))) return { name, hasIcon: true, form: "narrow" };
+  if (isStacked && !hasIcon && !(block.badge && hasBadge) && (!detail || (block.status === "ok" && !block.isBusy && !block.badge && !/^[\d.]/.test(textAt(detail, now))))) return { name, hasIcon: true, form: "narrow" };
   return { name, hasIcon, detail, hasLoad: h >= (isStacked && detail ? 2 * LINE + 0.35 : 0), badge: hasBadge ? block.badge : undefined, form: isStacked ? "stacked" : "inline" };
 }
 

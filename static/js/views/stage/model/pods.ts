@@ -52,6 +52,8 @@ function statusWords(pod: PodRow, status: PodStatus): string[] {
   }[status];
 }
 
+const isBursting = (view: View, pod: PodRow): boolean => has(view, "usage") && pod.cpu > 0 && pod.used_cpu > BURSTING * pod.cpu;
+
 function detailsOf(view: View, pod: PodRow, status: PodStatus, resource: Resource): string[] {
   const words = statusWords(pod, status);
   const request = pod[resource] > 0 && amount(resource, pod[resource]);
@@ -62,8 +64,9 @@ function detailsOf(view: View, pod: PodRow, status: PodStatus, resource: Resourc
     has(view, "addresses") && pod.ip,
     has(view, "labels") && Object.entries(pod.labels)[0]?.join("="),
     has(view, "containers") && pod.containers.length > 1 && t("{ready}/{all} containers", { ready, all: pod.containers.length }),
-    has(view, "usage") && pod.cpu && pod.used_cpu > BURSTING * pod.cpu && t("busy: {n}%", { n: Math.round((100 * pod.used_cpu) / pod.cpu) }),
+    isBursting(view, pod) && t("busy: {n}%", { n: Math.round((100 * pod.used_cpu) / pod.cpu) }),
     ...has(view, "requests") && request ? [request, resource === "cpu" && String(units(resource, pod.cpu, Math.ceil))] : [],
+    isBursting(view, pod) && t("busy"),
     !pod.owner && has(view, "recovery") && t("no owner"),
     has(view, "suffixes") && pod.owner && !isNumbered(pod) && nameSuffix(pod.name),
   );
@@ -101,6 +104,7 @@ export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Blo
       badge: rollingOut.has(pod.workload) || (has(view, "versions") && isFocused) ? imageTag(pod.image) : isNew ? t("new") : undefined,
       origin: pod.workload,
       load: has(view, "usage") && resource === "cpu" && status === "ok" && pod.cpu ? pod.used_cpu / pod.cpu : undefined,
+      isBusy: isBursting(view, pod),
       marks: present<Block["marks"][number]>(
         !isFocused && status === "ok" && "muted",
         !pod.owner && "ownerless",

@@ -92,6 +92,8 @@ export interface Block extends Thing {
   origin?: string;
   /** The CPU that it uses, as a share of its request. */
   load?: number;
+  /** It uses much more CPU than it requests. */
+  isBusy?: boolean;
   /** The share that a virtual machine's own operating system takes. */
   guest?: number;
   marks: ("muted" | "ownerless" | "shielded" | "placeholder" | "endpoint" | "outdated")[];
