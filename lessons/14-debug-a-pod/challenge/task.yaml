@@ -33,6 +33,8 @@ checks:
       deployment("web").ready > 0 && object("Deployment", "web").spec.template.spec.containers.all(c,
       quantity(c.resources.requests.cpu) >= quantity("100m") && quantity(c.resources.requests.memory) >= quantity("100Mi"))
     within: 20s
+    near:
+      not-ready: object("Deployment", "web").exists && deployment("web").ready == 0
 solution:
   - kubectl describe pod -l app=web
   - &first sed -i '{fix}' web.yaml
@@ -50,7 +52,7 @@ partial:
   one-fault:
     earns: []
     do: [*first, *apply]
-    says: {serves: crash}
+    says: {serves: crash, requests: not-ready}
   by-hand:
     earns: [serves, requests]
     do: [*first, *apply, "kubectl set env deploy/web {missing}=http://{callee}"]
