@@ -280,7 +280,12 @@ class ClassPlanner:
             # The lab pauses at the goal, which can come before the command has printed its result.
             actions.append("wait 1s")
         if notes.skip and self.cues and not self.next_actions:
-            self.cues[-1].actions += actions + notes.screen
+            earlier = self.cues[-1].actions
+            if any(line.startswith("display ") for line in actions):
+                # The edited file replaces the original, so the original's marks no longer apply.
+                original = f"display {quote_name(editor_file(step))} at "
+                earlier = [line for line in earlier if not line.startswith(original)]
+            self.cues[-1].actions = earlier + actions + notes.screen
             return
         if step.predict:
             # The class watches the lab first. Each result gets a separate cue.

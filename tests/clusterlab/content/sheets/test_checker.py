@@ -254,3 +254,8 @@ def test_a_bundled_sheet_has_no_problems(name: str) -> None:
 )
 def test_a_lesson_taught_as_a_class_has_no_problems(name: str) -> None:
     assert check(generator.generate_for_lesson(all_lessons()[name]), {}) == []
+
+
+@pytest.mark.parametrize("name", all_lessons())
+def test_a_lessons_class_only_marks_lines_that_it_displays(name: str) -> None:
+    assert quick_check(generator.generate_for_lesson(all_lessons()[name]), {}) == []
