@@ -4,11 +4,11 @@ from typing import get_args
 
 from simulation.kernel.messages import Message, message, record
 from simulation.kube.faults.declaration import Group
-from simulation.kube.world import World
 from simulation.shell.output import Output
+from simulation.terminal.world import TerminalWorld
 
 
-def show_help(world: World, words: list[str]) -> Output:
+def show_help(world: TerminalWorld, words: list[str]) -> Output:
     """Print the overview, or the usage and description of one lab command."""
     fault = world.fault_declarations.get(words[1]) if len(words) > 1 else None
     if fault is not None:
@@ -25,7 +25,7 @@ def description_key(verb: str) -> str:
     return f"about-{verb}"
 
 
-def _kubernetes_tools(world: World) -> list[str]:
+def _kubernetes_tools(world: TerminalWorld) -> list[str]:
     if world.sessions.state.is_exam is True:
         # An exam refuses trace and request, and the commands to try could cost points.
         intro, watch, curl = [], "exam-watch", "exam-curl"
@@ -51,7 +51,7 @@ def _docker_tools() -> list[str]:
     ]
 
 
-def _lab_commands(world: World, lab: str) -> list[str]:
+def _lab_commands(world: TerminalWorld, lab: str) -> list[str]:
     rows = ["", message("help-lab")]
     offered = {verb: each for verb, each in world.fault_declarations.items() if lab in each.labs}
     for group in get_args(Group):
