@@ -28,5 +28,8 @@ CHAOS_WORKERS_MAX = 60
 CHAOS_PODS_MAX = 5_000
 """The largest cluster that `clusterlab chaos` builds for its manifests."""
 
+CHAOS_PODS_PER_WORKER_MAX = 250
+"""That cluster gets more workers instead, because a worker's pod network has 253 addresses."""
+
 CHAOS_REQUEST_MAX = {"cpu": 128, "memory": 1_024}
 """The CPUs and GiB of the largest pod that gets a worker to fit it. More is probably a missing unit, as in `cpu: 500`."""

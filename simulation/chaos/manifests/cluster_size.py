@@ -21,8 +21,6 @@ from simulation.kernel.records import Json
 from simulation.kube.api.admission.lab_quota import WHOLE_LAB
 
 ZONES, USUAL_WORKERS, USUAL_PODS = "abc", 6, 110
-PODS_PER_WORKER_MAX = 250
-"""A worker's pod network has 253 addresses."""
 UNITS = {"cpu": 1_000, "memory": 1_000 * 2**30}
 """A CPU and a GiB, in thousandths."""
 USUAL_SIZE = {"cpu": 2, "memory": 4}
@@ -40,7 +38,7 @@ def size_cluster(objects: list[Json], notes: list[Reason]) -> Json:
         else min(3 * (alone // 3 + 1), limits.CHAOS_WORKERS_MAX)
     )
     pods = min(2 * sum(count for _, count in workloads) + 200, limits.CHAOS_PODS_MAX)
-    workers = max(workers, 3 * -(-pods // (2 * PODS_PER_WORKER_MAX)))
+    workers = max(workers, 3 * -(-pods // (2 * limits.CHAOS_PODS_PER_WORKER_MAX)))
     left = workers * 2 // 3
     size = {name: max(_needed(workloads, name, left), usual) for name, usual in USUAL_SIZE.items()}
     if size != USUAL_SIZE or workers != USUAL_WORKERS:
