@@ -26,14 +26,12 @@ valid:
   # Running in the foreground also starts the container.
   build-once-run-anywhere/lose:
     - docker -c server run --name shop -p 8080:8080 shop.local/shop:2
-  # The task only asks for the shop to be back. This image ignores its arguments.
+  # The task asks for neither a name nor a background container. This image ignores its arguments.
   who-repairs-it-at-night/help:
     - docker -c server-b run --name web -p 8080:8080 --restart always shop.local/web:1.4
     - docker -c server-b run --name web -p 8080:8080 --restart always shop.local/web:1.4 -d
     - docker -c server-b run -d -p 8080:8080 --restart always shop.local/web:1.4
     - docker -c server-b run -d -p 8080:8080 --restart always shop.local/web:1.4 --name web
-    - docker -c server-b run -d --name web -p 8080:8080 shop.local/web:1.4
-    - docker -c server-b run -d --name web -p 8080:8080 shop.local/web:1.4 --restart always
     - docker -c server-b run -d --name webs -p 8080:8080 --restart always shop.local/web:1.4
   # Either copy may go.
   who-repairs-it-at-night/tidy:
@@ -45,6 +43,10 @@ valid:
   # Any two nodes will do.
   why-three-not-four/grow:
     - power-off cp-2
+  # Any change that building A gets times out in the same way, and the simulator ignores the server's port.
+  why-three-not-four/ask-a:
+    - kubectl --server=cp-1:8080 scale deployment web --replicas=3
+    - kubectl --server=cp-1:6443 scale deployment pay --replicas=3
   # The shared address leads to building B too, and the simulator ignores the server's port.
   why-three-not-four/rivals:
     - kubectl scale deployment web --replicas=7
