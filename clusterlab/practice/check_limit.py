@@ -33,14 +33,22 @@ def list_hints(row: AttemptTask, assigned: coursework.Assigned | None) -> list[T
 @receiver(check_terminal_only)
 def has_limit(link: Link, **_: object) -> bool:
     """Return whether a link opens homework with a limit, where no button makes changes for the student."""
-    row = link.attempt_tasks.filter(attempt__finished_at=None).defer("variant", "commands").first()
-    return row is not None and checks_left(row, coursework.hooks.find(row.attempt)) is not None
+    return _find_limited_task(link) is not None
+
+
+def _find_limited_task(link: Link) -> AttemptTask | None:
+    """Return the unfinished task that a link opens, if its checks are limited."""
+    rows = link.attempt_tasks.filter(attempt__finished_at=None).defer("variant", "commands")
+    row: AttemptTask | None = rows.first()
+    if row is None or checks_left(row, coursework.hooks.find(row.attempt)) is None:
+        return None
+    return row
 
 
 def may_run_chaos_test(link: Link) -> bool:
     """Return whether a lab is free to run the test. With a limit, it can only test what the last check covered."""
-    row = link.attempt_tasks.filter(attempt__finished_at=None).first()
-    if row is None or checks_left(row, coursework.hooks.find(row.attempt)) is None:
+    row = _find_limited_task(link)
+    if row is None:
         return True
     cutoff = snapshots.take_cutoff(link.lab_id)
     is_checked = bool(row.checks_used) and not row.is_held
