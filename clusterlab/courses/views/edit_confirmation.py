@@ -41,8 +41,6 @@ def confirms_harmful_edits(view: View) -> View:
         if request.method != "POST":
             return view(request, staff, **ids)
         before, due = exam_terms.load_terms(staff.course), due_dates.load_due_dates(staff.course)
-        if not before and not due:
-            return view(request, staff, **ids)
         with transaction.atomic():
             response = view(request, staff, **ids)
             harms = exam_terms.find_harms(before, exam_terms.load_terms(staff.course))
