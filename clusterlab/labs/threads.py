@@ -50,6 +50,15 @@ def serialize_writes(pause_s: float = 0.0) -> Iterator[None]:
         yield
 
 
+def wait_for_writes() -> None:
+    """Let the queued writes go first. Call this before work that needs a lot of CPU.
+
+    A write that shares the interpreter with such work holds SQLite's lock several times as long.
+    """
+    if _writing.acquire(timeout=limits.WRITING_WAITS_S):
+        _writing.release()
+
+
 class Batcher(Generic[Item]):
     """Groups concurrent requests from many sockets into batches, and runs each batch in one thread.
 

@@ -17,6 +17,7 @@ from clusterlab.content.tasks.check_text import describe_checks, describe_cost
 from clusterlab.content.tasks.incident import incident_names
 from clusterlab.content.tasks.registry import all_tasks, listed_tasks
 from clusterlab.content.tasks.schema import AUTHORED, TOPICS, Task
+from clusterlab.labs.threads import wait_for_writes
 from clusterlab.lessons import solutions
 from clusterlab.practice import attempts, coursework, limits, timing
 from clusterlab.practice.catalog_views import attempt_title
@@ -39,6 +40,7 @@ def results(request: HttpRequest, attempt_id: str) -> HttpResponse:
     if request.GET.get("seen") == "-".join(attempt.tasks.values_list("status", flat=True)):
         return HttpResponse(status=HTTPStatus.NO_CONTENT)
     with _RENDERING:
+        wait_for_writes()
         return _render_results(request, attempt)
 
 

@@ -3,6 +3,7 @@
 import html
 import re
 import shutil
+import threading
 
 import msgspec
 import pytest
@@ -13,6 +14,7 @@ from clusterlab.accounts.models import Person
 from clusterlab.content.tasks.registry import TASKS_DIR, find_task
 from clusterlab.jobs import worker
 from clusterlab.jobs.models import INTERACTIVE
+from clusterlab.labs import threads
 from clusterlab.practice import attempts, history
 from clusterlab.practice.limits import RECENT_TASKS
 from clusterlab.practice.models import DRILL, EXAM, FAILED, GRADED, PENDING, PRACTICE, Attempt
@@ -70,6 +72,24 @@ def results(client: Client, attempt: Attempt, **query: str):
 
 def offered(client: Client, **query: str) -> set[str]:
     return set(re.findall(r'name="task" value="([^"]+)"', client.get("/tasks", query).text))
+
+
+def test_results_wait_for_a_classmates_submission(client, attempt, monkeypatch):
+    exam, was_rendered = attempt(EXAM, FULL), []
+
+    class HeldByClassmate(threading.Semaphore):
+        """The write lock. Its holder finishes as soon as someone waits for it."""
+
+        def acquire(self, **options):
+            was_rendered.append(exam.tasks.get().solution_seen_at is not None)
+            self.release()
+            return super().acquire(**options)
+
+    monkeypatch.setattr(threads, "_writing", HeldByClassmate(0))
+
+    assert results(client, exam).status_code == 200
+    assert was_rendered == [False]
+    assert exam.tasks.get().solution_seen_at is not None
 
 
 def test_history_only_counts_graded_tasks_of_finished_attempts(person, attempt):
