@@ -220,7 +220,7 @@ def _flag_absent(entries: list[Entry], hidden: set[int], withdrawn: dict[int, st
 
 def _warn_of_status(entries: list[Entry], statuses: dict[int, str]) -> list[Entry]:
     message = gettext(
-        "The file lists this student as “%(status)s”. To leave them out, delete the row."
+        "The file lists this student as “%(status)s”. To leave them out, delete their row from the file."
     )
     warnings = {row: message % {"status": status} for row, status in statuses.items()}
     return [

@@ -59,9 +59,10 @@ def plan_import(course: Course, entries: list[Entry]) -> list[Step]:
     _match_names(steps, students)
     _flag_similar_ids(steps, students)
     room = limits.STUDENTS_MAX - len(students)
+    known_names = {_bare_name(each) for each in students}
     for step in steps:
         if step.student and not step.problem:
-            _compare(step, step.student)
+            _compare(step, step.student, known_names)
         elif not step.problem and (room := room - 1) < 0:
             step.problem = course_is_full()
     _identify_skipped(steps, students)
@@ -275,7 +276,7 @@ def _identify_skipped(steps: list[Step], students: list[Student]) -> None:
                 step.student = None if is_someone_else else namesakes[0]
 
 
-def _compare(step: Step, student: Student) -> None:
+def _compare(step: Step, student: Student, known_names: set[str]) -> None:
     """Note what a row changes. An empty cell never erases anything."""
     entry = step.entry
     is_same_id = _bare_id(entry) == _bare_id(student)
@@ -289,6 +290,10 @@ def _compare(step: Step, student: Student) -> None:
         elif entry.email and student.email and entry.email.casefold() != student.email.casefold():
             step.problem = gettext(
                 "This ID belongs to a student with a different name and email address. If it’s the same person, correct their name on their page, and import again."
+            )
+        elif entry.school_id and _bare_name(entry) in known_names:
+            step.problem = gettext(
+                "This row has one student’s ID and another student’s name. Check the file. If the name is right, correct it on the student’s page."
             )
     if student.dropped_at:
         step.problem = gettext(

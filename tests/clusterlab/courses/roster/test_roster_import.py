@@ -110,6 +110,16 @@ def test_a_known_id_with_another_name_and_email_is_skipped(site):
     assert site.roster()[0] == ("Ana", "1", "a@x.edu")
 
 
+def test_students_with_each_others_ids_are_skipped(site):
+    site.run("Name,ID\nAna,1\nBo,2")
+    before = site.roster()
+
+    outcomes = site.run("Name,ID\nAna,2\nBo,1\nAna,3")
+
+    assert "another student’s name" in outcomes[2] and outcomes[2] == outcomes[3]
+    assert set(site.roster()) == {*before, ("Ana", "3", "")}
+
+
 def test_withdrawn_and_missing_students_are_linked_but_not_dropped(site):
     site.run("Name,ID\nAna,001\nBo,002\nCy,003\nDi,004\nEd,005\nFay,\nGus,007")
     site.course.students.filter(name="Gus").update(dropped_at=dates.now())
