@@ -8,6 +8,7 @@ OVERRIDE, EXCUSE, EXTENSION, RETAKE = "override", "excuse", "extension", "retake
 DROPPED, MERGED, REOPENED = "dropped", "merged", "reopened"
 EXTRA_TIME, ATTENDANCE, SIGN_IN_LINK = "extra-time", "attendance", "sign-in-link"
 ADDED_TIME, EXTRA_ATTEMPT, ADMITTED = "added-time", "extra-attempt", "admitted"
+REMOVED_TIME, RETAKE_CANCELED, EXAM_ENDED = "removed-time", "retake-canceled", "exam-ended"
 """Actions that concern one student."""
 ALL_SIGN_IN_LINKS = "all-sign-in-links"
 IMPORTED, IMPORT_UNDONE = "imported", "import-undone"

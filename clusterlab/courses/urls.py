@@ -84,6 +84,7 @@ urlpatterns = [
     path(f"{GRADE}/excuse", grades.excuse),
     path(f"{GRADE}/extension", grades.extend),
     path(f"{GRADE}/retake", grades.retake),
+    path(f"{GRADE}/end", grades.end_exam),
     path(f"{GRADE}/attempt", grades.allow_attempt),
     path(f"{GRADE}/cluster", grades.open_cluster),
     path(f"{GRADE}/cluster/<slug:lab_id>", grades.show_cluster),

@@ -52,6 +52,9 @@ class Assigned(Protocol):
     def is_awaiting_on_time_grade(self, row: AttemptTask) -> bool:
         """Return whether the due date has passed while a task was waiting for its grade."""
 
+    def scale_exam_score(self, rows: list[AttemptTask]) -> tuple[str, str]:
+        """Return an exam's points and the points possible, on the gradebook's scale."""
+
     def describe_credit(self, row: AttemptTask) -> str:
         """Return a sentence about what a homework task has earned."""
 

@@ -64,6 +64,8 @@ def _render_results(request: HttpRequest, attempt: Attempt) -> HttpResponse:
         _offer_solutions(attempt.person_id, tasks, cards)
     missed = [each for each in cards if each["score"].points < each["score"].most]
     total = total_score(tasks)
+    unscaled = str(total.points), str(total.most)
+    score = assigned.scale_exam_score(tasks) if assigned and attempt.mode != PRACTICE else unscaled
     context = {
         "attempt": attempt,
         "assigned": assigned,
@@ -72,6 +74,8 @@ def _render_results(request: HttpRequest, attempt: Attempt) -> HttpResponse:
         "title": attempt_title(attempt),
         "version": "-".join(each.status for each in tasks),
         "total": total,
+        "final_score": score,
+        "is_scaled": total.most and score != unscaled,
         "has_ungraded": any(each.status == NOT_GRADED for each in tasks),
         "done": len(tasks) - total.waiting,
         "used": max(1, round(attempt.used_s / 60)),

@@ -4,9 +4,9 @@ from django.http import HttpRequest
 from django.utils.translation import gettext
 
 from clusterlab import clock
-from clusterlab.courses import access
+from clusterlab.courses import access, dates
 from clusterlab.courses.assignments import assigned_work, exam_entry
-from clusterlab.courses.grades import scoring
+from clusterlab.courses.grades import scoring, submissions
 from clusterlab.courses.models import EXAM, TASKS, AssignedAttempt
 from clusterlab.practice import coursework
 from clusterlab.practice.models import Attempt, AttemptTask
@@ -69,6 +69,13 @@ class AssignedWork:
         """Return whether the due date has passed while a task was waiting for its grade."""
         is_waiting = row.grade_at is not None
         return is_waiting and (row.requested_at or 0) <= self._deadline() < clock.time()
+
+    def scale_exam_score(self, rows: list[AttemptTask]) -> tuple[str, str]:
+        """Return an exam's points and the points possible, before any late penalty or override."""
+        shares = submissions.exam_shares(self.assignment, rows)
+        work = scoring.Work({name: [(share, 0)] for name, share in shares.items()}, True)
+        points = scoring.compute_grade(self.assignment, work, None, dates.now()).points
+        return scoring.format_points(points), scoring.format_points(self.assignment.points)
 
     def describe_credit(self, row: AttemptTask) -> str:
         """Return a sentence about what a homework task has earned, and say if it was regraded."""

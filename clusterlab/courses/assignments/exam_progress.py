@@ -1,4 +1,4 @@
-"""Each student's progress in an exam, and how an instructor extends or reopens it."""
+"""Each student's progress in an exam, and how an instructor extends, ends or reopens it."""
 
 from datetime import UTC, datetime
 from math import ceil
@@ -27,6 +27,7 @@ class Seat(NamedTuple):
     state: str
     work: AssignedAttempt | None = None
     minutes_left: int = 0
+    may_retake: bool = False
 
     @property
     def moves(self) -> list[datetime]:
@@ -46,7 +47,8 @@ def load_seats(exam: Assignment) -> list[Seat]:
 def _seat(exam: Assignment, student: Student, work: AssignedAttempt | None) -> Seat:
     # A student who may retake the exam hasn't started it yet.
     if work is None or not (work.submission.is_grading or work.submission.is_finished):
-        return Seat(student, WAITING if needs_admission(student, exam) else NOT_STARTED)
+        state = WAITING if needs_admission(student, exam) else NOT_STARTED
+        return Seat(student, state, may_retake=bool(work and work.submission.scores))
     if work.attempt.finished_at:
         return Seat(student, SUBMITTED, work)
     left_s = exam_seconds(student, exam) - timing.seconds_used(work.attempt)
@@ -54,30 +56,52 @@ def _seat(exam: Assignment, student: Student, work: AssignedAttempt | None) -> S
 
 
 def add_time(staff: Staff, exam: Assignment, seat: Seat, minutes: int) -> bool:
-    """Give a student more time, and log it. Return False if they aren't taking the exam."""
+    """Give a student more time, log it, and return whether their clock changed.
+
+    Negative minutes take back added time, but never the student's last few minutes.
+    """
     if seat.work is None:
         return False
     attempt = seat.work.attempt
     with transaction.atomic():
         attempts.lock(attempt)
-        if attempt.finished_at:
+        if minutes < 0 and (now := load_seat(seat.student, exam)).work:
+            spare = max(0, now.minutes_left - limits.REOPENED_MINUTES_MIN)
+            minutes = -min(-minutes, now.work.added_minutes, spare)
+        if attempt.finished_at or not minutes:
             return False
         AssignedAttempt.objects.filter(attempt=attempt).update(
             added_minutes=F("added_minutes") + minutes
         )
-        change_log.record(
-            staff, change_log.ADDED_TIME, after=minutes, student=seat.student, assignment=exam
-        )
+        action = change_log.ADDED_TIME if minutes > 0 else change_log.REMOVED_TIME
+        change_log.record(staff, action, after=abs(minutes), student=seat.student, assignment=exam)
     attempts.enforce_deadline(attempt)
     return True
 
 
-def is_submitted(student: Student, exam: Assignment) -> bool:
-    """Return whether a student has submitted an exam, and hasn't been allowed a retake."""
-    return _load_seat(student, exam).state == SUBMITTED
+@transaction.atomic
+def end(staff: Staff, exam: Assignment, student: Student) -> bool:
+    """Submit a student's exam for them, and log it. Return False if they aren't taking it."""
+    seat = load_seat(student, exam)
+    if seat.work is None or seat.state != RUNNING:
+        return False
+    attempts.finish(seat.work.attempt)
+    change_log.record(staff, change_log.EXAM_ENDED, student=student, assignment=exam)
+    return True
 
 
-def _load_seat(student: Student, exam: Assignment) -> Seat:
+@transaction.atomic
+def cancel_retake(staff: Staff, exam: Assignment, student: Student) -> bool:
+    """Withdraw a retake, and log it. Return False if the student has none, or has started it."""
+    waiting = student.submissions.filter(assignment=exam, is_finished=False, is_grading=False)
+    if not waiting.exclude(scores={}).update(is_finished=True):
+        return False
+    change_log.record(staff, change_log.RETAKE_CANCELED, student=student, assignment=exam)
+    return True
+
+
+def load_seat(student: Student, exam: Assignment) -> Seat:
+    """Return one student's seat."""
     rows = AssignedAttempt.objects.filter(submission__student=student, submission__assignment=exam)
     return _seat(exam, student, rows.order_by("id").last())
 
@@ -89,8 +113,8 @@ def reopen(staff: Staff, exam: Assignment, student: Student) -> None:
     with transaction.atomic():
         # Starting an exam or a drill takes this lock too.
         Person.objects.select_for_update().filter(pk=student.person_id).first()
-        _, state, work, _ = _load_seat(student, exam)
-        if work is None or state != SUBMITTED:
+        seat = load_seat(student, exam)
+        if (work := seat.work) is None or seat.state != SUBMITTED:
             raise Refusal(gettext("%(name)s has no submitted exam to reopen.") % {"name": student})
         attempt = work.attempt
         attempts.lock(attempt)

@@ -45,7 +45,7 @@ def form_fields() -> dict[str, forms.Field]:
             1,
             limits.CHECKS_MAX,
             gettext(
-                "With a limit, students make changes in the terminal and the editor. Leave blank to allow buttons too and show results after every change, which lets students guess."
+                "A limit also hides the buttons that run kubectl for students. Leave blank to keep those buttons and show results after every change, which lets students guess."
             ),
         ),
         "hides_solutions": forms.BooleanField(label=gettext("Hide solutions"), required=False),

@@ -59,7 +59,7 @@ def _reason(assignments: list[Assignment], person_id: int, task: str, lessons: l
         can_start = each.kind == EXAM and not each.is_done and scoring.accepts_work(each, due_at)
         # An exam that allows late starts never closes, so it can't keep withholding everything.
         if task and can_start and (not is_past_due or names.intersection(each.items)):
-            message = gettext("Solutions are hidden until you’ve taken “%(title)s”.")
+            message = gettext("Solutions are hidden while you can still take “%(title)s”.")
             return str(message % {"title": each.title})
     if any(each.is_running and names.intersection(each.items) for each in assignments):
         return str(gettext("This solution isn’t available right now. Try again later."))

@@ -104,7 +104,7 @@ def _record_exams(submission: Submission) -> None:
     submission.scores = {}
     for exam, rows in exams.items():
         is_graded = exam.finished_at is not None and not total_score(rows).waiting
-        shares = _exam_shares(submission.assignment, rows) if is_graded else {}
+        shares = exam_shares(submission.assignment, rows) if is_graded else {}
         for name, share in shares.items():
             _add_score(submission, name, share, exam.started_at.timestamp())
         for row in rows if is_graded else ():
@@ -115,7 +115,7 @@ def _record_exams(submission: Submission) -> None:
         submission.is_grading, submission.is_finished = False, has_score
 
 
-def _exam_shares(assignment: Assignment, rows: Iterable[AttemptTask]) -> dict[str, float]:
+def exam_shares(assignment: Assignment, rows: Iterable[AttemptTask]) -> dict[str, float]:
     """Return each task's share. A task that the student couldn't work on gets the average of the others."""
     shares = {row.name: _share(row) for row in rows if not never_started(row)}
     weights = {name: assignment.weights.get(name, 1) for name in shares}

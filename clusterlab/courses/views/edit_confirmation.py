@@ -1,4 +1,4 @@
-"""Asks before an edit harms a running exam, or moves the due date of started work into the past.
+"""Asks before an edit harms a running exam, or work that students have started.
 
 The edit is tried in a transaction and judged by its outcome, so no form has to know which of its fields matter.
 """
@@ -13,7 +13,7 @@ from django.utils.translation import gettext, gettext_noop, ngettext
 from clusterlab.classroom.views import flash
 from clusterlab.courses import dates
 from clusterlab.courses.access import View
-from clusterlab.courses.assignments import due_dates, exam_terms
+from clusterlab.courses.assignments import exam_terms, started_work
 from clusterlab.courses.models import Assignment, Staff
 from clusterlab.courses.views.pages import render_staff_page
 
@@ -40,12 +40,15 @@ def confirms_harmful_edits(view: View) -> View:
     def guarded(request: HttpRequest, staff: Staff, **ids: int) -> HttpResponse:
         if request.method != "POST":
             return view(request, staff, **ids)
-        before, due = exam_terms.load_terms(staff.course), due_dates.load_due_dates(staff.course)
+        before, stored = exam_terms.load_terms(staff.course), staff.course.assignments.in_bulk()
         with transaction.atomic():
             response = view(request, staff, **ids)
             harms = exam_terms.find_harms(before, exam_terms.load_terms(staff.course))
-            backdated = due_dates.find_backdated(staff.course, due)
+            edits = [(stored[e.pk], e) for e in staff.course.assignments.filter(pk__in=stored)]
+            backdated = started_work.find_backdated(edits)
+            reduced = started_work.find_reduced(edits)
             names = {f"{harm}:{pk}" for harm, pk in harms} | {f"due:{e.pk}" for e in backdated}
+            names |= {f"items:{each.pk}" for each in reduced}
             if names.issubset(request.POST.get(CONFIRMED, "").split()):
                 return response
             transaction.set_rollback(True)
@@ -60,6 +63,7 @@ def confirms_harmful_edits(view: View) -> View:
             "warnings": [
                 *(gettext(WARNINGS[e]) % {"n": counts[e]} for e in WARNINGS if counts[e]),
                 *(_describe_backdating(*each) for each in backdated.items()),
+                *map(_describe_removal, reduced),
             ],
         }
         return render_staff_page(request, staff, "edit_confirmation.html", context)
@@ -80,3 +84,10 @@ def _describe_backdating(assignment: Assignment, started: int) -> str:
         started,
     )
     return str(message % {"title": assignment.title, "when": when, "n": started})
+
+
+def _describe_removal(assignment: Assignment) -> str:
+    message = gettext(
+        "Students have already worked on something that you’re removing from “%(title)s”, so their grades may change. Their work counts again if you add it back."
+    )
+    return str(message % {"title": assignment.title})

@@ -11,7 +11,6 @@ from django.views.decorators.http import require_safe
 from clusterlab.courses import limits
 from clusterlab.courses.access import for_staff
 from clusterlab.courses.grades import misconceptions, overview, scoring
-from clusterlab.courses.grades.change_text import describe_changes
 from clusterlab.courses.grades.grade_cells import Column, Row, render_rows
 from clusterlab.courses.models import (
     AssignedAttempt,
@@ -23,6 +22,7 @@ from clusterlab.courses.models import (
     Student,
 )
 from clusterlab.courses.roster import names
+from clusterlab.courses.views.change_text import describe_changes
 from clusterlab.courses.views.pages import render_staff_page
 from clusterlab.practice.models import NOT_GRADED
 from clusterlab.practice.timing import outage_minutes

@@ -18,8 +18,8 @@ from clusterlab.courses.access import View, for_instructors, for_staff
 from clusterlab.courses.assignments import assigned_work, exam_progress, work_review
 from clusterlab.courses.grades import scoring
 from clusterlab.courses.grades.adjustments import ExtensionForm, OverrideForm, adjust
-from clusterlab.courses.grades.change_text import describe_changes
 from clusterlab.courses.models import EXAM, LESSONS, Assignment, Staff, Student, Submission
+from clusterlab.courses.views.change_text import describe_changes
 from clusterlab.courses.views.edit_confirmation import confirms_harmful_edits, is_canceled
 from clusterlab.courses.views.pages import render_staff_page
 from clusterlab.labs import views as labs
@@ -102,7 +102,7 @@ def _render(request: HttpRequest, cell: Cell, **invalid_forms: Any) -> HttpRespo
         "penalty": f"{assignment.late_penalty_percent}%",
         "extra_time": f"{student.extra_time_percent}%",
         "adjustment": adjustment,
-        "can_reopen": assignment.kind == EXAM and exam_progress.is_submitted(student, assignment),
+        "seat": assignment.kind == EXAM and exam_progress.load_seat(student, assignment),
         "can_retake": cell.graded_exam() is not None,
         "previous": roster[index - 1] if index else None,
         "next": roster[index + 1] if index + 1 < len(roster) else None,
@@ -173,8 +173,12 @@ def extend(request: HttpRequest, cell: Cell) -> HttpResponse:
 @for_instructors
 @_with_cell
 def retake(request: HttpRequest, cell: Cell) -> HttpResponse:
-    """Let a student take an exam again."""
+    """Let a student take an exam again, or cancel a retake that they haven't started."""
     student, assignment = cell.student, cell.assignment
+    if "remove" in request.POST:
+        if assignment.kind == EXAM and exam_progress.cancel_retake(cell.staff, assignment, student):
+            return cell.redirect(request, gettext("The retake was canceled."))
+        return cell.redirect(request, gettext("The student has no unused retake to cancel."), True)
     with transaction.atomic():
         submission = cell.graded_exam()
         if submission is None:
@@ -200,6 +204,17 @@ def retake(request: HttpRequest, cell: Cell) -> HttpResponse:
         "You allowed a retake, but the exam is closed. Extend the due date so that the student can start."
     )
     return cell.redirect(request, message)
+
+
+@require_POST
+@for_instructors
+@_with_cell
+def end_exam(request: HttpRequest, cell: Cell) -> HttpResponse:
+    """Submit a student's running exam."""
+    exam = cell.assignment
+    if exam.kind == EXAM and exam_progress.end(cell.staff, exam, cell.student):
+        return cell.redirect(request, gettext("The student’s exam was submitted."))
+    return cell.redirect(request, gettext("The student isn’t taking this exam right now."), True)
 
 
 @require_POST

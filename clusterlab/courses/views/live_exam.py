@@ -31,6 +31,7 @@ def show_exam(request: HttpRequest, staff: Staff, exam_id: int) -> HttpResponse:
         "url": f"{staff.course.url}/assignments/{exam.pk}",
         "has_opened": scoring.has_opened(exam),
         "seats": seats,
+        "has_added_time": any(e.work and e.work.added_minutes and e.minutes_left for e in seats),
         "minutes_max": limits.ADDED_MINUTES_MAX,
         **{state: [e for e in seats if e.state == state] for state in exam_progress.STATES},
     }
@@ -47,7 +48,8 @@ def show_exam(request: HttpRequest, staff: Staff, exam_id: int) -> HttpResponse:
 @for_instructors
 @require_POST
 def add_time(request: HttpRequest, staff: Staff, exam_id: int) -> HttpResponse:
-    """Add minutes to one student's running exam, or to everyone's."""
+    """Add minutes to one student's running exam, or to everyone's. With `remove`, take them back."""
+    is_removal = "remove" in request.POST
     exam, chosen = _find_exam(staff, exam_id), request.POST.get("student")
     field = number_field("", 1, limits.ADDED_MINUTES_MAX)
     try:
@@ -58,8 +60,13 @@ def add_time(request: HttpRequest, staff: Staff, exam_id: int) -> HttpResponse:
         seat.student.name
         for seat in exam_progress.load_seats(exam)
         if chosen in (None, str(seat.student.pk))
-        and exam_progress.add_time(staff, exam, seat, minutes)
+        and exam_progress.add_time(staff, exam, seat, -minutes if is_removal else minutes)
     ]
+    if is_removal:
+        message = gettext(
+            "Exams shortened: %(n)s. You can only take back time that was added, and never a student’s last 5 minutes."
+        )
+        return _back(request, exam, message % {"n": len(names)}, is_error=not names)
     if not names:
         message = gettext(
             "No time was added, because only a running exam can get more. If a student’s exam has ended, reopen it first."

@@ -67,6 +67,7 @@ RIGHTS = {
     f"POST {GRADE}/excuse": INSTRUCTORS,
     f"POST {GRADE}/extension": INSTRUCTORS,
     f"POST {GRADE}/retake": INSTRUCTORS,
+    f"POST {GRADE}/end": INSTRUCTORS,
     f"POST {GRADE}/attempt": INSTRUCTORS,
     f"GET {C}/assignments": STAFF,
     f"GET POST {C}/assignments/new": INSTRUCTORS,

@@ -33,7 +33,7 @@ def test_students_only_see_their_score_until_the_results_are_released():
 
     def revealed():
         page = learner.read(f"{learner.url}/results")
-        assert "0 of 8 points" in page
+        assert "0 of 10 points" in page
         assert learner.state()["checks"] == []
         drill = client.post("/tasks/start", {"mode": "drill", "from": learner.id})
         learner.student.person.attempts.filter(mode="drill").delete()

@@ -174,3 +174,52 @@ def test_an_exam_that_cannot_be_reopened_says_why(reason: str) -> None:
         Lab.objects.all().delete()
     assert reason in reopen(exam)
     assert exam.attempt.finished_at
+
+
+def grade_url(exam: Examinee) -> str:
+    return f"{exam.course.url}/grades/{exam.student.pk}/{exam.assignment.pk}"
+
+
+def test_an_instructor_ends_one_exam_and_its_results_match_the_gradebook() -> None:
+    exam = Examinee(items=[TASK, OTHER], weights={TASK: 3, OTHER: 1}).start()
+    exam.open().run(SELECTOR, PORT)
+    assert "End this student’s exam" in exam.staff.get(grade_url(exam)).text
+
+    first, second = (exam.staff.post(f"{grade_url(exam)}/end", follow=True) for _ in range(2))
+    run_jobs("tasks")
+
+    assert "ended “Homework” for" in first.text and "Reopen exam" in first.text
+    assert "isn’t taking this exam" in second.text
+    assert exam.grade.points == 7.5
+    assert "7.5 of 10 points" in exam.read(f"{exam.url}/results")
+
+
+def test_a_retake_can_be_canceled_until_it_starts() -> None:
+    exam = Examinee().start()
+    exam.act("submit")
+    url, monitor = f"{grade_url(exam)}/retake", f"{exam.exam_url}/live"
+    assert "Cancel the retake" in exam.staff.post(url, follow=True).text
+    assert "Retake not started" in exam.staff.get(monitor).text
+
+    page = exam.staff.post(url, {"remove": ""}, follow=True).text
+
+    assert "canceled Student 01’s retake" in page and "Reopen exam" in page
+    assert "Before you start" not in exam.read(exam.page)
+    exam.staff.post(url)
+    exam.start()
+    assert "no unused retake" in exam.staff.post(url, {"remove": ""}, follow=True).text
+
+
+@pytest.mark.parametrize(("limit", "left"), [(30, 30), (1, 5)])
+def test_added_time_can_be_taken_back_except_for_the_last_minutes(clock, limit, left) -> None:
+    exam = Examinee(minutes=limit).start()
+    url = f"{exam.exam_url}/time"
+    assert "Take back" in exam.staff.post(url, {"minutes": 50}, follow=True).text
+
+    exam.staff.post(url, {"minutes": 10, "remove": ""})
+    assert exam.state()["left_s"] == (limit + 40) * 60
+    pages = [exam.staff.post(url, {"minutes": 60, "remove": ""}, follow=True) for _ in range(2)]
+
+    assert exam.state()["left_s"] == left * 60
+    assert "shortened: 1" in pages[0].text and "shortened: 0" in pages[1].text
+    assert "took back 10 min" in exam.staff.get(f"{exam.course.url}/log").text

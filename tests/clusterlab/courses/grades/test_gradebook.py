@@ -12,7 +12,6 @@ from clusterlab.accounts.models import Person
 from clusterlab.classroom.models import Classroom, Member, Question, Vote
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.courses import change_log, dates, limits
-from clusterlab.courses.grades import change_text
 from clusterlab.courses.models import (
     ASSISTANT,
     EXAM,
@@ -24,6 +23,7 @@ from clusterlab.courses.models import (
     Student,
     Submission,
 )
+from clusterlab.courses.views import change_text
 from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db

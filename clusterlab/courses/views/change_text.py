@@ -8,8 +8,9 @@ from django.utils.translation import gettext, gettext_noop
 
 from clusterlab.courses import change_log as log
 from clusterlab.courses import dates
+from clusterlab.courses.assignments import content
 from clusterlab.courses.grades import categories, scoring
-from clusterlab.courses.models import INSTRUCTOR, Change, Course
+from clusterlab.courses.models import INSTRUCTOR, LESSONS, TASKS, Change, Course
 
 SENTENCES = {
     log.OVERRIDE: gettext_noop(
@@ -24,6 +25,9 @@ SENTENCES = {
     ),
     log.REOPENED: gettext_noop("{author} reopened “{subject}” for {student}."),
     log.ADDED_TIME: gettext_noop("{author} gave {student} {after} more min in “{subject}”."),
+    log.REMOVED_TIME: gettext_noop("{author} took back {after} min from {student} in “{subject}”."),
+    log.RETAKE_CANCELED: gettext_noop("{author} canceled {student}’s retake of “{subject}”."),
+    log.EXAM_ENDED: gettext_noop("{author} ended “{subject}” for {student}."),
     log.EXTRA_ATTEMPT: gettext_noop(
         "{author} allowed {student} another attempt at each task in “{subject}”."
     ),
@@ -141,5 +145,6 @@ def _value(action: str, value: Any, course: Course) -> str:
     if action == log.WEIGHTS:
         return f"({categories.describe_weights(value)})"
     if isinstance(value, list):
-        return f"({', '.join(value)})"
+        known = content.catalog(LESSONS) | content.catalog(TASKS, assigned=value)
+        return f"({', '.join(known[name].title if name in known else name for name in value)})"
     return scoring.format_points(value) if isinstance(value, float) else str(value)

@@ -1,4 +1,4 @@
-"""Moving a due date into the past asks first, once students have started the work."""
+"""Moving a due date into the past or removing a task asks first, once students have started the work."""
 
 import html
 import re
@@ -72,3 +72,22 @@ def test_a_started_lesson_asks_too_and_cancel_keeps_the_edits(page):
     assert shown.status_code == 200 and "Save anyway" not in shown.text
     assert 'value="120"' in shown.text and 'value="2021-01-05' in shown.text
     assert course.assignments.values_list("points", "due_at").get() == (10, work.due_at)
+
+
+def test_removing_a_task_asks_first_if_someone_has_a_score_in_it():
+    course, tasks = new_course(), ["deploy-an-app", "fix-a-service", "expose-an-app"]
+    work, client = assign(course, TASKS, tasks), staff_client(course)
+    work.submissions.create(student=enroll(course)[0], scores={"fix-a-service": [[1, 0]]})
+
+    def keep(names, **answer):
+        form = {"kind": TASKS, "tasks": names, **answer}
+        return client.post(f"{course.url}/assignments/{work.pk}", form)
+
+    assert keep(tasks[:2]).status_code == 302
+    question = keep(tasks[:1]).text
+    assert "their grades may change" in question
+    assert course.assignments.get().items == tasks[:2]
+
+    keep(tasks[:1], confirmed_exams=re.search(r'"confirmed_exams" value="(.+?)"', question)[1])
+    log = client.get(f"{course.url}/log").text
+    assert "from (Deploy an app, Fix a Service) to (Deploy an app)" in log
