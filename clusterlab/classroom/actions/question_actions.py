@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from clusterlab.classroom import limits
 from clusterlab.classroom.commands import Command, parse_text_line
-from clusterlab.classroom.live import lab_control, polls, recording
+from clusterlab.classroom.live import lab_control, polls, recording, resume_point
 from clusterlab.classroom.models import Question
 from clusterlab.content.sheets.language.draft import parse_inline
 from simulation.kernel.reasons import Refused
@@ -52,10 +52,13 @@ def _show(command: Command) -> None:
 
 
 def _withdraw(command: Command) -> None:
-    """Take a question back, with what was answered."""
+    """Cancel the current vote. A question that was asked before keeps its earlier votes."""
     question = _require_question(command, Question.ASKING, Question.CLOSED, Question.TALKING)
     _resume_after(command, question)
-    question.delete()
+    if question.round > 1:
+        polls.cancel_round(question, resume_point.saved_outcomes(command.room).get(question.key))
+    else:
+        question.delete()
     command.room.asked = ""
 
 

@@ -81,6 +81,14 @@ def ask_again(question: Question | None) -> None:
     question.save(update_fields=["stage", "round", "came", "took_s"])
 
 
+def cancel_round(question: Question, outcome: dict[str, Any] | None) -> None:
+    """Delete the latest round of voting, and restore the question's earlier outcome if it had one."""
+    question.votes.filter(round=question.round).delete()
+    if outcome is None or outcome["stage"] not in Question.TOLD:
+        outcome = {"stage": Question.CLOSED}
+    Question.objects.filter(pk=question.pk).update(**outcome | {"round": question.round - 1})
+
+
 def reveal_votes(question: Question | None, sheet: Sheet) -> None:
     """Show the votes to everyone, along with the right answer unless the lab still has to decide it."""
     assert question is not None

@@ -40,6 +40,11 @@ def save_position(room: Classroom) -> None:
         lab_control.freeze_lab(room.link)
 
 
+def saved_outcomes(room: Classroom) -> dict[str, dict[str, Any]]:
+    """Return the outcome that each question had before the class went back, by key."""
+    return dict(room.left.get("questions", {})) if room.left else {}
+
+
 def clear_if_passed(room: Classroom) -> None:
     """Drop the bookmark once the class has reached that cue again."""
     if room.left is not None and room.cue >= room.left["cue"]:
@@ -53,7 +58,7 @@ def restore_position(room: Classroom) -> None:
         raise Refused("class-went-on")
     for name in POSITION_FIELDS:
         setattr(room, name, room.left[name])
-    _restore_questions(room, room.left.get("questions", {}))
+    _restore_questions(room, saved_outcomes(room))
     room.left, room.is_skipping = None, False
     lab_control.switch_shared_lab(room, lab)
 

@@ -91,6 +91,24 @@ def test_resuming_closes_a_question_that_was_reopened_by_accident():
     assert (asked["stage"], asked["came"], asked["spread"]) == ("decided", "a", {"b": 1})
 
 
+def test_canceling_a_repeated_question_keeps_its_first_vote():
+    hall = Hall(QUIZ)
+    student = hall.join("Mina")
+    hall.do("next")
+    answer_and_reveal(hall, student, "b")
+    hall.do("next")
+    hall.do("go", cue=1)
+    question = hall.room.questions.get()
+    question.votes.create(member_id=hall.member("Mina"), round=2, choice="a")
+
+    assert not hall.do("withdraw")
+    hall.do("recall", question="cue-2")
+
+    asked = hall.state()["question"]
+    assert (asked["stage"], asked["came"], asked["spread"]) == ("decided", "a", {"b": 1})
+    assert question.votes.count() == 1
+
+
 def test_a_dismissed_question_leaves_the_screens_and_keeps_its_votes():
     hall = Hall()
     student = hall.join("Mina")
