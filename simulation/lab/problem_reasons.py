@@ -182,11 +182,13 @@ PROBLEMS: dict[str, str] = {
     # Probes
     "problem-readiness-port": "The readiness probe checks `{target}`, but the container listens on `{ports}`. The pod gets no requests.",
     "problem-readiness-refused": "The readiness probe checks `{target}`, but nothing listens there. The pod gets no requests.",
+    "problem-readiness-no-response": "The readiness probe checks `{target}`. The port is right, but the app doesn’t respond to the probe, so the pod gets no requests.",
     "problem-readiness-status": "The readiness probe gets HTTP {code} from `{path}` on port {port}. The pod gets no requests until it passes.",
     "problem-readiness-command": "The readiness probe runs `{command}`, which fails. The pod gets no requests until it passes.",
     "problem-readiness-port-name": "The readiness probe uses a port name that isn’t in the `ports` of container `{container}`.",
     "problem-kill-port": "The `{probe}` checks `{target}`, but the container listens on `{ports}`, so the kubelet keeps restarting it.",
     "problem-kill-refused": "The `{probe}` checks `{target}`, but nothing listens there, so the kubelet keeps restarting the container.",
+    "problem-kill-no-response": "The `{probe}` checks `{target}`. The port is right, but the app doesn’t respond to the probe, so the kubelet keeps restarting it.",
     "problem-kill-status": "The `{probe}` gets HTTP {code} from `{path}` on port {port}, so the kubelet keeps restarting the container.",
     "problem-kill-command": "The `{probe}` runs `{command}`, which fails, so the kubelet keeps restarting the container.",
     "problem-kill-slow": "The app needs {needed} s to start, but its `{probe}` gives up after {allowed} s, so the kubelet keeps restarting it.",

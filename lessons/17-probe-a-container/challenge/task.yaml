@@ -8,7 +8,7 @@ choices:
   port: ["3000", "9000"]
 files: [cart.yaml]
 setup:
-  - kubectl delete deployment cart web pay
+  - kubectl delete deployment cart
   - kubectl create configmap cart --from-literal=HANG_FILE=/tmp/freeze --from-literal=STARTUP_DELAY={delay}s --from-literal=PORT={port}
   - >-
     kubectl patch service cart -p '{"spec":{"ports":[{"port":80,"targetPort":{port}}]}}'

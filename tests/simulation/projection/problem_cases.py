@@ -555,6 +555,11 @@ CASES = {
         deployment(readinessProbe=http_probe(8080, "/ready")), 15, "Not ready",
         "The readiness probe checks `:8080/ready`, but the container listens on `80`. The pod gets no requests.",
     ),
+    "readiness of a frozen app": pod_case(
+        deployment(image="shop.local/v2/cart:2.0", env=[{"name": "HANG_AFTER", "value": "10s"}], readinessProbe=http_probe(8080, "/ready")),
+        60, "Not ready",
+        "The readiness probe checks `:8080/ready`. The port is right, but the app doesn’t respond to the probe, so the pod gets no requests.",
+    ),
     "readiness path": pod_case(
         deployment(readinessProbe={**http_probe(80, "/healthz"), "initialDelaySeconds": 20}), 35, "Not ready",
         "The readiness probe gets HTTP 404 from `/healthz` on port 80. The pod gets no requests until it passes.",
