@@ -163,6 +163,24 @@ test("a pod's description gives up its mounts first", () => {
   assert.deepEqual(rows.slice(1), ["Name:  mail", "Priority:  0", "Containers:", "  mail:", "Events:  <none>", "Some fields not shown"]);
 });
 
+test("a Deployment's description keeps its replicas, image and conditions", () => {
+  const output = `Name:  web\nAnnotations:\n${numbered(9, "  note")}\nReplicas:  6 desired\nPod Template:\n  Containers:\n   web:\n    Image:  web:1.5\n    Environment:  <none>\nConditions:\n  Progressing  False  Stuck\nEvents:\n${numbered(30, "  event")}`;
+
+  const shown = texts(terminalRows(terminal([command("describe", output)]), { columns: 50, rows: 16 })).join("\n");
+
+  assert.match(shown, /6 desired.*web:1.5.*Progressing {2}False/s);
+  assert.doesNotMatch(shown, /<none>|note/);
+});
+
+test("a node's description keeps its taints, conditions and requests", () => {
+  const times = "Mon, 24 Nov 2025 00:00:00 +0000   ".repeat(2);
+  const output = `Name:  worker-1\nLabels:\n${numbered(9, "  label")}\nTaints:  gpu\nConditions:\n  Ready  True  ${times}KubeletReady\nSystem Info:\n${numbered(9, "  id")}\nAllocated resources:\n  cpu  1 (50%)\nEvents:\n${numbered(30, "  event")}`;
+
+  const shown = texts(terminalRows(terminal([command("describe", output)]), { columns: 50, rows: 16 })).join("\n");
+
+  assert.match(shown, /gpu.*Ready {2}True {2}KubeletReady.*50%/s);
+});
+
 test("every row of a Warning event is colored", () => {
   const output = "  Normal   Pulling  5s  kubelet  Pulling\n  Warning  Failed   4s  kubelet  Failed to pull the image";
 

@@ -140,12 +140,12 @@ function passOf({ result }) {
   return result === "helped" ? t("Passed the challenge with an instructor’s help") : t("Passed the challenge");
 }
 
-function activity({ last, failing }) {
+function activity({ last, failing, challenge }) {
   if (last?.line) return last.n > 1 ? t("ran {line} {n} times", { line: last.line, n: last.n }) : t("ran {line}", { line: last.line });
   if (last?.client) return t("made changes with {client} from their own computer", last);
   if (last?.act) return Object.values(last.act).join(" ");
   if (failing) return many("{n} request failing per second", "{n} requests failing per second", failing);
-  return t("no activity yet");
+  return challenge?.tests ? "" : t("no activity yet");
 }
 
 /** What can be done for a learner; they see all of it. */
