@@ -271,3 +271,26 @@ test("a narrow pod that's busy says so instead of showing a check mark", () => {
 
   assert.deepEqual([label.detail, label.hasIcon], ["busy", false]);
 });
+
+test("a rollout that keeps the image counts its old pods", () => {
+  const store = lab(SHOP);
+  store.table("workload")["default/Deployment/web"].updated = 1;
+  assert.equal(stage(store).scene.caption.happened, "web is rolling out a change. Old pods left: 1.");
+});
+
+const WIDTHS = Array.from({ length: 90 }, (_, i) => 300 + 5 * i);
+
+test("workers all say what's reserved, or all say what's free", () => {
+  const store = lab([pod("web-a", "worker-1", { cpu: 1000 }), pod("web-b", "worker-2", { cpu: 1650 })], { cores: [2, 2] });
+  for (const name of ["worker-1", "worker-2"]) store.table("machine")[name].used_cpu = 500;
+  const counts = WIDTHS.map((width) => stage(store, { width, height: 700 }).layout.rows.filter(({ free }) => /reserved/.test(free[0]?.span.text)).length);
+  assert.deepEqual(new Set(counts), new Set([0, 2]));
+});
+
+test("the label for pods that reserve nothing stays beside the first of them", () => {
+  const store = lab([...SHOP, pod("recommendations-a", "worker-1", { cpu: 0 })]);
+  for (const width of WIDTHS) {
+    const { layout, block } = stage(store, { width, height: 700 });
+    assert.equal(layout.rows[0].tags.find(({ tag }) => tag.key === "unreserved").y, block("recommendations-a").y, `at ${width}`);
+  }
+});

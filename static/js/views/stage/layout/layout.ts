@@ -7,7 +7,7 @@ import type { Card, Scene } from "../model/scene.ts";
 import { type Band, BAND_PADDING, placeBand, QUEUE_LABEL_MIN } from "./band.ts";
 import { fitCard, type PlacedCard } from "./cards.ts";
 import { bottom, clamp, type Rect, right, sum } from "./geometry.ts";
-import { fitTag, type PlacedRow, type PlacedTag, placeRow, ROW_PADDING, type RowStyle, TAG_HEIGHT } from "./rows.ts";
+import { fitTag, type PlacedRow, type PlacedTag, placeRow, ROW_PADDING, type RowStyle, TAG_HEIGHT, widestUsage } from "./rows.ts";
 import { textWidth } from "./text.ts";
 import { columnHeight, placeColumn, placeLine } from "./traffic.ts";
 
@@ -160,6 +160,7 @@ function tallestThatFits<Stack extends { end: number }>(stack: (barHeight: numbe
 function stackRows({ rows, zones: frames, now }: Scene, area: Omit<Rect, "h">, columns: number, columnWidth: number, style: RowStyle): Pick<Layout, "rows" | "zones"> & { end: number } {
   const placed: PlacedRow[] = [];
   const zones: Layout["zones"] = [];
+  const usageWidth = widestUsage(rows);
   let { y } = area;
   for (let first = 0; first < rows.length; first += columns) {
     const zone = frames.find(({ name }) => name === rows[first].zone);
@@ -168,7 +169,7 @@ function stackRows({ rows, zones: frames, now }: Scene, area: Omit<Rect, "h">, c
       zones.push({ ...zone, ...area, y, h: 0, tags });
       y += ZONE.padding + tags.length * (TAG_HEIGHT + ZONE.padding);
     }
-    const line = rows.slice(first, first + columns).map((row, i) => placeRow(row, area.x + (frames.length ? ZONE.label : 0) + i * columnWidth, y, { ...style, overhangEnd: style.overhangEnd + i * columnWidth }));
+    const line = rows.slice(first, first + columns).map((row, i) => placeRow(row, area.x + (frames.length ? ZONE.label : 0) + i * columnWidth, y, { ...style, overhangEnd: style.overhangEnd + i * columnWidth }, usageWidth));
     placed.push(...line);
     y = Math.max(...line.map(bottom));
     if (zone && rows[first + 1]?.zone !== zone.name) {

@@ -103,7 +103,10 @@ function shelved(blocks: Block[], room: number, now: number): Item[] {
   ])];
 }
 
-export function placeRow(row: Row, x: number, y: number, { now, isSlim, labelWidth, scale, barHeight, widthMin, overhangEnd, skipsLoneKey }: RowStyle): PlacedRow {
+/** Rows only say what's reserved if the longest such text fits. Otherwise, the fullest node alone would say what's free. */
+export const widestUsage = (rows: Row[]): number => Math.max(0, ...rows.map(({ free }) => (free?.inGap ? textWidth(free.texts[0]) : 0)));
+
+export function placeRow(row: Row, x: number, y: number, { now, isSlim, labelWidth, scale, barHeight, widthMin, overhangEnd, skipsLoneKey }: RowStyle, usageWidth: number): PlacedRow {
   const barX = x + (isSlim ? labelWidth : ROW_PADDING);
   const w = Math.max(widthMin, barX - x + row.capacity * scale + ROW_PADDING);
   const end = x + w - ROW_PADDING;
@@ -123,7 +126,9 @@ export function placeRow(row: Row, x: number, y: number, { now, isSlim, labelWid
   };
   // Labels come first, as long as the shortest text fits beside them.
   const headerRoom = end - barX - nameWidth - 0.6;
-  const free = isSlim ? undefined : sayFree(headerRoom - sum(items.map((item) => item.w + TAG_GAP))) ?? sayFree(headerRoom, row.free?.texts.slice(-3));
+  const spare = headerRoom - sum(items.map((item) => item.w + TAG_GAP));
+  const texts = row.free?.texts.slice(row.free.inGap && usageWidth > headerRoom ? 1 : 0);
+  const free = isSlim ? undefined : sayFree(spare, texts) ?? sayFree(headerRoom, row.free?.texts.slice(-3));
   const freeWidth = free ? textWidth(textAt(free.text, now)) + 0.6 : 0;
   const header = { from: barX + nameWidth, to: end - freeWidth };
   const { placed, shelves } = flow(items, isSlim ? { from: end, to: end } : header, { from: barX, to: end });
@@ -160,8 +165,10 @@ export function placeRow(row: Row, x: number, y: number, { now, isSlim, labelWid
 function flow(items: Item[], header: { from: number; to: number }, shelf: { from: number; to: number }) {
   const placed: { item: Item; x: number; w: number; line: number }[] = [];
   let [line, x] = [0, header.from];
-  for (const item of items) {
-    if (x + item.w > (line ? shelf : header).to + 1e-6) [line, x] = [line + 1, shelf.from];
+  for (const [i, item] of items.entries()) {
+    // Alone in the header, this label would seem to describe the node instead of the pods that follow it.
+    const following = !line && "tag" in item && item.tag.key === "unreserved" ? TAG_GAP + items[i + 1].w : 0;
+    if (x + item.w + following > (line ? shelf : header).to + 1e-6) [line, x] = [line + 1, shelf.from];
     placed.push({ item, x, w: item.w, line });
     x += item.w + (item.gap ?? TAG_GAP);
   }

@@ -138,11 +138,15 @@ function problem(store: Tables): Finding | undefined {
 function rollout(store: Tables): Finding | undefined {
   const row = workloads(store).find(({ replicas, updated }) => replicas > updated);
   if (!row) return undefined;
-  const ready = appPods(store).filter((pod) => pod.ready && pod.workload === `${row.ns}/${row.kind}/${row.name}`);
+  const pods = appPods(store).filter((pod) => pod.workload === `${row.ns}/${row.kind}/${row.name}`);
+  const ready = pods.filter((pod) => pod.ready);
   const fresh = ready.filter((pod) => row.images.includes(pod.image)).length;
   const params = { name: row.name, version: imageTag(row.images[0]), fresh, old: ready.length - fresh };
   if (row.stuck) return { level: "bad", happened: t("The rollout of {name} is stuck.", params) };
-  return { level: "", happened: t("{name} is rolling out {version}. Ready pods: {old} old, {fresh} new.", params), next: t("Pods are replaced a few at a time.") };
+  const happened = pods.every((pod) => row.images.includes(pod.image))
+    ? t("{name} is rolling out a change. Old pods left: {old}.", { name: row.name, old: row.replicas - row.updated })
+    : t("{name} is rolling out {version}. Ready pods: {old} old, {fresh} new.", params);
+  return { level: "", happened, next: t("Pods are replaced a few at a time.") };
 }
 
 /** It stays news until the next command or failure. */
