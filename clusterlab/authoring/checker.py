@@ -6,7 +6,7 @@ import yaml
 from django.utils.translation import get_language, gettext
 from msgspec.structs import replace
 
-from clusterlab.authoring import limits, shortcuts
+from clusterlab.authoring import limits
 from clusterlab.content import variants
 from clusterlab.content.files import TASK_FILE, MemoryFolder
 from clusterlab.content.lessons.lab_setup import LOCAL_FILE_PREFIX
@@ -25,18 +25,20 @@ from simulation.lab.setup.school_images import with_school_images
 from simulation.raft.limits import MEMBERS_MAX
 
 UNTOUCHED, SOLUTION = ("checks",), ("solution",)
+Outcome = tuple[list[Problem], Task | None]
+"""A task's problems, and its last variant if there are none."""
 
 
-def find_problems(folder: MemoryFolder, before_trial: Callable[[], None]) -> list[Problem]:
-    """Return the problems of the first variant that has any, or else the warnings about the last one."""
+def find_problems(folder: MemoryFolder, before_trial: Callable[[], None]) -> Outcome:
+    """Test each variant of a task, until one has problems."""
     try:
-        problems = _prove(folder, before_trial)
+        problems, proved = _prove(folder, before_trial)
     except InvalidContent as invalid:
-        problems = invalid.problems
-    return [each._replace(file=each.file.rpartition("/")[2]) for each in problems]
+        problems, proved = invalid.problems, None
+    return [each._replace(file=each.file.rpartition("/")[2]) for each in problems], proved
 
 
-def _prove(folder: MemoryFolder, before_trial: Callable[[], None]) -> list[Problem]:
+def _prove(folder: MemoryFolder, before_trial: Callable[[], None]) -> Outcome:
     files = dict(folder.files)
     _require_bounded_yaml(TASK_FILE, files.get(TASK_FILE, ""))
     reader, general = read_definition(folder)
@@ -57,8 +59,8 @@ def _prove(folder: MemoryFolder, before_trial: Callable[[], None]) -> list[Probl
             for place, sentence in _explain(task, trial, text, grades.get(trial)):
                 reader.wrong(f"{sentence}\n({variant})" if variant else sentence, *place)
         if reader.problems:
-            return reader.problems
-    return shortcuts.find_shortcuts(task, before_trial)
+            return reader.problems, None
+    return [], task
 
 
 def cover_variables(general: Definition) -> Iterator[dict[str, str]]:

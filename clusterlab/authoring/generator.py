@@ -13,7 +13,7 @@ from clusterlab.authoring.outline import Outline, write_checks, write_text
 from clusterlab.content.files import TASK_FILE
 from clusterlab.content.problems import Problem, warning
 from clusterlab.content.tasks.sandbox import open_sandbox
-from clusterlab.content.tasks.schema import BUILD, REPAIR
+from clusterlab.content.tasks.schema import BUILD, REPAIR, STILL_WORKS
 from clusterlab.practice.snapshots import Cutoff
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.storage import archive
@@ -64,7 +64,7 @@ def generate_files(
     lines = _keep_working(sandbox, lines, warnings)
     sandbox.settle()
     if requirement := still_working.write_requirement(at_start, sandbox):
-        checks[still_working.NAME] = requirement
+        checks[STILL_WORKS] = requirement
     definition: dict[str, Any] = {
         "topic": outline.topic,
         "level": outline.level,

@@ -9,7 +9,7 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext, override
 
 from clusterlab import clock
-from clusterlab.authoring import checker, limits, storage
+from clusterlab.authoring import checker, limits, shortcuts, storage
 from clusterlab.authoring.generator import generate_files
 from clusterlab.authoring.models import AuthoredTask
 from clusterlab.authoring.outline import Outline
@@ -72,7 +72,9 @@ def _check(id: str, job_id: str, recorded: Recorded | None) -> str:
                     _require_latest(stored.select_for_update(), job_id)
                     revision = storage.add_revision(task, files, is_recorded=True)
             assert revision is not None
-            problems = checker.find_problems(revision.folder, before_trial)
+            problems, proved = checker.find_problems(revision.folder, before_trial)
+        if proved:
+            problems = shortcuts.find_shortcuts(proved, meter, before_trial)
     except _Superseded:
         return ""
     except (TooMuchWork, BudgetExceeded):

@@ -31,6 +31,9 @@ STILL_WORKING_MAX = 20
 DELETIONS_TRIED_MAX = 10
 """Apps that Check deletes, one at a time, to see whether the task notices."""
 
+OMISSIONS_TRIED_MAX = 10
+"""Commands of the solution that Check leaves out, one at a time, to see whether the task notices."""
+
 PROBLEMS_SHOWN_MAX = 20
 """Problems that one Check reports."""
 

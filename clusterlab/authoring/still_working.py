@@ -20,7 +20,6 @@ from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
 from simulation.lab.conditions.expressions import ExpressionError
 from simulation.scenarios.runner import Runner
 
-NAME = "still-works"
 TAG_OR_DIGEST = re.compile(r"[:@][^/]*$")
 
 

@@ -48,6 +48,9 @@ PICKED_TEXT_CHARACTERS_MAX = 200
 CHECK_OPTIONS_MAX = 30
 """Workloads, Services and routes that the list of checks offers, of each. Others can be typed in."""
 
+VARIABLE_TRIALS_WORK_MAX = 2_000_000
+"""Work for finding the environment variables that need their own check. After that, no more are suggested."""
+
 SANDBOX_EVENTS_MAX = 300_000
 """Simulation events in a task's setup, or in one of its checks. A lab that needs more isn't graded."""
 

@@ -1,20 +1,30 @@
 """Finds the fields that a solution set, which a check can then require."""
 
 import re
+import shlex
 from collections.abc import Iterator
 from typing import Any
 
 from clusterlab.content import limits
 from clusterlab.content.tasks.diagnosis import changed_objects, list_objects
-from clusterlab.content.tasks.picked_checks import HAS_VALUE, InvalidPick, Pick, write_check
+from clusterlab.content.tasks.picked_checks import (
+    ENV_PREFIX,
+    HAS_VALUE,
+    POD_SPECS,
+    InvalidPick,
+    Pick,
+    write_check,
+)
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
+from simulation.lab.conditions.facts import key_of
 from simulation.lab.conditions.object_facts import field_text
 from simulation.scenarios.runner import Runner
 
 IGNORED = re.compile(r"apiVersion|kind|status|metadata(?!\.labels)|.*\.annotations")
 """The starts of the paths whose values the cluster or kubectl sets."""
+ENV_PATHS = {f".{each}.containers[*].env[*]" for each in POD_SPECS.values()}
 
 
 def list_changed_fields(before: Runner, after: Runner) -> list[list[Pick]]:
@@ -38,13 +48,26 @@ def list_changed_fields(before: Runner, after: Runner) -> list[list[Pick]]:
     return groups
 
 
+def write_undo(before: Runner, variable: Pick) -> str:
+    """Return the command that gives an environment variable its starting value, or removes it."""
+    kind, _, key = variable.object.partition("/")
+    namespace, _, name = key_of(key).partition("/")
+    obj = before.lab.world.store.get(kind, key_of(key))
+    old = dict(_fields(before, obj)).get(variable.field) if obj else None
+    change = variable.field.removeprefix(ENV_PREFIX) + ("-" if old is None else f"={old}")
+    return f"kubectl -n {namespace} set env {kind}/{name} {shlex.quote(change)}"
+
+
 def _fields(sandbox: Runner, obj: AnyObject) -> Iterator[tuple[str, str]]:
     content = to_json(obj, sandbox.lab.world.calendar)
     return (each for each in _leaves(content, "") if not IGNORED.match(each[0]))
 
 
 def _leaves(value: Any, path: str) -> Iterator[tuple[str, str]]:
-    if isinstance(value, dict):
+    if path in ENV_PATHS and isinstance(value, dict) and {"name", "value"} <= value.keys():
+        # A check of the value alone would accept it under any name.
+        yield f"{ENV_PREFIX}{value['name']}", field_text(value["value"])
+    elif isinstance(value, dict):
         for key, each in value.items():
             step = f".{key}" if re.fullmatch(r"[\w-]+", key) else f'["{key}"]'
             yield from _leaves(each, path + step)

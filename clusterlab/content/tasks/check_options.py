@@ -1,16 +1,18 @@
 """Fills the list of checks with a lab's real objects, and suggests the checks that suit the lab."""
 
 from collections.abc import Iterator
+from contextlib import suppress
 from typing import Any
 
 from django.utils.translation import gettext
 from msgspec.structs import asdict, replace
 
 from clusterlab.content import limits
-from clusterlab.content.tasks.changed_fields import list_changed_fields
+from clusterlab.content.tasks.changed_fields import list_changed_fields, write_undo
 from clusterlab.content.tasks.picked_checks import (
     ANSWERS,
     BLOCKED,
+    ENV_PREFIX,
     FAILURES,
     READY,
     InvalidPick,
@@ -22,6 +24,7 @@ from clusterlab.content.tasks.sandbox import open_sandbox
 from simulation.chaos.apps import is_batch, user_workloads, wanted_pods
 from simulation.chaos.light_traffic import choose_light_traffic
 from simulation.chaos.report import Rules
+from simulation.kernel.meter import Meter, TooMuchWork
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
@@ -29,6 +32,7 @@ from simulation.kube.world import World
 from simulation.lab.conditions.expressions import ExpressionError
 from simulation.lab.workloads import Workload
 from simulation.scenarios.runner import Runner, Snapshot
+from simulation.scenarios.script import ScriptError
 
 
 def list_options(start: Snapshot, solved: Snapshot | None = None) -> dict[str, Any]:
@@ -60,6 +64,9 @@ def list_options(start: Snapshot, solved: Snapshot | None = None) -> dict[str, A
     fields = list_changed_fields(before, after) if after else []
     # A check of behavior accepts more solutions, so fields are the last resort.
     suggested = [tighten(each) for each in found if each] or [each[0] for each in fields]
+    if after:
+        variables = [pick for each in fields for pick in each if pick.field.startswith(ENV_PREFIX)]
+        suggested += _find_unchecked(list(filter(suits, variables)), suggested, before, after)
     return {
         "apps": apps,
         "fields": [asdict(pick) for each in fields for pick in each],
@@ -107,6 +114,21 @@ def _candidates(
     for service in services:
         others = [app["name"] for app in apps if app["name"] != service.partition(":")[0]]
         yield [Pick(BLOCKED, app=name, service=service) for name in others]
+
+
+def _find_unchecked(
+    variables: list[Pick], checks: list[Pick], before: Runner, after: Runner
+) -> list[Pick]:
+    """Return the variables that the checks pass without. Naming any other could give away the fix."""
+    unchecked = []
+    with suppress(TooMuchWork, ScriptError), Meter(limits.VARIABLE_TRIALS_WORK_MAX).running():
+        for variable in variables[: limits.PICKED_CHECKS_MAX]:
+            copy = open_sandbox(Snapshot.temporary(after.lab), {})
+            ((code, _),) = copy.run([write_undo(before, variable)])
+            copy.settle()
+            if not code and all(_passes(copy, each) for each in checks):
+                unchecked.append(variable)
+    return unchecked
 
 
 def _urls(services: list[str]) -> list[str]:

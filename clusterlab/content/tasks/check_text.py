@@ -11,6 +11,7 @@ from clusterlab.content.tasks.schema import (
     CPU,
     MISPLACED,
     MISSING,
+    STILL_WORKS,
     STUCK_ROLLOUT,
     Budget,
     Check,
@@ -41,7 +42,7 @@ def describe_checks(task: Task, grade: Grade | None, language: str) -> list[dict
         section = task.texts[language].checks[name]
         result = grade.checks.get(name) if grade else None
         with override(language):
-            found = result and _explain(check, section, result)
+            found = result and _explain(name, check, section, result)
         described.append(
             {
                 "id": name,
@@ -100,7 +101,9 @@ def describe_required(task: Task, language: str) -> list[Text]:
     return [[["strong", label], *conditions]] if conditions else []
 
 
-def _explain(check: Check, section: Section, result: CheckResult) -> Text:
+def _explain(check_name: str, check: Check, section: Section, result: CheckResult) -> Text:
+    if check_name == STILL_WORKS and result.passed and result.values == {"broken": ""}:
+        return [["text", gettext("Everything else still works.")]]
     if result.defeat:
         return _explain_defeat(result.defeat)
     values = {

@@ -27,6 +27,16 @@ NAME = r"(?:[a-z0-9][a-z0-9-]*/)?[a-z0-9][a-z0-9.-]*"
 FIELD_PATH = r'[\w-]+(?:\.[\w-]+|\[(?:\d{1,3}|\*|"[\w./-]+")\])*'
 CODE_TEXT = r"(?!\{[^{}]*\}$)[^`\x00-\x1f]*"
 """Text that can appear between backticks without being taken for a variable."""
+ENV_PREFIX = "env."
+"""The field `env.NAME` of a workload is an environment variable in any of its containers."""
+POD_SPECS = {
+    "Pod": "spec",
+    "CronJob": "spec.jobTemplate.spec.template.spec",
+    **dict.fromkeys(
+        ("DaemonSet", "Deployment", "Job", "ReplicaSet", "ReplicationController", "StatefulSet"),
+        "spec.template.spec",
+    ),
+}
 FAILURES = {
     report.NODE: gettext_noop("Any one node fails"),
     report.ZONE: gettext_noop("A whole zone fails"),
@@ -228,12 +238,32 @@ def _has_value(pick: Pick) -> WrittenCheck:
         kind = resolve_resource(kind).kind
     except CommandError:
         raise _invalid(pick.object, "ConfigMap/settings") from None
+    if kind in POD_SPECS and pick.field.startswith(ENV_PREFIX):
+        return _sets_variable(kind, name, pick.field.removeprefix(ENV_PREFIX), value)
     values = f'fieldValues("{kind}", "{name}", {json.dumps(pick.field, ensure_ascii=False)})'
     expect = f"{json.dumps(value, ensure_ascii=False)} in {values}"
     expected = gettext("In the {kind} `{name}`, `{field}` is `{value}`.")
     return WrittenCheck(
         {"expect": expect, "values": {"actual": values}},
         expected.format(kind=kind, name=name, field=pick.field, value=value),
+        gettext("Value found: {actual}."),
+    )
+
+
+def _sets_variable(kind: str, name: str, variable: str, value: str) -> WrittenCheck:
+    _require(r"[\w.-]+", ENV_PREFIX + variable, "env.MODE")
+    workload = f'object("{kind}", "{name}")'
+    containers = f"{workload}.{POD_SPECS[kind]}.containers.filter(c, has(c.env))"
+    values = f'c.env.filter(e, e.name == "{variable}" && has(e.value)).map(e, e.value)'
+    wanted = json.dumps(value, ensure_ascii=False)
+    fields = {
+        "expect": f"{workload}.exists && {containers}.exists(c, {wanted} in {values})",
+        "values": {"actual": f"{containers}.map(c, {values})"},
+    }
+    expected = gettext("The {kind} `{name}` sets `{variable}` to `{value}`.")
+    return WrittenCheck(
+        fields,
+        expected.format(kind=kind, name=name, variable=variable, value=value),
         gettext("Value found: {actual}."),
     )
 

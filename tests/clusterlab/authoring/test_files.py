@@ -147,7 +147,7 @@ def test_an_authors_checks_take_turns(monkeypatch):
             worker.pulse({HEAVY})
             worker.run_next(HEAVY)
         events.append("end")
-        return []
+        return [], None
 
     monkeypatch.setattr(checker, "find_problems", find_problems)
     jobs.start_check(first)
@@ -178,6 +178,23 @@ def test_attempts_can_be_regraded_with_corrected_checks():
     assert not learner.grade.points
     call_command("regrade", author.task.name, stdout=io.StringIO())
     assert learner.grade.points == 10
+
+
+def test_a_tasks_page_warns_while_a_student_is_taking_an_exam_with_it(clock):
+    author, colleague = Author(), Author()
+    author.upload()
+    colleague.upload()
+    name = author.task.name
+    Learner(items=[name]).start(name)
+    learner = Learner(kind="exam", items=[name], minutes=30)
+    assert author.result()["problems"] == []
+    learner.start(name)
+    for result in (author.result(), author.edit({"note.txt": "second"})):
+        (warning,) = result["problems"]
+        assert "taking an exam" in warning["text"] and result["preview"]
+    assert colleague.result()["problems"] == []
+    learner.act("submit")
+    assert author.result()["problems"] == []
 
 
 def test_a_copy_counts_as_public_until_its_solution_changes():

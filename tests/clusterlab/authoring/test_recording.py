@@ -2,9 +2,10 @@
 
 import pytest
 
-from clusterlab.authoring import jobs, limits, registry
+from clusterlab.authoring import jobs, limits, registry, shortcuts
 from clusterlab.content import limits as content_limits
 from clusterlab.content.tasks import proof
+from clusterlab.content.tasks.check_text import describe_checks
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.texts import to_plain_text
 from tests.clusterlab.authoring.author import FILES, Author
@@ -37,6 +38,12 @@ def variant(author):
 def points(author, *lines):
     task = variant(author)
     return proof.try_commands(task, proof.open_task(task), list(lines))[0].points
+
+
+def findings(author, *lines):
+    task = variant(author)
+    grade, _ = proof.try_commands(task, proof.open_task(task), list(lines))
+    return [to_plain_text(each["found"]) for each in describe_checks(task, grade, "en")]
 
 
 def mount(volume):
@@ -86,7 +93,8 @@ def test_another_apps_image_does_not_repair_an_app():
 def test_what_the_solution_removes_does_not_have_to_keep_working():
     setup = [*WEB, "kubectl run old --image=nginx:1.27"]
     author = Author().record(setup, [SCALE, "kubectl delete pod old"])
-    assert author.finish(READY)["problems"] == []
+    (warning,) = author.finish(READY)["problems"]
+    assert "can skip “kubectl delete pod old”" in warning["text"]
     assert points(author, SCALE) == points(author, SCALE, "kubectl delete pod old") == 2
 
 
@@ -301,8 +309,70 @@ def test_mistakes_in_the_form_are_reported_without_a_worker(monkeypatch):
     assert author.options()["apps"] == []
 
 
-def test_the_added_check_does_not_claim_that_nothing_was_replaced():
+def test_the_added_check_says_what_broke_or_that_everything_works():
     author = Author().record(WEB, [SCALE])
     author.finish(READY)
-    text = "".join(author.task.revisions.get().files.values())
-    assert "Broken, scaled down or running a different app:" in text
+    assert findings(author, SCALE)[-1] == "Everything else still works."
+    broken = findings(author, "kubectl set selector service web app=x")[-1]
+    assert broken == "Broken, scaled down or running a different app: svc/web."
+
+
+@pytest.mark.slow
+def test_a_variable_that_no_other_check_needs_gets_a_suggestion_or_a_warning():
+    fixes = ["kubectl set selector service pay app=pay", "kubectl scale deploy/pay --replicas=4"]
+    setting = "kubectl set env deploy/pay CURRENCY=EUR"
+    author = Author().record([fixes[0] + "x"], [*fixes, setting], "default")
+    *behavior, variable = author.options()["suggested"]
+    (warning,) = author.finish(*behavior)["problems"]
+    assert f"can skip “{setting}”" in warning["text"] and author.task.published
+    result = author.finish(*behavior, variable)
+    assert result["problems"] == []
+    requirement = to_plain_text(result["preview"]["requirements"][-1])
+    assert requirement == "The Deployment pay sets CURRENCY to EUR."
+    assert (points(author, *fixes), variant(author).points) == (4, 6)
+
+
+def test_a_suggestion_does_not_give_away_the_variable_that_fixes_an_app(monkeypatch):
+    setup = ["kubectl create deployment db --image=postgres:17"]
+    author = Author().record(setup, ["kubectl set env deploy/db POSTGRES_PASSWORD=a TZ=UTC"])
+    assert [each["field"] for each in author.options()["suggested"]] == ["", "env.TZ"]
+    monkeypatch.setattr(content_limits, "VARIABLE_TRIALS_WORK_MAX", 0)
+    assert [each["kind"] for each in author.options()["suggested"]] == ["ready"]
+
+
+def test_a_variable_needs_its_name_and_its_value_together():
+    set_env = "kubectl set env deploy/web"
+    author = Author().record(WEB, [f"{set_env} CURRENCY=EUR"])
+    (pick,) = author.options()["fields"]
+    any_name = pick | {"field": "spec.template.spec.containers[*].env[*].value", "points": 1}
+    assert author.finish(pick, any_name)["problems"] == []
+    assert points(author, f"{set_env} FIRST=1 CURRENCY=EUR") == 3
+    assert points(author, f"{set_env} WRONG=EUR CURRENCY=USD") == 1
+    assert (
+        points(author, f"{set_env} CURRENCY=") == points(author, "kubectl delete deploy web") == 0
+    )
+    assert findings(author, f"{set_env} WRONG=EUR CURRENCY=USD")[0] == "Value found: USD."
+
+
+def test_only_the_first_commands_that_change_the_cluster_are_left_out(monkeypatch):
+    monkeypatch.setattr(limits, "OMISSIONS_TRIED_MAX", 2)
+    harmless = ["sleep 30", "kubectl get pods > pods.txt"]
+    solution = [SCALE, *harmless, "kubectl cordon worker-1", "kubectl create namespace a"]
+    author = Author()
+    author.record(WEB, [SCALE]).finish(READY)
+    files = author.task.published.files
+    edited = files["task.yaml"].partition("solution:")[0] + f"solution: {solution}"
+    (warning,) = author.edit(files | {"task.yaml": edited})["problems"]
+    assert "can skip “kubectl cordon worker-1”" in warning["text"]
+
+
+def test_a_task_still_passes_if_looking_for_shortcuts_uses_up_the_budget(monkeypatch):
+    def never_finish(task, start, before_trial):
+        while True:
+            before_trial()
+
+    monkeypatch.setattr(shortcuts, "_ungraded_commands", never_finish)
+    monkeypatch.setattr(limits, "PROOF_WORK_MAX", 1_000_000)
+    author = Author().record(WEB, [SCALE])
+    (warning,) = author.finish(READY)["problems"]
+    assert "couldn’t finish testing" in warning["text"] and author.task.published

@@ -17,7 +17,6 @@ const BLANK = {
   title: "", instructions: "", hints: "", explanation: "", topic: "troubleshooting", level: "medium", minutes: 10,
   picks: [] as Pick[], shared_files: [] as string[], skipped: [] as number[], end_seq: 0,
 };
-const SUGGESTIONS = 3;
 type Outline = typeof BLANK;
 
 export interface RecordedTask {
@@ -60,7 +59,7 @@ export function OutlineForm({ task, isReopened, onBack }: { task: RecordedTask; 
     Promise.all([loadOptions(`${task.url}/lab/options`, setOptionsPlace), recorded]).then(([found, steps]) => {
       setOptions(found);
       setSolution(steps.solution);
-      setOutline((now) => ({ ...now, end_seq: steps.end, picks: now.picks.length ? now.picks : found.suggested.slice(0, SUGGESTIONS) }));
+      setOutline((now) => ({ ...now, end_seq: steps.end, picks: now.picks.length ? now.picks : found.suggested.slice(0, task.checks_max) }));
     }, ({ message }) => setError(message));
     if (isReopened && !readDraft()) fetchResult(task.url, setCheckPlace).then(setResult);
   }, []);
@@ -144,7 +143,7 @@ function Picks({ picks, options, most, onChange }: { picks: Pick[]; options: Opt
   const replace = (index: number, ...added: Pick[]) => onChange([...picks.slice(0, index), ...added, ...picks.slice(index + 1)]);
   return (
     <>
-      <p class={styles.help}>{t("A check with points must fail at the start. A check with 0 points is required: if it fails, the task earns nothing.")}</p>
+      <p class={styles.help}>{t("A check with points must fail at the start. To make a check mandatory, give it 0 points. A student who fails it earns nothing for the task.")}</p>
       <p class={styles.help}>{t("ClusterLab also requires that whatever worked at the start still works, unless your solution removes it.")}</p>
       {picks.map((pick, index) => (
         <div key={`${index} of ${picks.length}`} class={styles.pick} role="group" aria-label={t("Check {n}", { n: index + 1 })}>
