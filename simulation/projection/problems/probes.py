@@ -105,7 +105,7 @@ def _explain(
         return sentence(f"{effect}-status", path=path, port=port, code=status[1], **params)
     if not port:
         return sentence("readiness-port-name", container=container.name)
-    if port in behavior.ports:
+    if behavior.ports and port in behavior.ports:
         return sentence(f"{effect}-no-response", target=f":{port}{path}", **params)
     if behavior.ports and OTHER_PORTS not in behavior.ports:
         ports = join_names(behavior.ports)
