@@ -65,6 +65,7 @@ class Exam:
         self.visitor.wait_for_prompt()
         with self.visitor.page.expect_response("**/act"):
             self.visitor.enter_command(line)
+        self.visitor.wait_for_prompt()
 
 
 def to_json(value: object) -> str:

@@ -84,6 +84,10 @@ spec: {{ports: [{{port: {port}, targetPort: 80}}], selector: {{app: {app}}}}}"""
     visitor.resize(390, 360)
     expect(page.locator(f'[data-app$="/{app}"] [data-kind=Pod]').first).to_be_in_viewport(ratio=0.9)
     visitor.resize(390, 844)
+    # This command is still running when the attempt ends.
+    visitor.wait_for_prompt()
+    visitor.enter_command("kubectl create configmap late && kubectl get pods --watch")
+    visitor.wait_for_output("configmap/late created")
     page.get_by_role("tab", name="Task").click()
     expect(page.locator("#terminal")).to_be_hidden()
 
@@ -91,3 +95,4 @@ spec: {{ports: [{{port: {port}, targetPort: 80}}], selector: {{app: {app}}}}}"""
     expect(page).to_have_url(re.compile("/results$"))
     expect(page.locator("main")).to_contain_text("kubectl apply -f example.yaml")
     expect(page.locator("main").get_by_text("kubectl edit")).to_have_count(1)
+    expect(page.locator("main")).to_contain_text("kubectl create configmap late")

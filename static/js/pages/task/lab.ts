@@ -4,6 +4,7 @@ import { Lab } from "../../core/lab-client.ts";
 import type { Attempt } from "../../practice/attempt.js";
 import { ANY_SURVIVED, type Driver } from "../../workspace/chaos/driver.ts";
 import { LabSession } from "../../workspace/lab/session.ts";
+import type { Command } from "../../workspace/terminal/shell.ts";
 import { type ButtonCommand, buttonLine } from "./button-line.ts";
 import { guardUnsavedEdits } from "./save-guard.ts";
 
@@ -28,6 +29,16 @@ export function openLab(attempt: Attempt, view: string): LabSession {
     checkSoon();
   }
 
+  const recorded = new WeakSet<Command>();
+
+  function recordCommand(command: Command): void {
+    const { line, isReadOnly, editsObject } = command;
+    // `kubectl edit` is recorded with its text when the editor applies it.
+    if (editsObject || recorded.has(command)) return;
+    recorded.add(command);
+    attempt.act("command", { line, file: !isReadOnly && line.includes(files.target.name) ? files.text : "" });
+  }
+
   const session: LabSession = new LabSession(id, lab, view, {
     isExam: mode === "exam",
     sent: recordChange,
@@ -35,12 +46,14 @@ export function openLab(attempt: Attempt, view: string): LabSession {
     stored: () => session.chaosDriver || checkSoon(),
     outputKey: `clusterlab.task-output.${id}`,
     listener: {
-      typed: ignore, printed: ignore, cleared: ignore, edited: ignore,
-      ended({ line, isReadOnly, editsObject }) {
-        // `kubectl edit` is recorded with its text when the editor applies it.
-        if (editsObject) return;
-        if (isReadOnly) attempt.act("command", { line, file: "" });
-        else recordChange(line, line.includes(files.target.name) ? files.text : "");
+      typed: ignore, cleared: ignore, edited: ignore,
+      printed(command) {
+        // A change may still be running when the attempt ends. One that names the open file may rewrite it, so it waits.
+        if (command.isReadOnly === false && !command.line.includes(files.target.name)) recordCommand(command);
+      },
+      ended(command) {
+        recordCommand(command);
+        if (!command.isReadOnly && !command.editsObject) checkSoon();
       },
     },
   });
