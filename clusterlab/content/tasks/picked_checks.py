@@ -172,10 +172,11 @@ def _answers(pick: Pick) -> WrittenCheck:
         values["body"], found = f"{request}.body", f"{found} `{{body}}`"
     if pick.served_by and url == pick.url:
         _require(NAME, pick.served_by, "web")
-        expect += f' && {request}.pod in pods("{pick.served_by}").map(p, p.name)'
+        values["owned"] = f'{request}.pod in pods("{pick.served_by}").map(p, p.name)'
+        expect += f" && {values['owned']}"
         expected += " " + gettext("The response comes from `{app}`.").format(app=pick.served_by)
         values["pod"] = f"{request}.pod"
-        found += " " + gettext("Pods that answered: {pod}.")
+        found += " " + gettext("Pods that answered: {pod}. Part of the required app: {owned}.")
     return WrittenCheck({"expect": expect, "holds": "10s", "values": values}, expected, found)
 
 

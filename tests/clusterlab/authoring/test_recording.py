@@ -63,6 +63,7 @@ def test_the_suggested_checks_cover_what_the_solution_fixed():
     assert author.finish(*picks)["problems"] == []
     assert points(author, fixes[1]) == 2
     assert points(author, "kubectl set selector service pay app=web") == 0
+    assert "app: false." in findings(author, "kubectl set selector service pay app=web")[1]
     options = author.options()
     assert [each["name"] for each in options["apps"] if not each["is_ready"]] == ["cart"]
     assert set(options["routes"]) - set(options["working_routes"]) == {"http://shop.local/pay"}
