@@ -58,6 +58,7 @@ def plan_import(course: Course, entries: list[Entry]) -> list[Step]:
     _match(steps, [each for each in students if each.school_id.isdecimal()], _digits_and_name)
     _match_names(steps, students)
     _flag_similar_ids(steps, students)
+    _flag_taken_emails(steps, students)
     room = limits.STUDENTS_MAX - len(students)
     known_names = {_bare_name(each) for each in students}
     for step in steps:
@@ -258,6 +259,16 @@ def _flag_similar_ids(steps: list[Step], students: list[Student]) -> None:
                 "Another student has the ID %(id)s, which only differs in leading zeros or formatting. Check both IDs."
             )
             step.problem = message % {"id": known[key]}
+
+
+def _flag_taken_emails(steps: list[Step], students: list[Student]) -> None:
+    """Refuse to give a student a classmate's address, where a mail merge would send their sign-in link."""
+    # Anyone can type any address, so a student who joined by link doesn't own theirs.
+    taken = {each.email.casefold() for each in students if each.email and not each.is_self_enrolled}
+    for step in steps:
+        email = step.entry.email.casefold()
+        if step.student and email in taken and email != step.student.email.casefold():
+            step.problem = gettext("Another student already has this email address.")
 
 
 def _identify_skipped(steps: list[Step], students: list[Student]) -> None:

@@ -110,6 +110,15 @@ def test_a_known_id_with_another_name_and_email_is_skipped(site):
     assert site.roster()[0] == ("Ana", "1", "a@x.edu")
 
 
+def test_a_classmates_email_address_is_not_imported(site):
+    site.run("Name,ID,Email\nAna,1,a@x.edu\nBo,2,b@x.edu")
+
+    outcomes = site.run("Name,ID,Email\nAna,1,B@x.edu")
+
+    assert "already has this email address" in outcomes[2]
+    assert site.roster()[0] == ("Ana", "1", "a@x.edu")
+
+
 def test_students_with_each_others_ids_are_skipped(site):
     site.run("Name,ID\nAna,1\nBo,2")
     before = site.roster()
