@@ -26,6 +26,11 @@ class Row(NamedTuple):
         return scoring.accepts_work(self.assignment, self.grade.due_at)
 
     @property
+    def is_open_exam(self) -> bool:
+        """Whether it's an exam that the student has yet to start, and that isn't past due."""
+        return bool(self.assignment.kind == EXAM and self.grade.state == scoring.NOT_STARTED)
+
+    @property
     def is_overdue(self) -> bool:
         """Whether the due date has passed with work left to do."""
         return self.grade.state in (scoring.OVERDUE, scoring.MISSING)

@@ -70,10 +70,12 @@ def _load_assignments(person_id: int) -> list[Assignment]:
     """Return a person's assignments and all running exams, latest first. Workspaces poll, so it's one query."""
     cell = {"assignment": OuterRef("pk"), "student__person": person_id}
     adjustments = Adjustment.objects.filter(**cell)
+    unfinished = Attempt.objects.filter(assigned__submission=OuterRef("pk"), finished_at=None)
+    is_submitted = Q(is_grading=True) & ~Exists(unfinished)
     rows = Assignment.active.filter(hides_solutions=True).annotate(
         is_own=Q(course__in=Student.active.filter(person=person_id).values("course")),
         is_running=Q(pk__in=_running_exam_ids()),
-        is_done=Exists(Submission.objects.filter(is_finished=True, **cell))
+        is_done=Exists(Submission.objects.filter(Q(is_finished=True) | is_submitted, **cell))
         | Exists(adjustments.filter(is_excused=True)),
         extended_to=Subquery(adjustments.values("due_at")),
     )

@@ -96,9 +96,7 @@ def _render(request: HttpRequest, cell: Cell, **invalid_forms: Any) -> HttpRespo
         "student": student,
         "assignment": assignment,
         "grade": found,
-        "state": gettext("The exam is in progress or being graded")
-        if assignment.kind == EXAM and found.state == scoring.GRADING
-        else gettext(STATES[found.state]),
+        "state": gettext(STATES[found.state]),
         "penalty": f"{assignment.late_penalty_percent}%",
         "extra_time": f"{student.extra_time_percent}%",
         "adjustment": adjustment,

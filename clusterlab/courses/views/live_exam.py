@@ -89,18 +89,18 @@ def reopen(request: HttpRequest, staff: Staff, exam_id: int) -> HttpResponse:
             "Students can see this exam’s solutions. To reopen it anyway, choose “Hide results” on the Assignments tab first."
         )
         return _back(request, exam, message, is_error=True)
-    count = 0
+    names = []
     for student in staff.course.students.all():
         if str(student.pk) in chosen:
             try:
                 exam_progress.reopen(staff, exam, student)
-                count += 1
+                names.append(student.name)
             except Refusal as refusal:
                 flash.add(request, str(refusal), is_error=True)
     message = gettext(
-        "Exams reopened: %(n)s. The clock is running, so tell the students to reload the page."
+        "You reopened the exam for %(names)s. The clock is running, so tell them to reload the page."
     )
-    return _back(request, exam, message % {"n": count} if count else "")
+    return _back(request, exam, message % {"names": ", ".join(names)} if names else "")
 
 
 @for_instructors

@@ -36,7 +36,7 @@ def show_course(request: HttpRequest, student: Student) -> HttpResponse:
     context = {
         "student": student,
         "course": course,
-        "rows": rows,
+        "rows": sorted(rows, key=lambda row: not row.is_open_exam),
         "upcoming": [
             each for each in course.assignments.order_by("opens_at") if not scoring.has_opened(each)
         ],

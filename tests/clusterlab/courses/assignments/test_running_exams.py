@@ -16,6 +16,7 @@ from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab, Link
 from tests.clusterlab.courses.assignments.test_assigned_work import OTHER
 from tests.clusterlab.courses.assignments.test_exam_entry import Examinee
+from tests.clusterlab.courses.school import assign
 from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.practice.candidate import TASK, run_jobs, stay_up
 from tests.clusterlab.practice.test_grading import PORT, SELECTOR
@@ -137,7 +138,7 @@ def test_a_reopened_exam_continues_with_its_cluster_and_its_time(clock: FakeCloc
     clock.advance(3_600)
 
     assert "reopened “Homework”" not in exam.staff.get(f"{exam.course.url}/log").text
-    assert "Exams reopened: 1" in reopen(exam)
+    assert "You reopened the exam for Student 01" in reopen(exam)
 
     state = exam.state()
     assert (state["lab"]["id"], state["left_s"], state["is_finished"]) == (lab, 27 * 60, False)
@@ -223,3 +224,23 @@ def test_added_time_can_be_taken_back_except_for_the_last_minutes(clock, limit, 
     assert exam.state()["left_s"] == left * 60
     assert "shortened: 1" in pages[0].text and "shortened: 0" in pages[1].text
     assert "took back 10 min" in exam.staff.get(f"{exam.course.url}/log").text
+
+
+def test_a_submitted_exam_counts_as_taken_while_it_is_graded(clock: FakeClock) -> None:
+    exam = Examinee(hides_solutions=True, is_released=True).start()
+    exam.open().run(SELECTOR)
+    assert "Taking the exam: 30 min left" in exam.staff.get(grade_url(exam)).text
+
+    exam.act("submit")
+
+    assert "Being graded" in exam.staff.get(grade_url(exam)).text
+    assert "while you can still take" not in exam.read(f"{exam.url}/results")
+
+
+def test_an_open_exam_is_listed_above_older_work() -> None:
+    exam = Examinee(title="Midterm")
+    assign(exam.course, title="Week one", due_in_days=-30)
+
+    page = exam.read(f"/courses/{exam.course.pk}")
+
+    assert page.index("Midterm") < page.index("Week one")
