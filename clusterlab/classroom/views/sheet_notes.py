@@ -103,7 +103,9 @@ def _piece(piece: Piece) -> str:
     if kind == "value":
         # The lab only fills in the value during the class.
         return "…"
-    return str(format_html("<code>{}</code>", content)) if kind == "code" else content
+    if kind in ("code", "strong"):
+        return str(format_html("<{0}>{1}</{0}>", kind, content))
+    return content
 
 
 def _question(question: SheetQuestion, language: str) -> Fields:

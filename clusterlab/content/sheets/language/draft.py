@@ -96,7 +96,7 @@ class Draft(msgspec.Struct):
 
 
 def parse_inline(text: str) -> Body:
-    """Parse a line into the text pieces that a page renders. Text in backticks becomes code."""
-    pieces = re.split(r"`([^`]+)`", text)
-    kinds = ("text", "code")
-    return [[[kinds[place % 2], piece] for place, piece in enumerate(pieces) if piece]]
+    """Parse a line into the text pieces that a page renders. It can have `code` and **bold** text."""
+    pieces = re.split(r"`([^`]+)`|(?<![\w*/])\*\*(\w[^*`]*)\*\*", text)
+    kinds = ("text", "code", "strong")
+    return [[[kinds[place % 3], piece] for place, piece in enumerate(pieces) if piece]]

@@ -79,6 +79,7 @@ def test_every_lesson_is_a_class_with_notes_and_timing(lesson: Lesson) -> None:
     assert minutes == sorted(set(minutes)) and minutes[-1] < sheet.minutes <= 90
     assert len(with_notes) > len(sheet.cues) / 2
     assert predictions <= asked
+    assert "**" not in str([(cue.show, cue.note, cue.after) for cue in sheet.cues])
     assert predictions == {cue.recall for cue in sheet.cues if cue.recall}
     assert not re.search(r"\{[a-d]\}", generator.generate_for_lesson(lesson))
     assert all(f"{id}/verdict" in lesson.notes for id in predictions)

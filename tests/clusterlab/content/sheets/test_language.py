@@ -9,6 +9,7 @@ from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.sheets import attachments, headers, limits, writer
 from clusterlab.content.sheets import limits as file_limits
 from clusterlab.content.sheets.cues import Cue, Display, SelfPacedRange
+from clusterlab.content.sheets.language.draft import parse_inline
 from clusterlab.content.sheets.language.lines import COMMANDS, KEYWORDS
 from clusterlab.content.sheets.language.parser import HANDLERS
 from clusterlab.content.sheets.loader import parse_sheet
@@ -236,3 +237,9 @@ def test_attaching_adds_only_the_manifests_that_a_sheet_lacks() -> None:
     assert parse_sheet(attached).title["en"] == "Mine"
     assert last_cue(attached).parts[0].files == {"a.yaml": "END\n", "own.yaml": "own\n"}
     assert attachments.attach(attached, library) == attached
+
+
+def test_text_can_be_bold_and_other_asterisks_stay():
+    assert parse_inline("**서비스**는 `**a**` 2**3**4") == [
+        [["strong", "서비스"], ["text", "는 "], ["code", "**a**"], ["text", " 2**3**4"]]
+    ]
