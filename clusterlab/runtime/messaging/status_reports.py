@@ -50,6 +50,9 @@ class Reporter:
 
     def answered(self, question: dict[str, Any], answer: dict[str, Any]) -> None:
         """Remember the latest line of the terminal, if it does not come back as a command, and any error."""
+        if question.get("is_lookup"):
+            # The page ran this line for its own use.
+            return
         comes_back = any(answer.get(key) for key in ("waits", "records", "orders"))
         if question.get("ask") == "line" and not comes_back:
             line = _short(str(question.get("line", "")))

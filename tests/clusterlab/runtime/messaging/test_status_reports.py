@@ -23,3 +23,11 @@ def test_an_error_is_reported_until_the_next_command() -> None:
     reporter.acted(apply, is_refused=False)
     reporter.has_news(1, failing=0, near={})
     assert reporter.row["error"] == ""
+
+
+def test_the_coachs_lookup_does_not_replace_the_students_command():
+    reporter = Reporter("lab")
+    reporter.answered({"ask": "line", "line": "kubectl get pod x"}, {"status": 1, "stderr": "No"})
+    reporter.answered({"ask": "line", "line": "kubectl get pods -A", "is_lookup": True}, {})
+    reporter.has_news(0, failing=0, near={})
+    assert (reporter.row["last"]["line"], reporter.row["error"]) == ("kubectl get pod x", "No")

@@ -70,7 +70,7 @@ export class Coach {
     const isOffered = isControl ? !(result.hasFailed && player.controls.all.some(({ kind }) => kind === "text")) : !file && !result.hasFailed && commandsOf(run).includes(result.line);
     const line = (await this.#load()).lookupFor(result);
     // `lab.ask` would count the lookup as one of the learner's commands.
-    const answer = line ? await lab.order<{ stdout: string }>({ ask: "line", line }).catch(() => null) : null;
+    const answer = line ? await lab.order<{ stdout: string }>({ ask: "line", line, is_lookup: true }).catch(() => null) : null;
     if (attempts.push({ ...result, file, isOffered, lookup: answer?.stdout }) > ATTEMPTS_MAX) attempts.shift();
     this.isOlderThanTest = false;
     if (this.nextHint(player.hint) !== player.hint) player.hint = 0;
