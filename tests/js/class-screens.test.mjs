@@ -178,7 +178,7 @@ test("a node's description keeps its taints, conditions and requests", () => {
 
   const shown = texts(terminalRows(terminal([command("describe", output)]), { columns: 50, rows: 16 })).join("\n");
 
-  assert.match(shown, /gpu.*Ready {2}True {2}KubeletReady.*50%/s);
+  assert.match(shown, /gpu.*Ready {2}True {2}KubeletReady.*50%.*Events:/s);
 });
 
 test("every row of a Warning event is colored", () => {

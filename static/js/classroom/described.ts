@@ -19,12 +19,12 @@ const KINDS = [
   {
     heading: "Pod Template:",
     minor: [/: +<none>$|^(?:Namespace|CreationTimestamp|Annotations|MinReadySeconds):|^ {4}Host Ports?:|^ +----/, /^ *(?:Labels|Mounts|Volumes|Ports?|Limits|Requests):/],
-    key: /^(?:Replicas|Pods Status\w*|\w*Strategy\w*|Conditions):|^ {4}Image:|^ {2}\w+ +(?:True|False|Unknown) /,
+    key: /^(?:Replicas|Pods Status\w*|\w*Strategy\w*|Conditions|Events):|^ {4}Image:|^ {2}\w+ +(?:True|False|Unknown) /,
   },
   {
     heading: "Allocated resources:",
     minor: [/^(?:Annotations|CreationTimestamp|Lease|Addresses|Capacity|System Info|PodCIDRs?):|^ +(?:----|\(Total)/, /^(?:Roles|Labels|Allocatable|Non-terminated Pods):|^ {2}Type +Status /],
-    key: /^(?:Taints|Unschedulable|Conditions|Allocated resources):|^ {2}(?:Ready|\w+ +True|Resource|cpu|memory) /,
+    key: /^(?:Taints|Unschedulable|Conditions|Allocated resources|Events):|^ {2}(?:Ready|\w+ +True|Resource|cpu|memory) /,
   },
 ];
 /** The two timestamps in a node's condition. */

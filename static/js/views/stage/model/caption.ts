@@ -97,7 +97,7 @@ function outage(store: Tables): Finding | undefined {
   if (eviction.stage === "running") return { ...finding, next: (now) => t("Kubernetes waits another {span} before it replaces the pods.", left(eviction.due, now)) };
   if (eviction.stage !== "done") return { ...finding, next: t("Kubernetes has noticed, and replaces the pods in about {wait}.", { wait: lasting(tolerationMs(store)) }) };
   const stuck = queuedPods(store).filter((pod) => pod.unfit).length;
-  if (stuck) return { ...finding, next: many("{n} replacement pod fits on no worker.", "{n} replacement pods fit on no worker.", stuck) };
+  if (stuck) return { ...finding, next: many("{n} new pod doesn’t fit on any worker.", "{n} new pods don’t fit on any worker.", stuck) };
   if (Object.values(store.table("disk")).some(({ node }) => node === name)) return { ...finding, next: t("A new pod can’t start while its disk is attached to {name}.", { name }) };
   const isStarting = appPods(store).some((pod) => !pod.ready && pod.node !== name && ["start", "unready", "pend"].includes(podStatus(pod, store)));
   return { ...finding, next: isStarting ? t("Replacement pods are starting on other workers.") : t("The pods were evicted, but some have no replacement yet.") };
