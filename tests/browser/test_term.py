@@ -243,7 +243,7 @@ def test_a_term_from_the_roster_to_the_exported_grades(visit: Visit) -> None:
     check_on_a_phone(instructor)
     press(desktop.page, "Submit exam")
     press(desktop.page, "Submit")
-    expect(desktop.page.get_by_role("heading", level=1)).to_have_text("2 of 4 points")
+    expect(desktop.page.get_by_role("heading", level=1)).to_have_text("10 of 20 points")
 
     # The instructor reviews the exam, down to the cluster that the student left behind.
     follow(page, "Grades")
