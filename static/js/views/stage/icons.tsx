@@ -10,11 +10,11 @@ export const STROKES = {
   disk: ["M3 6a9 3.5 0 0 0 18 0a9 3.5 0 0 0-18 0v12a9 3.5 0 0 0 18 0V6", 2.2],
 } as const;
 
-const FACES = {
-  happy: "M8.5 7.5v1M15.5 7.5v1M7.8 12.3q4.2 4.4 8.4 0",
-  waiting: "M7 8.5h3M14 8.5h3M9 14h6",
-  angry: "m6.8 6.5 3.2 1.8M17.2 6.5 14 8.3M8 15q4-4 8 0",
-  idle: "",
+const MOODS = {
+  happy: { color: "var(--happy)", face: "M8.5 7.5v1M15.5 7.5v1M7.8 12.3q4.2 4.4 8.4 0" },
+  waiting: { color: "var(--waiting)", face: "M7 8.5h3M14 8.5h3M9 14h6" },
+  angry: { color: "var(--bad)", face: "m6.8 6.5 3.2 1.8M17.2 6.5 14 8.3M8 15q4-4 8 0" },
+  idle: { color: "var(--card-line)", face: "" },
 };
 
 export function Icon({ name }: { name: keyof typeof STROKES }): VNode {
@@ -54,12 +54,13 @@ export const Crown = (): VNode => (
   </svg>
 );
 
-export function Customer({ mood }: { mood: keyof typeof FACES }): VNode {
+export function Customer({ mood }: { mood: keyof typeof MOODS }): VNode {
+  const { color, face } = MOODS[mood];
   return (
-    <svg viewBox="0 0 24 32" data-mood={mood} fill="currentColor">
+    <svg viewBox="0 0 24 32" data-mood={mood} color={color} fill="currentColor">
       <circle cx="12" cy="10" r="9.5" />
       <path d="M3.5 32v-3a8.5 8 0 0 1 17 0v3z" opacity=".55" />
-      <path d={FACES[mood]} fill="none" stroke="var(--card)" stroke-width="1.7" stroke-linecap="round" />
+      <path d={face} fill="none" stroke="var(--card)" stroke-width="1.7" stroke-linecap="round" />
     </svg>
   );
 }
