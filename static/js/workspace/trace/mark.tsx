@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import { appColor } from "../../cluster/color.ts";
 import type { Store } from "../../core/store.ts";
+import { splitKey } from "../../state/commands.js";
 import { Cube, Customer, Icon, type STROKES } from "../../views/stage/icons.tsx";
 import styles from "./sequence.module.css";
 import type { Step } from "./steps.ts";
@@ -20,7 +21,8 @@ const MOODS: Record<string, "angry" | "happy"> = { "users-fail": "angry", "users
 
 /** Pods, ReplicaSets and EndpointSlices are named after their app. The longest such name is the closest match. */
 function colorOf(store: Store, key: string): string | undefined {
-  const [name, ns = "default"] = key.split("/").reverse();
+  const [namespace, name] = splitKey(key);
+  const ns = namespace || "default";
   const [app] = Object.values(store.table("workload"))
     .filter((each) => each.ns === ns && `${name}-`.startsWith(`${each.name}-`))
     .sort((a, b) => b.name.length - a.name.length);
