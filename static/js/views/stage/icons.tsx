@@ -57,7 +57,7 @@ export const Crown = (): VNode => (
 export function Customer({ mood }: { mood: keyof typeof MOODS }): VNode {
   const { color, face } = MOODS[mood];
   return (
-    <svg viewBox="0 0 24 32" data-mood={mood} color={color} fill="currentColor">
+    <svg viewBox="0 0 24 32" data-mood={mood} fill={color}>
       <circle cx="12" cy="10" r="9.5" />
       <path d="M3.5 32v-3a8.5 8 0 0 1 17 0v3z" opacity=".55" />
       <path d={face} fill="none" stroke="var(--card)" stroke-width="1.7" stroke-linecap="round" />
