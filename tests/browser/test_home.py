@@ -5,6 +5,14 @@ from playwright.sync_api import expect
 
 from tests.browser.visitor import Visit, Visitor
 
+LONG_OUTAGE = """{
+  const { send } = WebSocket.prototype;
+  WebSocket.prototype.send = function (text) {
+    send.call(this, text.replace(/"speed":\\d+/, '"speed":1'));
+  };
+}"""
+"""Runs the home page's outage at 1×, so that it lasts six minutes."""
+
 
 def open_home(visitor: Visitor) -> Visitor:
     visitor.page.goto(visitor.site.url)
@@ -96,9 +104,11 @@ def test_one_click_breaks_the_home_cluster_and_leads_to_its_lab(visit: Visit) ->
 
 
 def test_leaving_the_home_page_during_its_outage_slows_the_lab_down(visit: Visit) -> None:
-    page = open_home(visit()).page
+    visitor = visit()
+    visitor.page.add_init_script(LONG_OUTAGE)
+    page = open_home(visitor).page
     page.get_by_role("button", name="Power off worker-3").click()
-    expect(page.locator("#home-caption :is(time, a)")).to_be_visible()
+    expect(page.locator("#home-caption time")).to_be_visible()
 
     page.get_by_role("button", name="Lab", exact=True).click()
 

@@ -66,23 +66,24 @@ async function powerOff(node: string): Promise<void> {
 const currentStage = () =>
   lab.value?.store.table("machine")[victim.value]?.power === "off" && stageOf(victim.value, preview, lab.value.store);
 
+/** A speed of 0 goes back to Auto speed. */
+async function setSpeed(wanted: number): Promise<void> {
+  if (wanted === speed) return;
+  speed = wanted;
+  await lab.value?.order({ pace: speed ? { mode: "manual", speed, paused: false } : { mode: "auto" } }).catch(() => {});
+}
+
 /** Set the lab's speed for each stage. This doesn't wait for a draw, because a hidden tab has none. */
 function follow(): void {
   const stage = currentStage();
-  if (stage && stage.speed !== speed) {
-    speed = stage.speed;
-    // Once the outage is over, the lab belongs to the free lab's page.
-    const done = lab
-      .value!.order({ pace: speed ? { mode: "manual", speed, paused: false } : { mode: "auto" } })
-      .catch(() => {});
-    if (!speed) done.then(() => lab.value!.leave());
-  }
+  if (!stage || stage.speed === speed) return;
+  const done = setSpeed(stage.speed);
+  // Once the outage is over, the lab belongs to the free lab's page.
+  if (!speed) done.then(() => lab.value!.leave());
 }
 
 // Otherwise the Lab link would open this lab while it's still racing ahead.
-addEventListener("pagehide", () => {
-  if (speed) lab.value?.order({ pace: { mode: "auto" } }).catch(() => {});
-});
+addEventListener("pagehide", () => setSpeed(0));
 
 function powerButton(name: string): VNode | undefined {
   if (victim.value && name !== victim.value) return undefined;
