@@ -102,7 +102,6 @@ def test_a_lesson_can_be_played_by_touch(visit: Visit) -> None:
 
     learner.wait_for_phase("do")
     page.get_by_role("button", name="Power off cp-3").tap()
-    # The feedback moves the picture, which would make a tap miss.
     expect(column).to_contain_text("One node is off")
     page.get_by_role("button", name="Power off cp-4").tap()
     expect(column).to_have_attribute("data-at", "limit/after")
