@@ -145,7 +145,7 @@ class FrameFolder:
         else:
             self._tiles.read(world, news)
             tables["pod"], tables["tile"] = self._tiles.unwell, self._tiles.tiles
-            tables["census"] = {"pods": self._tiles.census()}
+            tables["census"] = self._tiles.census()
         if world.servers():
             del tables["office"]
             tables |= servers.server_tables(world, tables.get("file", {}))

@@ -6,6 +6,7 @@ details are sent when a viewer opens it.
 """
 
 import re
+from collections import Counter
 from functools import lru_cache
 from heapq import nsmallest
 from string import ascii_letters, digits
@@ -95,6 +96,8 @@ class TileTable:
         self._ranks: dict[str, int] = {}
         """Pods that are not well, and how grave that is."""
         self._counts: dict[str, int] = {}
+        self._stale: dict[str, str] = {}
+        """The workload of each pod that's listed as ready, although its machine is off."""
 
     def read(self, world: World, news: DirtySet) -> None:
         """Take in the pods and nodes that are named in the news."""
@@ -120,9 +123,11 @@ class TileTable:
             self.unwell, left | {key: self.row(world, key) for key in told_anew}
         )
 
-    def census(self) -> Row:
-        """Return how many pods there are of each letter; those that run the cluster do not count."""
-        return {letter: self._counts[letter] for letter in LETTERS if self._counts.get(letter)}
+    def census(self) -> Rows:
+        """Count the apps' pods by letter, and each workload's pods that are wrongly listed as ready."""
+        pods = {letter: self._counts[letter] for letter in LETTERS if self._counts.get(letter)}
+        stale = dict(Counter(sorted(self._stale.values())))
+        return {"pods": pods, "stale": stale} if stale else {"pods": pods}
 
     def row(self, world: World, key: str) -> Row | None:
         """Return the whole row of a pod."""
@@ -135,10 +140,13 @@ class TileTable:
         """Note what is seen of a pod, and return the nodes whose tiles that changes."""
         before = self._seen.pop(key, None)
         after = None
+        self._stale.pop(key, None)
         if pod is not None:
-            mark = workload_mark(rows.owner_of(world, pod))
-            after = (pod.metadata.uid, pod.spec.node_name, letter_of(world, pod), mark)
+            workload, letter = rows.owner_of(world, pod), letter_of(world, pod)
+            after = (pod.metadata.uid, pod.spec.node_name, letter, workload_mark(workload))
             self._seen[key] = after
+            if letter == "g" and workload and is_ready(pod):
+                self._stale[key] = workload
         if before == after:
             return ()
         is_counted = key.partition("/")[0] not in SYSTEM_NAMESPACES

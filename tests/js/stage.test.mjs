@@ -136,6 +136,15 @@ test("a pod is new until the user's next action", () => {
   assert.deepEqual([badge(40_000), badge(40_000, 60_000)], ["new", undefined]);
 });
 
+test("the pods that a task starts with aren't new", () => {
+  assert.deepEqual(blockOf(sceneOf(lab([pod("web-a", "worker-1", { created: 50_000 })])), "web-a").marks, []);
+});
+
+test("during a rollout, the old version's pods are marked", () => {
+  const scene = sceneOf(lab([pod("web-a", "worker-1", { image: "web:0" }), pod("web-b", "worker-2")]));
+  assert.deepEqual(["web-a", "web-b"].map((name) => blockOf(scene, name).marks), [["old"], []]);
+});
+
 test("a pod that waits for its flight isn't called stuck", () => {
   const store = lab([...SHOP, pod("web-c", "", { unfit: false })]);
   const words = (beat) => {
@@ -153,6 +162,13 @@ test("a Deployment's slots show what the control plane believes", () => {
   rollout.table("workload")["default/Deployment/web"].wanted = 2;
   assert.deepEqual(workloadOf(sceneOf(rollout), "web").slots, [["up", 1], ["old", 1], ["surge", 1]]);
   assert.deepEqual(workloadOf(sceneOf(plane(["down", "down", "follower"], false)), "web").slots, [["stale", 2]]);
+});
+
+test("a large cluster's slots also show the pods that are wrongly listed as ready", () => {
+  const store = withTables(lab(SHOP), { pod: {}, tile: { "worker-1": { pods: "r" } }, census: { stale: { "default/Deployment/web": 1 } } });
+  const web = workloadOf(sceneOf(store), "web");
+  assert.deepEqual([web.slots, wordsOf(web.lines)], [[["up", 1], ["stale", 1]], ["web", "thinks 2 ready"]]);
+  assert.deepEqual(workloadOf(sceneOf(store, { explains: false }), "web").slots, [["up", 2]]);
 });
 
 test("a dead worker shows both waits", () => {

@@ -342,7 +342,7 @@ export interface Rows extends SubjectRows {
   heartbeats: { toleration_s: number; evicts_at: number | null };
   /** A large lab has two letters for each of a worker's pods: its status, and a hash of its workload. */
   tile: { pods: string; apps?: string };
-  /** The row `pods` counts a large lab's pods by letter. */
+  /** The row `pods` counts a large lab's pods by letter, and `stale` counts each workload's pods that are wrongly listed as ready. */
   census: Record<string, number | undefined>;
   namespace: NamespaceRow;
   call: CallRow;

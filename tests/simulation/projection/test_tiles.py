@@ -89,6 +89,21 @@ def test_pods_keep_serving_without_a_quorum(large: Lab) -> None:
     assert folder.snapshot()["census"]["pods"] == {"r": 12}
 
 
+def test_a_dead_workers_pods_are_counted_until_the_control_plane_notices(large: Lab) -> None:
+    folder = FrameFolder(large)
+    node, tile = next(each for each in folder.snapshot()["tile"].items() if "Y" in each[1]["apps"])
+    large.submit(commands.parse({"do": "power-off", "node": node}), "off", "me")
+    large.advance(large.now + SECOND)
+    folder.delta()
+    stale = folder.snapshot()["census"]["stale"]
+    assert stale["default/Deployment/web"] == tile["apps"].count("Y")
+
+    large.advance(large.now + MINUTE)
+    folder.delta()
+
+    assert "stale" not in folder.snapshot()["census"]
+
+
 def test_a_pod_that_was_evicted_has_failed_though_its_program_ended_well(large: Lab) -> None:
     name = typed(
         large, "kubectl get pods -l app=web -o jsonpath={.items[0].spec.nodeName}"

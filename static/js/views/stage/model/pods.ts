@@ -86,10 +86,14 @@ function detailOf(view: View, pod: PodRow, resource: Resource): string | undefin
   )[0];
 }
 
-/** Return the time of the user's latest action. Pods that came after it are new. */
-function latestAction(store: Tables): number {
-  const action = Object.values(store.table("story")).findLast((each) => each.action);
-  return Math.max(store.table("settings").lab.opened, action?.at ?? 0);
+/** Return the time from which pods count as new. Usually, that's the user's latest action. */
+function newSinceOf(view: View): number {
+  const { opened } = view.store.table("settings").lab;
+  if (has(view, "replicas", "template")) return opened;
+  const action = Object.values(view.store.table("story")).findLast((each) => each.action);
+  if (action) return Math.max(opened, action.at);
+  // A task's setup creates pods after the lab opens, but before the learner arrives.
+  return view.setup.isLesson ? opened : Infinity;
 }
 
 /** A StatefulSet's pod has a short, stable name. */
@@ -106,12 +110,9 @@ export const isLeftOut = (view: View, pod: PodRow): boolean => has(view, "alone"
 export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Block {
   const { store } = view;
   const pods = Object.values(store.table("pod"));
-  const rollingOut = new Set(
-    pods
-      .filter((pod) => store.table("workload")[pod.workload]?.images.includes(pod.image) === false)
-      .map((pod) => pod.workload),
-  );
-  const newSince = has(view, "replicas", "template") ? store.table("settings").lab.opened : latestAction(store);
+  const isOld = (pod: PodRow) => store.table("workload")[pod.workload]?.images.includes(pod.image) === false;
+  const rollingOut = new Set(pods.filter(isOld).map((pod) => pod.workload));
+  const newSince = newSinceOf(view);
   const shielded = has(view, "drain") ? Object.values(store.table("drain")).flatMap((row) => row.pods ?? []) : [];
   const related = selectedPods(store);
   const namespaces = (app: string) => new Set(pods.filter((pod) => pod.app === app).map((pod) => pod.ns));
@@ -151,6 +152,7 @@ export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Blo
       marks: present<Block["marks"][number]>(
         !isFocused && status === "ok" && "muted",
         isNew && "new",
+        isFocused && status === "ok" && isOld(pod) && "old",
         isBusy && "busy",
         shielded.includes(key) && "shielded",
         /\bpause\b/.test(pod.image) && "placeholder",

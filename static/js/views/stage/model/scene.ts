@@ -70,7 +70,7 @@ export interface Block extends Thing {
   origin?: string;
   /** The share that a virtual machine's own operating system takes. */
   guest?: number;
-  marks: ("new" | "busy" | "muted" | "shielded" | "placeholder" | "related" | "virtual")[];
+  marks: ("new" | "old" | "busy" | "muted" | "shielded" | "placeholder" | "related" | "virtual")[];
 }
 
 /** A dead worker's wait for the next step toward recovery. */

@@ -50,7 +50,7 @@ function workloadOf(view: View, key: string, row: WorkloadRow): Workload {
   const pods = Object.values(store.table("pod")).filter(
     (pod) => pod.workload === key && pod.deleting === null && !isFinished(pod),
   );
-  const counts = countsOf(view, row, pods);
+  const counts = countsOf(view, key, row, pods);
   const template: Span[] = [
     { text: t("Pod template"), term: "pod-template", names: ["template"] },
     ...row.images.map((text): Span => ({ text, look: "code", names: ["template"] })),
@@ -82,13 +82,14 @@ function workloadOf(view: View, key: string, row: WorkloadRow): Workload {
 type Counts = ReturnType<typeof countsOf>;
 
 /** The API's count can be wrong: it includes pods on a dead node, and it's frozen without a quorum. A large lab has no pod rows. */
-function countsOf({ store, explains }: View, row: WorkloadRow, pods: PodRow[]) {
+function countsOf({ store, explains }: View, key: string, row: WorkloadRow, pods: PodRow[]) {
   const isLarge = Object.keys(store.table("tile")).length > 0;
   const listed = isLarge ? [] : pods.filter((pod) => pod.ready);
   const [all, ready] = isLarge ? [row.replicas, row.ready] : [pods.length, listed.length];
   // A control plane with no power gives nothing away.
   const isFrozen = (explains || !quorumOf(store).up) && !quorumOf(store).has;
-  const stale = isFrozen ? ready : explains ? listed.filter((pod) => pod.ghost).length : 0;
+  const lost = isLarge ? (store.table("census").stale?.[key] ?? 0) : listed.filter((pod) => pod.ghost).length;
+  const stale = isFrozen ? ready : explains ? Math.min(lost, ready) : 0;
   const old = isFrozen ? 0 : listed.filter((pod) => !(explains && pod.ghost) && !row.images.includes(pod.image)).length;
   return { all, ready, stale, old, isFrozen };
 }
