@@ -6,7 +6,10 @@ import type UPlot from "uplot";
 import { loadChunk } from "../../core/chunks.ts";
 import { ink, onInk } from "../../ink.js";
 import { short } from "../../words.js";
+import { shortClock } from "../time/short-clock.ts";
 import styles from "./charts.module.css";
+
+const TICKS_APART_MS = [15, 30, 60, 120, 240].map((seconds) => seconds * 1000);
 
 interface Props {
   label: string;
@@ -55,27 +58,45 @@ export function Plot(props: Props): VNode {
 function optionsFor(Chart: typeof UPlot, props: { current: Props }): Omit<UPlot.Options, "width" | "height"> {
   const { lines, bands } = props.current.look;
   const paths = Chart.paths.stepped!({ align: 1 });
-  const axis: UPlot.Axis = {
-    side: 1,
-    size: 46,
-    gap: 8,
+  const labels: UPlot.Axis = {
     font: `13px ${getComputedStyle(document.body).fontFamily}`,
     stroke: () => ink("muted"),
     ticks: { show: false },
+  };
+  const times: UPlot.Axis = {
+    ...labels,
+    size: 18,
+    gap: 4,
+    space: 55,
+    incrs: TICKS_APART_MS,
+    grid: { show: false },
+    values: (chart, splits) => splits.map((at) => (isNearEdge(chart, at) ? "" : shortClock(at))),
+  };
+  const values: UPlot.Axis = {
+    ...labels,
+    side: 1,
+    size: 46,
+    gap: 8,
     grid: { stroke: () => ink("card-line"), width: 1 },
     splits: () => [0, props.current.top],
     values: (_, splits) => splits.map((value) => short(value)),
   };
   return {
-    padding: [8, 0, 8, 1],
+    padding: [8, 0, 0, 1],
     legend: { show: false },
     cursor: { show: false },
     scales: { x: { time: false, range: () => props.current.range }, y: { range: () => [0, props.current.top] } },
-    axes: [{ show: false }, axis],
+    axes: [times, values],
     series: [{}, ...lines.map((line) => ({ paths, points: { show: false }, ...line }))],
     bands,
     hooks: { drawAxes: [(chart) => drawMarks(chart, props.current.marks)] },
   };
+}
+
+/** A label at an edge would be cut off, or run into the other axis. */
+function isNearEdge(chart: UPlot, at: number): boolean {
+  const x = chart.valToPos(at, "x");
+  return Math.min(x, chart.bbox.width / devicePixelRatio - x) < 24;
 }
 
 function drawMarks(chart: UPlot, marks: number[]): void {
