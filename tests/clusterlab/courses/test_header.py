@@ -23,6 +23,16 @@ def test_the_current_section_is_marked(admin_client, path, label):
     assert set(re.findall(r'aria-current="true">(\w+)', header(admin_client, path))) == {label}
 
 
+@pytest.mark.parametrize("path", ["/teach", "/teach/courses", "/teach/tasks", "/lti/platforms"])
+def test_an_instructors_pages_have_the_same_links(admin_client, path):
+    crumb = header(admin_client, path).partition('class="crumb"')[2].partition("</span>")[0]
+    assert re.findall(r'href="(.*?)"', crumb) == [
+        "/teach/courses",
+        "/teach/tasks",
+        "/teach#library",
+    ]
+
+
 def test_only_someone_who_is_signed_in_can_sign_out(admin_client):
     assert re.search(r">admin<.*/teach/leave.*csrf", header(admin_client, "/tasks"), re.S)
     assert "Sign out" not in header(Client(), "/tasks")
