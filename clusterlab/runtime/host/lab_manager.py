@@ -161,12 +161,14 @@ class LabManager:
         A pulse that was interrupted is taken up again for slow labs alone: of the others it has to be
         looked first which are still its own.
         """
-        now_s = clock.monotonic()
-        is_late = (now_s - self.renewed_at) * 1000 > limits.LEASE_MS
+        now_s, is_late = clock.monotonic(), self._is_pulse_late()
         quick, slow = self._leased()
         ownership.renew_leases([] if is_late else quick, self.name, int(self.turn_s * 1000), slow)
         if not is_late:
             self.renewed_at = now_s
+
+    def _is_pulse_late(self) -> bool:
+        return (clock.monotonic() - self.renewed_at) * 1000 > limits.LEASE_MS
 
     def _leased(self) -> tuple[list[str], list[str]]:
         """Return the labs that this host has leases of, the slow ones by themselves."""
@@ -191,8 +193,7 @@ class LabManager:
         A host that stood still for longer than its leases hold says nothing until it has looked which
         labs are still its own: what it works on now is not what it stood still with.
         """
-        waited = clock.monotonic() - self.renewed_at
-        self.is_late = self.is_late or waited * 1000 > limits.LEASE_MS
+        self.is_late = self.is_late or self._is_pulse_late()
         self.announcer.say("" if self.is_late else crashes.format_announcement(lab, suspect))
         self.working_on, self.is_restoring = lab, is_replaying
         takes_long = is_replaying or (lab in self.labs and self.labs[lab].is_slow())
@@ -282,6 +283,11 @@ class LabManager:
         self._end_work()
         self.storage.afterward(release)
 
+    def _shorten_lease(self, hosted: HostedLab) -> None:
+        """End a restored lab's long lease, which would delay a takeover. A late pulse couldn't renew a short one."""
+        if not (self._is_pulse_late() or hosted.is_slow()):
+            ownership.renew_leases([hosted.id], self.name, int(self.turn_s * 1000))
+
     def _restore(self, row: LabRow) -> None:
         lab = row.id
         try:
@@ -305,6 +311,7 @@ class LabManager:
             return
         self.labs[lab], self.is_restoring = hosted, False
         self.is_tidy = False
+        self._shorten_lease(hosted)
         # Viewers were told that it waits for something, and hear that it does no longer.
         publisher.publish([sealed, publisher.encode_trouble(lab, "")])
         hosted.snapshot_asked = False

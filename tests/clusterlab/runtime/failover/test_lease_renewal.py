@@ -68,6 +68,15 @@ def test_a_host_whose_pulse_stops_loses_its_lab(clock: FakeClock) -> None:
     assert ownership.claim(lab, "second") is not None
 
 
+def test_a_host_that_dies_right_after_taking_a_lab_loses_it_as_quickly(clock: FakeClock) -> None:
+    lab = open_lab().lab_id
+    host_with()._take(lab)
+
+    miss_beats(clock)
+
+    assert ownership.claim(lab, "second") is not None
+
+
 @pytest.mark.parametrize("is_pulse_late", [False, True])
 def test_a_lab_is_kept_while_it_is_restored_slowly(
     monkeypatch: pytest.MonkeyPatch, clock: FakeClock, is_pulse_late: bool
