@@ -110,31 +110,44 @@ def _run_beside(house: Any, count: int) -> None:
     time.sleep(WATCHED_FOR_S)
 
 
+def _start_hosts(house: Any, count: int) -> dict[str, Any]:
+    """Start hosts until this many are running, and return each one's process by its name."""
+    from clusterlab.runtime import keys
+    from tests.clusterlab.running import wait_until
+
+    while len(house.workers) < count:
+        house.start_worker()
+
+    def find_hosts() -> dict[str, Any]:
+        names = map(bytes.decode, keys.connection().zrange(keys.HOSTS, 0, -1))
+        return {name: each for name in names for each in house.workers if f"-{each.pid}-" in name}
+
+    wait_until(lambda: len(find_hosts()) == count)
+    return find_hosts()
+
+
 def measure_takeover(row: Callable[..., Row]) -> list[Row]:
-    """Kill a host, and measure how long its watched lab takes to resume."""
+    """Kill one of two hosts, and measure how long a watched lab takes to resume."""
+    from clusterlab.runtime import keys
+
     figures = []
     with run_server(workers=2) as house:
         for _ in range(3):
+            hosts = _start_hosts(house, 2)
             viewer = house.open_lab()
             viewer.until(lambda message: message["t"] == "snapshot")
             viewer.ask({"do": "power-off", "node": "worker-3"})
-            while len(house.workers) < 2:
-                house.start_worker()
-                time.sleep(2.5)
+            victim = hosts[keys.connection().get(keys.lease(viewer.lab)).decode()]
             epoch = viewer.epoch
             begun = time.perf_counter()
-            house.workers[0].kill()
-            house.workers.pop(0).wait()
-            try:
-                viewer.until(
-                    lambda message, epoch=epoch: message.get("epoch", epoch) > epoch
-                    and message["t"] in ("snapshot", "delta"),
-                    6,
-                )
-            except AssertionError:
-                continue
+            victim.kill()
+            victim.wait()
+            house.workers.remove(victim)
+            viewer.until(
+                lambda message, epoch=epoch: message.get("epoch", epoch) > epoch
+                and message["t"] in ("snapshot", "delta")
+            )
             figures.append(time.perf_counter() - begun)
-    assert figures, "the lab never ticked again within six seconds"
     return [row("Worker killed: a watched lab resumes, worst case", max(figures), "s", 3.0)]
 
 
@@ -143,14 +156,14 @@ def measure_fan_out(row: Callable[..., Row]) -> list[Row]:
     with run_server() as house:
         owner = house.open_lab()
         owner.until(lambda message: message["t"] == "snapshot")
-        late, used = asyncio.run(_crowd(house, owner))
+        late, cores = asyncio.run(_crowd(house, owner))
     return [
         row(
             f"{VIEWERS} viewers of one lab at 10 Hz: latency, p99", percentile(late, 99), "ms", 200
         ),
         row(
             f"{VIEWERS} viewers of one lab at 10 Hz: web server CPU",
-            used / FAN_OUT_S,
+            cores,
             "cores",
             0.34,
         ),
@@ -158,17 +171,19 @@ def measure_fan_out(row: Callable[..., Row]) -> list[Row]:
 
 
 async def _crowd(house: Any, owner: Any) -> tuple[list[float], float]:
-    """Return how late each frame came, and what it cost the web server once all were there."""
+    """Once every viewer has the picture, return each frame's delay and the web server's cores."""
     sent: dict[int, float] = {}
     late: list[float] = []
     url = f"ws://127.0.0.1:{house.port}/ws/lab/{owner.lab}?k={owner.secret}"
 
-    async def view(measures: bool) -> None:
+    async def view(measures: bool, joined: asyncio.Event) -> None:
         origin: Any = f"http://127.0.0.1:{house.port}"
         async with connect(url, origin=origin, max_size=None, compression=None) as socket:
             async for raw in socket:
                 now = time.perf_counter()
                 text = str(raw)
+                if isinstance(raw, bytes) or text.startswith('{"t":"snapshot"'):
+                    joined.set()
                 if text.startswith('{"t":"delta"'):
                     found = SEQ.search(text)
                     if found and int(found[1]) % ACK_EVERY == 0:
@@ -177,22 +192,24 @@ async def _crowd(house: Any, owner: Any) -> tuple[list[float], float]:
                         if table == "route" and row and row["rps"] // 1000 in sent:
                             late.append((now - sent[row["rps"] // 1000]) * 1000)
 
-    viewers = []
-    for number in range(VIEWERS):
-        viewers.append(asyncio.create_task(view(number % MEASURED_EVERY == 0)))
+    viewers, arrivals = [], [asyncio.Event() for _ in range(VIEWERS)]
+    for number, joined in enumerate(arrivals):
+        viewers.append(asyncio.create_task(view(number % MEASURED_EVERY == 0, joined)))
         await asyncio.sleep(0.004)
-    await asyncio.sleep(3)
-    before = cpu_seconds(house.web.pid)
+    async with asyncio.timeout(60):
+        for joined in arrivals:
+            await joined.wait()
+    before, begun = cpu_seconds(house.web.pid), time.perf_counter()
     for number in range(FAN_OUT_S * 10):
         rps = 1000 + number
         sent[rps] = time.perf_counter()
         owner.send({"do": "load", "route": "shop.local/", "rps": rps, "id": uuid.uuid4().hex})
         await asyncio.sleep(0.1)
-    used = cpu_seconds(house.web.pid) - before
+    cores = (cpu_seconds(house.web.pid) - before) / (time.perf_counter() - begun)
     await asyncio.sleep(1)
     for viewer in viewers:
         viewer.cancel()
-    return late, used
+    return late, cores
 
 
 def measure_full_recovery(row: Callable[..., Row]) -> list[Row]:
@@ -201,7 +218,7 @@ def measure_full_recovery(row: Callable[..., Row]) -> list[Row]:
 
     client = keys.connection()
     with run_server(workers=2) as house:
-        time.sleep(2)
+        name, victim = _start_hosts(house, 2).popitem()
         labs = house.open_many(LABS_TO_LOSE)
         deadline = time.perf_counter() + 50
         while any(holder is None for holder in client.mget(map(keys.lease, labs))):
@@ -210,13 +227,9 @@ def measure_full_recovery(row: Callable[..., Row]) -> list[Row]:
         # Opening a lab counts as looking at it for a while; here ten are looked at.
         client.delete(*map(keys.watched, labs[10:]))
         time.sleep(WATCHED_FOR_S)
-        victim = house.workers[0]
         holders = zip(labs, client.mget(map(keys.lease, labs)), strict=True)
-        lost = {
-            keys.group_channel(lab).encode()
-            for lab, holder in holders
-            if holder and holder.split(b"-")[-2] == str(victim.pid).encode()
-        }
+        lost = {keys.group_channel(lab).encode() for lab, host in holders if host == name.encode()}
+        assert lost, "the host has no labs to lose"
         victim.kill()
         victim.wait()
         ears = client.pubsub(ignore_subscribe_messages=True)
@@ -228,8 +241,7 @@ def measure_full_recovery(row: Callable[..., Row]) -> list[Row]:
                 lost.discard(message["channel"])
         took = time.perf_counter() - begun
         ears.close()
-    name = f"Worker killed: all {LABS_TO_LOSE} labs resume"
-    return [row(name, took, "s", 8.0)]
+    return [row(f"Worker killed: all {LABS_TO_LOSE} labs resume", took, "s", 8.0)]
 
 
 def download(url: str, visit: Callable[..., Any] = urllib.request.urlopen) -> tuple[int, bytes]:
