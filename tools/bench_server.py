@@ -110,20 +110,19 @@ def _run_beside(house: Any, count: int) -> None:
     time.sleep(WATCHED_FOR_S)
 
 
-def _start_hosts(house: Any, count: int) -> dict[str, Any]:
-    """Start hosts until this many are running, and return each one's process by its name."""
-    from clusterlab.runtime import keys
-    from tests.clusterlab.running import wait_until
+def _start_hosts(house: Any, count: int) -> None:
+    """Start hosts until this many can take labs."""
+    from tests.clusterlab.faults import until_it_takes_labs
 
     while len(house.workers) < count:
         house.start_worker()
+    for each in house.workers:
+        until_it_takes_labs(each)
 
-    def find_hosts() -> dict[str, Any]:
-        names = map(bytes.decode, keys.connection().zrange(keys.HOSTS, 0, -1))
-        return {name: each for name in names for each in house.workers if f"-{each.pid}-" in name}
 
-    wait_until(lambda: len(find_hosts()) == count)
-    return find_hosts()
+def _process_of(house: Any, host: bytes) -> Any:
+    """Return the worker that runs a host. A host's name has its process ID."""
+    return next(each for each in house.workers if each.pid == int(host.split(b"-")[-2]))
 
 
 def measure_takeover(row: Callable[..., Row]) -> list[Row]:
@@ -133,11 +132,11 @@ def measure_takeover(row: Callable[..., Row]) -> list[Row]:
     figures = []
     with run_server(workers=2) as house:
         for _ in range(3):
-            hosts = _start_hosts(house, 2)
+            _start_hosts(house, 2)
             viewer = house.open_lab()
             viewer.until(lambda message: message["t"] == "snapshot")
             viewer.ask({"do": "power-off", "node": "worker-3"})
-            victim = hosts[keys.connection().get(keys.lease(viewer.lab)).decode()]
+            victim = _process_of(house, keys.connection().get(keys.lease(viewer.lab)))
             epoch = viewer.epoch
             begun = time.perf_counter()
             victim.kill()
@@ -218,7 +217,7 @@ def measure_full_recovery(row: Callable[..., Row]) -> list[Row]:
 
     client = keys.connection()
     with run_server(workers=2) as house:
-        name, victim = _start_hosts(house, 2).popitem()
+        _start_hosts(house, 2)
         labs = house.open_many(LABS_TO_LOSE)
         deadline = time.perf_counter() + 50
         while any(holder is None for holder in client.mget(map(keys.lease, labs))):
@@ -227,8 +226,13 @@ def measure_full_recovery(row: Callable[..., Row]) -> list[Row]:
         # Opening a lab counts as looking at it for a while; here ten are looked at.
         client.delete(*map(keys.watched, labs[10:]))
         time.sleep(WATCHED_FOR_S)
+        victim = house.workers[0]
         holders = zip(labs, client.mget(map(keys.lease, labs)), strict=True)
-        lost = {keys.group_channel(lab).encode() for lab, host in holders if host == name.encode()}
+        lost = {
+            keys.group_channel(lab).encode()
+            for lab, host in holders
+            if host and _process_of(house, host) is victim
+        }
         assert lost, "the host has no labs to lose"
         victim.kill()
         victim.wait()
