@@ -10,7 +10,7 @@ import pytest
 from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
 
-from tests.frame_stack import reserve_frame_stack
+from tests.support.frame_stack import reserve_frame_stack
 
 settings.register_profile(
     "seeded",

@@ -17,8 +17,8 @@ from collections import defaultdict
 from pathlib import Path
 
 from tests import bootstrap
-from tests.clusterlab.faults import DAYS, database
-from tests.clusterlab.running import PATIENCE_S, House, Viewer
+from tests.support.server.faults import DAYS, database
+from tests.support.server.running import PATIENCE_S, House, Viewer
 
 # Sockets break all the time here, and say so at length.
 logging.getLogger("websockets").setLevel(logging.CRITICAL)

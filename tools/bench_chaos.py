@@ -25,7 +25,7 @@ class Student:
     """A person with an open lab, who makes the same requests as the Chaos test view."""
 
     def __init__(self, house: Any, **lab_options: str) -> None:
-        from tests.clusterlab.running import Viewer, Visitor
+        from tests.support.server.running import Viewer, Visitor
 
         self.visitor = Visitor(house.url(""))
         lab, secret = self.visitor.open_lab(**lab_options)
@@ -79,7 +79,7 @@ class Learner:
     """A person in a lesson's challenge."""
 
     def __init__(self, house: Any) -> None:
-        from tests.clusterlab.running import Visitor
+        from tests.support.server.running import Visitor
 
         self.visitor, self.at = Visitor(house.url("")), ""
         self.visitor.post(f"{LESSON}/start", challenge="1")

@@ -12,7 +12,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from tests.clusterlab.class_clients import (
+from tests.support.server.class_clients import (
     SHEET,
     ClassScreen,
     Instructor,
@@ -21,8 +21,8 @@ from tests.clusterlab.class_clients import (
     back_after_kills,
     on_their_own,
 )
-from tests.clusterlab.postgres import a_database
-from tests.clusterlab.running import Site
+from tests.support.server.postgres import a_database
+from tests.support.server.running import Site
 from tools.bench_server import cpu_seconds, percentile, run_server
 
 PEOPLE = 200

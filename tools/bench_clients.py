@@ -52,8 +52,8 @@ def measure_reads(row: Callable[..., Row]) -> Iterator[Row]:
 def measure_kubectl(row: Callable[..., Row]) -> Iterator[Row]:
     """Time kubectl against a lab and, if KUBERNETES_BIN is set, against a real API server with the same pods."""
     from tests.clients.computer import Computer
-    from tests.clusterlab.running import Visitor
     from tests.real import plane
+    from tests.support.server.running import Visitor
 
     with (
         run_server() as house,
@@ -130,7 +130,7 @@ def measure_runaway(row: Callable[..., Row]) -> Iterator[Row]:
 
 
 def _server(house: Any, page: Any) -> str:
-    from tests.clusterlab.running import Visitor
+    from tests.support.server.running import Visitor
 
     kubeconfig = Visitor(house.url("")).kubeconfig(page.lab, page.secret)
     return str(yaml.safe_load(kubeconfig)["clusters"][0]["cluster"]["server"])

@@ -33,7 +33,7 @@ class Learner:
     """A person who takes an exam, with the same requests as the pages."""
 
     def __init__(self, house: Any) -> None:
-        from tests.clusterlab.running import Visitor
+        from tests.support.server.running import Visitor
 
         self.house, self.visitor = house, Visitor(house.url(""))
         self.task_url: str = self.visitor.post("/tasks/start", mode="exam").geturl()
@@ -41,7 +41,7 @@ class Learner:
 
     def solve(self, lines: list[str]) -> None:
         """Wait for the task's lab, and type a solution into it."""
-        from tests.clusterlab.running import Viewer
+        from tests.support.server.running import Viewer
 
         deadline = time.monotonic() + PATIENCE_S
         while not (lab := json.loads(self._get(f"{self.task_url}/state"))["lab"]):
@@ -118,7 +118,7 @@ def click_until_done(
 def start_background_workers(house: Any, returned: str = "tasks") -> int:
     """Start the workers that `manage.py up` adds to the hosts, and return the process ID of one of them."""
     from clusterlab.runtime.site.workers import CELERY, background_workers, count_cores
-    from tests.clusterlab.running import start
+    from tests.support.server.running import start
 
     ids = {}
     for name, (argv, niceness) in background_workers(count_cores(), "").items():

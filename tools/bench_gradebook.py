@@ -22,7 +22,7 @@ def fill_course(size: int) -> dict[str, str]:
     from clusterlab.content.lessons.registry import course_lessons
     from clusterlab.content.tasks.registry import all_tasks
     from clusterlab.courses import dates, models
-    from tests.clusterlab.courses.school import assign, new_course, staff_client
+    from tests.support.server.courses import assign, new_course, staff_client
 
     dice, course, now = random.Random(size), new_course(), dates.now()
     lessons, tasks = list(course_lessons().values()), list(all_tasks().values())

@@ -27,7 +27,7 @@ def run_site() -> Iterator[Callable[[str], Any]]:
     """Run the site and a browser. Yield a function that returns a new visitor with a locale."""
     from tests.browser.conftest import CHROMIUM_FLAGS
     from tests.browser.visitor import Visitor
-    from tests.clusterlab.running import Site
+    from tests.support.server.running import Site
 
     with tempfile.TemporaryDirectory() as folder, sync_playwright() as playwright:
         binary = headless_shell() or find_chromium()

@@ -41,7 +41,7 @@ logging.getLogger("websockets").setLevel(logging.CRITICAL)
 def run_server(workers: int = 1, **settings: str) -> Iterator[Any]:
     """Run a server and its workers for the duration of a measurement."""
     from tests import bootstrap
-    from tests.clusterlab.running import House
+    from tests.support.server.running import House
 
     folder = Path(tempfile.mkdtemp(prefix="clusterlab-bench-"))
     house = House(folder, os.environ["REDIS_URL"])
@@ -112,7 +112,7 @@ def _run_beside(house: Any, count: int) -> None:
 
 def _start_hosts(house: Any, count: int) -> None:
     """Start hosts until this many can take labs."""
-    from tests.clusterlab.faults import until_it_takes_labs
+    from tests.support.server.faults import until_it_takes_labs
 
     while len(house.workers) < count:
         house.start_worker()

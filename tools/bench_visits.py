@@ -65,7 +65,7 @@ class Visitor:
 
     def open_lab(self) -> None:
         """Press the button, load the lab's page with all its files, and wait for the picture."""
-        from tests.clusterlab.running import Viewer
+        from tests.support.server.running import Viewer
 
         kind = "application/x-www-form-urlencoded"
         headers = {"Cookie": self.cookie, "Content-Type": kind}
@@ -101,7 +101,7 @@ def measure_simultaneous_opens(row: Callable[..., Row]) -> list[Row]:
 
 def measure_cold_opens(row: Callable[..., Row]) -> list[Row]:
     """Measure from the moment that a new site prints its address, so the home page counts too."""
-    from tests.clusterlab.running import Site
+    from tests.support.server.running import Site
 
     with tempfile.TemporaryDirectory(prefix="clusterlab-bench-") as folder:
         site = Site(Path(folder))

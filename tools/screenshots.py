@@ -13,7 +13,7 @@ from pathlib import Path
 from PIL import Image
 from playwright.sync_api import Browser, Page, expect, sync_playwright
 
-from tests.clusterlab.running import PATIENCE_S, Site, free_port
+from tests.support.server.running import PATIENCE_S, Site, free_port
 from tools.machine import find_chromium
 
 IMAGES = Path(__file__).resolve().parents[1] / "docs" / "images"

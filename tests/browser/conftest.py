@@ -11,8 +11,8 @@ from playwright.sync_api import Browser, expect, sync_playwright
 from clusterlab.runtime import keys
 from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import Visit, Visitor
-from tests.clusterlab.migrated_database import FILE_NAME, copy_migrated_database
-from tests.clusterlab.running import TEST_SETTINGS, Site
+from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
+from tests.support.server.running import TEST_SETTINGS, Site
 from tools.machine import find_chromium, headless_shell
 
 CHROMIUM_FLAGS = [

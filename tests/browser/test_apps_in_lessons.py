@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from tests.browser.learner import Learner
 from tests.browser.test_classroom import Classroom
 from tests.browser.visitor import PHONE, Visit
-from tests.clusterlab.running import Site
+from tests.support.server.running import Site
 
 SCALE = "kubectl scale deployment cart --replicas=3"
 SMALLEST_TEXT_PX = """apps => Math.min(...[...apps.querySelectorAll("*")]

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.browser.visitor import PHONE, Visit, Visitor
-from tests.simulation.projection.problem_cases import CASES, deployment, manifest
+from tests.support.engine.problem_cases import CASES, deployment, manifest
 
 BROKEN_LINKS = {
     "selector": "[data-link=pods] [data-wire=broken]",

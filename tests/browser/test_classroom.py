@@ -11,7 +11,7 @@ from playwright.sync_api import Page, Route, expect
 from clusterlab.accounts.visitors import HANGUL_TO_LATIN
 from tests.browser.test_challenge import prepare_payments
 from tests.browser.visitor import Visit, Visitor
-from tests.clusterlab.running import Site
+from tests.support.server.running import Site
 
 HANGUL = {latin: hangul for hangul, latin in HANGUL_TO_LATIN.items()}
 

@@ -8,7 +8,7 @@ from playwright.sync_api import Browser, expect
 
 from tests.browser.learner import Learner
 from tests.browser.visitor import Visitor, replace_text
-from tests.clusterlab.running import NO_BACKGROUND_WORKERS, TEST_SETTINGS, Site
+from tests.support.server.running import NO_BACKGROUND_WORKERS, TEST_SETTINGS, Site
 
 STEPS = """minutes: 3
 steps:

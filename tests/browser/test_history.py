@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.test_tooltips import check_terms_in_sentences_are_marked_and_explained
 from tests.browser.visitor import ALL_PANELS, Visit, Visitor
-from tests.clusterlab.running import Site
+from tests.support.server.running import Site
 
 INKED = """() => {
   const canvas = document.querySelector("#charts canvas");

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 
 from tests.browser.learner import Learner
 from tests.browser.visitor import PHONE, WATCH_FOR_TEXT, Visit
-from tests.clusterlab.running import Site
+from tests.support.server.running import Site
 
 
 def find_the_weak_spot(learner: Learner) -> None:

@@ -7,7 +7,7 @@ from playwright.sync_api import Browser, expect
 
 from clusterlab.lessons.management.commands.lesson import STARTER
 from tests.browser.limits import WAIT_MAX_S
-from tests.clusterlab.running import NO_BACKGROUND_WORKERS, TEST_SETTINGS, Site
+from tests.support.server.running import NO_BACKGROUND_WORKERS, TEST_SETTINGS, Site
 
 PRODUCTION_SETTINGS = {
     "ALLOWED_HOSTS": "lab.school.example",

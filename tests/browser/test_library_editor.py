@@ -5,7 +5,7 @@ import re
 from playwright.sync_api import Page, expect
 
 from tests.browser.visitor import Visit
-from tests.clusterlab.running import Site
+from tests.support.server.running import Site
 
 
 def sign_in(page: Page) -> None:

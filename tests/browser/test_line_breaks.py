@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import Browser
 
-from tests.clusterlab.running import ROOT
+from tests.support.server.running import ROOT
 
 COUNTS = ["6개", "0.6코어", "1,200건", '<b class="num value">5</b>분', "<code>6</code>개"]
 

@@ -11,9 +11,9 @@ from playwright.sync_api import Browser, Page, expect
 from tests.browser.conftest import CHROMIUM_FLAGS
 from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import Visitor
-from tests.clusterlab.running import TEST_SETTINGS, Site, wait_until
 from tests.lms.process import BROWSER_FLAGS, Lms, lms_and_site, setup_path
 from tests.lms.tls import OTHER_HOST
+from tests.support.server.running import TEST_SETTINGS, Site, wait_until
 from tools.machine import find_chromium, find_lms_python
 
 CREATE_LAB = """async () => {

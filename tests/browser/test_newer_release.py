@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 from simulation.lab.genesis import ENGINE
 from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import Visit
-from tests.clusterlab.running import Site
+from tests.support.server.running import Site
 
 
 def stored_by_a_later_release(site: Site, address: str) -> str:

@@ -8,7 +8,7 @@ import pytest
 from tests.browser.conftest import unload_labs
 from tests.browser.limits import WAIT_MAX_S
 from tests.browser.webdriver import ENTER, Driver, launch
-from tests.clusterlab.running import Site
+from tests.support.server.running import Site
 from tools.machine import find_firefox, find_webkit
 
 FINDERS = {"firefox": find_firefox, "webkit": find_webkit}

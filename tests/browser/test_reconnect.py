@@ -8,7 +8,7 @@ from playwright.sync_api import Browser, expect
 
 from tests.browser.conftest import CHROMIUM_FLAGS
 from tests.browser.visitor import Visit, Visitor
-from tests.clusterlab.running import Site
+from tests.support.server.running import Site
 from tools.machine import find_chromium
 
 GONE = {"en": "This lab no longer exists", "ko": "삭제됐거나 없는 실험실이에요"}

@@ -9,7 +9,7 @@ from tests.browser.course_player import CoursePlayer
 from tests.browser.limits import WAIT_MAX_S
 from tests.browser.test_term import LESSON, assign, follow, import_roster, press, sign_in
 from tests.browser.visitor import PHONE, Visit
-from tests.clusterlab.running import Site
+from tests.support.server.running import Site
 
 
 def update_latest(site: Site, table: str, changes: str) -> None:

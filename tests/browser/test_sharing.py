@@ -12,7 +12,7 @@ from websockets.sync.client import connect
 from clusterlab.labs import limits
 from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import ALL_PANELS, Visit, Visitor
-from tests.clusterlab.running import Site
+from tests.support.server.running import Site
 
 
 def check_a_view_only_link_follows_the_lab_and_cannot_change_it(

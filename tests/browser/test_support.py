@@ -3,7 +3,7 @@
 from playwright.sync_api import expect
 
 from tests.browser.visitor import Visit
-from tests.clusterlab.running import Site
+from tests.support.server.running import Site
 
 
 def test_only_a_browser_without_import_maps_is_told_to_update(visit: Visit, site: Site) -> None:

@@ -15,7 +15,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import ConsoleMessage, Locator, Page, expect
 
 from tests.browser.limits import WAIT_MAX_S
-from tests.clusterlab.running import Site
+from tests.support.server.running import Site
 
 POLL_MS = 50
 PASSWORD = "a long enough one"

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from tests.browser.limits import WAIT_MAX_S
-from tests.clusterlab.running import free_port
+from tests.support.server.running import free_port
 
 ENTER = "\ue007"
 FIREFOX_PREFERENCES = {

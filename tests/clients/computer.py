@@ -10,7 +10,7 @@ from pathlib import Path
 import yaml
 
 from clusterlab.runtime.site.supervisor import die_with_parent
-from tests.clusterlab.running import PATIENCE_S, wait_until
+from tests.support.server.running import PATIENCE_S, wait_until
 from tools.machine import find_clients
 
 WAIT = f"--timeout={PATIENCE_S - 20:.0f}s"

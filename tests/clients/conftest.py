@@ -7,7 +7,7 @@ import pytest
 
 from tests.clients.computer import Computer
 from tests.clusterlab.conftest import house, shared_house  # noqa: F401 (fixtures)
-from tests.clusterlab.running import House, Viewer, Visitor
+from tests.support.server.running import House, Viewer, Visitor
 from tools.machine import find_clients
 
 

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from tests.clients.computer import WAIT, Computer
-from tests.clusterlab.running import Viewer, Visitor
+from tests.support.server.running import Viewer, Visitor
 
 pytestmark = pytest.mark.slow
 APP = """

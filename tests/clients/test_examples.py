@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from tests.clients.computer import WAIT, Computer
-from tests.clusterlab.running import Viewer
+from tests.support.server.running import Viewer
 
 EXAMPLES = Path(__file__).parents[2] / "examples"
 

@@ -14,11 +14,11 @@ from django.utils import translation
 import clusterlab.clock
 from clusterlab.classroom import limits as class_limits
 from clusterlab.runtime import keys, limits
-from tests.clusterlab.fake_clock import FakeClock
-from tests.clusterlab.migrated_database import FILE_NAME, copy_migrated_database
-from tests.clusterlab.running import House, house_for_tests
-from tests.clusterlab.sockets import stop_other_tasks
-from tests.clusterlab.transaction_guard import watch_transactions
+from tests.support.server.fake_clock import FakeClock
+from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
+from tests.support.server.running import House, house_for_tests
+from tests.support.server.sockets import stop_other_tasks
+from tests.support.server.transaction_guard import watch_transactions
 
 MINUTE_S = 60
 

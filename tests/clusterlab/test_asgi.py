@@ -14,8 +14,8 @@ from clusterlab.asgi import application
 from clusterlab.labs import limits
 from clusterlab.labs.http_handler import PooledHandler
 from clusterlab.labs.threads import serialize_writes
-from tests.clusterlab.running import PATIENCE_S
-from tests.clusterlab.sockets import Socket
+from tests.support.server.running import PATIENCE_S
+from tests.support.server.sockets import Socket
 
 
 @pytest.mark.parametrize("path", ["/", "/ws/lab/", "/ws/elsewhere/a"])

@@ -13,8 +13,8 @@ from pathlib import Path
 import pytest
 
 from clusterlab.runtime.site.supervisor import die_with_parent
-from tests.clusterlab.authoring.author import FILES
-from tests.clusterlab.running import (
+from tests.support.server.author import FILES
+from tests.support.server.running import (
     NO_BACKGROUND_WORKERS,
     PATIENCE_S,
     ROOT,
@@ -23,7 +23,7 @@ from tests.clusterlab.running import (
     Viewer,
     Visitor,
 )
-from tests.clusterlab.update_guide import commands
+from tests.support.server.update_guide import commands
 
 LESSON = "lessons/07-a-node-dies"
 """One is enough, and each new release parses all of its lessons again."""

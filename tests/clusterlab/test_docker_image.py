@@ -18,8 +18,8 @@ from clusterlab.runtime.host import tasks
 from clusterlab.runtime.labs import lookback
 from clusterlab.runtime.management.commands import up
 from clusterlab.runtime.site.web import daphne_argv
-from tests.clusterlab.compose_file import Composed
-from tests.clusterlab.running import ROOT
+from tests.support.server.compose_file import Composed
+from tests.support.server.running import ROOT
 
 STEPS = [
     line.removeprefix("RUN ")

@@ -13,8 +13,8 @@ from clusterlab.runtime import keys
 from clusterlab.runtime.messaging import publisher
 from clusterlab.runtime.messaging.mailbox import Message, post
 from tests import bootstrap
-from tests.clusterlab.faults import frozen, until_it_takes_labs
-from tests.clusterlab.running import PATIENCE_S, ROOT, House, Viewer, wait_until
+from tests.support.server.faults import frozen, until_it_takes_labs
+from tests.support.server.running import PATIENCE_S, ROOT, House, Viewer, wait_until
 
 pytestmark = pytest.mark.slow
 

@@ -6,8 +6,8 @@ import yaml
 
 from simulation.chaos.command import try_manifests
 from simulation.chaos.report import KINDS
-from tests.clusterlab.compose_file import Composed
-from tests.clusterlab.running import ROOT
+from tests.support.server.compose_file import Composed
+from tests.support.server.running import ROOT
 
 FOLDER = ROOT / "deploy" / "kubernetes"
 

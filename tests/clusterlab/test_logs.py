@@ -12,8 +12,8 @@ from django.test import Client
 from clusterlab.accounts.administration import reset_path
 from clusterlab.courses import dates
 from clusterlab.logs import redact
-from tests.clusterlab.courses.school import enroll, new_course
-from tests.clusterlab.running import ROOT
+from tests.support.server.courses import enroll, new_course
+from tests.support.server.running import ROOT
 
 SECRET = "q3Zk-Vb8_xT1mWc7LrA0yHe5"
 

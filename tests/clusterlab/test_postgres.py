@@ -15,7 +15,7 @@ import pytest
 
 from clusterlab.runtime import keys
 from clusterlab.runtime.site.supervisor import die_with_parent
-from tests.clusterlab.class_clients import (
+from tests.support.server.class_clients import (
     SHEET,
     TASK,
     ClassScreen,
@@ -24,10 +24,10 @@ from tests.clusterlab.class_clients import (
     Learner,
     on_their_own,
 )
-from tests.clusterlab.compose_file import Composed
-from tests.clusterlab.faults import until_it_takes_labs
-from tests.clusterlab.postgres import a_database
-from tests.clusterlab.running import (
+from tests.support.server.compose_file import Composed
+from tests.support.server.faults import until_it_takes_labs
+from tests.support.server.postgres import a_database
+from tests.support.server.running import (
     QUIET,
     ROOT,
     TEST_SETTINGS,
@@ -36,7 +36,7 @@ from tests.clusterlab.running import (
     house_for_tests,
     wait_until,
 )
-from tests.clusterlab.update_guide import commands
+from tests.support.server.update_guide import commands
 from tools.machine import find_postgres
 
 EVERY_PROCESS_DIES = "test_end_to_end.py::test_a_lab_survives_the_death_of_every_process"

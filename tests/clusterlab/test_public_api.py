@@ -23,7 +23,7 @@ from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
 from simulation.scenarios import catalogue
 from simulation.scenarios.script import parse_script
-from tests.clusterlab.running import ROOT
+from tests.support.server.running import ROOT
 
 COMMANDS: tuple[dict[str, Any], ...] = (
     {"do": "kubectl", "argv": ["kubectl", "get", "pods"], "files": {"a.yaml": "a: b"}},

@@ -11,8 +11,8 @@ import pytest
 from django.http.request import validate_host
 
 from clusterlab import addresses, settings
-from tests.clusterlab.fake_clock import FakeClock
-from tests.clusterlab.running import ROOT
+from tests.support.server.fake_clock import FakeClock
+from tests.support.server.running import ROOT
 
 
 def read_settings(**environ: str) -> dict[str, Any]:

@@ -12,7 +12,7 @@ from clusterlab.runtime.labs import forks
 from clusterlab.runtime.models import Lab
 from clusterlab.trace import limits
 from tests.clusterlab.chaos.test_hosted import SECOND_REPLICA, Owner
-from tests.clusterlab.practice.candidate import Candidate, run_jobs
+from tests.support.server.candidate import Candidate, run_jobs
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -12,8 +12,8 @@ from clusterlab.runtime.labs.lifecycle import open_lab
 from clusterlab.runtime.storage import archive
 from clusterlab.transactions import restartable, unlocked
 from simulation.formats import scenario_yaml
-from tests.clusterlab.learner import Learner
-from tests.clusterlab.practice.candidate import Candidate
+from tests.support.server.candidate import Candidate
+from tests.support.server.learner import Learner
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.clusterlab.running import PATIENCE_S, ROOT, Visitor, free_port
+from tests.support.server.running import PATIENCE_S, ROOT, Visitor, free_port
 from tests.tools.test_docs import PAGES
 from tools.version import version
 

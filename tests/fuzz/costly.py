@@ -22,7 +22,7 @@ from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.scenarios.catalogue import content_of
 from tests.fuzz import costly_manifests
-from tests.simulation.kubectl.terminals import a_lab
+from tests.support.engine.terminals import a_lab
 
 CPU_S_MAX = 5.0
 MEMORY_MB_MAX = 100

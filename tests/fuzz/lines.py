@@ -20,7 +20,7 @@ from simulation.kubectl.cmd import read_verbs, session_verbs
 from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
 from simulation.scenarios import examples
-from tests.simulation.kubectl.terminals import a_lab
+from tests.support.engine.terminals import a_lab
 
 INTERNAL = "(InternalError): an error on the server ("
 VERBS = sorted({*read_verbs.READ_HANDLERS, *session_verbs.PLANNERS})

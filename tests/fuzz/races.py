@@ -15,7 +15,7 @@ from simulation.scenarios.catalogue import content_of
 from simulation.scenarios.player import CREATED_AT
 from tests.fuzz import custom_kinds
 from tests.fuzz.ownership import USER_DOMAIN, UserWrites, assert_no_garbage
-from tests.simulation.kubectl.terminals import open_lab, typed
+from tests.support.engine.terminals import open_lab, typed
 
 ROUNDS = 5
 EDITS = 16

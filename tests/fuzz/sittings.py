@@ -33,7 +33,7 @@ from simulation.projection.topics import TOPICS
 from simulation.scenarios.examples import attach_examples
 from tests.fuzz import fields
 from tests.fuzz.lines import INTERNAL
-from tests.simulation.kubectl.terminals import a_lab
+from tests.support.engine.terminals import a_lab
 
 LINES = 25
 WAITS = (0, 300, 2 * SECOND, 20 * SECOND, 2 * MINUTE, 11 * MINUTE)

@@ -4,9 +4,9 @@ from collections import Counter
 
 import pytest
 
-from tests.cases import soak_after
 from tests.fuzz import labs, races, swarm
 from tests.fuzz.rules import RULES
+from tests.support.cases import soak_after
 
 RAFT_SEEDS = 200
 LAB_SEEDS = soak_after(3, range(10))

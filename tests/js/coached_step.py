@@ -19,7 +19,7 @@ from simulation.kernel.units import SECOND
 from simulation.lab import commands
 from simulation.lab.commands.files import file_version
 from simulation.scenarios.runner import Runner, Snapshot
-from tests.js.coaching import Call, read_tables, type_line
+from tests.support.coaching import Call, read_tables, type_line
 
 CHALLENGE = "challenge"
 Message = dict[str, Any]

@@ -14,7 +14,7 @@ from simulation.lab.lab import Lab
 from simulation.scenarios import catalogue
 from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.runner import first_snapshot
-from tests.js.coaching import Call, read_tables, start_coach, type_line
+from tests.support.coaching import Call, read_tables, start_coach, type_line
 
 SHOP = catalogue.with_control_plane(catalogue.content_of("default"), 1)
 SERVERS = """title: Two servers

@@ -6,7 +6,7 @@ from typing import NamedTuple
 import pytest
 
 from tests.js.coached_step import CHALLENGE, CoachedStep
-from tests.js.coaching import Call, read_tables, start_coach
+from tests.support.coaching import Call, read_tables, start_coach
 
 
 class Press(NamedTuple):

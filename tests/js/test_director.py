@@ -14,7 +14,7 @@ from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
 from simulation.scenarios.catalogue import DEFAULT, content_of
-from tests.js.coaching import FOLDER
+from tests.support.coaching import FOLDER
 from tools.vendor import find_node
 
 Json = dict[str, Any]

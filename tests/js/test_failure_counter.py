@@ -13,7 +13,7 @@ from clusterlab.runtime.host.watches import WatchTracker
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.projection.frame import FrameFolder
 from tests.js.coached_step import find_lesson
-from tests.js.coaching import FOLDER
+from tests.support.coaching import FOLDER
 from tools.vendor import find_node
 
 ROLL_OUT = "kubectl rollout restart deployment booking"

@@ -8,7 +8,7 @@ from clusterlab.content.challenges.loader import load_challenge
 from clusterlab.content.lessons.controls import controls_at
 from simulation.lab.queries import answer
 from tests.js.coached_step import CHALLENGE, CoachedStep, find_lesson
-from tests.js.coaching import Call, read_tables, start_coach
+from tests.support.coaching import Call, read_tables, start_coach
 
 
 @pytest.fixture(scope="module")

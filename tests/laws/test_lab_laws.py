@@ -19,7 +19,7 @@ from simulation.scenarios.player import Player, genesis_of
 from simulation.scenarios.script import parse_script
 from simulation.terminal import pipelines
 from tests.fuzz import custom_kinds
-from tests.scenarios.playing import HERE
+from tests.support.engine.scripts import SCENARIOS
 
 MACHINES = ["cp-1", "cp-2", "cp-3", "worker-1", "worker-2", "worker-3", "worker-4"]
 ACTS = st.one_of(
@@ -268,7 +268,7 @@ def test_hash_seeds_do_not_matter() -> None:
 
 
 def test_a_restarted_controller_manager_acts_the_same_in_a_new_lab_and_in_its_copy():
-    script = parse_script((HERE / "control-plane-of-3.txt").read_text(encoding="utf-8"))
+    script = parse_script((SCENARIOS / "control-plane-of-3.txt").read_text(encoding="utf-8"))
     new = Lab.create(genesis_of(script))
     copy = Lab.thaw(new.genesis, new.freeze())
 

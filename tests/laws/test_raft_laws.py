@@ -16,8 +16,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from simulation.kube.etcd.state import RaftGroupState
-from tests.simulation.kube.worlds import SmallWorld
-from tests.simulation.raft.judge import Judge
+from tests.support.engine.raft_judge import Judge
+from tests.support.engine.raft_worlds import SmallWorld
 
 Step = tuple[str, int, int, int]
 

@@ -11,9 +11,9 @@ from typing import Any
 import requests
 
 from clusterlab.runtime.site.supervisor import die_with_parent
-from tests.clusterlab.running import PATIENCE_S, ROOT, Site, free_port, wait_until
 from tests.lms.school import COURSES
 from tests.lms.tls import LMS_HOST, OTHER_HOST, TOOL_HOST, Certificates, https_proxy
+from tests.support.server.running import PATIENCE_S, ROOT, Site, free_port, wait_until
 from tools.machine import find_lms_python
 
 BROWSER_FLAGS = [

@@ -8,9 +8,9 @@ from pathlib import Path
 
 from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.registry import course_lessons
-from tests.js.coaching import Call, start_coach
 from tests.mistakes.judging import Verdict, judge, named_share
 from tests.mistakes.playing import Outcome, play_lesson
+from tests.support.coaching import Call, start_coach
 
 
 def load_or_play(lesson: Lesson, call: Call, folder: Path | None, replays: bool) -> list[Outcome]:

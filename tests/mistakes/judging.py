@@ -11,8 +11,8 @@ import yaml
 from clusterlab.content.lessons.checks import VALUE
 from clusterlab.content.lessons.registry import course_lessons
 from clusterlab.lessons.pages.lesson_page import serialize_lesson
-from tests.js.coaching import Call
 from tests.mistakes.playing import Outcome
+from tests.support.coaching import Call
 
 VALID = yaml.safe_load(Path(__file__).with_name("passes.yaml").read_text())["valid"]
 

@@ -23,8 +23,8 @@ from simulation.lab.lab import RefusedCommand
 from simulation.lab.workloads import list_workloads
 from simulation.scenarios.runner import Runner
 from simulation.scenarios.script import parse_script
-from tests.js.coaching import Call, read_tables, type_line
 from tests.mistakes.generator import Draft, Mistake, generate_mistakes
+from tests.support.coaching import Call, read_tables, type_line
 
 READS_ERROR_AFTER = 3 * SECOND
 READS_FEEDBACK_AFTER = 30 * SECOND

@@ -4,9 +4,9 @@ import random
 
 from clusterlab.content.lessons.checks import LessonChecks
 from simulation.scenarios.runner import Runner
-from tests.js.coaching import Call
 from tests.mistakes.judging import judge
 from tests.mistakes.playing import step_players
+from tests.support.coaching import Call
 
 SAMPLE_SIZE = 5
 KNOWN_MISSES = {

@@ -3,9 +3,9 @@
 import pytest
 
 from clusterlab.content.lessons.registry import course_lessons
-from tests.js.coaching import start_coach
 from tests.mistakes.judging import VALID, judge, named_share
 from tests.mistakes.playing import play_lesson
+from tests.support.coaching import start_coach
 
 NAMED_SHARE_MIN = 0.9
 

@@ -15,7 +15,7 @@ from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import rsa
 
 from clusterlab.runtime.site.supervisor import die_with_parent
-from tests.clusterlab.running import free_port
+from tests.support.server.running import free_port
 
 PROGRAMS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl")
 TOKEN = "learner"

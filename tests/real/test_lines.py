@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from tests.real.plane import Answer, ControlPlane, programs
-from tests.simulation.kubectl.terminals import Typed, a_lab, typed
+from tests.support.engine.terminals import Typed, a_lab, typed
 
 EVENED = (
     (r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "UID"),

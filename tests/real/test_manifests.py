@@ -5,9 +5,9 @@ from collections import Counter
 
 import pytest
 
-from tests.clusterlab.running import wait_until
 from tests.clusterlab.test_kubernetes_manifests import FOLDER
 from tests.real.plane import ControlPlane, programs
+from tests.support.server.running import wait_until
 
 pytestmark = pytest.mark.slow
 PODS = {"web": 2, "host": 2, "heavy": 2} | dict.fromkeys(

@@ -9,7 +9,7 @@ from simulation.kube.kubelet import component_logs
 from simulation.kube.rules.corefile import DEFAULT_COREFILE
 from simulation.lab.lab import Lab
 from simulation.terminal.terminal import run_read_only
-from tests.scenarios.playing import Console
+from tests.support.engine.scripts import Console
 
 INGRESS = "kubectl logs -n ingress-nginx -l app.kubernetes.io/name=ingress-nginx --tail=-1"
 SYSTEM = "kubectl logs -n kube-system --tail=-1"

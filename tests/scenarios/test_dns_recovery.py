@@ -2,7 +2,7 @@
 
 from simulation.scenarios.player import genesis_of
 from simulation.scenarios.script import parse_script
-from tests.scenarios.playing import Console, open_lab
+from tests.support.engine.scripts import Console, open_lab
 
 
 def test_pods_become_ready_again_after_intermittent_dns_failures() -> None:

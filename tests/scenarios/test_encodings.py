@@ -10,7 +10,7 @@ from simulation.scenarios.encodings import UnsupportedEncoding, decode_text
 from simulation.scenarios.files import read_relative_files
 from simulation.scenarios.player import Player
 from simulation.scenarios.script import ScriptError, parse_script
-from tests.simulation.kubectl.terminals import a_lab
+from tests.support.engine.terminals import a_lab
 
 SAID = "note 노드 하나가 죽으면 → 파드는 어디로 갈까요?\n"
 

@@ -10,7 +10,7 @@ from simulation.lab import commands
 from simulation.scenarios import examples
 from simulation.scenarios.catalogue import FOLDER
 from simulation.scenarios.script import ScriptError
-from tests.scenarios.playing import played, player
+from tests.support.engine.scripts import played, player
 
 EXAMPLES = sorted(
     str(path.relative_to(FOLDER / "examples")) for path in Path(FOLDER / "examples").rglob("*.yaml")

@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.scenarios.playing import HERE, played
+from tests.support.engine.scripts import SCENARIOS, played
 
-SCRIPTS = sorted(HERE.glob("*.txt"))
+SCRIPTS = sorted(SCENARIOS.glob("*.txt"))
 LINES_MAX = 80
 """A trace that fits a screen or two is read; a longer one is waved through."""
 

@@ -8,7 +8,7 @@ import yaml
 from simulation.kernel.units import MINUTE
 from simulation.kube.objects.kinds import KINDS
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 FILE = "kinds.yaml"
 TEXT = (Path(__file__).parent / FILE).read_text()

@@ -10,8 +10,8 @@ from simulation.lab.inspect.network.addresses import list_addresses
 from simulation.lab.inspect.network.path import explain_trace
 from simulation.scenarios.catalogue import content_of
 from simulation.scenarios.player import CREATED_AT
-from tests.scenarios.playing import Console
-from tests.simulation.kubectl.terminals import open_lab
+from tests.support.engine.scripts import Console
+from tests.support.engine.terminals import open_lab
 
 EXPOSE = "kubectl expose deploy web --type=LoadBalancer --port=81 --target-port=8080 --name"
 ROUTE = "203.0.113.100:81/"

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.scenarios.playing import Console
+from tests.support.engine.scripts import Console
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ import pytest
 
 from simulation.scenarios.files import read_relative_files
 from simulation.scenarios.runner import Runner
-from tests.simulation.kubectl.terminals import a_lab
+from tests.support.engine.terminals import a_lab
 
 MANIFEST = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: menu}\n"
 

@@ -12,7 +12,7 @@ import yaml
 
 from simulation.__main__ import main
 from simulation.scenarios.script import ScriptError, parse_script
-from tests.scenarios.playing import played, player
+from tests.support.engine.scripts import played, player
 
 MANIFEST = """
 apiVersion: v1

@@ -1,6 +1,6 @@
 """docs/kinds.md matches the code, and the terminal points out kinds that are only stored."""
 
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 from tools import kinds
 
 KEPT = """

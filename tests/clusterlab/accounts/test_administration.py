@@ -15,7 +15,7 @@ from clusterlab.accounts.models import ApiKey, Person
 from clusterlab.classroom.models import Classroom
 from clusterlab.runtime.labs import lifecycle
 from clusterlab.runtime.models import Link
-from tests.clusterlab.courses.school import enroll, new_course, staff_client
+from tests.support.server.courses import enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 OLD, NEW = "the old passphrase", "the new passphrase"

@@ -26,8 +26,8 @@ from clusterlab.runtime.messaging.api_protocol import Envelope, Reply, request_m
 from clusterlab.runtime.models import Lab, Link
 from simulation.kube.api.rest.messages import ApiRequest
 from simulation.lab.setup.initial_world import OPENS_AT
-from tests.clusterlab.classroom.school import Hall, a_browser
-from tests.clusterlab.learner import Learner
+from tests.support.server.classroom import Hall, a_browser
+from tests.support.server.learner import Learner
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

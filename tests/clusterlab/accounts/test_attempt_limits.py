@@ -14,8 +14,8 @@ from clusterlab.accounts import rate_limits, visitors
 from clusterlab.accounts.models import Person
 from clusterlab.classroom import limits
 from clusterlab.classroom.models import Classroom
-from tests.clusterlab.classroom.school import DEMO, a_browser, an_instructor
-from tests.clusterlab.fake_clock import FakeClock
+from tests.support.server.classroom import DEMO, a_browser, an_instructor
+from tests.support.server.fake_clock import FakeClock
 
 pytestmark = pytest.mark.django_db
 PASSWORD = "a long enough one"

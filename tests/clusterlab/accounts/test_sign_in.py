@@ -14,9 +14,9 @@ from django.test import Client
 
 from clusterlab.accounts import first_account
 from clusterlab.asgi import application
-from tests.clusterlab.classroom.school import a_browser, an_instructor
-from tests.clusterlab.compose_file import Composed
-from tests.clusterlab.running import PATIENCE_S
+from tests.support.server.classroom import a_browser, an_instructor
+from tests.support.server.compose_file import Composed
+from tests.support.server.running import PATIENCE_S
 
 pytestmark = pytest.mark.django_db(transaction=True)
 NEW = "quite another one"

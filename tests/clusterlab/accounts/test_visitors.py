@@ -12,8 +12,8 @@ from clusterlab.content.texts import to_plain_text
 from clusterlab.labs import limits
 from clusterlab.lessons.models import Run
 from clusterlab.runtime.models import Lab, Link
-from tests.clusterlab.classroom.school import a_browser
-from tests.clusterlab.learner import Learner
+from tests.support.server.classroom import a_browser
+from tests.support.server.learner import Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

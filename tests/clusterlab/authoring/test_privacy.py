@@ -8,8 +8,8 @@ from clusterlab.courses.assignments.forms import AssignmentForm
 from clusterlab.courses.lifecycle.creation import copy_course
 from clusterlab.courses.lifecycle.retention import forget_courses
 from clusterlab.courses.models import ASSISTANT, Staff
-from tests.clusterlab.authoring.author import DEFINITION, Author
-from tests.clusterlab.courses.school import assign, enroll
+from tests.support.server.author import DEFINITION, Author
+from tests.support.server.courses import assign, enroll
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -8,7 +8,7 @@ from clusterlab.content.tasks import proof
 from clusterlab.content.tasks.check_text import describe_checks
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.texts import to_plain_text
-from tests.clusterlab.authoring.author import FILES, Author
+from tests.support.server.author import FILES, Author
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -19,7 +19,7 @@ from clusterlab.runtime.models import Lab
 from clusterlab.runtime.storage import archive
 from simulation.chaos import limits as engine_limits
 from simulation.chaos.report import Rules
-from tests.clusterlab.practice.candidate import Candidate, run_jobs
+from tests.support.server.candidate import Candidate, run_jobs
 
 pytestmark = pytest.mark.django_db(transaction=True)
 PAY, NODES = "default/Deployment/pay", Rules(("node",))

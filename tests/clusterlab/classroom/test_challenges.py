@@ -15,9 +15,9 @@ from clusterlab.lessons.runs import challenge
 from clusterlab.runtime import keys
 from clusterlab.runtime.messaging.mailbox import Message, post
 from tests.clusterlab.classroom.members.test_students import results_page, table
-from tests.clusterlab.classroom.school import Hall, a_browser
 from tests.clusterlab.classroom.test_classroom import taught
-from tests.clusterlab.learner import LESSON, Learner
+from tests.support.server.classroom import Hall, a_browser
+from tests.support.server.learner import LESSON, Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SHEET = f"# lesson: {LESSON}\n# edition: v2\ncue\nquote told/rule\ncue\nown your-turn\n"

@@ -17,9 +17,9 @@ from clusterlab.content.texts import to_plain_text
 from clusterlab.lessons.models import Run
 from clusterlab.runtime.messaging.mailbox import Message, post
 from clusterlab.runtime.models import Lab
-from tests.clusterlab.classroom.school import Hall, an_instructor
-from tests.clusterlab.fake_clock import FakeClock
-from tests.clusterlab.running import ROOT
+from tests.support.server.classroom import Hall, an_instructor
+from tests.support.server.fake_clock import FakeClock
+from tests.support.server.running import ROOT
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

@@ -10,9 +10,9 @@ from clusterlab.content.sheets import checker, headers, loader
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import class_control
 from tests.clusterlab.classroom.members.test_students import start_lesson, table
-from tests.clusterlab.classroom.school import Hall
 from tests.clusterlab.classroom.test_classroom import taught
-from tests.clusterlab.learner import LESSON, Learner
+from tests.support.server.classroom import Hall
+from tests.support.server.learner import LESSON, Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 FORMER, CURRENT = f"# lesson: {LESSON}\n", f"# lesson: {LESSON}\n# edition: current\n"

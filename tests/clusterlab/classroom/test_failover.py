@@ -5,8 +5,14 @@ from pathlib import Path
 
 import pytest
 
-from tests.clusterlab.class_clients import SHEET, TASK, Instructor, back_after_kills, on_their_own
-from tests.clusterlab.running import NO_BACKGROUND_WORKERS, TEST_SETTINGS, Site
+from tests.support.server.class_clients import (
+    SHEET,
+    TASK,
+    Instructor,
+    back_after_kills,
+    on_their_own,
+)
+from tests.support.server.running import NO_BACKGROUND_WORKERS, TEST_SETTINGS, Site
 
 LEARNERS = 4
 

@@ -22,9 +22,9 @@ from clusterlab.courses.models import ASSISTANT, Meeting, Staff
 from clusterlab.labs.close_codes import NOT_FOUND
 from clusterlab.runtime.labs.lifecycle import open_lab
 from simulation.kernel.reasons import Refused
-from tests.clusterlab.classroom.school import DEMO, a_browser, an_instructor, heard
-from tests.clusterlab.courses.school import new_course, staff_client
-from tests.clusterlab.sockets import Socket
+from tests.support.server.classroom import DEMO, a_browser, an_instructor, heard
+from tests.support.server.courses import new_course, staff_client
+from tests.support.server.sockets import Socket
 
 pytestmark = pytest.mark.django_db(transaction=True)
 LEARNERS = {"vote", "hand", "ran", "class", "own"}

@@ -10,9 +10,9 @@ from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.labs import lifecycle
 from clusterlab.runtime.messaging import mailbox
 from clusterlab.runtime.models import Lab, Link
-from tests.clusterlab.classroom.school import Hall, a_browser, an_instructor, ids
-from tests.clusterlab.learner import Learner
-from tests.clusterlab.practice.candidate import Candidate
+from tests.support.server.candidate import Candidate
+from tests.support.server.classroom import Hall, a_browser, an_instructor, ids
+from tests.support.server.learner import Learner
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
 

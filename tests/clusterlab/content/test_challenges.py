@@ -17,7 +17,7 @@ from clusterlab.content.tasks.proof import open_task, seeds_for_cases
 from clusterlab.content.tasks.sandbox import open_sandbox
 from simulation.scenarios.runner import Snapshot
 from simulation.scenarios.script import ScriptError
-from tests.clusterlab.lesson_copies import change, copied
+from tests.support.server.lesson_copies import change, copied
 
 pytestmark = pytest.mark.slow
 

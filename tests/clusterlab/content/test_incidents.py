@@ -17,7 +17,7 @@ from clusterlab.content.texts import to_plain_text, walk_texts
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import run_labs
 from simulation.kube.objects.pod import Pod
-from tests.clusterlab.learner import Learner
+from tests.support.server.learner import Learner
 
 KINDS = list(incidents.incident_folders())
 

@@ -7,7 +7,7 @@ import pytest
 from clusterlab.content.challenges import practice
 from clusterlab.content.lessons import registry
 from clusterlab.content.lessons.solution_actions import read_actions
-from tests.clusterlab.lesson_copies import change
+from tests.support.server.lesson_copies import change
 
 JOB = """kind: CronJob
 spec:

@@ -13,7 +13,7 @@ from clusterlab.content.tasks.grader import grade
 from clusterlab.content.tasks.loader import load_task
 from clusterlab.content.tasks.proof import find_mistakes, open_task
 from clusterlab.content.tasks.schema import Result, Tradeoff
-from tests.clusterlab.lesson_copies import change
+from tests.support.server.lesson_copies import change
 
 SALE = COURSE_DIR / "01-container-or-virtual-machine" / "challenge"
 PAYMENTS = COURSE_DIR / "07-a-node-dies" / "challenge"

@@ -12,8 +12,8 @@ from clusterlab.content.problems import InvalidContent
 from clusterlab.content.sheets import generator, loader
 from clusterlab.lessons.pages import lesson_page
 from simulation.scenarios.script import ScriptError
-from tests.clusterlab.classroom.school import Hall
-from tests.clusterlab.lesson_copies import copied, edit
+from tests.support.server.classroom import Hall
+from tests.support.server.lesson_copies import copied, edit
 
 ALL_COLUMNS = ("sources", "services", "uses")
 

@@ -6,7 +6,7 @@ import pytest
 from django.test import Client
 
 from clusterlab.runtime.models import Lab
-from tests.clusterlab.courses.school import enroll, new_course
+from tests.support.server.courses import enroll, new_course
 
 pytestmark = pytest.mark.django_db
 

@@ -15,8 +15,8 @@ from clusterlab.classroom.permissions import STAFF
 from clusterlab.classroom.screens.snapshots import take_snapshot
 from clusterlab.courses.models import ASSISTANT, Attendance, Change, Meeting, Staff, Student
 from clusterlab.lessons.models import Run
-from tests.clusterlab.classroom.school import Hall
-from tests.clusterlab.courses.school import enroll, new_course, staff_client
+from tests.support.server.classroom import Hall
+from tests.support.server.courses import enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -16,7 +16,7 @@ from clusterlab.courses.lifecycle import creation
 from clusterlab.courses.models import ASSISTANT, EXAM, LESSONS, TASKS, Adjustment
 from clusterlab.courses.plan import sample
 from clusterlab.lessons.solutions import challenge_tasks
-from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
+from tests.support.server.courses import assign, enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 GUIDE = Path(__file__).parents[3] / "docs/teaching-a-course.md"

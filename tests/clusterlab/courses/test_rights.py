@@ -21,7 +21,7 @@ from clusterlab.lti import urls as lti_urls
 from clusterlab.lti.models import Context, Platform
 from clusterlab.practice import urls as practice_urls
 from clusterlab.runtime.labs.lifecycle import open_lab
-from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
+from tests.support.server.courses import assign, enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 

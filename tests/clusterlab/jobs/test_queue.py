@@ -17,7 +17,7 @@ from clusterlab.runtime.labs import lifecycle
 from clusterlab.trace.jobs import trace
 from simulation.kernel.budget import charge
 from simulation.kernel.limits import SLICE_WORK
-from tests.clusterlab.practice.candidate import Candidate, run_jobs, stay_up
+from tests.support.server.candidate import Candidate, run_jobs, stay_up
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

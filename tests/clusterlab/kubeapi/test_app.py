@@ -24,9 +24,9 @@ from clusterlab.runtime.labs import lifecycle
 from clusterlab.runtime.messaging import mailbox
 from clusterlab.runtime.models import JournalEntry, Lab, Link
 from simulation.kube.limits import OBJECT_BYTES_MAX
-from tests.clusterlab.fake_clock import FakeClock
-from tests.clusterlab.running import PATIENCE_S
-from tests.clusterlab.sockets import stop_other_tasks
+from tests.support.server.fake_clock import FakeClock
+from tests.support.server.running import PATIENCE_S
+from tests.support.server.sockets import stop_other_tasks
 
 pytestmark = pytest.mark.django_db(transaction=True)
 CONFIG_MAPS = "/api/v1/namespaces/default/configmaps"

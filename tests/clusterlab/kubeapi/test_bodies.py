@@ -20,7 +20,7 @@ from clusterlab.kubeapi import limits
 from clusterlab.kubeapi.bodies import APPLY_PATCH, PROTOBUF, YAML, Body, decode_body
 from clusterlab.kubeapi.body_decoder import BodyDecoder
 from clusterlab.kubeapi.errors import ApiError
-from tests.clusterlab.fake_clock import FakeClock
+from tests.support.server.fake_clock import FakeClock
 
 JSON = "application/json"
 RECORDED = json.loads(Path(__file__).with_name("recorded_bodies.json").read_bytes())

@@ -17,8 +17,8 @@ from simulation.kube.api.rbac.users import user_named
 from simulation.kube.api.rest.messages import ApiRequest, ApiResponse
 from simulation.kube.objects.kinds import KINDS
 from simulation.lab import commands
-from tests.simulation.api_client import ApiClient, build_request
-from tests.simulation.kubectl.terminals import a_lab
+from tests.support.engine.api_client import ApiClient, build_request
+from tests.support.engine.terminals import a_lab
 
 CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 STRATEGIC = "application/strategic-merge-patch+json"

@@ -6,7 +6,7 @@ from clusterlab.labs import close_codes, limits
 from clusterlab.lessons.limits import SAVED_FILE_BYTES_MAX
 from simulation.lab.commands import FAULTS
 from simulation.lab.limits import FILES_BYTES_MAX
-from tests.clusterlab.running import ROOT
+from tests.support.server.running import ROOT
 
 SOCKET = "".join(
     (ROOT / "static/js/core" / name).read_text(encoding="utf-8")

@@ -22,8 +22,8 @@ from clusterlab.runtime.labs.lifecycle import open_lab, start_over
 from clusterlab.runtime.messaging import mailbox
 from clusterlab.runtime.models import Lab, Link
 from simulation.lab.genesis import ENGINE, STATE
-from tests.clusterlab.fake_clock import FakeClock
-from tests.clusterlab.sockets import Socket
+from tests.support.server.fake_clock import FakeClock
+from tests.support.server.sockets import Socket
 
 pytestmark = pytest.mark.django_db(transaction=True)
 POWER_OFF = {"do": "power-off", "node": "worker-3", "id": "c1"}

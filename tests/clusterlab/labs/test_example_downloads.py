@@ -15,8 +15,8 @@ from clusterlab.runtime.models import Link
 from simulation.lab import commands
 from simulation.scenarios.examples import attach_examples
 from tests.clusterlab.labs.test_consumer import messages_of
-from tests.clusterlab.running import PATIENCE_S
-from tests.scenarios.playing import Console
+from tests.support.engine.scripts import Console
+from tests.support.server.running import PATIENCE_S
 
 URL = "https://k8s.io/examples/"
 MANIFEST = "{apiVersion: v1, kind: ConfigMap, metadata: {name: fetched}}"

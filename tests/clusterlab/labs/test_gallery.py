@@ -15,7 +15,7 @@ from simulation.lab.lab import Lab
 from simulation.scenarios import catalogue
 from simulation.scenarios.player import Player, genesis_of
 from simulation.scenarios.script import PROMPT, parse_script
-from tests.clusterlab.classroom.school import Hall, a_browser
+from tests.support.server.classroom import Hall, a_browser
 
 pytestmark = pytest.mark.slow
 

@@ -13,7 +13,7 @@ from clusterlab.labs.wire import OutgoingMessage
 from clusterlab.runtime import limits
 from clusterlab.runtime.messaging import publisher
 from tests import bootstrap
-from tests.clusterlab.running import PATIENCE_S
+from tests.support.server.running import PATIENCE_S
 
 
 def a_delta(seq: int, epoch: int = 1, **rows: int) -> dict[str, Any]:

@@ -13,7 +13,7 @@ from clusterlab.asgi import application
 from clusterlab.content.sheets.limits import SHEET_LETTERS_MAX
 from clusterlab.labs import limits, protocol
 from simulation.kernel.reasons import Refused
-from tests.clusterlab.running import PATIENCE_S
+from tests.support.server.running import PATIENCE_S
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -12,7 +12,7 @@ from django.core.management import call_command
 from django.test import override_settings
 
 from clusterlab.labs.static_files import StaticFilesMiddleware
-from tests.clusterlab.running import PATIENCE_S
+from tests.support.server.running import PATIENCE_S
 
 STATIC = Path(settings.BASE_DIR, "static")
 LARGEST = max(STATIC.rglob("*.js"), key=lambda path: path.stat().st_size)

@@ -11,7 +11,7 @@ from clusterlab.runtime.failover import ownership
 from clusterlab.runtime.labs.lifecycle import open_lab
 from clusterlab.runtime.messaging import publisher
 from clusterlab.runtime.models import Lab, Link
-from tests.clusterlab.running import PATIENCE_S
+from tests.support.server.running import PATIENCE_S
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

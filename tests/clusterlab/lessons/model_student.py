@@ -21,7 +21,7 @@ from clusterlab.runtime.messaging.mailbox import Message, post
 from simulation.kernel.units import SECOND
 from simulation.scenarios.runner import Runner
 from simulation.terminal.sent_requests import collect_latest_request
-from tests.clusterlab.learner import Learner
+from tests.support.server.learner import Learner
 from tools.gallery.recorder import FrameRecorder
 
 LESSON_DATA = re.compile(r'<script id="lesson" type="application/json">(.*?)</script>', re.S)

@@ -14,10 +14,10 @@ from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import challenge, missed_questions
 from clusterlab.lessons.runs.task_outcomes import SOLVED
 from tests.browser.screen_checker import ScreenChecker, open_screen_checker
-from tests.clusterlab.courses.school import enroll, new_course
 from tests.clusterlab.lessons.model_student import ModelStudent, RecordingLearner
-from tests.js.coaching import Call, start_coach
 from tests.mistakes.sample import check_sample
+from tests.support.coaching import Call, start_coach
+from tests.support.server.courses import enroll, new_course
 from tools.machine import find_chromium, headless_shell
 from tools.vendor import find_node
 

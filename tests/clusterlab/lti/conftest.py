@@ -1,1 +1,1 @@
-from tests.clusterlab.lti.lms import small_lms  # noqa: F401
+from tests.support.server.fake_lms import small_lms  # noqa: F401

@@ -28,9 +28,9 @@ from clusterlab.lti import jobs, limits, score_sender
 from clusterlab.lti.claims import TEST_USER
 from clusterlab.lti.models import Score
 from clusterlab.practice.models import PRACTICE, Attempt
-from tests.clusterlab.courses.school import assign, staff_client
-from tests.clusterlab.lti.lms import LEARNER, hidden
-from tests.clusterlab.practice.candidate import run_jobs
+from tests.support.server.candidate import run_jobs
+from tests.support.server.courses import assign, staff_client
+from tests.support.server.fake_lms import LEARNER, hidden
 
 CANVAS = "https://canvas.instructure.com/lti/submission"
 

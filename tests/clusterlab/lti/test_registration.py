@@ -10,8 +10,8 @@ from clusterlab.courses.models import Adjustment, Course, Student
 from clusterlab.lti import jobs, limits, tool_keys
 from clusterlab.lti.claims import LTI
 from clusterlab.lti.models import Member, Platform
-from tests.clusterlab.courses.school import assign, new_course, staff_client
-from tests.clusterlab.lti.lms import KEY, LEARNER, hidden
+from tests.support.server.courses import assign, new_course, staff_client
+from tests.support.server.fake_lms import KEY, LEARNER, hidden
 
 pytestmark = pytest.mark.django_db
 FIELDS = {

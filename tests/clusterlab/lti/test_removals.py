@@ -5,9 +5,9 @@ import pytest
 from clusterlab.courses.models import Student
 from clusterlab.lti import jobs
 from tests.clusterlab.courses.lifecycle.test_trash import REMOVALS
-from tests.clusterlab.courses.school import staff_client
-from tests.clusterlab.lti.lms import LEARNER
 from tests.clusterlab.lti.test_queue import earn, linked_submission
+from tests.support.server.courses import staff_client
+from tests.support.server.fake_lms import LEARNER
 
 
 @pytest.mark.parametrize("name", REMOVALS)

@@ -10,8 +10,8 @@ from clusterlab.courses.models import EXAM, Assignment, Course, SignIn, Staff, S
 from clusterlab.lti import jobs, limits
 from clusterlab.lti.claims import LTI, MEMBERSHIP
 from clusterlab.lti.models import Context, Link, Member, Score
-from tests.clusterlab.courses.school import assign, new_course
-from tests.clusterlab.lti.lms import ASSISTANT, INSTRUCTOR, LEARNER, hidden
+from tests.support.server.courses import assign, new_course
+from tests.support.server.fake_lms import ASSISTANT, INSTRUCTOR, LEARNER, hidden
 
 FACULTY = "http://purl.imsglobal.org/vocab/lis/v2/institution/person#Instructor"
 

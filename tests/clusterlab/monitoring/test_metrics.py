@@ -17,7 +17,7 @@ from clusterlab.runtime.failover import ownership
 from clusterlab.runtime.labs.lifecycle import open_lab
 from clusterlab.runtime.messaging import mailbox
 from tests.clusterlab.labs.test_consumer import POWER_OFF, connect
-from tests.clusterlab.practice.candidate import Candidate
+from tests.support.server.candidate import Candidate
 
 pytestmark = pytest.mark.django_db(transaction=True)
 TOKEN = "the-right-token"

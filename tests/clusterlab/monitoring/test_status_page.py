@@ -14,7 +14,7 @@ from clusterlab.labs import traffic
 from clusterlab.practice.models import Attempt
 from clusterlab.runtime.failover import ownership
 from clusterlab.runtime.labs.lifecycle import open_lab
-from tests.clusterlab.courses.school import assign, enroll, new_course
+from tests.support.server.courses import assign, enroll, new_course
 
 pytestmark = pytest.mark.django_db(transaction=True)
 URL = "/teach/status"

@@ -15,7 +15,7 @@ from tests import bootstrap
 django.setup()
 
 from tests.clusterlab.old_forms import site  # noqa: E402
-from tests.clusterlab.old_forms.html_forms import Data, read_forms  # noqa: E402
+from tests.support.server.html_forms import Data, read_forms  # noqa: E402
 
 COURSE = "/teach/courses/course"
 COURSE_PAGES = (

@@ -19,8 +19,8 @@ from clusterlab.courses.models import AssignedAttempt, Assignment, Course, Staff
 from clusterlab.lti.models import Platform
 from clusterlab.practice.models import Attempt
 from clusterlab.runtime import keys
-from tests.clusterlab.courses.school import enroll
-from tests.clusterlab.old_forms.html_forms import Data
+from tests.support.server.courses import enroll
+from tests.support.server.html_forms import Data
 
 LESSON, HOMEWORK, EXAM, DELETED, EXAMINEE, STUDENT, DROPPED = range(9001, 9008)
 """High enough that no other test's rows have these IDs."""

@@ -17,7 +17,7 @@ from clusterlab.practice.models import FAILED, GRADED, Attempt
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab
 from simulation.kernel.units import MINUTE, SECOND
-from tests.clusterlab.practice.candidate import TASK, Candidate, host_all_labs, run_jobs, stay_up
+from tests.support.server.candidate import TASK, Candidate, host_all_labs, run_jobs, stay_up
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

@@ -7,7 +7,7 @@ from clusterlab.content.tasks import proof, registry
 from clusterlab.content.tasks.check_text import describe_checks
 from clusterlab.content.texts import to_plain_text
 from clusterlab.practice.models import EXAM, Attempt, AttemptTask
-from tests.clusterlab.practice.candidate import Candidate
+from tests.support.server.candidate import Candidate
 
 pytestmark = pytest.mark.slow
 

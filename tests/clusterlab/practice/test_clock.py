@@ -11,7 +11,7 @@ from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.storage.database import Storage
 from simulation.kernel.reasons import Refused
-from tests.clusterlab.practice.candidate import Candidate, host_all_labs, stay_up
+from tests.support.server.candidate import Candidate, host_all_labs, stay_up
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

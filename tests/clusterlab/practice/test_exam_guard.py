@@ -23,8 +23,8 @@ from simulation.kernel.reasons import Refused
 from simulation.lab import queries
 from simulation.lab.commands.terminal import Kubectl
 from tests.clusterlab.labs.test_consumer import first_answer
-from tests.clusterlab.learner import Learner
-from tests.clusterlab.practice.candidate import Candidate, run_jobs
+from tests.support.server.candidate import Candidate, run_jobs
+from tests.support.server.learner import Learner
 
 pytestmark = pytest.mark.django_db(transaction=True)
 HOST_QUERIES = ("history", "moment", "node", "subscribe")

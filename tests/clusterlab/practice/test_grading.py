@@ -18,7 +18,7 @@ from clusterlab.practice.models import FAILED, GRADED, NOT_GRADED, PENDING, UNOP
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab, Link
 from simulation.lab.lab import Lab as Universe
-from tests.clusterlab.practice.candidate import TASK, Candidate, run_jobs, stay_up
+from tests.support.server.candidate import TASK, Candidate, run_jobs, stay_up
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SELECTOR = "kubectl -n {ns} set selector service {app} app={app}"

@@ -8,7 +8,7 @@ from clusterlab.content.tasks.registry import all_tasks
 from clusterlab.courses.assignments.content import catalog
 from clusterlab.courses.models import EXAM
 from clusterlab.practice import limits, selection
-from tests.clusterlab.practice.candidate import Candidate, run_jobs
+from tests.support.server.candidate import Candidate, run_jobs
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

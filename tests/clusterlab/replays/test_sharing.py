@@ -21,11 +21,11 @@ from clusterlab.runtime.messaging import mailbox
 from clusterlab.runtime.models import Lab, Link
 from simulation.lab.genesis import ENGINE
 from simulation.replay import limits as replay_limits
-from tests.clusterlab.classroom.school import DEMO, Hall, an_instructor
-from tests.clusterlab.courses.school import INSTRUCTOR, enroll, new_course
 from tests.clusterlab.courses.views.test_student_data import new_attempt
-from tests.clusterlab.practice.candidate import Candidate, run_jobs
 from tests.clusterlab.replays.pages import commands, endings, output, unpack
+from tests.support.server.candidate import Candidate, run_jobs
+from tests.support.server.classroom import DEMO, Hall, an_instructor
+from tests.support.server.courses import INSTRUCTOR, enroll, new_course
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
 IDS = count()

@@ -17,7 +17,7 @@ from simulation.kernel import budget
 from simulation.kernel.limits import SLICE_WORK
 from simulation.lab import lab as engine
 from simulation.lab import queries
-from tests.clusterlab.fake_clock import FakeClock
+from tests.support.server.fake_clock import FakeClock
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

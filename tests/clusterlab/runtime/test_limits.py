@@ -37,9 +37,9 @@ from simulation.kernel.units import HOUR, MINUTE, SECOND
 from simulation.lab import commands
 from simulation.lab.countdowns import Countdown
 from simulation.lab.genesis import ENGINE, STATE
-from tests.clusterlab.fake_clock import FakeClock
-from tests.clusterlab.running import ROOT, wait_until
-from tests.clusterlab.runtime.hosts import a_hosted_lab
+from tests.support.server.fake_clock import FakeClock
+from tests.support.server.hosts import a_hosted_lab
+from tests.support.server.running import ROOT, wait_until
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -27,8 +27,8 @@ from clusterlab.runtime.models import Lab
 from clusterlab.runtime.site import site_lock
 from clusterlab.runtime.storage import lab_cache
 from simulation.scenarios.recording import Recording
-from tests.clusterlab.practice.candidate import Candidate
-from tests.clusterlab.running import ROOT
+from tests.support.server.candidate import Candidate
+from tests.support.server.running import ROOT
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

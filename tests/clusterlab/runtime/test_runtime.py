@@ -12,8 +12,8 @@ from clusterlab.runtime.messaging.mailbox import Message, post
 from clusterlab.runtime.models import JournalEntry, Lab
 from clusterlab.runtime.storage import archive
 from simulation.kernel.units import SECOND
-from tests.clusterlab.fake_clock import FakeClock
 from tests.simulation.kube.api.test_custom_resources import CRD, applied, cron_tab
+from tests.support.server.fake_clock import FakeClock
 
 pytestmark = pytest.mark.django_db(transaction=True)
 POWER_OFF = {"do": "power-off", "node": "worker-3"}

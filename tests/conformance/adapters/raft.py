@@ -13,7 +13,7 @@ from simulation.raft.log import Log
 from simulation.raft.member import Member
 from simulation.raft.messages import NO_MEMBER, Entry, Membership, Message, MessageType
 from simulation.raft.roles import RaftConfig, Role
-from tests.simulation.raft.scenario import play
+from tests.support.engine.raft_scenario import play
 
 Given = dict[str, Any]
 Answer = dict[str, Any]

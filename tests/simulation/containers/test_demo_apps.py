@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 pytestmark = pytest.mark.slow
 

@@ -9,7 +9,7 @@ from simulation.containers.images.catalog import ImageCatalog
 from simulation.containers.images.profiles import Reference, parse_reference
 from simulation.kernel.dice import Dice
 from simulation.scenarios.catalogue import FOLDER
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 IMAGES = ImageCatalog(Dice(1))
 DIGEST = "sha256:" + "0" * 64

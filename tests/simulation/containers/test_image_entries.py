@@ -13,7 +13,7 @@ from simulation.containers.images.validation import InvalidImage, check_meaning,
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.scenarios.catalogue import DEFAULT, content_of, with_overlay
-from tests.simulation.kubectl.terminals import typed
+from tests.support.engine.terminals import typed
 
 NON_ROOT = '{"spec": {"securityContext": {"runAsNonRoot": true}}}'
 MANUAL = Path(__file__).parents[3] / "docs" / "images.md"

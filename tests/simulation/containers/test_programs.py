@@ -7,7 +7,7 @@ from simulation.containers.images.catalog import ImageCatalog
 from simulation.containers.images.programs import MEMORY_OVERHEAD
 from simulation.kernel.dice import Dice
 from simulation.kernel.units import MIB, SECOND
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 EXAMPLES = "https://k8s.io/examples/pods"
 AGNHOST = "registry.k8s.io/e2e-test-images/agnhost:2.40"

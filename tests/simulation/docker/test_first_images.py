@@ -5,7 +5,7 @@ import pytest
 from simulation.kernel.units import MINUTE
 from tests.simulation.docker.person import Person
 from tests.simulation.docker.test_deploy import page, publish, run
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 FILES = {
     "index.html": "my page\n",

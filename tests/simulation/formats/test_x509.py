@@ -208,7 +208,7 @@ def test_damaged_files_only_raise_value_error():
 
 def test_a_lab_without_certificates_does_not_import_the_library():
     script = (
-        "import sys; from tests.simulation.kubectl.terminals import a_lab, typed;"
+        "import sys; from tests.support.engine.terminals import a_lab, typed;"
         "typed(a_lab(), 'kubectl get pods'); print('cryptography' in sys.modules)"
     )
 

@@ -8,7 +8,7 @@ from simulation.kube.autoscaler.groups import discover_groups
 from simulation.kube.autoscaler.options import ANNOTATION
 from simulation.kube.autoscaler.state import NodeGroup
 from simulation.kube.limits import EMPTY_NODE_GROUPS_MAX
-from tests.simulation.kube.capacity import Cluster
+from tests.support.engine.capacity import Cluster
 
 SPIKE = "kubectl scale deployment/web --replicas=18"
 BUDGET = "kubectl create pdb app --selector=app=app --max-unavailable="

@@ -12,7 +12,7 @@ from simulation.lab.lab import Lab
 from simulation.projection.subjects import shutdown
 from simulation.scenarios.catalogue import content_of, with_overlay
 from simulation.scenarios.player import CREATED_AT
-from tests.simulation.kubectl.terminals import a_lab, open_lab, typed
+from tests.support.engine.terminals import a_lab, open_lab, typed
 
 SCENARIO = """
 empty: true

@@ -4,8 +4,8 @@ import pytest
 
 from simulation.lab import commands
 from simulation.lab.lab import Applied
-from tests.simulation.kubectl.lines_files import FILES
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.lines_files import FILES
+from tests.support.engine.terminals import a_lab, typed
 
 REFUSED = "The connection to the server 10.0.0.10:6443 was refused - did you specify the right host or port?\n"
 HINT = "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n"

@@ -2,7 +2,7 @@
 
 import json
 
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def asked(line: str) -> str:

@@ -12,7 +12,7 @@ from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
 from simulation.terminal import terminal
 from tests.fuzz.costly import DOCKER_GROWTH, LINES, PODS, doubling_environment, enter, servers_lab
-from tests.simulation.kubectl.terminals import a_lab
+from tests.support.engine.terminals import a_lab
 
 STOPPED = CATALOG["over-budget"] + "\n"
 HUGE = "x=a; " + "x=$x$x; " * 17

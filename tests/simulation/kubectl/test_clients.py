@@ -16,7 +16,7 @@ from simulation.kube.objects.kinds import KINDS, key_of
 from simulation.kube.store.writes import Patch, Refused, Write
 from simulation.kubectl.errors import refusal_text
 from simulation.lab import commands, queries
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 BECAUSE = Reason("written-as-asked", {})
 POD = (

@@ -14,7 +14,7 @@ from simulation.lab import queries
 from simulation.shell import filters
 from simulation.shell.limits import LINE_CHARACTERS_MAX
 from simulation.terminal.limits import ARGV_WORDS_MAX
-from tests.simulation.kubectl.terminals import a_lab
+from tests.support.engine.terminals import a_lab
 
 WIDE = {"items": [{"a": n, "b": {"c": "x" * 20}} for n in range(1_000)]}
 

@@ -1,6 +1,6 @@
 """`kubectl describe`, in the places where its words are easily missed."""
 
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 POD = """\
 apiVersion: v1

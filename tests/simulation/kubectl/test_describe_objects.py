@@ -6,7 +6,7 @@ import pytest
 
 from simulation.kernel.units import MINUTE
 from simulation.kubectl.describe.tabwriter import align_columns
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 MANIFEST = """
 apiVersion: v1

@@ -1,6 +1,6 @@
 """`kubectl drain` retries an eviction only while a budget refuses it."""
 
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def test_a_drain_gives_up_on_a_pod_with_two_budgets_and_evicts_the_others():

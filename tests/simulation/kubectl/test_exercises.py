@@ -7,7 +7,7 @@ import pytest
 
 from simulation.lab import queries
 from simulation.shell.parser import find_incomplete
-from tests.simulation.kubectl.terminals import Typed, a_lab, typed
+from tests.support.engine.terminals import Typed, a_lab, typed
 
 NOT_HERE = ("not simulated in ClusterLab", "not available in this terminal", "command not found")
 Exercise = tuple[str, list[str]]

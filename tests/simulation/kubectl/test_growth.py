@@ -26,7 +26,7 @@ from simulation.lab.lab import Applied, Lab, RefusedCommand
 from simulation.lab.limits import COMMAND_CHARACTERS_MAX, FILES_BYTES_MAX
 from simulation.terminal import terminal
 from simulation.terminal.limits import OUTPUT_BYTES_MAX, SESSIONS_KEPT_MAX
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def begin(

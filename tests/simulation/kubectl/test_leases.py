@@ -5,7 +5,7 @@ from itertools import pairwise
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
 from tests.simulation.kube.faults.test_power import do
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 LEASE = "kubectl get lease kube-scheduler -n kube-system"
 

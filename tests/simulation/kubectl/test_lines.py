@@ -9,8 +9,8 @@ from random import Random
 import pytest
 
 from simulation.kernel.units import MINUTE, SECOND
-from tests.simulation.kubectl.lines_files import FILES
-from tests.simulation.kubectl.terminals import Typed, a_lab, typed
+from tests.support.engine.lines_files import FILES
+from tests.support.engine.terminals import Typed, a_lab, typed
 
 NOT_HERE = ("not simulated in ClusterLab", "is not available in this terminal")
 WORKS, ERROR, ELSEWHERE = "works", "error", "elsewhere"

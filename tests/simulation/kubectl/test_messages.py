@@ -14,7 +14,7 @@ from simulation.kernel.units import SECOND
 from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
 from simulation.terminal import pipelines
-from tests.simulation.kubectl.terminals import a_lab
+from tests.support.engine.terminals import a_lab
 
 
 def ask(line: str) -> dict[str, Any]:

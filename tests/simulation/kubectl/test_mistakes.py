@@ -13,7 +13,7 @@ from simulation.kernel.units import MINUTE, SECOND
 from simulation.kubectl.cmd import session_verbs
 from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 NINES = "9" * 25
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {{name: x{0}}}\nspec:\n  containers: [{{name: c, image: nginx{1}}}]\n"

@@ -4,8 +4,8 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.lab import commands
-from tests.scenarios.playing import played
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.scripts import played
+from tests.support.engine.terminals import a_lab, typed
 
 TWO = "apiVersion: v1\nkind: Pod\nmetadata: {name: two}\nspec: {containers: [{name: a, image: nope/missing}, {name: b, image: nginx}]}\n"  # fmt: skip
 

@@ -7,7 +7,7 @@ import pytest
 
 from simulation.kernel.units import MINUTE
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 DIGITS = "9" * 5_000
 """More than Python turns into a number."""

@@ -9,7 +9,7 @@ from simulation.lab.lab import Lab
 from tests.fuzz.ownership import assert_no_garbage
 from tests.simulation.kube.controllers.test_garbage_collector import run
 from tests.simulation.kube.controllers.test_reused_names import lab_with
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def upgraded(lab: Lab) -> Lab:

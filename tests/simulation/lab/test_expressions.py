@@ -9,7 +9,7 @@ from simulation.lab.conditions.expressions import (
     check_expression,
     compile_expression,
 )
-from tests.simulation.kubectl.terminals import a_lab
+from tests.support.engine.terminals import a_lab
 
 
 @pytest.mark.parametrize(

@@ -14,7 +14,7 @@ from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Applied, Lab
 from simulation.scenarios.catalogue import content_of
 from simulation.shell.errors import CommandError
-from tests.simulation.kubectl.terminals import a_lab
+from tests.support.engine.terminals import a_lab
 
 
 def ask(lab, line):

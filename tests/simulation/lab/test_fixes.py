@@ -8,8 +8,8 @@ from simulation.kernel.reasons import Refused
 from simulation.lab import queries
 from simulation.lab.problem_reasons import PROBLEMS
 from simulation.projection.problems.fields import FIELDS
-from tests.simulation.kubectl.terminals import a_lab, typed
-from tests.simulation.projection.problem_cases import play
+from tests.support.engine.problem_cases import play
+from tests.support.engine.terminals import a_lab, typed
 
 CLAIM = """
 apiVersion: v1

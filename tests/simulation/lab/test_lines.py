@@ -6,7 +6,7 @@ import pytest
 
 from simulation.lab import commands, queries
 from simulation.lab.lab import Applied
-from tests.simulation.kubectl.terminals import a_lab
+from tests.support.engine.terminals import a_lab
 
 
 def ask(line: str, lab=None) -> dict:

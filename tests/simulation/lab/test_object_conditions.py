@@ -10,8 +10,8 @@ from simulation.lab.conditions.observer import Observer, Stop, Watch
 from simulation.lab.genesis import Genesis
 from simulation.scenarios.catalogue import content_of
 from simulation.scenarios.player import CREATED_AT
-from tests.simulation.kubectl.terminals import open_lab, typed
-from tests.simulation.projection.problem_cases import deployment, play, script
+from tests.support.engine.problem_cases import deployment, play, script
+from tests.support.engine.terminals import open_lab, typed
 
 SET_BANNER = """kubectl patch configmap shop -p '{"data":{"BANNER":"Sale"}}'"""
 

@@ -6,7 +6,7 @@ from simulation.lab import commands, queries
 from simulation.lab.lab import Applied, Lab
 from simulation.lab.limits import FILES_BYTES_MAX
 from simulation.lab.terminal_input import handle_line
-from tests.simulation.kubectl.terminals import a_lab
+from tests.support.engine.terminals import a_lab
 
 
 def save(lab, name, text, base=""):

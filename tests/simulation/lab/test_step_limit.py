@@ -8,7 +8,7 @@ from simulation.lab import lab as lab_module
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.scenarios.catalogue import DEFAULT, content_of
-from tests.simulation.kubectl.terminals import open_lab
+from tests.support.engine.terminals import open_lab
 
 BORN_AT = 1_763_942_400
 SLOW = """

@@ -14,8 +14,8 @@ from simulation.projection.apps import pods, rows, tables
 from simulation.projection.deltas import apply
 from simulation.projection.frame import FrameFolder
 from tests.fuzz import custom_kinds
-from tests.simulation.kubectl.terminals import a_lab, typed
-from tests.simulation.projection.blog import blog_lab, run
+from tests.support.engine.blog import blog_lab, run
+from tests.support.engine.terminals import a_lab, typed
 
 pytestmark = pytest.mark.slow
 

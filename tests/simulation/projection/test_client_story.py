@@ -13,7 +13,7 @@ from simulation.lab.setup.initial_world import OPENS_AT
 from simulation.projection.frame import FrameFolder
 from simulation.projection.latest_change import latest_change
 from tests.laws.test_lab_laws import opened
-from tests.simulation.api_client import ApiClient
+from tests.support.engine.api_client import ApiClient
 
 CORE = "/api/v1/namespaces/default"
 DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments"

@@ -4,8 +4,8 @@ from simulation.lab.genesis import Genesis
 from simulation.projection.subjects import config, manifest, secret
 from simulation.scenarios.catalogue import content_of
 from simulation.scenarios.player import CREATED_AT
-from tests.simulation.kubectl.terminals import open_lab
-from tests.simulation.projection.problem_cases import play
+from tests.support.engine.problem_cases import play
+from tests.support.engine.terminals import open_lab
 
 READER = """kubectl apply -f - <<END
 apiVersion: v1

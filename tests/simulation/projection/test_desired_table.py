@@ -2,8 +2,8 @@
 
 from simulation.kernel.units import MINUTE
 from simulation.projection.subjects import desired
-from tests.simulation.kubectl.terminals import a_lab
-from tests.simulation.projection.blog import run
+from tests.support.engine.blog import run
+from tests.support.engine.terminals import a_lab
 
 
 def test_a_replicaset_lags_behind_its_deployment_while_the_controllers_are_off():

@@ -13,8 +13,8 @@ from simulation.projection.frame import FrameFolder
 from simulation.projection.limits import TOLD_WHOLE_WORKERS_MAX
 from simulation.projection.tiles import FREE_SLOT
 from simulation.terminal import pipelines
-from tests.cases import soak_after
 from tests.simulation.kube.api.test_lab_quota import lab
+from tests.support.cases import soak_after
 
 WORKERS = ("worker-1", "worker-2", "worker-3", "worker-4")
 MACHINES = ("cp-1", "cp-2", *WORKERS)

@@ -5,8 +5,8 @@ from simulation.lab.genesis import Genesis
 from simulation.projection.subjects import probes, usage
 from simulation.scenarios.catalogue import content_of
 from simulation.scenarios.player import CREATED_AT
-from tests.simulation.kubectl.terminals import open_lab
-from tests.simulation.projection.problem_cases import manifest, play
+from tests.support.engine.problem_cases import manifest, play
+from tests.support.engine.terminals import open_lab
 
 FREEZE = "kubectl exec app -- touch /tmp/freeze"
 

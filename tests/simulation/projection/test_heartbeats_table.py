@@ -2,9 +2,9 @@
 
 from simulation.kernel.units import SECOND
 from simulation.projection.subjects import heartbeats
-from tests.simulation.kubectl.terminals import a_lab
-from tests.simulation.projection.blog import run
-from tests.simulation.projection.problem_cases import play
+from tests.support.engine.blog import run
+from tests.support.engine.problem_cases import play
+from tests.support.engine.terminals import a_lab
 
 IMPATIENT = """
 apiVersion: v1

@@ -2,8 +2,8 @@
 
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.projection.subjects import job
-from tests.simulation.kubectl.terminals import a_lab
-from tests.simulation.projection.blog import run
+from tests.support.engine.blog import run
+from tests.support.engine.terminals import a_lab
 
 
 def row_after(lab, duration, key):

@@ -10,8 +10,8 @@ from simulation.projection.subjects import gateway, policies
 from simulation.scenarios.catalogue import content_of
 from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.script import SEED
-from tests.simulation.kubectl.terminals import open_lab, typed
-from tests.simulation.projection.blog import run
+from tests.support.engine.blog import run
+from tests.support.engine.terminals import open_lab, typed
 
 GATEWAY_API = "gateway.networking.k8s.io/v1"
 WEB, PAY = {"matchLabels": {"app": "web"}}, {"matchLabels": {"app": "pay"}}

@@ -2,8 +2,8 @@
 
 from simulation.kernel.units import SECOND
 from simulation.projection.subjects import drain, placement
-from tests.simulation.kubectl.terminals import a_lab, typed
-from tests.simulation.projection.blog import run
+from tests.support.engine.blog import run
+from tests.support.engine.terminals import a_lab, typed
 
 PAY = "default/Deployment/pay"
 

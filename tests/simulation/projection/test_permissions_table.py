@@ -1,8 +1,8 @@
 """The table behind the `permissions` figure."""
 
 from simulation.projection.subjects import permissions
-from tests.simulation.kubectl.terminals import a_lab
-from tests.simulation.projection.blog import run
+from tests.support.engine.blog import run
+from tests.support.engine.terminals import a_lab
 
 
 def test_a_role_is_listed_by_itself_until_a_binding_grants_it():

@@ -17,9 +17,9 @@ from simulation.projection.problems import pod_index
 from simulation.scenarios.catalogue import content_of
 from simulation.scenarios.player import CREATED_AT, Player
 from simulation.scenarios.script import parse_script
-from tests.simulation.kubectl.terminals import a_lab, open_lab, typed
-from tests.simulation.projection import problem_cases as cases
-from tests.simulation.projection.problem_cases import CASES, deployment, manifest, play, script
+from tests.support.engine import problem_cases as cases
+from tests.support.engine.problem_cases import CASES, deployment, manifest, play, script
+from tests.support.engine.terminals import a_lab, open_lab, typed
 
 
 class Viewer:

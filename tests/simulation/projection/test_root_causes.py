@@ -9,11 +9,11 @@ from simulation.lab.genesis import Genesis
 from simulation.scenarios.catalogue import content_of
 from simulation.scenarios.player import CREATED_AT
 from tests.simulation.docker.test_deploy import publish
-from tests.simulation.kubectl.terminals import a_lab, open_lab, typed
 from tests.simulation.lab.inspect.test_request import describe, failure, follow
 from tests.simulation.projection import test_apps
-from tests.simulation.projection.problem_cases import claim, deployment, manifest, play, script
 from tests.simulation.projection.test_problems import Viewer
+from tests.support.engine.problem_cases import claim, deployment, manifest, play, script
+from tests.support.engine.terminals import a_lab, open_lab, typed
 
 pytestmark = pytest.mark.slow
 

@@ -8,7 +8,7 @@ from simulation.lab import commands
 from simulation.projection.rows import pod_row, service_rows
 from tests.simulation.kube.api.test_lab_quota import lab
 from tests.simulation.kube.network.test_loopback import TWO
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 @pytest.mark.slow

@@ -1,8 +1,8 @@
 """The table behind the `security` figure."""
 
 from simulation.projection.subjects import security
-from tests.simulation.kubectl.terminals import a_lab, typed
-from tests.simulation.projection.blog import run
+from tests.support.engine.blog import run
+from tests.support.engine.terminals import a_lab, typed
 
 POD = """
 apiVersion: v1

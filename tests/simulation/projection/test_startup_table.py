@@ -2,8 +2,8 @@
 
 from simulation.kernel.units import SECOND
 from simulation.projection.subjects import startup
-from tests.simulation.kubectl.terminals import a_lab, typed
-from tests.simulation.projection.blog import run
+from tests.support.engine.blog import run
+from tests.support.engine.terminals import a_lab, typed
 
 PODS = """
 apiVersion: v1

@@ -4,8 +4,8 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.projection.subjects import statefulset, volumes
-from tests.simulation.kubectl.terminals import a_lab
-from tests.simulation.projection.blog import run
+from tests.support.engine.blog import run
+from tests.support.engine.terminals import a_lab
 
 DATABASE = """
 apiVersion: v1

@@ -12,7 +12,7 @@ from simulation.lab.lab import Lab
 from simulation.lab.limits import STORY_MAX
 from simulation.projection.frame import FrameFolder
 from tests.simulation.kube.api.test_lab_quota import lab
-from tests.simulation.kubectl.terminals import typed
+from tests.support.engine.terminals import typed
 
 WORKERS = 30
 

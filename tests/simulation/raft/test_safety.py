@@ -10,7 +10,7 @@ from simulation.kernel.dice import Dice
 from simulation.raft.member import Member
 from simulation.raft.messages import Membership, Message
 from simulation.raft.roles import RaftConfig, Role
-from tests.simulation.raft.judge import Judge
+from tests.support.engine.raft_judge import Judge
 
 STEPS = 1_500
 SEEDS = [*range(40), 509]

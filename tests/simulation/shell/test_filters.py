@@ -4,7 +4,7 @@ import pytest
 
 from simulation.shell import filters
 from simulation.shell.errors import CommandError
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 TEXT = "one\ntwo\nthree\nfour\nfive\nsix\nseven\n"
 

@@ -7,7 +7,7 @@ from simulation.kubectl.session import DONE
 from simulation.lab import commands
 from simulation.lab.lab import Lab
 from simulation.shell.limits import SHELL_COMMANDS_MAX
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 LOOP = "for i in 1 2 3; do kubectl create cm c$i --from-literal=n=$i; sleep 1; done; kubectl get cm -o name | grep -c /c"
 

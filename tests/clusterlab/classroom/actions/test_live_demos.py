@@ -6,7 +6,7 @@ from clusterlab.classroom import retention
 from clusterlab.classroom.permissions import LEARNER
 from clusterlab.content.sheets import limits
 from clusterlab.runtime.models import Lab
-from tests.clusterlab.classroom.school import Hall
+from tests.support.server.classroom import Hall
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
 QUIZ = """

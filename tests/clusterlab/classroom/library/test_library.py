@@ -14,7 +14,7 @@ from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.jobs import worker
 from clusterlab.jobs.models import HEAVY
 from clusterlab.labs import limits as web_limits
-from tests.clusterlab.classroom.school import a_browser, an_instructor
+from tests.support.server.classroom import a_browser, an_instructor
 
 pytestmark = pytest.mark.django_db
 SHEET, MANIFEST = LibraryFile.SHEET, LibraryFile.MANIFEST

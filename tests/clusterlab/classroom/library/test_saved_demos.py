@@ -11,7 +11,7 @@ from clusterlab.content.sheets import loader
 from clusterlab.runtime.messaging import mailbox
 from simulation.lab.commands.files import file_version
 from simulation.lab.terminal_input import handle_line
-from tests.clusterlab.classroom.school import Hall, ids
+from tests.support.server.classroom import Hall, ids
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 NOTE = (

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.clusterlab.classroom.actions.test_live_demos import is_on
-from tests.clusterlab.classroom.school import Hall
+from tests.support.server.classroom import Hall
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
 WEB = {"kind": "scale", "namespace": "default", "name": "web"}

@@ -8,9 +8,9 @@ from clusterlab.classroom import limits
 from clusterlab.classroom.live import goals
 from clusterlab.classroom.members import presence
 from clusterlab.jobs.limits import LEASE_S
-from tests.clusterlab.authoring.author import run_in_lab
-from tests.clusterlab.classroom.school import Hall, an_instructor
-from tests.clusterlab.practice.candidate import run_jobs
+from tests.support.server.author import run_in_lab
+from tests.support.server.candidate import run_jobs
+from tests.support.server.classroom import Hall, an_instructor
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

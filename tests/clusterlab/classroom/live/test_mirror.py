@@ -14,8 +14,8 @@ from clusterlab.runtime import keys, limits
 from clusterlab.runtime.mirror import mirror_store
 from clusterlab.runtime.mirror.mirror_store import OMITTED
 from simulation.kernel.reasons import Refused
-from tests.clusterlab.classroom.school import Hall, a_browser, heard
-from tests.clusterlab.sockets import Socket
+from tests.support.server.classroom import Hall, a_browser, heard
+from tests.support.server.sockets import Socket
 
 pytestmark = pytest.mark.django_db(transaction=True)
 SECRET = "apiVersion: v1\nkind: Secret\nmetadata:\n  name: db\nstringData:\n  password: hunter2\n"

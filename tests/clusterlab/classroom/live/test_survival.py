@@ -8,8 +8,8 @@ from clusterlab.classroom.permissions import LEARNER
 from clusterlab.content.sheets.loader import parse_sheet
 from simulation.scenarios.script import ScriptError
 from tests.clusterlab.classroom.actions.test_live_demos import copy_of
-from tests.clusterlab.classroom.school import Hall
-from tests.clusterlab.practice.candidate import run_jobs
+from tests.support.server.candidate import run_jobs
+from tests.support.server.classroom import Hall
 
 pytestmark = pytest.mark.django_db(transaction=True)
 HEADER = "# survival-challenge: survive-any-node\n"

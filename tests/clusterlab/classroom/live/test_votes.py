@@ -17,8 +17,8 @@ from clusterlab.classroom.models import Classroom, Question, Vote
 from clusterlab.classroom.permissions import Visitor
 from clusterlab.classroom.sheet_loader import load_sheet
 from simulation.kernel.reasons import Refused
-from tests.clusterlab.classroom.school import DEMO, a_browser, an_instructor, heard
-from tests.clusterlab.sockets import Socket
+from tests.support.server.classroom import DEMO, a_browser, an_instructor, heard
+from tests.support.server.sockets import Socket
 
 pytestmark = pytest.mark.django_db(transaction=True)
 ids = itertools.count()

@@ -19,8 +19,8 @@ from clusterlab.classroom.models import Member
 from clusterlab.lessons.models import Run
 from clusterlab.runtime.messaging.mailbox import Message, post
 from clusterlab.runtime.models import JournalEntry, Lab, Link
-from tests.clusterlab.classroom.school import Hall, a_browser
-from tests.clusterlab.learner import Learner
+from tests.support.server.classroom import Hall, a_browser
+from tests.support.server.learner import Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

@@ -5,7 +5,7 @@ from django.db import connection
 
 from clusterlab.classroom.models import Question
 from clusterlab.classroom.permissions import PROJECTOR
-from tests.clusterlab.classroom.school import Hall
+from tests.support.server.classroom import Hall
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

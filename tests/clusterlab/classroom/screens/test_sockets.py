@@ -11,8 +11,8 @@ from django.db import connection, connections
 from clusterlab.accounts.models import Person
 from clusterlab.asgi import application
 from clusterlab.classroom.models import Classroom, Member
-from tests.clusterlab.classroom.school import DEMO, Hall, an_instructor, heard
-from tests.clusterlab.sockets import Socket
+from tests.support.server.classroom import DEMO, Hall, an_instructor, heard
+from tests.support.server.sockets import Socket
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

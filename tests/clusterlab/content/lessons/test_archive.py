@@ -14,8 +14,8 @@ from clusterlab.content.problems import InvalidContent
 from clusterlab.content.prove import folders_of
 from clusterlab.content.sheets import generator, loader
 from clusterlab.lessons.models import Run
-from tests.clusterlab.learner import Learner
-from tests.clusterlab.lesson_copies import MODEL, change
+from tests.support.server.learner import Learner
+from tests.support.server.lesson_copies import MODEL, change
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 NAME = "ours"

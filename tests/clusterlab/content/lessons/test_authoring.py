@@ -8,7 +8,7 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from clusterlab.content.lessons import proof
-from tests.clusterlab.running import ROOT
+from tests.support.server.running import ROOT
 
 GUIDE = (ROOT / "docs" / "writing.md").read_text(encoding="utf-8")
 

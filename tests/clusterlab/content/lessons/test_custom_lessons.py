@@ -17,8 +17,8 @@ from clusterlab.content.lessons import registry
 from clusterlab.content.sheets import loader
 from clusterlab.lessons.management.commands.lesson import STARTER
 from clusterlab.lessons.models import Run
-from tests.clusterlab.learner import Learner
-from tests.clusterlab.lesson_copies import MODEL, change
+from tests.support.server.learner import Learner
+from tests.support.server.lesson_copies import MODEL, change
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

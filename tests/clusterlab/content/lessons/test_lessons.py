@@ -6,7 +6,7 @@ import pytest
 
 from clusterlab.content.lessons import archive, proof, registry
 from clusterlab.content.prove import prove
-from tests.clusterlab.lesson_copies import copied, edit
+from tests.support.server.lesson_copies import copied, edit
 
 pytestmark = pytest.mark.slow
 

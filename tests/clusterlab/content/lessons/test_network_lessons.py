@@ -7,8 +7,8 @@ from simulation.lab import queries
 from simulation.lab.genesis import Genesis
 from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.script import SEED
-from tests.clusterlab.running import ROOT
-from tests.simulation.kubectl.terminals import open_lab
+from tests.support.engine.terminals import open_lab
+from tests.support.server.running import ROOT
 
 
 def test_the_random_replies_reach_every_pod_and_never_look_like_a_rotation():

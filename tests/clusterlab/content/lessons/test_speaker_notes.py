@@ -23,8 +23,8 @@ from clusterlab.content.sheets.values import fill_values
 from clusterlab.content.texts import to_plain_text
 from clusterlab.lessons.management.commands.lesson import STARTER
 from clusterlab.lessons.models import Run
-from tests.clusterlab.classroom.school import Hall, an_instructor
-from tests.clusterlab.lesson_copies import edit
+from tests.support.server.classroom import Hall, an_instructor
+from tests.support.server.lesson_copies import edit
 
 DEPLOYMENTS, INGRESS = "you-only-say-how-many", "the-way-in-from-outside"
 QUORUM = "why-three-not-four"

@@ -6,8 +6,8 @@ import pytest
 
 from clusterlab.content.lessons import registry
 from clusterlab.content.problems import InvalidContent
-from tests.clusterlab import lesson_copies
-from tests.clusterlab.lesson_copies import MODEL, edit
+from tests.support.server import lesson_copies
+from tests.support.server.lesson_copies import MODEL, edit
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.content.sheets import headers, loader
 from clusterlab.content.sheets.cues import Sheet
 from simulation.scenarios.script import ScriptError
-from tests.clusterlab.classroom.school import an_instructor
+from tests.support.server.classroom import an_instructor
 
 CUES = "cue 0\nnote hi\n"
 CAPITALIZED = f"# Title: Mine\n# Minutes: 20\n# Lesson: a-node-dies\n# Scenario: servers\n{CUES}"

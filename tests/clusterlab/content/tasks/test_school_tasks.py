@@ -7,7 +7,7 @@ from clusterlab.content.lessons import registry as lessons
 from clusterlab.content.prove import report
 from clusterlab.content.tasks import registry
 from clusterlab.content.tasks.proof import prove_task
-from tests.clusterlab.lesson_copies import edit
+from tests.support.server.lesson_copies import edit
 
 pytestmark = pytest.mark.slow
 

@@ -12,7 +12,7 @@ from clusterlab.content.tasks.schema import Budget
 from clusterlab.content.texts import to_plain_text
 from simulation.kernel.units import MINUTE
 from simulation.scenarios.runner import TooMuchWork
-from tests.clusterlab.lesson_copies import edit
+from tests.support.server.lesson_copies import edit
 
 pytestmark = pytest.mark.slow
 

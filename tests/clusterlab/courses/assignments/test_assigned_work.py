@@ -19,9 +19,9 @@ from clusterlab.jobs.models import INTERACTIVE
 from clusterlab.practice import upkeep
 from clusterlab.practice.models import FAILED, PENDING, Attempt, AttemptTask
 from clusterlab.runtime.models import Link
-from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
-from tests.clusterlab.practice.candidate import TASK, Candidate, run_jobs, stay_up
 from tests.clusterlab.practice.test_grading import DELETE, PORT, SELECTOR
+from tests.support.server.candidate import TASK, Candidate, run_jobs, stay_up
+from tests.support.server.courses import assign, enroll, new_course, staff_client
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 DAY_S = 86_400

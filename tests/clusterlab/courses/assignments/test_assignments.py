@@ -21,7 +21,7 @@ from clusterlab.courses.models import (
 from clusterlab.practice import attempts
 from clusterlab.practice.models import PRACTICE, Attempt
 from clusterlab.runtime.models import Lab
-from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
+from tests.support.server.courses import assign, enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 TWO_TASKS = ["expose-an-app", "fix-a-service"]

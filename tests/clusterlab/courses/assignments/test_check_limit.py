@@ -12,10 +12,10 @@ from clusterlab.practice.check_limit import has_limit
 from clusterlab.runtime.models import Link
 from tests.clusterlab.courses.assignments.test_assigned_work import DAY_S, OTHER, Learner
 from tests.clusterlab.courses.assignments.test_rules import form_for, saved_rules, staff_pages
-from tests.clusterlab.courses.school import enroll
 from tests.clusterlab.labs.test_consumer import first_answer
-from tests.clusterlab.practice.candidate import TASK, run_jobs
 from tests.clusterlab.practice.test_grading import DELETE, PORT, SELECTOR
+from tests.support.server.candidate import TASK, run_jobs
+from tests.support.server.courses import enroll
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

@@ -11,9 +11,9 @@ from clusterlab.courses.assignments.rules import DEFAULT_RULES
 from clusterlab.courses.models import EXAM, AssignedAttempt
 from clusterlab.practice.models import Attempt
 from tests.clusterlab.courses.assignments.test_assigned_work import Learner
-from tests.clusterlab.courses.school import enroll, staff_client
-from tests.clusterlab.practice.candidate import stay_up
-from tests.clusterlab.sockets import Socket
+from tests.support.server.candidate import stay_up
+from tests.support.server.courses import enroll, staff_client
+from tests.support.server.sockets import Socket
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -11,8 +11,8 @@ from clusterlab.courses.models import ASSISTANT, EXAM
 from clusterlab.practice import limits, selection
 from clusterlab.practice.models import GRADED
 from tests.clusterlab.courses.assignments.test_assigned_work import OTHER, Learner
-from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
-from tests.clusterlab.practice.candidate import TASK, run_jobs
+from tests.support.server.candidate import TASK, run_jobs
+from tests.support.server.courses import assign, enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -34,10 +34,10 @@ from tests.clusterlab.courses.assignments.test_rules import (
     sees_solution,
     staff_pages,
 )
-from tests.clusterlab.courses.school import enroll, new_course, staff_client
-from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.labs.test_consumer import first_answer
-from tests.clusterlab.practice.candidate import TASK, Candidate, run_jobs
+from tests.support.server.candidate import TASK, Candidate, run_jobs
+from tests.support.server.courses import enroll, new_course, staff_client
+from tests.support.server.fake_clock import FakeClock
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 ANSWERS = re.compile(b"set selector service|Fix the selector first|Which port do the containers")

@@ -22,13 +22,13 @@ from clusterlab.lessons.runs.task_outcomes import CHALLENGE, REVEALED
 from clusterlab.lessons.solutions import why_withheld
 from clusterlab.practice import limits as practice_limits
 from clusterlab.practice.models import FAILED
-from tests.clusterlab import learner as lessons
 from tests.clusterlab.courses.assignments.test_assigned_work import DAY_S, OTHER, Learner
 from tests.clusterlab.courses.grades.test_lesson_rules import Term
-from tests.clusterlab.courses.school import assign, new_course, staff_client
 from tests.clusterlab.courses.test_plan import Planner
-from tests.clusterlab.lesson_copies import edit
-from tests.clusterlab.practice.candidate import TASK, Candidate, run_jobs
+from tests.support.server import learner as lessons
+from tests.support.server.candidate import TASK, Candidate, run_jobs
+from tests.support.server.courses import assign, new_course, staff_client
+from tests.support.server.lesson_copies import edit
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -18,11 +18,11 @@ from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab, Link
 from tests.clusterlab.courses.assignments.test_assigned_work import OTHER
 from tests.clusterlab.courses.assignments.test_exam_entry import Examinee
-from tests.clusterlab.courses.school import assign
-from tests.clusterlab.fake_clock import FakeClock
-from tests.clusterlab.old_forms.html_forms import read_forms
-from tests.clusterlab.practice.candidate import TASK, run_jobs, stay_up
 from tests.clusterlab.practice.test_grading import PORT, SELECTOR
+from tests.support.server.candidate import TASK, run_jobs, stay_up
+from tests.support.server.courses import assign
+from tests.support.server.fake_clock import FakeClock
+from tests.support.server.html_forms import read_forms
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 QUESTION = "Change an exam that is in progress?"

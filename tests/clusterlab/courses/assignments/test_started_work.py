@@ -7,7 +7,7 @@ import pytest
 
 from clusterlab.courses.models import LESSONS, TASKS
 from tests.clusterlab.courses.assignments.test_assigned_work import Learner
-from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
+from tests.support.server.courses import assign, enroll, new_course, staff_client
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 ASK = {"confirmed_exams": ""}

@@ -24,7 +24,7 @@ from clusterlab.courses.models import (
     Submission,
 )
 from clusterlab.courses.views import change_text
-from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
+from tests.support.server.courses import assign, enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 LESSON, TASK = "one-name-for-many", "fix-a-service"

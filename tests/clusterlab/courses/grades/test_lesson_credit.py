@@ -14,8 +14,8 @@ from clusterlab.courses.models import LESSONS, LessonRecord, Student
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import class_control, run_labs
 from clusterlab.runtime.messaging.mailbox import Message, post
-from tests.clusterlab.courses.school import assign, enroll, new_course
-from tests.clusterlab.random_walk import RandomWalk
+from tests.support.server.courses import assign, enroll, new_course
+from tests.support.server.random_walk import RandomWalk
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 LESSON, TASK, TASK_NUMBER = "container-or-virtual-machine", "full", 5

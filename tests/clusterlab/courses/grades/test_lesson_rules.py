@@ -15,8 +15,8 @@ from clusterlab.courses.lifecycle.creation import copy_course
 from clusterlab.courses.models import LESSONS, LessonRecord
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs.task_outcomes import CHALLENGE
-from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
-from tests.clusterlab.learner import LESSON
+from tests.support.server.courses import assign, enroll, new_course, staff_client
+from tests.support.server.learner import LESSON
 
 pytestmark = pytest.mark.django_db
 

@@ -11,7 +11,7 @@ from clusterlab.courses.models import LESSONS, Assignment, Student
 from clusterlab.courses.plan import sample
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs.task_outcomes import CHALLENGE
-from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
+from tests.support.server.courses import assign, enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 FIRST = {"offer": "solved", "package": "solved"}

@@ -4,10 +4,10 @@ import pytest
 
 from clusterlab.authoring.models import AuthoredTask
 from clusterlab.courses.models import Change
-from tests.clusterlab.authoring.author import DEFINITION, TEXT, Author
 from tests.clusterlab.courses.assignments.test_assigned_work import Learner
-from tests.clusterlab.courses.school import assign, staff_client
-from tests.clusterlab.practice.candidate import run_jobs
+from tests.support.server.author import DEFINITION, TEXT, Author
+from tests.support.server.candidate import run_jobs
+from tests.support.server.courses import assign, staff_client
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

@@ -15,7 +15,7 @@ from clusterlab.courses.models import (
     LessonRecord,
     Submission,
 )
-from tests.clusterlab.courses.school import assign, enroll, new_course
+from tests.support.server.courses import assign, enroll, new_course
 
 DUE = datetime(2026, 3, 10, tzinfo=UTC)
 BEFORE, AFTER = DUE - timedelta(1), DUE + timedelta(1)

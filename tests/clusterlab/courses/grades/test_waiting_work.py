@@ -6,9 +6,9 @@ from clusterlab.courses.grades import scoring
 from clusterlab.courses.models import EXAM, Adjustment, Submission
 from clusterlab.practice.models import FAILED, AttemptTask
 from tests.clusterlab.courses.assignments.test_assigned_work import DAY_S, OTHER, Learner
-from tests.clusterlab.courses.school import assign, enroll, staff_client
-from tests.clusterlab.fake_clock import FakeClock
-from tests.clusterlab.practice.candidate import TASK, run_jobs
+from tests.support.server.candidate import TASK, run_jobs
+from tests.support.server.courses import assign, enroll, staff_client
+from tests.support.server.fake_clock import FakeClock
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

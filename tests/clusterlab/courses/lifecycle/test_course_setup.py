@@ -9,7 +9,7 @@ from clusterlab.celery import app
 from clusterlab.courses import dates, limits
 from clusterlab.courses.lifecycle import retention
 from clusterlab.courses.models import ASSISTANT, INSTRUCTOR, Adjustment, Course, Meeting
-from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
+from tests.support.server.courses import assign, enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 DAY_S = 86_400

@@ -8,7 +8,7 @@ from clusterlab.courses.assignments import assigned_work
 from clusterlab.courses.lifecycle.retention import forget_courses
 from clusterlab.courses.models import EXAM, Adjustment, Course
 from clusterlab.practice.models import Attempt
-from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
+from tests.support.server.courses import assign, enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 DAY_S = 86_400

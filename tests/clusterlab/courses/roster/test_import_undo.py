@@ -10,7 +10,7 @@ from clusterlab.courses.lifecycle import merge, removal, retention
 from clusterlab.courses.models import Student
 from clusterlab.courses.roster.import_records import ImportedRow
 from tests.clusterlab.courses.roster.test_roster_import import Importer
-from tests.clusterlab.courses.school import assign, enroll
+from tests.support.server.courses import assign, enroll
 
 pytestmark = pytest.mark.django_db
 

@@ -11,7 +11,7 @@ from clusterlab.courses.grades import scoring
 from clusterlab.courses.models import EXAM, LESSONS, Meeting, Student
 from clusterlab.practice import attempts
 from clusterlab.practice.actions import Refusal
-from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
+from tests.support.server.courses import assign, enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 TASK, OTHER = "fix-a-service", "deploy-an-app"

@@ -4,7 +4,7 @@ import pytest
 from django.test import Client
 
 from clusterlab.courses.roster import names
-from tests.clusterlab.courses.school import enroll, new_course, staff_client
+from tests.support.server.courses import enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 

@@ -23,11 +23,11 @@ from clusterlab.practice.models import Attempt
 from clusterlab.runtime import pacer
 from clusterlab.runtime.labs import lifecycle
 from clusterlab.runtime.models import Link
-from tests.clusterlab.classroom.school import Hall, a_browser
-from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
-from tests.clusterlab.lti.lms import LEARNER, small_lms  # noqa: F401
-from tests.clusterlab.running import PATIENCE_S
-from tests.clusterlab.sockets import Socket
+from tests.support.server.classroom import Hall, a_browser
+from tests.support.server.courses import assign, enroll, new_course, staff_client
+from tests.support.server.fake_lms import LEARNER, small_lms  # noqa: F401
+from tests.support.server.running import PATIENCE_S
+from tests.support.server.sockets import Socket
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

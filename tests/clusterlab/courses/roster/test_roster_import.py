@@ -8,8 +8,8 @@ from clusterlab.courses import dates, limits
 from clusterlab.courses.roster import importer
 from clusterlab.courses.roster.entries import read_roster
 from clusterlab.labs import limits as web_limits
-from tests.clusterlab.courses.school import enroll, new_course, staff_client
 from tests.clusterlab.labs.test_request_bodies import asked
+from tests.support.server.courses import enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 

@@ -8,8 +8,8 @@ from clusterlab.accounts import visitors
 from clusterlab.courses import dates, limits
 from clusterlab.courses.models import Student
 from clusterlab.lti.models import Context, Platform
-from tests.clusterlab.courses.school import enroll, new_course
-from tests.clusterlab.practice.candidate import Candidate
+from tests.support.server.candidate import Candidate
+from tests.support.server.courses import enroll, new_course
 
 pytestmark = pytest.mark.django_db
 

@@ -16,7 +16,7 @@ from clusterlab.lessons.models import Run
 from clusterlab.practice.models import Attempt
 from clusterlab.runtime.labs.lifecycle import open_lab
 from tests.clusterlab.classroom.live.test_votes import Asked
-from tests.clusterlab.courses.school import enroll, new_course, staff_client
+from tests.support.server.courses import enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 KEEP = {"keep_progress": "on"}

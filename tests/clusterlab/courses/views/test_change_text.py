@@ -6,7 +6,7 @@ from clusterlab.courses import change_log
 from clusterlab.courses.assignments import content
 from clusterlab.courses.models import LESSONS, TASKS, Change
 from clusterlab.courses.views.change_text import describe_changes
-from tests.clusterlab.courses.school import new_course
+from tests.support.server.courses import new_course
 
 pytestmark = pytest.mark.django_db
 

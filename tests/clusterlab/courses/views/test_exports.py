@@ -7,7 +7,7 @@ import pytest
 
 from clusterlab.courses.models import Adjustment
 from clusterlab.courses.roster.entries import read_roster
-from tests.clusterlab.courses.school import assign, new_course, staff_client
+from tests.support.server.courses import assign, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 

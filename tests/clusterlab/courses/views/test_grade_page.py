@@ -24,8 +24,8 @@ from clusterlab.runtime.models import Lab, Link
 from clusterlab.runtime.storage import archive
 from simulation.lab import queries
 from tests.clusterlab.courses.grades.test_gradebook import LESSON, read, submit, words
-from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
-from tests.clusterlab.practice.candidate import Candidate, run_jobs
+from tests.support.server.candidate import Candidate, run_jobs
+from tests.support.server.courses import assign, enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

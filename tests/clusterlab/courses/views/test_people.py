@@ -4,7 +4,7 @@ import pytest
 
 from clusterlab.courses import limits
 from clusterlab.courses.models import ASSISTANT, Adjustment
-from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
+from tests.support.server.courses import assign, enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 

@@ -7,7 +7,7 @@ from django.test import Client
 from clusterlab.courses import limits
 from clusterlab.courses.models import ASSISTANT, INSTRUCTOR
 from clusterlab.courses.views import invitations
-from tests.clusterlab.courses.school import new_course, staff_client
+from tests.support.server.courses import new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 PASSWORD = "three nodes agree"

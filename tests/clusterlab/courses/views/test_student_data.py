@@ -18,8 +18,8 @@ from clusterlab.practice.models import EXAM, PRACTICE, Attempt
 from clusterlab.runtime.labs.lifecycle import open_lab
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.storage.retention import delete_stale_labs
-from tests.clusterlab.classroom.school import DEMO
-from tests.clusterlab.courses.school import assign, enroll, new_course, staff_client
+from tests.support.server.classroom import DEMO
+from tests.support.server.courses import assign, enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 

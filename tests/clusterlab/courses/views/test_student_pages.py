@@ -10,7 +10,7 @@ from clusterlab.classroom.models import Classroom
 from clusterlab.courses import dates
 from clusterlab.courses.assignments import content
 from clusterlab.courses.models import EXAM, LESSONS, Adjustment, LessonRecord, Meeting
-from tests.clusterlab.courses.school import assign, enroll, new_course
+from tests.support.server.courses import assign, enroll, new_course
 
 pytestmark = pytest.mark.django_db
 

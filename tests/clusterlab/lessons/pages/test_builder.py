@@ -10,7 +10,7 @@ from clusterlab.content.lessons.solution_actions import Command, Edit, edited_fi
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages.builder import describe_pieces
 from clusterlab.lessons.runs import challenge
-from tests.clusterlab.learner import Learner
+from tests.support.server.learner import Learner
 
 SERVICE = "one-name-for-many"
 

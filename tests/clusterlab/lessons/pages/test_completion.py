@@ -6,7 +6,7 @@ from clusterlab.classroom.members import student_work
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages import home
-from tests.clusterlab.learner import Learner
+from tests.support.server.learner import Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

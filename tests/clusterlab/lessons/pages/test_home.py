@@ -17,8 +17,8 @@ from clusterlab.runtime.labs import sizes
 from clusterlab.runtime.limits import COPY_FILE_BYTES_MIN
 from clusterlab.runtime.storage import disk_cache, lab_cache
 from simulation.scenarios import catalogue
-from tests.clusterlab.classroom.school import Hall, a_browser
-from tests.clusterlab.learner import Learner
+from tests.support.server.classroom import Hall, a_browser
+from tests.support.server.learner import Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 DRAWINGS = Path(settings.BASE_DIR) / "templates" / "drawings"

@@ -12,7 +12,7 @@ from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages.lesson_page import serialize_run
 from clusterlab.lessons.runs.verdicts import outcome_position
-from tests.clusterlab.learner import Learner
+from tests.support.server.learner import Learner
 
 pytestmark = pytest.mark.django_db(transaction=True)
 DONE = {"step": "", "phase": "", "done_at": datetime(2026, 3, 1, tzinfo=UTC)}

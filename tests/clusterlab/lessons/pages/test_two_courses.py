@@ -19,7 +19,7 @@ from clusterlab.lessons.management.commands.lesson import STARTER
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages import home
 from clusterlab.lessons.pages.lesson_page import serialize_lesson, serialize_run
-from tests.clusterlab.learner import Learner
+from tests.support.server.learner import Learner
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -19,7 +19,7 @@ from clusterlab.runtime import keys
 from clusterlab.runtime import limits as runtime_limits
 from clusterlab.runtime.models import Lab
 from simulation.projection.deltas import apply
-from tests.clusterlab.learner import LESSON, Learner
+from tests.support.server.learner import LESSON, Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

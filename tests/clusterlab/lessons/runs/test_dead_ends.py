@@ -8,7 +8,7 @@ from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import job_queue
-from tests.clusterlab.learner import Learner
+from tests.support.server.learner import Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

@@ -3,7 +3,7 @@
 import pytest
 
 from clusterlab.content.lessons import registry
-from tests.clusterlab.learner import Learner
+from tests.support.server.learner import Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

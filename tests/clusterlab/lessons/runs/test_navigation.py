@@ -6,8 +6,8 @@ from clusterlab.content.lessons import registry, scenes
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import progress, run_labs
-from tests.clusterlab.learner import Learner
-from tests.clusterlab.random_walk import RandomWalk
+from tests.support.server.learner import Learner
+from tests.support.server.random_walk import RandomWalk
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

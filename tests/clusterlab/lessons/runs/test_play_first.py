@@ -6,7 +6,7 @@ from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages.lesson_page import serialize_lesson
 from clusterlab.runtime.models import JournalEntry
-from tests.clusterlab.learner import Learner
+from tests.support.server.learner import Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

@@ -9,7 +9,7 @@ from clusterlab.labs import limits
 from clusterlab.lessons.pages import lesson_page as page
 from clusterlab.runtime import keys
 from clusterlab.runtime.models import JournalEntry, Lab
-from tests.clusterlab.learner import Learner
+from tests.support.server.learner import Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

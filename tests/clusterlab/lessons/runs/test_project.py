@@ -22,7 +22,7 @@ from simulation.lab.lab import Lab
 from simulation.scenarios.player import CREATED_AT, Player
 from simulation.scenarios.runner import Runner
 from simulation.scenarios.script import parse_script
-from tests.clusterlab.learner import Learner
+from tests.support.server.learner import Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

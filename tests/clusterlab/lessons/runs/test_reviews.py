@@ -7,7 +7,7 @@ from clusterlab.content.lessons.schema import step_numbers
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages.lesson_page import serialize_lesson
 from clusterlab.lessons.runs import class_control
-from tests.clusterlab.learner import Learner
+from tests.support.server.learner import Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

@@ -9,8 +9,8 @@ import pytest
 from clusterlab.content.lessons import registry
 from clusterlab.lessons.management.commands.lesson import STARTER
 from clusterlab.lessons.models import Run
-from tests.clusterlab.learner import Learner
-from tests.clusterlab.lesson_copies import change
+from tests.support.server.learner import Learner
+from tests.support.server.lesson_copies import change
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

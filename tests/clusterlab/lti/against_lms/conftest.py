@@ -7,9 +7,9 @@ import pytest
 from clusterlab.lti import limits
 from clusterlab.lti.models import Platform
 from tests.clusterlab.lti.against_lms.visitor import TOOL_URL, Visitor
-from tests.clusterlab.running import PATIENCE_S
 from tests.lms.process import Lms
 from tests.lms.tls import TOOL_HOST
+from tests.support.server.running import PATIENCE_S
 from tools.machine import find_lms_python
 
 

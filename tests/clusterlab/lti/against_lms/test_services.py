@@ -10,7 +10,7 @@ from clusterlab.courses import dates
 from clusterlab.courses.models import Adjustment, Assignment, Student, Submission
 from clusterlab.lti import jobs, limits
 from tests.clusterlab.lti.against_lms.visitor import TASK, Visitor
-from tests.clusterlab.running import PATIENCE_S, start, wait_until
+from tests.support.server.running import PATIENCE_S, start, wait_until
 
 pytestmark = pytest.mark.slow
 WORKER = f"""

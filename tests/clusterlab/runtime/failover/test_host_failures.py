@@ -18,9 +18,9 @@ from clusterlab.runtime.messaging.mailbox import Message, post
 from clusterlab.runtime.models import Checkpoint, JournalEntry, Lab
 from clusterlab.runtime.storage import archive
 from simulation.kernel.reasons import Refused
-from tests.clusterlab.fake_clock import FakeClock
-from tests.clusterlab.running import PATIENCE_S
-from tests.clusterlab.runtime.hosts import a_hosted_lab
+from tests.support.server.fake_clock import FakeClock
+from tests.support.server.hosts import a_hosted_lab
+from tests.support.server.running import PATIENCE_S
 
 pytestmark = pytest.mark.django_db(transaction=True)
 POWER_OFF = {"do": "power-off", "node": "worker-3"}

@@ -11,9 +11,9 @@ import pytest
 
 from clusterlab.runtime import keys
 from clusterlab.runtime.failover import watchdog_process
-from tests.clusterlab.faults import until_it_takes_labs
-from tests.clusterlab.runaway import LINE
-from tests.clusterlab.running import PATIENCE_S, ROOT, House, wait_until
+from tests.support.server.faults import until_it_takes_labs
+from tests.support.server.runaway import LINE
+from tests.support.server.running import PATIENCE_S, ROOT, House, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -43,7 +43,7 @@ def house(shared_house: House) -> Iterator[House]:
 def test_runaway_work_ends_one_host_and_nothing_acknowledged_is_lost(
     house: House, runaway: str, step: str, message: dict[str, Any], bounds: dict[str, float]
 ) -> None:
-    setup = f"from tests.clusterlab import runaway; runaway.plant(runaway.{runaway}, {step!r})"
+    setup = f"from tests.support.server import runaway; runaway.plant(runaway.{runaway}, {step!r})"
     house.start_worker(setup, **bounds)
     guilty, neighbor = house.open_lab(), house.open_lab()
     for viewer in (guilty, neighbor):

@@ -14,8 +14,8 @@ from clusterlab.runtime.labs.lifecycle import open_lab
 from clusterlab.runtime.messaging import mailbox
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.storage import archive, lab_cache
-from tests.clusterlab.fake_clock import FakeClock
-from tests.clusterlab.running import PATIENCE_S
+from tests.support.server.fake_clock import FakeClock
+from tests.support.server.running import PATIENCE_S
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

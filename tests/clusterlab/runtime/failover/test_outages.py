@@ -15,8 +15,8 @@ from websockets.exceptions import ConnectionClosed
 
 from clusterlab.labs.close_codes import BACKEND_UNAVAILABLE
 from tests import bootstrap
-from tests.clusterlab.faults import database, full, locked, restarted, without_web
-from tests.clusterlab.running import House, Viewer, wait_until
+from tests.support.server.faults import database, full, locked, restarted, without_web
+from tests.support.server.running import House, Viewer, wait_until
 
 pytestmark = pytest.mark.slow
 

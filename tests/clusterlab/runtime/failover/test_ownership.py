@@ -16,8 +16,8 @@ from clusterlab.runtime.messaging import mailbox, publisher
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.storage import archive
 from simulation.lab.genesis import ENGINE
-from tests.clusterlab.fake_clock import FakeClock
-from tests.clusterlab.running import PATIENCE_S, wait_until
+from tests.support.server.fake_clock import FakeClock
+from tests.support.server.running import PATIENCE_S, wait_until
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -23,10 +23,10 @@ from clusterlab.runtime.storage import archive
 from simulation.kube.api.rest.messages import ApiResponse
 from simulation.lab import commands
 from simulation.lab.commands import api
-from tests.clusterlab.fake_clock import FakeClock
-from tests.clusterlab.running import PATIENCE_S
 from tests.clusterlab.runtime.storage.test_database import wait_for
-from tests.simulation.api_client import build_request
+from tests.support.engine.api_client import build_request
+from tests.support.server.fake_clock import FakeClock
+from tests.support.server.running import PATIENCE_S
 
 pytestmark = pytest.mark.django_db(transaction=True)
 CONFIG_MAPS = "/api/v1/namespaces/default/configmaps"

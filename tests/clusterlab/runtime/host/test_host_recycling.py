@@ -7,7 +7,7 @@ from clusterlab.runtime.failover import ownership
 from clusterlab.runtime.host import recycler
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.labs.lifecycle import open_lab
-from tests.clusterlab.fake_clock import FakeClock
+from tests.support.server.fake_clock import FakeClock
 
 HEAVY = {"HOST_BYTES_MAX": 1, "HOST_LIVES_S": 0}
 

@@ -14,7 +14,7 @@ from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.messaging.mailbox import Message, post
 from clusterlab.runtime.models import JournalEntry, Lab, Pin
 from simulation.kernel.units import SECOND
-from tests.clusterlab.runtime.hosts import a_hosted_lab
+from tests.support.server.hosts import a_hosted_lab
 
 pytestmark = pytest.mark.django_db(transaction=True)
 OFF = {"do": "power-off", "node": "worker-3"}

@@ -4,7 +4,7 @@ from clusterlab.runtime.host.line_queue import LineQueue
 from clusterlab.runtime.messaging.mailbox import Message
 from simulation.kernel.units import MINUTE
 from simulation.lab.commands.terminal import Kubectl
-from tests.simulation.kubectl.terminals import a_lab
+from tests.support.engine.terminals import a_lab
 
 
 def test_a_scene_that_is_sent_again_does_not_delay_the_next_one() -> None:

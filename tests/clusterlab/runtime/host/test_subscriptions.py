@@ -8,7 +8,7 @@ from clusterlab.runtime.labs import lookback
 from simulation.projection import topics
 from simulation.projection.apps.tables import AppTables
 from simulation.projection.deltas import apply
-from tests.clusterlab.runtime.hosts import a_hosted_lab
+from tests.support.server.hosts import a_hosted_lab
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

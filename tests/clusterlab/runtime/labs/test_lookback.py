@@ -19,8 +19,8 @@ from simulation.kernel.units import HOUR, MINUTE, SECOND
 from simulation.lab.browser import Navigation
 from simulation.projection.frame import FrameFolder
 from simulation.projection.topics import TOPICS
-from tests.clusterlab.fake_clock import FakeClock
-from tests.clusterlab.running import PATIENCE_S
+from tests.support.server.fake_clock import FakeClock
+from tests.support.server.running import PATIENCE_S
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

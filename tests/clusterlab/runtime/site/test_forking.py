@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.clusterlab.running import run
+from tests.support.server.running import run
 
 pytestmark = [
     pytest.mark.slow,

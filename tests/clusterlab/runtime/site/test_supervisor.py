@@ -7,7 +7,7 @@ import signal
 import pytest
 
 from clusterlab.runtime.site.supervisor import Supervisor
-from tests.clusterlab.running import wait_until
+from tests.support.server.running import wait_until
 
 
 def test_children_share_a_session_so_that_nice_works_but_do_not_get_ctrl_c(tmp_path):

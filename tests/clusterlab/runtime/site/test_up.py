@@ -22,8 +22,8 @@ from django.test import override_settings
 from clusterlab.runtime.management.commands.up import _explain_bind_error, _host_workers
 from clusterlab.runtime.site import state_folder, supervisor
 from clusterlab.runtime.site.web import direct_url, public_url
-from tests.clusterlab.migrated_database import FILE_NAME, copy_migrated_database
-from tests.clusterlab.running import (
+from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
+from tests.support.server.running import (
     PATIENCE_S,
     ROOT,
     TEST_SETTINGS,

@@ -15,8 +15,8 @@ from clusterlab.runtime.labs.lifecycle import open_lab
 from clusterlab.runtime.storage import archive
 from clusterlab.runtime.storage import database as storage
 from clusterlab.runtime.storage.database import DatabaseUnavailable, Storage
-from tests.clusterlab.fake_clock import FakeClock
-from tests.clusterlab.running import PATIENCE_S
+from tests.support.server.fake_clock import FakeClock
+from tests.support.server.running import PATIENCE_S
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

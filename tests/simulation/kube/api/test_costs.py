@@ -16,7 +16,7 @@ from simulation.kube.api.schema import cel_rules, structural
 from simulation.kube.store.writes import Patch, Write
 from simulation.lab.lab import Lab
 from tests.simulation.kube.api.test_custom_resources import CRD, applied, cron_tab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 OVER_LIMIT = "no further validation rules will be run due to call cost exceeds limit for"
 VALUE = {"s": "a" * 1_000, "l": list(range(500)), "p": "(a{999}){999}"}

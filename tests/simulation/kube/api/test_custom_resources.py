@@ -10,7 +10,7 @@ from simulation.kube.api.registry.custom_resources import CRD_KIND
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import Typed, a_lab, typed
+from tests.support.engine.terminals import Typed, a_lab, typed
 
 CRD = r"""apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

@@ -1,6 +1,6 @@
 """Deprecated spellings that the API server still honors."""
 
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 ACCOUNTS = """
 apiVersion: v1

@@ -10,7 +10,7 @@ from simulation.kernel.records import Json
 from simulation.kube.api.registry.manifests import decode_manifest
 from simulation.kube.api.serialization.codec import from_json
 from simulation.kube.api.validation.objects import validate_object
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 WEB = "backendRefs: [{name: web, port: 80}]"
 HTTP = "name: a, port: 80, protocol: HTTP"

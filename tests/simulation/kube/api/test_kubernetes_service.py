@@ -4,7 +4,7 @@ from simulation.kernel.units import MINUTE, SECOND
 from simulation.kube.objects.service import EndpointSlice, Service
 from simulation.lab import commands
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 KEY = "default/kubernetes"
 

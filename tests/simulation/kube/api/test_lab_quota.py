@@ -8,7 +8,7 @@ from simulation.lab import commands
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.scenarios.catalogue import content_of
-from tests.simulation.kubectl.terminals import open_lab, typed
+from tests.support.engine.terminals import open_lab, typed
 
 
 def lab(**scenario: object) -> Lab:

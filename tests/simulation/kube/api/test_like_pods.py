@@ -3,7 +3,7 @@
 from simulation.kernel.units import SECOND
 from simulation.kube.objects.pod import Pod
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 RANGE = """
 apiVersion: v1

@@ -1,6 +1,6 @@
 """Several people apply a manifest to one object, and the API server knows whose fields are whose."""
 
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 MANIFEST = """apiVersion: apps/v1
 kind: Deployment

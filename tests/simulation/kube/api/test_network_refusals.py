@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 INGRESS = "networking.k8s.io/v1\nkind: Ingress"
 POLICY = "networking.k8s.io/v1\nkind: NetworkPolicy"

@@ -7,7 +7,7 @@ import pytest
 from simulation.kernel.units import SECOND
 from simulation.kube.objects.pod import Container, ContainerPort, PodSpec, Probe
 from simulation.kube.rules.pod_security import BASELINE, RESTRICTED, CheckInput, find_violations
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 GOOD = {
     "allowPrivilegeEscalation": False,

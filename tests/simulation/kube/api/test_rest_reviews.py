@@ -6,8 +6,8 @@ import pytest
 
 from simulation.kernel.units import MINUTE
 from simulation.kube.api.rbac.users import service_account_user
-from tests.simulation.api_client import ApiClient
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.api_client import ApiClient
+from tests.support.engine.terminals import a_lab, typed
 
 WHO = "/apis/authentication.k8s.io/v1"
 MAY = "/apis/authorization.k8s.io/v1"

@@ -8,9 +8,9 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from tests.fuzz import custom_kinds
-from tests.simulation.api_client import ApiClient
-from tests.simulation.kubectl.lines_files import FILES
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.api_client import ApiClient
+from tests.support.engine.lines_files import FILES
+from tests.support.engine.terminals import a_lab, typed
 
 CORE = "/api/v1/namespaces/default"
 WEB = "/apis/apps/v1/namespaces/default/deployments/web"

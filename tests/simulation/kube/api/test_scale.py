@@ -6,7 +6,7 @@ from simulation.kube.api.registry.scale import scale_of, scale_write
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import Deployment
 from simulation.kube.store.writes import Committed
-from tests.simulation.kubectl.terminals import a_lab
+from tests.support.engine.terminals import a_lab
 
 ASKED = Reason("written-as-asked", {"verb": "scale", "kind": "Deployment", "name": "web"})
 

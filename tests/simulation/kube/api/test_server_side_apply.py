@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from tests.simulation.api_client import ApiClient
-from tests.simulation.kubectl.terminals import a_lab
+from tests.support.engine.api_client import ApiClient
+from tests.support.engine.terminals import a_lab
 
 MAPS = "/api/v1/namespaces/default/configmaps"
 DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments"

@@ -11,8 +11,8 @@ from msgspec.structs import replace
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.lab import commands
 from simulation.lab.client_exec import CONNECT, ExecInput, ExecResult
-from tests.simulation.api_client import ApiClient, build_request
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.api_client import ApiClient, build_request
+from tests.support.engine.terminals import a_lab, typed
 
 DEFAULT = "/api/v1/namespaces/default"
 

@@ -1,6 +1,6 @@
 """The volume in which a pod finds its token is part of every pod, and of none that is made anew."""
 
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 NAMES = "-o jsonpath='{.spec.volumes[*].name} {.spec.containers[*].volumeMounts[*].name}'"
 

@@ -1,6 +1,6 @@
 """What the API server says beside its answer, in the words of a real one."""
 
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 DEPLOYMENT = """apiVersion: apps/v1
 kind: Deployment

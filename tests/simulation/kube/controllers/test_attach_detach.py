@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.simulation.kube.capacity import Cluster
+from tests.support.engine.capacity import Cluster
 
 TAINT = "kubectl taint node worker-3 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
 FORCE = "kubectl delete pod -l app=wiki --force --grace-period=0"

@@ -13,14 +13,14 @@ from simulation.kube.objects.meta import LabelSelector, OwnerReference, Selector
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import ReplicaSet
 from simulation.kube.store.store import Change
-from tests.scenarios.playing import played
-from tests.simulation.kube.controllers.builders import (
+from tests.support.engine.builders import (
     a_deployment,
     a_pod,
     a_replicaset,
     summary,
     visit,
 )
+from tests.support.engine.scripts import played
 
 replace = msgspec.structs.replace
 

@@ -16,7 +16,7 @@ from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import Container, ContainerStatus, Pod, Toleration
 from simulation.kube.objects.service import EndpointSlice
 from simulation.kube.store.store import Change
-from tests.simulation.kube.controllers.builders import (
+from tests.support.engine.builders import (
     a_deployment,
     a_node,
     a_pod,

@@ -5,7 +5,7 @@ import pytest
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.kube.objects.workload import CronJob, Job
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def with_a_cronjob(spec: str = "", lasts: str = "1") -> Lab:

@@ -23,7 +23,7 @@ from simulation.kube.rules.names import pod_template_hash
 from simulation.lab import commands
 from simulation.lab.lab import Lab
 from tests.simulation.kube.api.test_lab_quota import lab
-from tests.simulation.kube.controllers.builders import (
+from tests.support.engine.builders import (
     LABELS,
     a_node,
     a_pod,
@@ -31,7 +31,7 @@ from tests.simulation.kube.controllers.builders import (
     summary,
     visit,
 )
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 replace = msgspec.structs.replace
 

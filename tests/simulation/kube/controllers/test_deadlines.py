@@ -10,8 +10,8 @@ from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import Toleration
 from simulation.kube.objects.workload import Deployment, DeploymentSpec, DeploymentStatus
 from simulation.kube.rules.taints import NO_EXECUTE, UNREACHABLE, min_toleration_time
-from tests.simulation.kube.controllers.builders import a_node, a_pod, summary, visit
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.builders import a_node, a_pod, summary, visit
+from tests.support.engine.terminals import a_lab, typed
 
 LOST = Taint(UNREACHABLE, NO_EXECUTE, time_added=0)
 AT = 60 * SECOND

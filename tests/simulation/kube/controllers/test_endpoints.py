@@ -4,7 +4,7 @@ from simulation.kernel.units import SECOND
 from simulation.kube.controllers.endpointslice.controller import pod_to_endpoint
 from simulation.kube.objects.pod import Pod, PodIP, PodStatus
 from simulation.kube.objects.service import Service
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def test_an_endpoint_has_all_addresses_of_the_family_of_the_pods_first_one() -> None:

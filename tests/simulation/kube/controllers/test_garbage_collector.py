@@ -9,7 +9,7 @@ from simulation.lab import commands
 from simulation.lab.lab import Lab
 from tests.fuzz import custom_kinds
 from tests.fuzz.ownership import assert_no_garbage
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 MISSING = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "missing", "uid": "no such uid"}
 

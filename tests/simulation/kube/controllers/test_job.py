@@ -11,7 +11,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import Job
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 EXITING = "[sh, -c, sleep 2; exit {code}]"
 SLEEPING = "[sleep, 1h]"

@@ -7,7 +7,7 @@ import pytest
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.kube.controllers.framework import manager
 from simulation.kube.objects.node import Node
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def test_a_controller_stands_on_the_timeline_once_for_each_instant() -> None:

@@ -1,7 +1,7 @@
 """Namespaces that are being deleted: what holds them up, and who may let them go."""
 
 from simulation.kernel.units import SECOND
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 HELD = """
 apiVersion: v1

@@ -12,7 +12,7 @@ from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import PodStatus
 from simulation.kube.settings import Settings
 from simulation.lab.notable_events import severity_of
-from tests.simulation.kube.controllers.builders import a_node, a_pod, summary, visit
+from tests.support.engine.builders import a_node, a_pod, summary, visit
 
 BEGAN = {"began": (0,)}
 DEAD = Taint(OUT_OF_SERVICE, "NoExecute")

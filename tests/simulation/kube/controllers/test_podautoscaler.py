@@ -9,7 +9,7 @@ from simulation.lab.conditions.observer import Observer, Watch
 from simulation.lab.countdowns import next_countdown
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def load(lab: Lab, rps: int) -> None:

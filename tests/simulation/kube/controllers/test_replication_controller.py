@@ -13,7 +13,7 @@ from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.replication_controller import ReplicationController
 from simulation.kube.store.writes import Committed, Write
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 MANIFEST = """
 apiVersion: v1

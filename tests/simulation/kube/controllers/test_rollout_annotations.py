@@ -15,8 +15,8 @@ from simulation.kube.controllers.framework.manager import SyncContext, SyncResul
 from simulation.kube.limits import REVISION_HISTORY_CHARS_MAX
 from simulation.kube.objects.workload import Deployment, ReplicaSet
 from simulation.kube.settings import Settings
-from tests.scenarios.playing import played
-from tests.simulation.kube.controllers.builders import a_deployment, a_replicaset, a_view
+from tests.support.engine.builders import a_deployment, a_replicaset, a_view
+from tests.support.engine.scripts import played
 
 replace = msgspec.structs.replace
 

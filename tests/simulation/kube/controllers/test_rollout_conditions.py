@@ -7,7 +7,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import Deployment, ReplicaSet
 from simulation.kube.rules.pods import get_condition
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def told(lab: Lab, line: str, wait: int = 0) -> None:

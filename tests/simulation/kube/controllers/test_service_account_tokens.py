@@ -1,7 +1,7 @@
 """A Secret that is made for the token of a ServiceAccount gets one, and goes with the account."""
 
 from simulation.kernel.units import SECOND
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 SECRET = """apiVersion: v1
 kind: Secret

@@ -25,7 +25,7 @@ from simulation.kube.objects.service import (
 from simulation.kube.settings import Settings
 from simulation.kube.store.store import Store
 from simulation.kube.store.view import View
-from tests.simulation.kube.controllers.builders import a_pod, a_service
+from tests.support.engine.builders import a_pod, a_service
 
 PODS = [f"web-{letter}" for letter in "abcdefghij"]
 CHANGES = st.lists(

@@ -6,7 +6,7 @@ from simulation.kernel.units import SECOND
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.pod import Pod
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def with_a_statefulset(

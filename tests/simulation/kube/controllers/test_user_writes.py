@@ -8,7 +8,7 @@ from simulation.kernel.units import MINUTE
 from simulation.lab import commands
 from tests.simulation.kube.controllers.test_garbage_collector import run
 from tests.simulation.kube.scheduler.test_claims import apply
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def test_annotations_added_at_the_start_of_a_rollout_stay():

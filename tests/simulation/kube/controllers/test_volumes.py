@@ -9,7 +9,7 @@ from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.rules import volumes
 from simulation.lab.lab import Lab
 from tests.simulation.kube.scheduler.test_claims import apply, claiming, with_claim
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def a_volume(

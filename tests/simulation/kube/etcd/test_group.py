@@ -1,6 +1,6 @@
 """The consensus in the world: messages, silence, power and cables."""
 
-from tests.simulation.kube.worlds import SmallWorld
+from tests.support.engine.raft_worlds import SmallWorld
 
 SECOND = 1_000
 

@@ -10,7 +10,7 @@ from simulation.lab.lab import Applied, Lab
 from simulation.projection.fault_clocks import clocks_row
 from simulation.scenarios.catalogue import content_of
 from simulation.scenarios.story_format import format_reason
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def run(lab, line):

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.simulation.kube.capacity import Cluster
+from tests.support.engine.capacity import Cluster
 
 
 def with_slow_disks(ms: int, *nodes: str) -> Cluster:

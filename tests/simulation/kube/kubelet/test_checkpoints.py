@@ -9,7 +9,7 @@ from simulation.kube.kubelet.state import KubeletsState
 from simulation.kube.scheduler.state import SchedulerState
 from simulation.kube.settings import Settings
 from simulation.machines.machine import Machine, is_serving, resource_usage, switch_off, switch_on
-from tests.simulation.kube.kubelet.small_world import SmallWorld, a_pod
+from tests.support.engine.small_world import SmallWorld, a_pod
 
 
 def thawed(state: object, type_: type) -> object:

@@ -6,7 +6,7 @@ from simulation.kernel.units import SECOND
 from simulation.kube.objects.pod import Pod
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 POD = """
 apiVersion: v1

@@ -1,7 +1,7 @@
 """Which value a variable gets when a container defines it twice."""
 
 from simulation.kernel.units import SECOND
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 POD = """
 apiVersion: v1

@@ -4,7 +4,7 @@ import pytest
 
 from tests.simulation.kube.kubelet.test_well_known import a_pod
 from tests.simulation.kube.scheduler.test_claims import apply
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 MOUNTED = {"volumeMounts": [{"name": "cache", "mountPath": "/cache"}]}
 FILLS = ["sh", "-c", "dd if=/dev/zero of=/cache/big bs=1M count=200; sleep 1h"]

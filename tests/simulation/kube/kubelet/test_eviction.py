@@ -19,7 +19,7 @@ from simulation.kube.objects.pod import Toleration
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab, RefusedCommand
 from tests.laws.test_lab_laws import opened
-from tests.simulation.kube.kubelet.small_world import a_pod
+from tests.support.engine.small_world import a_pod
 
 
 def do(lab: Lab, **command: Any) -> None:

@@ -6,7 +6,7 @@ from simulation.kernel.units import SECOND
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab
 from tests.simulation.kube.scheduler.test_claims import apply, pod_of, with_claim
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def a_pod(name: str, volume: dict[str, object], command: str = "", **spec: object) -> dict:

@@ -6,7 +6,7 @@ from simulation.kube.kubelet.assumptions import assumptions_of
 from simulation.kube.objects.pod import Pod
 from tests.simulation.kube.kubelet.test_scripts import EMPTY_DIR, SHARED, pod, probe, sh
 from tests.simulation.kube.scheduler.test_claims import apply
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 UNKNOWN = "ghcr.io/acme/ledger:2.1"
 PORTS = [{"containerPort": 8080}]

@@ -8,7 +8,7 @@ from simulation.kube.kubelet import kubelet
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.pod import Container, HttpGetAction, Pod, Probe
 from simulation.kube.store.writes import Write
-from tests.simulation.kube.kubelet.small_world import BECAUSE, SmallWorld, a_pod
+from tests.support.engine.small_world import BECAUSE, SmallWorld, a_pod
 
 
 def state_of(world: SmallWorld, name: str) -> str:

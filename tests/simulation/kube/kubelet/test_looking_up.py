@@ -3,7 +3,7 @@
 import pytest
 
 from simulation.kernel.units import SECOND
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 @pytest.mark.parametrize(

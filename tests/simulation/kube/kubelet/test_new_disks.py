@@ -4,7 +4,7 @@ import pytest
 
 from tests.simulation.kube.kubelet.test_scripts import pod, sh
 from tests.simulation.kube.scheduler.test_claims import apply
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 DATA = "/var/lib/postgresql/data"
 PASSWORDS = [{"name": f"{each}_PASSWORD", "value": "x"} for each in ("POSTGRES", "MYSQL_ROOT")]

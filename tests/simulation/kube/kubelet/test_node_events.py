@@ -1,6 +1,6 @@
 """What a kubelet says of its own node when somebody else changes it."""
 
-from tests.scenarios.playing import played
+from tests.support.engine.scripts import played
 
 
 def test_cordon_and_uncordon_are_events_of_the_node_at_the_kubelets_next_look() -> None:

@@ -6,7 +6,7 @@ from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
 from tests.simulation.kube.kubelet.test_scripts import EMPTY_DIR, SHARED, pod, sh, status
 from tests.simulation.kube.scheduler.test_claims import apply
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def an_old_lab():

@@ -4,7 +4,7 @@ import pytest
 
 from tests.simulation.kube.kubelet.test_well_known import a_pod
 from tests.simulation.kube.scheduler.test_claims import apply
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 AS_1000 = {"securityContext": {"runAsUser": 1000}}
 NOTHING_LEFT = {"securityContext": {"capabilities": {"drop": ["ALL"]}}}

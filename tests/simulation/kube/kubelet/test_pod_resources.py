@@ -5,7 +5,7 @@ import pytest
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
 from tests.simulation.kube.scheduler.test_claims import apply, pod_of, why
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def a_pod(shared: dict[str, object], own: dict[str, object] | None = None, **container: object):

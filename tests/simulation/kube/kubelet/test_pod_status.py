@@ -8,7 +8,7 @@ from simulation.kube.kubelet.status.pod_status import generate_pod_status
 from simulation.lab import commands
 from simulation.scenarios.player import Player
 from simulation.scenarios.script import parse_script
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 SIDECAR = """
 apiVersion: v1

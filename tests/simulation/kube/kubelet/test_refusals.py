@@ -5,7 +5,7 @@ import pytest
 from tests.simulation.kube.kubelet.test_permissions import mounted
 from tests.simulation.kube.kubelet.test_well_known import a_pod
 from tests.simulation.kube.scheduler.test_claims import apply
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def told(lab, field: str) -> str:

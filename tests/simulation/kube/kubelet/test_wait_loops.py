@@ -5,7 +5,7 @@ import pytest
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
 from tests.simulation.kube.scheduler.test_claims import apply
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def with_waiting(script: str, **container: object) -> Lab:

@@ -7,7 +7,7 @@ from simulation.lab.lab import Lab
 from tests.simulation.kube.kubelet import test_well_known
 from tests.simulation.kube.kubelet.test_filesystem import a_pod, restart, run
 from tests.simulation.kube.scheduler.test_claims import apply, pod_of
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 HTML = "/usr/share/nginx/html"
 

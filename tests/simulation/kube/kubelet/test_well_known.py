@@ -3,7 +3,7 @@
 import pytest
 
 from tests.simulation.kube.scheduler.test_claims import apply
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def a_pod(image: str, spec: dict[str, object] | None = None, **container: object):

@@ -11,7 +11,7 @@ from simulation.kube.network.trace import trace_from_outside
 from simulation.lab.commands.clients import Load
 from simulation.lab.inspect.network.path import explain_trace, failed_hop
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 CONFIG = """
 server {

@@ -12,8 +12,8 @@ from simulation.kube.network.trace import trace_from_outside
 from simulation.lab.lab import Lab
 from simulation.projection.dirty_set import DirtySet
 from simulation.projection.problems.table import ProblemTable
-from tests.simulation.kubectl.terminals import a_lab, typed
-from tests.simulation.projection.problem_cases import manifest, play
+from tests.support.engine.problem_cases import manifest, play
+from tests.support.engine.terminals import a_lab, typed
 
 ROUTE, RATE = "front.test/", 20_000
 

@@ -5,7 +5,7 @@ import pytest
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 EXAMPLE = "https://k8s.io/examples/application/php-apache.yaml"
 RUN = "kubectl run {name} --image=busybox:1.28 --restart=Never -- /bin/sh -c "

@@ -4,7 +4,7 @@ import pytest
 
 from simulation.kube.rules.corefile import DEFAULT_COREFILE
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 HOSTS = """\
     hosts {

@@ -10,7 +10,7 @@ from simulation.kube.network.trace import trace_from_pod
 from simulation.kube.objects.pod import Pod
 from simulation.lab.lab import Lab
 from tests.simulation.kube.faults.test_power import do
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 HEADLESS = """\
 apiVersion: v1

@@ -1,7 +1,7 @@
 """The world outside: whether a pod gets there, as people try it."""
 
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 ONLY_INSIDE = """\
 apiVersion: networking.k8s.io/v1

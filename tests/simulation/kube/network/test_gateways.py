@@ -4,9 +4,9 @@ import msgspec
 import pytest
 
 from simulation.lab.lab import Lab
-from tests.simulation.kube.capacity import Cluster
 from tests.simulation.kube.network.test_ingress import CERTIFICATE, KEY
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.capacity import Cluster
+from tests.support.engine.terminals import a_lab, typed
 
 VERSION = "apiVersion: gateway.networking.k8s.io/v1"
 GATEWAY = f"""\

@@ -10,7 +10,7 @@ from simulation.kube.network.hops import Request
 from simulation.kube.network.trace import trace_from_outside
 from simulation.lab.commands.clients import Load
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 GROUP = "gateway.networking.k8s.io"
 LISTENER = {"name": "http", "port": 80, "protocol": "HTTP"}

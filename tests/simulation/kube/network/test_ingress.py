@@ -7,7 +7,7 @@ from simulation.kube.network.trace import trace_from_outside
 from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
 from simulation.lab.lab import Lab
 from simulation.terminal.programs.urls import parse_url
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 KEY = """\
 -----BEGIN PRIVATE KEY-----

@@ -6,7 +6,7 @@ import pytest
 
 from simulation.lab.lab import Lab
 from tests.simulation.kube.network.test_ingress import an_ingress, made
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 HTTPBIN = "https://httpbin.org/basic-auth/user/passwd"
 MANIFESTS = "---\n".join(

@@ -8,7 +8,7 @@ from simulation.lab import commands
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.scenarios.catalogue import content_of, with_workers
-from tests.simulation.kubectl.terminals import typed
+from tests.support.engine.terminals import typed
 
 
 @pytest.mark.slow

@@ -14,7 +14,7 @@ from simulation.kube.network.load_patterns import (
 from simulation.lab import commands
 from simulation.lab.conditions.observer import Observer, Watch
 from simulation.lab.lab import Lab, RefusedCommand
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 SHOP = "shop.local/"
 

@@ -8,7 +8,7 @@ from simulation.kube.store.indexes import SLICES_BY_SERVICE, service_of_slice
 from simulation.kube.store.view import View
 from simulation.lab import commands
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab
+from tests.support.engine.terminals import a_lab
 
 MANY = 100
 

@@ -10,7 +10,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
 from simulation.lab.lab import Lab
 from tests.simulation.kube.faults.test_power import do
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 PORT = 30500
 WORKERS = {f"worker-{number}": f"10.0.0.{20 + number}" for number in range(1, 5)}

@@ -4,7 +4,7 @@ import pytest
 
 from simulation.kube.network.policy_rules import DestinationPort, Peer, Policy, check_connection
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 WEB = Peer("10.244.1.2", "n1", "web", "shop", {"app": "web"}, {"team": "a"}, {"http": 8080})
 DB = Peer("10.244.2.3", "n2", "db", "data", {"app": "db"}, {"team": "b"}, {"sql": 5432})

@@ -9,7 +9,7 @@ from simulation.kernel.records import Json
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.kube.network.flows import REFUSES, RESPONDS, SILENT, RetryPolicy, Target, solve_flow
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 NGINX = {"name": "app", "image": "nginx:1.27"}
 ECHO = {"name": "app", "image": "hashicorp/http-echo"}

@@ -3,7 +3,7 @@
 import pytest
 
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 SERVICE = """\
 apiVersion: v1

@@ -8,7 +8,7 @@ from simulation.kube.network.trace import trace_from_outside
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab
 from tests.simulation.kube.network.test_ingress import an_ingress
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 INGRESSES = "---\n".join(
     (

@@ -1,7 +1,7 @@
 """What a request meets on its way."""
 
 from simulation.kernel.units import SECOND
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def test_a_service_that_leads_to_a_port_where_nobody_listens_is_a_bad_gateway() -> None:

@@ -1,6 +1,6 @@
 """Machines whose kube-proxy is gone: rules stay as they were."""
 
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def test_without_kube_proxy_new_services_are_unknown_and_old_ones_go_on() -> None:

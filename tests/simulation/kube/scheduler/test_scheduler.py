@@ -11,8 +11,8 @@ from simulation.kube.objects.node import Taint
 from simulation.kube.scheduler.cache import SchedulerCache
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-from tests.simulation.kube.kubelet.small_world import BECAUSE, SmallWorld, a_pod
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.small_world import BECAUSE, SmallWorld, a_pod
+from tests.support.engine.terminals import a_lab, typed
 
 
 def a_class(value: int) -> AnyObject:

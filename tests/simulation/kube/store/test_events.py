@@ -7,7 +7,7 @@ from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.pod import Pod
 from simulation.kube.store import events
 from simulation.kube.store.events import EventLog, EventLogState, Recurrence
-from tests.simulation.kube.controllers.builders import a_pod
+from tests.support.engine.builders import a_pod
 
 
 def note(log: EventLog, now: int, name: str = "web", message: str = "m") -> None:

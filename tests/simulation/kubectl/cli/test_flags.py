@@ -5,10 +5,10 @@ import pytest
 from simulation.kubectl.cli import flags
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.verbs import GLOBAL_FLAGS, VERBS
-from tests.simulation.kubectl.lines_files import FILES
-from tests.simulation.kubectl.terminals import a_lab, typed
 from tests.simulation.kubectl.test_lines import LINES
 from tests.simulation.terminal.sessions.test_quorum import without_a_quorum
+from tests.support.engine.lines_files import FILES
+from tests.support.engine.terminals import a_lab, typed
 
 READ_BY = """
 kubectl annotate pods --all --field-selector=metadata.name=report --list

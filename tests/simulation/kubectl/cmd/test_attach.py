@@ -8,7 +8,7 @@ from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
 from simulation.lab.terminal_input import handle_line
 from simulation.terminal import pipelines
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 LOAD = (
     "kubectl run -i --tty load-generator --rm --image=busybox:1.28 --restart=Never -- "

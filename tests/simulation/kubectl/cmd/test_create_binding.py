@@ -3,8 +3,8 @@
 import pytest
 
 from simulation.kernel.units import MINUTE
-from tests.simulation.kubectl.terminals import a_lab, typed
-from tests.simulation.projection.blog import run
+from tests.support.engine.blog import run
+from tests.support.engine.terminals import a_lab, typed
 
 
 @pytest.fixture

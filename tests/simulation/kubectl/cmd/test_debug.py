@@ -10,7 +10,7 @@ from simulation.lab import commands
 from simulation.lab.lab import Lab
 from simulation.lab.terminal_input import handle_line
 from tests.simulation.kubectl.cmd.test_attach import begun, told
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def a_lab_with(pod: str = "web", *flags: str) -> Lab:

@@ -4,7 +4,7 @@ import pytest
 
 from simulation.kubectl.cli.durations import format_go_duration
 from simulation.kubectl.cli.parser import parse
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 @pytest.mark.parametrize(

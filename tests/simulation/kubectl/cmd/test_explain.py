@@ -4,7 +4,7 @@ import pytest
 
 from simulation.kube.api.schema.known_fields import struct_fields, unqualified
 from simulation.kubectl.cmd.explain import descriptions
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def test_short_descriptions_come_first_and_the_schema_describes_the_other_fields():

@@ -6,7 +6,7 @@ A log is what the program prints, where that is known.
 import pytest
 
 from simulation.kernel.units import SECOND
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 SEVERAL = """
 apiVersion: v1

@@ -4,7 +4,7 @@ from simulation.kernel.units import SECOND
 from simulation.lab import commands
 from simulation.machines.limits import LOG_LINES_KEPT_MAX
 from tests.simulation.kubectl.cmd.test_attach import begun, told
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def lab_with(*lines: str):

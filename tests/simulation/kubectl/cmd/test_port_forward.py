@@ -4,7 +4,7 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import Typed, a_lab, typed
+from tests.support.engine.terminals import Typed, a_lab, typed
 
 
 def forwarding(lab: Lab, words: str) -> Typed:

@@ -6,8 +6,8 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
 from tests.simulation.terminal.sessions.test_quorum import do
+from tests.support.engine.terminals import a_lab, typed
 
 DEPLOYMENT = "/apis/apps/v1/namespaces/default/deployments/web"
 NODES = "/api/v1/nodes?resourceVersion=0"

@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 NAMELESS = "apiVersion: v1\nkind: Pod\nmetadata: {labels: {a: b}}\nspec: {containers: [{name: a, image: b}]}\n"
 GENERATED = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {generateName: web-}\n"

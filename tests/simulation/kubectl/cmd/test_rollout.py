@@ -14,7 +14,7 @@ from simulation.kube.objects.workload import (
     StatefulSetStatus,
 )
 from simulation.kubectl.cmd.rollout_status import STATUS_VIEWERS
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 META = ObjectMeta(name="d", generation=2)
 

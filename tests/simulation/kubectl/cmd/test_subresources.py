@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def test_the_scale_of_a_deployment_is_an_object_of_its_own():

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 ROUTE = (
     "Note: ClusterLab stores grpcroute.gateway.networking.k8s.io/edge but doesn't simulate "

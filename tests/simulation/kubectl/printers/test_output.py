@@ -1,6 +1,6 @@
 """The forms of -o: in which order fields come, and how KYAML writes them."""
 
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def test_what_kubectl_makes_itself_has_its_fields_in_the_order_of_the_api():

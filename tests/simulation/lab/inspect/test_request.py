@@ -8,7 +8,7 @@ from simulation.kernel.units import SECOND
 from simulation.lab import queries
 from simulation.lab.limits import SENDERS_MAX
 from tests.simulation.kube.faults.test_power import do
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 REPORT = "default/report"
 PAY = "http://shop.local/pay"

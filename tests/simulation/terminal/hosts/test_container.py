@@ -7,7 +7,7 @@ import pytest
 from simulation.kernel.units import MINUTE
 from simulation.lab import queries
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 PODS = """
 apiVersion: v1

@@ -7,7 +7,7 @@ import pytest
 
 from simulation.kernel.units import HOUR, MINUTE, SECOND
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def ran(

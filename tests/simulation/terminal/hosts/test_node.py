@@ -5,7 +5,7 @@ import pytest
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.lab import commands, queries
 from simulation.lab.lab import Applied
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 FOLDER = "/etc/kubernetes/manifests"
 WEB = """apiVersion: v1

@@ -2,7 +2,7 @@
 
 from simulation.kube.objects.pod import Pod
 from simulation.terminal.programs import network
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 INSIDE = "kubectl exec report -- curl -s"
 CLOSED = '-H "Connection: close"'

@@ -6,7 +6,7 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.lab import commands
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def cells(line: str) -> list[str]:

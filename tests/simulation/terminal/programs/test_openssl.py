@@ -4,7 +4,7 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 ASKED = """apiVersion: certificates.k8s.io/v1
 kind: CertificateSigningRequest

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 IMAGES = {
     "who": ("traefik/whoami", 80),

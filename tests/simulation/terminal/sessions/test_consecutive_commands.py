@@ -4,7 +4,7 @@ import pytest
 from msgspec.structs import replace
 
 from simulation.lab.lab import Lab
-from tests.simulation.kube.capacity import Cluster
+from tests.support.engine.capacity import Cluster
 
 DOWN, UP = (f"kubectl scale deployment shop --replicas={count}" for count in (0, 2))
 CREATE = "kubectl create deployment shop --image=nginx --replicas=2"

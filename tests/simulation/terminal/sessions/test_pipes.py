@@ -8,8 +8,8 @@ from simulation.kernel.units import MINUTE, SECOND
 from simulation.lab import commands
 from simulation.lab.lab import Lab
 from simulation.scenarios import script
-from tests.scenarios.playing import played
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.scripts import played
+from tests.support.engine.terminals import a_lab, typed
 
 MADE = "kubectl create configmap c1 --from-literal=a=b --dry-run=client -o yaml"
 

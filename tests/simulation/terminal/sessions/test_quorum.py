@@ -5,7 +5,7 @@ import pytest
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 WAITING = "waiting-for-quorum"
 READ_TIMED_OUT = (

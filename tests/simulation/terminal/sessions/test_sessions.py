@@ -6,8 +6,8 @@ from simulation.kernel.units import MINUTE, SECOND
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab, RefusedCommand
 from simulation.terminal.limits import SESSIONS_MAX
-from tests.simulation.kubectl.lines_files import FILES
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.lines_files import FILES
+from tests.support.engine.terminals import a_lab, typed
 
 
 def begin(lab: Lab, line: str, id: str) -> Applied | RefusedCommand:

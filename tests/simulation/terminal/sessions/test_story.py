@@ -4,7 +4,7 @@ import pytest
 
 from simulation.lab import commands
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 NAMELESS = "apiVersion: v1\nkind: Pod\nmetadata: {}\n"
 

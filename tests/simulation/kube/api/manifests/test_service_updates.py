@@ -3,7 +3,7 @@
 import pytest
 
 from simulation.kube.api.admission import service_allocator
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 NODE_PORT = """
 apiVersion: v1

@@ -9,7 +9,7 @@ from simulation.lab.setup.initial_world import OPENS_AT
 from simulation.projection.frame import FrameFolder
 from simulation.scenarios.player import Player, genesis_of
 from simulation.scenarios.script import PROMPT, parse_script
-from tests.simulation.kubectl.terminals import open_lab
+from tests.support.engine.terminals import open_lab
 
 
 class Cluster:

@@ -27,9 +27,9 @@ from clusterlab.runtime.site.forking import (
     fork,
     run_module,
 )
-from tests.frame_stack import reserve_frame_stack
+from tests.support.frame_stack import reserve_frame_stack
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 REQUEST_BYTES_MAX = 200_000
 LIBRARIES = (
     "celery.apps.worker",

@@ -5,7 +5,7 @@ from typing import Any
 
 from channels.testing import WebsocketCommunicator
 
-from tests.clusterlab.running import PATIENCE_S
+from tests.support.server.running import PATIENCE_S
 
 
 class Socket(WebsocketCommunicator):

@@ -14,7 +14,7 @@ from pathlib import Path
 import psycopg
 
 from clusterlab.runtime.site.supervisor import die_with_parent
-from tests.clusterlab.running import PATIENCE_S, QUIET
+from tests.support.server.running import PATIENCE_S, QUIET
 from tools.machine import find_postgres
 
 

@@ -23,7 +23,7 @@ from typing import Any
 from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, InvalidHandshake
 
-from tests.clusterlab.running import PATIENCE_S, Site
+from tests.support.server.running import PATIENCE_S, Site
 
 HERE_EVERY_S = 4.0
 AGAIN_S = 3.0

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from simulation.kernel.units import SECOND
 from simulation.lab import commands
 from simulation.lab.lab import Applied
-from tests.simulation.kubectl.terminals import typed
+from tests.support.engine.terminals import typed
 
 
 @dataclass(frozen=True)

@@ -18,7 +18,7 @@ from clusterlab.runtime import keys
 from clusterlab.runtime.failover import ownership
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.messaging import mailbox
-from tests.clusterlab.fake_clock import FakeClock
+from tests.support.server.fake_clock import FakeClock
 
 TASK = "fix-a-service"
 

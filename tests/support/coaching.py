@@ -20,7 +20,7 @@ from simulation.projection.frame import FrameFolder
 from simulation.scenarios.story_format import format_reason
 from tools.vendor import find_node
 
-FOLDER = Path(__file__).parent
+FOLDER = Path(__file__).parents[1] / "js"
 Call = Callable[..., Any]
 
 

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from clusterlab.runtime import keys
 from tests import bootstrap
-from tests.clusterlab.running import PATIENCE_S, House, wait_until
+from tests.support.server.running import PATIENCE_S, House, wait_until
 
 
 def until_it_takes_labs(worker: subprocess.Popen[bytes]) -> None:

@@ -15,7 +15,7 @@ from clusterlab.classroom.screens import snapshots
 from clusterlab.content.sheets import registry
 from clusterlab.runtime.host.loop import Host
 from simulation.kernel.reasons import Refused
-from tests.clusterlab.sockets import Socket
+from tests.support.server.sockets import Socket
 
 DEMO = "# scenario: default\n\ncue\n"
 ids = itertools.count()

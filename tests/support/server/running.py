@@ -25,12 +25,12 @@ from websockets.sync.client import ClientConnection, connect
 
 from clusterlab.runtime.site.forking import Process
 from clusterlab.runtime.site.web import daphne_argv
-from tests.clusterlab.fork_server import ROOT, Request, start_python
+from tests.support.server.fork_server import ROOT, Request, start_python
 
 PATIENCE_S = 300.0
 """What has not come by then does not come, however busy the machine is. How soon it should come is measured
 by `make bench`, on a machine that does nothing else."""
-TEST_SETTINGS = {"DJANGO_SETTINGS_MODULE": "tests.clusterlab.settings"}
+TEST_SETTINGS = {"DJANGO_SETTINGS_MODULE": "tests.support.server.settings"}
 """For the environment of a `House` or `Site` that has to work however busy the machine is."""
 NO_BACKGROUND_WORKERS = {"TEST_NO_BACKGROUND_WORKERS": "1"}
 """With the test settings, for a site that never grades or replays."""

@@ -14,7 +14,7 @@ import tempfile
 from contextlib import closing
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 CACHE = ROOT / ".pytest_cache" / "databases"
 INPUTS = ("clusterlab/*/migrations/*.py", "clusterlab/settings.py", "requirements.txt")
 FILE_NAME = "clusterlab.sqlite3"

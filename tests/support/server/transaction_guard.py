@@ -30,7 +30,7 @@ SLOW_WORK: dict[str, tuple[type, str]] = {
 }
 ONCE_PER_PROCESS = ("content/lessons/registry.py", "containers/images/index.py")
 """These load bundled content on first use, so any test could be the one that does it."""
-TESTS = str(Path(__file__).parents[1])
+TESTS = str(Path(__file__).parents[2])
 
 
 def watch_transactions(monkeypatch: pytest.MonkeyPatch) -> list[str]:

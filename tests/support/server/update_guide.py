@@ -2,7 +2,7 @@
 
 import re
 
-from tests.clusterlab.running import ROOT
+from tests.support.server.running import ROOT
 
 PAGE = ROOT / "docs" / "updating.md"
 

@@ -6,7 +6,7 @@ from typing import Any
 
 import yaml
 
-from tests.clusterlab.running import ROOT
+from tests.support.server.running import ROOT
 
 VARIABLE = re.compile(r"\$\{(\w+)(?::([-?])([^}]*))?\}")
 

@@ -5,7 +5,7 @@ from pathlib import Path
 
 from simulation.kernel.units import MINUTE
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, typed
 
 
 def run(lab, line, manifest=""):

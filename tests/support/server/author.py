@@ -9,8 +9,8 @@ from clusterlab.runtime import keys
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.messaging import mailbox
 from simulation.terminal.pipelines import split_line
-from tests.clusterlab.courses.school import new_course, staff_client
-from tests.clusterlab.practice.candidate import run_jobs
+from tests.support.server.candidate import run_jobs
+from tests.support.server.courses import new_course, staff_client
 
 DEFINITION = """topic: configuration
 level: easy

@@ -5,7 +5,7 @@ import re
 
 from clusterlab.content.lessons.schema import Step
 from clusterlab.lessons.pages.home import find_lesson
-from tests.clusterlab.learner import Learner
+from tests.support.server.learner import Learner
 
 MOVES_MAX = 600
 TURNS_MAX = 400

@@ -6,9 +6,9 @@ from simulation.lab.lab import Lab
 from simulation.scenarios.files import read_relative_files
 from simulation.scenarios.player import Player, genesis_of
 from simulation.scenarios.script import MORE, PROMPT, parse_script
-from tests.simulation.kubectl.terminals import open_lab
+from tests.support.engine.terminals import open_lab
 
-HERE = Path(__file__).parent
+SCENARIOS = Path(__file__).parents[2] / "scenarios"
 
 
 def played(text: str) -> list[str]:
@@ -20,7 +20,7 @@ def played(text: str) -> list[str]:
 
 def player(text: str, said: list[str]) -> Player:
     """Return a player for a script. Its output goes to `said`."""
-    beside = lambda name: read_relative_files(HERE / "script.txt", name)  # noqa: E731
+    beside = lambda name: read_relative_files(SCENARIOS / "script.txt", name)  # noqa: E731
     script = parse_script(text)
     return Player(script, beside, said.append, lab=open_lab(genesis_of(script)))
 

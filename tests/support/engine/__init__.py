@@ -1,0 +1,1 @@
+"""Helpers for testing the engine. None of them needs Django."""

@@ -1,0 +1,1 @@
+"""Helpers for testing the server: simulated users, fakes and real processes."""
