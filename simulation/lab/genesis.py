@@ -2,7 +2,7 @@
 
 from simulation.kernel.records import Record
 
-ENGINE = 12
+ENGINE = 13
 """Behaviour: raised, once a release, when the same journal would lead to another history."""
 
 STATE = 7
