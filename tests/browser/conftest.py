@@ -1,7 +1,7 @@
 """Fixtures for end-to-end tests: the site as `make run` starts it, and a real browser."""
 
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from pathlib import Path
 
 import pytest
@@ -9,6 +9,7 @@ import redis
 from playwright.sync_api import Browser, expect, sync_playwright
 
 from clusterlab.runtime import keys
+from tests.browser.evidence import save_evidence, tab_logs
 from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import Visit, Visitor
 from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
@@ -22,6 +23,21 @@ CHROMIUM_FLAGS = [
     "--font-render-hinting=none",
 ]  # fmt: skip
 expect.set_options(timeout=WAIT_MAX_S * 1000)
+
+
+def pytest_runtest_setup() -> None:
+    tab_logs.clear()
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
+    """Save a failed test's tabs before its fixtures close them."""
+    try:
+        return (yield)
+    except (Exception, pytest.fail.Exception) as failure:
+        if tab_logs:
+            failure.add_note(save_evidence(item.name))
+        raise
 
 
 @pytest.fixture(scope="package")
@@ -67,7 +83,9 @@ def unload_labs(tmpdir: Path) -> None:
 
 
 @pytest.fixture
-def visit(site: Site, site_tmpdir: Path, browser: Browser) -> Iterator[Visit]:
+def visit(
+    request: pytest.FixtureRequest, site: Site, site_tmpdir: Path, browser: Browser
+) -> Iterator[Visit]:
     """Return a function that creates a visitor with a fresh browser profile. Any page error fails the test.
 
     `panels` lists what a free lab has open: one side panel, and perhaps the charts. Each one takes CPU time to load, and without
@@ -98,7 +116,8 @@ def visit(site: Site, site_tmpdir: Path, browser: Browser) -> Iterator[Visit]:
         return visitors[-1]
 
     yield new_visitor
+    evidence = save_evidence(request.node.name) if any(each.errors for each in visitors) else ""
     for visitor in visitors:
         visitor.page.context.close()
     unload_labs(site_tmpdir)
-    assert [error for visitor in visitors for error in visitor.errors] == []
+    assert [error for visitor in visitors for error in visitor.errors] == [], evidence

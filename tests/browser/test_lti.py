@@ -9,6 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.browser.conftest import CHROMIUM_FLAGS
+from tests.browser.evidence import TabLog, tab_logs
 from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import Visitor
 from tests.lms.process import BROWSER_FLAGS, Lms, lms_and_site, setup_path
@@ -45,7 +46,9 @@ def chromium(browser: Browser) -> Iterator[Browser]:
 def new_page(chromium: Browser) -> Page:
     context = chromium.new_context(reduced_motion="reduce", viewport={"width": 1440, "height": 900})
     context.set_default_timeout(WAIT_MAX_S * 1000)
-    return context.new_page()
+    page = context.new_page()
+    tab_logs.append(TabLog(page))
+    return page
 
 
 def register(page: Page, lms: Lms, site: Site) -> None:

@@ -14,6 +14,7 @@ from pathlib import Path
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import ConsoleMessage, Locator, Page, expect
 
+from tests.browser.evidence import TabLog, tab_logs
 from tests.browser.limits import WAIT_MAX_S
 from tests.support.server.running import Site
 
@@ -59,6 +60,7 @@ class Visitor:
     def __init__(self, site: Site, page: Page) -> None:
         self.site, self.page = site, page
         self.errors: list[str] = []
+        tab_logs.append(TabLog(page))
         page.context.set_default_timeout(WAIT_MAX_S * 1000)
         page.add_init_script(path=Path(__file__).with_name("lab_control.js"))
         page.on("pageerror", lambda error: self.errors.append(f"page: {error}"))
