@@ -69,8 +69,8 @@ def _predictions(course: Course) -> Iterator[Tally]:
         for step, choice in wrong.items():
             choices[lesson, step][choice] += count
     for (lesson, step), counts in choices.items():
-        choice, count = counts.most_common(1)[0]
-        yield count, started[lesson], partial(_prediction, lesson, step, choice)
+        choice, _ = counts.most_common(1)[0]
+        yield counts.total(), started[lesson], partial(_prediction, lesson, step, choice)
 
 
 def _prediction(name: str, step_id: str, choice: str) -> Mistake | None:
@@ -123,8 +123,8 @@ def _votes(course: Course) -> Iterator[Tally]:
         if (came or right) and choice not in (came or right, UNSURE):
             choices[question][choice] = count
     for question, counts in choices.items():
-        choice, count = counts.most_common(1)[0]
-        yield count, voted[question], partial(_vote, question, choice)
+        choice, _ = counts.most_common(1)[0]
+        yield counts.total(), voted[question], partial(_vote, question, choice)
 
 
 def _vote(question_id: int, choice: str) -> Mistake | None:

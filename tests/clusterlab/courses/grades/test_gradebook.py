@@ -87,7 +87,7 @@ def test_cells_say_in_words_what_happened(course):
 
 def test_headings_and_overdue_points(course):
     student, client = enroll(course)[0], staff_client(course)
-    Meeting.objects.create(course=course, title="A node dies")
+    Meeting.objects.create(course=course, title="A node dies").attendance.create(student=student)
     submit(student, assign(course, due_in_days=-1), 0.6, is_finished=False)
     assign(course, points=1)
     assert table(client, course.url)[0][1] == "6/10, overdue"
@@ -181,10 +181,10 @@ def test_misconceptions_come_from_predictions_and_checks(course):
     LessonRecord.objects.create(student=other, lesson=LESSON, wrong_answers={step.id: "a"})
     client = staff_client(course)
     page = read(client, f"{course.url}/insights")
-    assert re.findall(r"(\d of \d) missed this", page) == ["3 of 4", "2 of 4"]
+    assert re.findall(r"(\d of \d) missed this", page) == ["3 of 4", "3 of 4"]
     assert "‹client› can reach http://‹app›:‹port›" in page
     assert (
-        "They answered: No, the Service only knows the old pod Correct answer: Yes, as soon" in page
+        "wrong answer: No, the Service only knows the old pod Correct answer: Yes, as soon" in page
     )
     assert "3 of 4 missed this on the first try Fix a Service Expected:" in page
     insights = f"{course.url}/insights"
@@ -199,12 +199,12 @@ def test_show_it_in_class_opens_a_class_whose_wrong_votes_are_counted(course):
     answers = [["a", [["text", "The port"]]], ["b", [["text", "The targetPort"]]]]
     text = {"en": {"text": [[["text", "Which?"]]], "answers": answers}}
     question = Question.objects.create(room=room, key="ports", words=text, right="b")
-    for seat, choice in enumerate("aab?"):
+    for seat, choice in enumerate("aabc?"):
         member = Member.objects.create(room=room, person=Person.new()[0], name=str(seat), seat=seat)
         Vote.objects.create(question=question, member=member, round=1, choice=choice)
     page = read(client, f"{course.url}/insights")
-    assert "2 of 4 missed this" in page
-    assert "Which? They answered: The port Correct answer: The targetPort" in page
+    assert "3 of 5 missed this" in page
+    assert "Which? Most common wrong answer: The port Correct answer: The targetPort" in page
 
 
 def test_the_log_describes_every_action(course, monkeypatch):
