@@ -118,6 +118,8 @@ def _mark_present(meeting: Meeting, student: Student) -> None:
     Attendance.objects.get_or_create(
         meeting=meeting, student=student, defaults={"joined_at": dates.now()}
     )
+    if not meeting.was_joined:
+        Meeting.objects.filter(pk=meeting.pk).update(was_joined=True)
 
 
 def _taught_by(user_id: int) -> QuerySet[Course]:

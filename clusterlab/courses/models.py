@@ -72,6 +72,12 @@ class Course(models.Model):
         return self.all_students(manager="enrolled")
 
     @property
+    def held_meetings(self) -> models.QuerySet:
+        """The live classes that count toward attendance. A class without students was only preparation."""
+        is_attended = models.Exists(Attendance.objects.filter(meeting=models.OuterRef("pk")))
+        return self.meetings.filter(models.Q(was_joined=True) | is_attended)
+
+    @property
     def assignments(self) -> models.Manager:
         """Its assignments, except those in the trash. `all_assignments` has every one."""
         return self.all_assignments(manager="active")
@@ -364,6 +370,8 @@ class Meeting(models.Model):
     )
     title = models.CharField(max_length=200)
     held_at = models.DateTimeField(default=dates.now)
+    was_joined = models.BooleanField(default=False, db_default=False)
+    """Whether an enrolled student joined, even if they were marked absent later."""
 
     class Meta:
         """The earliest comes first."""

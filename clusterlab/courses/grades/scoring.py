@@ -222,7 +222,7 @@ class Subtotal(NamedTuple):
 
 def load_attendance(course: Course, student: Student | None = None) -> dict[int, float]:
     """Return the percentage of live classes attended by student ID, or nothing while attendance doesn't count."""
-    held = categories.ATTENDANCE in course.category_weights and course.meetings.count()
+    held = categories.ATTENDANCE in course.category_weights and course.held_meetings.count()
     if not held:
         return {}
     students = course.all_students.filter(pk=student.pk) if student else course.students

@@ -34,7 +34,7 @@ def gradebook(request: HttpRequest, staff: Staff) -> HttpResponse:
     """Show a summary of the course, and a page of students with their grades and attendance."""
     course = staff.course
     assignments = list(course.assignments.all())
-    columns = sorted([*course.meetings.all(), *assignments], key=_column_time)
+    columns = sorted([*course.held_meetings, *assignments], key=_column_time)
     rows = overview.load_rows(course, assignments)
     behind = [row for row in rows if overview.is_behind(row)]
     is_behind_only = request.GET.get("show") == "behind"

@@ -22,6 +22,7 @@ def list_meetings(request: HttpRequest, staff: Staff) -> HttpResponse:
     attended = Count("attendance", filter=Q(attendance__student__dropped_at=None))
     meetings = staff.course.meetings.prefetch_related("room").annotate(attended=attended)
     context = {"tab": "classes", "meetings": meetings.order_by("-held_at", "-id")}
+    context["held"] = staff.course.held_meetings
     return render_staff_page(request, staff, "meetings.html", context)
 
 

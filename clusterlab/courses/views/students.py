@@ -46,7 +46,7 @@ def show_course(request: HttpRequest, student: Student) -> HttpResponse:
         "subtotals": scoring.subtotals(
             course, ((row.assignment, row.grade) for row in rows), attendance
         ),
-        "classes": course.meetings.count(),
+        "classes": course.held_meetings.count(),
         "attended": student.attendance.count(),
         "class_url": student_summary.open_class_url(student),
         "is_shared": visitors.is_shared_computer(request),

@@ -203,6 +203,31 @@ def test_attendance_outlasts_the_class(course, instructor):
     assert "1 of 2 attended" in page and f"/class/{room.id}" not in page
 
 
+def test_a_class_only_counts_once_a_student_joined_or_is_marked_present(course, instructor):
+    course.category_weights = {"attendance": 100}
+    course.save()
+    (student, browser), (other, classmate) = enroll(course), enroll(course, "Student 02")
+    course.meetings.create(title="Week 1").attendance.create(student=student)
+    room = open_class(course, instructor)
+    url = f"{course.url}/classes/{room.meeting.pk}"
+
+    def standing():
+        page = browser.get(f"/courses/{course.id}").context
+        return page["total"], page["classes"], len(instructor.get(course.url).context["columns"])
+
+    Client().post(f"/join/{room.code}", {"name": "Guest"})
+    assert room.members.count() == 1 and standing() == (100, 1, 1)
+    assert instructor.get(f"{course.url}/classes").text.count("Doesn’t count") == 1
+    assert room.meeting.title in instructor.get(f"{course.url}/grades.csv").text
+    instructor.post(f"{url}/present/{other.pk}")
+    assert standing() == (50, 2, 2)
+    instructor.post(f"{url}/absent/{other.pk}")
+    assert standing() == (100, 1, 1)
+    classmate.post(f"/join/{room.code}")
+    instructor.post(f"{url}/absent/{other.pk}")
+    assert standing() == (50, 2, 2)
+
+
 def test_instructors_correct_attendance_and_delete_meetings(course, instructor):
     open_class(course, instructor)
     student, assistant = enroll(course)[0], staff_client(course, ASSISTANT)

@@ -229,7 +229,7 @@ def test_attendance_counts_once_it_has_a_weight_and_a_class_was_held(plan):
     assert browser.get(f"/courses/{course.id}").context["total"] == 100
     assert plan.client.get(plan.url).context["unused"] == []
 
-    meetings = [course.meetings.create(title="Class") for _ in range(4)]
+    meetings = [course.meetings.create(title="Class", was_joined=True) for _ in range(4)]
     student.attendance.create(meeting=meetings[0])
 
     assert "Attendance (10% of the total): 25%" in browser.get(f"/courses/{course.id}").text
