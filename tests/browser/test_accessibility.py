@@ -5,6 +5,8 @@ from playwright.sync_api import expect
 
 from tests.browser.visitor import ALL_PANELS, Visit
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(("lang", "scheme"), [("ko", "light"), ("en", "dark")])
 def test_axe_finds_no_violations_in_a_lab(visit: Visit, lang: str, scheme: str) -> None:

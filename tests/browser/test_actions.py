@@ -1,9 +1,12 @@
 """Acting on nodes and workloads: the first screen's controls, the workload panel, Add an app and downloads."""
 
+import pytest
 import yaml
 from playwright.sync_api import expect
 
 from tests.browser.visitor import Visit, Visitor
+
+pytestmark = pytest.mark.slow
 
 
 def check_the_first_screen_scales_and_powers_off_with_one_click(learner: Visitor) -> None:

@@ -3,10 +3,12 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.classroom import Classroom
 from tests.browser.learner import Learner
-from tests.browser.test_classroom import Classroom
 from tests.browser.visitor import PHONE, Visit
 from tests.support.server.running import Site
+
+pytestmark = pytest.mark.slow
 
 SCALE = "kubectl scale deployment cart --replicas=3"
 SMALLEST_TEXT_PX = """apps => Math.min(...[...apps.querySelectorAll("*")]

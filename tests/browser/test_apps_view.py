@@ -8,6 +8,8 @@ from playwright.sync_api import Locator, expect
 from tests.browser.visitor import PHONE, Visit, Visitor
 from tests.support.engine.problem_cases import CASES, deployment, manifest
 
+pytestmark = pytest.mark.slow
+
 BROKEN_LINKS = {
     "selector": "[data-link=pods] [data-wire=broken]",
     "target port": "[data-link=pods] [data-wire=broken]",

@@ -2,9 +2,10 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_classroom import Classroom
+from tests.browser.classroom import Classroom
 from tests.browser.test_live_demo import ConsoleLab
 from tests.browser.test_term import (
     FAR_AHEAD,
@@ -17,6 +18,8 @@ from tests.browser.test_term import (
     press,
 )
 from tests.browser.visitor import Visit, Visitor, replace_text
+
+pytestmark = pytest.mark.slow
 
 TITLE = "Payments <b>are</b> down"
 

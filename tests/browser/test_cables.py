@@ -2,9 +2,12 @@
 
 import re
 
+import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.visitor import Visit, Visitor
+
+pytestmark = pytest.mark.slow
 
 
 def machine(page: Page, name: str) -> Locator:

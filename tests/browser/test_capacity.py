@@ -1,8 +1,11 @@
 """Disks and the node autoscaler in the free lab's picture."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.visitor import Visit
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_disk_stays_on_its_dead_node_while_the_autoscaler_boots_another(visit: Visit) -> None:

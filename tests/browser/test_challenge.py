@@ -2,9 +2,12 @@
 
 import re
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.visitor import Visit, Visitor, replace_text
+
+pytestmark = pytest.mark.slow
 
 
 def prepare_payments(visitor: Visitor) -> None:

@@ -1,8 +1,11 @@
 """Find a weakness with the chaos test, fix it, compare both runs, and go back to before the fix."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.visitor import Visitor
+
+pytestmark = pytest.mark.slow
 
 
 def check_a_waiting_test_shows_its_place(visitor):

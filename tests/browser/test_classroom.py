@@ -2,157 +2,22 @@
 
 import csv
 import io
-import json
-import uuid
 
 import pytest
-from playwright.sync_api import Page, Route, expect
+from playwright.sync_api import Route, expect
 
-from clusterlab.accounts.visitors import HANGUL_TO_LATIN
+from tests.browser.classroom import Classroom
 from tests.browser.test_challenge import prepare_payments
 from tests.browser.visitor import Visit, Visitor
 from tests.support.server.running import Site
 
-HANGUL = {latin: hangul for hangul, latin in HANGUL_TO_LATIN.items()}
-
-
-class Classroom:
-    """A newly created class and its instructor's console."""
-
-    def __init__(
-        self,
-        visit: Visit,
-        site: Site,
-        lang: str = "en",
-        scheme: str = "light",
-        sheet: str = "",
-        start: str = "",
-    ) -> None:
-        """`start` selects the button on /teach that opens the class. Without it, the console is the first page."""
-        self.visit, self.site = visit, site
-        self.instructor = visit(lang, scheme=scheme, bypass_csp=True)
-        self.page = self.instructor.page
-        self.instructor.submit_sign_in()
-        if start:
-            self._open_from_teach_page(sheet, start)
-        else:
-            what = "file" if sheet else "sheet:a-node-dies"
-            self.page.goto(self.instructor.submit("/teach", what=what, text=sheet))
-        self.page.wait_for_url("**/console")
-        self.state = json.loads(self.page.locator("#class").text_content() or "")["state"]
-        self.code = self.state["code"]
-
-    def _open_from_teach_page(self, sheet: str, start: str) -> None:
-        self.page.goto(f"{self.site.url}/teach")
-        if sheet:
-            # Tests share the account, so its library also has their sheets.
-            file_name = f"sheet-{uuid.uuid4().hex}"
-            file = {"name": f"{file_name}.txt", "mimeType": "text/plain", "buffer": sheet.encode()}
-            self.page.locator("#upload").set_input_files(file)  # type: ignore[arg-type]
-            row = self.page.locator("#library .rows > li").filter(has_text=file_name)
-            row.locator(start).click()
-        else:
-            self.page.locator(start).first.click()
-
-    def press(self, name: str) -> None:
-        """Click a button in the console."""
-        self.page.get_by_role("button", name=name, exact=True).first.click()
-
-    def more(self, name: str) -> None:
-        """Choose an item in the console's More menu."""
-        self.page.locator("#more summary").click()
-        self.page.locator("#more").get_by_role("button", name=name, exact=True).click()
-
-    def next(self, label: str) -> None:
-        """Wait until the console's main button has this label, and click it."""
-        expect(self.page.locator("#next")).to_have_text(label)
-        self.page.locator("#next").click()
-
-    def project(self, lang: str, scheme: str = "light") -> Page:
-        """Open the projector page in another browser."""
-        address = self.page.locator("#more a[href*=projector]").get_attribute("href")
-        projector = self.visit(lang, width=1920, height=1080, scheme=scheme).page
-        projector.goto(f"{self.site.url}{address}")
-        return projector
-
-    def join(self, name: str, lang: str, **more: object) -> "Visitor":
-        """Join a class that hasn't started, and wait for its welcome."""
-        learner = self.enter(name, lang, **more)
-        expect(learner.page.locator("#column .sentence")).to_contain_text(name)
-        return learner
-
-    def enter(self, name: str, lang: str, **more: object) -> "Visitor":
-        """Join as a new learner, and go straight to the class's page."""
-        learner = self.visit(lang, **more)
-        learner.page.goto(learner.submit(f"/join/{self.code}", name=name))
-        return learner
-
-    def type_code(self, name: str, lang: str, typed: str = "", **more: object) -> "Visitor":
-        """Join a class that hasn't started by typing its code and a name."""
-        learner = self.visit(lang, **more)
-        learner.page.goto(f"{self.site.url}/join")
-        field = learner.page.locator("#class-code")
-        field.press_sequentially(typed or self.code)
-        if typed:
-            field.press("Enter")
-        learner.page.locator("#name").fill(name)
-        learner.page.locator("form .primary").click()
-        learner.page.wait_for_url("**/class/*")
-        expect(learner.page.locator("#column .sentence")).to_contain_text(name)
-        return learner
-
-    def tile(self, name: str) -> object:
-        """Open a learner's tile on the dashboard, and return it."""
-        tile = self.page.locator("#students li").filter(has_text=name).first
-        if not tile.locator("form").count():
-            tile.get_by_role("button").first.click()
-        return self.page.locator("#students li:has(form)")
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
 def room(visit: Visit, site: Site) -> Classroom:
     """A class with the default cue sheet."""
     return Classroom(visit, site)
-
-
-def test_a_class_from_its_code_to_its_results(visit: Visit, site: Site) -> None:
-    room = Classroom(visit, site, start='[data-teach][value="sheet:a-node-dies"]')
-    projector = room.project("ko")
-    expect(projector.locator("#poster [data-code]")).to_contain_text(room.code[:3])
-    hangul = "".join(HANGUL.get(each, each) for each in room.code)
-    phone = {"width": 390, "height": 844}
-    tern = room.type_code("gold tern", "en", **phone)
-    hare = room.type_code("회색 토끼", "ko", typed=hangul, bypass_csp=True, **phone)
-    newt = room.join("white newt", "en")
-    expect(room.page.locator("#students")).to_contain_text("회색 토끼")
-
-    # Learners get a question in their own language, and the answers stay hidden.
-    room.next("Start class")
-    tern.page.get_by_role("link", name="Explore the lab").click()
-    expect(tern.page.locator("#class-bar")).to_contain_text("gold tern")
-    expect(tern.page.locator("body.lab:not(.loading)")).to_be_attached()
-    tern.page.get_by_role("link", name="Back to class").click()
-    room.next("Ask")
-    for learner, letter in ((tern, "a"), (hare, "b"), (newt, "?")):
-        learner.page.locator(f'input[value="{letter}"]').check(force=True)
-    expect(projector.locator("[data-vote-count]")).to_contain_text("3")
-    expect(hare.page.locator("#column")).to_contain_text("모르겠어요")
-    # A raised hand is listed first even after the learner has answered.
-    tern.page.get_by_role("button", name="Raise hand").click()
-    expect(tern.page.get_by_label("What’s your question?")).to_be_focused()
-    expect(room.page.locator("#students [data-need=hand]")).to_contain_text("gold tern")
-    assert hare.axe_violations() == [] and room.instructor.axe_violations() == []
-    room.next("Close question")
-    expect(room.page.locator("[data-group=a]").first).to_contain_text("gold tern")
-    expect(room.page.locator("#students [data-need=hand]")).to_contain_text("gold tern")
-    expect(projector.locator("[data-poll] b")).to_have_count(0)
-    room.next("Show answers")
-    expect(projector.locator("[data-poll] b")).to_have_count(4)
-
-    # The shared lab shows which answer is right.
-    room.next("Run it")
-    expect(tern.page.locator(".answer[data-result=correct]")).to_contain_text("Nothing")
-    expect(projector.locator("[data-poll] [data-result=correct]")).to_be_visible()
 
 
 def test_the_instructor_can_inject_faults_help_learners_and_export_results(room: Classroom) -> None:

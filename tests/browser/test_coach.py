@@ -10,6 +10,8 @@ from tests.browser.learner import Learner
 from tests.browser.visitor import Visitor, replace_text
 from tests.support.server.running import NO_BACKGROUND_WORKERS, TEST_SETTINGS, Site
 
+pytestmark = pytest.mark.slow
+
 STEPS = """minutes: 3
 steps:
   - id: look

@@ -10,6 +10,8 @@ from playwright.sync_api import expect
 from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import Visit, Visitor
 
+pytestmark = pytest.mark.slow
+
 
 def check_a_watch_in_a_paused_lab_gets_a_notice(learner: Visitor, server: str) -> None:
     clients = learner.page.locator("#clients")

@@ -2,12 +2,15 @@
 
 import uuid
 
+import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_classroom import Classroom
+from tests.browser.classroom import Classroom
 from tests.browser.test_live_demo import MANIFEST, ConsoleLab
 from tests.browser.visitor import Visit, replace_text
 from tests.support.server.running import Site
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_demo_opens_in_the_lab_and_asks_a_question_there(visit: Visit, site: Site) -> None:

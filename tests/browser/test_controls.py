@@ -7,6 +7,8 @@ from playwright.sync_api import expect
 
 from tests.browser.visitor import Visit, Visitor, replace_text
 
+pytestmark = pytest.mark.slow
+
 BROKEN = (
     "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: nginx\nspec:\n  replicas: many\n"
 )

@@ -2,10 +2,13 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.course_player import CoursePlayer
 from tests.browser.visitor import Visit, Visitor, replace_text
+
+pytestmark = pytest.mark.slow
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n"
 

@@ -7,12 +7,15 @@ import zlib
 from typing import Any
 
 import msgspec
+import pytest
 from playwright.sync_api import Response, Route, expect
 
 from clusterlab.content.tasks.registry import find_task
 from clusterlab.content.tasks.schema import Task
 from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import Visit, Visitor
+
+pytestmark = pytest.mark.slow
 
 GRADING_WORKER = "tasks"
 

@@ -1,8 +1,11 @@
 """The "Break something" menu breaks the lab with one press, and then offers the repair."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.visitor import PHONE, Visit
+
+pytestmark = pytest.mark.slow
 
 FAULTS = [
     ("Power off worker-3", "worker-3 lost power", "Power worker-3 back on"),

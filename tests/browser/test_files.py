@@ -4,11 +4,14 @@ import json
 import re
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import expect
 
 from clusterlab.content.tasks.registry import find_task
 from tests.browser.test_exam import Exam
 from tests.browser.visitor import Visit, Visitor, replace_text
+
+pytestmark = pytest.mark.slow
 
 WITHOUT_AUTOSAVE = """
 const schedule = setTimeout;

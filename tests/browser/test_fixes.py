@@ -1,8 +1,11 @@
 """A learner gets from a problem to its fix by clicking."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.visitor import Visit
+
+pytestmark = pytest.mark.slow
 
 BROKEN = """
 apiVersion: v1

@@ -3,9 +3,12 @@
 import urllib.request
 from urllib.parse import urljoin
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.visitor import Visit, Visitor
+
+pytestmark = pytest.mark.slow
 
 
 def fonts_of(page: Page, selector: str) -> list[tuple[str, bool]]:

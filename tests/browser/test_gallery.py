@@ -10,6 +10,8 @@ from tests.browser.screen_checker import open_gallery_page
 from tools.gallery.hard_cases import CASES
 from tools.gallery.server import serve_gallery
 
+pytestmark = pytest.mark.slow
+
 SERVICES = {
     "lost/say": ("[data-end=caller]", "Name not found"),
     "ready/after": ("[data-phase=unready]", "not ready"),

@@ -9,6 +9,8 @@ from tests.browser.test_tooltips import check_terms_in_sentences_are_marked_and_
 from tests.browser.visitor import ALL_PANELS, Visit, Visitor
 from tests.support.server.running import Site
 
+pytestmark = pytest.mark.slow
+
 INKED = """() => {
   const canvas = document.querySelector("#charts canvas");
   if (!canvas?.width) return 0;

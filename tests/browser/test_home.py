@@ -5,6 +5,8 @@ from playwright.sync_api import expect
 
 from tests.browser.visitor import Visit, Visitor
 
+pytestmark = pytest.mark.slow
+
 LONG_OUTAGE = """{
   const { send } = WebSocket.prototype;
   WebSocket.prototype.send = function (text) {

@@ -8,6 +8,8 @@ from playwright.sync_api import expect
 from tests.browser.course_player import CoursePlayer
 from tests.browser.visitor import Visit
 
+pytestmark = pytest.mark.slow
+
 INGRESS = {
     "match/after": ("[data-matched]", "/cart/win"),
     "rule/do": ("[data-matched]", "web"),

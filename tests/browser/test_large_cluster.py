@@ -7,6 +7,8 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.visitor import ALL_PANELS, Visit, Visitor
 
+pytestmark = pytest.mark.slow
+
 BROKEN = "worker-57"
 
 

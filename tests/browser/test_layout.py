@@ -5,6 +5,8 @@ from playwright.sync_api import expect
 
 from tests.browser.visitor import ALL_PANELS, Visit, Visitor, replace_text
 
+pytestmark = pytest.mark.slow
+
 BUTTONS = """() => Object.fromEntries(
   [...document.querySelectorAll("#inspector button[aria-label], #inspector button[data-do]")].map((button) => {
     const { x, y, width, height } = button.getBoundingClientRect();

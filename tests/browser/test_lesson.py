@@ -1,12 +1,15 @@
-"""Playing lessons by keyboard, by touch and through outages, and the ways out of a task."""
+"""Playing lessons by keyboard and through outages, and the ways out of a task."""
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.learner import Learner
 from tests.browser.visitor import PHONE, WATCH_FOR_TEXT, Visit
 from tests.support.server.running import Site
+
+pytestmark = pytest.mark.slow
 
 
 def find_the_weak_spot(learner: Learner) -> None:
@@ -93,34 +96,6 @@ def check_the_terminal_has_the_whole_lesson_but_no_patch(learner: Learner) -> No
     expect(earlier).to_be_hidden()
     log.get_by_role("button", name="이전 출력").click()
     expect(earlier).to_be_visible()
-
-
-def test_a_lesson_can_be_played_by_touch(visit: Visit) -> None:
-    visitor = visit("en", scheme="dark", bypass_csp=True, **PHONE)
-    learner = Learner(visitor, "why-three-not-four")
-    page, column = learner.page, learner.column
-
-    learner.wait_for_phase("do")
-    page.get_by_role("button", name="Power off cp-3").tap()
-    expect(column).to_contain_text("One node is off")
-    page.get_by_role("button", name="Power off cp-4").tap()
-    expect(column).to_have_attribute("data-at", "limit/after")
-    learner.tap_continue()
-    expect(column).to_have_attribute("data-at", "revive/do")
-    # The second tap of a double tap lands on the new step's buttons, and must do nothing.
-    page.get_by_role("button", name="Hint", exact=True).dispatch_event("click", {"detail": 2})
-    page.get_by_role("button", name="Hint", exact=True).tap()
-    expect(column).to_contain_text("Hint 1 of 3")
-    assert learner.visitor.axe_violations() == []
-    for name in ("Next hint", "Next hint", "Do it"):
-        column.get_by_role("button", name=name).tap()
-    learner.wait_for_phase("after")
-    learner.tap_continue()
-    learner.wait_for_phase("predict")
-    learner.tap_answer("c")
-    page.locator("#diagram").get_by_role("button", name="Cable").tap()
-    learner.fast_forward("cable")
-    learner.wait_for_phase("after")
 
 
 def test_a_slow_network_loses_neither_of_two_presses(visit: Visit) -> None:

@@ -1,11 +1,14 @@
 """The ways out when a lesson goes wrong: a page that throws, a wait that can't end, and a reset that loses edits."""
 
+import pytest
 from playwright.sync_api import Route, expect
 
 from clusterlab.content.lessons.registry import all_lessons
 from tests.browser.learner import Learner
 from tests.browser.test_redo_step import update_latest
 from tests.browser.visitor import Visit, replace_text
+
+pytestmark = pytest.mark.slow
 
 STALLED = "replicas: 3\n  minReadySeconds: 500"
 THROWS = (

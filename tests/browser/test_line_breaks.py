@@ -5,6 +5,8 @@ from playwright.sync_api import Browser
 
 from tests.support.server.running import ROOT
 
+pytestmark = pytest.mark.slow
+
 COUNTS = ["6개", "0.6코어", "1,200건", '<b class="num value">5</b>분', "<code>6</code>개"]
 
 

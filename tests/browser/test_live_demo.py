@@ -3,10 +3,13 @@
 import json
 import re
 
+import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_classroom import Classroom
+from tests.browser.classroom import Classroom
 from tests.browser.visitor import replace_text
+
+pytestmark = pytest.mark.slow
 
 TASK = "Bring <b>worker-2</b> back"
 MANIFEST = """apiVersion: v1

@@ -1,9 +1,12 @@
 """A survival challenge in class, with an instructor, a projector and a student."""
 
+import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_classroom import Classroom
+from tests.browser.classroom import Classroom
 from tests.browser.test_live_demo import ConsoleLab
+
+pytestmark = pytest.mark.slow
 
 
 def test_the_class_follows_the_chaos_test_and_sees_a_students_design(visit, site):

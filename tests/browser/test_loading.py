@@ -5,6 +5,8 @@ import pytest
 from tests.browser.first_load import KIB_MAX, PAGES, REQUESTS_MAX, first_load
 from tests.browser.visitor import Visit
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("name", PAGES)
 def test_a_first_visit_stays_within_the_budget(visit: Visit, name: str) -> None:

@@ -17,6 +17,8 @@ from tests.lms.tls import OTHER_HOST
 from tests.support.server.running import TEST_SETTINGS, Site, wait_until
 from tools.machine import find_chromium, find_lms_python
 
+pytestmark = pytest.mark.slow
+
 CREATE_LAB = """async () => {
   const home = new DOMParser().parseFromString(await (await fetch("/")).text(), "text/html");
   const csrfmiddlewaretoken = home.querySelector("[name=csrfmiddlewaretoken]").value;

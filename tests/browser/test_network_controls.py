@@ -1,10 +1,13 @@
 """The controls that open the lessons about pods and Services."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.course_player import CoursePlayer
 from tests.browser.test_redo_step import update_latest
 from tests.browser.visitor import Visit
+
+pytestmark = pytest.mark.slow
 
 
 def open_lesson(visit: Visit, name: str) -> CoursePlayer:

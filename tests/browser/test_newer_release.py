@@ -11,6 +11,8 @@ from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import Visit
 from tests.support.server.running import Site
 
+pytestmark = pytest.mark.slow
+
 
 def stored_by_a_later_release(site: Site, address: str) -> str:
     """Copy a lab as a later release would have stored it; return its owner's address."""

@@ -4,9 +4,12 @@ import json
 import select
 import socket
 
+import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.browser.visitor import PHONE, Visit, Visitor
+
+pytestmark = pytest.mark.slow
 
 FORM = """<h1>Guest list</h1><p>안녕</p><a href="/other.html">Next</a>
 <form action="/other.html"><input name="action" aria-label="Name"><button name="go" value="1">Join</button></form>"""

@@ -11,6 +11,8 @@ from tests.browser.webdriver import ENTER, Driver, launch
 from tests.support.server.running import Site
 from tools.machine import find_firefox, find_webkit
 
+pytestmark = pytest.mark.slow
+
 FINDERS = {"firefox": find_firefox, "webkit": find_webkit}
 LAB_CONTROL = Path(__file__).with_name("lab_control.js").read_text()
 HAS_NO_BLOCKED_FONT = """const { body, fonts } = arguments[0].contentDocument;

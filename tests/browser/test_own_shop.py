@@ -1,5 +1,6 @@
 """The learner's own shop on an ending, on the home page and in a later lesson."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.course_player import POST_ACTION
@@ -7,6 +8,8 @@ from tests.browser.learner import Learner
 from tests.browser.test_redo_step import update_latest
 from tests.browser.visitor import Visit
 from tests.clusterlab.lessons.runs.test_project import BAKERY
+
+pytestmark = pytest.mark.slow
 
 NAME = "Café & <b>"
 FINISHED = "step = '', phase = '', done_at = begun_at"

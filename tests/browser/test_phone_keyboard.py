@@ -6,6 +6,8 @@ from playwright.sync_api import Locator, expect
 from tests.browser.learner import Learner
 from tests.browser.visitor import PHONE, Visit, Visitor
 
+pytestmark = pytest.mark.slow
+
 
 def check_field_survives_the_keyboard(visitor: Visitor, field: Locator) -> None:
     field.tap()

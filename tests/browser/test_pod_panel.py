@@ -1,8 +1,11 @@
 """The inspector's panel for a pod."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.visitor import Visit, Visitor
+
+pytestmark = pytest.mark.slow
 
 
 def select_web_pod(visitor: Visitor) -> str:

@@ -3,10 +3,13 @@
 import re
 from functools import partial
 
+import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.browser.test_sharing import SMALL_TEXTS
 from tests.browser.visitor import Visit, Visitor
+
+pytestmark = pytest.mark.slow
 
 PRESSES_MAX = 30
 

@@ -1,9 +1,12 @@
 """The figures about shutdowns, zones and the node pool respond to their lessons' first controls."""
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.course_player import CoursePlayer
 from tests.browser.visitor import Visit
+
+pytestmark = pytest.mark.slow
 
 
 def open_lesson(visit: Visit, name: str) -> Page:

@@ -11,6 +11,8 @@ from tests.browser.visitor import Visit, Visitor
 from tests.support.server.running import Site
 from tools.machine import find_chromium
 
+pytestmark = pytest.mark.slow
+
 GONE = {"en": "This lab no longer exists", "ko": "삭제됐거나 없는 실험실이에요"}
 
 

@@ -3,6 +3,7 @@
 import sqlite3
 from contextlib import closing
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.course_player import CoursePlayer
@@ -10,6 +11,8 @@ from tests.browser.limits import WAIT_MAX_S
 from tests.browser.test_term import LESSON, assign, follow, import_roster, press, sign_in
 from tests.browser.visitor import PHONE, Visit
 from tests.support.server.running import Site
+
+pytestmark = pytest.mark.slow
 
 
 def update_latest(site: Site, table: str, changes: str) -> None:

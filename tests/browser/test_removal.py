@@ -2,10 +2,13 @@
 
 import json
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.test_live_demo import ConsoleLab
 from tests.browser.test_term import check_on_a_phone, follow, press
+
+pytestmark = pytest.mark.slow
 
 
 def test_open_screens_switch_to_the_new_links(visit, site):

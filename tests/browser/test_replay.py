@@ -11,6 +11,8 @@ from playwright.sync_api import expect
 
 from tests.browser.visitor import Visit, Visitor
 
+pytestmark = pytest.mark.slow
+
 MARKUP = "</script><u>text</u>"
 RECORD_CAPTIONS = """() => {
   window.captions = "";

@@ -1,8 +1,11 @@
 """Following a request, and the panels that lead to it."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.visitor import Visit, Visitor
+
+pytestmark = pytest.mark.slow
 
 POLICY = """
 apiVersion: networking.k8s.io/v1

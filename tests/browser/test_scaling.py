@@ -2,10 +2,13 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.course_player import CoursePlayer
 from tests.browser.visitor import Visit
+
+pytestmark = pytest.mark.slow
 
 GENERATOR = (
     "kubectl run -i --tty load-generator --rm --image=busybox:1.28 --restart=Never -- "

@@ -1,9 +1,12 @@
 """Lesson 16 opens with buttons that act as another user."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.learner import Learner
 from tests.browser.visitor import Visit
+
+pytestmark = pytest.mark.slow
 
 
 def test_only_a_pod_that_mina_creates_leaks_the_password(visit: Visit) -> None:

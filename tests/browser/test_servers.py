@@ -1,9 +1,12 @@
 """Docker servers without Kubernetes, in lessons and in a lab."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.learner import Learner
 from tests.browser.visitor import PHONE, Visit
+
+pytestmark = pytest.mark.slow
 
 
 def test_apps_that_conflict_on_one_server_run_side_by_side_in_containers(visit: Visit) -> None:

@@ -14,6 +14,8 @@ from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import ALL_PANELS, Visit, Visitor
 from tests.support.server.running import Site
 
+pytestmark = pytest.mark.slow
+
 
 def check_a_view_only_link_follows_the_lab_and_cannot_change_it(
     teacher: Visitor, viewer: Visitor, visit: Visit

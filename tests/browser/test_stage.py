@@ -6,8 +6,9 @@ import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.browser.learner import Learner
-from tests.browser.test_practice import start_attempt
 from tests.browser.visitor import Visit, Visitor
+
+pytestmark = pytest.mark.slow
 
 COUNTDOWN = re.compile(r"\d:\d\d")
 HUNGRY_POD = """
@@ -177,7 +178,7 @@ def test_a_cluster_is_explored_loses_a_node_and_then_grows(visit: Visit) -> None
 def test_a_task_gets_neither_a_caption_nor_a_countdown(visit: Visit) -> None:
     visitor = visit()
     page = visitor.page
-    page.goto(start_attempt(visitor, mode="practice", task="fix-a-service"))
+    page.goto(visitor.submit("/tasks/start", mode="practice", task="fix-a-service"))
     page.get_by_role("tab", name="Cluster").click()
     worker = page.locator("[data-node=worker-1]")
 

@@ -1,9 +1,12 @@
 """Pages explain themselves to an old browser."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.visitor import Visit
 from tests.support.server.running import Site
+
+pytestmark = pytest.mark.slow
 
 
 def test_only_a_browser_without_import_maps_is_told_to_update(visit: Visit, site: Site) -> None:

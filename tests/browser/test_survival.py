@@ -1,8 +1,11 @@
 """Browser test of a survival challenge."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.visitor import Visit
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_learner_watches_a_failure_fixes_it_and_matches_the_best_cost(visit: Visit) -> None:

@@ -5,10 +5,13 @@ import io
 import json
 import re
 
+import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.test_classroom import pass_challenge
 from tests.browser.visitor import PHONE, Visit, Visitor
+
+pytestmark = pytest.mark.slow
 
 ROSTER = """클라우드 컴퓨팅 수강생 명단,,
 

@@ -1,9 +1,12 @@
 """An instructor sets up a term, and recovers from mistakes."""
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.test_term import check_on_a_phone, follow, press
 from tests.browser.visitor import Visit
+
+pytestmark = pytest.mark.slow
 
 ROSTER = "Called,Student ID\nStudent 01,20260001.0\nNickname,20260002.0"
 

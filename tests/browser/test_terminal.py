@@ -2,11 +2,14 @@
 
 import re
 
+import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.learner import Learner
 from tests.browser.test_redo_step import update_latest
 from tests.browser.visitor import PHONE, Visit, Visitor
+
+pytestmark = pytest.mark.slow
 
 
 def open_terminal(visit: Visit, lang: str = "en", **more: object) -> Visitor:

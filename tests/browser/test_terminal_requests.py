@@ -1,7 +1,11 @@
 """Requests typed in the terminal reach an app's log, unless a viewer types them."""
 
+import pytest
+
 from tests.browser.test_terminal import open_terminal
 from tests.browser.visitor import Visit
+
+pytestmark = pytest.mark.slow
 
 
 def test_only_a_learners_request_is_logged_and_a_viewers_command_is_refused(visit: Visit) -> None:

@@ -1,9 +1,12 @@
 """Tooltips by mouse, touch and keyboard, and feedback on buttons."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.test_actions import check_the_first_screen_scales_and_powers_off_with_one_click
 from tests.browser.visitor import PHONE, Visit, Visitor
+
+pytestmark = pytest.mark.slow
 
 
 def open_with_fake_timers(visitor: Visitor) -> Visitor:

@@ -1,6 +1,9 @@
 """Trace a command from the story, and repeat it without the scheduler."""
 
+import pytest
 from playwright.sync_api import expect
+
+pytestmark = pytest.mark.slow
 
 
 def trace_first_event(visitor):

@@ -1,8 +1,11 @@
 """The inspector explains objects: their causes, a pod's placement, a node's restrictions and RBAC."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.visitor import Visit, Visitor
+
+pytestmark = pytest.mark.slow
 
 PICKY_POD = """
 apiVersion: v1

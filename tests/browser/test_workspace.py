@@ -9,6 +9,8 @@ from tests.browser.course_player import CoursePlayer
 from tests.browser.learner import Learner
 from tests.browser.visitor import PHONE, replace_text
 
+pytestmark = pytest.mark.slow
+
 SMALL_PHONE = {**PHONE, "height": 664}
 SMALLEST_TEXT_PX = """() => Math.min(...[...document.querySelectorAll("#diagram *")]
   .filter((each) => each.checkVisibility() && [...each.childNodes].some((node) => node.data?.trim()))

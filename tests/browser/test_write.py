@@ -1,10 +1,13 @@
 """Writing a manifest in a lesson: the preview, the example, notes at a line, and building by tapping."""
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.learner import Learner
 from tests.browser.test_redo_step import update_latest
 from tests.browser.visitor import Visit, Visitor, replace_text
+
+pytestmark = pytest.mark.slow
 
 PHONE = {"width": 390, "height": 664, "has_touch": True, "is_mobile": True, "bypass_csp": True}
 

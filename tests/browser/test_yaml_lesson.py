@@ -1,10 +1,13 @@
 """The steps in which a learner writes manifests that later steps use."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.learner import Learner
 from tests.browser.test_redo_step import update_latest
 from tests.browser.visitor import Visit, replace_text
+
+pytestmark = pytest.mark.slow
 
 
 def fill_gap(page, text):
