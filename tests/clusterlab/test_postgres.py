@@ -27,6 +27,7 @@ from tests.support.server.class_clients import (
 from tests.support.server.compose_file import Composed
 from tests.support.server.faults import until_it_takes_labs
 from tests.support.server.postgres import a_database
+from tests.support.server.processes import children_of, ps_field
 from tests.support.server.running import (
     QUIET,
     ROOT,
@@ -111,12 +112,11 @@ def test_on_postgres(database_url: str, tests: list[str]) -> None:
 @contextlib.contextmanager
 def standing_still(folder: Path) -> Iterator[None]:
     """Freeze a server with all of its processes, as a machine does that runs out of memory."""
-    server = (folder / "data" / "postmaster.pid").read_text().split()[0]
+    server = int((folder / "data" / "postmaster.pid").read_text().split()[0])
     # The server stops first. It then can't reap a child whose connection closes, or start another.
-    os.kill(int(server), signal.SIGSTOP)
-    wait_until(lambda: "(stopped)" in Path(f"/proc/{server}/status").read_text())
-    children = Path(f"/proc/{server}/task/{server}/children").read_text().split()
-    pids = [int(each) for each in (*children, server)]
+    os.kill(server, signal.SIGSTOP)
+    wait_until(lambda: ps_field(server, "state").startswith("T"))
+    pids = [*children_of(server), server]
     for pid in pids:
         os.kill(pid, signal.SIGSTOP)
     try:

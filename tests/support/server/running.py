@@ -26,6 +26,7 @@ from websockets.sync.client import ClientConnection, connect
 from clusterlab.runtime.site.forking import Process
 from clusterlab.runtime.site.web import daphne_argv
 from tests.support.server.fork_server import ROOT, Request, start_python
+from tests.support.server.processes import children_of, ps_field
 
 PATIENCE_S = 300.0
 """What has not come by then does not come, however busy the machine is. How soon it should come is measured
@@ -363,13 +364,11 @@ class Site:
 
     def pids(self, word: str) -> list[int]:
         """Return the children whose name or command holds a word: daphne, host@, valkey."""
-        told = subprocess.run(
-            ["ps", "-ww", "-o", "pid=,comm=,args=", "--ppid", str(self.process.pid)],
-            capture_output=True,
-            text=True,
-            check=True,
-        ).stdout
-        return [int(line.split()[0]) for line in told.splitlines() if word in line]
+        return [
+            pid
+            for pid in children_of(self.process.pid)
+            if word in ps_field(pid, "comm") or word in ps_field(pid, "args")
+        ]
 
     def kill(self, word: str) -> None:
         """Kill -9 a part; the supervisor starts it again."""

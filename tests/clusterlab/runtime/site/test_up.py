@@ -23,6 +23,7 @@ from clusterlab.runtime.management.commands.up import _explain_bind_error, _host
 from clusterlab.runtime.site import state_folder, supervisor
 from clusterlab.runtime.site.web import direct_url, public_url
 from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
+from tests.support.server.processes import children_of, descendants_of, is_alive, ps_field
 from tests.support.server.running import (
     PATIENCE_S,
     ROOT,
@@ -33,28 +34,6 @@ from tests.support.server.running import (
     run,
     wait_until,
 )
-
-
-def children_of(pid: int) -> list[int]:
-    """Return all processes below one, at any depth."""
-    told = subprocess.run(["ps", "-eo", "pid=,ppid="], capture_output=True, text=True, check=True)
-    parents = {int(each): int(parent) for each, parent in map(str.split, told.stdout.splitlines())}
-    below: list[int] = []
-    level = [pid]
-    while level:
-        level = [each for each, parent in parents.items() if parent in level]
-        below += level
-    return below
-
-
-def is_alive(pid: int) -> bool:
-    """Tell whether a process still runs."""
-    try:
-        state = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0]
-    except OSError:
-        return False
-    return state != "Z"
-
 
 PATIENTLY = """
 import resource, runpy, sys
@@ -140,8 +119,8 @@ def test_it_prints_the_address_when_a_lab_ticks_and_ends_on_ctrl_c(
         setup_page = answer.read().decode()
     key = use_an_api_key(f"http://127.0.0.1:{port}")
     other = refused(PORT=str(free_port()), CLUSTERLAB_STATE=str(tmp_path / "state"))
-    children = children_of(process.pid)
-    names = subprocess.check_output(["ps", "-o", "comm=", "--ppid", str(process.pid)], text=True)
+    children = descendants_of(process.pid)
+    names = {ps_field(pid, "comm") for pid in children_of(process.pid)}
     process.send_signal(signal.SIGINT)
     process.wait(timeout=PATIENCE_S)
 
@@ -149,9 +128,9 @@ def test_it_prints_the_address_when_a_lab_ticks_and_ends_on_ctrl_c(
     assert 'name="password2"' in setup_page
     assert f"already using this state folder: http://127.0.0.1:{port}/" in other
     assert len(children) >= 4
-    assert {"daphne", "replay", "tasks", "interactive", "heavy-0", "beat"} <= {*names.split()}, (
-        "all were forked"
-    )
+    if sys.platform == "linux":
+        forked = {"daphne", "replay", "tasks", "interactive", "heavy-0", "beat"}
+        assert forked <= names
     assert process.returncode == 0
     wait_until(lambda: not any(map(is_alive, children)))
     assert key not in process.stdout.read() + (tmp_path / "log").read_text()
@@ -171,28 +150,29 @@ def two_web_servers(monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux shares the port")
 def test_web_servers_share_the_port_and_each_can_serve_alone(two_web_servers, migrated, up):
     process, port = up
     wait_for_address(process)
-    listed = subprocess.check_output(["ps", "-o", "comm=,pid=", "--ppid", str(process.pid)])
-    pids = dict(map(str.split, listed.decode().splitlines()))
+    pids = {ps_field(pid, "comm"): pid for pid in children_of(process.pid)}
     # Otherwise it would replace the server.
     process.send_signal(signal.SIGSTOP)
 
-    os.kill(int(pids["daphne"]), signal.SIGKILL)
+    os.kill(pids["daphne"], signal.SIGKILL)
 
-    wait_until(lambda: not is_alive(int(pids["daphne"])))
+    wait_until(lambda: not is_alive(pids["daphne"]))
     wait_until(lambda: is_ready(f"http://127.0.0.1:{port}"))
     use_an_api_key(f"http://127.0.0.1:{port}")
 
 
 @pytest.mark.slow
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux has prlimit")
 def test_children_get_more_open_files_and_die_when_it_is_killed(
     migrated: Path, up: tuple, short_tmp_path: Path
 ) -> None:
     process, _ = up
     wait_for_address(process)
-    children = children_of(process.pid)
+    children = descendants_of(process.pid)
     open_files = set()
     for pid in children:
         # Some are short-lived helpers of a worker that is starting.
