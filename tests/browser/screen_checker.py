@@ -1,4 +1,4 @@
-"""Draws recorded screens of a lesson with the real player, on a phone and a laptop and in each language.
+"""Draws recorded screens of a lesson with the real player, on a phone or a laptop and in either language.
 
 Playwright runs in its own thread, because Django refuses database calls in a thread that has started it.
 """
@@ -23,6 +23,9 @@ SCREENS: dict[str, ViewportSize] = {
     "phone": {"width": 390, "height": 664},
     "laptop": {"width": 1366, "height": 650},
 }
+Layout = tuple[str, str]
+"""A screen and a language."""
+LAYOUTS: list[Layout] = list(product(SCREENS, LANGUAGES))
 OTHER_PICTURE = {"drawing": "<p>Another lesson's picture, which that lesson's test draws.</p>"}
 
 
@@ -40,7 +43,7 @@ def open_gallery_page(browser: Browser, url: str, screen: str, errors: set[str])
 class ScreenChecker:
     def __init__(self, thread: ThreadPoolExecutor) -> None:
         self.thread = thread
-        self.pages: dict[str, Page] = {}
+        self.pages: dict[Layout, Page] = {}
         self.errors: set[str] = set()
         self.recordings: dict[tuple[str, str], Any] = {}
         self.stills: dict[tuple[str, str], Any] = {}
@@ -49,7 +52,9 @@ class ScreenChecker:
             path("lesson/<str:name>/still/<path:position>", self._serve_still),
         ]
 
-    def check(self, lesson: str, frames: dict[str, Any], learners: list[Any]) -> list[str]:
+    def check(
+        self, lesson: str, frames: dict[str, Any], learners: list[Any], layouts: list[Layout]
+    ) -> list[str]:
         """Draw the screens that some learners have recorded. Return the errors and the layout problems."""
         self.stills = {(lesson, position): frame for position, frame in frames.items()}
         names = {f"{lesson}-in-{each.content.name}": each for each in learners}
@@ -58,29 +63,35 @@ class ScreenChecker:
             for (name, learner), language in product(names.items(), LANGUAGES)
         }
         self.errors.clear()
-        found = [each for name in names for each in self.thread.submit(self._draw, name).result()]
+        found = [
+            each
+            for name in names
+            for each in self.thread.submit(self._draw, name, layouts).result()
+        ]
         return [*self.errors, *found]
 
     def open_pages(self, stack: ExitStack, binary: str, url: str) -> None:
         playwright = stack.enter_context(sync_playwright())
         browser = playwright.chromium.launch(executable_path=binary, args=CHROMIUM_FLAGS)
         stack.callback(browser.close)
-        for screen, language in product(SCREENS, LANGUAGES):
+        for screen, language in LAYOUTS:
             page = open_gallery_page(browser, f"{url}/{language}/", screen, self.errors)
             # The checks need the layout, but not the pixels.
             page.add_style_tag(content="body { opacity: 0 }")
-            self.pages[f"{screen} {language}"] = page
+            self.pages[screen, language] = page
         assert not self.errors
 
-    def _draw(self, name: str) -> list[str]:
+    def _draw(self, name: str, layouts: list[Layout]) -> list[str]:
         # A page mostly waits for animation frames, so they all run at once.
-        for page in self.pages.values():
-            page.evaluate("name => { window.checking = gallery.checkLesson(name) }", name)
+        for layout in layouts:
+            self.pages[layout].evaluate(
+                "name => { window.checking = gallery.checkLesson(name) }", name
+            )
         problems = []
-        for screen, page in self.pages.items():
-            found = page.evaluate("checking")
+        for screen, language in layouts:
+            found = self.pages[screen, language].evaluate("checking")
             assert found.keys() == self.recordings["en", name]["screens"].keys()
-            problems += [f"{screen}, {at}: {each}" for at in found for each in found[at]]
+            problems += [f"{screen} {language}, {at}: {each}" for at in found for each in found[at]]
         return problems
 
     def _serve_recording(self, request: HttpRequest, language: str, name: str) -> HttpResponse:

@@ -13,7 +13,7 @@ from clusterlab.courses.models import LessonRecord
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import challenge, missed_questions
 from clusterlab.lessons.runs.task_outcomes import SOLVED
-from tests.browser.screen_checker import ScreenChecker, open_screen_checker
+from tests.browser.screen_checker import LAYOUTS, ScreenChecker, open_screen_checker
 from tests.clusterlab.lessons.model_student import ModelStudent, RecordingLearner
 from tests.mistakes.sample import check_sample
 from tests.support.coaching import Call, start_coach
@@ -39,8 +39,17 @@ def coach() -> Iterator[Call | None]:
         yield find_node() and stack.enter_context(start_coach())
 
 
-@pytest.mark.parametrize("folder", list(course_folders()), ids=lambda folder: folder.name)
-def test_a_new_visitor_can_finish_the_lesson(folder, player, coach, monkeypatch):
+def lesson_cases():
+    """The lessons take turns with the layouts, and the soak draws each lesson in the other three."""
+    for number, folder in enumerate(course_folders()):
+        others = LAYOUTS.copy()
+        layout = others.pop(number % len(LAYOUTS))
+        yield pytest.param(folder, [layout], id="-".join((folder.name, *layout)))
+        yield pytest.param(folder, others, id=f"{folder.name}-others", marks=pytest.mark.soak)
+
+
+@pytest.mark.parametrize(("folder", "layouts"), list(lesson_cases()))
+def test_a_new_visitor_can_finish_the_lesson(folder, layouts, player, coach, monkeypatch):
     monkeypatch.setattr(challenge, "new_seed", lambda: SAMPLE_SEED)
     lesson = course_lessons()[load_folder(folder, try_labs=False).name]
     assert [*lint.lint_lesson(lesson), *hands_on.find_problems(lesson)] == []
@@ -57,7 +66,7 @@ def test_a_new_visitor_can_finish_the_lesson(folder, player, coach, monkeypatch)
     learners = [student, *take_reviews(student)]
     if player is None:
         pytest.skip("The lesson passed, but Chromium isn't installed to draw it")
-    problems = player.check(lesson.name, student.recorder.frames, learners)
+    problems = player.check(lesson.name, student.recorder.frames, learners, layouts)
     assert not problems, "\n".join(problems)
 
 
