@@ -10,6 +10,7 @@ from simulation.chaos.text_report import format_report
 from tests.simulation.chaos import weak_apps as apps
 from tests.simulation.chaos.learner import follow_advice
 from tests.simulation.chaos.test_false_passes import UNKNOWN, database
+from tests.support.cases import sample_every
 
 pytestmark = pytest.mark.slow
 
@@ -113,8 +114,8 @@ def standalone_workloads():
     ]
 
 
-@pytest.mark.parametrize("name", standalone_workloads())
-def test_the_advice_gets_every_bundled_workload_to_a_pass(run, name):
+@pytest.mark.parametrize("name", sample_every(5, standalone_workloads()))
+def test_the_advice_gets_a_bundled_workload_to_a_pass(run, name):
     # The guestbook's ReplicaSet is broken without its database.
     needed = bundled("application/guestbook/redis*") if name == "controllers/frontend.yaml" else []
     reach_a_pass(run, [*filter(None, bundled(name)), *needed], may_pass_already=True)

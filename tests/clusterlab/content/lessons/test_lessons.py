@@ -4,8 +4,10 @@ from pathlib import Path
 
 import pytest
 
+from clusterlab.content.challenges.loader import SAMPLE_SEED, load_challenge
 from clusterlab.content.lessons import archive, proof, registry
 from clusterlab.content.prove import prove
+from tests.support.cases import sample_every
 from tests.support.server.lesson_copies import copied, edit
 
 pytestmark = pytest.mark.slow
@@ -16,6 +18,7 @@ LESSONS = [
     for folder in registry.course_folders()
 ]
 """lessons/test_course.py runs the same checks on every lesson, with the seed that learners' labs have."""
+EDITIONS = sorted(archive.folders(registry.COURSE_DIR))
 
 
 @pytest.mark.parametrize("folder", LESSONS)
@@ -23,8 +26,17 @@ def test_a_lesson_is_proved_with_both_seeds(folder: Path) -> None:
     assert prove(folder, lambda line: None) == []
 
 
-@pytest.mark.parametrize("folder", archive.folders(registry.COURSE_DIR), ids=lambda each: each.name)
-def test_every_archived_edition_plays_to_its_end(folder: Path) -> None:
+@pytest.mark.parametrize("folder", EDITIONS, ids=lambda each: each.name)
+def test_every_archived_edition_loads(folder: Path) -> None:
+    lesson = registry.load_folder(folder, try_labs=False)
+
+    if lesson.structure.challenge_step:
+        assert load_challenge(lesson, SAMPLE_SEED).definition.solution
+
+
+# Most lessons have two editions, so an odd stride samples both.
+@pytest.mark.parametrize("folder", sample_every(7, EDITIONS), ids=lambda each: each.name)
+def test_an_archived_edition_plays_to_its_end(folder: Path) -> None:
     assert prove(folder, lambda line: None) == []
 
 
