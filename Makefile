@@ -4,6 +4,8 @@ PYTHON ?= python3
 VENV := .venv
 BIN := $(VENV)/bin
 PYTEST := $(BIN)/python -m pytest --dist=loadgroup --no-loadscope-reorder
+# There are more workers than cores because the tests that start servers spend much of their time waiting.
+PARALLEL := -n 3 --durations=12
 ARGS ?=
 LOCK := --quiet --universal --python-version 3.11 --no-annotate --no-emit-index-url --no-emit-find-links
 PLATFORMS := x86_64-manylinux_2_28 aarch64-manylinux_2_28 aarch64-apple-darwin
@@ -11,7 +13,8 @@ PLATFORMS := x86_64-manylinux_2_28 aarch64-manylinux_2_28 aarch64-apple-darwin
 # ClusterLab runs as several processes. Without cached bytecode, each one would compile every module again.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: run run-python run-browser run-bytecode dev quick test test-suite test-pages test-programs test-bytecode durations
+.PHONY: run run-python run-browser run-bytecode dev quick test test-system test-setup durations
+.PHONY: test-fast test-lint test-pages test-chromium test-bytecode
 .PHONY: check check-python check-browser fix fuzz bench golden gallery lessons lock soak
 
 run: export CLUSTERLAB_BEGUN := $(shell date +%s)
@@ -35,24 +38,35 @@ run-bytecode:
 dev:
 	@$(PYTHON) tools/environment.py requirements-dev.txt
 
-quick: check
-	$(BIN)/python -m tools.words
-	$(BIN)/python -m tools.vendor
-	$(PYTEST) -n 2 -m "not slow and not soak" --ignore=tests/browser $(ARGS)
+quick: test
 
-# The tests don't wait for the Python checks, which can only use one core.
+# The checks run alongside the tests, and a failure in one doesn't stop the others.
 test: dev
-	@$(MAKE) --no-print-directory -j4 check-python test-suite
+	@$(MAKE) --no-print-directory --keep-going -j4 check-python test-lint test-fast
+ifeq ($(ARGS),)
+	@echo "Left out: the slow tests, including every lesson's playthrough, most browser tests, Firefox, WebKit,"
+	@echo "Postgres, real clients, the LMS and the other failovers. To run them: make test-system"
+endif
 
-# There are more workers than cores because the tests that start servers spend much of their time waiting.
-test-suite: test-pages test-programs test-bytecode
-	$(PYTEST) $(or $(ARGS),-n 3 --durations=12)
+test-fast: test-pages test-chromium test-bytecode
+	$(PYTEST) $(or $(ARGS),$(PARALLEL) -m "not slow and not soak")
 
-test-pages: check-browser
+test-system: dev
+	@$(MAKE) --no-print-directory -j3 test-pages test-setup run-bytecode
+	$(PYTEST) -m "slow and not soak" $(or $(ARGS),$(PARALLEL))
+
+# The linters wait for the build, because both install Node and the browser's packages.
+test-lint: test-pages
+	@$(MAKE) --no-print-directory check-browser
+
+test-pages:
 	$(BIN)/python -m tools.words
 	$(BIN)/python -m tools.vendor
 
-test-programs:
+test-chromium:
+	@$(BIN)/python -m tools.machine --only-chromium
+
+test-setup: dev
 	@$(BIN)/python -m tools.machine
 
 # Otherwise each worker would compile the same modules at the same time. The real run reports any errors.

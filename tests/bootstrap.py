@@ -111,6 +111,6 @@ def loud_lines() -> list[str]:
         variable, what, program = GROUPS[place]
         verdict = f"FAILED: {variable} is set, but" if os.environ.get(variable) else "ATTENTION:"
         lines.append(
-            f"!!! {verdict} {count} {what} did NOT run. Is {program} there? See python -m tools.machine"
+            f"!!! {verdict} {count} {what} did NOT run. Is {program} there? To install it: make test-setup"
         )
     return lines

@@ -18,7 +18,7 @@ from xdist.workermanage import WorkerController
 RECORDED = Path("tests/durations.json")
 """Seconds for each file that takes at least `RECORDED_MIN_S`."""
 LAST_RUN = Path("tests/durations.last.json")
-"""Seconds for each case, including its setup and teardown."""
+"""Seconds for each case, including its setup and teardown, in the last run of the fast, slow and soak tests."""
 RECORDED_MIN_S = 5
 SPLIT_MIN_S = 60
 """A shorter file stays on one worker, where its cases share whatever they cache."""
@@ -29,7 +29,7 @@ BROWSER_TESTS = "tests/browser/"
 BROWSER_WORKERS_MAX = 2
 """Each one runs its own site and browser."""
 
-_durations_s: defaultdict[str, float] = defaultdict(float)
+_durations_s: defaultdict[str, dict[str, float]] = defaultdict(lambda: defaultdict(float))
 
 
 class Scheduler(LoadGroupScheduling):
@@ -97,7 +97,8 @@ def pytest_collection_modifyitems(
 
 
 def pytest_runtest_logreport(report: pytest.TestReport) -> None:
-    _durations_s[report.nodeid] += report.duration
+    kind = next((mark for mark in ("soak", "slow") if mark in report.keywords), "fast")
+    _durations_s[kind][report.nodeid] += report.duration
     if report.failed and hasattr(report, "node"):
         # The summary is many minutes away.
         errors = [
@@ -108,19 +109,24 @@ def pytest_runtest_logreport(report: pytest.TestReport) -> None:
 
 def pytest_sessionfinish(session: pytest.Session) -> None:
     if session.config.pluginmanager.has_plugin("dsession"):
-        longest_first = sorted(_durations_s.items(), key=lambda pair: -pair[1])
-        rounded = {case: round(seconds, 3) for case, seconds in longest_first}
-        write_json(session.config.rootpath / LAST_RUN, rounded)
+        path = session.config.rootpath / LAST_RUN
+        runs = json.loads(path.read_text("utf-8")) if path.exists() else {}
+        for kind, cases in _durations_s.items():
+            runs[kind] = {case: round(seconds, 3) for case, seconds in Counter(cases).most_common()}
+        write_json(path, runs)
 
 
-def write_json(path: Path, durations_s: dict[str, float]) -> None:
+def write_json(path: Path, durations_s: object) -> None:
     path.write_text(json.dumps(durations_s, indent=2) + "\n", "utf-8")
 
 
 def record_last_run() -> None:
-    """Replace the recorded durations with those of the last run, which should be a full one."""
+    """Replace the recorded durations with those of the last `make test` and `make test-system`."""
     files_s: defaultdict[str, float] = defaultdict(float)
-    for case, seconds in json.loads(LAST_RUN.read_text("utf-8")).items():
+    runs = json.loads(LAST_RUN.read_text("utf-8"))
+    if not runs.keys() >= {"fast", "slow"}:
+        raise SystemExit("Run `make test test-system` first.")
+    for case, seconds in (runs["fast"] | runs["slow"]).items():
         files_s[file_of(case)] += seconds
     long_files = sorted(file for file, seconds in files_s.items() if seconds >= RECORDED_MIN_S)
     write_json(RECORDED, {file: round(files_s[file]) for file in long_files})

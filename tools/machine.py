@@ -3,6 +3,7 @@
 `python -m tools.machine` uses apt for the first two, if it runs as root or has passwordless sudo, and micromamba
 for kubectl, Helm and geckodriver. The test LMS gets a separate virtual environment. This never fails: tests that need a
 missing program are skipped with a notice. Set NO_SETUP=1 to prevent any installation.
+`--only-chromium` installs just what `make test` needs.
 """
 
 import os
@@ -151,20 +152,26 @@ def install(package: str) -> bool:
     return False
 
 
-def main() -> int:
-    """Install what is missing."""
-    wanted: tuple[tuple[str, Callable[[], object]], ...] = (
-        ("chromium", find_chromium),
-        ("postgresql", find_postgres),
-        ("firefox-esr", lambda: shutil.which("firefox-esr")),
-        ("webkit2gtk-driver xvfb xauth dbus-x11", find_webkit),
-    )
-    for package, find in wanted:
+def install_if_missing(package: str, find: Callable[[], object]) -> None:
+    """Install a package unless `find` finds its program."""
+    if find() is None:
+        print(f"{package} is missing. Trying to install it...")
+        install(package)
         if find() is None:
-            print(f"{package} is missing. Trying to install it...")
-            install(package)
-            if find() is None:
-                print(f"Couldn't install {package}, so the tests that need it will be skipped.")
+            print(f"Couldn't install {package}, so the tests that need it will be skipped.")
+
+
+def main(arguments: list[str]) -> int:
+    """Install what is missing."""
+    install_if_missing("chromium", find_chromium)
+    # Optional: without it, the browser tests use Chromium and take longer.
+    if find_chromium() and not headless_shell() and not os.environ.get("CHROMIUM"):
+        install("chromium-headless-shell")
+    if "--only-chromium" in arguments:
+        return 0
+    install_if_missing("postgresql", find_postgres)
+    install_if_missing("firefox-esr", lambda: shutil.which("firefox-esr"))
+    install_if_missing("webkit2gtk-driver xvfb xauth dbus-x11", find_webkit)
     if shutil.which("firefox-esr") and find_firefox() is None:
         install_from_conda(GECKO_FOLDER, GECKO_PACKAGE)
     if find_clients() is None:
@@ -177,11 +184,8 @@ def main() -> int:
         install_lms()
         if find_lms_python() is None:
             print("Couldn't install the test LMS, so the tests that need it will be skipped.")
-    # Optional: without it, the browser tests use Chromium and take longer.
-    if find_chromium() and not headless_shell() and not os.environ.get("CHROMIUM"):
-        install("chromium-headless-shell")
     return 0
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(sys.argv[1:]))

@@ -47,5 +47,5 @@ jobs:
       - name: Run the soak tests
         if: github.event_name == 'schedule'
         run: |
-          make dev test-programs
+          make test-setup
           make soak

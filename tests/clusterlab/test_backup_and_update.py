@@ -176,7 +176,7 @@ def exported_grades(instructor: Visitor) -> list[str]:
     return list(instructor.opener.open(url).read().decode().splitlines())
 
 
-@pytest.mark.slow
+# This is the backup that `make test` runs, so it isn't marked slow.
 def test_a_site_is_backed_up_while_it_runs_updated_and_taken_back(checkout: Checkout) -> None:
     checkout.run()
     lab = checkout.open_lab()

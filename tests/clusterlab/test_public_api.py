@@ -202,7 +202,20 @@ def test_every_address_still_answers() -> None:
 
 
 @pytest.mark.parametrize(
-    "target", ["run", "test", "test ARGS=tests/js", "check", "fix", "bench", "golden", "fuzz"]
+    "target",
+    [
+        "run",
+        "test",
+        "test ARGS=tests/js",
+        "quick",
+        "test-system",
+        "test-setup",
+        "check",
+        "fix",
+        "bench",
+        "golden",
+        "fuzz",
+    ],
 )
 @pytest.mark.slow
 def test_what_is_typed_is_still_known(target: str) -> None:

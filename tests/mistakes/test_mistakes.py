@@ -1,4 +1,4 @@
-"""Every generated mistake. `make test` plays a sample of them, in test_course.py."""
+"""Every generated mistake. `make test-system` plays a sample of them, in test_course.py."""
 
 import pytest
 

@@ -1,5 +1,7 @@
 """What a machine lacks is said aloud, and fails where it is required."""
 
+import os
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -22,6 +24,17 @@ def test_nothing_is_installed_when_it_is_forbidden(monkeypatch: pytest.MonkeyPat
     monkeypatch.setenv("NO_SETUP", "1")
 
     assert machine.install("chromium") is False
+
+
+def test_the_everyday_tests_only_install_chromium(monkeypatch):
+    installed = []
+    monkeypatch.setenv("PATH", "")
+    monkeypatch.delenv("CHROMIUM", raising=False)
+    monkeypatch.setattr(machine, "install", installed.append)
+
+    machine.main(["--only-chromium"])
+
+    assert installed == ["chromium"]
 
 
 def test_skipped_browser_tests_are_named_and_counted(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -58,15 +71,18 @@ def test_the_whole_run_fails_only_where_they_are_required(
     assert "2 tests in a browser did NOT run" in told.stderr.splitlines()[-1]
 
 
-def test_nothing_may_be_left_out_where_a_change_lands(tmp_path: Path) -> None:
-    says = 'echo "$BROWSER_TESTS $POSTGRES_TESTS"'
-    for name, act in (("make", says), ("python3", "exit 0")):
-        (tmp_path / name).write_text(f"#!/bin/sh\n{act}\n")
-        (tmp_path / name).chmod(0o755)
+@pytest.mark.parametrize("failing", ["test", "test-system", "neither"])
+def test_ci_runs_both_commands_without_skips_and_fails_if_either_does(tmp_path, failing):
+    shutil.copytree(ROOT / ".ci", tmp_path / ".ci")
+    recipe = f"@echo $@ $$BROWSER_TESTS $$POSTGRES_TESTS; [ $@ != {failing} ]"
+    (tmp_path / "Makefile").write_text(f"test test-system:\n\t{recipe}\n")
+    (tmp_path / "python3").write_text("#!/bin/sh\n")
+    (tmp_path / "python3").chmod(0o755)
 
-    told = subprocess.run(
-        [str(ROOT / ".ci" / "run")], env={"PATH": f"{tmp_path}:/usr/bin:/bin"},
-        capture_output=True, text=True, check=True,
+    result = subprocess.run(
+        [tmp_path / ".ci" / "run"], env={"PATH": f"{tmp_path}:{os.environ['PATH']}"},
+        capture_output=True, text=True,
     )  # fmt: skip
 
-    assert told.stdout == "required required\n"
+    assert result.stdout == "test required required\ntest-system required required\n"
+    assert (result.returncode == 0) == (failing == "neither")

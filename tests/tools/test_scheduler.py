@@ -43,6 +43,7 @@ def test_every_case_runs_once_and_long_files_start_first(tmp_path):
         (tmp_path / f"tests/{name}.py").write_text(CASES + more)
     durations = {f"tests/{name}.py": seconds for name, seconds in recorded.items()}
     (tmp_path / scheduler.RECORDED).write_text(json.dumps(durations))
+    scheduler.write_json(tmp_path / scheduler.LAST_RUN, {"fast": {"old": 1}, "slow": {"kept": 1}})
 
     result = run_suite(tmp_path, workers=3)
 
@@ -51,7 +52,8 @@ def test_every_case_runs_once_and_long_files_start_first(tmp_path):
     assert "FAILED tests/browser/test_pages.py::test_case[7]" in result.stdout.split("FAILURES")[0]
     log = [line.split() for line in (tmp_path / "log").read_text().splitlines()]
     timed = json.loads((tmp_path / scheduler.LAST_RUN).read_text())
-    assert sorted(case for _, case in log) == sorted(timed)
+    assert sorted(case for _, case in log) == sorted(timed["fast"])
+    assert timed["slow"] == {"kept": 1}
     first_files = {worker: Path(scheduler.file_of(case)).stem for worker, case in reversed(log)}
     assert sorted(first_files.values()) == ["test_long", "test_pages", "test_server"]
     for name, most in (("test_a", 1), ("test_server", 1), ("test_pages", 2)):
@@ -61,12 +63,13 @@ def test_every_case_runs_once_and_long_files_start_first(tmp_path):
 @pytest.mark.slow
 def test_workers_share_a_marked_file_despite_its_module_fixture(tmp_path):
     (tmp_path / "tests").mkdir()
-    source = f"{CASES}{MODULE_FIXTURE}pytestmark = pytest.mark.spread"
+    source = f"{CASES}{MODULE_FIXTURE}pytestmark = [pytest.mark.spread, pytest.mark.slow]"
     (tmp_path / "tests/test_long.py").write_text(source)
     scheduler.write_json(tmp_path / scheduler.RECORDED, {"tests/test_long.py": 100})
 
     assert run_suite(tmp_path, workers=2).returncode == 0
     assert set((tmp_path / "log").read_text().split()[::2]) == {"gw0", "gw1"}
+    assert json.loads((tmp_path / scheduler.LAST_RUN).read_text()).keys() == {"slow"}
 
 
 @pytest.mark.slow
@@ -86,7 +89,9 @@ def test_a_file_that_cannot_be_imported_ends_the_run(tmp_path):
 def test_recording_adds_up_each_file_and_leaves_out_the_short_ones(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "tests").mkdir()
-    scheduler.write_json(scheduler.LAST_RUN, {"a.py::x": 4.2, "a.py::y[::]": 3, "b.py::x": 1})
+    scheduler.write_json(
+        scheduler.LAST_RUN, {"slow": {"a.py::x": 4.2}, "fast": {"a.py::y[::]": 3, "b.py::x": 1}}
+    )
 
     scheduler.record_last_run()
 

@@ -10,7 +10,7 @@ from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.texts import to_plain_text
 from tests.support.server.author import FILES, Author
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 WEB = [
     "kubectl create deployment web --image=nginx:1.27",
@@ -318,7 +318,6 @@ def test_the_added_check_says_what_broke_or_that_everything_works():
     assert broken == "Broken, scaled down or running a different app: svc/web."
 
 
-@pytest.mark.slow
 def test_a_variable_that_no_other_check_needs_gets_a_suggestion_or_a_warning():
     fixes = ["kubectl set selector service pay app=pay", "kubectl scale deploy/pay --replicas=4"]
     setting = "kubectl set env deploy/pay CURRENCY=EUR"

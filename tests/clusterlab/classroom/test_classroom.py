@@ -133,7 +133,7 @@ QUICK_LESSONS = (
     "who-decides-who-works",
     "graceful-shutdown",
 )
-"""`make test` teaches these four, which include a goal that uses time. `make soak` teaches the rest."""
+"""`make test-system` teaches these four, which include a goal that uses time. `make soak` teaches the rest."""
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ from clusterlab.courses import dates
 from clusterlab.courses.models import Adjustment, Assignment, Course, Student
 from tests.clusterlab.old_forms import site
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 CHANGED_ON_PURPOSE = {
     "Deleting moves things to the trash": ("416f529a", (26, 41, 46, 50)),
     "Only lessons have challenges": ("416f529a", (38,)),

@@ -20,7 +20,7 @@ from clusterlab.runtime.models import Lab, Link
 from simulation.lab.lab import Lab as Universe
 from tests.support.server.candidate import TASK, Candidate, run_jobs, stay_up
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 SELECTOR = "kubectl -n {ns} set selector service {app} app={app}"
 DELETE = "kubectl -n {ns} delete service {app}"
 PORT = """kubectl -n {ns} patch service {app} -p '{{"spec":{{"ports":[{{"port":{port},"targetPort":80}}]}}}}'"""

@@ -27,7 +27,7 @@ from tests.support.server.candidate import Candidate, run_jobs
 from tests.support.server.classroom import DEMO, Hall, an_instructor
 from tests.support.server.courses import INSTRUCTOR, enroll, new_course
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
+pytestmark = pytest.mark.django_db(transaction=True)
 IDS = count()
 
 

@@ -11,6 +11,8 @@ from tests.simulation.chaos import weak_apps as apps
 from tests.simulation.chaos.test_measurement import lab
 from tests.simulation.chaos.weak_apps import causes
 
+pytestmark = pytest.mark.slow
+
 UNKNOWN = "ghcr.io/example/ledger:2"
 SLOW = {"image": apps.SLOW_START, "container": {"readinessProbe": None}}
 

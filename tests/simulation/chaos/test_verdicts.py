@@ -7,6 +7,8 @@ from simulation.chaos.report import KINDS
 from tests.simulation.chaos import weak_apps as apps
 from tests.simulation.chaos.weak_apps import causes
 
+pytestmark = pytest.mark.slow
+
 
 def weaknesses(table):
     return {each["key"] for row in table["failures"] for each in row["cluster_weaknesses"]}

@@ -42,7 +42,7 @@ def _answer(came: Typed) -> str:
 
 
 def _case(number: int, answer: str, line: str, error: str):
-    """`make quick` runs every fourth line, except for watches and loops, which run for minutes."""
+    """`make test` runs every fourth line, except for watches and loops, which run for minutes."""
     is_quick = number % 4 == 0 and not {"-w", "while"} & set(line.split())
     return pytest.param(answer, line, error, id=line, marks=() if is_quick else pytest.mark.slow)
 

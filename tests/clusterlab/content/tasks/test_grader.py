@@ -10,8 +10,6 @@ from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.tasks.schema import Check, Task
 from simulation.scenarios.runner import Snapshot, TooMuchWork
 
-pytestmark = pytest.mark.slow
-
 NAMES = {"ns": "orders", "app": "billing", "client": "checkout", "port": "9000", "replicas": "2"}
 SELECTOR = "kubectl -n orders set selector service billing app=billing"
 

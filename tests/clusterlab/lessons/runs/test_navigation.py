@@ -18,7 +18,7 @@ WALKS = [
     for seed in (1, 2, 3)
     for name in LESSONS
 ]
-"""`make test` walks two lessons once. `make soak` covers the rest of three walks through each lesson."""
+"""`make test-system` walks two lessons once. `make soak` covers the rest of three walks through each lesson."""
 
 
 @pytest.mark.parametrize(("lesson", "seed"), WALKS)
