@@ -40,6 +40,7 @@ from simulation.shell.command_line import MANIFEST_SUFFIXES
 from simulation.terminal import terminal
 from simulation.terminal.hosts.workstation import prompt_fields
 from simulation.terminal.sent_requests import collect_latest_request
+from simulation.terminal.sessions.blocking import is_blocked
 
 
 def answer(lab: Lab, question: dict[str, Any]) -> Any:
@@ -230,7 +231,8 @@ def _line(lab: Lab, question: dict[str, Any]) -> Any:
 
 def _session(lab: Lab, question: dict[str, Any]) -> Any:
     said = lab.sessions.output_since(str(question["session"]), int(question.get("from", 0)))
-    return said | prompt_fields(lab.world)
+    blocked = is_blocked(lab.world, lab.sessions.state.sessions[said["session"]])
+    return said | prompt_fields(lab.world) | {"blocked": blocked}
 
 
 _QUESTIONS: dict[str, Callable[[Lab, dict[str, Any]], Any]] = {

@@ -1,5 +1,7 @@
 """Limits for the terminal, its sessions and the programs that it runs."""
 
+from simulation.kernel.units import SECOND
+
 WORK_EARNED_PER_MS = 200
 """Work that a line earns back for each millisecond of lab time that it waits, so that `watch` and
 loops with `sleep` can run for hours."""
@@ -67,3 +69,12 @@ EXEC_LINE_CHARACTERS_MAX = 4_096
 
 EXEC_HISTORY_KEPT = 100
 """Earlier lines that the arrow keys recall in a real `kubectl exec -it`."""
+
+BRIEF_EXIT = 5 * SECOND
+"""Deleting a pod is a long-running command if a container takes longer than this to exit."""
+
+BRIEF_SCRIPT_COMMANDS = 30
+"""A line that has run more commands than this is a loop, which may never end."""
+
+BRIEF_SESSION = 60 * SECOND
+"""The lab time after which any command is long-running, such as `docker stop -t 600`."""

@@ -218,13 +218,7 @@ class HostedLab(Playback):
             elif message.body.get("ask") == "node":
                 body = self.told.folder.opened(str(message.body.get("key")))
             else:
-                body = queries.answer(self.universe, message.body)
-                if message.body.get("ask") == "why":
-                    actors.label_actors(body["chain"], self.id, message.actor)
-                if self.is_exam:
-                    # The picture would draw this, and it says why a request failed.
-                    body.pop("request", None)
-                self._note_answer(message, body)
+                body = self._ask_engine(message)
         except Refused as refused:
             return refuse_message(message, refused.reason)
         except Exception:
@@ -234,6 +228,18 @@ class HostedLab(Playback):
         finally:
             jobs.work_on(None)
         return {"t": "answer", "id": message.id, "body": body}
+
+    def _ask_engine(self, message: Message) -> Any:
+        body = queries.answer(self.universe, message.body)
+        if message.body.get("ask") == "why":
+            actors.label_actors(body["chain"], self.id, message.actor)
+        if message.body.get("ask") == "session" and self.is_standing_still:
+            body["blocked"] = not body["done"]
+        if self.is_exam:
+            # The picture would draw this, and it says why a request failed.
+            body.pop("request", None)
+        self._note_answer(message, body)
+        return body
 
     def _note_answer(self, message: Message, body: dict[str, Any]) -> None:
         self.reporter.answered(message.body, body)

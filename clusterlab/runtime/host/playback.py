@@ -42,6 +42,11 @@ class Playback:
         self.speed = 0.0
         self.behind = False
 
+    @property
+    def is_standing_still(self) -> bool:
+        """Whether no lab time will pass until someone changes the pace."""
+        return self.pace.frozen or (self.pace.paused and not self.pace.stepping)
+
     def advance(self) -> None:
         """Let as much lab time pass as the pace says."""
         now_s = clock.monotonic()

@@ -54,6 +54,8 @@ class WatchTracker:
         if wanted.id != self.watch.id:
             wanted.marks = self.watch.marks
             self.watch, self._is_new = wanted, True
+            # If the save is late, frames mustn't report the previous watch's goal as this one's.
+            self._told = {}
             self.follow(universe)
 
     def _pin(self, name: str, universe: Lab, seq: int) -> None:

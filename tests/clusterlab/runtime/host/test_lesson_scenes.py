@@ -161,6 +161,28 @@ def test_while_the_database_is_away_nobody_is_told_what_came_true(
     assert frames[0]["watch"]["came"].keys() == {"goal"}
 
 
+def test_an_unsaved_watch_does_not_inherit_the_previous_goal() -> None:
+    host, hosted = a_hosted_lab()
+    turn(host, hosted, scene(watch=PLUG), Message("command", "c1", "owner", "", OFF))
+    hosted.wait_with_storing(STORE_RETRY_S)
+
+    frames = turn(host, hosted, scene(watch={"id": "a-node-dies/plug/after"}))
+
+    assert frames[0]["watch"] == {"id": "a-node-dies/plug/after", "came": {}, "now": {}}
+
+
+@pytest.mark.parametrize("is_paused", [True, False])
+def test_a_write_is_blocked_while_its_lab_is_paused(is_paused: bool) -> None:
+    host, hosted = a_hosted_lab()
+    cordon = {"do": "kubectl", "argv": ["kubectl", "cordon", "worker-1"]}
+    turn(host, hosted, scene(pace={"paused": True}), Message("command", "c1", "owner", "", cordon))
+    hosted.change_pace(Message("pace", "p", "owner", "", {"paused": is_paused}))
+
+    answer = hosted.answer(Message("query", "q", "owner", "", {"ask": "session", "session": "c1"}))
+
+    assert (answer["body"]["done"], answer["body"]["blocked"]) == (False, is_paused)
+
+
 def test_lines_are_typed_one_after_the_other_and_journaled() -> None:
     host, hosted = a_hosted_lab()
     lines = [

@@ -1,0 +1,62 @@
+"""Tells a command that is about to finish from one that is blocked or long-running.
+
+A page waits for the first kind before it sends the user's next input, and never for the second.
+"""
+
+from simulation.kube.api.reads import lookup_by_key
+from simulation.kube.kubelet.hooks import PRE_STOP
+from simulation.kube.kubelet.programs.exits import current_behavior
+from simulation.kube.objects.pod import Pod
+from simulation.kubectl.cmd.read_verbs import can_read
+from simulation.kubectl.session import DONE, READING, WRITING, Session, WaitTarget
+from simulation.terminal.limits import BRIEF_EXIT, BRIEF_SCRIPT_COMMANDS, BRIEF_SESSION
+from simulation.terminal.world import TerminalWorld
+
+OPEN_ENDED_DOCKER_STEPS = ("follow", "logs", "stats", "wait")
+
+
+def is_blocked(world: TerminalWorld, session: Session) -> bool:
+    """Return whether a session waits for something that may take long, or never happen."""
+    if session.stage == DONE:
+        return False
+    if session.stage == READING or session.without_quorum:
+        return True
+    if world.now - session.started > BRIEF_SESSION:
+        return True
+    if script := session.script:
+        state = world.sessions.state
+        if max(script.commands, script.round) > BRIEF_SCRIPT_COMMANDS:
+            return True
+        if child := state.sessions.get(script.child):
+            return is_blocked(world, child)
+        return script.until > world.now + state.startup_left(world.now)
+    if session.invocation:
+        return any(step.do in OPEN_ENDED_DOCKER_STEPS for step in session.invocation.steps[:1])
+    if session.stage == WRITING:
+        return False
+    if session.goal in ("deleted", "recreated"):
+        return not can_read(world, session.server) or any(
+            _is_slow_to_go(world, target) for target in session.aims
+        )
+    return True
+
+
+def _is_slow_to_go(world: TerminalWorld, target: WaitTarget) -> bool:
+    """Return whether a deleted object is held by a finalizer, an unreachable node or a container that won't exit."""
+    found = lookup_by_key(world, target.kind, target.key)
+    if found is None or found.metadata.uid != target.uid:
+        return False
+    if not isinstance(found, Pod) or found.metadata.finalizers:
+        return True
+    node, run = found.spec.node_name, world.kubelets.run_of(found)
+    if not world.kubelets.works(world, node) or not world.kubelets.get(node).connected:
+        return True
+    if run is None:
+        return False
+    exits = (
+        current_behavior(world.images, run, each).stops_after
+        for each in run.runs()
+        if each.stage in ("running", "stopping")
+    )
+    has_hook = any(PRE_STOP in (each.rest.get("lifecycle") or {}) for each in found.spec.containers)
+    return has_hook or any(after is None or after > BRIEF_EXIT for after in exits)
