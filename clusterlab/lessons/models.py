@@ -47,6 +47,8 @@ class Run(models.Model):
     """The attempt at the lesson's challenge (runs/challenge.py)."""
     job = models.JSONField(default=dict, db_default={})
     """What a worker is doing for this run (runs/job_queue.py)."""
+    last_action = models.CharField(max_length=64, default="", blank=True, db_default="")
+    """The ID of the latest action that had one. A page resends an action whose response was lost."""
     had_instructor = models.BooleanField(default=False, db_default=False)
     """An instructor has taken over one of this run's labs, or injected a fault into it."""
     commands = models.JSONField(default=list, db_default=[])

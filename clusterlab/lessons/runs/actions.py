@@ -5,7 +5,7 @@ a second tab is therefore harmless.
 """
 
 from collections.abc import Callable, Collection
-from typing import Any
+from typing import Annotated, Any
 
 import msgspec
 from django.dispatch import Signal
@@ -58,6 +58,10 @@ class Action(msgspec.Struct):
     """Whether the learner entered the command themselves. None means that the page doesn't say."""
     failed: set[str] = set()
     """The IDs of commands that the cluster rejected. Undo looks past them."""
+    id: Annotated[str, msgspec.Meta(pattern=r"\A[\w-]{0,64}\Z")] = msgspec.field(
+        default="", name="action_id"
+    )
+    """If the same ID arrives twice in a row, the action is applied once."""
 
 
 def is_idle_poll(run: Run, act: Action) -> bool:

@@ -329,6 +329,9 @@ def act(request: HttpRequest, name: str) -> HttpResponse:
 def _apply(request: HttpRequest, run: Run, lesson: Lesson, asked: actions.Action) -> Run:
     # One after another: two tabs, or two taps.
     run = Run.objects.select_for_update(of=("self",)).get(pk=run.pk)
+    if asked.id and asked.id == run.last_action:
+        return run
+    run.last_action = asked.id or run.last_action
     before, job = run.link_id, run.job.get("id")
     actions.apply_action(run, lesson, asked)
     if run.phase == "challenge":

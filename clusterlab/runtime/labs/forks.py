@@ -30,6 +30,8 @@ NOT_CHANGES = ("cancel", "save-file")
 """Undo looks past these. The editor has its own history, and saves its files again in the fork."""
 ONE_ACTION = SECOND
 """One click can send several commands, so commands this close together are undone together."""
+INPUT_PREFIX = "input-"
+"""A page names each command input-ID.N, after the click or the line that sent it. Those need no guess."""
 
 
 class PinMissing(Refused):
@@ -68,7 +70,7 @@ def fork_without_last_change(lab: Lab, pin: str, failed: Container[str] = ()) ->
     if not entries:
         return None
     undone = entries.pop()
-    while entries and undone.at - entries[-1].at < ONE_ACTION:
+    while entries and _is_same_input(entries[-1], undone):
         undone = entries.pop()
     with transaction.atomic():
         made = _branch(kept)
@@ -79,6 +81,13 @@ def fork_without_last_change(lab: Lab, pin: str, failed: Container[str] = ()) ->
         owner = lifecycle.create_links(made)
     lifecycle.request_host(made)
     return owner
+
+
+def _is_same_input(earlier: JournalEntry, later: JournalEntry) -> bool:
+    first, second = (each.command_id.partition(".")[0] for each in (earlier, later))
+    if first.startswith(INPUT_PREFIX) or second.startswith(INPUT_PREFIX):
+        return bool(first == second)
+    return bool(later.at - earlier.at < ONE_ACTION)
 
 
 def adopt_lab(snapshot: Snapshot, at: int, marks: dict[str, Any] | None = None) -> Link:

@@ -3,6 +3,7 @@
 import pytest
 
 from clusterlab.content.lessons import registry
+from clusterlab.runtime.messaging.mailbox import Message, post
 from tests.support.server.learner import Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -55,6 +56,26 @@ def test_undo_takes_back_one_change_at_a_time(learner):
     power_off(learner, "worker-3")
     learner.act("next")
     assert learner.state["at"] == "worker-3/after"
+
+
+def test_an_undo_that_is_sent_again_is_applied_once(learner):
+    power_off(learner, "worker-1", "worker-2")
+
+    for _ in range(2):
+        learner.act("undo", action_id="same")
+
+    assert powered_off(learner) == ["worker-1"]
+
+
+def test_undo_takes_back_one_input_however_its_commands_were_timed(learner):
+    for id, node, seconds in (("a.0", 1, 0.1), ("b.0", 2, 3), ("b.1", 4, 0.1)):
+        command = {"do": "power-off", "node": f"worker-{node}"}
+        post(learner.hosted.id, Message("command", f"input-{id}", "owner", "", command))
+        learner.serve(seconds=seconds)
+
+    learner.act("undo")
+
+    assert powered_off(learner) == ["worker-1"]
 
 
 def test_continue_discards_the_experiments_after_a_task(learner):
